@@ -1,3 +1,4 @@
+import { neighbours } from "../bench/support/neighbours.ts";
 import { dropFile } from "./support/editor.ts";
 import { openPlace } from "./support/pages.ts";
 import { expect, test } from "./support/test.ts";
@@ -48,4 +49,20 @@ test("a value that nobody stated is set beside the verdict, and Failures tells w
   await expect(story).toContainText(/Redis: hit ratio 80.% → 50.%\. Orders gets 200\/s, not 80\/s/u);
   await page.getByRole("button", { name: "Undo: Change hit ratio" }).click();
   await expect(story.getByRole("listitem").filter({ hasText: "Orders gets 80/s" }).first()).toBeVisible();
+});
+
+test("of a large design the values stay while the dial turns, say their load, and are tried again on request", {
+  tag: "@long",
+}, async ({ page }) => {
+  await page.goto("/");
+  await expect(page.getByRole("button", { name: /^URL shortener/ })).toBeVisible();
+  await dropFile(page, "large.plimsoll.json", neighbours(60));
+  const values = page.getByRole("region", { name: /nobody stated/ });
+  await expect(values.getByRole("listitem")).toHaveCount(3, { timeout: 60_000 });
+  await page.getByRole("slider", { name: "Load" }).press("ArrowRight");
+  await expect(values).toContainText("Tried at load 1×.");
+  await values.getByRole("button", { name: "Try at this load" }).press("Enter");
+  await expect(values.locator("[aria-busy=false]")).toBeFocused({ timeout: 60_000 });
+  await expect(values).not.toContainText("Tried at load");
+  await expect(values.getByRole("listitem")).toHaveCount(3);
 });

@@ -1,5 +1,6 @@
 import { useState } from "react";
 import { catalogue } from "#library/catalogue.ts";
+import { formatMultiple } from "#src/base/format.ts";
 import { decidingInWords, decidingTitle } from "#src/insights/sensitivity/deciding-in-words.ts";
 import type { DecidingValue } from "#src/insights/sensitivity/deciding-values.ts";
 import { useSession } from "#src/ui/use-session.ts";
@@ -34,7 +35,7 @@ export function ToRestsOn() {
 /** The values that nobody stated and that would move the verdict most. */
 export function RestsOn() {
   const design = useSession((state) => state.design);
-  const { backing, isCurrent, hasFailed } = useBacking(false);
+  const { backing, isCurrent, hasFailed, leftAtLoad, renew } = useBacking(false);
   // A value that is being written is stated with its first digit, and keeps its row until it is left.
   const [kept, keep] = useState<{ readonly found: DecidingValue; readonly place: number } | null>(null);
   const newest = backing?.deciding ?? [];
@@ -42,7 +43,22 @@ export function RestsOn() {
   const values = kept === null ? newest : others.toSpliced(kept.place, 0, kept.found).slice(0, 3);
   return (
     <Block title={decidingTitle} to={[]}>
-      <div data-rests-on tabIndex={-1} aria-busy={!isCurrent && !hasFailed}>
+      <div data-rests-on tabIndex={-1} aria-busy={!isCurrent && !hasFailed && leftAtLoad === null}>
+        {leftAtLoad === null ? null : (
+          <p className={styles["quiet"]}>
+            Tried at load {formatMultiple(leftAtLoad)}.{" "}
+            <button
+              type="button"
+              className={pane["inline"]}
+              onClick={({ currentTarget }) => {
+                currentTarget.closest<HTMLElement>("[data-rests-on]")?.focus({ preventScroll: true });
+                renew();
+              }}
+            >
+              Try at this load
+            </button>
+          </p>
+        )}
         {values.length > 0 ? null : (
           <p className={styles["quiet"]}>
             {backing !== null
