@@ -1,7 +1,9 @@
-import { type ComponentProps, lazy, Suspense, useCallback, useEffect, useState } from "react";
+import { lazy, Suspense, useCallback, useEffect } from "react";
 import { createRoot } from "react-dom/client";
+import { startAnalysisWorkerAhead } from "#src/adapters/workers/start-analysis-worker.ts";
 import type { Design } from "#src/design/document.ts";
 import { Home } from "#src/ui/designs/home.tsx";
+import { fetchedAhead, useWhenIdle } from "#src/ui/kit/fetched-ahead.tsx";
 import { applyTheme } from "#src/ui/kit/theme.ts";
 import { ToastProvider } from "#src/ui/kit/toast.tsx";
 import { surviveTranslation } from "#src/ui/kit/translated-page.ts";
@@ -17,21 +19,10 @@ import { goTo, hashOf, useRoute } from "./route.ts";
 import { analyse, flushWhenHidden, health, lock, openAsNew, putBackupOff, storage } from "./services.ts";
 import { useOffline } from "./use-offline.ts";
 
-let fetchedEditor: typeof import("./editor-screen.tsx") | null = null;
-
-async function fetchEditor() {
-  fetchedEditor = await import("./editor-screen.tsx");
-  return fetchedEditor;
-}
-
 /** Home does not wait for the editor. */
-const LazyEditorScreen = lazy(async () => ({ default: (await fetchEditor()).EditorScreen }));
-
-/** Once React has waited for something, however shortly, it shows it no sooner than 300 ms later: what is here already is not waited for. */
-function EditorScreen(props: ComponentProps<typeof LazyEditorScreen>) {
-  const [Screen] = useState(() => fetchedEditor?.EditorScreen ?? LazyEditorScreen);
-  return <Screen {...props} />;
-}
+const { Shown: EditorScreen, fetch: fetchEditor } = fetchedAhead(
+  async () => (await import("./editor-screen.tsx")).EditorScreen,
+);
 
 const FidelityPage = lazy(async () => ({
   default: (await import("#src/ui/fidelity/fidelity-page.tsx")).FidelityPage,
@@ -63,17 +54,10 @@ export function showApplication(root: HTMLElement): void {
   );
 }
 
-/** While somebody looks at the designs, the editor is fetched, so that the next one opens at once. */
-function useEditorAhead(isAtHome: boolean): void {
-  useEffect(() => {
-    if (!isAtHome) return;
-    // Safari has no such callback; a pause does there.
-    const later = window.requestIdleCallback ?? ((work: () => void) => window.setTimeout(work, 1500));
-    const cancel = window.cancelIdleCallback ?? window.clearTimeout;
-    // What fails is fetched again, and told, when a design is opened.
-    const waiting = later(() => void fetchEditor().catch(() => {}));
-    return () => cancel(waiting);
-  }, [isAtHome]);
+/** While somebody looks at the designs, editor and analysis are fetched, so that the next one opens at once. */
+function prepareEditor(): void {
+  fetchEditor();
+  startAnalysisWorkerAhead();
 }
 
 function Application() {
@@ -86,7 +70,7 @@ function Application() {
   useEffect(() => {
     if (route.screen === "home") updateBackupFile();
   }, [route.screen]);
-  useEditorAhead(route.screen === "home");
+  useWhenIdle(route.screen === "home", prepareEditor);
   const { chooseFiles, element } = useFileOpening(add, backups.add);
   return (
     <>

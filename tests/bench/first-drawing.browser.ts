@@ -71,7 +71,11 @@ test("a new drawing against a bare canvas", async ({ browser, baseURL, request }
 
 async function openDrawing(context: BrowserContext, fetched: Set<string>): Promise<Omit<Costs, "bare">> {
   const page = await context.newPage();
-  page.on("response", (response) => fetched.add(new URL(response.url()).pathname));
+  page.on("response", (response) => {
+    const { protocol, pathname } = new URL(response.url());
+    // The previews of designs are made by the page, and not sent.
+    if (protocol !== "blob:") fetched.add(pathname);
+  });
   const editor = page.waitForResponse(/\/editor-screen-[^/]*\.js$/);
   const spentMs = await clockOf(page);
   await page.goto("/");

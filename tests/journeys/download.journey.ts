@@ -65,3 +65,22 @@ test("the recovery page fetches nothing of the application", async ({ page, requ
   expect(asked.length).toBeGreaterThan(0);
   expect(asked.filter(({ path }) => /application|editor|canvas|react/.test(path)).map(({ path }) => path)).toEqual([]);
 });
+
+test("the idle first screen starts the analysis, and the pages of detail come with the first parts", {
+  tag: "@long",
+}, async ({ page }) => {
+  const asked: string[] = [];
+  page.on("request", (asking) => asked.push(asking.url()));
+  const analysis = page.waitForEvent("worker", (worker) => worker.url().includes("/analysis.worker-"));
+  await page.goto("/");
+  await analysis;
+  await page.getByRole("button", { name: "New design" }).click();
+  await expect(page.locator(".react-flow__pane")).toBeVisible();
+  await page.evaluate(() => new Promise((resolve) => requestIdleCallback(resolve)));
+  expect(page.workers().filter((worker) => worker.url().includes("/analysis.worker-"))).toHaveLength(1);
+  expect(asked.filter((url) => url.includes("/own-page-"))).toEqual([]);
+  const pages = page.waitForRequest(/\/own-page-[^/]*\.js$/);
+  await page.goto("/#/");
+  await page.getByText("URL shortener").first().click();
+  await pages;
+});

@@ -1,34 +1,21 @@
-import { type ReactNode, useMemo, useState } from "react";
+import { type ReactNode, Suspense, useMemo, useState } from "react";
 import { hasTraffic } from "#src/compile/has-traffic.ts";
 import type { PanePage, Place } from "#src/session/session.ts";
 import { showFindingsOf } from "#src/ui/findings-of-part.ts";
+import { fetchedAhead, useWhenIdle } from "#src/ui/kit/fetched-ahead.tsx";
 import { ProgressBar } from "#src/ui/kit/progress-bar.tsx";
 import { Tabs } from "#src/ui/kit/tabs.tsx";
 import { useComputing } from "#src/ui/use-computing.ts";
 import { useSession, useSessionCommands } from "#src/ui/use-session.ts";
 import { AnalysisProblems } from "./analysis-problems.tsx";
-import { AvailabilityTab } from "./availability-tab.tsx";
-import { CapacityTab } from "./capacity-tab.tsx";
-import { CertaintyTab } from "./certainty-tab.tsx";
-import { CostTab } from "./cost-tab.tsx";
-import { DataTab } from "./data-tab.tsx";
-import { ExplanationPanel } from "./explanation-panel.tsx";
-import { FindingsTab } from "./findings-tab.tsx";
 import { JourneyChoiceContext } from "./journey-choice.tsx";
-import { LoadCurveTab } from "./load-curve-tab.tsx";
-import { OverviewTab } from "./overview-tab.tsx";
 import styles from "./pane.module.css";
-import { PathsTab } from "./paths-tab.tsx";
 import { DetailFrame } from "./places/detail-frame.tsx";
 import { FailuresBadge } from "./places/failures-badge.tsx";
 import { OpenedFindingContext, useFindingChoice } from "./places/opened-finding.tsx";
-import { type DetailPage, isDetail, placeOf, places } from "./places/pages.ts";
+import { type GivenPage, isDetail, isGiven, placeOf, places } from "./places/pages.ts";
 import { placeScreens } from "./places/place-screens.tsx";
 import { useKeptFocus } from "./places/use-kept-focus.ts";
-import { WhatIfTab } from "./what-if-tab.tsx";
-
-/** Pages of other parts of the screen: they stand by themselves, without the analysis around them. */
-type GivenPage = "simulation" | "journeys" | "numbers";
 
 interface AnalysisPaneProps {
   readonly given: Readonly<Record<GivenPage, ReactNode>>;
@@ -37,18 +24,16 @@ interface AnalysisPaneProps {
   readonly aboveSummary?: ReactNode;
 }
 
-const ownPages: Readonly<Record<Exclude<DetailPage, GivenPage>, ReactNode>> = {
-  overview: <OverviewTab />,
-  paths: <PathsTab />,
-  capacity: <CapacityTab />,
-  "load-curve": <LoadCurveTab />,
-  data: <DataTab />,
-  availability: <AvailabilityTab />,
-  cost: <CostTab />,
-  certainty: <CertaintyTab />,
-  findings: <FindingsTab />,
-  "what-if": <WhatIfTab />,
-};
+/** An empty board has no use for them. */
+const { Shown: OwnPage, fetch: fetchOwnPages } = fetchedAhead(async () => (await import("./own-page.tsx")).OwnPage);
+const { Shown: ExplanationPanel, fetch: fetchExplanations } = fetchedAhead<object>(
+  async () => (await import("./explanation-panel.tsx")).ExplanationPanel,
+);
+
+function fetchDetails(): void {
+  fetchOwnPages();
+  fetchExplanations();
+}
 
 /** Five places, each with a first screen and the pages behind it, and what is selected below them. */
 export function AnalysisPane({ given, sheet, aboveSummary }: AnalysisPaneProps) {
@@ -59,7 +44,9 @@ export function AnalysisPane({ given, sheet, aboveSummary }: AnalysisPaneProps) 
   const [chosen, choose] = useState<string | null>(null);
   const journeyChoice = useMemo(() => ({ chosen, choose }), [chosen]);
   const openedFinding = useFindingChoice();
-  const pages: Readonly<Record<DetailPage, ReactNode>> = { ...ownPages, ...given };
+  const isExplaining = useSession((state) => state.explained !== null);
+  const hasParts = useSession((state) => state.design.nodes.size > 0);
+  useWhenIdle(hasParts, fetchDetails);
   const showPlace = (id: Place) => {
     // Chosen here, it speaks of the whole design again.
     if (id === "failures") showFindingsOf(session, null);
@@ -81,8 +68,16 @@ export function AnalysisPane({ given, sheet, aboveSummary }: AnalysisPaneProps) 
                 badge: id === "failures" ? <FailuresBadge /> : undefined,
                 content: isDetail(page) ? (
                   <DetailFrame key={page} page={page}>
-                    {page in given ? null : <AnalysisProblems />}
-                    {pages[page]}
+                    {isGiven(page) ? (
+                      given[page]
+                    ) : (
+                      <>
+                        <AnalysisProblems />
+                        <Suspense>
+                          <OwnPage page={page} />
+                        </Suspense>
+                      </>
+                    )}
                   </DetailFrame>
                 ) : (
                   <>
@@ -94,7 +89,7 @@ export function AnalysisPane({ given, sheet, aboveSummary }: AnalysisPaneProps) 
               }))}
             />
           </div>
-          <ExplanationPanel />
+          <Suspense>{isExplaining ? <ExplanationPanel /> : null}</Suspense>
           {sheet}
         </div>
       </OpenedFindingContext>

@@ -45,3 +45,10 @@ export function pagesOf(place: Place): readonly DetailPage[] {
     .filter(isDetail)
     .filter((page) => detailPages[page].place === place);
 }
+
+/** Pages of other parts of the screen: they stand by themselves, without the analysis around them. */
+export type GivenPage = "simulation" | "journeys" | "numbers";
+
+export function isGiven(page: DetailPage): page is GivenPage {
+  return page === "simulation" || page === "journeys" || page === "numbers";
+}
