@@ -12,13 +12,18 @@ function shared(before: unknown, after: unknown): unknown {
   if (Array.isArray(before)) return after;
   const keys = Object.keys(after);
   let isSame = keys.length === Object.keys(before).length;
-  const made: Record<string, unknown> = {};
+  let made: Record<string, unknown> | null = null;
   for (const key of keys) {
-    const value = shared(before[key], after[key]);
-    made[key] = value;
-    isSame &&= Object.is(value, before[key]) && key in before;
+    const old = before[key];
+    const fresh = after[key];
+    const value = shared(old, fresh);
+    if (!Object.is(value, fresh)) {
+      made ??= { ...after };
+      made[key] = value;
+    }
+    isSame &&= Object.is(value, old) && (old !== undefined || key in before);
   }
-  return isSame ? before : made;
+  return isSame ? before : (made ?? after);
 }
 
 function sharedList(before: readonly unknown[], after: readonly unknown[]): readonly unknown[] {

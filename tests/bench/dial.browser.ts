@@ -11,6 +11,8 @@ import { type Held, holdRatios } from "./support/ratios.ts";
 // its processes, which is that of the worker, the page and the painting together.
 
 const PRESSES = 5;
+/** The two versions take turns, and the least counts: others on the machine only add. */
+const ROUNDS = 2;
 /** The browser is at rest when it takes no more than so much of the processor in such a while. */
 const REST = { mostMs: 20, whileMs: 700 };
 
@@ -21,8 +23,12 @@ test("from a press on the dial to all figures on the screen, against the first v
     try {
       const rows: Held[] = [];
       for (const parts of [100, 300]) {
-        const ours = await pressMs(browser, baseURL ?? "", parts);
-        rows.push([`${parts} parts`, ours, await pressMs(browser, first.address, parts), 1 / 2]);
+        const [ours, theirs]: [number[], number[]] = [[], []];
+        for (let round = 0; round < ROUNDS; round++) {
+          ours.push(await pressMs(browser, baseURL ?? "", parts));
+          theirs.push(await pressMs(browser, first.address, parts));
+        }
+        rows.push([`${parts} parts`, Math.min(...ours), Math.min(...theirs), 1 / 2]);
       }
       holdRatios("Processor ms of the browser for a press on the dial", firstVersion, rows);
     } finally {

@@ -152,7 +152,7 @@ test("findings that need a changed design follow the report, and are part of it 
   const report = late.answers.find((answer) => answer.type === "report");
   const rulesOf = (risks: readonly { readonly rule: string }[]) => risks.map(({ rule }) => rule);
   expect(report?.type === "report" && rulesOf(report.report.risks)).not.toContain("cache.down");
-  expect(followed.at(0)?.pending).toBeGreaterThan(0);
+  expect(report?.type === "report" && report.pending).toBeGreaterThan(0);
   expect(followed.at(-1)?.pending).toBe(0);
   expect(rulesOf(followed.at(-1)?.risks ?? [])).toContain("cache.down");
   for (const answer of late.answers) expect(readAnalysisAnswer(structuredClone(answer))).not.toBeNull();

@@ -267,7 +267,6 @@ export function createAnalysisLoop({ catalogue, post, nextTurn, nowMs }: Analysi
     }
     post({ type: "report", revision, load, report: judged.report, pending: judged.rest?.pending() ?? 0 });
     judging = judged.rest === null ? null : { revision, load, judged, toldAtMs: nowMs() };
-    if (judging !== null) tell(judging);
   }
 
   function takeOver(judged: Judged, rest: GrowingReport): void {

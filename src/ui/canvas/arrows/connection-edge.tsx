@@ -57,7 +57,8 @@ export const ConnectionEdge = memo(function ConnectionEdge({
   const isOpen = selected === true || isHovered || isCut;
   const rate = isOpen && hasFigures && report !== undefined ? formatRate(report.callsPerSecond) : "";
   const words = [look.label, rate].filter((text) => text !== "").join(", ");
-  const path = roundedPath(route.points);
+  const hasHalo = !isFar || selected === true;
+  const path = hasHalo ? roundedPath(route.points) : "";
   const sentence = edgeSentence(design, data.record, look.label, hasFigures ? session.store.getState().report : null);
   return (
     <>
@@ -72,7 +73,7 @@ export const ConnectionEdge = memo(function ConnectionEdge({
         )}
         style={widthStyle(isInto ? look.width + 2 : look.width)}
       >
-        {isFar && selected !== true ? null : <path className={styles["halo"]} d={path} />}
+        {hasHalo ? <path className={styles["halo"]} d={path} /> : null}
         <EdgeLine points={route.points} look={look} />
         {isFar ? null : (
           <path

@@ -1,4 +1,4 @@
-import type { CSSProperties } from "react";
+import { type CSSProperties, memo } from "react";
 import type { Position } from "#src/design/document.ts";
 import {
   type ArrowTip,
@@ -43,7 +43,7 @@ export function EdgeHeads() {
 }
 
 /** A line as its mode asks for it, told apart without colour, with its head. */
-export function EdgeLine({ points, look }: EdgeLineProps) {
+export const EdgeLine = memo(function EdgeLine({ points, look }: EdgeLineProps) {
   const path = roundedPath(endingBefore(points, look.width));
   const tip = tipOf(points);
   return (
@@ -55,6 +55,11 @@ export function EdgeLine({ points, look }: EdgeLineProps) {
       )}
     </>
   );
+}, isSameLine);
+
+function isSameLine({ points, look }: EdgeLineProps, other: EdgeLineProps): boolean {
+  const { line, width, state } = other.look;
+  return points === other.points && look.line === line && look.width === width && look.state === state;
 }
 
 interface ArrowHeadProps {

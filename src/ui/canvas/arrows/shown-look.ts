@@ -5,6 +5,9 @@ import type { EdgeReport, NodeReport } from "#src/report/analysis-report.ts";
 import type { ShownComparison } from "#src/ui/comparison-marks.ts";
 import type { Presentation } from "#src/ui/presenting.ts";
 
+/** No eye sees less, and every line that changes is painted again at each step of the dial. */
+const widthStep = 0.25;
+
 /** How a connection looks with the figures that there are, or as a sketch. */
 export function shownLook(
   design: Design,
@@ -14,7 +17,8 @@ export function shownLook(
   target?: NodeReport,
 ): EdgeLook {
   const analysed = edgeLook(design, edge, (id) => catalogue.get(design.nodes.get(id)?.kind ?? ""), report, target);
-  return hasFigures ? analysed : sketchedEdgeLook(edge, analysed);
+  if (!hasFigures) return sketchedEdgeLook(edge, analysed);
+  return { ...analysed, width: Math.round(analysed.width / widthStep) * widthStep };
 }
 
 /** A connection is of interest with what it leads to. */
