@@ -1,8 +1,10 @@
 import type { EdgeProps } from "@xyflow/react";
 import { memo, useState } from "react";
 import { formatRate } from "#src/base/format.ts";
-import type { Position } from "#src/design/document.ts";
-import { roundedPath } from "#src/design/drawing/edge-routing.ts";
+import type { DesignEdge, Position } from "#src/design/document.ts";
+import { type EdgeRoute, roundedPath } from "#src/design/drawing/edge-routing.ts";
+import type { LabelPlace } from "#src/design/drawing/label-places.ts";
+import type { LabelShape } from "#src/design/drawing/label-shapes.ts";
 import { liveEdgeLook } from "#src/insights/look/live-look.ts";
 import { showsFigures } from "#src/session/figures.ts";
 import { useBlast } from "#src/ui/blast-radius.ts";
@@ -10,7 +12,7 @@ import { useComparison } from "#src/ui/comparison-marks.ts";
 import { classNames } from "#src/ui/kit/class-names.ts";
 import { usePlayback } from "#src/ui/playback.ts";
 import { usePresentation } from "#src/ui/presenting.ts";
-import { useIsReadOnly, useSession } from "#src/ui/use-session.ts";
+import { useIsReadOnly, useSession, useSessionCommands } from "#src/ui/use-session.ts";
 import { useCanvas, useCanvasTools } from "../canvas-context.ts";
 import { nameOf } from "../canvas-store.ts";
 import { type FlowEdge, looksAlike, sentenceId } from "../flow-nodes.ts";
@@ -32,15 +34,13 @@ export const ConnectionEdge = memo(function ConnectionEdge({
   data,
   selected,
 }: EdgeProps<FlowEdge>) {
-  const { session } = useCanvasTools();
   const route = useCanvas((state) => state.routes.get(id));
   const place = useCanvas((state) => state.labels.get(id));
   const isFar = useCanvas((state) => state.detail !== "full");
   const hasFigures = useSession(showsFigures);
-  const report = useSession((state) => edgeReport(state.report, id));
   // Read with the arrow, and so read anew when an end gets another name.
-  useSession(({ design }) => JSON.stringify([nameOf(design, source), nameOf(design, target)]));
-  const targetReport = useSession((state) => nodeReport(state.report, target));
+  useSession(({ design }) => nameOf(design, source));
+  useSession(({ design }) => nameOf(design, target));
   const liveTarget = usePlayback((state) => state.live?.nodes.get(target));
   const isCutLive = usePlayback((state) => state.live?.cutEdges.has(id) === true);
   const isCut = useBlast((blast) => blast?.cutEdges.has(id) === true) || isCutLive;
@@ -50,16 +50,43 @@ export const ConnectionEdge = memo(function ConnectionEdge({
   const isReadOnly = useIsReadOnly();
   const isInto = useCanvas((state) => state.insertInto === id);
   const isWriting = useCanvas((state) => state.renaming === id);
-  const [isHovered, setIsHovered] = useState(false);
-  const { design } = session.store.getState();
   if (route === undefined || data === undefined) return null;
-  const look = liveEdgeLook(shownLook(design, data.record, hasFigures, report, targetReport), liveTarget, isCut);
-  const isOpen = selected === true || isHovered || isCut;
+  const shown = { place, isFar, hasFigures, liveTarget, isCut, isAside, isReadOnly, isInto, isWriting };
+  return <Arrow record={data.record} route={route} selected={selected === true} {...shown} />;
+}, looksAlike);
+
+interface ArrowProps {
+  readonly record: DesignEdge;
+  readonly route: EdgeRoute;
+  readonly selected: boolean;
+  readonly place: LabelPlace<LabelShape> | undefined;
+  readonly isFar: boolean;
+  readonly hasFigures: boolean;
+  readonly liveTarget: Parameters<typeof liveEdgeLook>[1];
+  readonly isCut: boolean;
+  readonly isAside: boolean;
+  readonly isReadOnly: boolean;
+  readonly isInto: boolean;
+  readonly isWriting: boolean;
+}
+
+/** Rendered at every step of the dial, and so it subscribes to its figures alone, as the card of a part does. */
+function Arrow(props: ArrowProps) {
+  const { record, route, selected, place, isFar, hasFigures, liveTarget, isCut, isAside } = props;
+  const { isReadOnly, isInto, isWriting } = props;
+  const { id, source, target } = record;
+  const { store } = useSessionCommands();
+  const report = useSession((state) => edgeReport(state.report, id));
+  const targetReport = useSession((state) => nodeReport(state.report, target));
+  const [isHovered, setIsHovered] = useState(false);
+  const { design } = store.getState();
+  const look = liveEdgeLook(shownLook(design, record, hasFigures, report, targetReport), liveTarget, isCut);
+  const isOpen = selected || isHovered || isCut;
   const rate = isOpen && hasFigures && report !== undefined ? formatRate(report.callsPerSecond) : "";
   const words = [look.label, rate].filter((text) => text !== "").join(", ");
-  const hasHalo = !isFar || selected === true;
+  const hasHalo = !isFar || selected;
   const path = hasHalo ? roundedPath(route.points) : "";
-  const sentence = edgeSentence(design, data.record, look.label, hasFigures ? session.store.getState().report : null);
+  const sentence = edgeSentence(design, record, look.label, hasFigures ? store.getState().report : null);
   return (
     <>
       <desc id={sentenceId(id)}>{sentence}</desc>
@@ -85,13 +112,13 @@ export const ConnectionEdge = memo(function ConnectionEdge({
         )}
         {selected && !isFar && !isReadOnly ? (
           <>
-            <EdgeBars edge={data.record} points={route.points} />
+            <EdgeBars edge={record} points={route.points} />
             <EndHandles id={id} source={source} target={target} points={route.points} />
           </>
         ) : null}
       </g>
       {isWriting ? (
-        <EdgeWords edge={data.record} at={place?.centre ?? route.label} />
+        <EdgeWords edge={record} at={place?.centre ?? route.label} />
       ) : words === "" || isFar ? null : (
         <EdgeLabel
           at={place?.centre ?? route.label}
@@ -102,7 +129,7 @@ export const ConnectionEdge = memo(function ConnectionEdge({
       )}
     </>
   );
-}, looksAlike);
+}
 
 interface EdgeLabelProps {
   readonly at: Position;

@@ -1,6 +1,7 @@
 import type { NodeProps } from "@xyflow/react";
 import { memo } from "react";
 import { catalogue } from "#library/catalogue.ts";
+import type { DesignNode } from "#src/design/document.ts";
 import { blastLook } from "#src/insights/look/blast-look.ts";
 import { liveLook } from "#src/insights/look/live-look.ts";
 import { instancesText, nodeLook } from "#src/insights/look/node-look.ts";
@@ -20,7 +21,7 @@ import { SketchFace } from "../faces/sketch-face.tsx";
 import { looksAlike, type PartNode, sentenceId } from "../flow-nodes.ts";
 import { nodeSentence } from "../words/sentences.ts";
 import styles from "./node.module.css";
-import { riskMark } from "./report-by-id.ts";
+import { type RiskMark, riskMark } from "./report-by-id.ts";
 import { RiskBadge } from "./risk-badge.tsx";
 
 /** The card of a part. What it says about load comes from the report by id, never through React Flow's node. */
@@ -29,7 +30,6 @@ export const ComponentNode = memo(function ComponentNode({ data, selected, dragg
   const hasFigures = useSession((state) => state.veil?.includes(id) ?? showsFigures(state));
   const isPointedAt = useIsPointedAt(id);
   const remark = useRemark(id);
-  const report = useSession((state) => (hasFigures ? state.parts.get(id) : undefined));
   const risks = useSession((state) => (hasFigures ? riskMark(state.report, id) : undefined));
   const live = usePlayback((state) => state.live?.nodes.get(id));
   const mark = useBlast((blast) => blast?.nodes.get(id));
@@ -38,9 +38,33 @@ export const ComponentNode = memo(function ComponentNode({ data, selected, dragg
   const isFar = useCanvas((state) => state.detail === "far");
   const isTarget = useCanvas((state) => state.connection?.over === id);
   const isRenaming = useCanvas((state) => state.renaming === id);
-  const kind = catalogue.get(data.record.kind);
-  if (kind === undefined) return <div className={styles["card"]}>{data.record.name ?? id}</div>;
-  const analysed = nodeLook(data.record, kind, report);
+  const isMarked = isTarget || isPointedAt;
+  const shown = { hasFigures, remark, risks, live, mark, isAside, isFar, isMarked, isRenaming };
+  return <Card record={data.record} selected={selected} dragging={dragging} {...shown} />;
+}, looksAlike);
+
+interface CardProps extends Pick<NodeProps<PartNode>, "selected" | "dragging"> {
+  readonly record: DesignNode;
+  readonly hasFigures: boolean;
+  readonly remark: ReturnType<typeof useRemark>;
+  readonly risks: RiskMark | undefined;
+  readonly live: Parameters<typeof liveLook>[1] | undefined;
+  readonly mark: Parameters<typeof blastLook>[1] | undefined;
+  readonly isAside: boolean;
+  readonly isFar: boolean;
+  readonly isMarked: boolean;
+  readonly isRenaming: boolean;
+}
+
+/** Rendered at every step of the dial, and so it subscribes to its figures alone: subscriptions cost more than the drawing. */
+function Card(props: CardProps) {
+  const { record, selected, dragging, hasFigures, remark, risks, live, mark, isAside, isFar, isMarked, isRenaming } =
+    props;
+  const { id } = record;
+  const report = useSession((state) => (hasFigures ? state.parts.get(id) : undefined));
+  const kind = catalogue.get(record.kind);
+  if (kind === undefined) return <div className={styles["card"]}>{record.name ?? id}</div>;
+  const analysed = nodeLook(record, kind, report);
   const look =
     mark !== undefined ? blastLook(analysed, mark) : live === undefined ? analysed : liveLook(analysed, live);
   const isFailed =
@@ -51,7 +75,7 @@ export const ComponentNode = memo(function ComponentNode({ data, selected, dragg
     styles["card"],
     styles[isFailed ? "failed" : look.state],
     selected && styles["selected"],
-    (isTarget || isPointedAt) && styles["target"],
+    isMarked && styles["target"],
     isSketch && styles["sketch"],
     isFar && styles["far"],
     isAside && styles["aside"],
@@ -70,7 +94,7 @@ export const ComponentNode = memo(function ComponentNode({ data, selected, dragg
           kind={kind.id}
           name={look.name}
           caption={look.caption}
-          instancesText={remark ?? instancesText(data.record)}
+          instancesText={remark ?? instancesText(record)}
           isRenaming={isRenaming}
         />
       ) : (
@@ -80,4 +104,4 @@ export const ComponentNode = memo(function ComponentNode({ data, selected, dragg
       {isFar || dragging ? null : <ConnectDots id={id} selected={selected} />}
     </div>
   );
-}, looksAlike);
+}
