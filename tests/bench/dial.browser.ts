@@ -22,7 +22,7 @@ test("from a press on the dial to all figures on the screen, against the first v
     const first = await serveBuilt(join(checkout, "dist"));
     try {
       const rows: Held[] = [];
-      for (const parts of [100, 300]) {
+      for (const parts of [100, 1000]) {
         const [ours, theirs]: [number[], number[]] = [[], []];
         for (let round = 0; round < ROUNDS; round++) {
           ours.push(await pressMs(browser, baseURL ?? "", parts));
