@@ -28,7 +28,8 @@ import { interviewOn } from "./interview/on-design.ts";
 import { taskActions } from "./interview/task-actions.ts";
 import { goTo, type OverDesign, renameRoute } from "./route.ts";
 import { saveAction } from "./save-action.ts";
-import { health, openAsNew, openDesign, storage } from "./services.ts";
+import { health, openAsNew, storage } from "./services.ts";
+import { openDesign } from "./sessions.ts";
 import { offerRoom } from "./together/offer-room.ts";
 import { useHistory } from "./use-history.ts";
 

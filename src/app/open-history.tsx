@@ -14,7 +14,8 @@ import { VersionsPane } from "#src/ui/versions/versions-pane.tsx";
 import { type EditorParts, editorParts } from "./editor-parts.tsx";
 import { LookedAtPane } from "./looked-at-pane.tsx";
 import { saveAction } from "./save-action.ts";
-import { followDesign, storage } from "./services.ts";
+import { storage } from "./services.ts";
+import { followDesign } from "./sessions.ts";
 
 export interface OpenHistory {
   readonly editor: OpenEditor;

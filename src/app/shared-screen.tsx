@@ -15,7 +15,8 @@ import { type EditorParts, editorParts, simulationPage } from "./editor-parts.ts
 import { Editor } from "./editor-screen.tsx";
 import { LookedAtPane } from "./looked-at-pane.tsx";
 import { goTo } from "./route.ts";
-import { followDesign, openAsNew } from "./services.ts";
+import { openAsNew } from "./services.ts";
+import { followDesign } from "./sessions.ts";
 
 const parts: EditorParts = {
   ...editorParts,

@@ -4,6 +4,7 @@ import { expect, test } from "./support/test.ts";
 /** What only later screens need, known by words that its chunk cannot do without. */
 const forLater = [
   { what: "the layout engine", words: "org.eclipse.elk" },
+  { what: "the open editor", words: "It is tidy already." },
   { what: "the chart", words: "u-over" },
   { what: "the canvas", words: "react-flow__" },
   { what: "the writer of reports", words: "Full at so many times the declared peak" },

@@ -11,7 +11,7 @@ import { supposeActions } from "#src/session/suppose-actions.ts";
 import { SessionMemory } from "#src/ui/session-memory.tsx";
 import { EditorContext } from "#src/ui/use-session.ts";
 import styles from "../application.module.css";
-import { followDesign } from "../services.ts";
+import { followDesign } from "../sessions.ts";
 import { ConsoleScreen } from "./console-screen.tsx";
 import { closeLog, interviewer, loadInterview, openLogAs } from "./interviews.ts";
 import { NotOpened } from "./not-opened.tsx";

@@ -16,7 +16,8 @@ import { foldSheet } from "#src/ui/pane-layout.ts";
 import { nameOf } from "#src/ui/people.ts";
 import { togetherStore } from "#src/ui/together.ts";
 import { goTo } from "../route.ts";
-import { addDesign, followDesign } from "../services.ts";
+import { addDesign } from "../services.ts";
+import { followDesign } from "../sessions.ts";
 import { tabMemory } from "./tab-memory.ts";
 
 /** Of a link, `TICKET/NAME`, or of the id of a room that this tab was invited to. Null where it is neither. */

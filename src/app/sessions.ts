@@ -1,0 +1,99 @@
+import { kindDirectory } from "#library/catalogue.ts";
+import { createLayoutEngine } from "#src/adapters/layout/layout-engine.ts";
+import { startLayoutWorker } from "#src/adapters/layout/start-layout-worker.ts";
+import { figuresChoice, rememberFiguresChoice } from "#src/adapters/storage/figures-choices.ts";
+import { createAnalysisEngine } from "#src/adapters/workers/analysis-engine.ts";
+import { createSimulationEngine } from "#src/adapters/workers/simulation-engine.ts";
+import { startAnalysisWorker } from "#src/adapters/workers/start-analysis-worker.ts";
+import { startSimulationWorker } from "#src/adapters/workers/start-simulation-worker.ts";
+import { createStudyEngine } from "#src/adapters/workers/study-engine.ts";
+import { type Result, succeed } from "#src/base/result.ts";
+import type { Design } from "#src/design/document.ts";
+import { createSession } from "#src/session/create-session.ts";
+import type { AnalysisEngine, StorageProblem } from "#src/session/ports.ts";
+import { clock, inHand, lock, type OpenDesign, openAsNew, storage } from "./services.ts";
+
+const studies = createStudyEngine(startAnalysisWorker);
+
+/** One processor is left for the screen. */
+const simulator = createSimulationEngine({
+  startWorker: startSimulationWorker,
+  mostWorkers: Math.max(1, navigator.hardwareConcurrency - 1),
+  clock,
+});
+
+const layout = createLayoutEngine(startLayoutWorker);
+
+export async function openDesign(id: string): Promise<Result<OpenDesign, StorageProblem>> {
+  await inHand.closing;
+  const kept = inHand.parked.get(id);
+  if (kept !== undefined) {
+    inHand.parked.delete(id);
+    inHand.session = kept.session;
+    return succeed(kept);
+  }
+  const waiting = inHand.unstored.get(id);
+  const loaded = waiting === undefined ? await storage.load(id) : null;
+  if (loaded !== null && !loaded.ok) return loaded;
+  const editing = loaded === null ? null : await storage.loadEditing(id);
+  const engine = createAnalysisEngine(startAnalysisWorker, clock);
+  const stored = loaded?.value ?? null;
+  const design = stored?.design ?? waiting;
+  if (design === undefined) throw new Error("A design that was loaded is missing");
+  const session = createSession({
+    designId: id,
+    design,
+    revision: stored?.summary.revision ?? 0,
+    savedAtMs: stored?.summary.savedAtMs ?? null,
+    editing: editing?.ok === true ? editing.value : null,
+    kinds: kindDirectory,
+    storage,
+    lock,
+    engine,
+    studies,
+    simulator,
+    layout,
+    clock,
+    openAsNew: (other) => void openAsNew(other),
+    figures: figuresChoice(id),
+  });
+  session.store.subscribe(({ designId, figures }, before) => {
+    if (figures !== before.figures || designId !== before.designId) rememberFiguresChoice(designId, figures);
+  });
+  inHand.session = session;
+  const opened: OpenDesign = {
+    session,
+    close() {
+      if (inHand.session === session) inHand.session = null;
+      inHand.closing = endSession(opened, engine);
+    },
+  };
+  return succeed(opened);
+}
+
+/** A session that shows what is kept elsewhere, with all its figures. */
+export function followDesign(designId: string, design: Design, follows: string): OpenDesign {
+  const engine = createAnalysisEngine(startAnalysisWorker, clock);
+  const surroundings = { kinds: kindDirectory, engine, studies, simulator, layout, clock };
+  const session = createSession({ ...surroundings, designId, design, revision: 0, follows });
+  return {
+    session,
+    close() {
+      void session.close();
+      engine.dispose();
+    },
+  };
+}
+
+async function endSession(opened: OpenDesign, engine: AnalysisEngine): Promise<void> {
+  const { session } = opened;
+  await session.flush();
+  const { designId, saveState } = session.store.getState();
+  if (saveState.state === "failed" || saveState.state === "unsaved") {
+    inHand.parked.set(designId, opened);
+    return;
+  }
+  await session.close();
+  inHand.unstored.delete(designId);
+  engine.dispose();
+}
