@@ -1,12 +1,12 @@
 /**
- * Kinds that usually come after a kind, the most frequent first: counted from the 530 arrows of the templates by
+ * Kinds that usually come after a kind, the most frequent first: counted from the 531 arrows of the templates by
  * `src/ui/next-table.test.ts`.
  */
 export const usualFollowers: Readonly<Record<string, string>> = {
   "api-gateway": "service load-balancer",
   "authentication-service": "relational-database",
   "auto-scaling-group": "relational-database cache monitoring read-replica",
-  cache: "key-value-store relational-database service",
+  cache: "key-value-store relational-database service shard-router",
   cdn: "object-storage reverse-proxy consistent-hash-ring load-balancer",
   "circuit-breaker": "cache payment-provider queue service",
   client: "service load-balancer cdn client-side-cache api-gateway dns",
