@@ -19,6 +19,8 @@ export interface ScenarioState {
   readonly trafficFactor?: number;
   /** Instances that a release takes from nodes that scale; other nodes have fewer in the changed design. */
   readonly awayFromScaled?: ReadonlyMap<string, number>;
+  /** Nodes that have lost all that they had cached. */
+  readonly emptied?: ReadonlySet<string>;
 }
 
 export const undisturbed = (design: Design): ScenarioState => ({
@@ -72,6 +74,7 @@ export function applyEffects(
   const cutEdges = new Set(state.cutEdges);
   let { trafficFactor = 1 } = state;
   const awayFromScaled = new Map(state.awayFromScaled);
+  const emptied = new Set(state.emptied);
   for (const [index, effect] of effects.entries()) {
     const path = pathOf(index);
     if (effect.type === "traffic") {
@@ -119,6 +122,7 @@ export function applyEffects(
       if (isWhollyDown(steady, instances)) down.add(target.id);
       else if (effect.type === "down")
         instancesLeft.set(target.id, (instancesLeft.get(target.id) ?? 1) * (1 - (effect.amount ?? 0) / instances));
+      if (effect.type === "cold") emptied.add(target.id);
       if (effect.type === "errors")
         errorRatio.set(target.id, Math.min(1, Math.max(0, effect.amount ?? effectAmounts.errors)));
     }
@@ -137,6 +141,7 @@ export function applyEffects(
     cutEdges,
     ...(trafficFactor !== 1 && { trafficFactor }),
     ...(awayFromScaled.size > 0 && { awayFromScaled }),
+    ...(emptied.size > 0 && { emptied }),
   });
 }
 

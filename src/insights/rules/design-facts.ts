@@ -99,6 +99,10 @@ class Part implements PartFacts {
     return this.node.serving !== null && whyFixed(this.node) === null;
   }
 
+  get isEmptied(): boolean {
+    return this.facts.analysis.compiled.state.emptied?.has(this.id) === true;
+  }
+
   get fixedInstances(): string | undefined {
     return this.node.kind.fixedInstances;
   }

@@ -19,8 +19,10 @@ export const cacheDown: FailureRule<CacheThatFails> = {
   supersedes: ["structure.single-point-of-failure"],
   *check({ part, settings, design }) {
     const cache = part.figures.cache;
-    if (cache === undefined || cache.hitRatio === 0 || cache.readsPerSecond === 0) return null;
+    if (cache === undefined || cache.readsPerSecond === 0) return null;
     const isNeeded = hasNoOtherWay(part);
+    // What never hits is a proxy and no cache. One that is empty for now is still the only way to the data.
+    if (cache.hitRatio === 0 && !(part.isEmptied && isNeeded)) return null;
     if (!isNeeded && !mayOverload(part, 1 / (1 - cache.hitRatio))) return null;
     const without = yield* solved({ effects: [{ type: "down", target: part.id }] });
     if (without === null) return null;
