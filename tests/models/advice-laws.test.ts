@@ -4,6 +4,7 @@ import { solvedStateOf } from "#src/api/results.ts";
 import { helpsToRepair, judged, type Tally, wrongAdvice } from "./advice-laws.ts";
 import { client, designOf, serves } from "./design-reports.ts";
 import { randomDesign } from "./random-designs.ts";
+import { refined } from "./random-refinements.ts";
 import { randomTiers } from "./random-tiers.ts";
 
 const isLong = process.env.PLIMSOLL_PROVE !== undefined;
@@ -37,6 +38,11 @@ it("tiers that wait for one another are not falsely met, and blame no innocent p
 
 it("such tiers are offered no harmful fix", () => {
   expect(tallyOf(randomTiers, 2, [1, 20], true).fixes).toBeGreaterThan(isLong ? 40 : 0);
+});
+
+it("the laws hold with calls that may fail, work by journey, trips, limited and shared processors and full queues", () => {
+  const { unanswered, fixes, culprits } = tallyOf(refined(randomDesign), 3, [4, 50], true);
+  expect(Math.min(unanswered, fixes, culprits)).toBeGreaterThan(isLong ? 15 : 0);
 });
 
 it("the repair of a part that is full because it waits does not count as a help", () => {

@@ -148,11 +148,17 @@ export function helpsToRepair({ design, report }: SolvedState, id: string): bool
   const serving = catalogue.get(node?.kind ?? "")?.serving(node?.settings ?? {});
   if (node === undefined || serving == null) return null;
   const times = 100;
-  const rateLimit = node.settings?.["rateLimitPerSecond"];
+  // Its other limits rise too, stated or not: one of them may be reached at the same load.
+  const limits = Object.entries(catalogue.get(node.kind)?.resolve(node.settings ?? {}) ?? {}).flatMap(
+    ([name, limit]) =>
+      /^(?:rateLimitPerSecond|messagesPerConnectionPerSecond)$/.test(name) && typeof limit === "number"
+        ? [[name, limit * times]]
+        : [],
+  );
   const settings = {
     ...node.settings,
     capacityPerSecond: serving.capacityPerSecond * times,
-    ...(typeof rateLimit === "number" && { rateLimitPerSecond: rateLimit * times }),
+    ...Object.fromEntries(limits),
     ...(serving.holdsWorkerWhileWaiting
       ? { concurrency: serving.concurrency * times }
       : { latencyMs: serving.latencyMs / times }),
