@@ -176,7 +176,12 @@ export interface Consequences {
     /** Until copies have taken over, or until the repair, and then until what has piled up is worked off. */
     readonly recoveryMs: number | null;
     /** The part that takes longest for that, and how long; `lastsMs` is null where retries keep it full for good. */
-    readonly aftermath: { readonly node: string; readonly lastsMs: number | null } | null;
+    readonly aftermath: {
+      readonly node: string;
+      readonly lastsMs: number | null;
+      /** Where it is no line of requests: an open circuit breaker before the part, or messages that wait for it. */
+      readonly by?: "breaker" | "messages";
+    } | null;
   }[];
 }
 

@@ -3,7 +3,7 @@ import type { Design } from "#src/design/document.ts";
 import { partName } from "#src/design/names.ts";
 import type { DataReport } from "#src/report/data-report.ts";
 import { gatherAlike, namesInWords } from "./alike.ts";
-import { limitTitles } from "./data-in-words.ts";
+import { limitTitles, usualAgainInWords } from "./data-in-words.ts";
 
 /** What holds of the data, the worst first: the answer without a full stop, and the rest in sentences. */
 export interface DataHeadline {
@@ -84,7 +84,10 @@ function missedFailover(design: Design, { stores }: DataReport): readonly string
   );
   return late.map(({ row, all }) => {
     const names = namesInWords(all.map(({ node }) => partName(design, node)));
-    return `${names} ${all.length === 1 ? "is" : "are"} away for ${formatDurationMs(row.oneLost.downMs)} when one copy is lost, longer than allowed`;
+    const then = usualAgainInWords(row.oneLost);
+    const are = all.length === 1 ? "is" : "are";
+    if (then !== "") return `When one copy is lost, ${names} ${are} ${then}, which misses the recovery time`;
+    return `${names} ${are} away for ${formatDurationMs(row.oneLost.downMs)} when one copy is lost, longer than allowed`;
   });
 }
 

@@ -101,3 +101,9 @@ export function staleSourceInWords(design: Design, source: ReadReport["sources"]
         : `may read a copy in ${name} that is up to ${within} old`;
   }
 }
+
+/** What follows the time for which a store is away; empty where that does not miss the target. */
+export function usualAgainInWords({ recoveryMs }: StoreReport["oneLost"]): string {
+  if (recoveryMs === undefined) return "";
+  return recoveryMs === null ? "not as usual again by itself" : `as usual after ${formatDurationMs(recoveryMs)}`;
+}

@@ -1,6 +1,7 @@
 import { type PreparedAnalysis, type ReportOptions, reportInSteps } from "#src/compile/analyse.ts";
 import type { Catalogue } from "#src/compile/resolved-design.ts";
 import type { AnalysisReport } from "#src/report/analysis-report.ts";
+import { withRisks } from "./findings/late-returns.ts";
 import { RiskSearch } from "./rules/risk-search.ts";
 
 /** The report at a load with its findings: what the command line prints. */
@@ -49,7 +50,7 @@ export function* growingInSteps(
   const report = yield* reportInSteps(analysis, load, options);
   const search = new RiskSearch(analysis, catalogue, report);
   return {
-    report: () => ({ ...report, risks: search.risks() }),
+    report: () => withRisks(report, search.risks()),
     step: () => search.step(),
     pending: () => search.pending,
   };

@@ -16,6 +16,8 @@ export interface StoreReport {
     readonly remedy: "others-answer" | "failover" | "restart";
     /** Confirmed writes that are gone. */
     readonly lostWrites: number | null;
+    /** Until all is as usual, where what has piled up meanwhile ends after the target; null where that never ends by itself. */
+    readonly recoveryMs?: number | null;
   };
   /** No copy is left, or all hold the same fault: backups. Null for what keeps no data of its own. */
   readonly allLost: LossReport | null;

@@ -8,6 +8,7 @@ import { readDesignFile } from "#src/design/file/read-design-file.ts";
 import { needsLayout } from "#src/design/queries.ts";
 import { placeMissing, placeQuickly } from "#src/design/quick-layout.ts";
 import { tidied } from "#src/design/tidy.ts";
+import { withRisks } from "#src/insights/findings/late-returns.ts";
 import { createAnalysisLink } from "./analysis-link.ts";
 import { createClipboard } from "./clipboard.ts";
 import { picturesOfSteps, readEditing, writeEditing } from "./editing-state.ts";
@@ -158,7 +159,7 @@ export function createSession(options: SessionOptions): Session {
         const { report, reportRevision } = getState();
         if (report === null || reportRevision !== answer.revision || report.load !== answer.load) return;
         const risks = sharing(report.risks, answer.risks);
-        setState({ report: { ...report, risks }, pendingRiskChecks: answer.pending });
+        setState({ report: withRisks(report, risks), pendingRiskChecks: answer.pending });
         return;
       }
       case "problem":

@@ -10,6 +10,7 @@ import { structuralRules } from "../structure/structural-rules.ts";
 import { ChangedDesigns } from "./changed-designs.ts";
 import { designFacts } from "./design-facts.ts";
 import { riskOf } from "./risk-of.ts";
+import type { StructuralFinding, StructuralRule, StructuralSearch } from "./structural-rule.ts";
 import { unstatedRisk } from "./unstated-risk.ts";
 
 /** A rule that waits for the answer about a changed design. */
@@ -39,6 +40,7 @@ export class RiskSearch {
   private readonly found: Risk[] = [];
   private readonly unstated: (Unstated & { readonly rule: KindRule; readonly part: PartFacts })[] = [];
   private readonly waiting: Waiting[] = [];
+  private readonly searching: { readonly rule: StructuralRule; readonly search: StructuralSearch }[] = [];
   private readonly design: ReturnType<typeof designFacts>;
   /** By id of a rule: those that it makes needless in the same place. */
   private readonly supersedes = new Map<string, readonly string[]>();
@@ -60,9 +62,9 @@ export class RiskSearch {
     const nameOf = (id: string): string => nodes.get(id)?.name ?? id;
     for (const rule of structuralRules) {
       this.supersedes.set(rule.id, rule.supersedes ?? []);
-      for (const finding of rule.check({ design: this.design, analysis, report, nameOf })) {
-        this.found.push(riskOf(rule, finding, this.design, null));
-      }
+      const outcome = rule.check({ design: this.design, analysis, catalogue, report, nameOf });
+      if ("next" in outcome) this.searching.push({ rule, search: outcome });
+      else this.takeOfWhole(rule, outcome);
     }
     const { down } = analysis.compiled.state;
     for (const part of this.design.parts) {
@@ -74,14 +76,15 @@ export class RiskSearch {
 
   /** Rules that still wait for a solution. */
   get pending(): number {
-    return this.waiting.length;
+    return this.waiting.length + this.searching.length;
   }
 
   /** One solution more; true when nothing is pending. */
   step(): boolean {
     const next = this.waiting.shift();
     if (next !== undefined) this.proceed(next);
-    return this.waiting.length === 0;
+    else this.searchOn();
+    return this.pending === 0;
   }
 
   /** What is known by now, the gravest first, then in the order of the design. */
@@ -121,6 +124,18 @@ export class RiskSearch {
     waiting.next = search.next(answer);
     if (waiting.next.done === true) this.take(rule, part, waiting.next.value);
     else this.waiting.push(waiting);
+  }
+
+  private searchOn(): void {
+    const [first] = this.searching;
+    const next = first?.search.next();
+    if (first === undefined || next?.done !== true) return;
+    this.searching.shift();
+    this.takeOfWhole(first.rule, next.value);
+  }
+
+  private takeOfWhole(rule: StructuralRule, findings: readonly StructuralFinding[]): void {
+    for (const finding of findings) this.found.push(riskOf(rule, finding, this.design, null));
   }
 
   private take(rule: KindRule, part: PartFacts, verdict: Verdict): void {

@@ -32,6 +32,7 @@ test("only what a number proves at this load is marked on the drawing", () => {
       // A target that is missed.
       "external.cost-overrun",
       "storage.region-outage",
+      "structure.late-return",
       "structure.missing-heartbeat",
       "structure.recovery-target",
       "target.availability-missed",

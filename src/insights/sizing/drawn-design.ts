@@ -2,6 +2,7 @@ import { busiestRatePerSecond } from "#src/compile/declared-peaks.ts";
 import { type Catalogue, resolveNodes } from "#src/compile/resolved-design.ts";
 import type { Design } from "#src/design/document.ts";
 import type { AnalysisReport } from "#src/report/analysis-report.ts";
+import { lateReturns } from "../findings/late-returns.ts";
 import { applicationServers } from "../structure/application-servers.ts";
 
 /** A pool of connections in front of a store. */
@@ -36,6 +37,8 @@ export interface DrawnDesign {
   readonly downtimeMinutesPerYear: number | null;
   /** Mean time until a failure is over. */
   readonly meanOutageMinutes: number | null;
+  /** The longest until all is as usual after a loss, where that is too late: infinite where it never is by itself. */
+  readonly latestReturnMs: number | null;
   readonly monthlyCost: number | null;
   readonly prices: Design["prices"];
 }
@@ -88,6 +91,7 @@ export function drawnDesign(design: Design, catalogue: Catalogue, report: Analys
     downtimeMinutesPerYear:
       report === null || report.journeys.length === 0 ? null : report.outages.downtimeMinutesPerYear,
     meanOutageMinutes: report === null || report.journeys.length === 0 ? null : report.outages.meanOutageMinutes,
+    latestReturnMs: latestOf([...lateReturns(report?.risks ?? []).values()]),
     monthlyCost: report?.cost.monthlyTotal ?? null,
     prices: design.prices,
   };
@@ -99,4 +103,8 @@ function sum(values: readonly number[]): number {
 
 function bytesOf(value: unknown): number {
   return typeof value === "number" ? value : 0;
+}
+
+function latestOf(times: readonly (number | null)[]): number | null {
+  return times.length === 0 ? null : Math.max(...times.map((ms) => ms ?? Number.POSITIVE_INFINITY));
 }

@@ -74,15 +74,21 @@ function budgetRow(monthlyBudget: number, drawn: DrawnDesign | null): StatedRow 
 function backWithinRow(objectiveMs: number, drawn: DrawnDesign | null): StatedRow {
   const objective = required("recoveryTimeObjectiveMs", objectiveMs);
   const mean = drawn?.meanOutageMinutes ?? null;
+  const latest = atMost(drawn?.latestReturnMs, objectiveMs, (ms) =>
+    Number.isFinite(ms) ? `${formatDurationMs(ms)} until all is as usual` : "not by itself",
+  );
   return {
     id: "back-within",
     title: "Back after a failure, at most (RTO)",
     value: objectiveMs,
     unit: "ms",
-    formula: "as stated; the drawing has the mean length of its outages",
+    formula:
+      "as stated; the drawing has the mean length of its outages, or the latest return to normal where that is too late",
     substituted: objective.text,
     inputs: objective.inputs,
-    drawn: atMost(mean === null ? null : mean * minuteMs, objectiveMs, (ms) => `${formatDurationMs(ms)} in the mean`),
+    drawn:
+      latest ??
+      atMost(mean === null ? null : mean * minuteMs, objectiveMs, (ms) => `${formatDurationMs(ms)} in the mean`),
   };
 }
 

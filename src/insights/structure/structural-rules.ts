@@ -6,6 +6,7 @@ import { consistencyRules } from "./consistency-rules.ts";
 import { edgeRules } from "./edge-rules.ts";
 import { effortRules } from "./effort-rules.ts";
 import { groupRules } from "./group-rules.ts";
+import { lateReturn } from "./late-return-rule.ts";
 import { loadRules } from "./load-rules.ts";
 import { longTimeout } from "./long-timeout-rule.ts";
 import { networkRules } from "./network-rules.ts";
@@ -50,4 +51,5 @@ export const structuralRules: readonly StructuralRule[] = [
   survivorsOverloaded,
   longTimeout,
   passingData,
+  lateReturn,
 ];

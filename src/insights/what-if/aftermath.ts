@@ -8,6 +8,8 @@ import { callsOver } from "#src/compile/results/report-edges.ts";
 import { stationOf } from "#src/compile/results/solved-design.ts";
 import type { Before } from "./before.ts";
 import type { Aftermath } from "./consequence.ts";
+import { backlogsAfter } from "./losses-over-time.ts";
+import { openBreakers } from "./open-breakers.ts";
 import type { SettledCascade } from "./settle-cascade.ts";
 
 interface Flows {
@@ -21,13 +23,38 @@ interface Flows {
 const flowsKnown = new WeakMap<Before, Flows>();
 
 /**
- * What keeps requests from being answered as usual after a state that has lasted `forMs`: those that have piled up at parts that were
- * full, and those that still try to get through. The part that takes longest for them; null where nothing has piled up.
+ * What keeps a design from working as usual after a state that has lasted `forMs`: lines of requests, circuit breakers that are still
+ * open, and messages that wait. The one that lasts longest; null where all is as usual at once.
  */
 export function aftermathOf(before: Before, during: SettledCascade, forMs: number): Aftermath | null {
+  const open = openBreakers(before, during, forMs);
+  const { edges } = during.compiled.resolved;
+  const messages = backlogsAfter(before, during, forMs).flatMap(({ node, drainMs }): readonly Aftermath[] => {
+    if (drainMs === null) return [];
+    // Behind an open breaker its outage goes on, and more of them come to wait.
+    const cutOffMs = Math.max(
+      0,
+      ...open
+        .filter(({ edge }) => [edge, ...edgesBefore(edges, edge.source)].some(({ source }) => source.node.id === node))
+        .map(({ openMs }) => openMs),
+    );
+    const longer = cutOffMs === 0 ? [] : backlogsAfter(before, during, forMs + cutOffMs);
+    return [
+      { node, by: "messages", lastsMs: cutOffMs + (longer.find((one) => one.node === node)?.drainMs ?? drainMs) },
+    ];
+  });
+  return longestOf([
+    ...linesAfter(before, during, forMs),
+    ...open.map(({ edge, openMs }): Aftermath => ({ node: edge.target.node.id, by: "breaker", lastsMs: openMs })),
+    ...messages,
+  ]);
+}
+
+/** Requests that have piled up at parts that were full, and those that still try to get through. */
+function linesAfter(before: Before, during: SettledCascade, forMs: number): readonly Aftermath[] {
   const { compiled, prepared, fixed } = before.analysis;
   const piled = piledUp(before, during, forMs);
-  if (piled.length === 0) return null;
+  if (piled.length === 0) return [];
   const { conditions, retried } = flowsOf(before);
   const journeys = piled.map(({ routine, count }) => ({
     routine,
@@ -39,7 +66,7 @@ export function aftermathOf(before: Before, during: SettledCascade, forMs: numbe
   const utilizationOf = (node: number): number => before.load / (fixed.breakingLoad[node] ?? Number.POSITIVE_INFINITY);
   const first = new Set(piled.map(({ node }) => node));
   const ofFirst = Math.max(...[...first].map(utilizationOf));
-  const found = compiled.resolved.nodes.flatMap((node): readonly Aftermath[] => {
+  return compiled.resolved.nodes.flatMap((node): readonly Aftermath[] => {
     const station = compiled.stationOfNode[node.index] ?? -1;
     const usual = prepared.unclipped.arrivals[station] ?? 0;
     const utilization = utilizationOf(node.index);
@@ -58,7 +85,6 @@ export function aftermathOf(before: Before, during: SettledCascade, forMs: numbe
     });
     return [{ node: node.node.id, lastsMs }];
   });
-  return longestOf(found);
 }
 
 function longestOf(found: readonly Aftermath[]): Aftermath | null {

@@ -1,7 +1,7 @@
 import { aftermathOf } from "./aftermath.ts";
 import { stateUnder } from "./analysis-under.ts";
 import type { Before } from "./before.ts";
-import type { Consequence, Interruption, JourneyConsequence } from "./consequence.ts";
+import type { BacklogConsequence, Consequence, Interruption, JourneyConsequence } from "./consequence.ts";
 import { journeysAfter, slowestOf, worseOff } from "./journeys-after.ts";
 import { fallbacksAfter, goneWithout, loadsAfter, moreLoaded } from "./loads-after.ts";
 import type { Loss } from "./loss.ts";
@@ -12,6 +12,8 @@ import { takeoverOf } from "./takeover.ts";
 /** An aftermath that is shorter, or a smaller part of the outage, is told only where the objective is missed by it. */
 const leastAftermathMs = 1000;
 const noticeablePart = 0.05;
+
+const isWorkedOff = ({ drainMs }: BacklogConsequence): boolean => drainMs !== null;
 
 /** A loss that changes nothing. */
 export function unnoticed(loss: Loss): Consequence {
@@ -58,22 +60,28 @@ export function assessLoss(before: Before, loss: Loss): Consequence | null {
   const journeys = lasting === atFirst ? firstJourneys : lasting === null ? [] : journeysAfter(before, lasting);
   const interruption = takeover === null ? null : interruptionOf(firstJourneys, journeys, takeover.afterMs);
   const whileLasting = lasting === null ? unnoticed(loss) : { ...unnoticed(loss), ...loadsOf(before, lasting, loss) };
-  const isFelt = lasting !== null && loss.repairMs !== null && worseOff(journeys).length > 0;
-  const ofTakeover = interruption === null ? null : aftermathOf(before, atFirst, interruption.lastsMs);
+  const isPutOff = whileLasting.backlogs.some(isWorkedOff);
+  const isFelt = lasting !== null && loss.repairMs !== null && (isPutOff || worseOff(journeys).length > 0);
+  const ofTakeover = takeover === null ? null : aftermathOf(before, atFirst, takeover.afterMs);
   const ofRepair = isFelt ? aftermathOf(before, lasting, loss.repairMs) : null;
   // One without an end, else that of the outage which the recovery time is counted from.
-  const isRepairAwaited = interruption === null || journeys.some(({ verdict }) => verdict === "lost");
+  const isRepairAwaited =
+    (interruption === null && ofTakeover === null) || isPutOff || journeys.some(({ verdict }) => verdict === "lost");
   const aftermath =
     [ofTakeover, ofRepair].find((one) => one?.lastsMs === null) ?? (isRepairAwaited ? ofRepair : ofTakeover);
-  return judged(before, {
-    ...whileLasting,
-    failedPerSecond: failedOf(worseOff(journeys)),
-    journeys: worseOff(journeys),
-    interruption,
-    slowest: slowestOf(journeys),
-    dataLosses,
-    aftermath,
-  });
+  return judged(
+    before,
+    {
+      ...whileLasting,
+      failedPerSecond: failedOf(worseOff(journeys)),
+      journeys: worseOff(journeys),
+      interruption,
+      slowest: slowestOf(journeys),
+      dataLosses,
+      aftermath,
+    },
+    isRepairAwaited ? loss.repairMs : (takeover?.afterMs ?? null),
+  );
 }
 
 function loadsOf(
@@ -90,7 +98,7 @@ function loadsOf(
     fallbacks: fallbacksAfter(before, after),
     goneWithout: goneWithout(before, after),
     fullestNext: next === undefined ? null : { node: next.node, utilization: next.utilization },
-    backlogs: backlogsAfter(before, after, loss),
+    backlogs: backlogsAfter(before, after, loss.repairMs),
   };
 }
 
@@ -111,7 +119,8 @@ function interruptionOf(
   return worse.length === 0 ? null : { lastsMs, failedPerSecond: failedOf(worse), journeys: worse };
 }
 
-function judged(before: Before, found: Consequence): Consequence {
+/** @param awaitedMs until the repair or the takeover that the aftermath follows */
+function judged(before: Before, found: Consequence, awaitedMs: number | null): Consequence {
   const { loss, journeys, interruption, fallbacks, backlogs, dataLosses } = found;
   const objectiveMs = before.analysis.compiled.resolved.design.requirements.recoveryTimeObjectiveMs;
   const isLost = journeys.some(({ verdict }) => verdict === "lost");
@@ -126,7 +135,8 @@ function judged(before: Before, found: Consequence): Consequence {
   const isStuck = found.aftermath?.lastsMs === null;
   const verdict = isLost || isStuck ? "lost" : isWorse ? "degraded" : "fine";
   if (isStuck) return { ...found, verdict, meetsRecoveryTime: objectiveMs === undefined ? null : false };
-  const outageMs = isLost ? loss.repairMs : isInterrupted ? interruption.lastsMs : null;
+  const isPutOff = backlogs.some(isWorkedOff) || found.aftermath?.by === "messages";
+  const outageMs = isLost || isPutOff ? awaitedMs : isInterrupted ? interruption.lastsMs : null;
   const meets = (ms: number | null) => (ms === null || objectiveMs === undefined ? null : ms <= objectiveMs);
   const afterMs = found.aftermath?.lastsMs ?? 0;
   const counts =

@@ -38,7 +38,7 @@ export interface Consequence {
   /** What goes on when the copy has taken over or the repair is done; null where all is as usual at once. */
   readonly aftermath: Aftermath | null;
   /**
-   * How long a journey is not answered as usual: until copies have taken over, or until the repair, and through the aftermath. Null where
+   * How long a journey is not answered, or its messages are not handled, as usual: until copies have taken over, or until the repair, and through the aftermath. Null where
    * all can be answered, no time is known, or the aftermath has no end.
    */
   readonly recoveryMs: number | null;
@@ -47,8 +47,10 @@ export interface Consequence {
 }
 
 export interface Aftermath {
-  /** The part that takes longest for the requests that have piled up. */
+  /** The part that takes longest for the requests that have piled up, or the one that `by` speaks of. */
   readonly node: string;
+  /** Where it is no line of requests: a circuit breaker before the part is still open, or it has messages to work off. */
+  readonly by?: "breaker" | "messages";
   /** Null where retries keep it full until somebody takes load away. */
   readonly lastsMs: number | null;
 }

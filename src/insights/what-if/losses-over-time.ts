@@ -18,7 +18,7 @@ const noticeablePerSecond = 1e-6;
 export function backlogsAfter(
   before: Before,
   { compiled, solution }: SettledCascade,
-  { repairMs }: Loss,
+  repairMs: number | null,
 ): readonly BacklogConsequence[] {
   const fromBrokers = compiled.resolved.edges.filter(
     ({ source, condition }) => source.kind.role === "broker" && condition !== "fallback",

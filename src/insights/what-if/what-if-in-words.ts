@@ -186,18 +186,22 @@ function journeyInWords(design: Design, journey: JourneyConsequence): string {
   return and([...failing, ...slow]);
 }
 
-export function backlogsInWords(design: Design, { backlogs, loss }: Consequence): readonly string[] {
+export function backlogsInWords(design: Design, { backlogs, loss, aftermath }: Consequence): readonly string[] {
   return backlogs.map(({ node, growthPerSecond, messages, drainMs, lostMessages, senders }) => {
     const name = partName(design, node);
     if (messages === null) return `Messages for ${name} wait, ${formatRate(growthPerSecond)} more of them.`;
+    // The aftermath tells that time, with what it waits for.
+    const isTold = aftermath?.by === "messages" && aftermath.node === node;
     const drained =
       drainMs === null
-        ? "never worked off without more consumers"
-        : `worked off ${formatDurationMs(drainMs)} after that`;
+        ? ", never worked off without more consumers"
+        : isTold
+          ? ""
+          : `, worked off ${formatDurationMs(drainMs)} after that`;
     const fate =
       senders === undefined ? " and are lost" : `, and their senders ${senders === "wait" ? "hang" : "fail"}`;
     const gone = lostMessages === 0 ? "" : `; ${formatCount(lostMessages)} more do not fit${fate}`;
-    return `${formatCount(messages)} messages wait for ${name} after ${formatDurationMs(loss.repairMs)}, ${drained}${gone}.`;
+    return `${formatCount(messages)} messages wait for ${name} after ${formatDurationMs(loss.repairMs)}${drained}${gone}.`;
   });
 }
 
@@ -231,7 +235,11 @@ export function aftermathInWords(design: Design, consequence: Consequence): read
       "Take load away until its line is empty; a circuit breaker or a retry budget would prevent it.",
     ];
   }
-  const piled = `Then ${name} takes ${formatDurationMs(aftermath.lastsMs)} for the requests that have piled up`;
+  const lasts = formatDurationMs(aftermath.lastsMs);
+  const piled =
+    aftermath.by === "breaker"
+      ? `Then the circuit breaker before ${name} refuses calls for up to ${lasts} more`
+      : `Then ${name} takes ${lasts} for the ${aftermath.by ?? "requests"} that have piled up`;
   return recoveryMs === null
     ? [`${piled}.`]
     : [`${piled}: all is as usual after ${formatDurationMs(recoveryMs)}${againstObjective(design, consequence)}.`];

@@ -4,7 +4,7 @@ import { shortDuration } from "#src/base/glance.ts";
 import type { Design } from "#src/design/document.ts";
 import { partName } from "#src/design/names.ts";
 import { type AlikeGroup, gatherAlike } from "#src/insights/alike.ts";
-import { partitionInWords, splitBrainInWords } from "#src/insights/data-in-words.ts";
+import { partitionInWords, splitBrainInWords, usualAgainInWords } from "#src/insights/data-in-words.ts";
 import { storeFigures } from "#src/insights/figures/store-figures.ts";
 import type { StoreReport } from "#src/report/kept-data-report.ts";
 import { figureCells } from "#src/ui/figure-cells.tsx";
@@ -64,9 +64,11 @@ export function StoreFailureTable({
       align: "end",
       cell: ({ row }) => {
         const { downMs, lostWrites, meetsTime, meetsLoss } = row.oneLost;
+        const then = usualAgainInWords(row.oneLost);
         return (
           <span className={styles["pair"]}>
-            {cell(row, "oneLost.downMs", againstTarget(awayText(downMs), meetsTime))}
+            {cell(row, "oneLost.downMs", againstTarget(awayText(downMs), then === "" ? meetsTime : null))}
+            {then === "" ? null : againstTarget(then, meetsTime)}
             {cell(row, "oneLost.lostWrites", againstTarget(writesText(lostWrites), meetsLoss))}
           </span>
         );

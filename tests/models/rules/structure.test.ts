@@ -2,6 +2,7 @@ import { describe, expect, it } from "vitest";
 import { rulesOfAnyPart } from "#src/insights/structure/any-part-rules.ts";
 import { structuralRules } from "#src/insights/structure/structural-rules.ts";
 import { serves } from "../design-reports.ts";
+import { behindQueue } from "./late-return-designs.ts";
 import { loadProofs } from "./load-proofs.ts";
 import { proveRule, type RuleProof } from "./prove-rules.ts";
 import { refusalProofs } from "./refusal-proofs.ts";
@@ -219,6 +220,12 @@ const proofs: Readonly<Record<string, RuleProof>> = {
     fires: asked([["raft", "consensus-store", { members: 4 }]]),
     evidence: { members: 4, majority: 3, failuresTolerated: 1 },
     silent: asked([["raft", "consensus-store", { members: 5 }]]),
+  },
+  // 30 s of 80 messages a second are worked off at 20 a second; of 40 a second at 60, in 20 s.
+  "structure.late-return": {
+    fires: behindQueue(80),
+    evidence: { outageMs: 30_000, aftermathMs: 120_000, recoveryMs: 150_000 },
+    silent: behindQueue(40),
   },
   "structure.missing-heartbeat": {
     fires: asked([["raft", "consensus-store", { failureDetectionMs: 4000, promotionMs: 2000 }]], {

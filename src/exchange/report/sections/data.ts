@@ -11,6 +11,7 @@ import {
   partitionInWords,
   staleSourceInWords,
   strategyTitles,
+  usualAgainInWords,
 } from "#src/insights/data-in-words.ts";
 import { figureTable } from "#src/insights/figures/figure-table.ts";
 import { growthFigures, limitFigures } from "#src/insights/figures/growth-figures.ts";
@@ -92,7 +93,9 @@ function losses(design: Design, stores: readonly StoreReport[]): Blocks {
         oneLost.lostWrites === null ? "writes without bound" : `${formatCount(Math.ceil(oneLost.lostWrites))} writes`;
       return [
         names(design, all),
-        `away ${formatDurationMs(oneLost.downMs)}, ${lost} lost`,
+        [`away ${formatDurationMs(oneLost.downMs)}`, usualAgainInWords(oneLost), `${lost} lost`]
+          .filter(Boolean)
+          .join(", "),
         allLost === null
           ? "–"
           : `away ${formatDurationMs(allLost.downMs)}, ${allLost.lossMs === null ? "no backup stated" : `the last ${formatDurationMs(allLost.lossMs)} lost`}`,

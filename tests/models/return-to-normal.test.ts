@@ -1,0 +1,119 @@
+import { describe, expect, it } from "vitest";
+import { catalogue } from "#library/catalogue.ts";
+import { SimulationRun } from "#src/analysis/simulation/results/run.ts";
+import { dataHeadline } from "#src/insights/data-headline.ts";
+import { lossFacts } from "#src/insights/drill/loss-facts.ts";
+import { recover } from "#src/insights/drill/recover.ts";
+import { planDesignRun, reportDesignRun } from "#src/insights/simulation/simulate-design.ts";
+import type { Consequence } from "#src/insights/what-if/consequence.ts";
+import { whatIf } from "#src/insights/what-if/what-if.ts";
+import { consequenceInWords } from "#src/insights/what-if/what-if-in-words.ts";
+import { type DesignText, designOf, present, reportOf } from "./design-reports.ts";
+import { behindBreaker, behindQueue } from "./rules/late-return-designs.ts";
+
+const BEGIN_MS = 15_000;
+
+function lossOf(text: DesignText, scope: string, target: string): Consequence {
+  const [found] = whatIf(reportOf(text).analysis, catalogue, {
+    load: 1,
+    among: (loss) => loss.scope === scope && loss.target === target,
+  }).consequences;
+  if (found === undefined) throw new Error("The loss is not judged");
+  return found;
+}
+
+const withOutage = (text: DesignText, target: string, forMs: number): DesignText => ({
+  ...text,
+  scenarios: [{ id: "outage", name: "Outage", effects: [{ type: "down", target, atMs: BEGIN_MS, forMs }] }],
+});
+
+/** From the begin of the outage until the first second after it in which the store has work again. */
+function simulatedMs(text: DesignText, outageMs: number, seconds: number): number {
+  const run = planDesignRun(designOf(text), catalogue, {
+    load: 1,
+    seed: 1,
+    seconds,
+    warmUpSeconds: 0,
+    scenario: "outage",
+  });
+  if (!run.ok) throw new Error(JSON.stringify(run.problem));
+  const simulation = new SimulationRun(run.value.plan, 1);
+  while (!simulation.advance(1e6));
+  const { series } = reportDesignRun(run.value, simulation.result, null, true).report;
+  const calm = series.find(
+    ({ second, nodes }) =>
+      second > (BEGIN_MS + outageMs) / 1000 && nodes.some(({ id, utilization }) => id === "stock" && utilization > 0),
+  );
+  return 1000 * present(calm?.second ?? null) - BEGIN_MS;
+}
+
+describe("a circuit breaker", () => {
+  it("refuses for as long as is told at most, and nearly so long where its last probe just failed", () => {
+    const spareMs = [22, 26, 30, 34, 38].map((seconds) => {
+      const text = withOutage(behindBreaker(20_000), "stock", 1000 * seconds);
+      const { recoveryMs, aftermath } = lossOf(text, "scenario", "outage");
+      expect(aftermath).toEqual({ node: "stock", by: "breaker", lastsMs: 20_000 });
+      return present(recoveryMs) - simulatedMs(text, 1000 * seconds, 80);
+    });
+    // The simulation is read once a second, and the outages are 4 s apart.
+    expect(Math.min(...spareMs)).toBeGreaterThanOrEqual(-1000);
+    expect(Math.min(...spareMs)).toBeLessThanOrEqual(4000);
+  });
+
+  it("does not count where too few calls fail to open it", () => {
+    const rare = { ...behindBreaker(45_000), ratePerSecond: 0.1 };
+    expect(lossOf(rare, "instance", "stock")).toMatchObject({ aftermath: null, recoveryMs: 30_000 });
+  });
+});
+
+describe("messages that have piled up", () => {
+  it("take λT / (μ − λ) to work off: 30 s of 60 a second, at 40 a second", () => {
+    const text = withOutage(behindQueue(60), "worker", 30_000);
+    const { recoveryMs, meetsRecoveryTime } = lossOf(text, "scenario", "outage");
+    expect(recoveryMs).toBeCloseTo(30_000 + 45_000, 3);
+    expect(meetsRecoveryTime).toBe(false);
+  });
+
+  it("grow on while a breaker keeps their worker from its store", () => {
+    const { recoveryMs } = lossOf(behindQueue(80, { circuitBreaker: { openMs: 10_000 } }), "instance", "stock");
+    expect(recoveryMs).toBeCloseTo(40_000 + (40_000 * 80) / 20, 3);
+  });
+});
+
+describe.each([
+  ["a breaker", behindBreaker(45_000), 75_000, /as usual after 1\.25\smin/],
+  ["a queue", behindQueue(80), 150_000, /as usual after 2\.5\smin/],
+])("a takeover of 30 s behind %s", (_, text, expectedMs, words) => {
+  const consequence = lossOf(text, "instance", "stock");
+  const { report } = reportOf(text);
+  const design = designOf(text);
+
+  it("is one figure in the what-if, the finding and the row of the store", () => {
+    const finding = report.risks.find(({ rule }) => rule === "structure.late-return");
+    const row = report.data.stores.find(({ node }) => node === "stock")?.oneLost;
+    expect(consequence.recoveryMs).toBeCloseTo(expectedMs, 3);
+    expect([finding?.evidence["recoveryMs"], row?.recoveryMs]).toEqual([
+      consequence.recoveryMs,
+      consequence.recoveryMs,
+    ]);
+    expect([consequence.meetsRecoveryTime, row?.meetsTime]).toEqual([false, false]);
+  });
+
+  it("and is said alike by all of them, and by the drill", () => {
+    const facts = lossFacts({ design, catalogue, report }, consequence);
+    const { answer, more } = dataHeadline(design, report.data);
+    for (const said of [
+      consequenceInWords(design, consequence).join(" "),
+      facts === null ? "" : recover(facts),
+      report.risks.find(({ rule }) => rule === "structure.late-return")?.impact,
+      [answer, ...more].join(" "),
+    ])
+      expect(said).toMatch(words);
+  });
+});
+
+it("a takeover that is too slow by itself is told once, with all that follows it", () => {
+  const { risks } = reportOf(behindBreaker(10_000, 20_000)).report;
+  const late = risks.filter(({ evidence }) => "recoveryTimeObjectiveMs" in evidence);
+  expect(late.map(({ rule, evidence }) => [rule, evidence["recoveryMs"]])).toEqual([["structure.late-return", 40_000]]);
+});
