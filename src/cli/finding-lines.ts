@@ -1,18 +1,27 @@
 import type { Design } from "#src/design/document.ts";
 import { partName } from "#src/design/names.ts";
 import { openRisks } from "#src/insights/findings/open-risks.ts";
-import { type Fact, factsOf, mostTold, toldFindings } from "#src/insights/findings/told-findings.ts";
+import {
+  type Fact,
+  factsOf,
+  firstFindings,
+  type Standing,
+  toldFindings,
+  waitingTitle,
+} from "#src/insights/findings/told-findings.ts";
 import { unstatedRule } from "#src/insights/rules/unstated-risk.ts";
 import type { Risk } from "#src/report/analysis-report.ts";
 
 /** The findings as `analyze` prints them: the first facts, or all with every place of each. */
 export function findingLines(design: Design, risks: readonly Risk[], tellsAll: boolean): readonly string[] {
   if (tellsAll) return sections(factsOf(risks).map((fact) => ({ ...fact, lines: inFull(design, fact) })));
-  const { proven, waiting, aboutFile } = toldFindings(risks);
-  const told = [...proven, ...waiting].slice(0, mostTold);
+  const { aboutFile } = toldFindings(risks);
+  const told = firstFindings(risks);
   const more = openRisks(risks).length - told.length - aboutFile.length;
   return [
-    ...sections(told.map((first) => ({ first, lines: [lineOf(first)] }))),
+    ...sections(
+      told.map((first) => ({ standing: first.waitsForReview ? "waiting" : "proven", lines: [lineOf(first)] })),
+    ),
     ...(aboutFile.length === 0 ? [] : ["", `As far as the file says: ${aboutFile.map(inShort).join(" ")}`]),
     ...(more === 0 ? [] : [`${more} more: --all prints every finding.`]),
   ];
@@ -24,12 +33,21 @@ const inShort = ({ rule, title, impact }: Risk): string =>
 
 const lineOf = ({ severity, title, impact }: Risk): string => `${severity}: ${title}. ${impact}`;
 
-function sections(facts: readonly { readonly first: Risk; readonly lines: readonly string[] }[]): readonly string[] {
-  return facts.flatMap(({ first: { waitsForReview }, lines }, place) =>
-    waitsForReview === facts[place - 1]?.first.waitsForReview
-      ? lines
-      : ["", ...(waitsForReview ? ["For a review"] : []), ...lines],
-  );
+const headings: Readonly<Record<Standing, readonly string[]>> = {
+  proven: [],
+  waiting: [waitingTitle],
+  slight: ["For a review"],
+  aboutFile: ["For a review"],
+};
+
+function sections(
+  facts: readonly { readonly standing: Standing; readonly lines: readonly string[] }[],
+): readonly string[] {
+  return facts.flatMap(({ standing, lines }, place) => {
+    const before = facts[place - 1];
+    const goesOn = before !== undefined && headings[before.standing][0] === headings[standing][0];
+    return goesOn ? lines : ["", ...headings[standing], ...lines];
+  });
 }
 
 /** Of parts that merely stand alone as well there is no more to say than their names. */

@@ -130,7 +130,7 @@ test("before there is a rate one field asks for it, and what is written there is
   await expect(placeTab(page, "Summary")).toHaveAttribute("aria-selected", "true");
 });
 
-test("findings that no number proves wait below the others, folded", async ({ page }) => {
+test("findings that are slight or about the file wait below the others, folded", async ({ page }) => {
   await openTemplate(page);
   const failures = await openPlace(page, "Failures");
   const review = failures.getByRole("group").filter({ hasText: "For a review" });
@@ -142,6 +142,7 @@ test("findings that no number proves wait below the others, folded", async ({ pa
   // The lost and the emptied cache are two findings in one line.
   await expect(failures.getByText(/Also: An emptied Link cache overloads/)).toBeVisible();
   const proven = Number(await placeTab(page, "Failures").getByText(/^\d+$/).innerText());
-  const all = proven + 1 + (await waiting.count());
+  const possible = await failures.getByRole("region", { name: "What could go wrong" }).getByRole("listitem").count();
+  const all = proven + 1 + possible + (await waiting.count());
   await expect(await openPage(page, "Findings")).toContainText(`${all} findings from`);
 });

@@ -12,6 +12,7 @@ import { findingStory, type JudgedState, storyInWords, type ToldChange } from ".
 function judged(
   settings: Readonly<Record<string, object>> = {},
   supposed: readonly ScenarioEffect[] = [],
+  links = ["client api", "api cache", "api db"],
 ): JudgedState {
   const kinds = { client: "client", api: "service", cache: "cache", db: "relational-database" };
   const usual: Readonly<Record<string, object>> = { db: { capacityPerSecond: 100 } };
@@ -27,7 +28,7 @@ function judged(
       })),
     ),
     edges: each((s) =>
-      ["client api", "api cache", "api db"].map((ends) => {
+      links.map((ends) => {
         const [source, target] = ends.split(" ").map((id) => id + s);
         return { id: `${source}-${target}`, source, target };
       }),
@@ -85,4 +86,21 @@ test.each([
 test("without a change nothing comes or goes", () => {
   const story = findingStory(calm, judged(), catalogue);
   expect(story && storyInWords(story)).toMatch(/^No finding came or went; \d+ stay\.$/);
+});
+
+test("a cache that is the only way to the data is so when it is empty too", () => {
+  const through = { cacheA: { strategy: "read-through", instances: 1 }, dbA: { capacityPerSecond: 10_000 } };
+  const links = ["client api", "api cache", "cache db"];
+  const [warm, cold] = [judged(through, [], links), judged(through, [{ type: "cold", target: "cacheA" }], links)];
+  const ofCache = ({ report }: JudgedState) =>
+    report.risks.flatMap(({ rule, at, title }) => (rule === "cache.down" && at[0] === "cacheA" ? title : []));
+  expect(ofCache(warm)).toEqual(["Nothing answers for cacheA when it is lost"]);
+  expect(ofCache(cold)).toEqual(ofCache(warm));
+  expect(findingStory(warm, cold, catalogue)).toMatchObject({ came: [], went: [], hidden: [] });
+});
+
+test("an edit also tells of what could go wrong", () => {
+  const roomy = judged({ dbA: { capacityPerSecond: 1000 } });
+  const went = findingStory(calm, roomy, catalogue)?.went.map(({ risk }) => findingKey(risk));
+  expect(went).toContain("database.slow-query dbA");
 });

@@ -4,9 +4,10 @@ import { isOrIsIn } from "#src/compile/scenario.ts";
 import type { Design, ScenarioEffect } from "#src/design/document.ts";
 import { journeyName, partName } from "#src/design/names.ts";
 import type { AnalysisReport, JourneyReport, Risk } from "#src/report/analysis-report.ts";
+import { openRisks } from "../findings/open-risks.ts";
 import { provenRisks } from "../findings/proven-risks.ts";
 import { missingFrom } from "../findings/same-finding.ts";
-import { inReadingOrder } from "../findings/told-findings.ts";
+import { factsOf, inReadingOrder, toldOnce, weightyRisks } from "../findings/told-findings.ts";
 import { itemById } from "../rules/item-by-id.ts";
 import { effectInWords } from "../what-if/effect-words.ts";
 import { changesInWords } from "./compare-designs.ts";
@@ -24,7 +25,7 @@ export interface ToldChange {
   readonly why: string;
 }
 
-/** What becomes of the findings that a number proves, between two states; each list in the order of reading. */
+/** What becomes of the findings that people read first, between two states; each list in the order of reading. */
 export interface FindingStory {
   readonly came: readonly ToldChange[];
   readonly went: readonly ToldChange[];
@@ -42,8 +43,13 @@ interface Deed {
 /** Null where one of the states has no solution, and so no findings. */
 export function findingStory(before: JudgedState, after: JudgedState, catalogue: Catalogue): FindingStory | null {
   if (before.report.isUnsolved === true || after.report.isUnsolved === true) return null;
-  const [was, is] = [provenRisks(before.report.risks), provenRisks(after.report.risks)];
-  const [came, went] = [inReadingOrder(missingFrom(was, is)), inReadingOrder(missingFrom(is, was))];
+  // What could go wrong is asked of a design that works: a scenario would move it for no reason but its own.
+  const isSupposed = before.supposed.length + after.supposed.length > 0;
+  const toldOf = isSupposed ? provenRisks : weightyRisks;
+  const [was, is] = [toldOf(before.report.risks), toldOf(after.report.risks)];
+  // Where a scenario stops some requests, what else stands alone costs less, and is not mended by that.
+  const left = isSupposed ? openRisks(after.report.risks).filter(({ waitsForReview }) => !waitsForReview) : is;
+  const [came, went] = [inReadingOrder(missingFrom(was, is)), inReadingOrder(missingFrom(left, was))];
   const stayed = is.length - came.length;
   if (came.length + went.length === 0) return { came: [], went: [], hidden: [], stayed };
   const deeds = deedsOf(before, after, catalogue);
@@ -59,6 +65,12 @@ export function findingStory(before: JudgedState, after: JudgedState, catalogue:
     hidden: went.filter(isHidden),
     stayed,
   };
+}
+
+/** Of changes that tell one fact the first, whose title counts the others. */
+export function oneForEachFact(changes: readonly ToldChange[]): readonly ToldChange[] {
+  const whys = new Map(changes.map(({ risk, why }) => [risk, why]));
+  return factsOf([...whys.keys()]).map((fact) => ({ risk: toldOnce(fact), why: whys.get(fact.first) ?? "" }));
 }
 
 /** "2 findings came and 1 went; 5 stay." */
@@ -119,7 +131,10 @@ function deedsOf(before: JudgedState, after: JudgedState, catalogue: Catalogue):
     }));
   const [earlier, later] = [effects(before), effects(after)];
   const notIn = (others: readonly Deed[]) => (deed: Deed) => !others.some(({ text }) => text === deed.text);
-  const changes = before.design === after.design ? [] : changesInWords({ before, after, catalogue });
+  // What is only written beside the parts ends no finding.
+  const { name, annotations, scenarios } = before.design;
+  const computed = { ...after, design: { ...after.design, name, annotations, scenarios } };
+  const changes = before.design === after.design ? [] : changesInWords({ before, after: computed, catalogue });
   return [
     ...later.filter(notIn(earlier)),
     ...earlier.filter(notIn(later)).map(({ text, at }) => ({ text: `No longer supposed: ${text}`, at })),

@@ -1,11 +1,13 @@
 import { findingKey } from "#src/design/accepted-findings.ts";
 import type { Risk } from "#src/report/analysis-report.ts";
 import { unstatedRule } from "../rules/unstated-risk.ts";
+import { lateReturnRule } from "./late-returns.ts";
 
 export const hanging = "waits for what hangs";
+const standsAlone = "stands alone";
 
 const rulesByFact = {
-  "stands alone": [
+  [standsAlone]: [
     "structure.single-point-of-failure",
     "database.primary-down",
     "load-balancer.down",
@@ -21,6 +23,7 @@ const rulesByFact = {
     "structure.long-timeout",
   ],
   "fails on one message": ["queue.poison", "stream.poison"],
+  "is back too late": [lateReturnRule, "gateway.breaker-stuck"],
   "misses a target": ["target.latency-missed", "target.availability-missed"],
   "has little room": ["structure.survivors-overloaded", "node.above-safe-line", "gateway.bottleneck"],
   "has too many connections": ["database.pool-exhausted", "structure.pool-size"],
@@ -35,6 +38,8 @@ export function factOf(risk: Risk): string {
   const { rule, nodes, waitsForReview } = risk;
   if (isAboutFile(risk)) return findingKey(risk);
   if (rule === "cache.miss-storm" || (rule === "cache.down" && nodes.length > 1)) return "needs a full cache";
+  // It misses a target of its own, however little of the error budget it takes.
+  if (rule === "database.primary-down" && Number(risk.evidence["copies"]) > 1) return rule;
   // A broker or a cache with two copies does not stand alone.
   if ((rule === "queue.broker-down" || rule === "cache.down") && waitsForReview) return rule;
   return factOfRule.get(rule) ?? rule;
@@ -71,11 +76,24 @@ const judgedByTime: ReadonlySet<string> = new Set([
 
 /** Of the error budget. By convention. */
 const slightShare = 0.001;
+/** The same of a part that stands alone: the target has room for a hundred like it. */
+const bearableShare = 0.01;
+/** Of the time of a read: a cache that saves so much is worth its place, however seldom it hits. */
+const worthSaving = 0.1;
+/** Of the monthly bill. */
+const slightCost = 0.05;
 
 /** True, and too rare or too small to spend a line of a review on. */
-export function isSlight({ rule, budgetShare, waitsForReview, evidence, missing }: Risk): boolean {
+export function isSlight(risk: Risk): boolean {
+  const { rule, budgetShare, waitsForReview, evidence, missing } = risk;
+  if (!waitsForReview) return budgetShare < bearableShare && factOf(risk) === standsAlone;
+  if (rule === "structure.low-hit-ratio")
+    return Number(evidence["readMsWithCache"]) <= (1 - worthSaving) * Number(evidence["readMsWithoutCache"]);
+  if (rule === "structure.unneeded-component") return Number(evidence["shareOfCost"] ?? 1) < slightCost;
+  // A search by words or by likeness has no key that could name a shard.
+  if (rule === "structure.scatter-gather") return evidence["shardKind"] === "search-index";
   // These take two losses at once.
-  if (rule === "queue.broker-down" || rule === "structure.orchestrator-single") return waitsForReview;
+  if (rule === "queue.broker-down" || rule === "structure.orchestrator-single") return true;
   // Everybody is still answered, and nobody said that the balancer is blind.
   if (rule === "load-balancer.slow-backend") return missing.length > 0 && evidence["latencyWithSlowTargetMs"] !== null;
   if (rule === "structure.dual-write") return "jobsPerSecond" in evidence;

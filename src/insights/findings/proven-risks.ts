@@ -1,7 +1,8 @@
-import { openRisks } from "#src/insights/findings/open-risks.ts";
 import type { Risk } from "#src/report/analysis-report.ts";
+import { isSlight } from "./fact-of.ts";
+import { openRisks } from "./open-risks.ts";
 
-/** Open findings that a number proves; the others wait until somebody reviews the design. */
+/** Open findings that a number proves, but for those that are slight. */
 export function provenRisks(risks: readonly Risk[]): readonly Risk[] {
-  return openRisks(risks).filter(({ waitsForReview }) => !waitsForReview);
+  return openRisks(risks).filter((risk) => !risk.waitsForReview && !isSlight(risk));
 }

@@ -5,6 +5,9 @@ import { openRisks } from "./open-risks.ts";
 /** More are not read: the rest is counted. */
 export const mostTold = 7;
 
+/** Above the findings that no number proves at this load: they take a stall, a slow part or an empty cache. */
+export const waitingTitle = "What could go wrong";
+
 /** A missed target is what people notice, and some part is the reason. */
 const isSymptom = ({ rule }: Risk): boolean => rule.startsWith("target.");
 
@@ -12,9 +15,9 @@ const standings = ["proven", "waiting", "slight", "aboutFile"] as const;
 export type Standing = (typeof standings)[number];
 
 function standingOf(risk: Risk): Standing {
-  if (!risk.waitsForReview) return "proven";
-  if (isAboutFile(risk)) return "aboutFile";
-  return isSlight(risk) ? "slight" : "waiting";
+  if (risk.waitsForReview && isAboutFile(risk)) return "aboutFile";
+  if (isSlight(risk)) return "slight";
+  return risk.waitsForReview ? "waiting" : "proven";
 }
 
 function rankOf(risk: Risk): number {
@@ -23,13 +26,20 @@ function rankOf(risk: Risk): number {
 }
 
 /**
- * The one order in which open findings are read: what a number proves, what waits for a review, what is slight, what is about the file;
+ * The one order in which open findings are read: what a number proves, what could go wrong, what is slight, what is about the file;
  * a critical culprit before the targets that are missed, and else by what each costs.
  */
 export function inReadingOrder(risks: readonly Risk[]): readonly Risk[] {
   return [...openRisks(risks)].sort(
     (first, second) => rankOf(first) - rankOf(second) || second.budgetShare - first.budgetShare,
   );
+}
+
+const isWeighty = (standing: Standing): boolean => standing === "proven" || standing === "waiting";
+
+/** Open findings that are about the system, and not slight. */
+export function weightyRisks(risks: readonly Risk[]): readonly Risk[] {
+  return openRisks(risks).filter((risk) => isWeighty(standingOf(risk)));
 }
 
 /** Findings that tell one fact. */
@@ -63,10 +73,18 @@ export function toldFindings(risks: readonly Risk[]): Readonly<Record<Standing, 
   return { proven: told("proven"), waiting: told("waiting"), slight: told("slight"), aboutFile: told("aboutFile") };
 }
 
+/** What people read first, wherever they read it: each place shows as many of these as it has room for. */
+export function firstFindings(risks: readonly Risk[]): readonly Risk[] {
+  return factsOf(risks)
+    .filter(({ standing }) => isWeighty(standing))
+    .slice(0, mostTold)
+    .map(toldOnce);
+}
+
 /** So many of the others are named. */
 const mostNamed = 2;
 
-function toldOnce({ first, others }: Fact): Risk {
+export function toldOnce({ first, others }: Fact): Risk {
   if (others.length === 0) return first;
   // What another rule says is news; the same of another part is a count.
   const rules = new Set([first.rule]);

@@ -53,16 +53,17 @@ const scatterGather: StructuralRule = {
   waitsForReview: true,
   firesWhen: "A share of the reads does not carry the key by which records are divided.",
   source: "Dean and Barroso 2013, The Tail at Scale (CACM 56).",
-  check: ({ report, nameOf }) =>
-    report.data.sharding.flatMap(({ node, scattered }) => {
+  check: ({ report, analysis, nameOf }) =>
+    report.data.sharding.flatMap(({ node, hottest, scattered }) => {
       if (scattered === null) return [];
+      const shardKind = analysis.compiled.resolved.nodeById.get(hottest ?? node)?.kind.id ?? null;
       const { shareOfReads, shardsAsked, extraPerSecond, oneP99Ms, slowestP99Ms } = scattered;
       return [
         {
           nodes: [node],
           harm: { minutesPerYear: 0 },
           title: `${formatPercent(shareOfReads)} of the reads at ${nameOf(node)} ask ${formatCount(shardsAsked)} shards`,
-          evidence: { shareOfReads, shardsAsked, extraPerSecond, oneP99Ms, slowestP99Ms },
+          evidence: { shareOfReads, shardsAsked, shardKind, extraPerSecond, oneP99Ms, slowestP99Ms },
           impact: `The shards get ${formatRate(extraPerSecond)} more than if each read knew its shard, and people wait for the slowest: p99 is ${formatDurationMs(slowestP99Ms)} instead of ${formatDurationMs(oneP99Ms)}.`,
           detection: "Visits of shards per read, and the p99 of reads without the key.",
           response: "Limit the rate of these reads.",

@@ -45,6 +45,7 @@ export const unneededComponent: KindRule = {
         targetMs: ms,
         fullestUtilizationWithout: fullest.utilization,
         monthlyCost,
+        shareOfCost: monthlyCost && design.monthlyCost ? monthlyCost / design.monthlyCost : null,
       },
       impact: `p${formatNumber(percentile)} of ${journey.name} would be ${formatDurationMs(thenMs)} instead of ${formatDurationMs(actualMs)}, and ${formatDurationMs(ms)} are allowed; ${fullest.part.name} would work at ${formatPercent(fullest.utilization)}, with room for twice the load. It ${monthlyCost === null || monthlyCost === 0 ? "" : `costs ${formatMoney(monthlyCost)} a month and `}is one more part that can fail${part.role === "cache" ? " or answer with old data" : ""}.`,
       detection: `${fullest.part.name} below ${formatPercent(safeUtilization)} in a test without it.`,

@@ -16,7 +16,7 @@ import {
 } from "#src/exchange/report/document.ts";
 import { pictureOf } from "#src/exchange/report/picture.ts";
 import { severityTitles } from "#src/insights/findings/findings-in-words.ts";
-import { toldFindings } from "#src/insights/findings/told-findings.ts";
+import { firstFindings } from "#src/insights/findings/told-findings.ts";
 import { boardFacts } from "../judging/board-facts.ts";
 import { factsAtScale } from "../judging/conditions.ts";
 import type { Study } from "../judging/study.ts";
@@ -52,7 +52,7 @@ export function interviewReport({ recording, study }: ReportRequest): ReportDocu
   const writtenOn = startedAt.slice(0, 10);
   const who = people.find(({ role }) => role === "candidate")?.name ?? "";
   const length = `${minuteOf(endMs)} of ${recording.minutes} minutes`;
-  const { proven } = toldFindings(factsAtScale(designAt(endMs), statedOf(recording))?.report.risks ?? []);
+  const found = firstFindings(factsAtScale(designAt(endMs), statedOf(recording))?.report.risks ?? []);
   const unjudged = evidence.filter(({ holds, standing }) => holds === null && standing !== "beyond");
   return {
     title,
@@ -74,7 +74,7 @@ export function interviewReport({ recording, study }: ReportRequest): ReportDocu
         "Open findings at the end",
         table(
           ["Severity", "Finding"],
-          proven.map((risk) => [severityTitles[risk.severity], risk.title]),
+          found.map((risk) => [severityTitles[risk.severity], risk.title]),
         ),
       ),
       ...section(

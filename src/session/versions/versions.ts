@@ -5,6 +5,7 @@ import { diffDesigns } from "#src/design/change.ts";
 import { bringBack } from "#src/design/commands/bring-back.ts";
 import type { Design } from "#src/design/document.ts";
 import { changesInWords, compareDesigns, type DesignComparison } from "#src/insights/comparison/compare-designs.ts";
+import { type FindingStory, findingStory, type JudgedState } from "#src/insights/comparison/finding-story.ts";
 import type { ChangeLine } from "#src/insights/comparison/remark.ts";
 import type { AnalysisEngine, Clock, DesignStorage, SavedVersion, StorageProblem } from "../ports.ts";
 import type { Session } from "../session.ts";
@@ -40,6 +41,8 @@ export interface VersionsState {
   /** The chosen version, when it is read. */
   readonly earlier: Design | null;
   readonly comparison: DesignComparison | null;
+  /** Which findings came and went; null until all of both are known. */
+  readonly story: FindingStory | null;
 }
 
 export interface Versions {
@@ -71,6 +74,8 @@ export interface VersionsOptions {
 /** Designs that are kept once read, so that going to and fro between versions does not read them again. */
 const mostKept = 8;
 
+const unmeasured: Measured = { report: null, whyNot: "being worked out" };
+
 /** The history of an open design: its stored states, one of them beside the design as it is now. */
 export function createVersions({ live, follower, storage, engine, clock }: VersionsOptions): Versions {
   const store = createStore<VersionsState>(() => ({
@@ -82,6 +87,7 @@ export function createVersions({ live, follower, storage, engine, clock }: Versi
     other: null,
     earlier: null,
     comparison: null,
+    story: null,
   }));
   const { getState, setState } = store;
   const measurements = createMeasurements(engine);
@@ -135,10 +141,12 @@ export function createVersions({ live, follower, storage, engine, clock }: Versi
   async function measure(revision: number, design: Design, isWanted: () => boolean): Promise<void> {
     const known = versionOf(revision)?.measured;
     if (known === undefined || known !== null) return;
-    const measured = await measurements.reportOf(design, () => isWanted() && !isClosed);
-    if (measured === null) return;
-    update(revision, { measured });
-    compare();
+    const take = (measured: Measured | null): void => {
+      if (measured === null) return;
+      update(revision, { measured });
+      compare();
+    };
+    take(await measurements.reportOf(design, () => isWanted() && !isClosed, take));
   }
 
   const versionOf = (revision: number | null): Version | undefined =>
@@ -146,7 +154,7 @@ export function createVersions({ live, follower, storage, engine, clock }: Versi
 
   async function choose(revision: number | null): Promise<void> {
     const isNow = revision === null || revision === getState().versions?.[0]?.revision;
-    setState({ chosen: isNow ? null : revision, other: null, earlier: null, comparison: null });
+    setState({ chosen: isNow ? null : revision, other: null, earlier: null, comparison: null, story: null });
     if (isNow) {
       showOnBoard();
       return;
@@ -164,15 +172,16 @@ export function createVersions({ live, follower, storage, engine, clock }: Versi
     const { earlier, chosen, other, versions } = getState();
     if (earlier === null || isClosed) return;
     const sides = [(other ?? versionOf(chosen))?.measured, versions?.[0]?.measured].map(
-      (measured) => measured ?? { report: null, whyNot: "being worked out" },
+      (measured) => measured ?? unmeasured,
     );
-    const [before = { report: null }, after = { report: null }] = sides;
+    const [before = unmeasured, after = unmeasured] = sides;
     const comparison = compareDesigns({
       before: { design: earlier, ...before },
       after: { design: now(), ...after },
       catalogue,
     });
-    setState({ comparison });
+    const [was, is] = [judgedState(earlier, before), judgedState(now(), after)];
+    setState({ comparison, story: was && is && findingStory(was, is, catalogue) });
   }
 
   function showOnBoard(): void {
@@ -246,10 +255,12 @@ export function createVersions({ live, follower, storage, engine, clock }: Versi
       compare();
       showOnBoard();
       const isWanted = () => !isClosed && getState().earlier === design;
-      const measured = await measurements.reportOf(design, isWanted);
-      if (!isWanted()) return;
-      setState({ other: { id, measured } });
-      compare();
+      const take = (measured: Measured | null): void => {
+        if (!isWanted()) return;
+        setState({ other: { id, measured } });
+        compare();
+      };
+      take(await measurements.reportOf(design, isWanted, take));
     },
     show(side) {
       setState({ side });
@@ -284,6 +295,10 @@ export function createVersions({ live, follower, storage, engine, clock }: Versi
       stopWatching();
     },
   };
+}
+
+function judgedState(design: Design, measured: Measured): JudgedState | null {
+  return measured.report !== null && measured.isJudged ? { design, report: measured.report, supposed: [] } : null;
 }
 
 function doneBetween(before: Design, after: Design): readonly ChangeLine[] {

@@ -1,18 +1,20 @@
 import { useEffect, useState } from "react";
 import type { DesignComparison } from "#src/insights/comparison/compare-designs.ts";
 import type { ChangeLine } from "#src/insights/comparison/remark.ts";
+import { mostTold } from "#src/insights/findings/told-findings.ts";
 import { momentInWords } from "#src/session/versions/moment.ts";
 import { pointAt } from "#src/ui/comparison-marks.ts";
 import { Button } from "#src/ui/kit/button.tsx";
 import { EmptyState } from "#src/ui/kit/empty-state.tsx";
 import { isolated } from "#src/ui/kit/isolated.tsx";
+import { hasNews, StoryLines } from "#src/ui/story-lines.tsx";
 import { useSessionCommands } from "#src/ui/use-session.ts";
 import { ChangeSign } from "./change-sign.tsx";
 import { FiguresTable } from "./figures-table.tsx";
 import styles from "./versions.module.css";
 import { useChosenVersion, useOpenVersions, useVersions } from "./versions-context.ts";
 
-/** The answer first, then what it does to the figures, then what was done. */
+/** The answer first, then what it does to the figures and the findings, then what was done. */
 export function ComparisonPage() {
   const versions = useVersions((state) => state.versions);
   const problem = useVersions((state) => state.problem);
@@ -53,6 +55,7 @@ export function ComparisonPage() {
 
 function Compared({ comparison, against }: { readonly comparison: DesignComparison; readonly against: string }) {
   const { headline, figures, changes } = comparison;
+  const story = useVersions((state) => state.story);
   return (
     <div className={styles["page"]}>
       <header className={styles["headline"]} aria-live="polite">
@@ -62,6 +65,12 @@ function Compared({ comparison, against }: { readonly comparison: DesignComparis
         </p>
       </header>
       <FiguresTable figures={figures} />
+      {story === null || !hasNews(story) ? null : (
+        <section className={styles["found"]}>
+          <h4>Findings</h4>
+          <StoryLines story={story} shownOfEach={mostTold} />
+        </section>
+      )}
       {changes.length === 0 ? null : <Done key={against} changes={changes} />}
     </div>
   );

@@ -1,9 +1,12 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { catalogue, kindDirectory } from "#library/catalogue.ts";
+import { findingLines } from "#src/cli/finding-lines.ts";
 import { prepareAnalysis } from "#src/compile/analyse.ts";
+import type { Design } from "#src/design/document.ts";
 import { readDesignFile } from "#src/design/file/read-design-file.ts";
-import { toldFindings } from "#src/insights/findings/told-findings.ts";
+import { keyRisks } from "#src/exchange/report/sections/first-page.ts";
+import { firstFindings, toldFindings } from "#src/insights/findings/told-findings.ts";
 import { fullReportAt } from "#src/insights/full-report.ts";
 import type { AnalysisReport, Risk } from "#src/report/analysis-report.ts";
 
@@ -32,9 +35,9 @@ const systems: Readonly<Record<string, RealSystem>> = {
   },
   "lets-encrypt-2020": {
     source: "Let's Encrypt 2021: letsencrypt.org/2021/01/21/next-gen-database-servers.html",
-    published:
-      "One MariaDB with replicas, 48 threads at 90 %. Its median of 90 ms is not met: this model takes 252 ms.",
-    assumed: "Rates, the calls of a request, the target, the sizes of the services, daily backups.",
+    published: "One MariaDB with replicas, 48 threads at 90 %; a median of 90 ms for a request to the API.",
+    assumed:
+      "Rates, the calls of a request (chosen to give both figures), the target, the sizes of the services, daily backups.",
     reported: [["database.slow-query", "db"]],
   },
   "online-boutique": {
@@ -100,11 +103,16 @@ const systems: Readonly<Record<string, RealSystem>> = {
 
 const reports = new Map<string, AnalysisReport>();
 
+function designOf(name: string): Design {
+  const read = readDesignFile(readFileSync(new URL(`${name}.plimsoll.json`, import.meta.url), "utf8"), kindDirectory);
+  if (!read.ok) throw new Error(JSON.stringify(read.problem));
+  return read.value;
+}
+
 function reportOf(name: string): AnalysisReport {
   const known = reports.get(name);
   if (known !== undefined) return known;
-  const read = readDesignFile(readFileSync(new URL(`${name}.plimsoll.json`, import.meta.url), "utf8"), kindDirectory);
-  const analysis = read.ok ? prepareAnalysis(read.value, catalogue) : read;
+  const analysis = prepareAnalysis(designOf(name), catalogue);
   if (!analysis.ok) throw new Error(JSON.stringify(analysis.problem));
   const report = fullReportAt(analysis.value, catalogue, 1);
   reports.set(name, report);
@@ -114,8 +122,7 @@ function reportOf(name: string): AnalysisReport {
 /** For each line that people read, the findings whose titles stand in it. */
 function toldOf(name: string): readonly (readonly Risk[])[] {
   const { risks } = reportOf(name);
-  const { proven, waiting } = toldFindings(risks);
-  return [...proven, ...waiting].map((line) => [
+  return firstFindings(risks).map((line) => [
     line,
     ...risks.filter(({ title }) => line.impact.includes(`Also: ${title}.`)),
   ]);
@@ -138,6 +145,18 @@ describe.each(Object.entries(systems))("%s", (name, { reported }) => {
       .flatMap(({ rule, nodes }) => nodes.map((node) => [rule, node]));
     expect(first).toEqual(expect.arrayContaining([...reported]));
   });
+
+  it("the command line and page one of the report begin with these findings", () => {
+    const report = reportOf(name);
+    const first = toldOf(name)
+      .slice(0, 3)
+      .map(([line]) => `${line?.severity}: ${line?.title}. ${line?.impact}`);
+    const printed = findingLines(designOf(name), report.risks, false).filter((line) => /^[a-z]+: /.test(line));
+    expect(printed.slice(0, 3)).toEqual(first);
+    expect(keyRisks({ report }).map(({ severity, title, impact }) => `${severity}: ${title}. ${impact}`)).toEqual(
+      first,
+    );
+  });
 });
 
 const rulesTold = (name: string) => toldOf(name).map(([line]) => line?.rule);
@@ -154,6 +173,13 @@ it("Stack Overflow hears that the reads of Redis have nowhere to go", () => {
   // 4 828 reading requests a second with 27.8 lookups each.
   expect(lost?.evidence["readsLostPerSecond"]).toBeCloseTo(4828 * 27.8, 0);
   expect(lost?.waitsForReview).toBe(true);
+});
+
+it("Let's Encrypt is drawn to its published figures, and is told of no missed target", () => {
+  const { journeys, nodes } = reportOf("lets-encrypt-2020");
+  expect(Math.abs((journeys[0]?.latencyMs.p50 ?? 0) - 90)).toBeLessThan(9);
+  expect(nodes.find(({ id }) => id === "db")?.utilization).toBeCloseTo(0.9, 1);
+  expect(rulesTold("lets-encrypt-2020")[0]).toBe("database.slow-query");
 });
 
 it("Let's Encrypt grows by its 2 million records of 20 kB a day, however often it writes each", () => {

@@ -8,7 +8,7 @@ import { costFigures } from "#src/insights/figures/cost-figures.ts";
 import { designFigures } from "#src/insights/figures/design-figures.ts";
 import type { Figure, Words } from "#src/insights/figures/figure.ts";
 import { outageFigures } from "#src/insights/figures/outage-figures.ts";
-import { toldFindings } from "#src/insights/findings/told-findings.ts";
+import { firstFindings } from "#src/insights/findings/told-findings.ts";
 import { limitInWords } from "#src/insights/limit-in-words.ts";
 import { effectInWords } from "#src/insights/what-if/effect-words.ts";
 import manifest from "../../../../package.json" with { type: "json" };
@@ -40,7 +40,7 @@ export function firstPage(context: ReportContext): Blocks {
     ...decidingLine(context),
     { type: "pictures", items: [pictureOf(context, "As designed")], others: stressedPictures(context) },
     { type: "figures", items: keyFigures(context) },
-    ...(risks.length === 0 ? text("Nothing was found that would break.") : [{ type: "risks", items: risks } as const]),
+    ...(risks.length === 0 ? text("Nothing was found that stands out.") : [{ type: "risks", items: risks } as const]),
   ];
 }
 
@@ -131,9 +131,9 @@ function cost({ design, report }: ReportContext): KeyFigure {
 }
 
 /** The first finding of each of the gravest causes. What is about the file and not about the system waits for a review. */
-export function keyRisks({ report }: ReportContext): readonly KeyRisk[] {
-  return toldFindings(report.risks)
-    .proven.slice(0, mostRisks)
+export function keyRisks({ report }: Pick<ReportContext, "report">): readonly KeyRisk[] {
+  return firstFindings(report.risks)
+    .slice(0, mostRisks)
     .map(({ severity, title, impact, fix, prevention }) => ({
       severity,
       title,

@@ -3,7 +3,7 @@ import { formatMultiple } from "#src/base/format.ts";
 import { findingKey } from "#src/design/accepted-findings.ts";
 import type { Design } from "#src/design/document.ts";
 import { dataHeadline } from "#src/insights/data-headline.ts";
-import { mostTold, toldFindings } from "#src/insights/findings/told-findings.ts";
+import { firstFindings, toldFindings, waitingTitle } from "#src/insights/findings/told-findings.ts";
 import type { AnalysisReport, Risk } from "#src/report/analysis-report.ts";
 import { useSession } from "#src/ui/use-session.ts";
 import { headlineOf } from "../headline.ts";
@@ -33,41 +33,66 @@ export function Failures() {
 function Results({ design, report }: { readonly design: Design; readonly report: AnalysisReport }) {
   const pending = useSession((state) => state.pendingRiskChecks);
   const found = useSettledRisks(report.risks, pending);
+  const first = firstFindings(found);
   const { proven, waiting, slight, aboutFile } = toldFindings(found);
-  const [worst] = proven;
+  const rest = [...proven, ...waiting, ...slight, ...aboutFile].slice(first.length);
+  const [worst] = first;
   return (
     <PlaceFrame
-      answer={worst?.title ?? "Nothing is proven to break"}
+      answer={worst?.title ?? "Nothing stands out"}
       detail={<p>{worst?.impact ?? `At load ${formatMultiple(report.load)}. Turn it up to see what gives way.`}</p>}
-      isWarning={worst?.severity === "critical"}
+      isWarning={worst?.severity === "critical" && !worst.waitsForReview}
     >
-      <Found design={design} report={report} waiting={[...waiting, ...slight, ...aboutFile]} proven={proven} />
+      <First first={first} more={proven.length + waiting.length - first.length} />
+      <Rest design={design} report={report} rest={rest} />
     </PlaceFrame>
   );
 }
 
-interface FoundProps {
-  readonly design: Design;
-  readonly report: AnalysisReport;
-  readonly waiting: readonly Risk[];
-  readonly proven: readonly Risk[];
+function First({ first, more }: { readonly first: readonly Risk[]; readonly more: number }) {
+  const proven = first.filter(({ waitsForReview }) => !waitsForReview);
+  const waiting = first.slice(proven.length);
+  return (
+    <>
+      {proven.length === 0 && waiting.length > 0 ? null : (
+        <Block title="Worst first, with its share of the error budget" to="findings">
+          {proven.length === 0 ? <p className={styles["quiet"]}>Nothing at this load.</p> : null}
+          <Lines risks={proven} said={first[0]} />
+        </Block>
+      )}
+      {waiting.length === 0 ? null : (
+        <Block title={waitingTitle} to={proven.length === 0 ? "findings" : []}>
+          <Lines risks={waiting} said={first[0]} />
+        </Block>
+      )}
+      {more === 0 ? null : <p className={styles["quiet"]}>And {more} more, for a review.</p>}
+    </>
+  );
 }
 
-function Found({ design, report, waiting, proven }: FoundProps) {
+/** `said`: the one that is the answer of the place. */
+function Lines({ risks, said }: { readonly risks: readonly Risk[]; readonly said?: Risk | undefined }) {
+  return (
+    <ul className={findings["lines"]}>
+      {risks.map((risk) => (
+        <li key={findingKey(risk)}>
+          <FindingItem risk={risk} isSaid={risk === said} />
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+interface RestProps {
+  readonly design: Design;
+  readonly report: AnalysisReport;
+  readonly rest: readonly Risk[];
+}
+
+function Rest({ design, report, rest }: RestProps) {
   const { answer, more } = dataHeadline(design, report.data);
   return (
     <>
-      <Block title="Worst first, with its share of the error budget" to="findings">
-        {proven.length === 0 ? <p className={styles["quiet"]}>Nothing at this load.</p> : null}
-        <ul className={findings["lines"]}>
-          {proven.slice(0, mostTold).map((risk) => (
-            <li key={findingKey(risk)}>
-              <FindingItem risk={risk} isSaid={risk === proven[0]} />
-            </li>
-          ))}
-        </ul>
-        {proven.length > mostTold ? <p className={styles["quiet"]}>And {proven.length - mostTold} more.</p> : null}
-      </Block>
       <CameAndWent />
       <Block title="Minutes down a year" to={["what-if", "availability"]}>
         <OutageBars design={design} report={report} />
@@ -77,19 +102,13 @@ function Found({ design, report, waiting, proven }: FoundProps) {
           {report.data.stores.length === 0 ? "Nothing is stored." : [answer, more[0]].filter(Boolean).join(". ")}
         </p>
       </Block>
-      {waiting.length === 0 ? null : (
+      {rest.length === 0 ? null : (
         <details className={findings["review"]}>
           <summary>
             <ChevronRight size={14} aria-hidden="true" />
-            <b>For a review</b> {waiting.length} <span>what no number proves yet</span>
+            <b>For a review</b> {rest.length} <span>what is slight, or not stated</span>
           </summary>
-          <ul className={findings["lines"]}>
-            {waiting.map((risk) => (
-              <li key={findingKey(risk)}>
-                <FindingItem risk={risk} />
-              </li>
-            ))}
-          </ul>
+          <Lines risks={rest} />
         </details>
       )}
     </>

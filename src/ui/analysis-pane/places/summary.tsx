@@ -3,7 +3,7 @@ import { findingKey } from "#src/design/accepted-findings.ts";
 import type { Design } from "#src/design/document.ts";
 import { partName } from "#src/design/names.ts";
 import { budgetInWords } from "#src/insights/cost-in-words.ts";
-import { toldFindings } from "#src/insights/findings/told-findings.ts";
+import { firstFindings } from "#src/insights/findings/told-findings.ts";
 import { limitInWords } from "#src/insights/limit-in-words.ts";
 import { stateOf } from "#src/insights/look/node-look.ts";
 import type { AnalysisReport } from "#src/report/analysis-report.ts";
@@ -111,11 +111,11 @@ function Results({ design, report }: { readonly design: Design; readonly report:
 function FirstFindings({ report }: { readonly report: AnalysisReport }) {
   const session = useSessionCommands();
   const { open } = useOpenedFinding();
-  const risks = toldFindings(report.risks).proven.slice(0, shownFindings);
+  const risks = firstFindings(report.risks).slice(0, shownFindings);
   return (
     <Block title="Look at this first" to="failures">
       {risks.length === 0 ? (
-        <p className={styles["quiet"]}>Nothing is proven to break at this load.</p>
+        <p className={styles["quiet"]}>Nothing stands out at this load.</p>
       ) : (
         <ul className={findings["lines"]}>
           {risks.map((risk) => (

@@ -1,7 +1,7 @@
 import { useState } from "react";
 import { useStore } from "zustand";
 import { severityTitles } from "#src/insights/findings/findings-in-words.ts";
-import { toldFindings } from "#src/insights/findings/told-findings.ts";
+import { firstFindings } from "#src/insights/findings/told-findings.ts";
 import { evidenceOf } from "#src/interview/rubric/evidence.ts";
 import type { Console } from "#src/session/interview/console.ts";
 import { usePointAt } from "#src/ui/pointed-at.ts";
@@ -32,9 +32,9 @@ export function BoardDoes({ console: { log, looking, store } }: { readonly conso
 }
 
 function Findings() {
-  const { proven } = toldFindings(useSession(({ report }) => report?.risks) ?? []);
+  const first = firstFindings(useSession(({ report }) => report?.risks) ?? []);
   const [opened, open] = useState<string | null>(null);
-  const found = proven.map((risk) => ({ ...risk, key: `${risk.rule} ${risk.at}` }));
+  const found = first.map((risk) => ({ ...risk, key: `${risk.rule} ${risk.at}` }));
   usePointAt(found.find(({ key }) => key === opened)?.at);
   if (found.length === 0) return <p>Nothing so far.</p>;
   return (
