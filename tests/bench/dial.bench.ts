@@ -10,8 +10,9 @@ import { type Held, holdRatios, measuredOnce, once } from "./support/ratios.ts";
 
 // The worker's part of a press on the load dial; `dial.browser.ts` has the page with it.
 
+/** As much work at each size, before and while it is measured: with less, half of the time is that of the compiler. */
 const sizes = [
-  { parts: 100, presses: 8, mostToLoads: 1 / 3 },
+  { parts: 100, presses: 20, mostToLoads: 1 / 3 },
   { parts: 1000, presses: 2, mostToLoads: 1 / 4 },
 ];
 const MOST_TO_REPORT = 1 / 2;
