@@ -65,7 +65,9 @@ export function LoadDial({
   const crowded = (tick: number): boolean => {
     const at = positionOf(tick, RANGE);
     const breakLabel =
-      breakAt > 1 - LABEL_ROOM ? [breakAt - LABEL_ROOM, breakAt] : [breakAt - TICK_ROOM, breakAt + LABEL_ROOM];
+      breakAt > 1 - LABEL_ROOM
+        ? [breakAt - LABEL_ROOM, breakAt + TICK_ROOM]
+        : [breakAt - TICK_ROOM, breakAt + LABEL_ROOM];
     const targetLabel = targetAt < LABEL_ROOM ? [targetAt, targetAt + LABEL_ROOM] : [targetAt - LABEL_ROOM, targetAt];
     const inside = ([from = 0, to = 0]: readonly number[]): boolean => at >= from && at <= to;
     return (onDial(sustainable) && inside(breakLabel)) || (onDial(withinTargets) && !isOneMark && inside(targetLabel));
