@@ -3,7 +3,6 @@ import { studentTFactor } from "#src/analysis/simulation/student-t.ts";
 import { layeredPools } from "#src/analysis/solve/bounded-waits.ts";
 import { heldDesign } from "../models/held-workers/designs.ts";
 import { REPLICATIONS, solveHeld } from "../models/held-workers/solve-held.ts";
-import { ALLOWED_PERCENT, ALLOWED_TYPICAL_ERRORS } from "../models/two-solvers/solve-twice.ts";
 
 const DESIGNS = 1000;
 const BATCH = 50;
@@ -15,10 +14,6 @@ const LIMIT_PERCENT = (3 * STATED_PERCENT) / 2;
 /** From the interval of one limit to that which with 99.9 % holds for all. */
 const JOINT = studentTFactor(1 - 0.001 / DESIGNS, REPLICATIONS - 1) / studentTFactor(0.95, REPLICATIONS - 1);
 
-/** A stated error is a mean, of which three are passed now and then: by a figure of so many designs, and never three times over. */
-const MOST_BEYOND = DESIGNS / 200;
-
-const beyond: string[] = [];
 const limitErrors: number[] = [];
 const meanErrors: number[] = [];
 const meanOf = (values: readonly number[]): number => values.reduce((sum, value) => sum + value, 0) / values.length;
@@ -28,15 +23,11 @@ describe("random designs with held workers by both solvers", () => {
     for (let index = batch * BATCH; index < (batch + 1) * BATCH; index++) {
       const { file } = heldDesign(index);
       const { figures, limit } = solveHeld(index, REQUESTS);
-      const farOff = figures.filter(
-        ({ beyondPercent, typicalPercent }) =>
-          beyondPercent > 3 * (ALLOWED_TYPICAL_ERRORS * typicalPercent + ALLOWED_PERCENT),
-      );
-      expect(farOff, file).toEqual([]);
+      const beyond = figures.filter(({ isAllowed }) => !isAllowed);
+      expect(beyond, file).toEqual([]);
       const limitError = 100 * (limit.theory / limit.measured - 1);
       const unexplained = Math.abs(limitError) - (100 * JOINT * limit.halfWidth) / limit.measured;
-      expect(unexplained, file).toBeLessThan(3 * LIMIT_PERCENT);
-      if (unexplained > LIMIT_PERCENT || figures.some(({ isAllowed }) => !isAllowed)) beyond.push(file);
+      expect(unexplained, file).toBeLessThanOrEqual(LIMIT_PERCENT);
       limitErrors.push(limitError);
       for (const { figure, theory, measured } of figures)
         if (figure === "mean") meanErrors.push(100 * (theory / measured - 1));
@@ -44,7 +35,6 @@ describe("random designs with held workers by both solvers", () => {
   });
 
   afterAll(() => {
-    expect(beyond.length, beyond.join("\n")).toBeLessThanOrEqual(MOST_BEYOND);
     expect(meanErrors.length).toBeGreaterThanOrEqual(limitErrors.length);
     // Chance alone makes some 1.5 % of a limit, and none of their mean.
     expect(meanOf(limitErrors.map(Math.abs))).toBeLessThan(2.5);

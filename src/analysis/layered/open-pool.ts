@@ -45,12 +45,14 @@ const ROUNDS = 16;
  */
 export function openPool(pool: SolvedPool, entrance: Entrance): OpenPool {
   const { perMs, lines, servers } = entrance;
+  const { whenFull } = pool;
   const full = Math.min(pool.full, pool.crowd.length - 1);
   const most = lines === 1 ? Math.ceil(full) : servers;
   const crowd = crowdOf(lines * most, (inside) =>
-    sightAt(pool.crowd, lines === 1 ? Math.min(inside, full) : (insideAt(pool.kept, inside) ?? full)),
+    inside === lines * most
+      ? whenFull
+      : sightAt(pool.crowd, lines === 1 ? inside : (insideAt(pool.kept, inside) ?? full)),
   );
-  const whenFull = sightAt(crowd, lines * most);
   const { ofAll, ofLine } = weightsOf(crowd, perMs, lines, most);
   let load = perMs / rateOf(whenFull);
   let states = ofLine;

@@ -16,6 +16,7 @@ import {
   waitingAt,
 } from "./crowd.ts";
 import { dispersionOf, type Pulls } from "./dispersion.ts";
+import { whenAlwaysFull } from "./full-pool.ts";
 import { type Part, type Pool, sizeOf, timeOf } from "./part.ts";
 import { sharedCrowd } from "./shared-crowd.ts";
 import { sharedSpread, spreadAt } from "./spreads.ts";
@@ -27,6 +28,8 @@ export interface SolvedPool extends Pulls {
   readonly kept: readonly number[];
   /** The number of the crowd with which all servers are kept; infinite where that is beyond the crowd. */
   readonly full: number;
+  /** While that lasts. */
+  readonly whenFull: Sight;
 }
 
 /** How much longer a server of the pool at a place is kept with these waits, by place; null where waits add up. */
@@ -73,7 +76,11 @@ export class PoolNetwork {
       if (full === null && length < most) continue;
       const at = Math.max(1, full ?? crowd.length - 1);
       const pulls = dispersionOf(pool, [sightAt(crowd, at - 1), sightAt(crowd, at)], inner, this);
-      return { crowd, kept, full: full ?? Number.POSITIVE_INFINITY, ...pulls };
+      const sight = sightAt(crowd, full ?? at);
+      const inRounds = full === null ? sight : whenAlwaysFull(pool, sight, { ...this, inner });
+      // The slowest of several branches varies with each of them, which is no irregular round.
+      const whenFull = this.isParallel(pool) && rateOf(inRounds) < rateOf(sight) ? sight : inRounds;
+      return { crowd, kept, full: full ?? Number.POSITIVE_INFINITY, whenFull, ...pulls };
     }
   }
 
@@ -162,11 +169,11 @@ export class PoolNetwork {
         ? small
         : withSize(more).map((sight, inside) => sightAt([small[inside] ?? sight, sight], full - fewer));
     }
-    const { crowd, full } = solved;
-    if (Number.isFinite(full)) this.fullMs[place] = sizeOf(pool) / (visits * rateOf(sightAt(crowd, full)));
+    const { crowd, full, whenFull } = solved;
+    if (Number.isFinite(full)) this.fullMs[place] = sizeOf(pool) / (visits * rateOf(whenFull));
     if (pool.lines.length === 1 && pool.lines[0]?.count === 1) {
       return crowdOf(most, (there) => {
-        const sight = sightAt(crowd, Math.min(there, full));
+        const sight = there < full ? sightAt(crowd, there) : whenFull.slice();
         addWaiting(sight, place, there - full, visits * rateOf(sight));
         return sight;
       });
