@@ -15,6 +15,7 @@ import type { LoadsReport } from "#src/report/loads-report.ts";
 import { type CompiledDesign, compileDesign } from "./compile-design.ts";
 import { withoutPeaks } from "./declared-peaks.ts";
 import { type LeftOut, leftOutOf } from "./left-out.ts";
+import { lowLimitNotes } from "./low-limit.ts";
 import type { Catalogue } from "./resolved-design.ts";
 import { costsAt } from "./results/costs-at.ts";
 import { dataReport } from "./results/data-report-at.ts";
@@ -34,6 +35,8 @@ export interface PreparedAnalysis {
   readonly prepared: PreparedModel;
   readonly fixed: LoadIndependent;
   readonly leftOut: LeftOut;
+  /** What a reader of the load limit must know of it. */
+  limitNotes(): readonly string[];
   readonly breaksFirst: readonly BreakingLoadReport[];
   /** The same design at the mean rates of its journeys; null where none declares a peak. Worked out on first use. */
   atMean(): PreparedAnalysis | null;
@@ -88,6 +91,7 @@ export function prepareAnalysis(
       return fixed();
     },
     leftOut: leftOutOf(compiled.value),
+    limitNotes: once(() => lowLimitNotes(compiled.value, breaking())),
     get breaksFirst() {
       return breaksFirst();
     },
@@ -202,7 +206,7 @@ export function* reportInSteps(
     edges,
     data: dataReport(solved, nodes, growth),
     risks: [],
-    warnings: [...leftOut.warnings, ...solution.warnings],
+    warnings: [...leftOut.warnings, ...analysis.limitNotes(), ...solution.warnings],
     cost: costs.report,
   };
 }

@@ -1,3 +1,5 @@
+import type { Line, Part } from "./part.ts";
+
 /**
  * What is seen of a closed network with a given number inside. At 0 the cycles that it completes in a millisecond; then, for the part at
  * each place, three sums over those who wait there: how many of them go on in a millisecond, how many they are, and the second moments of
@@ -73,13 +75,14 @@ export function delayCrowd(places: number, most: number, delayMs: number): Crowd
 export function lineCrowd(
   places: number,
   most: number,
-  line: { readonly place: number; readonly servers: number; readonly serviceMs: number; readonly visits: number },
+  line: Pick<Part, "place" | "serviceMs" | "visits"> & Pick<Line, "servers" | "busy">,
 ): Crowd {
-  const { place, servers, serviceMs, visits } = line;
+  const { place, servers, serviceMs, visits, busy } = line;
   return crowdOf(most, (inside) => {
     const sight = emptySight(places);
-    sight[0] = Math.min(inside, servers) / (visits * serviceMs);
-    addWaiting(sight, place, inside - servers, servers / serviceMs);
+    const working = busy?.[Math.min(inside, busy.length - 1)] ?? Math.min(inside, servers);
+    sight[0] = working / (visits * serviceMs);
+    addWaiting(sight, place, inside - working, servers / serviceMs);
     return sight;
   });
 }
@@ -118,6 +121,14 @@ function weightsOf(crowd: Crowd, scale: number): Float64Array {
   for (let inside = 1; inside < crowd.length; inside++)
     weights[inside] = ((weights[inside - 1] ?? 0) * scale) / rateOf(crowd[inside]);
   return weights;
+}
+
+/** Weights of the sum of two numbers. */
+export function product(first: Float64Array, second: Float64Array): Float64Array {
+  const sum = new Float64Array(first.length + second.length - 1);
+  for (let i = 0; i < first.length; i++)
+    for (let j = 0; j < second.length; j++) sum[i + j] = (sum[i + j] ?? 0) + (first[i] ?? 0) * (second[j] ?? 0);
+  return sum;
 }
 
 /** Logarithms of the weights of 0, 1, 2 … inside where `perMs` come. */

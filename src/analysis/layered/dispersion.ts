@@ -49,6 +49,8 @@ export function dispersionOf(
     const often = visits / pool.visits;
     const unsure = (often % 1) * (1 - (often % 1));
     variance += (share * (share + 2 * base * visits * serviceMs) * unsure) / (often * often * pool.visits);
+    // So is what others take of it.
+    variance += (pull * serviceMs) ** 2 * visits * (part.unyielding ?? 0) * (1 + part.scv) * share;
     irregular += share * (inside === null ? part.scv : 1);
     squares += share * share * (inside === null ? part.scv : 1);
     for (const one of inside ?? []) add(one, via);

@@ -22,6 +22,8 @@ const AMONG_FEW = 0.7;
  * @param sight of the full pool, with the lines that a stream would make
  */
 export function whenAlwaysFull(pool: Pool, sight: Sight, { spreads, inner, fullMs }: Known): Sight {
+  // What others send comes in no rounds.
+  if (pool.inside.some(({ unyielding }) => unyielding !== undefined)) return sight;
   const shared = new Set(pool.inside.map(({ through }) => through?.pool));
   let [before, after] = [0, 0];
   for (const part of pool.inside.filter(({ place }) => !shared.has(place))) {

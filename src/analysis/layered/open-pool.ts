@@ -5,6 +5,7 @@ import {
   crowdOf,
   insideAt,
   logWeightsOf,
+  product,
   rateOf,
   type Sight,
   sharesOf,
@@ -115,13 +116,6 @@ function emptyShare(load: number, { perMs, lines, places, patienceMs }: Entrance
     if (weight < 1e-14 * total || total > 1e14) break;
   }
   return 1 / total;
-}
-
-function product(first: Float64Array, second: Float64Array): Float64Array {
-  const sum = new Float64Array(first.length + second.length - 1);
-  for (let i = 0; i < first.length; i++)
-    for (let j = 0; j < second.length; j++) sum[i + j] = (sum[i + j] ?? 0) + (first[i] ?? 0) * (second[j] ?? 0);
-  return sum;
 }
 
 function power(weights: Float64Array, times: number): Float64Array {

@@ -1,4 +1,13 @@
-/** A station that nobody visits but those who keep a server of one pool, or that pool itself. */
+/** Like lines of a part: how many with which share of the visits each, and the servers behind one. */
+export interface Line {
+  readonly share: number;
+  readonly count: number;
+  readonly servers: number;
+  /** Where others come too: the servers that work for the pool with 0, 1, 2 … of its requests there; beyond the last no more do. */
+  readonly busy?: readonly number[];
+}
+
+/** A station that is visited while a server of a pool is kept, or that pool itself. */
 export interface Part {
   /** Its number among the parts of the outermost pool, which is 0. */
   readonly place: number;
@@ -9,8 +18,9 @@ export interface Part {
   readonly scv: number;
   /** Of the times between arrivals at one of its lines, where those at the part are exponential. */
   readonly arrivalScv: number;
-  /** How many with which share of the visits each, and the servers behind one. */
-  readonly lines: readonly { readonly share: number; readonly count: number; readonly servers: number }[];
+  readonly lines: readonly Line[];
+  /** Where others come too: their visits that go on however full it is, for each one that it has room for beside them. */
+  readonly unyielding?: number;
   /** What is called while its servers are kept; null where they are not. */
   readonly inside: readonly Part[] | null;
   /** Where a share of its visits comes from inside a pool beside it: the place of that. */

@@ -130,8 +130,11 @@ export class PoolNetwork {
 
   private lines({ place, visits, serviceMs, lines }: Part, most: number): Crowd {
     return lines
-      .map(({ share, count, servers }) =>
-        copiesOf(lineCrowd(this.parts.length, most, { place, servers, serviceMs, visits: visits * share }), count),
+      .map((line) =>
+        copiesOf(
+          lineCrowd(this.parts.length, most, { ...line, place, serviceMs, visits: visits * line.share }),
+          line.count,
+        ),
       )
       .reduce((all, one) => together(all, one));
   }

@@ -1,7 +1,7 @@
 import { type Part, type Pool, sizeOf, timeOf } from "./part.ts";
 
 /** Arrivals in turn before constant service wait in a closed network all the same, since each comes when another has left. */
-const LEAST_SPREAD = 0.25;
+export const LEAST_SPREAD = 0.25;
 /** Of how regularly a part lets go, so much is left at the next one, after the time between them. */
 const PASSED_ON = 0.5;
 

@@ -20,13 +20,16 @@ export const layeredPools: Exactness = {
 };
 
 /** What leaves a regular or irregular service, or comes back to the same part, is known by two moments only. */
-const besideOthers: Exactness = { ...layeredPools, typicalErrorPercent: 12 };
+export const besideOthers: Exactness = { ...layeredPools, typicalErrorPercent: 12 };
 
 /** How sure the wait at a part of a network is. */
 export function exactnessAt({ inside }: Part, parts: readonly Part[]): Exactness {
   const isShaped = parts.some((part) => part.inside === null && (Math.abs(part.scv - 1) > 0.1 || part.visits > 1.1));
   return inside === null && parts.length > 2 && isShaped ? besideOthers : layeredPools;
 }
+
+/** A pool that is full more seldom bounds nothing: its parts are solved as if it were not there. */
+export const SELDOM_FULL = 1e-6;
 
 export const noWait: WaitMoments = { waitProbability: 0, conditionalMeanMs: 0, conditionalScv: 1 };
 /** Below this a wait is too rare to have a law. */
@@ -99,13 +102,18 @@ export function withBoundedWait(state: StationState, wait: WaitMoments, exactnes
  * @param asFull the station that it would be if its servers were always kept as long as when all are
  * @param holding the time for which a server is kept
  */
-export function withRelief(asFull: StationState, pool: OpenPool, holding: LatencyLaw): StationState {
+export function withRelief(
+  asFull: StationState,
+  pool: OpenPool,
+  holding: LatencyLaw,
+  exactness: Exactness,
+): StationState {
   const { solution, arrivalsPerSecond, servers } = asFull;
   if (solution === null) return asFull;
   const mostPerSecond = 1000 * rateOf(pool.whenFull);
   const fullMs = (1000 * servers) / mostPerSecond;
   const known = { ...asFull, serviceLaw: holding, mostPerSecond, isBounded: true } as const;
-  if (solution.saturated) return { ...known, solution: { ...solution, exactness: layeredPools } };
+  if (solution.saturated) return { ...known, solution: { ...solution, exactness } };
   const { rejectedFraction: rejected, abandonedFraction: abandoned } = solution;
   const full = rejected + (1 - rejected) * solution.waitProbability;
   const factor = 1 / (full + (1 - full) * pool.relief);
@@ -130,7 +138,7 @@ export function withRelief(asFull: StationState, pool: OpenPool, holding: Latenc
       waitingLaw: rarer(solution.waitingLaw, ofAccepted),
       servedWaitingLaw: served,
       sojournLaw: served === null ? null : sequence([served, holding]),
-      exactness: layeredPools,
+      exactness,
     },
   });
 }

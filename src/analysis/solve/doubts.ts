@@ -3,7 +3,9 @@ import type { Program, RoutingPolicy } from "../model/program.ts";
 import type { StationResult } from "../model/solution.ts";
 import { meanTimeOf } from "./closed-journeys.ts";
 import type { SettledFlows } from "./fixed-point.ts";
+import { meanOver, timeWith } from "./pool-means.ts";
 import type { PreparedModel } from "./prepared-model.ts";
+import type { StationState } from "./solved-station.ts";
 
 /** What makes a figure less sure than the model of its station says, and the typical error that this brings. */
 interface Doubt {
@@ -42,6 +44,13 @@ const refusedUsers: Doubt = {
   percent: 4,
 };
 
+const behindOpenQueues = {
+  words: "held workers whose calls are taken as an open stream",
+  source: "waits behind the workers overstated",
+};
+
+/** Of the wait that a stream finds, so much is not there behind workers who are often all kept. */
+const OVERSTATED = 2 / 3;
 /** Squared variation of a holding time from which a few long ones decide who waits. */
 const LONG_HOLDS_SCV = 4;
 const SELDOM_WAITS = 0.05;
@@ -222,9 +231,27 @@ export class Doubts {
     if (state === undefined || declared === undefined) return null;
     const isHeld = (prepared.stations[station]?.holds.length ?? 0) > 0;
     const waits = (state.solution?.waitProbability ?? 0) > SELDOM_WAITS;
-    if (isHeld && state.serviceScv > LONG_HOLDS_SCV && waits) return behindLongHolds;
+    const mayOverstate = isHeld && waits && declared.edge === null;
+    const overstated = mayOverstate ? this.overstatedAt(station, state) : null;
+    if (isHeld && state.serviceScv > LONG_HOLDS_SCV && waits) return larger(behindLongHolds, overstated);
     const mayRefuse = declared.queueLimit !== null && waits && !prepared.closedWaits.has(station);
-    return mayRefuse && this.isUsed(station) ? refusedUsers : null;
+    return larger(mayRefuse && this.isUsed(station) ? refusedUsers : null, overstated);
+  }
+
+  /** Of workers that no network solves: their wait goes with 1 / (1 − utilisation), which is too high by what they wait for calls. */
+  private overstatedAt(station: number, { solution, meanServiceMs, isBounded }: StationState): Doubt | null {
+    const { prepared, flows } = this;
+    if (isBounded === true || solution === null || solution.saturated || prepared.closedWaits.has(station)) return null;
+    const aloneMs = meanOver(
+      prepared,
+      station,
+      flows.traffic,
+      timeWith(prepared.model, () => 0),
+    );
+    const { utilization } = solution;
+    const tooHigh = OVERSTATED * (1 - aloneMs / meanServiceMs) * utilization;
+    const percent = 100 * Math.min(1, tooHigh / (1 - utilization));
+    return percent >= LEAST_PERCENT ? { ...behindOpenQueues, percent } : null;
   }
 
   /** Whether users come to the station whose number is fixed. */

@@ -76,7 +76,8 @@ export class Evaluation {
     this.routines = new Array(prepared.model.routines.length);
     this.calls = new Array(prepared.model.calls.length);
     if (pools.length > 0 && factor > 0) {
-      this.workers = new HeldWorkers(prepared, pools, {
+      const flows = { traffic, conditions, factor };
+      this.workers = new HeldWorkers(prepared, pools, flows, {
         stations: this.stations,
         solve: (station, demands) => this.solveAlone(station, undefined, demands),
         demandsAt: (station) => this.demandsAt(station),
@@ -247,12 +248,12 @@ export class Evaluation {
   private solveStation(index: number, instances = this.callersOf(index)): StationState {
     const { workers } = this;
     if (workers === null) return this.solveAlone(index, instances);
-    const pool = workers.solve(index, this.traffic, this.conditions, this.factor);
-    return pool ?? workers.bounded(index, this.solveAlone(index, instances));
+    return workers.bounded(index, workers.solve(index) ?? this.solveAlone(index, instances));
   }
 
   private again(pool: WorkerPool): void {
     for (const station of stationsIn(pool)) this.ownDemand[station] = undefined;
+    for (const { station } of pool.shared) this.ownDemand[station] = undefined;
     for (const call of pool.calls) this.calls[call] = undefined;
     this.groups.clear();
     for (const step of pool.steps) this.sweep(step);

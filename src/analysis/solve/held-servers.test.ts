@@ -116,7 +116,9 @@ describe("servers kept during calls", () => {
     expect(store0?.arrivalsPerSecond).toBeCloseTo(x, 6);
     // Same holding time for both, so workers in proportion: xᵢ = mᵢ / H.
     expect((large?.completedPerSecond ?? 0) / (small?.completedPerSecond ?? 1)).toBeCloseTo(3, 4);
-    expect((x / 1000) * (5 + 10 / (1 - x / 100))).toBeCloseTo(16, 3);
+    // The store is never idle with 16 before it, and all workers are kept.
+    expect(x).toBeCloseTo(100, 4);
+    expect((x / 1000) * (15 + (store0?.meanWaitMs ?? 0))).toBeCloseTo(16, 1);
   });
 
   it("callers that hold across each other's stations are relaxed until they agree", () => {

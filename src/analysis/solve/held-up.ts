@@ -3,6 +3,9 @@ import type { BreakingLoad } from "./largest-load.ts";
 /** From this utilisation on a part makes those wait that come to it: above it waiting grows faster than load. */
 const SAFE_UTILIZATION = 0.7;
 
+/** Below this utilisation too few wait at a part for it to matter whether they are a stream. */
+const WAITED_FOR = 0.5;
+
 /** A station that keeps its servers while it waits for others, as it would be if it waited for none. */
 export interface WithoutWaiting {
   /** Multiple of the declared load that would fill it. */
@@ -20,6 +23,21 @@ export function heldUpBy(load: number, { load: alone, behind }: WithoutWaiting):
   for (const other of behind) if (first === null || other.load < first.load) first = other;
   if (first === null || first.load >= alone || load < SAFE_UTILIZATION * first.load) return null;
   return first.station;
+}
+
+/**
+ * The load that workers which are full at `load` could take at most, were nobody to wait at what they call. Null where the waits that
+ * make their limit are those of their own number.
+ *
+ * @param isBounded whether a station behind them is solved for that number
+ */
+export function atMostWith(
+  load: number,
+  { load: alone, behind }: WithoutWaiting,
+  isBounded: (station: number) => boolean,
+): number | null {
+  const isOpen = behind.some((other) => !isBounded(other.station) && load >= WAITED_FOR * other.load);
+  return isOpen ? Math.min(alone, ...behind.map((other) => other.load)) : null;
 }
 
 /**

@@ -1,14 +1,16 @@
-import type { Conditions } from "../flow/conditions.ts";
-import type { Traffic } from "../flow/traffic.ts";
 import { serviceTimeLaw } from "../latency/service-time-law.ts";
 import { type Entrance, type OpenPool, openPool } from "../layered/open-pool.ts";
 import { PoolNetwork, type SolvedPool } from "../layered/pool-network.ts";
 import type { Station } from "../model/program.ts";
+import { stationInUse } from "../sizing/autoscaling.ts";
 import {
+  besideOthers,
   exactnessAt,
+  layeredPools,
   noLongerThan,
   noWait,
   openSpread,
+  SELDOM_FULL,
   waitSeen,
   withBoundedWait,
   withLead,
@@ -18,8 +20,9 @@ import { linesOf } from "./lines-of.ts";
 import { blend } from "./outcome.ts";
 import { type PoolQuestion, poolQuestion } from "./pool-question.ts";
 import type { PreparedModel } from "./prepared-model.ts";
+import { type Flows, type SharedWaits, sharedWaits } from "./shared-waits.ts";
 import type { Demand, StationState } from "./solved-station.ts";
-import { stationsIn, type WorkerPool } from "./worker-pools.ts";
+import { type Member, stationsIn, type WorkerPool } from "./worker-pools.ts";
 
 /** What an evaluation does for the pools in it. */
 export interface Layers {
@@ -37,25 +40,26 @@ interface Solved {
   readonly solved: SolvedPool;
 }
 
-/** A pool that is full more seldom bounds nothing: its parts are solved as if it were not there. */
-const SELDOM_FULL = 1e-6;
-
 /** Loads differ in nothing that the network of a pool is made of, unless its workers wait at other stations too. */
 const lastSolved = new WeakMap<WorkerPool, Solved>();
 
 /**
  * Pools of workers in one evaluation. On the way up nobody waits at the stations behind a pool, which gives the time that a worker is kept
- * without these waits. At the pool they follow from its network, and what it calls is worked out again with them.
+ * without these waits. At the pool they follow from its network, and what it calls is worked out again with them. A station that
+ * several share has its waits from the start, and is without them only for that moment.
  */
 export class HeldWorkers {
   private readonly pools: ReadonlyMap<number, WorkerPool>;
   /** What is made of the open solution of each station behind a pool. */
   private readonly bounds = new Map<number, (open: StationState) => StationState>();
   private readonly open: StationState[] = [];
+  private readonly shared = new Map<number, SharedWaits>();
+  private readonly flows: Flows;
   private readonly prepared: PreparedModel;
   private readonly layers: Layers;
 
-  constructor(prepared: PreparedModel, pools: readonly WorkerPool[], layers: Layers) {
+  constructor(prepared: PreparedModel, pools: readonly WorkerPool[], flows: Flows, layers: Layers) {
+    this.flows = flows;
     this.prepared = prepared;
     this.layers = layers;
     // The waits of users follow from their number.
@@ -65,47 +69,70 @@ export class HeldWorkers {
   }
 
   isBehindPool(station: number): boolean {
-    return this.bounds.has(station);
+    return this.bounds.has(station) || this.prepared.sharedStations.has(station);
   }
 
   /** A station as its requests meet it at present. */
   bounded(station: number, open: StationState): StationState {
     const bound = this.bounds.get(station);
-    if (bound === undefined) return open;
+    if (bound === undefined) {
+      const shared = sharedWaits(this.prepared, station, open, this.flows);
+      if (shared !== null) this.shared.set(station, shared);
+      return shared?.state ?? open;
+    }
     this.open[station] = open;
     return bound(open);
   }
 
   /** The state of a pool, after which those of the stations behind it are final; null for a station that is solved by itself. */
-  solve(station: number, traffic: Traffic, conditions: Conditions, factor: number): StationState | null {
+  solve(station: number): StationState | null {
+    const { traffic, conditions, factor } = this.flows;
     const pool = this.pools.get(station);
     const declared = this.prepared.model.stations[station];
     if (pool === undefined || declared === undefined) return null;
+    const shared = pool.shared.filter((member) => this.shared.has(member.station));
+    if (shared.length + stationsIn(pool).length === 0) return null;
+    if (shared.length > 0) {
+      this.putShared(pool, ({ ofJourney: _, ...state }) => withoutWait(state));
+      this.layers.again(pool);
+    }
     const arrivals = traffic.arrivals[station] ?? 0;
     const cycles = arrivals * (conditions.completed[station] ?? 1);
     const alone = holdingOf(this.layers.demandsAt(station));
     if (alone === null || !(cycles > 0 && alone.meanMs > 0)) return this.release(pool);
     const own = { serviceMs: alone.meanMs, scv: alone.varianceMs2 / alone.meanMs ** 2, lines: linesOf(declared) };
-    const question = poolQuestion(this.prepared, pool, own, { states: this.layers.stations, traffic, cycles });
+    const states = this.layers.stations;
+    const question = poolQuestion(this.prepared, pool, own, { states, traffic, cycles }, this.shared);
     const { network, solved } = solvedOnce(pool, question);
     if (!Number.isFinite(solved.full)) return this.release(pool);
     const open = openPool(solved, entranceOf(declared, (factor * arrivals) / 1000));
-    if (open.fullShare < SELDOM_FULL) return this.release(pool);
-    this.bind(question, network, open, pool.forks);
+    const isSeldomFull = open.fullShare < SELDOM_FULL;
+    // Pools inside that bound something need the network all the same.
+    const isBounding = ({ station: inner }: Member) => this.prepared.workerPools.some((one) => one.station === inner);
+    const hasInner = shared.some(({ home }) => home !== station) || pool.members.some(isBounding);
+    if (isSeldomFull && !hasInner) return this.release(pool);
+    // Workers are no surer than the waits at what they share.
+    const isRough = shared.some((one) => this.shared.get(one.station)?.state.solution?.exactness === besideOthers);
+    this.bind(question, network, open, { forks: pool.forks, isRough });
     this.workOut(pool);
+    if (isSeldomFull) return null;
     const holding = holdingOf(this.layers.demandsAt(station));
     if (holding === null) return null;
+    // The network is that of the most instances.
+    const inUse = stationInUse(declared, (factor * arrivals * holding.meanMs) / 1000);
+    if (inUse.servers * inUse.queues < declared.servers * declared.queues) return null;
     const law = serviceTimeLaw(open.fullMs, Math.sqrt(solved.dispersion));
-    return withRelief(this.layers.solve(station, [{ ratePerSecond: factor * arrivals, law }]), open, holding);
+    const asFull = this.layers.solve(station, [{ ratePerSecond: factor * arrivals, law }]);
+    return withRelief(asFull, open, holding, isRough ? besideOthers : layeredPools);
   }
 
   private bind(
     { stations }: PoolQuestion,
     { parts, spreads, fullMs }: PoolNetwork,
     { sight, fullShare }: OpenPool,
-    forks: boolean,
+    { forks, isRough }: { readonly forks: boolean; readonly isRough: boolean },
   ) {
-    for (const part of parts.slice(1)) {
+    for (const part of parts.slice(1).filter(({ unyielding }) => unyielding === undefined)) {
       const heavy = spreads[part.place] ?? 1;
       this.bounds.set(stations[part.place] ?? -1, (open) => {
         // The models of single stations know more of a light load than two moments do.
@@ -113,7 +140,10 @@ export class HeldWorkers {
         const light = (isPlain ? openSpread(open, part) : null) ?? heavy;
         const seen = waitSeen(sight, part, light + fullShare * (heavy - light));
         const wait = part.inside === null ? noLongerThan(open, seen) : seen;
-        return withLead(fullMs[part.place], withBoundedWait(open, wait, exactnessAt(part, parts)));
+        return withLead(
+          fullMs[part.place],
+          withBoundedWait(open, wait, isRough ? besideOthers : exactnessAt(part, parts)),
+        );
       });
     }
   }
@@ -124,7 +154,15 @@ export class HeldWorkers {
     return null;
   }
 
+  private putShared(pool: WorkerPool, as: (state: StationState) => StationState): void {
+    for (const { station } of pool.shared) {
+      const state = this.shared.get(station)?.state;
+      if (state !== undefined) this.layers.stations[station] = as(state);
+    }
+  }
+
   private workOut(pool: WorkerPool): void {
+    this.putShared(pool, (state) => state);
     for (const station of stationsIn(pool)) {
       const open = this.open[station];
       if (open !== undefined) this.layers.stations[station] = this.bounded(station, open);

@@ -2,7 +2,7 @@ import { limitPerSecond } from "../limiting/limiter-loss.ts";
 import { sustainedServers } from "../queueing/universal-scalability.ts";
 import { Evaluation } from "./evaluate.ts";
 import { fewestInstances } from "./growing-pools.ts";
-import { heldUpBy, type WithoutWaiting } from "./held-up.ts";
+import { atMostWith, heldUpBy, type WithoutWaiting } from "./held-up.ts";
 import type { PreparedModel, SolveStep } from "./prepared-model.ts";
 import { outermost, stationsIn } from "./worker-pools.ts";
 
@@ -21,6 +21,8 @@ export interface BreakingLoad {
    * declared load would keep busy if it waited for none.
    */
   readonly waitsFor: { readonly node: number; readonly busyServers: number } | null;
+  /** Of workers whose calls are taken as an open stream, which makes `load` too low: what it is not above. */
+  readonly atMost?: number;
 }
 
 /**
@@ -35,7 +37,10 @@ export function breakingLoads(prepared: PreparedModel): readonly BreakingLoad[] 
     const known = byNode.get(station.node)?.load ?? Number.POSITIVE_INFINITY;
     if (load >= known) return;
     const { node, edge } = station;
-    byNode.set(node, { node, load, edge, station: index, waitsFor: waitsFor(prepared, index, load, alone.get(index)) });
+    const own = alone.get(index);
+    const atMost = own === undefined || edge !== null ? null : atMostWith(load, own, boundedBy(prepared, index));
+    const waits = waitsFor(prepared, index, load, own);
+    byNode.set(node, { node, load, edge, station: index, waitsFor: waits, ...(atMost !== null && { atMost }) });
   });
   prepared.model.limiters.forEach((limiter, index) => {
     const asked = prepared.unclipped.asked[index] ?? 0;
@@ -61,6 +66,14 @@ function tie(load: number): number {
 /** The smallest breaking load; null when nothing limits the load. */
 export function largestLoad(prepared: PreparedModel): number | null {
   return breakingLoads(prepared)[0]?.load ?? null;
+}
+
+/** Workers that are shared keep their own callees busy as a stream would. */
+function boundedBy({ workerPools, stations }: PreparedModel, root: number): (station: number) => boolean {
+  const own = workerPools.filter((pool) => pool.station === root || stationsIn(pool).includes(root));
+  const shared = own.flatMap((pool) => pool.shared.map(({ station }) => station));
+  const bounded = new Set([...own.flatMap(stationsIn), ...shared.filter((one) => stations[one]?.holds.length === 0)]);
+  return (station) => bounded.has(station);
 }
 
 function waitsFor(

@@ -15,7 +15,8 @@ import { withUncontendedRates } from "./closed-journeys.ts";
 import { growingPools } from "./growing-pools.ts";
 import type { HoldStep, PreparedModel, SolveStep, StationUse, WorkStep } from "./prepared-model.ts";
 import { queuesBehindPools } from "./queue-behind-pool.ts";
-import { outermost, workerPools } from "./worker-pools.ts";
+import { poolsAndShared } from "./shared-stations.ts";
+import { outermost } from "./worker-pools.ts";
 
 /** Prepares a model, or names the call loop in which every visit causes at least one more. */
 export function prepareModel(model: AnalysisModel): Result<PreparedModel, UnboundedCallLoop> {
@@ -33,13 +34,14 @@ export function prepareModel(model: AnalysisModel): Result<PreparedModel, Unboun
   }
   const steps = solveSteps(model, graph, held);
   const loopOf = waitedLoops(graph);
-  const pools = workerPools({ model, stations, steps, loopOf });
+  const unclipped = solveTraffic(model, graph, conditions, 1);
+  const { pools, shared } = poolsAndShared({ model, stations, steps, loopOf, unclipped });
   const ready: PreparedModel = {
     model,
     graph,
     conditions,
     refusedOnPurpose: refusedOnPurpose(model, graph),
-    unclipped: solveTraffic(model, graph, conditions, 1),
+    unclipped,
     stations,
     plainStations: model.stations.flatMap((_, index) => (held[index] === true ? [] : [index])),
     steps,
@@ -56,6 +58,7 @@ export function prepareModel(model: AnalysisModel): Result<PreparedModel, Unboun
     growingPools: growingPools(model),
     workerPools: pools,
     outerPools: outermost(pools),
+    sharedStations: shared,
     lawOf: ({ meanMs, variability }) => serviceTimeLaw(meanMs, variability),
   };
   return succeed(withUncontendedRates(ready));

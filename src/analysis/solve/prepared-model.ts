@@ -7,6 +7,7 @@ import type { Traffic } from "../flow/traffic.ts";
 import type { LatencyLaw } from "../model/latency-law.ts";
 import type { AnalysisModel, Program, TimeLaw } from "../model/program.ts";
 import type { ClosedWait, Wait } from "./closed-network.ts";
+import type { SharedStation } from "./shared-stations.ts";
 import type { WorkerPool } from "./worker-pools.ts";
 
 /** The waits at a station of closed users, by journey where journeys meet others than themselves. */
@@ -78,6 +79,7 @@ export interface PreparedModel {
   /** Pools of workers that bound what they call, and those of them that are inside no other. */
   readonly workerPools: readonly WorkerPool[];
   readonly outerPools: readonly WorkerPool[];
+  readonly sharedStations: ReadonlyMap<number, SharedStation>;
   /** The law of a time. */
   lawOf(time: TimeLaw): LatencyLaw;
 }

@@ -1,5 +1,5 @@
 import { callsOf, stepsInside } from "../flow/program-walk.ts";
-import type { AnalysisModel, CallSite, Program } from "../model/program.ts";
+import type { AnalysisModel, Program } from "../model/program.ts";
 import { added, programSum } from "./program-sum.ts";
 
 /** The pools of which a request keeps a server, the outermost first. A journey stands before them as −1 − its index. */
@@ -7,12 +7,12 @@ export type Way = readonly number[];
 
 /** On a way a routine is entered over so many at most; a design with more has no pool that all come through. */
 const MOST_WAYS = 64;
-/** A call is all but never given up whose timeout is so many times its time without waiting, beyond twice its longest wait. */
-const PATIENT = 10;
+/** Few calls are given up or sent again after so many times their time without waiting, beyond the time of the longest line. */
+const PATIENT = 1.5;
 
 /**
  * The ways on which requests come to each station, while all before them wait: what is only sent, goes on after a quorum has answered,
- * is asked twice, may be given up or stands in a loop of calls begins a new way.
+ * is often given up or asked twice, or stands in a loop of calls begins a new way.
  *
  * @param users of the journeys that have a fixed number, by journey
  */
@@ -31,14 +31,14 @@ export function waysToStations(
     const { servers = users.get(-1 - pool) ?? 0, queues = 1 } = model.stations[pool] ?? {};
     return servers * queues;
   };
-  const outlasts = timeoutCheck(model);
+  const isKept = keptCalls(model, loopOf);
   const walk = (program: Program, way: Way): void => {
     if (program.op === "work" || program.op === "hold") found[program.station]?.set(way.join(), way);
     for (const { call, waited } of callsOf(program)) {
       const site = model.calls[call];
       if (site === undefined) continue;
-      const isKept = way.length > 0 && waited && site.hedgeAfterMs === null && (loopOf[site.routine] ?? -1) < 0;
-      waiting.push({ routine: site.routine, way: isKept && outlasts(site, Math.min(...way.map(sizeOf))) ? way : [] });
+      const goesOn = way.length > 0 && waited && isKept(call, Math.min(...way.map(sizeOf)));
+      waiting.push({ routine: site.routine, way: goesOn ? way : [] });
     }
     const isQuorum = program.op === "parallel" && (program.needed ?? program.branches.length) < program.branches.length;
     const inside = program.op === "hold" ? [...way, program.station] : isQuorum ? [] : way;
@@ -55,8 +55,11 @@ export function waysToStations(
   return found.map((ways) => [...ways.values()]);
 }
 
-/** Whether the timeout of a call lasts until its answer, with so many requests behind it at most. */
-function timeoutCheck(model: AnalysisModel): (site: CallSite, most: number) => boolean {
+/**
+ * Whether the caller waits for the one answer to a call, with so many requests behind it at most. What the few that are given up leave
+ * behind makes no line grow then: callers that gave up every call would send less than it serves.
+ */
+export function keptCalls(model: AnalysisModel, loopOf: Int32Array): (call: number, most: number) => boolean {
   const timeOf = (step: Program): number => {
     const law = step.op === "work" ? step.demand : step.op === "delay" ? step.time : null;
     return law === null ? 0 : law.meanMs * Math.max(1, law.variability ** 2);
@@ -68,9 +71,14 @@ function timeoutCheck(model: AnalysisModel): (site: CallSite, most: number) => b
     return (step.op === "work" ? step.demand.meanMs : aloneMs(step.body)) / (servers * queues);
   };
   const behindEachMs = programSum(model, { step: ofEach, networkMs: 0, join: added, isMost: true });
-  return ({ timeoutMs, routine, networkMs }, most) => {
+  return (call, most) => {
+    const { timeoutMs = null, hedgeAfterMs = null, routine = -1, networkMs = 0 } = model.calls[call] ?? {};
     const program = model.routines[routine]?.program;
-    if (timeoutMs === null || program === undefined) return true;
-    return timeoutMs >= networkMs + PATIENT * aloneMs(program) + 2 * most * behindEachMs(program);
+    if (program === undefined || (loopOf[routine] ?? -1) >= 0) return false;
+    // With two standard deviations.
+    const longest = most + 2 * Math.sqrt(most);
+    return [timeoutMs, hedgeAfterMs].every(
+      (ms) => ms === null || ms >= networkMs + PATIENT * aloneMs(program) + longest * behindEachMs(program),
+    );
   };
 }

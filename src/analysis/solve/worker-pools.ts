@@ -4,7 +4,7 @@ import type { Program, Station } from "../model/program.ts";
 import { linesOf } from "./lines-of.ts";
 import type { PreparedModel, SolveStep } from "./prepared-model.ts";
 import { visitCounter } from "./program-sum.ts";
-import { type Way, waysToStations } from "./ways-to-stations.ts";
+import type { Way } from "./ways-to-stations.ts";
 
 /** A station where requests wait that nobody visits without keeping a server of a pool. */
 export interface Member {
@@ -21,6 +21,8 @@ export interface WorkerPool {
   readonly station: number;
   /** Each after its home. */
   readonly members: readonly Member[];
+  /** Stations that others visit too, once for each home. */
+  readonly shared: readonly Member[];
   /** With more servers than requests can come. */
   readonly roomy: readonly number[];
   /** Whether some calls run in parallel while a server is kept. */
@@ -32,24 +34,30 @@ export interface WorkerPool {
 
 /** So many workers, or more, let through all but some thousandths of what the parts behind them can do. */
 const MOST_WORKERS = 256;
-const MOST_MEMBERS = 24;
+export const MOST_MEMBERS = 24;
 
-type Known = Pick<PreparedModel, "model" | "stations" | "steps" | "loopOf">;
+export type Known = Pick<PreparedModel, "model" | "stations" | "steps" | "loopOf">;
 
-/** All pools of workers that bound some station, callees first. */
-export function workerPools(known: Known): readonly WorkerPool[] {
-  const { model, stations, steps, loopOf } = known;
-  const roots = steps
+/** The stations whose workers may bound others, callees first; of too many workers, their pools of connections. */
+export function rootsOf({ model, stations, steps }: Known): readonly number[] {
+  const grownWith = new Set(model.stations.map(({ growsWith }) => growsWith));
+  const ofMany = new Set(
+    model.stations.flatMap(({ node, edge, servers, queues }, index) =>
+      edge === null && stations[index]?.holds.length !== 0 && servers * queues > MOST_WORKERS ? [node] : [],
+    ),
+  );
+  return steps
     .flatMap(({ heldStations, mutual }) => (mutual ? [] : heldStations))
     .flatMap((index) => {
       const station = model.stations[index];
-      if (station === undefined || station.edge !== null || stations[index]?.works.length !== 0) return [];
+      if (station === undefined || stations[index]?.works.length !== 0) return [];
+      if (station.edge !== null && !ofMany.has(station.node)) return [];
       const size = station.servers * station.queues;
-      return size <= MOST_WORKERS && keepsPlainLines(station) && linesOf(station).length === 1 ? [{ index, size }] : [];
+      // One that scales is a pool with its most instances, unless its connections grow with it.
+      const { autoscaling: _, ...atMost } = station;
+      const isPlain = keepsPlainLines(atMost) && !grownWith.has(index);
+      return size <= MOST_WORKERS && isPlain && linesOf(station).length === 1 ? [index] : [];
     });
-  if (roots.length === 0) return [];
-  const ways = waysToStations(model, loopOf);
-  return roots.flatMap(({ index, size }) => poolOf(known, ways, index, size) ?? []);
 }
 
 /** Those that are inside none of the others. */
@@ -74,7 +82,7 @@ export function bodiesOf({ model, stations }: Pick<Known, "model" | "stations">,
   return entry === undefined ? (stations[pool]?.holds.map(({ step }) => step.body) ?? []) : [entry];
 }
 
-/** Null where it bounds no station. */
+/** With the stations that it has to itself; null where these cannot be solved as one network. */
 export function poolOf(known: Known, ways: readonly (readonly Way[])[], root: number, size: number): WorkerPool | null {
   const { model, stations } = known;
   const bodies = bodiesOf(known, root);
@@ -102,16 +110,23 @@ export function poolOf(known: Known, ways: readonly (readonly Way[])[], root: nu
       if (member !== null) members.push(member);
     }
   }
-  if (members.length + roomy.length === 0 || members.length > MOST_MEMBERS) return null;
+  if (members.length > MOST_MEMBERS) return null;
   const again = stepsBetween(known, root, new Set(stationsIn({ members, roomy })));
-  return again === null ? null : { station: root, members, roomy, forks: forks(known, bodies), ...again };
+  return again === null ? null : { station: root, members, roomy, shared: [], forks: forks(known, bodies), ...again };
 }
 
 function longest(ways: readonly Way[]): number {
   return Math.max(...ways.map(({ length }) => length));
 }
 
-function keepsPlainLines({ discipline, scalability, autoscaling, priorities, growsWith, batch }: Station): boolean {
+export function keepsPlainLines({
+  discipline,
+  scalability,
+  autoscaling,
+  priorities,
+  growsWith,
+  batch,
+}: Station): boolean {
   const extras = [autoscaling, priorities, growsWith, batch];
   return discipline === "first-come" && scalability === null && extras.every((extra) => extra === undefined);
 }
@@ -135,35 +150,54 @@ function placed(
   return isOneLine ? { station, home: inner.home, through: inner.station } : null;
 }
 
-/** The steps before that of the pool which need these stations; null where some of them need each other. */
-function stepsBetween(
-  { model, steps }: Known,
+/** The steps that a pool needs and that need these stations, with its calls to them; null where some of them need each other. */
+export function stepsBetween(
+  known: Known,
   root: number,
   inside: ReadonlySet<number>,
 ): Pick<WorkerPool, "steps" | "calls"> | null {
+  const { model, steps } = known;
+  const made = new Set<number>();
+  for (const program of programsIn(known, bodiesOf(known, root))) {
+    eachStep(program, (step) => {
+      for (const { call, waited } of callsOf(step)) if (waited) made.add(call);
+    });
+  }
+  const needed = new Set(steps.find(({ heldStations }) => heldStations.includes(root))?.needs ?? steps.keys());
+  for (const index of needed) for (const need of steps[index]?.needs ?? []) needed.add(need);
   const found = new Map<number, SolveStep>();
-  for (const [index, step] of steps.entries()) {
-    if (step.heldStations.includes(root)) break;
+  for (const index of [...needed].sort((first, second) => first - second)) {
+    const step = steps[index];
+    if (step === undefined) continue;
     const isThere = [...step.plainStations, ...step.heldStations].some((station) => inside.has(station));
     if (!isThere && !step.needs.some((need) => found.has(need))) continue;
     if (step.mutual) return null;
     found.set(index, step);
   }
   const routines = new Set([...found.values()].flatMap((step) => step.routines));
-  const calls = model.calls.flatMap(({ routine }, call) => (routines.has(routine) ? [call] : []));
+  const calls = [...made].filter((call) => routines.has(model.calls[call]?.routine ?? -1));
   return { steps: [...found.values()], calls };
 }
 
-function forks({ model }: Known, bodies: readonly Program[]): boolean {
+/** These programs, and all that they wait for. */
+export function programsIn({ model }: Known, bodies: readonly Program[]): ReadonlySet<Program> {
   const programs = new Set(bodies);
-  let found = false;
   for (const program of programs) {
     eachStep(program, (step) => {
-      if (step.op === "parallel" && step.branches.length > 1) found = true;
       for (const { call, waited } of callsOf(step)) {
         const called = model.routines[model.calls[call]?.routine ?? -1]?.program;
         if (waited && called !== undefined) programs.add(called);
       }
+    });
+  }
+  return programs;
+}
+
+function forks(known: Known, bodies: readonly Program[]): boolean {
+  let found = false;
+  for (const program of programsIn(known, bodies)) {
+    eachStep(program, (step) => {
+      if (step.op === "parallel" && step.branches.length > 1) found = true;
     });
   }
   return found;

@@ -30,7 +30,7 @@ export function heldWorkerFidelity(): readonly FidelityRow[] {
     exactness: "approximation",
     against: "simulation of 100 000 requests at 50 to 80 % of the limit, ± 3 %; of the limit ± 1 %",
     breaksWhere:
-      "very regular or irregular service behind few workers; what others call too, or what is called with a short timeout, is taken as an open stream, and the limit is then too low",
+      "very regular or irregular service behind few workers; where calls are taken as an open stream the limit is too low, and the report says so",
     figure,
     ...compared(
       cases.map(({ truth, model }) => ({ name: heldDesign(truth.design).style, model: model[key], truth: truth[key] })),

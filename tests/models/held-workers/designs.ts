@@ -30,7 +30,7 @@ interface Drawn {
 
 type Settings = Readonly<Record<string, unknown>>;
 
-class Drawing {
+export class Drawing {
   readonly nodes: Settings[] = [{ id: "people", kind: "client" }];
   readonly edges: Settings[] = [];
   private readonly random: Random;

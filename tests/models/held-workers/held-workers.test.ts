@@ -48,10 +48,11 @@ it("more workers never lower the limit, which goes to that of the store", () => 
   expect(limits[6]).toBeCloseTo(200 / 150, 6);
 });
 
-it("a timeout that all but never ends a call changes nothing; one that may does not bound the store, where calls outlive it", () => {
+it("a timeout that seldom ends a call changes little; one that often does cannot bound the store, where calls outlive it", () => {
   const waitWith = (call: object): number => present(reportOf(desk(7, call)).node("store").waitMs.mean);
   expect(waitWith({ timeoutMs: 2000 })).toBeCloseTo(waitWith({}), 6);
-  expect(waitWith({ timeoutMs: 100 })).toBeCloseTo(present(reportOf(desk(1000)).node("store").waitMs.mean), 6);
+  expect(waitWith({ timeoutMs: 150 }) / waitWith({})).toBeCloseTo(1, 1);
+  expect(waitWith({ timeoutMs: 60 })).toBeCloseTo(present(reportOf(desk(1000)).node("store").waitMs.mean), 6);
 });
 
 it("under too much load the line grows before the workers, and the store waits as with seven users who never pause", () => {
@@ -60,4 +61,89 @@ it("under too much load the line grows before the workers, and the store waits a
   expect(node("store").saturated).toBe(false);
   // Little's law for the workers.
   expect((present(journey().completedPerSecond) * (29 + present(node("store").waitMs.mean))) / 1000).toBeCloseTo(7, 6);
+});
+
+it("workers that scale have the limit of their most instances", () => {
+  const { nodes, ...fixed } = desk(8);
+  const scaling = { ...serves(4, 4, { holdsWorkerWhileWaiting: true }), instances: 1, maxInstances: 2 };
+  const group: NodeText = ["desk", "auto-scaling-group", { ...scaling, dispatch: "shared-queue" }];
+  const { report } = reportOf({ ...fixed, nodes: nodes.with(1, group) });
+  expect(report.maxLoad).toBeCloseTo(present(reportOf(desk(8)).report.maxLoad), 6);
+});
+
+it("the report says how high a limit may be that is too low, and that the latencies are less sure", () => {
+  const { report, journey } = reportOf(desk(7, { timeoutMs: 80 }));
+  // The store does 200 a second, and the simulator finds that the workers do 187.
+  expect(present(report.maxLoad) * 150).toBeLessThan(0.94 * 187);
+  expect(report.warnings).toEqual([
+    expect.stringMatching(/^The load limit may be as high as 1\.33×, and waits at desk/),
+  ]);
+  expect(journey().exactness.model).toContain("taken as an open stream");
+  expect(journey().exactness.typicalErrorPercent).toBeGreaterThan(12);
+  for (const text of [desk(7), desk(100, { timeoutMs: 80 })]) expect(reportOf(text).report.warnings).toEqual([]);
+});
+
+/** One store for two journeys of 50 a second: one through workers, the other through these parts. */
+function sharing(workers: number, store: object, other: object): DesignText {
+  return {
+    journeys: [
+      { id: "j", source: "client", operation: "read", ratePerSecond: 50 },
+      { id: "k", source: "others", operation: "read", ratePerSecond: 50 },
+    ],
+    nodes: [
+      client,
+      ["others", "client"],
+      ["desk", "service", serves(4, workers, { holdsWorkerWhileWaiting: true })],
+      ["other", "service", other],
+      ["store", "service", store],
+    ],
+    edges: [
+      ["client", "desk"],
+      ["others", "other"],
+      ["desk", "store"],
+      ["other", "store"],
+    ],
+  };
+}
+
+it("two like pools before one store do together what one of twice the size does", () => {
+  const text = sharing(4, serves(25, 5), serves(4, 4, { holdsWorkerWhileWaiting: true }));
+  expect(present(reportOf(text).report.maxLoad) * 100).toBeCloseTo(present(reportOf(desk(8)).report.maxLoad) * 150, 3);
+  const { node } = reportOf(text, { load: 3 });
+  expect(node("store").saturated).toBe(false);
+  expect(node("store").waitMs.mean).toBeCloseTo(present(reportOf(desk(8), { load: 2 }).node("store").waitMs.mean), 1);
+});
+
+it("one worker beside a stream meets the store as in a mixed network, and the stream meets that worker too", () => {
+  const text = sharing(1, serves(5), serves(1, 100));
+  // With x a millisecond from each, the worker stays 5 / (1 − 5x) there: x · (4 + 5 / (1 − 5x)) = 1.
+  const perMs = (14 - Math.sqrt(14 * 14 - 80)) / 40;
+  expect(reportOf(text).report.maxLoad).toBeCloseTo(perMs * 20, 6);
+  const { node, journey } = reportOf(text, { load: 2 });
+  // At twice the load it stays 10 ms of a round of 14, and the stream 10 · (1 + 10/14).
+  expect(node("desk").completedPerSecond).toBeCloseTo(1000 / 14, 3);
+  expect(journey("k").latencyMs.mean).toBeCloseTo(1 + 10 * (1 + 10 / 14), 2);
+});
+
+it("with constant times throughout nobody waits while a server is free", () => {
+  const nodes: readonly NodeText[] = [
+    client,
+    ["desk", "service", serves(4, 5, { holdsWorkerWhileWaiting: true, variability: 0 })],
+    ["store", "service", serves(12, 4, { variability: 0 })],
+  ];
+  // Five workers in rounds of 16 ms ask less than the store can do.
+  expect(reportOf({ ...desk(5), nodes }).report.maxLoad).toBeCloseTo(5000 / 16 / 150, 6);
+});
+
+it("many workers in front, who are never all kept, change nothing for a few behind them", () => {
+  const { nodes, edges, ...rest } = desk(7);
+  const front: NodeText = ["front", "service", serves(1, 200, { holdsWorkerWhileWaiting: true })];
+  const behind = reportOf({
+    ...rest,
+    nodes: [...nodes, front],
+    edges: [["client", "front"], ["front", "desk"], ...edges.slice(1)],
+  });
+  const alone = reportOf(desk(7));
+  expect(behind.report.maxLoad).toBeCloseTo(present(alone.report.maxLoad), 2);
+  expect(present(behind.journey().latencyMs.mean) - 1).toBeCloseTo(present(alone.journey().latencyMs.mean), 0);
 });
