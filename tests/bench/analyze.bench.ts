@@ -9,7 +9,7 @@ import { type Held, holdRatios, measuredOnce, once } from "./support/ratios.ts";
 
 // The whole process of the command, from its start and with all its threads, as the system counts it.
 
-const ROUNDS = 2;
+const ROUNDS = 3;
 const tellUsage = `data:text/javascript,process.on("exit", () => console.error(JSON.stringify(process.resourceUsage())))`;
 
 function usageOf(command: readonly string[]) {

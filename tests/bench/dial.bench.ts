@@ -29,7 +29,7 @@ function measure(checkout: string, folder: string): void {
       writeFileSync(file, neighbours(parts, traffic));
       const timesOf = (program: string) => (): PressTimes =>
         JSON.parse(execFileSync(process.execPath, [program, file, String(presses)], { encoding: "utf8" }));
-      const least = leastInTurns(1, programs.map(timesOf));
+      const least = leastInTurns(2, programs.map(timesOf));
       rows.push(
         [`${parts} parts, ${traffic}, to the loads`, least(0, "loads"), least(1, "loads"), mostToLoads],
         [`${parts} parts, ${traffic}, to the report`, least(0, "report"), least(1, "report"), MOST_TO_REPORT],
