@@ -57,6 +57,7 @@ export function Shell(props: ShellProps) {
   const { palette, tools, touchBar, canvas, quickLine, loadDial, pane, paneName, notices, shareEntries, onHome } =
     props;
   const layout = usePaneLayout();
+  const isTouched = useMedia("(pointer: coarse)");
   const [dialog, setDialog] = useState<ShellDialog | null>(null);
   const canFoldRight = paneName === undefined;
   const isRightShown = !layout.isRightFolded || !canFoldRight;
@@ -126,7 +127,7 @@ export function Shell(props: ShellProps) {
                 {loadDial}
               </ErrorBoundary>
             </div>
-            {touchBar}
+            {isTouched ? touchBar : null}
           </Dock>
         </main>
         <ResizablePane
