@@ -36,8 +36,8 @@ export function analyze(file: string, options: AnalyzeOptions, print: (text: str
   const design = readDesign(file);
   const analysis = prepareDesign(file, design, options.scenario);
   const report = fullReportAt(analysis, catalogue, options.load, {
-    // Only the whole report names the ways that requests take.
-    ...(options.json !== true && { pathsOf: [] }),
+    // Only the whole report names the ways that requests take, and has every figure.
+    ...(options.json !== true && { pathsOf: [], isBrief: true }),
   });
   const certainty = rangesOf(file, design, options.load, options.scenario);
   const intervals = certainty === null ? {} : { intervals: intervalReport(certainty) };

@@ -147,6 +147,11 @@ export interface ReportOptions {
   readonly mayBePending?: boolean;
   /** Ids of the journeys whose ways are worked out, which takes as long as all else; every journey when left out. */
   readonly pathsOf?: readonly string[];
+  /**
+   * Leaves out what no finding and no first table reads: the outages of all journeys together are bounds, parts have no importance, and
+   * journeys no p99.9 unless a target is near it. Default false.
+   */
+  readonly isBrief?: boolean;
 }
 
 /** The report at one multiple of the declared load (more than 0), without findings. */
@@ -178,9 +183,12 @@ export function* reportInSteps(
   const growth = growthReport(usual.compiled, usual.solution, breaksFirst);
   const costs = costsAt(usual.compiled, usual.solution, growth);
   yield;
-  const reportOf = asShown(() => nodeReporter(solved, stability, costs));
+  const isBrief = options.isBrief === true;
+  const outages = fixed.outages.details().ofAll(isBrief);
+  const { improvements } = calm === null ? outages : usual.fixed.outages.details().ofAll(isBrief);
+  const reportOf = asShown(() => nodeReporter(solved, stability, costs, outages.nodes));
   const nodes = yield* inSteps(compiled.resolved.nodes, (node) => asShown(() => reportOf(node)));
-  const journeys = yield* inSteps(solution.journeys, journeyReporter(solved, costs, options.pathsOf));
+  const journeys = yield* inSteps(solution.journeys, journeyReporter(solved, costs, options));
   const edges = edgeReports(solved, costs);
   yield;
   return {
@@ -196,10 +204,8 @@ export function* reportInSteps(
     retrySafeUpToLoad: leastOf(fixed.retrySafeLoads.values()),
     retryStableUpToLoad: stability?.load ?? null,
     outages: {
-      ...fixed.outages.details().design,
-      improvements: usual.fixed.outages
-        .details()
-        .improvements.map((each) => ({ ...each, monthlyCost: costs.ofImprovement(each) })),
+      ...outages.design,
+      improvements: improvements.map((each) => ({ ...each, monthlyCost: costs.ofImprovement(each) })),
     },
     journeys,
     nodes,

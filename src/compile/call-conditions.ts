@@ -94,7 +94,10 @@ class AsideCaches {
     );
     const isOpen = this.places.length > 0 || calls.some(({ settings }) => settings.of !== undefined);
     this.readers = isOpen ? readersAt(design, source.node.id) : [];
-    this.allAskAll = this.readers.every((id) => this.places.every((place) => this.isRead(calls[place], id)));
+    // Where calls are not stated by journey, one reader stands for all.
+    const readersOf = (call?: OpenCall) =>
+      typeof call?.settings.calls === "object" ? this.readers : this.readers.slice(0, 1);
+    this.allAskAll = this.places.every((place) => readersOf(calls[place]).every((id) => this.isRead(calls[place], id)));
   }
 
   /** The last cache before a place, else the first one after it; null without either. */

@@ -5,7 +5,8 @@ import type { JourneyEntry } from "#src/analysis/model/program.ts";
 import type { JourneyResult } from "#src/analysis/model/solution.ts";
 import type { JourneyReport, Percentiles } from "#src/report/analysis-report.ts";
 
-const levels = [0.5, 0.9, 0.95, 0.99, 0.999];
+const highest = 0.999;
+const levels = [0.5, 0.9, 0.95, 0.99, highest];
 const unknown: Percentiles = { mean: null, p50: null, p90: null, p95: null, p99: null, p999: null };
 
 /** Percentiles of a law; all null where there is no steady state. */
@@ -24,15 +25,21 @@ interface JourneyLatencies {
   readonly targets: JourneyReport["targets"];
 }
 
-export function journeyLatencies({ latencyTargets }: JourneyEntry, journey: JourneyResult): JourneyLatencies {
+export function journeyLatencies(
+  { latencyTargets }: JourneyEntry,
+  journey: JourneyResult,
+  isBrief = false,
+): JourneyLatencies {
   const law = isAsked(journey) ? journey.law : null;
   const wantedLevels = latencyTargets.map(({ percentile }) => levelAmongAnswers(percentile, journey.answeredShare));
   // One search for all levels: the law is evaluated once a point.
-  const found = law === null ? null : quantiles(law, [...levels, ...wantedLevels.map((level) => level ?? 0)]);
+  // It goes from the lowest upwards, so that the others are the same to the last digit without the highest.
+  const named = isBrief && wantedLevels.every((level) => (level ?? 0) < highest) ? levels.slice(0, -1) : levels;
+  const found = law === null ? null : quantiles(law, [...named, ...wantedLevels.map((level) => level ?? 0)]);
   return {
-    latencyMs: found === null || law === null ? unknown : namedPercentiles(law.meanMs, found),
+    latencyMs: found === null || law === null ? unknown : namedPercentiles(law.meanMs, found.slice(0, named.length)),
     targets: latencyTargets.map(({ percentile, ms }, place) => {
-      const actualMs = wantedLevels[place] === null ? null : (found?.[levels.length + place] ?? null);
+      const actualMs = wantedLevels[place] === null ? null : (found?.[named.length + place] ?? null);
       // Without requests none is late.
       return { percentile, ms, actualMs, met: !isAsked(journey) || (actualMs !== null && actualMs <= ms) };
     }),

@@ -6,18 +6,18 @@ import type { Costs } from "./costs-at.ts";
 import { answeredRatioOf, journeyLatencies, percentilesOf } from "./journey-latencies.ts";
 import type { LoadIndependent, SolvedDesign } from "./solved-design.ts";
 
-/** `pathsOf`: ids of the journeys whose ways are worked out; all when left out. */
+/** The options are those of the report. */
 export function journeyReporter(
   { compiled, solution, fixed, leftOut }: SolvedDesign,
   costs: Costs,
-  pathsOf?: readonly string[],
+  { pathsOf, isBrief = false }: { readonly pathsOf?: readonly string[]; readonly isBrief?: boolean },
 ): (journey: JourneyResult, index: number) => JourneyReport {
   const { model } = compiled;
   const nodeId = (node: number): string => model.nodeIds[node] ?? "";
   return (journey, index) => {
     const entry = model.journeys[index];
     if (entry === undefined) throw new Error(`No journey ${index}`);
-    const { latencyMs, targets } = journeyLatencies(entry, journey);
+    const { latencyMs, targets } = journeyLatencies(entry, journey, isBrief);
     const availability = fixed.journeyAvailability[index] ?? 1;
     const answeredRatio = answeredRatioOf(journey, availability);
     const wanted = compiled.resolved.design.journeys.get(model.journeyIds[index] ?? "")?.availabilityTarget;

@@ -68,9 +68,9 @@ export function nodeReporter(
   solved: SolvedDesign,
   stability: RetryStability | null,
   costs: Costs,
+  outages: readonly NodeOutages[],
 ): (node: ResolvedNode) => NodeReport {
   const { compiled, solution, fixed, leftOut } = solved;
-  const outages = fixed.outages.details().nodes;
   const figuresOf = figuresOfNodes(solved);
   const operations = operationRates(compiled, solution);
   return (node) => {

@@ -1,5 +1,7 @@
 import type { StructureFunction } from "#src/analysis/model/reliability.ts";
 import { SystemFailures } from "#src/analysis/reliability/system-failures.ts";
+import { once } from "#src/base/once.ts";
+import { fail } from "#src/base/result.ts";
 import type { DesignOutageReport, OutageReport } from "#src/report/analysis-report.ts";
 import type { CompiledDesign } from "../compile-design.ts";
 import { copiesApart, withCopiesApart } from "./copies-apart.ts";
@@ -28,11 +30,16 @@ export interface Outages {
 
 interface OutageDetails {
   readonly journeys: readonly OutageReport[];
+  readonly singlePoints: LostJourneys;
+  /** Worked out on first use, as it takes as long as all journeys together. `isBrief`: only the bounds that the journeys give. */
+  ofAll(isBrief: boolean): OutagesOfAll;
+}
+
+export interface OutagesOfAll {
   readonly design: Omit<DesignOutageReport, "improvements">;
   /** One unit more of a part, the largest gain first. */
   readonly improvements: readonly Improvement[];
   readonly nodes: readonly NodeOutages[];
-  readonly singlePoints: LostJourneys;
 }
 
 /** `requestWeights`: by journey, how many requests it has of all. */
@@ -65,16 +72,13 @@ function detailsOf(
   const { resolved, model } = compiled;
   const lost: LostJourneys = singlePointsOfFailure(compiled, structures);
   const [only] = journeys;
-  const whole =
-    only !== undefined && journeys.length === 1 ? only : SystemFailures.of({ op: "all", of: structures }, components);
   const failing = lost.filter(({ node }) => {
     const { unavailability = 0, common } = components[resolved.nodeById.get(node)?.index ?? -1] ?? {};
     return unavailability > 0 || common !== undefined;
   });
   const singles = new Map(model.journeyIds.map((id): [string, string[]] => [id, []]));
   for (const { node, journeys: ids } of failing) for (const id of ids) singles.get(id)?.push(node);
-  const system = {
-    whole,
+  const rest = {
     resolved,
     components,
     singlePoints: failing.map(({ node }) => node),
@@ -83,15 +87,33 @@ function detailsOf(
       requestWeights,
     ),
   };
+  const ofAll = (whole: SystemOutcome): OutagesOfAll => ({
+    design: designOutages({ ...rest, whole }),
+    improvements: improvementsOf({ ...rest, whole }),
+    nodes: nodeOutages(whole, resolved, components),
+  });
+  const exact = once(() =>
+    ofAll(
+      only !== undefined && journeys.length === 1 ? only : SystemFailures.of({ op: "all", of: structures }, components),
+    ),
+  );
   return {
     journeys: journeys.map((outcome, index) =>
       outagesOf(outcome, components, singles.get(model.journeyIds[index] ?? "") ?? []),
     ),
     singlePoints: lost,
-    design: designOutages(system),
-    improvements: improvementsOf(system),
-    nodes: nodeOutages(whole, resolved, components),
+    ofAll: (isBrief) => (isBrief ? ofAll(boundsOfAll(journeys)) : exact()),
   };
+}
+
+/** One journey or another is out at least as long as the worst, and no longer than all of them one after the other. */
+function boundsOfAll(journeys: readonly SystemOutcome[]): SystemOutcome {
+  const low = journeys.reduce(
+    (most, one) => Math.max(most, one.ok ? one.value.unavailability : one.problem.unavailability.low),
+    0,
+  );
+  const sum = journeys.reduce((all, one) => all + unavailabilityOf(one), 0);
+  return fail({ code: "too-large", mostNodes: 0, unavailability: { low, high: Math.min(1, sum) } });
 }
 
 /** The upper bound where there is no exact figure. */

@@ -15,6 +15,7 @@ export const longTests = [
   "src/exchange/templates/scenarios.test.ts",
   "tests/architecture/tools.test.ts",
   "tests/models/availability-scenarios.test.ts",
+  "tests/models/brief-report.test.ts",
   "tests/models/caches.test.ts",
   "tests/models/circuit-breakers.test.ts",
   "tests/models/closed-journeys.test.ts",

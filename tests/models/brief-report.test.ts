@@ -1,0 +1,35 @@
+import { expect, test } from "vitest";
+import { catalogue, kindDirectory } from "#library/catalogue.ts";
+import { prepareAnalysis } from "#src/compile/analyse.ts";
+import { readDesignFile } from "#src/design/file/read-design-file.ts";
+import { templates } from "#src/exchange/templates/templates.ts";
+import { fullReportAt } from "#src/insights/full-report.ts";
+import type { AnalysisReport } from "#src/report/analysis-report.ts";
+
+/** All but what a brief report says that it leaves out. */
+function rest({ outages, nodes, journeys, ...others }: AnalysisReport) {
+  return {
+    ...others,
+    singlePoints: outages.singlePoints,
+    requestAvailability: outages.requestAvailability,
+    nodes: nodes.map((node) => ({ ...node, importance: null })),
+    journeys: journeys.map((journey) => ({ ...journey, latencyMs: { ...journey.latencyMs, p999: null } })),
+  };
+}
+
+test.each(templates.map((template) => [template.id, template] as const))(
+  "%s: a brief report has the same findings and figures, and bounds around the downtime",
+  async (_id, template) => {
+    const read = readDesignFile(await template.load(), kindDirectory);
+    if (!read.ok) throw new Error("It cannot be read");
+    const prepared = prepareAnalysis(read.value, catalogue);
+    if (!prepared.ok) throw new Error("It cannot be analysed");
+    const brief = fullReportAt(prepared.value, catalogue, 1, { pathsOf: [], isBrief: true });
+    const whole = fullReportAt(prepared.value, catalogue, 1, { pathsOf: [] });
+    expect(rest(brief)).toEqual(rest(whole));
+    const [low = Number.NaN, high = Number.NaN] = brief.outages.downtimeRangeMinutesPerYear ?? [];
+    // Both sides are sums in another order.
+    expect(whole.outages.downtimeMinutesPerYear).toBeGreaterThanOrEqual(low * (1 - 1e-9));
+    expect(whole.outages.downtimeMinutesPerYear).toBeLessThanOrEqual(high * (1 + 1e-9));
+  },
+);
