@@ -3,6 +3,7 @@ import react from "@vitejs/plugin-react";
 import type { Plugin } from "vite";
 import { defineConfig } from "vitest/config";
 import { metaPolicy } from "./src/server/security-headers.mjs";
+import { compileHints } from "./tests/tools/support/compile-hint-plugin.mjs";
 import { unpackedFonts } from "./tests/tools/support/font-plugin.mjs";
 import { kernelBinary, kernelLicence } from "./tests/tools/support/kernel-plugin.mjs";
 import { longTests, testsOfTwoLengths } from "./tests/tools/support/long-tests.mjs";
@@ -56,6 +57,7 @@ export default defineConfig({
     kernelBinary(),
     kernelLicence(licences),
     unpackedFonts(),
+    compileHints(),
     offlineFiles(),
     // Workers that simulate stay apart: the page would get their kernel with the few words of the protocol.
     sharedWorkers(["analysis", "read-backup", "interview"]),
