@@ -23,7 +23,7 @@ import { print, visible } from "./standard-streams.ts";
 function analyzeAll(files: readonly string[], options: AnalyzeOptions): number {
   if (options.json === true && files.length > 1)
     throw new UnusableInput([`--json prints one object, and ${files.length} files are named; expected one file`]);
-  expectShortRun();
+  expectShortRun({ printsAll: options.json === true });
   let worst: number = exitStatus.done;
   for (const [at, file] of files.entries()) {
     if (files.length > 1) print(`${at === 0 ? "" : "\n"}${file}`);
