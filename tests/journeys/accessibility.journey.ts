@@ -47,6 +47,8 @@ test("the editor has no barriers, on any place, over the limit or below it", { t
 });
 
 test("no page of the analysis has barriers", { tag: "@long" }, async ({ page }) => {
+  // Every page is examined whole.
+  test.slow();
   await openTemplate(page);
   for (const name of pageNames) {
     await openPage(page, name);
