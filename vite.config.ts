@@ -2,13 +2,13 @@ import { availableParallelism } from "node:os";
 import react from "@vitejs/plugin-react";
 import type { Plugin } from "vite";
 import { defineConfig } from "vitest/config";
+import { longTests, testsOfTwoLengths } from "./scripts/lib/long-tests.mjs";
+import { compileHints } from "./scripts/vite-plugins/compile-hints.mjs";
+import { kernelBinary, kernelLicence } from "./scripts/vite-plugins/kernel.mjs";
+import { offlineFiles } from "./scripts/vite-plugins/offline-files.mjs";
+import { sharedWorkers } from "./scripts/vite-plugins/shared-workers.mjs";
+import { unpackedFonts } from "./scripts/vite-plugins/unpacked-fonts.mjs";
 import { metaPolicy } from "./src/server/security-headers.mjs";
-import { compileHints } from "./tests/tools/support/compile-hint-plugin.mjs";
-import { unpackedFonts } from "./tests/tools/support/font-plugin.mjs";
-import { kernelBinary, kernelLicence } from "./tests/tools/support/kernel-plugin.mjs";
-import { longTests, testsOfTwoLengths } from "./tests/tools/support/long-tests.mjs";
-import { offlineFiles } from "./tests/tools/support/offline-plugin.mjs";
-import { sharedWorkers } from "./tests/tools/support/shared-workers.mjs";
 
 /** Writes the content security policy into the built page, so that it holds on any static host. */
 function contentSecurityPolicy(): Plugin {
@@ -38,11 +38,7 @@ const licences = "third-party-licences.md";
 /** `npm run prove` sets this: the long proofs run, and models are compared at full length. */
 const isProving = process.env.PLIMSOLL_PROVE === "full";
 
-const unitTests = [
-  "src/**/*.test.{ts,tsx}",
-  "component-library/**/*.test.{ts,tsx}",
-  "tests/{architecture,handover,models,rooms,stored-designs,tools}/**/*.test.ts",
-];
+const unitTests = ["src/**/*.test.{ts,tsx}", "component-library/**/*.test.{ts,tsx}", "{scripts,tests}/**/*.test.ts"];
 const proofs = ["tests/{prove,handover}/**/*.prove.ts", ...longTests, ...testsOfTwoLengths];
 /** `npm test` sets this. `npm run check` and a run of named files take the long tests too. */
 const isShort = process.env.PLIMSOLL_TESTS === "short";
@@ -81,7 +77,7 @@ export default defineConfig({
     root: ".",
     include: isProving ? proofs : unitTests,
     exclude: isShort ? longTests : [],
-    setupFiles: ["tests/tools/support/seed-properties.ts"],
+    setupFiles: ["tests/support/seed-properties.ts"],
     environment: "node",
     pool: "threads",
     isolate: false,

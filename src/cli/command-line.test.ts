@@ -7,7 +7,7 @@ import * as v from "valibot";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import manifest from "../../package.json" with { type: "json" };
 
-const cli = fileURLToPath(new URL("../../tests/tools/cli.mjs", import.meta.url));
+const cli = fileURLToPath(new URL("../../scripts/cli.mjs", import.meta.url));
 let folder = "";
 const inFolder = (name: string) => join(folder, name);
 

@@ -2,7 +2,7 @@ import { spawnSync } from "node:child_process";
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
 
-const cli = fileURLToPath(new URL("../../tests/tools/cli.mjs", import.meta.url));
+const cli = fileURLToPath(new URL("../../scripts/cli.mjs", import.meta.url));
 const file = fileURLToPath(new URL("../exchange/templates/order-saga.plimsoll.json", import.meta.url));
 
 const run = (...args: readonly string[]) =>

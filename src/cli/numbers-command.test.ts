@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
 
-const cli = fileURLToPath(new URL("../../tests/tools/cli.mjs", import.meta.url));
+const cli = fileURLToPath(new URL("../../scripts/cli.mjs", import.meta.url));
 
 test("figures that follow from the requirements are printed, also before anything is drawn", () => {
   const folder = mkdtempSync(join(tmpdir(), "plimsoll-numbers-"));

@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { brotliDecompressSync, gunzipSync } from "node:zlib";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { findFreePort } from "../../tests/tools/support/free-port.mjs";
+import { findFreePort } from "../../tests/support/free-port.mjs";
 import { metaPolicy } from "./security-headers.mjs";
 import { readServedFiles } from "./served-files.mjs";
 import { createStaticServer, listenOnLoopback } from "./static-server.mjs";

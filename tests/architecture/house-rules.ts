@@ -149,7 +149,7 @@ function checkTree(
 export const houseRules: readonly HouseRule[] = [
   { name: "pure folders know no clock, no chance and no machine", appliesTo: isPure, check: checkTree(findImpurity) },
   { name: "text never becomes markup or code", appliesTo: isOwnCode, check: checkTree(findSink) },
-  { name: "every test runs", appliesTo: (path) => isCode(path) && !isTool(path), check: checkTree(findUnrunTest) },
+  { name: "every test runs", appliesTo: isCode, check: checkTree(findUnrunTest) },
   { name: "nothing is marked for later", appliesTo: isCode, check: (path, text) => findMark(parse(path, text), text) },
   {
     name: `files have at most ${MOST_LINES} lines`,
@@ -178,7 +178,3 @@ export const houseRules: readonly HouseRule[] = [
       }),
   },
 ];
-
-function isTool(path: string): boolean {
-  return path.startsWith("tests/tools/");
-}

@@ -1,8 +1,8 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { longTests, testsOfTwoLengths } from "../tools/support/long-tests.mjs";
-import { root } from "../tools/support/processes.mjs";
+import { longTests, testsOfTwoLengths } from "../../scripts/lib/long-tests.mjs";
+import { root } from "../../scripts/lib/processes.mjs";
 import { projectFiles } from "./project-files.ts";
 import { isTest } from "./zones.ts";
 

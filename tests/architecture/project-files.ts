@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { root } from "../tools/support/processes.mjs";
+import { root } from "../../scripts/lib/processes.mjs";
 
 /** Folders that hold nothing of the project's own. */
 const foreign = new Set(["node_modules", "dist", ".git", ".cache", "test-results", "playwright-report", "coverage"]);

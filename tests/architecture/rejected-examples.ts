@@ -34,7 +34,7 @@ export const exampleTree: ReadonlySet<string> = new Set([
   "src/ui/palette/palette.css",
   "src/app/main.ts",
   "public/theme.js",
-  "tests/tools/browser.mjs",
+  "tests/support/browser.mjs",
 ]);
 
 export const rejectedImports: readonly Example[] = [
@@ -175,7 +175,7 @@ export const rejectedImports: readonly Example[] = [
   },
   {
     file: "src/cli/main.ts",
-    line: `import { provideBrowser } from "../../tests/tools/browser.mjs";`,
+    line: `import { provideBrowser } from "../support/browser.mjs";`,
     why: "leaves the house",
   },
   {

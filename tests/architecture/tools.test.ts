@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import manifest from "../../package.json" with { type: "json" };
-import { commandOf, root, runNode } from "../tools/support/processes.mjs";
+import { commandOf, root, runNode } from "../../scripts/lib/processes.mjs";
 import { houseFiles, projectFiles } from "./project-files.ts";
 import { isTest, placeOf } from "./zones.ts";
 
@@ -56,7 +56,7 @@ beforeAll(() => {
     mkdirSync(dirname(join(house, path)), { recursive: true });
     writeFileSync(join(house, path), text);
   }
-  for (const path of ["package.json", "tsconfig.json", "src/tsconfig.pure.json", "tests/architecture/biome.json"]) {
+  for (const path of ["package.json", "tsconfig.json", "src/tsconfig.pure.json", "biome.json"]) {
     cpSync(join(root, path), join(house, path));
   }
   symlinkSync(join(root, "node_modules"), join(house, "node_modules"), "dir");
@@ -92,7 +92,7 @@ describe("the type passes", () => {
     };
     const all = await listed("tsconfig.json");
     const code = projectFiles.filter((path) =>
-      /^(?:src|component-library|tests)\/.*(?<!\.d)\.(?:ts|tsx|mjs)$/.test(path),
+      /^(?:src|component-library|scripts|tests)\/.*(?<!\.d)\.(?:ts|tsx|mjs)$/.test(path),
     );
     expect(code.filter((path) => !all.has(path))).toEqual([]);
 
@@ -124,7 +124,7 @@ describe("the linter", () => {
   let output = "";
   let known: ReadonlySet<string> = new Set();
   beforeAll(async () => {
-    const args = ["check", "--config-path=tests/architecture", "--max-diagnostics=200", "."];
+    const args = ["check", "--max-diagnostics=200", "."];
     output = await complaints("@biomejs/biome", "biome", args);
     known = new Set(output.match(/\b(?:lint|assist)\/[\w/]+/g)?.map((name) => name.replace(/^lint\//, "")));
   });

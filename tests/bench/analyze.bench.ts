@@ -2,7 +2,7 @@ import { spawnSync } from "node:child_process";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { bench, describe } from "vitest";
-import { root } from "../tools/support/processes.mjs";
+import { root } from "../../scripts/lib/processes.mjs";
 import { besideFirstVersion, bundleIn, firstVersion, leastInTurns } from "./support/first-version.ts";
 import { neighbours } from "./support/neighbours.ts";
 import { type Held, holdRatios, measuredOnce, once } from "./support/ratios.ts";

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { createClient } from "redis";
 import { bench, describe } from "vitest";
-import { startRedis, startRelay } from "../tools/support/relays.ts";
+import { startRedis, startRelay } from "../support/relays.ts";
 import { measuredOnce, once, printRows } from "./support/ratios.ts";
 import { fillRooms, type Load } from "./support/room-load.ts";
 

@@ -7,7 +7,7 @@ import { verdictOf } from "#src/exchange/report/sections/verdict.ts";
 import { contextOf } from "#src/exchange/report/test-report.ts";
 import { schemaText } from "#src/exchange/schema/json-schema.ts";
 import { templateDesign } from "#src/exchange/test-designs.ts";
-import { root } from "../tools/support/processes.mjs";
+import { root } from "../../scripts/lib/processes.mjs";
 import { generatedParts } from "./generated-parts.ts";
 import { examplesIn, keepFile, keepPage, tableOf, textOf } from "./pages.ts";
 

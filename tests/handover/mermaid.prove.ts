@@ -4,7 +4,7 @@ import { expect, onTestFinished, test } from "vitest";
 import { catalogue } from "#library/catalogue.ts";
 import { writeMermaid } from "#src/exchange/formats/mermaid/write.ts";
 import { designsToHandOver } from "#src/exchange/test-designs.ts";
-import { provideBrowser } from "../tools/browser.mjs";
+import { provideBrowser } from "../support/browser.mjs";
 import { squeezed } from "./read-pdf.ts";
 
 const require = createRequire(import.meta.url);

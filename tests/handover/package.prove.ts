@@ -7,9 +7,9 @@ import { StdioClientTransport } from "@modelcontextprotocol/client/stdio";
 import { chromium } from "playwright";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import manifest from "../../package.json" with { type: "json" };
-import { provideBrowser } from "../tools/browser.mjs";
-import { findFreePort } from "../tools/support/free-port.mjs";
-import { commandOf, root } from "../tools/support/processes.mjs";
+import { commandOf, root } from "../../scripts/lib/processes.mjs";
+import { provideBrowser } from "../support/browser.mjs";
+import { findFreePort } from "../support/free-port.mjs";
 import { examplesIn } from "./pages.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "plimsoll-package-"));

@@ -1,6 +1,6 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { root } from "../tools/support/processes.mjs";
+import { root } from "../../scripts/lib/processes.mjs";
 
 export const textOf = (path: string): string => readFileSync(join(root, path), "utf8");
 

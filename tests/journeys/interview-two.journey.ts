@@ -1,5 +1,5 @@
 import type { Page } from "@playwright/test";
-import { startRelay } from "../tools/support/relays.ts";
+import { startRelay } from "../support/relays.ts";
 import { expectNoBarriers } from "./support/barriers.ts";
 import { downloaded, dropFile, part, utilisation } from "./support/editor.ts";
 import {

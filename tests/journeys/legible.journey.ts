@@ -1,7 +1,7 @@
 import { spawnSync } from "node:child_process";
 import { join } from "node:path";
 import type { Page } from "@playwright/test";
-import { root } from "../tools/support/processes.mjs";
+import { root } from "../../scripts/lib/processes.mjs";
 import { cards, restingBoxOf } from "./support/canvas.ts";
 import { dropFile, findOrDo, part } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";

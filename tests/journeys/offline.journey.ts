@@ -1,5 +1,5 @@
 import { createServer } from "node:http";
-import { findFreePort } from "../tools/support/free-port.mjs";
+import { findFreePort } from "../support/free-port.mjs";
 import { part } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 

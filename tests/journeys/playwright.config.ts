@@ -1,7 +1,7 @@
 import { defineConfig } from "@playwright/test";
-import { provideBrowser } from "../tools/browser.mjs";
-import { findFreePort } from "../tools/support/free-port.mjs";
-import { root } from "../tools/support/processes.mjs";
+import { root } from "../../scripts/lib/processes.mjs";
+import { provideBrowser } from "../support/browser.mjs";
+import { findFreePort } from "../support/free-port.mjs";
 
 // This file is read again in every worker: what the first reading decides, the others inherit.
 process.env.PLIMSOLL_CHROMIUM = await chosenOnce("PLIMSOLL_CHROMIUM_PROVED", provideBrowser);
@@ -53,7 +53,7 @@ export default defineConfig({
   },
   projects: [{ name: "desktop", use: { viewport: { width: 1280, height: 800 } } }],
   webServer: {
-    command: `node tests/tools/start.mjs --rooms --strict-port --port ${port} ${source}`,
+    command: `node scripts/start.mjs --rooms --strict-port --port ${port} ${source}`,
     cwd: root,
     env: { PLIMSOLL_REDIS: "" },
     url: address,

@@ -3,7 +3,7 @@ import { createServer } from "node:http";
 import { pathToFileURL } from "node:url";
 import type { Locator, Page } from "@playwright/test";
 import { readPdf, squeezed } from "../handover/read-pdf.ts";
-import { findFreePort } from "../tools/support/free-port.mjs";
+import { findFreePort } from "../support/free-port.mjs";
 import { expectNoBarriers } from "./support/barriers.ts";
 import {
   designName,

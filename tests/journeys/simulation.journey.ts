@@ -2,7 +2,7 @@ import { spawnSync } from "node:child_process";
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Locator, Page } from "@playwright/test";
-import { root } from "../tools/support/processes.mjs";
+import { root } from "../../scripts/lib/processes.mjs";
 import { expectNoBarriers } from "./support/barriers.ts";
 import { downloaded, findOrDo, loadDial, openTemplate, part, savedSign, storedDesign } from "./support/editor.ts";
 import { openPage, openPlace, pane } from "./support/pages.ts";

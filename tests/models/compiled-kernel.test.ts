@@ -3,7 +3,7 @@ import { describe, expect, it, vi } from "vitest";
 import { CompiledRun, kernelStart, startCompiled } from "#src/analysis/simulation/compiled-kernel.ts";
 import { type KernelRun, ScriptRun } from "#src/analysis/simulation/kernel-run.ts";
 import { effectTape, writePlan } from "#src/analysis/simulation/write-plan.ts";
-import { compiledKernel } from "../tools/support/compile-kernel.mjs";
+import { compiledKernel } from "../../scripts/lib/compile-kernel.mjs";
 import { randomPlan } from "./random-plans.ts";
 
 const isProving = process.env.PLIMSOLL_PROVE !== undefined;

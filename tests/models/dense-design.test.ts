@@ -1,6 +1,6 @@
 import { spawnSync } from "node:child_process";
 import { expect, test } from "vitest";
-import { bundleForNode } from "../tools/support/bundle.mjs";
+import { bundleForNode } from "../../scripts/lib/bundle.mjs";
 
 const parts = 100;
 const connections = 1000;

@@ -7,7 +7,7 @@ import { fileURLToPath } from "node:url";
 import * as v from "valibot";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 
-const cli = fileURLToPath(new URL("../tools/cli.mjs", import.meta.url));
+const cli = fileURLToPath(new URL("../../scripts/cli.mjs", import.meta.url));
 let folder = "";
 
 beforeAll(() => {

@@ -1,5 +1,5 @@
 import { test } from "vitest";
-import { startRedis, startRelay } from "../tools/support/relays.ts";
+import { startRedis, startRelay } from "../support/relays.ts";
 import { soak } from "./drawing-soak.ts";
 
 /** `PLIMSOLL_SOAK_SECONDS=20 npm run prove -- drawing-together` tries it short. Both wait most of the time, and do so side by side. */

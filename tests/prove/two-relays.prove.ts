@@ -4,7 +4,7 @@ import { newTicket } from "#src/adapters/collaboration/ticket.ts";
 import { relayHere, roomByHand } from "../rooms/by-hand.ts";
 import { byLink, memberAt } from "../rooms/members.ts";
 import { relayRules, soon } from "../rooms/relay-rules.ts";
-import { startRedis, startRelay } from "../tools/support/relays.ts";
+import { startRedis, startRelay } from "../support/relays.ts";
 
 /** `npm run prove` leaves this file out where there is none, and says so. */
 async function ownRedis(port?: number) {

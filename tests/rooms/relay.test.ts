@@ -1,8 +1,8 @@
 import { describe, expect, it, onTestFinished } from "vitest";
 import { hasRelay } from "#src/adapters/collaboration/relay-room.ts";
 import { createRelay } from "#src/server/rooms/relay.mjs";
-import { findFreePort } from "../tools/support/free-port.mjs";
-import { startRelay } from "../tools/support/relays.ts";
+import { findFreePort } from "../support/free-port.mjs";
+import { startRelay } from "../support/relays.ts";
 import { relayHere } from "./by-hand.ts";
 import { relayRules } from "./relay-rules.ts";
 

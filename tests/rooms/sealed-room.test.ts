@@ -3,7 +3,7 @@ import { describe, expect, it, onTestFinished } from "vitest";
 import { createPacker, createUnpacker, lineOf } from "#src/adapters/collaboration/parcels.ts";
 import { randomText, sealOf } from "#src/adapters/collaboration/seal.ts";
 import { newTicket, readTicket, ticketText } from "#src/adapters/collaboration/ticket.ts";
-import { startRelay } from "../tools/support/relays.ts";
+import { startRelay } from "../support/relays.ts";
 import { relayHere } from "./by-hand.ts";
 import { byLink, memberAt } from "./members.ts";
 import { soon } from "./relay-rules.ts";

@@ -2,8 +2,8 @@ import { join } from "node:path";
 import { build } from "vite";
 import { readServedFiles } from "#src/server/served-files.mjs";
 import { createStaticServer, listenOnLoopback } from "#src/server/static-server.mjs";
-import { findFreePort } from "../../tools/support/free-port.mjs";
-import { root } from "../../tools/support/processes.mjs";
+import { root } from "../../../scripts/lib/processes.mjs";
+import { findFreePort } from "../../support/free-port.mjs";
 
 const folder = join(root, "node_modules", ".cache", "plimsoll", "bare-canvas");
 

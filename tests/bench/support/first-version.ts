@@ -2,8 +2,8 @@ import { execFileSync, spawnSync } from "node:child_process";
 import { cpSync, mkdtempSync, rmSync, symlinkSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { checkOutInto } from "../../tools/support/check-out.mjs";
-import { root } from "../../tools/support/processes.mjs";
+import { checkOutInto, scriptPathIn } from "../../../scripts/lib/check-out.mjs";
+import { root } from "../../../scripts/lib/processes.mjs";
 
 /** What speed is held against. */
 export const firstVersion = "ce0ebc1";
@@ -33,7 +33,7 @@ export async function besideFirstVersion(
 
 /** A program of a checkout, bundled for Node by that checkout's own tools. */
 export function bundleIn(checkout: string, entry: string): string {
-  const script = `import { bundleForNode } from "./tests/tools/support/bundle.mjs"; console.log(await bundleForNode(process.argv[1]));`;
+  const script = `import { bundleForNode } from "./${scriptPathIn(checkout, "lib/bundle.mjs")}"; console.log(await bundleForNode(process.argv[1]));`;
   return execFileSync(process.execPath, ["--input-type=module", "--eval", script, entry], {
     cwd: checkout,
     encoding: "utf8",

@@ -1,7 +1,7 @@
 import { execFileSync } from "node:child_process";
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
-import { root } from "../../tools/support/processes.mjs";
+import { root } from "../../../scripts/lib/processes.mjs";
 
 const cache = join(root, "node_modules", ".cache", "plimsoll");
 

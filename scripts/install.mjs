@@ -1,10 +1,10 @@
-import "./support/node-version.mjs";
+import "./lib/node-version.mjs";
 import { createHash } from "node:crypto";
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { isProgram, root, run, runNode } from "./support/processes.mjs";
+import { isProgram, root, run, runNode } from "./lib/processes.mjs";
 
 /**
  * @typedef {{ version?: string, integrity?: string, optional?: boolean, os?: string[], cpu?: string[], libc?: string[],

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { compiledKernel } from "./compile-kernel.mjs";
-import { root } from "./processes.mjs";
+import { compiledKernel } from "../lib/compile-kernel.mjs";
+import { root } from "../lib/processes.mjs";
 
 /**
  * Fills `kernel-binary.ts` with the compiled kernel of the simulator, wherever Vite reads it: for the page, the command line and the tests.

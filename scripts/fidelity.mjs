@@ -1,8 +1,8 @@
 // npm run fidelity: measures how right every model is, and how far the two solvers are apart, and writes the table of the app and public/fidelity.md anew.
-import "./support/node-version.mjs";
+import "./lib/node-version.mjs";
 import { endWithParent } from "#src/server/starting.mjs";
 import { ensureInstalled } from "./install.mjs";
-import { checkWith, runSteps } from "./support/steps.mjs";
+import { checkWith, runSteps } from "./lib/steps.mjs";
 
 endWithParent();
 await ensureInstalled();
@@ -25,8 +25,6 @@ process.exitCode = await runSteps([
       checkWith("@biomejs/biome", [
         "check",
         "--write",
-        "--config-path",
-        "tests/architecture",
         "src/insights/fidelity/fidelity-table.json",
         "src/insights/fidelity/solver-differences.json",
       ]),

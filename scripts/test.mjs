@@ -1,14 +1,14 @@
 // npm test: every check and every test but the long ones, closed by the line `N passed, N failed`. With --fast (npm run check): types,
 // lint, only the tests that the change can reach, and the quickest journeys.
-import "./support/node-version.mjs";
+import "./lib/node-version.mjs";
 import { readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { metaPolicy } from "#src/server/security-headers.mjs";
 import { endWithParent } from "#src/server/starting.mjs";
 import { ensureInstalled } from "./install.mjs";
-import { beginOfChange, changeTouches } from "./support/begin-of-change.mjs";
-import { root, runNode } from "./support/processes.mjs";
-import { checkWith, runSteps, testWithPlaywright, testWithVitest } from "./support/steps.mjs";
+import { beginOfChange, changeTouches } from "./lib/begin-of-change.mjs";
+import { root, runNode } from "./lib/processes.mjs";
+import { checkWith, runSteps, testWithPlaywright, testWithVitest } from "./lib/steps.mjs";
 
 endWithParent();
 await ensureInstalled();
@@ -22,14 +22,7 @@ const types = [
 ];
 const lint = {
   name: "lint and format",
-  run: () =>
-    checkWith("@biomejs/biome", [
-      "check",
-      "--config-path=tests/architecture",
-      "--error-on-warnings",
-      "--max-diagnostics=50",
-      ".",
-    ]),
+  run: () => checkWith("@biomejs/biome", ["check", "--error-on-warnings", "--max-diagnostics=50", "."]),
 };
 
 const buildStep = { name: "production build", run: build };
@@ -42,7 +35,7 @@ const whereFiguresComeFrom = ["src/analysis", "src/compile", "src/report", "src/
 const figures = {
   name: "figures of the templates, as information",
   run: async () => {
-    const { code } = await runNode(join(root, "tests/tools/compare-figures.mjs"), ["--brief"]);
+    const { code } = await runNode(join(root, "scripts/compare-figures.mjs"), ["--brief"]);
     return { passed: 0, failed: code > 1 ? 1 : 0 };
   },
 };

@@ -3,9 +3,9 @@ import { once } from "node:events";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { hasRedis } from "../../scripts/lib/has-redis.mjs";
+import { root } from "../../scripts/lib/processes.mjs";
 import { findFreePort } from "./free-port.mjs";
-import { hasRedis } from "./has-redis.mjs";
-import { root } from "./processes.mjs";
 
 interface Started {
   readonly pid: number;
@@ -56,7 +56,7 @@ export async function startRelay({ redis = "", port, folder, flags = ["--rooms"]
   writeFileSync(join(empty, "index.html"), "<!doctype html>");
   const at = port ?? (await findFreePort());
   const served = ["--strict-port", "--port", String(at), "--skip-build", "--folder", folder ?? empty];
-  const child = spawn(process.execPath, [...nodeFlags, "tests/tools/start.mjs", ...served, ...flags], {
+  const child = spawn(process.execPath, [...nodeFlags, "scripts/start.mjs", ...served, ...flags], {
     cwd: root,
     env: { ...process.env, PLIMSOLL_REDIS: redis },
   });

@@ -1,5 +1,6 @@
 import { execFileSync } from "node:child_process";
-import { rmSync } from "node:fs";
+import { existsSync, rmSync } from "node:fs";
+import { join } from "node:path";
 import { root } from "./processes.mjs";
 
 /**
@@ -14,4 +15,16 @@ export function checkOutInto(commit, folder) {
   git("read-tree", `${commit}^{commit}`);
   git("checkout-index", "--all", `--prefix=${folder}/`);
   rmSync(env.GIT_INDEX_FILE);
+}
+
+/**
+ * Returns the path of a script relative to a checkout of any commit. Commits up to 4082c38a have the scripts in tests/tools.
+ *
+ * @param {string} checkout
+ * @param {string} script path within scripts/, such as "lib/bundle.mjs"
+ */
+export function scriptPathIn(checkout, script) {
+  return existsSync(join(checkout, "scripts"))
+    ? `scripts/${script}`
+    : `tests/tools/${script.replace(/^lib\//, "support/")}`;
 }

@@ -1,8 +1,8 @@
 // npm run dev: the application from its sources, renewed on every change. Extra arguments go to Vite.
-import "./support/node-version.mjs";
+import "./lib/node-version.mjs";
 import { endWithParent } from "#src/server/starting.mjs";
 import { ensureInstalled } from "./install.mjs";
-import { commandOf, runNode } from "./support/processes.mjs";
+import { commandOf, runNode } from "./lib/processes.mjs";
 
 endWithParent();
 await ensureInstalled();

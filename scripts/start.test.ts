@@ -4,10 +4,10 @@ import { createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import manifest from "../../package.json" with { type: "json" };
-import { findFreePort } from "./support/free-port.mjs";
-import { isNewEnough } from "./support/node-version.mjs";
-import { root } from "./support/processes.mjs";
+import manifest from "../package.json" with { type: "json" };
+import { findFreePort } from "../tests/support/free-port.mjs";
+import { isNewEnough } from "./lib/node-version.mjs";
+import { root } from "./lib/processes.mjs";
 
 let folder = "";
 let port = 0;
@@ -31,7 +31,7 @@ afterEach(() => {
 /** `npm start` of a build that is there; waits until it has said what matches. */
 function start(build: string) {
   const args = ["--skip-build", "--port", String(port), "--folder", join(folder, build)];
-  const child = spawn(process.execPath, [join(root, "tests/tools/start.mjs"), ...args], { stdio: "pipe" });
+  const child = spawn(process.execPath, [join(root, "scripts/start.mjs"), ...args], { stdio: "pipe" });
   running.push(child);
   let said = "";
   child.stdout.on("data", (chunk: Buffer) => {
@@ -74,11 +74,11 @@ describe("the releases of Node", () => {
     expect(versions.filter(isNewEnough)).toEqual(["20.16.0", "20.19.0", "22.0.0", "24.1.0"]);
   });
 
-  it.each(Object.values(manifest.scripts).flatMap((script) => /tests\/tools\/[\w-]+\.mjs/.exec(script) ?? []))(
+  it.each(Object.values(manifest.scripts).flatMap((script) => /scripts\/[\w-]+\.mjs/.exec(script) ?? []))(
     "are looked at before anything else by %s",
     (program) => {
       const [first] = readFileSync(join(root, program), "utf8").match(/^import .*$/m) ?? [];
-      expect(first).toBe('import "./support/node-version.mjs";');
+      expect(first).toBe('import "./lib/node-version.mjs";');
     },
   );
 });

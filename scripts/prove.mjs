@@ -1,10 +1,10 @@
 // npm run prove [-- name …]: the long proofs (engine against theory, tables and the other solver, at full length) and the long journeys,
 // with a browser that is killed again and again; or the proofs, and "durability" and "killed-while-writing", whose file name holds a name.
-import "./support/node-version.mjs";
+import "./lib/node-version.mjs";
 import { endWithParent } from "#src/server/starting.mjs";
 import { ensureInstalled } from "./install.mjs";
-import { hasRedis } from "./support/has-redis.mjs";
-import { runSteps, testWithPlaywright, testWithVitest } from "./support/steps.mjs";
+import { hasRedis } from "./lib/has-redis.mjs";
+import { runSteps, testWithPlaywright, testWithVitest } from "./lib/steps.mjs";
 
 endWithParent();
 await ensureInstalled();

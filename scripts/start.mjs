@@ -1,14 +1,14 @@
 // npm start [-- --port N] [--rooms] [--origin URL] [--strict-port] [--skip-build] [--folder F] [--temporary]: builds the
 // application into F (dist) and serves it; a temporary folder goes when the server ends.
-import "./support/node-version.mjs";
+import "./lib/node-version.mjs";
 import { existsSync, rmSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { serve } from "#src/server/serve.mjs";
 import { endWithParent, isPort, usualPort } from "#src/server/starting.mjs";
 import { ensureInstalled } from "./install.mjs";
-import { buildInto } from "./support/build-into.mjs";
-import { root } from "./support/processes.mjs";
+import { buildInto } from "./lib/build-into.mjs";
+import { root } from "./lib/processes.mjs";
 
 const { values } = parseArgs({
   options: {

@@ -1,6 +1,6 @@
-// node tests/tools/compare-figures.mjs [COMMIT] [--brief] [--template ID …]: the whole reports of all template designs here beside those of a
+// node scripts/compare-figures.mjs [COMMIT] [--brief] [--template ID …]: the whole reports of all template designs here beside those of a
 // commit, by default the one where this branch left main: every figure that differs, to the last digit. Exit status 1 when there are any; --brief names only their fields.
-import "./support/node-version.mjs";
+import "./lib/node-version.mjs";
 import { copyFileSync, existsSync, mkdtempSync, readFileSync, rmSync, symlinkSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
@@ -8,16 +8,16 @@ import { pathToFileURL } from "node:url";
 import { parseArgs } from "node:util";
 import { endWithParent } from "#src/server/starting.mjs";
 import { ensureInstalled } from "./install.mjs";
-import { beginOfChange } from "./support/begin-of-change.mjs";
-import { checkOutInto } from "./support/check-out.mjs";
-import { differencesBetween, differencesInWords } from "./support/differences.mjs";
-import { root, runNode } from "./support/processes.mjs";
+import { beginOfChange } from "./lib/begin-of-change.mjs";
+import { checkOutInto, scriptPathIn } from "./lib/check-out.mjs";
+import { differencesBetween, differencesInWords } from "./lib/differences.mjs";
+import { root, runNode } from "./lib/processes.mjs";
 
 /** @typedef {Record<string, object>} Reports by template */
 
 /** Exit status when there is nothing to say about figures. */
 const NOT_COMPARED = 2;
-const program = "tests/tools/support/template-reports.ts";
+const program = "lib/template-reports.ts";
 
 endWithParent();
 await ensureInstalled();
@@ -66,9 +66,18 @@ async function checkOut() {
   checkOutInto(commit, there);
   const [ours, theirs] = [root, there].map((place) => readFileSync(join(place, "package-lock.json"), "utf8"));
   if (ours === theirs) symlinkSync(join(root, "node_modules"), join(there, "node_modules"), "junction");
-  else await (await import(pathToFileURL(join(there, "tests/tools/install.mjs")).href)).ensureInstalled();
-  if (!existsSync(join(there, program))) copyFileSync(join(root, program), join(there, program));
+  else await (await importScript(there, "install.mjs")).ensureInstalled();
+  const theirProgram = join(there, scriptPathIn(there, program));
+  if (!existsSync(theirProgram)) copyFileSync(join(root, "scripts", program), theirProgram);
   return there;
+}
+
+/**
+ * @param {string} checkout
+ * @param {string} script
+ */
+function importScript(checkout, script) {
+  return import(pathToFileURL(join(checkout, scriptPathIn(checkout, script))).href);
 }
 
 /**
@@ -76,9 +85,9 @@ async function checkOut() {
  * @returns {Promise<Reports>}
  */
 async function reportsOf(checkout) {
-  const { bundleForNode } = await import(pathToFileURL(join(checkout, "tests/tools/support/bundle.mjs")).href);
+  const { bundleForNode } = await importScript(checkout, "lib/bundle.mjs");
   /** @type {string} */
-  const bundle = await bundleForNode(program);
+  const bundle = await bundleForNode(scriptPathIn(checkout, program));
   const file = join(folder, checkout === root ? "after.json" : "before.json");
   try {
     const { code } = await runNode(bundle, [file, ...names], { quiet: true });

@@ -1,10 +1,10 @@
-// node tests/tools/browser.mjs prints the path of a Chromium that was seen to start.
-import "./support/node-version.mjs";
+// node tests/support/browser.mjs prints the path of a Chromium that was seen to start.
+import "../../scripts/lib/node-version.mjs";
 import { execFileSync } from "node:child_process";
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { chromium } from "playwright";
-import { isProgram, root, run, runNode } from "./support/processes.mjs";
+import { isProgram, root, run, runNode } from "../../scripts/lib/processes.mjs";
 
 const instruction = `No Chromium could be started. Any one of these helps:
   - set PLIMSOLL_CHROMIUM to the path of a Chromium or Chrome;
@@ -70,7 +70,7 @@ async function unpackPinned() {
   mkdirSync(cache, { recursive: true });
   const staging = mkdtempSync(join(cache, "unpacking-"));
   try {
-    const unpacked = await runNode(join(root, "tests", "tools", "support", "unpack-chromium.mjs"), [], {
+    const unpacked = await runNode(join(root, "tests", "support", "unpack-chromium.mjs"), [], {
       capture: true,
       env: { TMPDIR: staging },
     });

@@ -1,8 +1,8 @@
 import { createHash } from "node:crypto";
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, renameSync, rmSync, statSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
-import { unpackedFonts } from "./font-plugin.mjs";
-import { kernelBinary, kernelLicence } from "./kernel-plugin.mjs";
+import { kernelBinary, kernelLicence } from "../vite-plugins/kernel.mjs";
+import { unpackedFonts } from "../vite-plugins/unpacked-fonts.mjs";
 import { root } from "./processes.mjs";
 
 const DAY_MS = 24 * 60 * 60 * 1000;
@@ -101,8 +101,8 @@ function fingerprint(entry) {
     const { mtimeMs, size } = statSync(join(root, path));
     hash.update(`${path}\0${mtimeMs}\0${size}\n`);
   };
-  const tools = ["bundle.mjs", "compile-kernel.mjs", "font-plugin.mjs", "kernel-plugin.mjs"].map(
-    (name) => `tests/tools/support/${name}`,
+  const tools = ["lib/bundle", "lib/compile-kernel", "vite-plugins/unpacked-fonts", "vite-plugins/kernel"].map(
+    (name) => `scripts/${name}.mjs`,
   );
   for (const path of [entry, "package.json", "package-lock.json", ...tools]) add(path);
   for (const folder of new Set(["src", "component-library", dirname(entry)]))

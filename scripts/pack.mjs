@@ -1,12 +1,12 @@
 // Builds what the package holds: the editor into dist/editor, command line and library into dist/node. npm runs it before it packs,
 // and so for whoever installs from a git address.
-import "./support/node-version.mjs";
+import "./lib/node-version.mjs";
 import { copyFileSync, rmSync } from "node:fs";
 import { join, relative } from "node:path";
 import { ensureInstalled } from "./install.mjs";
-import { buildInto } from "./support/build-into.mjs";
-import { buildForNode } from "./support/bundle.mjs";
-import { root } from "./support/processes.mjs";
+import { buildInto } from "./lib/build-into.mjs";
+import { buildForNode } from "./lib/bundle.mjs";
+import { root } from "./lib/processes.mjs";
 
 // npm runs it as well when the checkout gets its own packages, where nothing is packed.
 const { npm_command: command = "", INIT_CWD: from = root, npm_config_global: isGlobal } = process.env;

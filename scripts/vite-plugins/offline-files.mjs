@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { root } from "./processes.mjs";
+import { root } from "../lib/processes.mjs";
 
 /**
  * Tells the service worker which files the editor is made of. With them it changes itself, which is how browsers learn of a new version.

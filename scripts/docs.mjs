@@ -1,8 +1,8 @@
 // npm run docs: writes anew what is generated in docs/, and the schema. The tests that compare them do it when they are asked to.
-import "./support/node-version.mjs";
+import "./lib/node-version.mjs";
 import { endWithParent } from "#src/server/starting.mjs";
 import { ensureInstalled } from "./install.mjs";
-import { runSteps, testWithPlaywright, testWithVitest } from "./support/steps.mjs";
+import { runSteps, testWithPlaywright, testWithVitest } from "./lib/steps.mjs";
 
 endWithParent();
 await ensureInstalled();

@@ -1,14 +1,14 @@
 #!/usr/bin/env node
 // npm run --silent plimsoll -- COMMAND …: the command line, bundled from its sources when they changed. Standard output
 // belongs to the command alone.
-import "./support/node-version.mjs";
+import "./lib/node-version.mjs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { endWithParent } from "#src/server/starting.mjs";
 import { ensureInstalled } from "./install.mjs";
-import { buildInto } from "./support/build-into.mjs";
-import { bundleForNode } from "./support/bundle.mjs";
-import { root } from "./support/processes.mjs";
+import { buildInto } from "./lib/build-into.mjs";
+import { bundleForNode } from "./lib/bundle.mjs";
+import { root } from "./lib/processes.mjs";
 
 /** Outside the command's own statuses (0, 1 and 2): the command could not be made ready at all. */
 const NOT_READY = 70;

@@ -1,12 +1,12 @@
 // npm run bench [-- name …]: every measurement in tests/bench, or those whose file name holds one of the names.
 // *.bench.ts run in Node, *.browser.ts in the browser against the production build.
-import "./support/node-version.mjs";
+import "./lib/node-version.mjs";
 import { existsSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { endWithParent } from "#src/server/starting.mjs";
 import { ensureInstalled } from "./install.mjs";
-import { root } from "./support/processes.mjs";
-import { checkWith, runSteps, testWithPlaywright } from "./support/steps.mjs";
+import { root } from "./lib/processes.mjs";
+import { checkWith, runSteps, testWithPlaywright } from "./lib/steps.mjs";
 
 endWithParent();
 await ensureInstalled();

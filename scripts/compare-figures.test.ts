@@ -3,8 +3,8 @@ import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, syml
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { differencesBetween, differencesInWords } from "./support/differences.mjs";
-import { root } from "./support/processes.mjs";
+import { differencesBetween, differencesInWords } from "./lib/differences.mjs";
+import { root } from "./lib/processes.mjs";
 
 describe("differences of two reports", () => {
   const report = {
@@ -66,7 +66,7 @@ describe("compare-figures", () => {
 
   beforeAll(() => {
     checkout = mkdtempSync(join(tmpdir(), "plimsoll-history-"));
-    for (const path of ["package.json", "package-lock.json", "src", "component-library", "tests/tools"])
+    for (const path of ["package.json", "package-lock.json", "src", "component-library", "scripts"])
       cpSync(join(root, path), join(checkout, path), { recursive: true });
     symlinkSync(join(root, "node_modules"), join(checkout, "node_modules"), "junction");
     writeFileSync(join(checkout, ".gitignore"), "node_modules\n");
@@ -90,7 +90,7 @@ describe("compare-figures", () => {
     writeFileSync(join(checkout, setting), changed);
     const { stdout, stderr, status } = spawnSync(
       process.execPath,
-      ["tests/tools/compare-figures.mjs", "HEAD", "--brief", "--template", "primary-replicas"],
+      ["scripts/compare-figures.mjs", "HEAD", "--brief", "--template", "primary-replicas"],
       { cwd: checkout, encoding: "utf8", env: { ...process.env, TMPDIR: temporary, TEMP: temporary, TMP: temporary } },
     );
     expect(stderr).toBe("");

@@ -40,7 +40,7 @@ export const longTests = [
   "tests/rooms/interview.test.ts",
   "tests/rooms/relay.test.ts",
   "tests/rooms/sealed-room.test.ts",
-  "tests/tools/compare-figures.test.ts",
+  "scripts/compare-figures.test.ts",
 ];
 
 /** Short in `npm test`, and at full length in `npm run prove`. */

@@ -1,5 +1,5 @@
-// The first import of every program in tests/tools: on a Node that is too old it says so, before anything else runs. It and all that
-// those programs import must be readable to old ones.
+// Every script imports this first, so that an outdated Node gets a clear error before anything else runs. Node parses all
+// imports up front, so the scripts and their imports must avoid syntax that old versions reject.
 const LEAST = "20.16 or newer, but not 21";
 
 /**
