@@ -1,5 +1,6 @@
 import { memo, useCallback, useEffect, useMemo, useState } from "react";
 import type { Design } from "#src/design/document.ts";
+import hiddenStyles from "#src/ui/kit/visually-hidden.module.css";
 import { useCanvasTools } from "../canvas-context.ts";
 import { goTo } from "../keys/tab-order.ts";
 import styles from "./spoken-board.module.css";
@@ -48,7 +49,7 @@ export function SpokenBoard() {
   );
   if (count === 0) return null;
   return (
-    <nav className={styles["board"]} aria-label="Everything on the board">
+    <nav className={`${hiddenStyles["hidden"]} ${styles["board"]}`} aria-label="Everything on the board">
       {isListed ? (
         <ul>
           {things.map((thing) => (
