@@ -11,6 +11,6 @@ process.exitCode = await runSteps([
   { name: "pages and schema", run: () => testWithVitest(["tests/handover/docs.test.ts"], { env }) },
   {
     name: "keys, as the editor lists them",
-    run: () => testWithPlaywright(["-c", "tests/journeys", "listed-keys"], env),
+    run: () => testWithPlaywright(["-c", "tests/e2e", "listed-keys"], env),
   },
 ]);

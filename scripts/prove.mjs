@@ -21,7 +21,7 @@ const proofs = {
 };
 const journeys = {
   name: "long journeys in the browser",
-  run: () => testWithPlaywright(["-c", "tests/journeys", ...ofBrowser], env),
+  run: () => testWithPlaywright(["-c", "tests/e2e", ...ofBrowser], env),
 };
 const isWanted = (/** @type {boolean} */ isNamed) => names.length === 0 || isNamed;
 process.exitCode = await runSteps(

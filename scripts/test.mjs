@@ -28,7 +28,7 @@ const lint = {
 const buildStep = { name: "production build", run: build };
 const journeys = (/** @type {readonly string[]} */ ...only) => ({
   name: "journeys in the browser",
-  run: () => testWithPlaywright(["-c", "tests/journeys", ...only], { PLIMSOLL_JOURNEY_FOLDER: "dist" }),
+  run: () => testWithPlaywright(["-c", "tests/e2e", ...only], { PLIMSOLL_E2E_FOLDER: "dist" }),
 });
 
 const whereFiguresComeFrom = ["src/analysis", "src/compile", "src/report", "src/design", "component-library"];

@@ -35,11 +35,11 @@ export const rejectedLines: readonly Example[] = [
   { file: "src/base/format.test.ts", line: `describe.skip("adding", () => {});`, why: "keeps tests from running" },
   { file: "src/base/format.test.ts", line: `it.skipIf(slow)("adds", () => {});`, why: "keeps tests from running" },
   {
-    file: "tests/journeys/draw.journey.ts",
+    file: "tests/e2e/draw.spec.ts",
     line: `test.describe.only("x", () => {});`,
     why: "keeps tests from running",
   },
-  { file: "tests/journeys/draw.journey.ts", line: `test.fixme("x", () => {});`, why: "keeps tests from running" },
+  { file: "tests/e2e/draw.spec.ts", line: `test.fixme("x", () => {});`, why: "keeps tests from running" },
   { file: "src/base/format.ts", line: `// ${"TO" + "DO"}: later`, why: "a mark for later" },
   { file: "src/base/format.ts", line: `${"const a = 1;\n".repeat(400)}`, why: "402 lines" },
   { file: "src/ui/kit/tip.css", line: "color: light-dark(#7c3aed, #b79cff);", why: "var(--in-light" },

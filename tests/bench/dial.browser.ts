@@ -1,7 +1,7 @@
 import { execFileSync } from "node:child_process";
 import { join } from "node:path";
 import { type Browser, expect, test } from "@playwright/test";
-import { dropFile } from "../journeys/support/editor.ts";
+import { dropFile } from "../e2e/support/editor.ts";
 import { serveBuilt } from "./support/bare-canvas.ts";
 import { besideFirstVersion, firstVersion } from "./support/first-version.ts";
 import { neighbours } from "./support/neighbours.ts";

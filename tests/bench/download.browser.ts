@@ -1,5 +1,5 @@
 import { expect, test } from "@playwright/test";
-import { type Chunk, closureOf, pathsInPage, readChunks } from "../journeys/support/chunks.ts";
+import { type Chunk, closureOf, pathsInPage, readChunks } from "../e2e/support/chunks.ts";
 
 // What a first visit and a first design fetch, by chunk, as the wire carries it (gzip), beside the size that is parsed.
 

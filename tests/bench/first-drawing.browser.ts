@@ -1,5 +1,5 @@
 import { type APIRequestContext, type BrowserContext, expect, type Page, test } from "@playwright/test";
-import { closureOf, readChunks } from "../journeys/support/chunks.ts";
+import { closureOf, readChunks } from "../e2e/support/chunks.ts";
 import { serveBareCanvas } from "./support/bare-canvas.ts";
 import { holdRatio, printRows } from "./support/ratios.ts";
 

@@ -1,12 +1,12 @@
 import { defineConfig } from "@playwright/test";
-import journeys from "../journeys/playwright.config.ts";
+import e2e from "../e2e/playwright.config.ts";
 
-// The journeys' browser, server and policy; one measurement at a time, so that none disturbs another.
+// Uses the browser and server of the e2e tests, with one worker so that measurements don't disturb each other.
 export default defineConfig({
-  ...journeys,
+  ...e2e,
   testMatch: /\.browser\.ts$/,
   fullyParallel: false,
   workers: 1,
   timeout: 600_000,
-  use: { ...journeys.use, trace: "off", screenshot: "off" },
+  use: { ...e2e.use, trace: "off", screenshot: "off" },
 });

@@ -15,7 +15,7 @@ const pages = readdirSync(join(root, "docs"))
   .filter((name) => name.endsWith(".md") && name !== "README.md")
   .sort();
 
-// Only the running editor knows its keys: listed-keys.journey.ts keeps that page.
+// Only the running editor knows its keys: listed-keys.spec.ts keeps that page.
 test.each(pages.filter((page) => page !== "keys.md"))("docs/%s says what the program says", (page) => {
   keepPage(`docs/${page}`, (name) => generatedParts[name]?.() ?? expect.fail(`Nothing generates "${name}"`));
 });

@@ -1,5 +1,5 @@
 import { expect, type Page } from "@playwright/test";
-import { boxOf } from "../../journeys/support/canvas.ts";
+import { boxOf } from "../../e2e/support/canvas.ts";
 import { cardsPerRow, gridOf } from "../bare-canvas/grid.ts";
 
 // What a hand does on a large board, the same on our canvas and on the bare one. Each gesture makes sure that it had its effect.

@@ -19,7 +19,7 @@ import { expect, test } from "./support/test.ts";
 const long = { tag: "@long" };
 test.describe.configure({ timeout: 120_000 });
 const builtFolder =
-  process.env.PLIMSOLL_JOURNEY_FOLDER ?? `node_modules/.cache/plimsoll/journeys-${process.env.PLIMSOLL_JOURNEY_PORT}`;
+  process.env.PLIMSOLL_E2E_FOLDER ?? `node_modules/.cache/plimsoll/e2e-${process.env.PLIMSOLL_E2E_PORT}`;
 const secret = "Sketches before asking";
 
 async function exported(page: Page): Promise<string> {

@@ -5,7 +5,7 @@ import { findFreePort } from "../support/free-port.mjs";
 
 // This file is read again in every worker: what the first reading decides, the others inherit.
 process.env.PLIMSOLL_CHROMIUM = await chosenOnce("PLIMSOLL_CHROMIUM_PROVED", provideBrowser);
-const port = await chosenOnce("PLIMSOLL_JOURNEY_PORT", async () => String(await findFreePort()));
+const port = await chosenOnce("PLIMSOLL_E2E_PORT", async () => String(await findFreePort()));
 
 async function chosenOnce(name: string, choose: () => Promise<string>): Promise<string> {
   const chosen = process.env[name] ?? (await choose());
@@ -14,15 +14,15 @@ async function chosenOnce(name: string, choose: () => Promise<string>): Promise<
 }
 
 // `npm test` names the folder that it has just built; a run by hand builds its own, so that two runs do not meet.
-const builtFolder = process.env.PLIMSOLL_JOURNEY_FOLDER;
+const builtFolder = process.env.PLIMSOLL_E2E_FOLDER;
 const source = builtFolder
   ? `--skip-build --folder ${builtFolder}`
-  : `--temporary --folder node_modules/.cache/plimsoll/journeys-${port}`;
+  : `--temporary --folder node_modules/.cache/plimsoll/e2e-${port}`;
 const address = `http://localhost:${port}/`;
 
 export default defineConfig({
   testDir: ".",
-  testMatch: "*.journey.ts",
+  testMatch: "*.spec.ts",
   outputDir: "../../test-results",
   fullyParallel: true,
   forbidOnly: true,
