@@ -2,13 +2,13 @@ import { availableParallelism } from "node:os";
 import react from "@vitejs/plugin-react";
 import type { Plugin } from "vite";
 import { defineConfig } from "vitest/config";
-import { longTests, testsOfTwoLengths } from "./scripts/lib/long-tests.mjs";
 import { compileHints } from "./scripts/vite-plugins/compile-hints.mjs";
 import { kernelBinary, kernelLicence } from "./scripts/vite-plugins/kernel.mjs";
 import { offlineFiles } from "./scripts/vite-plugins/offline-files.mjs";
 import { sharedWorkers } from "./scripts/vite-plugins/shared-workers.mjs";
 import { unpackedFonts } from "./scripts/vite-plugins/unpacked-fonts.mjs";
 import { metaPolicy } from "./src/server/security-headers.mjs";
+import { isFullSize } from "./tests/support/sample-size.ts";
 
 /** Writes the content security policy into the built page, so that it holds on any static host. */
 function contentSecurityPolicy(): Plugin {
@@ -35,13 +35,10 @@ const rolldownOptions = {
 
 const licences = "third-party-licences.md";
 
-/** `npm run prove` sets this: the long proofs run, and models are compared at full length. */
-const isProving = process.env.PLIMSOLL_PROVE === "full";
-
-const unitTests = ["src/**/*.test.{ts,tsx}", "component-library/**/*.test.{ts,tsx}", "{scripts,tests}/**/*.test.ts"];
-const proofs = ["tests/{prove,handover}/**/*.prove.ts", ...longTests, ...testsOfTwoLengths];
-/** `npm test` sets this. `npm run check` and a run of named files take the long tests too. */
-const isShort = process.env.PLIMSOLL_TESTS === "short";
+const allTests = ["{src,component-library,scripts,tests}/**/*.test.{ts,tsx}"];
+const slowTests = ["tests/slow/**/*.test.ts", "{src,component-library,scripts,tests}/**/*.slow.test.ts"];
+/** `npm test` sets "fast" and `npm run test:slow` sets "slow". Without it, all tests run. */
+const tier = process.env.PLIMSOLL_TESTS;
 
 export default defineConfig({
   root: "src",
@@ -75,8 +72,8 @@ export default defineConfig({
   worker: { format: "es", plugins: () => [kernelBinary()], rolldownOptions },
   test: {
     root: ".",
-    include: isProving ? proofs : unitTests,
-    exclude: isShort ? longTests : [],
+    include: tier === "slow" ? slowTests : allTests,
+    exclude: tier === "fast" ? slowTests : [],
     setupFiles: ["tests/support/seed-properties.ts"],
     environment: "node",
     pool: "threads",
@@ -84,7 +81,7 @@ export default defineConfig({
     // By default one core stays idle: half of a machine with two.
     maxWorkers: availableParallelism(),
     // These end what hangs, and measure nothing: a machine that is shared may be five times slower.
-    testTimeout: isProving ? 3_600_000 : 180_000,
+    testTimeout: isFullSize ? 3_600_000 : 180_000,
     hookTimeout: 180_000,
   },
 });

@@ -6,7 +6,8 @@ import { join } from "node:path";
 import { endWithParent } from "#src/server/starting.mjs";
 import { ensureInstalled } from "./install.mjs";
 import { root } from "./lib/processes.mjs";
-import { checkWith, runSteps, testWithPlaywright } from "./lib/steps.mjs";
+import { checkWith, testWithPlaywright } from "./lib/runners.mjs";
+import { runSteps } from "./lib/steps.mjs";
 
 endWithParent();
 await ensureInstalled();

@@ -2,7 +2,8 @@
 import "./lib/node-version.mjs";
 import { endWithParent } from "#src/server/starting.mjs";
 import { ensureInstalled } from "./install.mjs";
-import { runSteps, testWithPlaywright, testWithVitest } from "./lib/steps.mjs";
+import { testWithPlaywright, testWithVitest } from "./lib/runners.mjs";
+import { runSteps } from "./lib/steps.mjs";
 
 endWithParent();
 await ensureInstalled();

@@ -2,7 +2,8 @@
 import "./lib/node-version.mjs";
 import { endWithParent } from "#src/server/starting.mjs";
 import { ensureInstalled } from "./install.mjs";
-import { checkWith, runSteps } from "./lib/steps.mjs";
+import { checkWith } from "./lib/runners.mjs";
+import { runSteps } from "./lib/steps.mjs";
 
 endWithParent();
 await ensureInstalled();
@@ -10,14 +11,14 @@ process.exitCode = await runSteps([
   {
     name: "measure the two solvers",
     run: () =>
-      checkWith("vitest", ["run", "tests/prove/two-solvers.prove.ts"], {
+      checkWith("vitest", ["run", "tests/slow/two-solvers.test.ts"], {
         PLIMSOLL_PROVE: "full",
         PLIMSOLL_FIDELITY: "write",
       }),
   },
   {
     name: "measure and write",
-    run: () => checkWith("vitest", ["run", "tests/models/fidelity.test.ts"], { PLIMSOLL_FIDELITY: "write" }),
+    run: () => checkWith("vitest", ["run", "tests/slow/fidelity.test.ts"], { PLIMSOLL_FIDELITY: "write" }),
   },
   {
     name: "format",

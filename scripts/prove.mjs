@@ -1,30 +1,52 @@
-// npm run prove [-- name …]: the long proofs (engine against theory, tables and the other solver, at full length) and the long journeys,
-// with a browser that is killed again and again; or the proofs, and "durability" and "killed-while-writing", whose file name holds a name.
+// npm run prove [-- FILTER …]: runs every test at full size.
+// npm run test:slow [-- FILTER …]: runs the slow tests that npm test leaves out, at small size.
+// A filter selects the test files whose path contains it.
 import "./lib/node-version.mjs";
+import { parseArgs } from "node:util";
 import { endWithParent } from "#src/server/starting.mjs";
 import { ensureInstalled } from "./install.mjs";
 import { hasRedis } from "./lib/has-redis.mjs";
-import { runSteps, testWithPlaywright, testWithVitest } from "./lib/steps.mjs";
+import { testWithPlaywright, testWithVitest } from "./lib/runners.mjs";
+import { runSteps } from "./lib/steps.mjs";
+import { isE2eTest, listTestFiles } from "./lib/test-files.mjs";
 
 endWithParent();
+const { values, positionals: filters } = parseArgs({ allowPositionals: true, options: { small: { type: "boolean" } } });
+
+const allFiles = listTestFiles();
+const unmatched = filters.find((filter) => !allFiles.some((file) => file.includes(filter)));
+if (unmatched !== undefined) {
+  console.error(`No test file has "${unmatched}" in its path. Pass part of a file name, such as "two-solvers".`);
+  process.exit(2);
+}
 await ensureInstalled();
-const env = { PLIMSOLL_PROVE: "full" };
-const names = process.argv.slice(2);
-const inBrowser = ["durability", "killed-while-writing"];
-const ofEngine = names.filter((name) => !inBrowser.includes(name));
-const ofBrowser = names.length === 0 ? ["--grep", "@long"] : names.filter((name) => inBrowser.includes(name));
-const needsRedis = "tests/prove/two-relays.prove.ts";
-const lacksRedis = (names.length === 0 || names.some((name) => needsRedis.includes(name))) && !hasRedis();
-const proofs = {
-  name: "proofs",
-  run: () => testWithVitest([...ofEngine, ...(lacksRedis ? [`--exclude=${needsRedis}`] : [])], { env }),
-};
-const journeys = {
-  name: "long journeys in the browser",
-  run: () => testWithPlaywright(["-c", "tests/e2e", ...ofBrowser], env),
-};
-const isWanted = (/** @type {boolean} */ isNamed) => names.length === 0 || isNamed;
-process.exitCode = await runSteps(
-  [...(isWanted(ofEngine.length > 0) ? [proofs] : []), ...(isWanted(ofBrowser.length > 0) ? [journeys] : [])],
-  lacksRedis ? "the test of two relays did not run: there is no redis-server" : undefined,
-);
+
+const files = allFiles.filter((file) => filters.length === 0 || filters.some((filter) => file.includes(filter)));
+const e2eFiles = files.filter(isE2eTest);
+const vitestFiles = files.filter((file) => !isE2eTest(file));
+const isFiltered = filters.length > 0;
+
+// With a filter, both commands run all tests of the selected files and differ only in size.
+const isSlowOnly = values.small === true && !isFiltered;
+const env = { PLIMSOLL_PROVE: values.small ? "" : "full", PLIMSOLL_TESTS: isSlowOnly ? "slow" : "" };
+const label = (/** @type {string} */ tests) => (values.small ? `slow ${tests}` : `${tests} at full size`);
+
+async function runVitest() {
+  const twoRelays = "tests/slow/two-relays.test.ts";
+  const usesRedis = [twoRelays, "tests/slow/drawing-together.test.ts"].some((file) => vitestFiles.includes(file));
+  const lacksRedis = usesRedis && !hasRedis();
+  const args = [...(isFiltered ? vitestFiles : []), ...(lacksRedis ? [`--exclude=${twoRelays}`] : [])];
+  const result = await testWithVitest(args, { env });
+  const warning = "The tests of multiple relays did not run, because redis-server is not installed.";
+  return lacksRedis ? { ...result, warnings: [...(result.warnings ?? []), warning] } : result;
+}
+
+function runE2e() {
+  const tags = isSlowOnly ? ["--grep-invert", "@quick|@prove"] : [];
+  return testWithPlaywright(["-c", "tests/e2e", ...tags, ...(isFiltered ? e2eFiles : [])], env);
+}
+
+process.exitCode = await runSteps([
+  ...(vitestFiles.length > 0 ? [{ name: label("unit and model tests"), run: runVitest }] : []),
+  ...(e2eFiles.length > 0 ? [{ name: label("e2e tests"), run: runE2e }] : []),
+]);

@@ -1,5 +1,5 @@
-// npm test: every check and every test but the long ones, closed by the line `N passed, N failed`. With --fast (npm run check): types,
-// lint, only the tests that the change can reach, and the quickest journeys.
+// npm test: runs the static checks, the build, and every test that isn't slow, and ends with the line `N passed, N failed`.
+// npm run check (--fast): runs the type and lint checks, the tests that the current change affects, and the @quick e2e tests.
 import "./lib/node-version.mjs";
 import { readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
@@ -7,71 +7,80 @@ import { metaPolicy } from "#src/server/security-headers.mjs";
 import { endWithParent } from "#src/server/starting.mjs";
 import { ensureInstalled } from "./install.mjs";
 import { beginOfChange, changeTouches } from "./lib/begin-of-change.mjs";
-import { root, runNode } from "./lib/processes.mjs";
-import { checkWith, runSteps, testWithPlaywright, testWithVitest } from "./lib/steps.mjs";
+import { commandOf, root, runNode } from "./lib/processes.mjs";
+import { checkWith, testWithPlaywright, testWithVitest } from "./lib/runners.mjs";
+import { runSteps } from "./lib/steps.mjs";
+
+/** @typedef {import("./lib/steps.mjs").Step} Step */
 
 endWithParent();
 await ensureInstalled();
 
-const types = [
+/** @type {Step[]} */
+const typesAndLint = [
   { name: "types", run: () => checkWith("typescript", ["-p", "tsconfig.json"]) },
   {
-    name: "types of the pure folders, without browser or Node",
+    name: "types of the pure folders, without DOM or Node",
     run: () => checkWith("typescript", ["-p", "src/tsconfig.pure.json"]),
   },
+  {
+    name: "lint and format",
+    run: () => checkWith("@biomejs/biome", ["check", "--error-on-warnings", "--max-diagnostics=50", "."]),
+  },
 ];
-const lint = {
-  name: "lint and format",
-  run: () => checkWith("@biomejs/biome", ["check", "--error-on-warnings", "--max-diagnostics=50", "."]),
+
+/** @type {Step} */
+const buildStep = { name: "production build", run: build };
+
+/** @type {Step} */
+const quickE2eStep = {
+  name: "quick e2e tests",
+  run: () => testWithPlaywright(["-c", "tests/e2e", "--grep", "@quick"], { PLIMSOLL_E2E_FOLDER: "dist" }),
 };
 
-const buildStep = { name: "production build", run: build };
-const journeys = (/** @type {readonly string[]} */ ...only) => ({
-  name: "journeys in the browser",
-  run: () => testWithPlaywright(["-c", "tests/e2e", ...only], { PLIMSOLL_E2E_FOLDER: "dist" }),
-});
+const metricSources = ["src/analysis", "src/compile", "src/report", "src/design", "component-library"];
 
-const whereFiguresComeFrom = ["src/analysis", "src/compile", "src/report", "src/design", "component-library"];
-const figures = {
-  name: "figures of the templates, as information",
+/** @type {Step} */
+const changedMetrics = {
+  name: "changed template metrics (informational)",
   run: async () => {
     const { code } = await runNode(join(root, "scripts/compare-figures.mjs"), ["--brief"]);
     return { passed: 0, failed: code > 1 ? 1 : 0 };
   },
 };
 
-const fast = [
-  ...types,
-  lint,
+/** @returns {Step[]} */
+const checkSteps = () => [
+  ...typesAndLint,
   {
-    name: "tests of what changed since the main branch",
+    name: "tests affected by changes since the main branch",
     run: () => testWithVitest([`--changed=${beginOfChange()}`], { mayBeEmpty: true }),
   },
-  ...(changeTouches(whereFiguresComeFrom) ? [figures] : []),
+  ...(changeTouches(metricSources) ? [changedMetrics] : []),
   buildStep,
-  journeys("--grep", "@quick"),
+  quickE2eStep,
 ];
 
-const full = [
-  ...types,
-  lint,
-  { name: "unused files, exports and packages", run: () => checkWith("knip", ["--no-progress"]) },
-  { name: "tests", run: () => testWithVitest([], { env: { PLIMSOLL_TESTS: "short" } }) },
+/** @returns {Step[]} */
+const testSteps = () => [
+  ...typesAndLint,
+  { name: "unused files, exports, and packages", run: () => checkWith("knip", ["--no-progress"]) },
+  // The build goes first because it caches the compiled kernel, which parallel tests would each compile.
   buildStep,
-  // Those that take long, or a whole browser down, belong to the proofs.
-  journeys("--grep-invert", "@long"),
+  { name: "unit and model tests", run: () => testWithVitest([], { env: { PLIMSOLL_TESTS: "fast" } }) },
+  quickE2eStep,
 ];
 
-process.exitCode = await runSteps(process.argv.includes("--fast") ? fast : full);
+process.exitCode = await runSteps(process.argv.includes("--fast") ? checkSteps() : testSteps());
 
-/** The build passes when its page carries the content policy and nothing that the policy would refuse. */
+/** Passes if the build prints no warnings, and its page has the content security policy and no inline script. */
 async function build() {
   rmSync(join(root, "dist"), { recursive: true, force: true });
-  const count = await checkWith("vite", ["build", "--logLevel", "warn"]);
-  if (count.failed > 0) return count;
+  const { code, output } = await runNode(commandOf("vite"), ["build", "--logLevel", "warn"], { capture: true });
+  if (code !== 0 || output.trim() !== "") throw new Error(`${output}\nThe build failed or printed a warning.`);
   const page = readFileSync(join(root, "dist", "index.html"), "utf8").replaceAll("&#39;", "'");
   const hasInlineScript = /<script(?![^>]*\ssrc=)[^>]*>/.test(page);
-  if (!page.includes(metaPolicy)) throw new Error("dist/index.html does not carry the content security policy.");
-  if (hasInlineScript) throw new Error("dist/index.html holds an inline script, which the policy refuses.");
-  return count;
+  if (!page.includes(metaPolicy)) throw new Error("dist/index.html has no content security policy.");
+  if (hasInlineScript) throw new Error("dist/index.html has an inline script, which the policy blocks.");
+  return { passed: 1, failed: 0 };
 }

@@ -1,12 +1,10 @@
-import { spawnSync } from "node:child_process";
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
+import { runCli } from "../../tests/support/run-cli.ts";
 
-const cli = fileURLToPath(new URL("../../scripts/cli.mjs", import.meta.url));
 const file = fileURLToPath(new URL("../exchange/templates/order-saga.plimsoll.json", import.meta.url));
 
-const run = (...args: readonly string[]) =>
-  spawnSync(process.execPath, [cli, "drill", file, ...args], { encoding: "utf8" });
+const run = (...args: readonly string[]) => runCli(["drill", file, ...args]);
 
 test("the drill of a part is printed in six steps, with the questions that are open", () => {
   const text = run("order-store");

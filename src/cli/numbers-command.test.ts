@@ -1,19 +1,15 @@
-import { spawnSync } from "node:child_process";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
-
-const cli = fileURLToPath(new URL("../../scripts/cli.mjs", import.meta.url));
+import { runCli } from "../../tests/support/run-cli.ts";
 
 test("figures that follow from the requirements are printed, also before anything is drawn", () => {
   const folder = mkdtempSync(join(tmpdir(), "plimsoll-numbers-"));
   try {
     const requirements = { dailyActiveUsers: 1_000_000, requestsPerUserPerDay: 5 };
     writeFileSync(join(folder, "new.json"), JSON.stringify({ format: "plimsoll", version: 1, requirements }));
-    const run = (...args: readonly string[]) =>
-      spawnSync(process.execPath, [cli, "numbers", "new.json", ...args], { cwd: folder, encoding: "utf8" });
+    const run = (...args: readonly string[]) => runCli(["numbers", "new.json", ...args], { cwd: folder });
     const text = run();
     expect(text.status).toBe(0);
     expect(text.stdout).toMatch(/Average rate +57\.9\/s/u);

@@ -175,7 +175,7 @@ export const rejectedImports: readonly Example[] = [
   },
   {
     file: "src/cli/main.ts",
-    line: `import { provideBrowser } from "../support/browser.mjs";`,
+    line: `import { provideBrowser } from "../../tests/support/browser.mjs";`,
     why: "leaves the house",
   },
   {

@@ -1,18 +1,17 @@
 import fc from "fast-check";
 import { expect, it } from "vitest";
 import { solvedStateOf } from "#src/api/results.ts";
+import { bySize, isFullSize } from "../support/sample-size.ts";
 import { helpsToRepair, judged, type Tally, wrongAdvice } from "./advice-laws.ts";
 import { client, designOf, serves } from "./design-reports.ts";
 import { randomDesign } from "./random-designs.ts";
 import { refined } from "./random-refinements.ts";
 import { randomTiers } from "./random-tiers.ts";
 
-const isLong = process.env.PLIMSOLL_PROVE !== undefined;
-
 function tallyOf(
   designs: Parameters<typeof judged>[0],
   seed: number,
-  [short, long]: readonly [number, number],
+  [small, full]: readonly [number, number],
   withFixes: boolean,
 ): Tally {
   const tally = { unanswered: 0, unsteady: 0, fixes: 0, refused: 0, culprits: 0 };
@@ -20,29 +19,29 @@ function tallyOf(
     fc.property(judged(designs), (drawn) => {
       expect(wrongAdvice(drawn, tally, withFixes)).toEqual([]);
     }),
-    { seed, numRuns: isLong ? long : short, endOnFailure: true },
+    { seed, numRuns: bySize({ small, full }), endOnFailure: true },
   );
   return tally;
 }
 
 it("designs of any kinds are not falsely met, are offered no harmful fix, and blame no innocent part", () => {
   const { unanswered, fixes, culprits, refused } = tallyOf(randomDesign, 1, [20, 180], true);
-  expect(Math.min(unanswered, fixes, culprits)).toBeGreaterThan(isLong ? 50 : 3);
-  if (isLong) expect(refused).toBeGreaterThan(0);
+  expect(Math.min(unanswered, fixes, culprits)).toBeGreaterThan(bySize({ small: 3, full: 50 }));
+  if (isFullSize) expect(refused).toBeGreaterThan(0);
 });
 
 it("tiers that wait for one another are not falsely met, and blame no innocent part", () => {
   const { unsteady, culprits } = tallyOf(randomTiers, 2, [8, 150], false);
-  expect(Math.min(unsteady, culprits)).toBeGreaterThan(isLong ? 50 : 1);
+  expect(Math.min(unsteady, culprits)).toBeGreaterThan(bySize({ small: 1, full: 50 }));
 });
 
 it("such tiers are offered no harmful fix", () => {
-  expect(tallyOf(randomTiers, 2, [1, 20], true).fixes).toBeGreaterThan(isLong ? 40 : 0);
+  expect(tallyOf(randomTiers, 2, [1, 20], true).fixes).toBeGreaterThan(bySize({ small: 0, full: 40 }));
 });
 
 it("the laws hold with calls that may fail, work by journey, trips, limited and shared processors and full queues", () => {
   const { unanswered, fixes, culprits } = tallyOf(refined(randomDesign), 3, [4, 50], true);
-  expect(Math.min(unanswered, fixes, culprits)).toBeGreaterThan(isLong ? 15 : 0);
+  expect(Math.min(unanswered, fixes, culprits)).toBeGreaterThan(bySize({ small: 0, full: 15 }));
 });
 
 it("the repair of a part that is full because it waits does not count as a help", () => {

@@ -6,6 +6,7 @@ import { solveModel } from "#src/analysis/solve/solve-model.ts";
 import { compileDesign } from "#src/compile/compile-design.ts";
 import { journeyStructure } from "#src/compile/results/availability.ts";
 import { undisturbed } from "#src/compile/scenario.ts";
+import { bySize } from "../support/sample-size.ts";
 import { designOf, type EdgeText, type NodeText } from "./design-reports.ts";
 import { seededRandom } from "./seeded-random.ts";
 
@@ -54,7 +55,7 @@ function randomDesign(seed: number): { readonly nodes: readonly NodeText[]; read
   return { nodes, edges };
 }
 
-const designs = process.env["PLIMSOLL_PROVE"] === "full" ? 60 : 10;
+const designs = bySize({ small: 10, full: 60 });
 
 describe("when a journey can be answered", () => {
   it("is when no request fails in the scenario with the same parts down, on random designs with every pair down", () => {

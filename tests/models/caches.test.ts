@@ -3,7 +3,6 @@ import type { CacheReport } from "#src/report/analysis-report.ts";
 import { zipfProbabilities } from "./cache-simulation.ts";
 import { exactLruHitRatio } from "./cache-theory.ts";
 import { client, type DesignText, type NodeText, present, reportOf, serves } from "./design-reports.ts";
-import { cacheFidelity } from "./fidelity/caches.ts";
 import table from "./tables/zipf-caches.json" with { type: "json" };
 
 const fast = serves(0.001, 64);
@@ -61,19 +60,6 @@ describe("hit ratios from the text of a design", () => {
       cacheOf(chain([{ ...holds(100, 0.8, 0), objectBytes: 1000, memoryBytes }])).hitRatio;
     expect(fits(10_999)).toBe(fits(10_000));
     expect(fits(11_000)).toBeGreaterThan(fits(10_000));
-  });
-});
-
-describe("against exact values and simulation", () => {
-  it("every model stays within its stated error", { timeout: 120_000 }, () => {
-    const rows = cacheFidelity();
-    expect(rows.length).toBe(10);
-    for (const row of rows) {
-      expect(row.cases, row.figure).toBeGreaterThan(0);
-      expect(row.worstErrorPercent, `${row.model}, ${row.figure}: ${row.worstCase}`).toBeLessThanOrEqual(
-        row.tolerancePercent,
-      );
-    }
   });
 });
 

@@ -1,15 +1,10 @@
 import { describe, expect, it } from "vitest";
 import { quantile } from "#src/analysis/latency/quantile.ts";
 import { client, type DesignText, type EdgeText, present, reportOf, serves } from "./design-reports.ts";
-import { forkJoinFidelity, forkJoinLaw } from "./fidelity/fork-join.ts";
+import { forkJoinLaw } from "./fidelity/fork-join.ts";
 import table from "./tables/fork-join.json" with { type: "json" };
 
 describe("fork and join of queues M/M/1 behind one Poisson stream", () => {
-  it.each(forkJoinFidelity().map((row) => [`${row.figure} of ${row.model}`, row] as const))("%s", (_, row) => {
-    expect(row.cases).toBeGreaterThan(0);
-    expect(row.worstErrorPercent).toBeLessThanOrEqual(row.tolerancePercent);
-  });
-
   const cells = table.rows.flatMap(({ branches, mean, p99 }) =>
     table.utilizations.map((rho, place) => ({ branches, rho, mean: mean[place] ?? 0, p99: p99[place] ?? 0 })),
   );

@@ -1,6 +1,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { parseJsonText } from "#src/design/file/json-text.ts";
+import { bySize } from "../support/sample-size.ts";
 import { looseJson } from "./loose-json.ts";
 
 test("a text with liberties of every kind says what it says in strict JSON", () => {
@@ -9,6 +10,6 @@ test("a text with liberties of every kind says what it says in strict JSON", () 
       const read = parseJsonText(text);
       expect(read.ok ? read.value.value : read.problem).toEqual(value);
     }),
-    { seed: 20_261_222, numRuns: 500 },
+    { seed: 20_261_222, numRuns: bySize({ small: 500, full: 50_000 }) },
   );
 });

@@ -1,17 +1,11 @@
 import { describe, expect, it } from "vitest";
 import { prepareModel } from "#src/analysis/solve/prepare-model.ts";
 import { solveModel } from "#src/analysis/solve/solve-model.ts";
-import { networkFidelity } from "./fidelity/networks.ts";
 import { networkCases } from "./network-cases.ts";
 import { simulateModel } from "./simulate-model.ts";
 import simulated from "./tables/networks-simulated.json" with { type: "json" };
 
 describe("networks against simulation", () => {
-  it.each(networkFidelity())("$model: $figure within $tolerancePercent %", (row) => {
-    expect(row.cases).toBeGreaterThan(0);
-    expect(row.worstErrorPercent, row.worstCase).toBeLessThanOrEqual(row.tolerancePercent);
-  });
-
   it("is nearer than with Poisson flows between the stations, on average and at worst", () => {
     const errors = { shaped: [] as number[], poisson: [] as number[] };
     for (const { name, group, model } of networkCases()) {

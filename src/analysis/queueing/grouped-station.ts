@@ -6,7 +6,7 @@ import { type GroupShare, groupsAtOneQueue, solveGroupedQueue } from "./grouped-
 import type { StationLoad, StationSolution } from "./station.ts";
 
 const noGroups: readonly GroupShare[] = [{ size: 1, share: 1 }];
-/** Mean error of waits over the random designs of `tests/prove/two-solvers.prove.ts`: 3 %. */
+/** Mean error of waits over the random designs of `tests/slow/two-solvers.test.ts`: 3 %. */
 const TYPICAL_ERROR_PERCENT = 4;
 
 /**

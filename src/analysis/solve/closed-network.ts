@@ -71,7 +71,7 @@ const approximateWait: Exactness = {
   source: "Chandy and Neuse 1982 (Linearizer); Reiser and Kobayashi 1975 (open classes)",
   typicalErrorPercent: 3,
 };
-/** Measured on random designs; see `tests/prove/two-solvers.prove.ts`. */
+/** Measured on random designs; see `tests/slow/two-solvers.test.ts`. */
 const besideOpen: Exactness = { ...approximateWait, typicalErrorPercent: 10 };
 const roughWait: Exactness = {
   kind: "approximation",

@@ -15,7 +15,7 @@ interface Doubt {
 }
 
 /**
- * Mean errors against the simulator where all of a flow is of the kind, over the random designs of `tests/prove/two-solvers.prove.ts`.
+ * Mean errors against the simulator where all of a flow is of the kind, over the random designs of `tests/slow/two-solvers.test.ts`.
  * Of a flow that is so in part, the part counts.
  */
 const afterFailures: Doubt = {

@@ -1,5 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
+import { bySize } from "../../../tests/support/sample-size.ts";
 import {
   formatBytes,
   formatCount,
@@ -10,7 +11,7 @@ import {
   formatPercent,
   formatRate,
 } from "../format.ts";
-import { type AmountField, readAmount } from "./read-amount.ts";
+import { type AmountField, amountText, readAmount } from "./read-amount.ts";
 
 const seeded = { seed: 20_261_222, numRuns: 500 };
 const amount = fc.double({ min: 1e-3, max: 1e14, noNaN: true });
@@ -50,6 +51,16 @@ test("what a field shows is read back in it exactly, whatever its unit and bound
       expect(read).toEqual({ kind: "value", value, isConverted: false });
     }),
     seeded,
+  );
+});
+
+test("parses the editable text of any finite number back to the same number", () => {
+  const units = fc.constantFrom(undefined, "ms", "min", "/s", "B", "%", "×", "$", "days");
+  fc.assert(
+    fc.property(fc.double({ noNaN: true, noDefaultInfinity: true }), units, (value, unit) => {
+      expect(readAmount(amountText(value), { unit, value })).toMatchObject({ kind: "value", value });
+    }),
+    { numRuns: bySize({ small: 2000, full: 200_000 }) },
   );
 });
 

@@ -3,16 +3,17 @@ import { describe, expect, test } from "vitest";
 import { emptyDesign } from "#src/design/empty-design.ts";
 import { checkTypedLines, checkWrittenDesigns } from "../../../tests/models/line-laws.ts";
 import { typedLines } from "../../../tests/models/typed-lines.ts";
+import { bySize } from "../../../tests/support/sample-size.ts";
 import { Cursor } from "./cursor.ts";
 import { planLines } from "./plan-lines.ts";
 import { readLines } from "./read-lines.ts";
 
 test("every text means something, is drawn whole, and what is written of it is read to the same text", () => {
-  checkTypedLines({ seed: 20_261_222, numRuns: 400 });
+  checkTypedLines({ seed: 20_261_222, numRuns: bySize({ small: 400, full: 50_000 }) });
 });
 
 test("designs go through their lines and back", () => {
-  checkWrittenDesigns({ seed: 20_261_222, numRuns: 300 });
+  checkWrittenDesigns({ seed: 20_261_222, numRuns: bySize({ small: 300, full: 20_000 }) });
 });
 
 describe("takes time in proportion to the length of the text", () => {

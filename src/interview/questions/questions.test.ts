@@ -1,10 +1,10 @@
-import { describe, expect, test } from "vitest";
+import { expect, test } from "vitest";
 import { catalogue } from "#library/catalogue.ts";
 import { structuralRules } from "#src/insights/structure/structural-rules.ts";
 import { statedBoard } from "./boards.ts";
 import { questionEntries } from "./entries.ts";
 import type { Question, Test } from "./question.ts";
-import { missedByLittle, questionOf, wrongOfReference } from "./test-questions.ts";
+import { questionOf } from "./test-questions.ts";
 
 /** Every test in a question, those within others too. */
 function testsIn({ expects, curveBalls }: Question): readonly Test[] {
@@ -32,21 +32,5 @@ test.each(questionEntries)(
       if (one.type === "finding") expect(one.none.filter((rule) => !rules.has(rule))).toEqual([]);
     }
     expect(Object.values(question.facts).filter((fact) => fact?.isDecisive === true).length).toBeGreaterThanOrEqual(1);
-  },
-);
-
-// All of them are judged by the long proofs.
-describe.each(["url-shortener", "chat", "notifications", "payment-on-ramp", "three-tier-vpc", "retry-storm"])(
-  "the question %s",
-  (id) => {
-    test("is answered by its reference, but for what that says it misses", async () => {
-      const wrong = await wrongOfReference(await questionOf(id));
-      expect(wrong.map(({ id: condition, judgement }) => [condition, judgement.holds, judgement.found])).toEqual([]);
-    });
-
-    test("is not answered by three boxes, nor by what is to be mended", async () => {
-      const question = await questionOf(id);
-      expect(await missedByLittle(question)).toBeGreaterThanOrEqual(question.kind === "design" ? 0.5 : 1);
-    });
   },
 );

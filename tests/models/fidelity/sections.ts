@@ -1,4 +1,4 @@
-import type { FidelityRow, FidelitySection } from "#src/insights/fidelity/fidelity-row.ts";
+import type { FidelitySection } from "#src/insights/fidelity/fidelity-row.ts";
 import { cacheFidelity } from "./caches.ts";
 import { callFidelity } from "./calls.ts";
 import { forkJoinFidelity } from "./fork-join.ts";
@@ -10,21 +10,24 @@ import { stationFidelity } from "./stations.ts";
 /** All comparisons of the fidelity table, measured anew. */
 export function measureFidelity(): readonly FidelitySection[] {
   return [
-    { subject: "Stations", rows: rounded(stationFidelity()) },
-    { subject: "Networks", rows: rounded([...networkFidelity(), ...heldWorkerFidelity()]) },
-    { subject: "Calls, limits and retries", rows: rounded(callFidelity()) },
-    { subject: "Fork and join", rows: rounded(forkJoinFidelity()) },
-    { subject: "Caches and keys", rows: rounded(cacheFidelity()) },
-    { subject: "Messages, copies and scaling", rows: rounded(messagingFidelity()) },
+    { subject: "Stations", rows: stationFidelity() },
+    { subject: "Networks", rows: [...networkFidelity(), ...heldWorkerFidelity()] },
+    { subject: "Calls, limits and retries", rows: callFidelity() },
+    { subject: "Fork and join", rows: forkJoinFidelity() },
+    { subject: "Caches and keys", rows: cacheFidelity() },
+    { subject: "Messages, copies and scaling", rows: messagingFidelity() },
   ];
 }
 
-/** What is kept of a measured error: two digits, and nothing below the rounding of double precision. */
-function rounded(rows: readonly FidelityRow[]): readonly FidelityRow[] {
-  const short = (percent: number): number => (percent < 1e-10 ? 0 : Number(percent.toPrecision(2)));
-  return rows.map((row) => ({
-    ...row,
-    meanErrorPercent: short(row.meanErrorPercent),
-    worstErrorPercent: short(row.worstErrorPercent),
+/** Rounds errors for publication: two digits, and 0 below double precision. */
+export function roundErrors(sections: readonly FidelitySection[]): readonly FidelitySection[] {
+  const round = (percent: number): number => (percent < 1e-10 ? 0 : Number(percent.toPrecision(2)));
+  return sections.map(({ subject, rows }) => ({
+    subject,
+    rows: rows.map((row) => ({
+      ...row,
+      meanErrorPercent: round(row.meanErrorPercent),
+      worstErrorPercent: round(row.worstErrorPercent),
+    })),
   }));
 }

@@ -28,10 +28,9 @@ export interface JudgedCell {
  * their truths at once, whatever their dependence (C. E. Bonferroni 1936).
  *
  * @param figures n
- * @param part of the requests of the cell, for short runs
  */
-export function judgeCell(cell: TableCell, figures: number, seed: number, part = 1): readonly JudgedCell[] {
-  const perReplication = Math.ceil((cell.requests * part) / REPLICATIONS);
+export function judgeCell(cell: TableCell, figures: number, seed: number): readonly JudgedCell[] {
+  const perReplication = Math.ceil(cell.requests / REPLICATIONS);
   const measured = measuredDesign(cell.text, {
     durationMs: (perReplication * 1000) / cell.ratePerSecond,
     warmUpMs: (cell.warmUpRequests * 1000) / cell.ratePerSecond,

@@ -1,11 +1,15 @@
 import { describe, expect, it } from "vitest";
+import { bySize } from "../../support/sample-size.ts";
 import { partAsExpected, retryCases } from "./retry-collapse.ts";
 
-/** The clear cases; with the others, and more runs of each, in tests/prove. */
-const sample = retryCases.filter(({ rate }) => [0.2, 0.3, 0.45, 0.6].includes(rate));
+/** Two runs can't estimate a fraction, so the small size only has cases in which every run must end the same way. */
+const { cases, runs } = bySize({
+  small: { cases: retryCases.filter(({ leastPart }) => leastPart === 1), runs: 2 },
+  full: { cases: retryCases, runs: 8 },
+});
 
-describe("retries after a stall", () => {
-  it.each(sample)("at $rate with $retries retries the callee $end", (of) => {
-    expect(partAsExpected(of, 2, 1)).toBe(1);
+describe("retries with and without a stall", () => {
+  it.each(cases)("at $rate with $retries retries the callee $end (stalled: $stalls)", (retryCase) => {
+    expect(partAsExpected(retryCase, runs, 11)).toBeGreaterThanOrEqual(retryCase.leastPart);
   });
 });

@@ -274,11 +274,6 @@ function tandemCells(): readonly TableCell[] {
   return [...single, simulated];
 }
 
-/** Every cell of every table: of one station, then of the others. */
-export function tableCells(): readonly TableCell[] {
-  return [...stationCells(), ...otherCells()];
-}
-
 export function otherCells(): readonly TableCell[] {
   return [
     ...balancedCells(),

@@ -1,0 +1,68 @@
+import { mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { commandOf, root, runNode } from "./processes.mjs";
+import { parsePlaywrightReport, parseVitestReport } from "./test-reports.mjs";
+
+/** @typedef {import("./steps.mjs").StepResult} StepResult */
+
+/**
+ * Runs a tool as a single check, which passes if the tool exits with status 0.
+ *
+ * @param {string} packageName
+ * @param {readonly string[]} args
+ * @param {NodeJS.ProcessEnv} [env]
+ * @returns {Promise<StepResult>}
+ */
+export async function checkWith(packageName, args, env = {}) {
+  const command = packageName === "typescript" ? "tsc" : packageName.replace(/^.*\//, "");
+  const { code } = await runNode(commandOf(packageName, command), args, { env });
+  return code === 0 ? { passed: 1, failed: 0 } : { passed: 0, failed: 1 };
+}
+
+/**
+ * @param {readonly string[]} args
+ * @param {{ env?: NodeJS.ProcessEnv, mayBeEmpty?: boolean }} [options]
+ * @returns {Promise<StepResult>}
+ */
+export function testWithVitest(args, { env = {}, mayBeEmpty = false } = {}) {
+  return runTests(parseVitestReport, mayBeEmpty, (file) => {
+    const reporters = ["--reporter=default", `--reporter=${join(root, "scripts/lib/vitest-reporter.mjs")}`];
+    return runNode(commandOf("vitest"), ["run", ...args, ...reporters], { env: { ...env, PLIMSOLL_REPORT: file } });
+  });
+}
+
+/**
+ * @param {readonly string[]} args
+ * @param {NodeJS.ProcessEnv} [env]
+ * @returns {Promise<StepResult>}
+ */
+export function testWithPlaywright(args, env = {}) {
+  return runTests(parsePlaywrightReport, false, (file) =>
+    runNode(commandOf("@playwright/test", "playwright"), ["test", ...args, "--reporter=list,json"], {
+      env: { ...env, PLAYWRIGHT_JSON_OUTPUT_NAME: file },
+    }),
+  );
+}
+
+/**
+ * Runs a test runner and reads its JSON report. A run fails if the runner exits with an error or runs no tests.
+ *
+ * @param {(json: string) => StepResult} parseReport
+ * @param {boolean} mayBeEmpty
+ * @param {(reportFile: string) => Promise<{ code: number }>} run
+ * @returns {Promise<StepResult>}
+ */
+async function runTests(parseReport, mayBeEmpty, run) {
+  const folder = mkdtempSync(join(tmpdir(), "plimsoll-report-"));
+  try {
+    const file = join(folder, "report.json");
+    const { code } = await run(file);
+    const result = parseReport(readFileSync(file, "utf8"));
+    const isEmpty = result.passed + result.failed === 0 && !mayBeEmpty;
+    if (isEmpty) console.error("No test ran.");
+    return result.failed === 0 && (code !== 0 || isEmpty) ? { ...result, failed: 1 } : result;
+  } finally {
+    rmSync(folder, { recursive: true, force: true });
+  }
+}

@@ -1,0 +1,59 @@
+import { mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { basename, join } from "node:path";
+import { expect, onTestFinished, test } from "vitest";
+import { root, run, runNode } from "./processes.mjs";
+import type { StepResult } from "./steps.mjs";
+
+function createProject(files: Readonly<Record<string, string>>): string {
+  const folder = mkdtempSync(join(tmpdir(), "plimsoll-runner-"));
+  onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
+  symlinkSync(join(root, "node_modules"), join(folder, "node_modules"), "junction");
+  for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
+  return folder;
+}
+
+/** Uses a child process, so that the deliberate failures don't appear in the output of this run. */
+async function callRunner(name: string, args: readonly string[]): Promise<StepResult> {
+  const script = `import { ${name} } from "./scripts/lib/runners.mjs";
+    console.log("\\nRESULT", JSON.stringify(await ${name}(${JSON.stringify(args)})));`;
+  const { output } = await run(process.execPath, ["--input-type=module", "--eval", script], { capture: true });
+  return JSON.parse(/^RESULT (.*)$/m.exec(output)?.[1] ?? expect.fail(output));
+}
+
+const passFailSkip = `test("passes", () => {});
+  test("fails", () => { throw new Error("planted"); });
+  test.skip("is skipped", () => {});`;
+
+test("counts skipped Vitest tests as failed, and includes import time in a file's time", async () => {
+  const slowImport = "await new Promise((resolve) => setTimeout(resolve, 300));";
+  const folder = createProject({ "a.test.mjs": `import { test } from "vitest"; ${slowImport} ${passFailSkip}` });
+  const result = await callRunner("testWithVitest", ["--root", folder]);
+  expect(result).toMatchObject({ passed: 1, failed: 2 });
+  expect(result.secondsByFile?.["a.test.mjs"]).toBeGreaterThan(0.25);
+});
+
+test("fails if a Vitest file can't be imported and all other tests pass", async () => {
+  const folder = createProject({
+    "a.test.mjs": 'import { test } from "vitest"; test("passes", () => {});',
+    "b.test.mjs": 'import "./missing.mjs";',
+  });
+  expect(await callRunner("testWithVitest", ["--root", folder])).toMatchObject({ passed: 1, failed: 1 });
+});
+
+test("counts skipped Playwright tests as failed, and warns about a test that needs a retry", async () => {
+  const folder = createProject({
+    "playwright.config.mjs": 'export default { retries: 1, outputDir: "results" };',
+    "a.spec.mjs": `import { expect, test } from "@playwright/test"; ${passFailSkip}
+      test("is flaky", () => expect(test.info().retry).toBe(1));`,
+  });
+  const result = await callRunner("testWithPlaywright", ["-c", folder]);
+  expect(result).toMatchObject({ passed: 2, failed: 2 });
+  expect(result.warnings).toContainEqual(expect.stringContaining('"is flaky" passed only on retry'));
+  expect(Object.keys(result.secondsByFile ?? {}).map((file) => basename(file))).toEqual(["a.spec.mjs"]);
+});
+
+test("npm run prove rejects a filter that matches no file", async () => {
+  const { code, output } = await runNode("scripts/prove.mjs", ["two-solvers", "no-such-test"], { capture: true });
+  expect([code, output]).toEqual([2, expect.stringContaining('No test file has "no-such-test" in its path')]);
+});

@@ -1,0 +1,67 @@
+import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { fileURLToPath } from "node:url";
+import { describe, expect, it } from "vitest";
+import { dualOf } from "#src/analysis/reliability/dual.ts";
+import { SystemFailures } from "#src/analysis/reliability/system-failures.ts";
+import { faultsOfRandomSystem } from "../models/random-systems.ts";
+import tables from "../models/tables/availability.json" with { type: "json" };
+import { bySize, sampleOf } from "../support/sample-size.ts";
+import { readFaultTree } from "./fault-tree-file.ts";
+
+const checkout = fileURLToPath(new URL("../..", import.meta.url));
+
+/**
+ * The trees are not part of this project: their files are looked for in the folder that PLIMSOLL_FAULT_TREES names, else in
+ * `reference/fault-trees` of any folder beside the checkout.
+ */
+function folderOfTrees(): string | null {
+  const named = process.env["PLIMSOLL_FAULT_TREES"];
+  if (named !== undefined) return named;
+  const beside = `${checkout}..`;
+  const places = readdirSync(beside).map((folder) => `${beside}/${folder}/reference/fault-trees`);
+  return places.find((place) => existsSync(place)) ?? null;
+}
+
+const folder = folderOfTrees();
+if (folder === null)
+  console.warn("The fault trees were not checked. Set PLIMSOLL_FAULT_TREES to the folder of the Aralia files.");
+else checkFaultTrees(folder);
+
+function checkFaultTrees(place: string): void {
+  describe("fault trees of the Aralia benchmark", () => {
+    it.each(sampleOf(tables.faultTrees, 4))("$tree: P(top) = $top, $minimalCutSets minimal cut sets", (row) => {
+      const tree = readFaultTree(readFileSync(`${place}/${row.tree}.xml`, "utf8"));
+      expect([tree.gates, tree.eventNames.length]).toEqual([row.gates, row.events]);
+      const figures = tree.probability.map((unavailability) => ({ unavailability, failuresPerHour: 0 }));
+      // The system is up when the top event has not come.
+      const made = SystemFailures.of(dualOf(tree.top), figures, { mostNodes: 2 ** 20 });
+      if (!made.ok) throw new Error(`More than ${made.problem.mostNodes} nodes`);
+      const system = made.value;
+      expect(Number(system.unavailability.toPrecision(6))).toBe(row.top);
+      expect(system.cutSetCount()).toBe(row.minimalCutSets);
+      const first = [];
+      for (const cutSet of system.mostProbableCutSets()) {
+        first.push(cutSet.probability);
+        if (first.length === 100) break;
+      }
+      expect(first).toEqual([...first].sort((a, b) => b - a));
+      expect(first[0]).toBeLessThanOrEqual(system.unavailability);
+    });
+  });
+}
+
+describe("availability matches the sum over all states", () => {
+  const mediumSystems = bySize({ small: 15, full: 300 });
+  it.each([13, 14, 15, 16])(`${mediumSystems} random systems of up to %d components`, (most) => {
+    for (let seed = 0; seed < mediumSystems; seed++)
+      expect(faultsOfRandomSystem(1000 * most + seed, 2 + (seed % (most - 1)))).toEqual([]);
+  });
+
+  const { sizes, systems } = bySize({
+    small: { sizes: [17], systems: 2 },
+    full: { sizes: [17, 18, 19, 20], systems: 20 },
+  });
+  it.each(sizes)(`${systems} random systems of %d components`, (count) => {
+    for (let seed = 0; seed < systems; seed++) expect(faultsOfRandomSystem(100_000 * count + seed, count)).toEqual([]);
+  });
+});

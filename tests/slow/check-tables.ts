@@ -1,0 +1,42 @@
+import { afterAll, describe, expect, it } from "vitest";
+import { type JudgedCell, judgeCell } from "../models/simulation/judge-cells.ts";
+import type { TableCell } from "../models/simulation/table-cells.ts";
+import { sampleOf } from "../support/sample-size.ts";
+import { coverageRange, meanOf } from "../support/sampling-error.ts";
+
+const countValues = (cells: readonly TableCell[]): number => cells.reduce((sum, { truths }) => sum + truths.length, 0);
+
+/** Checks each cell against its reference values, and all cells together for coverage and bias. */
+export function checkTables(title: string, allCells: readonly TableCell[]): void {
+  const tables = new Set(allCells.map(({ table }) => table));
+  const cells = [...tables].flatMap((name) =>
+    sampleOf(
+      allCells.filter(({ table }) => table === name),
+      8,
+    ),
+  );
+  const valueCount = countValues(cells);
+  const results: JudgedCell[] = [];
+
+  describe(title, () => {
+    it.each(cells.map((cell) => [`${cell.table}: ${cell.name}`, cell] as const))("%s", (_, cell) => {
+      for (const result of judgeCell(cell, valueCount, 7000 + allCells.indexOf(cell))) {
+        results.push(result);
+        const { figure, truth, measured, allowed } = result;
+        expect(Math.abs(measured - truth), `${figure}: ${measured}, not ${truth}`).toBeLessThanOrEqual(allowed);
+      }
+    });
+
+    afterAll(() => {
+      expect(results.length).toBe(valueCount);
+      // Joint intervals are wide. The coverage of the plain 95% intervals catches errors that they let pass.
+      const covered = results.filter(({ isCovered }) => isCovered).length / valueCount;
+      const { min, max } = coverageRange(valueCount / countValues(allCells));
+      expect(covered).toBeGreaterThan(min);
+      expect(covered).toBeLessThan(max);
+      // A deviation of 0.5 is one standard deviation. The limit is about four standard errors, because values of one run correlate.
+      const bias = meanOf(results.map(({ deviation }) => deviation));
+      expect(Math.abs(bias)).toBeLessThan(2.5 / Math.sqrt(valueCount));
+    });
+  });
+}

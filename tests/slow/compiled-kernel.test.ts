@@ -1,0 +1,96 @@
+import fc from "fast-check";
+import { describe, expect, it, vi } from "vitest";
+import { CompiledRun, kernelStart, startCompiled } from "#src/analysis/simulation/compiled-kernel.ts";
+import { type KernelRun, ScriptRun } from "#src/analysis/simulation/kernel-run.ts";
+import { effectTape, writePlan } from "#src/analysis/simulation/write-plan.ts";
+import { compiledKernel } from "../../scripts/lib/compile-kernel.mjs";
+import { randomPlan } from "../models/random-plans.ts";
+import { bySize } from "../support/sample-size.ts";
+
+const designs = bySize({ small: 20, full: 1500 });
+const mostEvents = bySize({ small: 4000, full: 30_000 });
+
+const checkedKernel = new WebAssembly.Module(await compiledKernel({ isChecked: true }));
+/** All of them in as few memories as there can be. */
+const checked = startCompiled(checkedKernel);
+
+/** Everything that a run tells, at two times and after a disturbance. */
+function told(run: KernelRun): readonly unknown[] {
+  run.advance(700, mostEvents);
+  const early = [run.course(), run.timeMs, run.events, run.inFlight, run.visits];
+  run.startMeasuring();
+  const slow = { type: "slow", node: 0, factor: 2, startMs: 0, endMs: null } as const;
+  run.disturb(effectTape(slow));
+  run.advance(1000, mostEvents);
+  run.recover(effectTape(slow));
+  run.advance(1500, mostEvents);
+  return [...early, run.record()];
+}
+
+describe("the simulator's kernel as WebAssembly", () => {
+  it("is what runs where it may", () => {
+    expect(kernelStart()(writePlan(plan(), 0))).toBeInstanceOf(CompiledRun);
+  });
+
+  it("gives the same numbers as its script, to the last bit, and meets nothing that the script passes over", () => {
+    let ran = 0;
+    fc.assert(
+      fc.property(randomPlan, (drawn) => {
+        if (drawn === null) return;
+        ran++;
+        const numbers = writePlan(drawn, ran);
+        const byScript = told(new ScriptRun(numbers));
+        expect(told(kernelStart()(numbers))).toEqual(byScript);
+        expect(told(checked(numbers))).toEqual(byScript);
+      }),
+      { numRuns: designs, seed: Number(process.env.PLIMSOLL_SEED ?? 20_261_222), endOnFailure: true },
+    );
+    expect(ran).toBeGreaterThan(0.5 * designs);
+  });
+
+  it("keeps runs apart that share a memory", () => {
+    const start = kernelStart();
+    const numbers = Array.from({ length: 40 }, (_, replication) => writePlan(plan(), replication));
+    const runs = numbers.map(start);
+    for (let timeMs = 100; timeMs <= 700; timeMs += 100) for (const run of runs) run.advance(timeMs, mostEvents);
+    const alone = numbers.map((row) => {
+      const run = new ScriptRun(row);
+      for (let timeMs = 100; timeMs <= 700; timeMs += 100) run.advance(timeMs, mostEvents);
+      return run.record();
+    });
+    expect(runs.map((run) => run.record())).toEqual(alone);
+    expect(alone[1]).not.toEqual(alone[0]);
+  });
+
+  it.each([
+    new RangeError("WebAssembly.Memory(): could not allocate memory"),
+    new WebAssembly.RuntimeError("out of memory"),
+    // What Firefox throws.
+    "out of memory",
+  ])("leaves to the script what there is no memory for: %s", (thrown) => {
+    class Full {
+      constructor() {
+        throw thrown;
+      }
+    }
+    vi.stubGlobal("WebAssembly", { Module: WebAssembly.Module, Instance: Full });
+    expect(kernelStart()(writePlan(plan(), 0))).toBeInstanceOf(ScriptRun);
+    vi.unstubAllGlobals();
+  });
+
+  it("ends with the error's own words", () => {
+    const numbers = writePlan(plan(), 0);
+    expect(() => checked(numbers.slice(0, 100))).toThrow("There is no such place to read");
+    // A rate below zero: the next request would come before the last.
+    expect(() => kernelStart()(writePlan({ ...plan(), load: -1 }, 0))).toThrow("cannot come before the present one");
+  });
+});
+
+function plan() {
+  const [drawn] = fc.sample(
+    randomPlan.filter((some) => some !== null && some.timeline.length === 0),
+    { seed: 1, numRuns: 1 },
+  );
+  if (drawn === undefined || drawn === null) throw new Error("There is no plan");
+  return drawn;
+}

@@ -1,0 +1,69 @@
+import { describe, expect, test } from "vitest";
+import { catalogue, kindDirectory } from "#library/catalogue.ts";
+import { prepareAnalysis } from "#src/compile/analyse.ts";
+import { checklistQuestions, failureSteps } from "#src/design/failure-answers.ts";
+import { readDesignFile } from "#src/design/file/read-design-file.ts";
+import { templates } from "#src/exchange/templates/templates.ts";
+import { checklistOf } from "#src/insights/drill/checklist.ts";
+import { drillOf } from "#src/insights/drill/drill.ts";
+import { fullReportAt } from "#src/insights/full-report.ts";
+import { lossesOf } from "#src/insights/what-if/loss.ts";
+import { whatIf } from "#src/insights/what-if/what-if.ts";
+import { sampleOf } from "../support/sample-size.ts";
+
+/** A figure that could not be computed, or was forgotten in a sentence. */
+const broken = /NaN|undefined|null|Infinity|\[object|–|\.\.|\s{2}|\s[.,]/u;
+
+/** Every answer about every part of a design file; throws when one is missing. */
+function allAnswers(file: string): readonly string[] {
+  const read = readDesignFile(file, kindDirectory);
+  if (!read.ok) throw new Error(JSON.stringify(read.problem));
+  const prepared = prepareAnalysis(read.value, catalogue);
+  if (!prepared.ok) throw new Error(JSON.stringify(prepared.problem));
+  const context = { design: read.value, catalogue, report: fullReportAt(prepared.value, catalogue, 1) };
+  const found = whatIf(prepared.value, catalogue, { load: 1, withSpared: true });
+  expect(found.consequences).toHaveLength(lossesOf(prepared.value).length);
+  // The source of a journey is never reported as removable.
+  const sources = new Set([...read.value.journeys.values()].map(({ source }) => source));
+  expect(found.spared.filter(({ node, isSpared }) => isSpared && sources.has(node))).toEqual([]);
+  const drills = found.consequences.flatMap((consequence) => {
+    const drill = drillOf(context, consequence);
+    return drill === null ? [] : failureSteps.map((step) => drill.answers[step]);
+  });
+  const parts = found.consequences.filter(({ loss }) => loss.scope === "part");
+  const checklists = parts.flatMap(({ loss }) => checklistOf(context, found, loss.target) ?? []);
+  expect(parts.length).toBeGreaterThan(0);
+  expect(drills.length).toBeGreaterThanOrEqual(parts.length * failureSteps.length);
+  expect(checklists).toHaveLength(parts.length * checklistQuestions.length);
+  return [...drills, ...checklists.map(({ text }) => text)];
+}
+
+function expectSound(answers: readonly string[]): void {
+  expect(answers.filter((answer) => !/^[\p{L}\d].*[.]$/u.test(answer) || broken.test(answer))).toEqual([]);
+}
+
+describe("every part has six answers and a checklist, without a hole", () => {
+  test.each(sampleOf(templates, 3).map((template) => [template.id, template] as const))(
+    "in %s",
+    async (_id, template) => {
+      expectSound(allAnswers(await template.load()));
+    },
+    60_000,
+  );
+
+  test.each(
+    [...catalogue.values()].filter(({ isContainer, role }) => !isContainer && role !== "source").map(({ id }) => id),
+  )("for a %s as it is by default", (kind) => {
+    const nodes = [
+      { id: "users", kind: "client" },
+      { id: "part", kind },
+      { id: "behind", kind: "service" },
+    ];
+    const edges = [
+      { id: "in", source: "users", target: "part" },
+      { id: "out", source: "part", target: "behind" },
+    ];
+    const journeys = [{ id: "j", source: "users", ratePerSecond: 10 }];
+    expectSound(allAnswers(JSON.stringify({ format: "plimsoll", version: 1, journeys, nodes, edges })));
+  });
+});

@@ -1,0 +1,12 @@
+import { expect, it } from "vitest";
+import { solveMPHc } from "#src/analysis/queueing/m-ph-c.ts";
+import { erlangPhases } from "#src/analysis/queueing/phase-type.ts";
+import table from "../models/tables/mgc.json" with { type: "json" };
+import { sampleOf } from "../support/sample-size.ts";
+
+// Ten servers in four phases have 286 states per level, so a row takes seconds. The app never solves this while a user waits.
+const rows = table.rows.filter(({ G, c }) => G === "E4" && c === 10);
+
+it.each(sampleOf(rows, rows.length))("M/E4/10 at ρ = $rho", ({ c, rho, Wq }) => {
+  expect(Math.abs(solveMPHc(c, rho, erlangPhases(4)).meanWait / Wq - 1)).toBeLessThan(1e-9);
+});

@@ -1,0 +1,67 @@
+import { describe, expect, test } from "vitest";
+import { catalogue } from "#library/catalogue.ts";
+import { solveTwice } from "../models/two-solvers/solve-twice.ts";
+
+const EVENTS = 60_000;
+
+const kinds = [...catalogue.values()].filter((kind) => !kind.isContainer && kind.role !== "source");
+
+/** Users whose reads and writes go through one part of the kind, as it is by default, to two services. */
+function designAround(kind: string, settings: Readonly<Record<string, unknown>> = {}): string {
+  return JSON.stringify({
+    format: "plimsoll",
+    version: 1,
+    journeys: [
+      { id: "read", source: "users", ratePerSecond: 30 },
+      { id: "write", source: "users", operation: "write", ratePerSecond: 10 },
+    ],
+    nodes: [
+      { id: "users", kind: "client" },
+      { id: "part", kind, settings },
+      { id: "one", kind: "service", settings: { concurrency: 4, capacityPerSecond: 200, latencyMs: 25 } },
+      { id: "two", kind: "service", settings: { concurrency: 2, capacityPerSecond: 150, latencyMs: 15 } },
+    ],
+    edges: [
+      { id: "in", source: "users", target: "part" },
+      { id: "to-one", source: "part", target: "one" },
+      { id: "to-two", source: "part", target: "two" },
+    ],
+  });
+}
+
+/** Cold starts of hours, instances that come and go, and what no run of seconds shows. */
+const slow = new Set(["auto-scaling-group"]);
+
+describe("a part of every kind, as it is by default", () => {
+  test.each(kinds.map(({ id }) => id))("%s: both solvers agree", (kind) => {
+    const { notCompared, figures } = solveTwice({ file: designAround(kind), constructs: [] }, 1, EVENTS);
+    expect(notCompared).toBe(slow.has(kind) ? "too-slow" : null);
+    if (notCompared !== null) return;
+    expect(figures.length).toBeGreaterThan(4);
+    expect(figures.filter(({ isAllowed }) => !isAllowed)).toEqual([]);
+  });
+});
+
+describe("what a part of a kind does when told to", () => {
+  test.each<[kind: string, settings: Readonly<Record<string, unknown>>]>([
+    ["firewall", { blockedRatio: 0.2 }],
+    ["forward-proxy", { hitRatio: 0.4 }],
+    ["rate-limiter", { rateLimitPerSecond: 60, burst: 5 }],
+    ["nat-gateway", { ports: 30, meanConnectionMs: 500 }],
+    ["websocket-gateway", { connectionsPerInstance: 500, messagesPerConnectionPerSecond: 0.1 }],
+    ["serverless-function", { coldRatio: 0.2, coldStartMs: 100, concurrency: 40, capacityPerSecond: 800 }],
+    ["stream-processor", { resultIntervalMs: 200 }],
+    ["saga-orchestrator", { compensatedRatio: 0.5 }],
+    ["lock-service", { concurrency: 4, capacityPerSecond: 2000, holdsWorkerWhileWaiting: true }],
+    ["load-balancer", { stickySessions: true, policy: "least-connections" }],
+    ["load-balancer", { layer: "layer-4", policy: "least-connections" }],
+    ["api-gateway", { authenticationMs: 1, transformationMs: 2, unauthorizedRatio: 0.1 }],
+    ["cdn", { filling: "push" }],
+    ["relational-database", { scanRatio: 0.05, scanWork: 20 }],
+    ["payment-provider", { challengedRatio: 0.3, challengeMs: 200 }],
+  ])("%s with %j: both solvers agree", (kind, settings) => {
+    const { notCompared, figures } = solveTwice({ file: designAround(kind, settings), constructs: [] }, 1, EVENTS);
+    expect(notCompared).toBeNull();
+    expect(figures.filter(({ isAllowed }) => !isAllowed)).toEqual([]);
+  });
+});

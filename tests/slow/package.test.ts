@@ -1,0 +1,141 @@
+import { spawn, spawnSync } from "node:child_process";
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { dirname, join } from "node:path";
+import { Client } from "@modelcontextprotocol/client";
+import { StdioClientTransport } from "@modelcontextprotocol/client/stdio";
+import { chromium } from "playwright";
+import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
+import manifest from "../../package.json" with { type: "json" };
+import { commandOf, root } from "../../scripts/lib/processes.mjs";
+import { examplesIn } from "../handover/pages.ts";
+import { provideBrowser } from "../support/browser.mjs";
+import { findFreePort } from "../support/free-port.mjs";
+
+const folder = mkdtempSync(join(tmpdir(), "plimsoll-package-"));
+const command = join(folder, "node_modules/.bin/plimsoll");
+/** As in somebody's terminal: nothing of the npm and the tests that run this. */
+const env = Object.fromEntries(
+  Object.entries(process.env).filter(([name]) => !/^(?:npm_(?!config_(?:registry|cache))|NODE_|VITEST)/.test(name)),
+);
+const run = (program: string, args: readonly string[], cwd = folder) =>
+  spawnSync(program, args, { cwd, env, encoding: "utf8" });
+const plimsoll = (line: string) => run(command, line.split(" "));
+const read = (name: string) => readFileSync(join(folder, name), "latin1");
+
+let packed: { filename: string; size: number; files: { path: string }[] };
+
+beforeAll(() => {
+  const packing = run(
+    "npm",
+    ["pack", "--json", "--silent", "--ignore-scripts=false", "--pack-destination", folder],
+    root,
+  );
+  expect(packing.status, packing.stderr).toBe(0);
+  [packed] = JSON.parse(packing.stdout);
+  writeFileSync(join(folder, "package.json"), '{ "type": "module" }');
+  const installing = run("npm", ["install", "--offline", "--omit=optional", "--no-audit", `./${packed.filename}`]);
+  expect(installing.status, installing.stderr).toBe(0);
+  writeFileSync(join(folder, "a.line.txt"), "web 100/s -> api x2 -> pg");
+  plimsoll("convert a.line.txt a.json");
+}, 600_000);
+
+afterAll(() => rmSync(folder, { recursive: true, force: true }));
+
+test("the package is small, needs no other, and names the licences of what is in it", () => {
+  expect(packed.size).toBeLessThan(5 * 2 ** 20);
+  expect(
+    packed.files
+      .map(({ path }) => path)
+      .filter((path) => !/^(?:dist|docs)\//.test(path))
+      .sort(),
+  ).toEqual(["LICENSE", "README.md", "package.json", manifest.bin.plimsoll]);
+  expect(manifest).not.toHaveProperty("dependencies");
+  const licences = read("node_modules/plimsoll/dist/node/third-party-licences.md");
+  for (const name of ["commander", "inter-ui", "dejavu-fonts-ttf", "assemblyscript"])
+    expect(licences).toContain(`## ${name} `);
+});
+
+test("it checks designs, and writes all but PDF and PNG without the optional packages", () => {
+  expect(plimsoll("analyze a.json a.line.txt --check").status).toBe(0);
+  expect(plimsoll("analyze a.json --check --load 1000").status).toBe(1);
+  expect(plimsoll("analyze none.json a.json")).toMatchObject({ status: 2, stdout: expect.stringContaining("Carries") });
+  for (const line of ["report a.json --out r.md", "report a.json --out r.html", "render a.json --out d.svg"]) {
+    expect(plimsoll(line).status, line).toBe(0);
+    expect(read(line.split(" ").at(-1) ?? "")).toContain("PostgreSQL");
+  }
+  const [pdf, png] = ["report a.json --out r.pdf", "render a.json --out d.png"];
+  expect(plimsoll(pdf)).toMatchObject({ status: 2, stderr: expect.stringContaining("npm install @myriaddreamin/") });
+  expect(plimsoll(png)).toMatchObject({ status: 2, stderr: expect.stringContaining("npm install @resvg/") });
+  for (const name of Object.keys(manifest.optionalDependencies)) {
+    const place = join(folder, "node_modules", name);
+    mkdirSync(dirname(place), { recursive: true });
+    symlinkSync(join(root, "node_modules", name), place);
+  }
+  expect([plimsoll(pdf).status, plimsoll(png).status]).toEqual([0, 0]);
+  expect([read("r.pdf").slice(1, 4), read("d.png").slice(1, 4)]).toEqual(["PDF", "PNG"]);
+});
+
+test("a program imports it, with types", () => {
+  const program = `import { analyze, readDesign } from "plimsoll";\nconst design = readDesign(${JSON.stringify(read("a.json"))});\n`;
+  writeFileSync(join(folder, "use.js"), `${program}console.log(JSON.stringify(analyze(design)));`);
+  expect(JSON.parse(run(process.execPath, ["use.js"]).stdout)).toEqual(
+    JSON.parse(plimsoll("analyze a.json --json").stdout),
+  );
+  writeFileSync(join(folder, "use.ts"), `${program}analyze(design, { load: "2" });`);
+  const checked = run(process.execPath, [commandOf("typescript", "tsc"), "--noEmit", "--module", "nodenext", "use.ts"]);
+  expect(checked.stdout.trim()).toMatch(/^use\.ts\(3,\d+\).*'string' is not assignable to type 'number'\.$/);
+});
+
+test("the commands and the program in its pages run", () => {
+  writeFileSync(join(folder, "shop.plimsoll.json"), examplesIn("docs/design-file.md", "json").at(-1) ?? "");
+  writeFileSync(join(folder, "before.plimsoll.json"), examplesIn("docs/design-file.md", "json")[0] ?? "");
+  const lines = ["command-line", "exports"].flatMap((page) =>
+    examplesIn(`docs/${page}.md`, "sh").flatMap((example) => example.split("\n")),
+  );
+  expect(lines.length).toBeGreaterThan(4);
+  for (const line of lines) expect(plimsoll(line.replace(/^plimsoll | +#.*/g, "")).status, line).toBe(0);
+  writeFileSync(join(folder, "example.js"), examplesIn("docs/programs.md", "js").join("\n"));
+  expect(run(process.execPath, ["example.js"]).stdout).toMatch(/^2 \d.*\n4 \d/);
+  expect(JSON.parse(plimsoll("schema").stdout)).toHaveProperty("properties.nodes");
+});
+
+test("an assistant's call is answered over standard input and output", async () => {
+  const client = new Client({ name: "test", version: "1" });
+  onTestFinished(() => client.close());
+  await client.connect(new StdioClientTransport({ command, args: ["mcp"], cwd: folder }));
+  const { content } = await client.callTool({
+    name: "save_design",
+    arguments: { design: "web 9/s -> api", file: "new.plimsoll.json" },
+  });
+  expect(content).toMatchObject([{ text: expect.stringContaining("Carries") }, { mimeType: "image/png" }]);
+  expect(read("new.plimsoll.json")).toContain('"service"');
+});
+
+test("npx plimsoll serves an editor that computes and asks nobody else, and ends with npx", async () => {
+  const port = String(await findFreePort());
+  const address = `http://localhost:${port}/`;
+  const npx = spawn("npx", ["--offline", "plimsoll"], { cwd: folder, env: { ...env, PORT: port }, stdio: "ignore" });
+  onTestFinished(() => void npx.kill());
+  const isServed = () =>
+    fetch(address).then(
+      ({ ok }) => ok,
+      () => false,
+    );
+  await expect.poll(isServed, { timeout: 60_000 }).toBe(true);
+  const browser = await chromium.launch({ executablePath: await provideBrowser() });
+  onTestFinished(() => browser.close());
+  const page = await browser.newPage();
+  const faults: string[] = [];
+  page.on(
+    "request",
+    (request) => /^http/.test(request.url()) && !request.url().startsWith(address) && faults.push(request.url()),
+  );
+  page.on("console", (message) => message.type() === "error" && faults.push(message.text()));
+  await page.goto(address);
+  await page.getByRole("button", { name: /^URL shortener/ }).click();
+  await page.getByRole("group", { name: /^Redirect API, .*p99/ }).waitFor();
+  expect(faults).toEqual([]);
+  npx.kill();
+  await expect.poll(isServed, { timeout: 20_000 }).toBe(false);
+});

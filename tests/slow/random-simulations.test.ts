@@ -1,0 +1,73 @@
+import fc from "fast-check";
+import { describe, expect, it } from "vitest";
+import type { TimedEffect } from "#src/analysis/simulation/plan.ts";
+import { Replication } from "#src/analysis/simulation/replication.ts";
+import { assertConserved } from "#src/analysis/simulation/results/conservation.ts";
+import { heldBy, scriptOf } from "#src/analysis/simulation/test-plans.ts";
+import { randomPlan } from "../models/random-plans.ts";
+import { bySize } from "../support/sample-size.ts";
+
+const runs = bySize({ small: 25, full: 400 });
+const activeMs = 1500;
+/** Long after every effect and every arrival, so that all that was begun is over. */
+const drainedMs = 3e7;
+/** A design that does more is left: it shows nothing that a smaller one does not. */
+const mostEvents = 60_000;
+
+function figuresIn(value: unknown, path = "record"): string[] {
+  if (typeof value === "number") return Number.isNaN(value) || value < -1e-9 ? [`${path} is ${value}`] : [];
+  if (value === null || typeof value !== "object") return [];
+  return Object.entries(value).flatMap(([name, inner]) =>
+    // What did not happen in an interval has no mean; a span has no parent, an edge or a node where there is none.
+    name === "series" || name === "traces" || name === "happenings" || name === "minimum" || name === "maximum"
+      ? []
+      : figuresIn(inner, `${path}.${name}`),
+  );
+}
+
+const silence: TimedEffect = { type: "traffic", journey: null, factor: 0, startMs: activeMs, endMs: null };
+
+describe("the simulation of any design under any disturbances", () => {
+  it("conserves requests and work, gives everything back, and repeats itself", () => {
+    let ran = 0;
+    let drained = 0;
+    fc.assert(
+      fc.property(randomPlan, (plan) => {
+        if (plan === null) return;
+        const run = scriptOf({ ...plan, timeline: [...plan.timeline, silence] });
+        if (!run.advance(700, mostEvents)) return;
+        run.startMeasuring();
+        if (!run.advance(activeMs, mostEvents)) return;
+        ran++;
+        const record = run.record();
+        assertConserved(record);
+        expect(figuresIn(record)).toEqual([]);
+        const again = new Replication({ ...plan, timeline: [...plan.timeline, silence] }, 0);
+        again.advance(700);
+        again.startMeasuring();
+        again.advance(activeMs);
+        expect(again.record()).toEqual(record);
+        if (!run.advance(drainedMs, 10 * mostEvents)) return;
+        drained++;
+        assertConserved(run.record());
+        expect({ ...heldBy(run), inFlight: run.inFlight }).toEqual({
+          frames: 0,
+          running: 0,
+          records: 0,
+          tokens: 0,
+          busy: 0,
+          waiting: 0,
+          messages: 0,
+          inFlight: 0,
+        });
+      }),
+      {
+        numRuns: runs,
+        seed: Number(process.env.PLIMSOLL_SEED ?? 20261122),
+        endOnFailure: process.env.PLIMSOLL_SHRINK === undefined,
+      },
+    );
+    expect(ran).toBeGreaterThan(0.5 * runs);
+    expect(drained).toBeGreaterThan(0.4 * runs);
+  });
+});

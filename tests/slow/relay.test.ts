@@ -1,0 +1,40 @@
+import { describe, expect, it, onTestFinished } from "vitest";
+import { hasRelay } from "#src/adapters/collaboration/relay-room.ts";
+import { createRelay } from "#src/server/rooms/relay.mjs";
+import { relayHere } from "../rooms/by-hand.ts";
+import { relayRules } from "../rooms/relay-rules.ts";
+import { findFreePort } from "../support/free-port.mjs";
+import { startRelay } from "../support/relays.ts";
+
+describe("one relay", () => {
+  relayRules(async (setting) => {
+    const port = await relayHere(setting);
+    return [port, port];
+  });
+});
+
+describe("starting", () => {
+  it("is a relay with --rooms, and none without", async () => {
+    const [relay, plain] = await Promise.all([startRelay(), startRelay({ flags: [] })]);
+    onTestFinished(async () => void (await Promise.all([relay.kill(), plain.kill()])));
+    expect([await hasRelay(relay), await hasRelay(plain)]).toEqual([true, false]);
+    expect((await fetch(`${plain.address}rooms`)).status).toBe(404);
+  });
+
+  it("takes no page for a relay", async () => {
+    const anyAddress = async () => new Response("<!doctype html>");
+    expect(await hasRelay({ address: "http://127.0.0.1/", fetch: anyAddress })).toBe(false);
+  });
+
+  it("says what is wrong with its settings, and never the password", async () => {
+    const say = () => {};
+    for (const origin of ["plimsoll.example", "https://plimsoll.example/editor", "ftp://plimsoll.example"])
+      expect(await createRelay({ origin, say })).toMatch(/^--origin .* expected one like https:/);
+    expect(await createRelay({ redis: "localhost:6379", say })).toMatch(/expected redis:\/\/HOST:PORT/);
+    const host = `127.0.0.1:${await findFreePort()}`;
+    const whyNot = await createRelay({ redis: `redis://:swordfish@${host}`, say });
+    expect(whyNot).toContain(`at ${host} cannot be used`);
+    expect(whyNot).not.toContain("swordfish");
+    await expect(startRelay({ flags: ["--origin", "https://plimsoll.example"] })).rejects.toThrow(/only with --rooms/);
+  });
+});

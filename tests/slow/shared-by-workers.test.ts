@@ -1,0 +1,38 @@
+import { expect, it } from "vitest";
+import { studentTFactor } from "#src/analysis/simulation/student-t.ts";
+import { sharedDesign } from "../models/held-workers/shared-designs.ts";
+import { REPLICATIONS, solveShared } from "../models/held-workers/solve-held.ts";
+import { bySize } from "../support/sample-size.ts";
+import { expectMeanWithin } from "../support/sampling-error.ts";
+
+const FULL_DESIGNS = 49;
+const designs = bySize({ small: 12, full: FULL_DESIGNS });
+const REQUESTS = 5000;
+/** From the interval of one limit to that which with 99.9 % holds for all, of two pools in each design. */
+const JOINT = studentTFactor(1 - 0.001 / (2 * designs), REPLICATIONS - 1) / studentTFactor(0.95, REPLICATIONS - 1);
+
+it("random designs in which held workers call what others call too agree by both solvers", () => {
+  const limitErrors: number[] = [];
+  const meanErrors: number[] = [];
+  for (let index = 0; index < designs; index++) {
+    const { file } = sharedDesign(index);
+    const { figures, limits } = solveShared(index, REQUESTS);
+    const beyond = figures.filter(({ isAllowed }) => !isAllowed);
+    expect(beyond, file).toEqual([]);
+    const means = figures.filter(({ figure }) => figure === "mean");
+    // Limits are twice as sure as the times of the journeys, and errors stay below three of their means.
+    const allowedPercent = (3 * Math.max(...means.map(({ typicalPercent }) => typicalPercent))) / 2;
+    expect(limits.length, file).toBeGreaterThan(0);
+    for (const { theory, measured, halfWidth } of limits) {
+      const error = 100 * (theory / measured - 1);
+      expect(Math.abs(error) - (100 * JOINT * halfWidth) / measured, file).toBeLessThanOrEqual(allowedPercent);
+      limitErrors.push(error);
+    }
+    meanErrors.push(...means.map(({ theory, measured }) => 100 * (theory / measured - 1)));
+  }
+  // The means over all designs catch errors that the wide intervals let pass. Simulation noise adds about 2% to the absolute error.
+  const fraction = designs / FULL_DESIGNS;
+  expectMeanWithin(limitErrors.map(Math.abs), 3.5, fraction);
+  expectMeanWithin(limitErrors, 1.5, fraction);
+  expectMeanWithin(meanErrors, 3, fraction);
+});

@@ -1,0 +1,220 @@
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import * as v from "valibot";
+import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { cliPath, runCli } from "../support/run-cli.ts";
+
+let folder = "";
+
+beforeAll(() => {
+  folder = mkdtempSync(join(tmpdir(), "plimsoll-simulate-"));
+  writeFileSync(join(folder, "shop.plimsoll.json"), JSON.stringify(shop(140)));
+  writeFileSync(join(folder, "busy.plimsoll.json"), JSON.stringify(shop(5e6)));
+});
+
+afterAll(() => rmSync(folder, { recursive: true, force: true }));
+
+/** M/M/2 of 200 a second: at 140 its mean time is 10/(1 − 0.7²) = 19.6 ms (Erlang 1917). */
+function shop(ratePerSecond: number) {
+  return {
+    format: "plimsoll",
+    version: 1,
+    name: "Shop \u001b[31m",
+    journeys: [
+      {
+        id: "buy",
+        source: "user",
+        ratePerSecond,
+        latencyTargets: [
+          { percentile: 90, ms: 60 },
+          { percentile: 50, ms: 10 },
+        ],
+      },
+    ],
+    nodes: [
+      { id: "user", kind: "client" },
+      {
+        id: "api",
+        kind: "service",
+        settings: { concurrency: 2, capacityPerSecond: 200, latencyMs: 10, holdsWorkerWhileWaiting: false },
+      },
+    ],
+    edges: [{ id: "e", source: "user", target: "api", settings: { networkMs: 0 } }],
+    scenarios: [
+      { id: "outage", effects: [{ type: "down", target: "api", atMs: 5000, forMs: 5000 }] },
+      { id: "slow", effects: [{ type: "slow", target: "api", amount: 1.2 }] },
+    ],
+  };
+}
+
+function simulate(...args: readonly string[]) {
+  return runCli(["simulate", ...args], { cwd: folder });
+}
+
+const short = ["shop.plimsoll.json", "--seconds", "40", "--warmup", "2", "--json"];
+const number = v.number();
+const measured = v.object({
+  value: v.nullable(number),
+  halfWidth95: v.nullable(number),
+  reason: v.optional(v.string()),
+});
+const meanAndP99 = v.object({ mean: measured, p99: measured });
+
+/** The object of the contract, field by field. */
+const simulation = v.object({
+  format: v.literal("plimsoll-simulation"),
+  version: v.literal(1),
+  load: number,
+  seed: number,
+  seconds: number,
+  replications: number,
+  scenario: v.nullable(v.string()),
+  warmUp: v.object({ seconds: number, how: v.string(), inWords: v.string() }),
+  journeys: v.array(
+    v.object({
+      id: v.string(),
+      offeredPerSecond: number,
+      completedPerSecond: number,
+      errorRate: number,
+      errorRateByCause: v.record(v.string(), number),
+      latencyMs: v.object({
+        mean: measured,
+        p50: measured,
+        p90: measured,
+        p95: measured,
+        p99: measured,
+        p999: measured,
+      }),
+      targets: v.array(v.looseObject({ percentile: number, ms: number, met: v.nullable(v.boolean()) })),
+    }),
+  ),
+  nodes: v.array(
+    v.object({
+      id: v.string(),
+      arrivalsPerSecond: number,
+      utilization: number,
+      queueLength: number,
+      waitMs: meanAndP99,
+      residenceMs: meanAndP99,
+      rejectedPerSecond: number,
+      intervals: v.record(v.string(), v.nullable(number)),
+    }),
+  ),
+  edges: v.array(v.object({ id: v.string(), callsPerSecond: number })),
+  events: number,
+  eventsPerSecond: number,
+  series: v.array(
+    v.object({
+      second: number,
+      isWarmUp: v.boolean(),
+      journeys: v.array(v.looseObject({ id: v.string(), completedPerSecond: number })),
+      nodes: v.array(v.looseObject({ id: v.string(), queueLength: number, utilization: number })),
+    }),
+  ),
+  happenings: v.array(v.looseObject({ atSeconds: number, type: v.string() })),
+  comparison: v.object({
+    rows: v.array(v.looseObject({ figure: v.string(), verdict: v.string() })),
+    withoutTheory: v.nullable(v.string()),
+  }),
+});
+
+/** All that does not depend on the clock on the wall. */
+function withoutClock(text: string): string {
+  expect(text).toMatch(/\n {2}"eventsPerSecond": \d+,\n/);
+  return text.replace(/\n {2}"eventsPerSecond": \d+,/, "");
+}
+
+describe("simulate", () => {
+  test("prints what was measured, with intervals and the theory beside it", () => {
+    const { status, stdout, stderr } = simulate(...short);
+    expect([status, stderr]).toEqual([0, ""]);
+    const report = v.parse(simulation, JSON.parse(stdout));
+    expect(report).toMatchObject({ load: 1, seed: 1, seconds: 40, replications: 8, scenario: null });
+    expect(report.warmUp).toMatchObject({ seconds: 2, how: "stated" });
+    const [journey] = report.journeys;
+    const mean = journey?.latencyMs.mean;
+    expect(Math.abs((mean?.value ?? 0) - 10 / (1 - 0.7 ** 2))).toBeLessThan(2 * (mean?.halfWidth95 ?? 0));
+    expect(journey?.targets.map(({ met }) => met)).toEqual([true, false]);
+    // 140 a second for 40 seconds leave 56 beyond p99.
+    expect(journey?.latencyMs.p99).toMatchObject({
+      value: null,
+      halfWidth95: null,
+      reason: expect.stringMatching(/100/),
+    });
+    expect(report.series).toHaveLength(42);
+    expect(report.series.map(({ isWarmUp }) => isWarmUp).lastIndexOf(true)).toBe(1);
+    const completed = report.series.slice(2).map(({ journeys }) => journeys[0]?.completedPerSecond ?? 0);
+    const meanOfSeries = completed.reduce((sum, rate) => sum + rate, 0) / completed.length;
+    expect(meanOfSeries).toBeCloseTo(journey?.completedPerSecond ?? 0, 9);
+    expect(report.comparison.rows.filter(({ verdict }) => verdict === "off")).toEqual([]);
+    expect(report.comparison.rows.length).toBeGreaterThan(15);
+  });
+
+  test("gives the same bytes for the same seed, and others for another", () => {
+    const once = withoutClock(simulate(...short).stdout);
+    expect(withoutClock(simulate(...short).stdout)).toBe(once);
+    const other = withoutClock(simulate(...short, "--seed", "2").stdout);
+    expect(other).not.toBe(once);
+    expect(JSON.parse(other).journeys[0].offeredPerSecond).not.toBe(JSON.parse(once).journeys[0].offeredPerSecond);
+  });
+
+  test("shows a scenario at its times", () => {
+    const args = ["--scenario", "outage", "--seconds", "20", "--replications", "2", "--json"];
+    const report = v.parse(simulation, JSON.parse(simulate("shop.plimsoll.json", ...args).stdout));
+    expect(report.warmUp).toMatchObject({ seconds: 0, how: "none" });
+    expect(report.happenings.map(({ atSeconds, type }) => `${type} ${atSeconds}`)).toEqual(
+      expect.arrayContaining(["down 5", "up 10"]),
+    );
+    const [journey] = report.journeys;
+    // A quarter of the time.
+    const causes = journey?.errorRateByCause ?? {};
+    expect(Object.values(causes).reduce((sum, ratio) => sum + ratio, 0)).toBeCloseTo(journey?.errorRate ?? 0, 12);
+    expect(causes["down"]).toBeCloseTo(journey?.errorRate ?? 0, 2);
+    expect(journey?.errorRate).toBeCloseTo(0.25, 1);
+    expect(report.comparison).toEqual({ rows: [], withoutTheory: expect.stringMatching(/steady/) });
+  });
+
+  test("says for people what it measured, and nothing that steers a terminal", () => {
+    const { status, stdout } = simulate("shop.plimsoll.json", "--seconds", "30", "--scenario", "slow", "--load", "0.5");
+    expect(status).toBe(0);
+    expect(stdout).toContain("Simulated 8 × 30 s with seed 1:");
+    expect(stdout).toMatch(/buy +Mean .*agrees/);
+    expect(stdout).toMatch(/api +Servers busy +42/);
+    expect(stdout).toContain("Shop \\u001b[31m at");
+  });
+});
+
+describe("unusable input ends with 2 and one line a fault", () => {
+  test.each([
+    [["shop.plimsoll.json", "--seed", "1.5"], /expected a whole number/],
+    [["shop.plimsoll.json", "--seconds", "0"], /expected a number above 0/],
+    [["shop.plimsoll.json", "--warmup", "-1"], /expected a number from 0/],
+    [["shop.plimsoll.json", "--replications", "0"], /whole number from 1 to 1000/],
+    [["shop.plimsoll.json", "--load", "no"], /expected a number above 0/],
+    [["shop.plimsoll.json", "--scenario", "rain"], /^shop\.plimsoll\.json: \$\.scenarios: .*"rain"; expected /],
+    [["absent.json"], /^absent\.json: \$: cannot be read/],
+    [
+      ["busy.plimsoll.json", "--seconds", "100"],
+      /^busy.plimsoll.json: \$: .* million events; expected at most 200 million/,
+    ],
+  ])("%s", (args, message) => {
+    const { status, stdout, stderr } = simulate(...args);
+    expect([status, stdout]).toEqual([2, ""]);
+    expect(stderr.trimEnd().split("\n")).toHaveLength(1);
+    expect(stderr).toMatch(message);
+  });
+});
+
+test("an interrupt ends it at once", async () => {
+  const running = spawn(process.execPath, [cliPath, "simulate", "shop.plimsoll.json", "--seconds", "20000"], {
+    cwd: folder,
+  });
+  setTimeout(() => running.kill("SIGINT"), 3000);
+  const startMs = performance.now();
+  const [, signal] = await once(running, "exit");
+  expect(signal).toBe("SIGINT");
+  expect(performance.now() - startMs).toBeLessThan(5000);
+}, 10_000);

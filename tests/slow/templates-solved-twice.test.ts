@@ -1,0 +1,21 @@
+import { describe, expect, test } from "vitest";
+import { lessonGroup, templates } from "#src/exchange/templates/templates.ts";
+import { solveTemplate } from "../models/two-solvers/solve-template.ts";
+import { sampleOf } from "../support/sample-size.ts";
+
+const EVENTS = 300_000;
+/** Also where eight other programs want the processor. */
+const TIMEOUT_MS = 120_000;
+
+describe("the designs of the gallery (lessons have tests of their own)", () => {
+  const systems = templates.filter(({ group }) => group !== lessonGroup);
+  test.each(sampleOf(systems, 3).map((template) => [template.id, template] as const))(
+    "%s: both solvers agree",
+    async (_id, template) => {
+      const figures = solveTemplate(await template.load(), EVENTS);
+      expect(figures.length).toBeGreaterThan(15);
+      expect(figures.filter(({ isAllowed }) => !isAllowed)).toEqual([]);
+    },
+    TIMEOUT_MS,
+  );
+});

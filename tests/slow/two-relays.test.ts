@@ -1,0 +1,121 @@
+import { createClient } from "redis";
+import { describe, expect, it, onTestFinished } from "vitest";
+import { newTicket } from "#src/adapters/collaboration/ticket.ts";
+import { relayHere, roomByHand } from "../rooms/by-hand.ts";
+import { byLink, memberAt } from "../rooms/members.ts";
+import { relayRules, soon } from "../rooms/relay-rules.ts";
+import { startRedis, startRelay } from "../support/relays.ts";
+import { bySize } from "../support/sample-size.ts";
+
+/** If redis-server is missing, the test runner excludes this file and says so. */
+async function ownRedis(port?: number) {
+  const redis = await startRedis(port);
+  if (redis === null) throw new Error("This test needs redis-server.");
+  onTestFinished(redis.stop);
+  return redis;
+}
+
+async function twoRelays() {
+  const redis = await ownRedis();
+  const [first, second] = await Promise.all([startRelay({ redis: redis.url }), startRelay({ redis: redis.url })]);
+  for (const { kill } of [first, second]) onTestFinished(kill);
+  return { redis, first, second };
+}
+
+describe("two relays with one Redis", () => {
+  relayRules(async (setting) => {
+    const { url: redis } = await ownRedis();
+    return [await relayHere({ ...setting, redis }), await relayHere({ ...setting, redis })];
+  });
+});
+
+it("nothing is lost, and nothing stands in Redis or a log in clear, when a relay is killed in the middle", async () => {
+  const { redis, first, second } = await twoRelays();
+  const [watching, asking] = [createClient({ url: redis.url }), createClient({ url: redis.url })];
+  let commands = "";
+  for (const client of [watching, asking]) {
+    await client.connect();
+    onTestFinished(() => client.destroy());
+  }
+  await watching.monitor((line) => {
+    commands += `${line}\n`;
+  });
+
+  const ticket = await newTicket();
+  let [turn, stillTried, isDead] = [0, 3, false];
+  /** A balancer that takes turns, and gives a dead relay up only after some tries. */
+  const inTurn = () => (turn++ % 2 === 0 && (!isDead || stillTried-- > 0) ? first : second).address;
+  const people = [memberAt(() => (isDead ? second : first).address, ticket), memberAt(inTurn, byLink(ticket))].map(
+    (member) => {
+      // What every user of a room does: at each meeting it sends again what may have been lost.
+      const sent: string[] = [];
+      member.room.onMeet(() => {
+        for (const text of sent) member.words.send(text);
+      });
+      return { ...member, sent };
+    },
+  );
+  await soon(() => expect(people.map(({ met }) => met.length > 0)).toEqual([true, true]));
+  for (let number = 0; number < 200; number++) {
+    if (number === 100) {
+      await first.kill();
+      isDead = true;
+    }
+    for (const [at, { words, sent }] of people.entries()) {
+      sent.push(`Noor Haddad draws ${at} ${number}`);
+      words.send(sent.at(-1) ?? "");
+    }
+    await new Promise((resolve) => setTimeout(resolve, 15));
+  }
+  await soon(() =>
+    expect(people.map(({ heard }) => new Set(heard))).toEqual(people.map(({ sent }) => new Set(sent)).reverse()),
+  );
+  expect(people[0]?.met.length).toBeGreaterThan(1);
+
+  const passed = [...commands.matchAll(/"message \S+ \S* ([\w+/=]+)"/g)].map(([, sealed = ""]) => sealed);
+  expect(passed.length).toBeGreaterThan(4);
+  const keys = await asking.keys("*");
+  const records = await Promise.all(
+    keys.map(
+      async (key) =>
+        `${key} ${JSON.stringify(key.endsWith(":rooms") ? await asking.zRange(key, 0, -1) : await asking.hGetAll(key))}`,
+    ),
+  );
+  expect(records.join()).toContain(ticket.room);
+  expect(passed.filter((sealed) => records.join().includes(sealed.slice(0, 20)))).toEqual([]);
+  const seen = [commands, ...passed.map(atob), ...records, redis.log(), first.log(), second.log()].join("\n");
+  for (const secret of ["Noor", ticket.key, ticket.innerKey, ticket.ownerSecret]) expect(seen).not.toContain(secret);
+});
+
+it("the place of a member whose relay died is given up", async () => {
+  const redis = await ownRedis();
+  // The default lease is 30 s. The small size shortens it, and its renewal interval, before the relay starts.
+  const limitsUrl = new URL("../../src/server/rooms/limits.mjs", import.meta.url);
+  const shortLease = `import { limits } from "${limitsUrl}"; Object.assign(limits, { placeMs: 3000, beatMs: 200 });`;
+  const nodeFlags = bySize({ small: ["--import", `data:text/javascript,${encodeURIComponent(shortLease)}`], full: [] });
+  const first = await startRelay({ redis: redis.url, nodeFlags });
+  onTestFinished(first.kill);
+  const living = await relayHere({ redis: redis.url, limits: { beatMs: 50 } });
+  const room = roomByHand();
+  await room.open(living);
+  const owner = await room.join(living, { isOwner: true });
+  await room.join(first.port);
+  await soon(() => expect(owner.members()).toHaveLength(2));
+  await first.kill();
+  await soon(() => expect(owner.members()).toHaveLength(1));
+  expect(owner.isCut()).toBe(false);
+});
+
+it("rooms wait while Redis is away, and go on when it is back, empty", async () => {
+  const { redis, first, second } = await twoRelays();
+  const ticket = await newTicket();
+  const [owner, guest] = [memberAt(first.address, ticket), memberAt(second.address, byLink(ticket))];
+  await soon(() => expect([owner.met.length, guest.met.length]).toEqual([1, 1]));
+  await redis.stop();
+  await soon(() => expect(guest.room.state()).toMatchObject({ why: { reason: "unavailable" } }));
+  await ownRedis(redis.port);
+  await soon(() => expect([owner.met.length, guest.met.length]).toEqual([2, 2]));
+  guest.words.send("Back");
+  await soon(() => expect(owner.heard).toEqual(["Back"]));
+  expect(first.log()).toMatch(/shared through Redis\.\nRedis is lost\. .*\nRedis is back\.\n$/);
+});

@@ -1,0 +1,75 @@
+import { writeFileSync } from "node:fs";
+import { afterAll, describe, expect, it } from "vitest";
+import { type SolverDifferences, solverDifferences } from "#src/insights/fidelity/solver-differences.ts";
+import { comparedDesigns, type PlacedDesign } from "../models/two-solvers/designs.ts";
+import { distributionOf, type NamedSolution } from "../models/two-solvers/distribution.ts";
+import { leftOutOf } from "../models/two-solvers/left-out.ts";
+import { solveTwice } from "../models/two-solvers/solve-twice.ts";
+import { isFullSize, range, sampleOf } from "../support/sample-size.ts";
+
+const EVENTS = 300_000;
+const FEWEST_DESIGNS = 200;
+const BATCH = 25;
+const file = new URL("../../src/insights/fidelity/solver-differences.json", import.meta.url);
+const hint = "run npm run fidelity";
+const isWriting = process.env.PLIMSOLL_FIDELITY === "write";
+const designs = sampleByStyle(comparedDesigns());
+const batches = range(Math.ceil(designs.length / BATCH));
+const solutions: NamedSolution[] = [];
+
+describe("random designs by both solvers", () => {
+  it.each(batches)("agree within what the analysis states (batch %i)", (batch) => {
+    for (const { index, design } of designs.slice(batch * BATCH, (batch + 1) * BATCH)) {
+      const solved = solveTwice(design, index, EVENTS);
+      const leftOut = leftOutOf(design.file);
+      solutions.push({ name: `design ${index}`, solved, leftOut });
+      const beyond = solved.figures.filter(({ isAllowed }) => !isAllowed);
+      expect(beyond, design.file).toEqual([]);
+    }
+  });
+
+  afterAll(() => {
+    const found = distributionOf(solutions);
+    expect(found.designs).toBeGreaterThan(designs.length / 2);
+    // The published error table describes the full set of designs.
+    if (!isFullSize) return;
+    if (isWriting) writeFileSync(file, `${JSON.stringify(found, null, 2)}\n`);
+    else expectAlike(found, solverDifferences);
+    expect(found.designs).toBeGreaterThanOrEqual(FEWEST_DESIGNS);
+    // Designs with something special are among those compared, and not only those that nothing happens in.
+    expect(found.byStyle.length).toBe(12);
+  });
+});
+
+/** Samples each style separately, so that the small size includes all of them. */
+function sampleByStyle(all: readonly PlacedDesign[]): readonly PlacedDesign[] {
+  const styleOf = ({ design }: PlacedDesign) => design.constructs.find((construct) => construct.startsWith("style:"));
+  const styles = [...new Set(all.map(styleOf))];
+  return styles
+    .flatMap((style) =>
+      sampleOf(
+        all.filter((placed) => styleOf(placed) === style),
+        12,
+      ),
+    )
+    .sort((first, second) => first.index - second.index);
+}
+
+/** The page says what is measured: each of its rows, found by its name. */
+function expectAlike(found: SolverDifferences, shown: SolverDifferences): void {
+  expect(Math.abs(shown.designs - found.designs), `designs: ${hint}`).toBeLessThanOrEqual(5);
+  for (const [measured, written] of [
+    [found.byFigure, shown.byFigure],
+    [found.byStyle, shown.byStyle],
+  ] as const) {
+    const rows = new Map(written.map((row) => [row.name, row]));
+    for (const { name, medianPercent, p90Percent } of measured) {
+      const row = rows.get(name);
+      if (row === undefined) throw new Error(`${name} is not on the page: ${hint}`);
+      rows.delete(name);
+      expect(Math.abs(row.medianPercent - medianPercent), `${name}: ${hint}`).toBeLessThan(1);
+      expect(Math.abs(row.p90Percent - p90Percent), `${name}: ${hint}`).toBeLessThan(4);
+    }
+    expect([...rows.keys()], `rows that nothing measures: ${hint}`).toEqual([]);
+  }
+}

@@ -1,0 +1,17 @@
+/** True under `npm run prove`. Every other command, including CI, runs the small size. */
+export const isFullSize: boolean = process.env["PLIMSOLL_PROVE"] === "full";
+
+/** Returns the value for the size of this run. */
+export function bySize<Value>(sizes: { readonly small: Value; readonly full: Value }): Value {
+  return isFullSize ? sizes.full : sizes.small;
+}
+
+/** Returns every case at full size, and every `step`th case at small size. */
+export function sampleOf<Case>(cases: readonly Case[], step: number): readonly Case[] {
+  return isFullSize ? cases : cases.filter((_, index) => index % step === 0);
+}
+
+/** Returns 0, 1, …, count − 1. */
+export function range(count: number): readonly number[] {
+  return Array.from({ length: count }, (_, index) => index);
+}

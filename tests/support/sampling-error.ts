@@ -1,0 +1,37 @@
+import { expect } from "vitest";
+import { studentTFactor } from "#src/analysis/simulation/student-t.ts";
+
+const CONFIDENCE = 0.999;
+
+export function meanOf(values: readonly number[]): number {
+  return values.reduce((sum, value) => sum + value, 0) / values.length;
+}
+
+/**
+ * Returns how far the mean of a small run can be from the mean of the full run, with 99.9% confidence. The finite
+ * population correction √(1 − fraction) makes it 0 at full size.
+ *
+ * @param fraction the size of this run divided by the size of the full run
+ */
+export function samplingError(values: readonly number[], fraction: number): number {
+  const mean = meanOf(values);
+  const degreesOfFreedom = values.length - 1;
+  const variance = values.reduce((sum, value) => sum + (value - mean) ** 2, 0) / degreesOfFreedom;
+  return studentTFactor(CONFIDENCE, degreesOfFreedom) * Math.sqrt((variance / values.length) * (1 - fraction));
+}
+
+/** Expects a mean within ±`limit` at full size. A small run may exceed the limit by its sampling error. */
+export function expectMeanWithin(values: readonly number[], limit: number, fraction: number): void {
+  expect(Math.abs(meanOf(values))).toBeLessThan(limit + samplingError(values, fraction));
+}
+
+/**
+ * Returns the accepted range for the fraction of 95% confidence intervals that contain the true value. The full run accepts
+ * 90% to 99%. A binomial proportion's standard error is proportional to 1/√n, so a smaller run widens both margins by that factor.
+ *
+ * @param fraction the size of this run divided by the size of the full run
+ */
+export function coverageRange(fraction: number): { readonly min: number; readonly max: number } {
+  const widening = 1 / Math.sqrt(fraction) - 1;
+  return { min: 0.9 - 0.05 * widening, max: 0.99 + 0.04 * widening };
+}
