@@ -1,9 +1,10 @@
+import { sampleOf } from "../support/sample-size.ts";
 import { expectNoBarriers } from "./support/barriers.ts";
 import { chooseInMenu, openTemplate, part } from "./support/editor.ts";
 import { openPage, openPlace, pageNames, placeNames } from "./support/pages.ts";
 import { expect, test } from "./support/test.ts";
 
-test("the home screen has no barriers, empty, with designs and with the trash", { tag: "@long" }, async ({ page }) => {
+test("the home page and the trash have no accessibility violations", { tag: "@prove" }, async ({ page }) => {
   await page.goto("/");
   await expect(
     page
@@ -23,15 +24,16 @@ test("the home screen has no barriers, empty, with designs and with the trash", 
   await expectNoBarriers(page, "the trash, with a message");
 });
 
-test("the page about the models has no barriers", { tag: "@long" }, async ({ page }) => {
+test("the model accuracy page has no accessibility violations", { tag: "@prove" }, async ({ page }) => {
   await page.goto("/#/fidelity");
   await expect(page.getByRole("heading", { name: "How right the numbers are" })).toBeVisible();
   await expectNoBarriers(page, "fidelity");
 });
 
-test("the editor has no barriers, on any place, over the limit or below it", { tag: "@long" }, async ({ page }) => {
+test("the editor has no barriers, on any place, over the limit or below it", async ({ page }) => {
   await openTemplate(page);
   await expect(part(page, "Redirect API")).toHaveAccessibleName(/p99/);
+  await expect.poll(() => page.evaluate(() => document.getAnimations().length), "animations while idle").toBe(0);
   await expectNoBarriers(page, "the whole");
   for (const place of placeNames) {
     await openPlace(page, place);
@@ -46,19 +48,17 @@ test("the editor has no barriers, on any place, over the limit or below it", { t
   await expectNoBarriers(page, "overloaded");
 });
 
-test("no page of the analysis has barriers", { tag: "@long" }, async ({ page }) => {
+test("no page of the analysis has barriers", async ({ page }) => {
   // Every page is examined whole.
   test.slow();
   await openTemplate(page);
-  for (const name of pageNames) {
+  for (const name of sampleOf(pageNames, 3)) {
     await openPage(page, name);
     await expectNoBarriers(page, name, "[role=tabpanel]");
   }
 });
 
-test("the history of versions has no barriers, with what changed and with a part looked at", { tag: "@long" }, async ({
-  page,
-}) => {
+test("the version history has no accessibility violations", { tag: "@prove" }, async ({ page }) => {
   await openTemplate(page);
   await part(page, "Link cache").click();
   await page.keyboard.press("Delete");
@@ -72,56 +72,57 @@ test("the history of versions has no barriers, with what changed and with a part
   await expectNoBarriers(page, "a part of an earlier version");
 });
 
-test("what figures rest on has no barriers", { tag: "@long" }, async ({ page }) => {
+test("dialogs, menus, and the recovery page have no accessibility violations", { tag: "@prove" }, async ({ page }) => {
   await openTemplate(page);
-  await openPage(page, "Certainty");
-  await expect(page.getByRole("heading", { name: /^Rests most on/ })).toBeVisible({ timeout: 45_000 });
-  await expectNoBarriers(page, "Certainty", "[role=tabpanel]");
-});
 
-test("answers about failures have no barriers", { tag: "@long" }, async ({ page }) => {
-  await openTemplate(page);
-  await openPage(page, "What if");
-  await page.getByRole("button", { name: /^Practise/ }).click({ timeout: 30_000 });
-  for (const view of ["Practise", "Answers", "Checklist"]) {
-    await page.getByRole("dialog").getByRole("radio", { name: view }).check({ force: true });
-    await expect(page.getByRole("dialog").getByRole("heading", { level: 3 })).toBeVisible();
-    await expectNoBarriers(page, view, "dialog");
-  }
-});
+  await test.step("menus and dialogs", async () => {
+    await page.getByRole("button", { name: "Export at once" }).click();
+    await expect(page.getByRole("menuitem").first()).toBeVisible();
+    await expectNoBarriers(page, "export", "[role=menu]");
+    await page.keyboard.press("Escape");
+    await openPage(page, "Capacity");
+    await page.getByRole("button", { name: "Plan capacity" }).click();
+    await expect(page.getByRole("heading", { name: /your peak/ })).toBeVisible({ timeout: 30_000 });
+    await expectNoBarriers(page, "the plan", "dialog");
+    await page.keyboard.press("Escape");
+    await page.keyboard.press("Control+K");
+    await expect(page.getByRole("dialog", { name: "Commands" })).toBeVisible();
+    await expectNoBarriers(page, "commands", "dialog[open]");
+    await page.keyboard.press("Escape");
+    await chooseInMenu(page, "Keyboard shortcuts");
+    await expect(page.getByRole("dialog", { name: "Keyboard shortcuts" })).toBeVisible();
+    await expectNoBarriers(page, "shortcuts", "dialog[open]");
+  });
 
-test("dialogs and menus have no barriers", { tag: "@long" }, async ({ page }) => {
-  await openTemplate(page);
-  await page.getByRole("button", { name: "Export at once" }).click();
-  await expect(page.getByRole("menuitem").first()).toBeVisible();
-  await expectNoBarriers(page, "export", "[role=menu]");
-  await page.keyboard.press("Escape");
-  await openPage(page, "Capacity");
-  await page.getByRole("button", { name: "Plan capacity" }).click();
-  await expect(page.getByRole("heading", { name: /your peak/ })).toBeVisible({ timeout: 30_000 });
-  await expectNoBarriers(page, "the plan", "dialog");
-  await page.keyboard.press("Escape");
-  await page.keyboard.press("Control+K");
-  await expect(page.getByRole("dialog", { name: "Commands" })).toBeVisible();
-  await expectNoBarriers(page, "commands", "dialog[open]");
-  await page.keyboard.press("Escape");
-  await chooseInMenu(page, "Keyboard shortcuts");
-  await expect(page.getByRole("dialog", { name: "Keyboard shortcuts" })).toBeVisible();
-  await expectNoBarriers(page, "shortcuts", "dialog[open]");
-});
+  await test.step("the sensitivity analysis", async () => {
+    await page.keyboard.press("Escape");
+    await openPage(page, "Certainty");
+    await expect(page.getByRole("heading", { name: /^Rests most on/ })).toBeVisible({ timeout: 45_000 });
+    await expectNoBarriers(page, "Certainty", "[role=tabpanel]");
+  });
 
-test("the recovery page has no barriers", { tag: "@long" }, async ({ page }) => {
-  await openTemplate(page);
-  await page.goto("about:blank");
-  await page.goto("/#/recover");
-  await expect(page.getByRole("heading", { name: "Recover designs" })).toBeVisible();
-  await expectNoBarriers(page, "recovery");
+  await test.step("the failure drill", async () => {
+    await openPage(page, "What if");
+    await page.getByRole("button", { name: /^Practise/ }).click({ timeout: 30_000 });
+    for (const view of ["Practise", "Answers", "Checklist"]) {
+      await page.getByRole("dialog").getByRole("radio", { name: view }).check({ force: true });
+      await expect(page.getByRole("dialog").getByRole("heading", { level: 3 })).toBeVisible();
+      await expectNoBarriers(page, view, "dialog");
+    }
+  });
+
+  await test.step("the recovery page", async () => {
+    await page.goto("about:blank");
+    await page.goto("/#/recover");
+    await expect(page.getByRole("heading", { name: "Recover designs" })).toBeVisible();
+    await expectNoBarriers(page, "recovery");
+  });
 });
 
 test.describe("when less motion is asked for", () => {
   test.use({ contextOptions: { reducedMotion: "reduce" } });
 
-  test("nothing moves by itself", { tag: "@long" }, async ({ page }) => {
+  test("nothing moves by itself", async ({ page }) => {
     await openTemplate(page);
     await expect(part(page, "Redirect API")).toHaveAccessibleName(/p99/);
     await page.getByRole("button", { name: "Export at once" }).click();
@@ -132,12 +133,6 @@ test.describe("when less motion is asked for", () => {
     await expect(page.getByRole("dialog", { name: "Keyboard shortcuts" })).toBeVisible();
     expect(await page.evaluate(movements)).toEqual([]);
   });
-});
-
-test("at rest nothing moves, whatever is asked for", async ({ page }) => {
-  await openTemplate(page);
-  await expect(part(page, "Redirect API")).toHaveAccessibleName(/p99/);
-  await expect.poll(() => page.evaluate(() => document.getAnimations().length)).toBe(0);
 });
 
 /** Every transition and animation that runs, or would, for longer than a blink. Runs in the page. */

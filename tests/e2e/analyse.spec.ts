@@ -19,44 +19,44 @@ async function rateOf(page: Page, rowName: string, words: string): Promise<numbe
   return Number(found[1]) * (found[2] === "M" ? 1e6 : 1);
 }
 
-test("doubling the instances of the bottleneck doubles its capacity, and another part breaks first", {
-  tag: "@long",
-}, async ({ page }) => {
+test("adding instances raises capacity and can be undone", { tag: "@quick" }, async ({ page }) => {
   await openTemplate(page);
-  const bars = page.getByRole("list", { name: "Load at which each part is full" });
-  await expect(bars.getByRole("listitem").first()).toContainText("Redirect API");
 
-  await openPage(page, "Capacity");
-  const before = await rateOf(page, "Redirect API", "capacity");
-  expect(before).toBe(64_000);
-  await part(page, "Redirect API").click();
-  const instances = page.getByRole("textbox", { name: "Instances", exact: true });
-  await expect(instances).toHaveValue("4");
-  await instances.fill("8");
-  await instances.press("Enter");
+  await test.step("doubling the bottleneck doubles its capacity and moves the bottleneck", async () => {
+    const bars = page.getByRole("list", { name: "Load at which each part is full" });
+    await expect(bars.getByRole("listitem").first()).toContainText("Redirect API");
 
-  await openPage(page, "Capacity");
-  await expect.poll(() => rateOf(page, "Redirect API", "capacity")).toBe(2 * before);
-  await openPlace(page, "Summary");
-  await expect(bars.getByRole("listitem").first()).toContainText("Click counter");
+    await openPage(page, "Capacity");
+    const before = await rateOf(page, "Redirect API", "capacity");
+    expect(before).toBe(64_000);
+    await part(page, "Redirect API").click();
+    const instances = page.getByRole("textbox", { name: "Instances", exact: true });
+    await expect(instances).toHaveValue("4");
+    await instances.fill("8");
+    await instances.press("Enter");
 
-  await page.getByRole("button", { name: /^Undo: Set instances of Redirect API/ }).click();
-  await expect(bars.getByRole("listitem").first()).toContainText("Redirect API");
-});
+    await openPage(page, "Capacity");
+    await expect.poll(() => rateOf(page, "Redirect API", "capacity")).toBe(2 * before);
+    await openPlace(page, "Summary");
+    await expect(bars.getByRole("listitem").first()).toContainText("Click counter");
 
-test("the instances that are needed are one press and one undo step away", { tag: "@long" }, async ({ page }) => {
-  await openTemplate(page);
-  await loadDial(page).press("PageUp");
-  await expect(part(page, "Redirect API")).toHaveAccessibleName(/overloaded|utilisation [789]\d\s%/u);
-  await openPage(page, "Capacity");
-  const offer = capacityRow(page, "Redirect API").getByRole("button", { name: /^Use \d+ instances/ });
-  const wanted = Number(/\d+/.exec((await offer.getAttribute("aria-label")) ?? "")?.[0]);
-  expect(wanted).toBeGreaterThan(4);
-  await offer.click();
-  await expect(offer).toHaveCount(0);
-  await expect(part(page, "Redirect API")).toHaveAccessibleName(new RegExp(`service, ${wanted} ×`));
-  await page.keyboard.press("Control+Z");
-  await expect(offer).toBeVisible();
+    await page.getByRole("button", { name: /^Undo: Set instances of Redirect API/ }).click();
+    await expect(bars.getByRole("listitem").first()).toContainText("Redirect API");
+  });
+
+  await test.step("the suggested instance count applies in one click", async () => {
+    await loadDial(page).press("PageUp");
+    await expect(part(page, "Redirect API")).toHaveAccessibleName(/overloaded|utilisation [789]\d\s%/u);
+    await openPage(page, "Capacity");
+    const offer = capacityRow(page, "Redirect API").getByRole("button", { name: /^Use \d+ instances/ });
+    const wanted = Number(/\d+/.exec((await offer.getAttribute("aria-label")) ?? "")?.[0]);
+    expect(wanted).toBeGreaterThan(4);
+    await offer.click();
+    await expect(offer).toHaveCount(0);
+    await expect(part(page, "Redirect API")).toHaveAccessibleName(new RegExp(`service, ${wanted} ×`));
+    await page.keyboard.press("Control+Z");
+    await expect(offer).toBeVisible();
+  });
 });
 
 test("a figure explains itself with formula, numbers, assumptions and their sources", { tag: "@quick" }, async ({
@@ -75,6 +75,7 @@ test("a figure explains itself with formula, numbers, assumptions and their sour
   );
   await expect(explanation.getByRole("listitem").filter({ hasText: "default" }).first()).toContainText(/\w{10,}/);
   await expect(explanation).toContainText("Exact");
+  await expect(page.getByRole("link", { name: "All models with their errors" })).toHaveAttribute("href", "#/fidelity");
 
   await loadDial(page).press("ArrowRight");
   await expect(explanation).not.toContainText(/54\.3\s%/u);
@@ -82,41 +83,87 @@ test("a figure explains itself with formula, numbers, assumptions and their sour
   await expect(explanation).toHaveCount(0);
 });
 
-test("a path, a risk and a bar show where they are, and the page stays", { tag: "@long" }, async ({ page }) => {
+test("the analysis pane links to the canvas, and validates settings and requirements", async ({ page }) => {
   await openTemplate(page);
-  const bars = page.getByRole("list", { name: "Load at which each part is full" });
-  await bars.getByRole("button", { name: "Edge gateway" }).click();
-  await expect(part(page, "Edge gateway")).toHaveClass(/selected/);
-  await expect(placeTab(page, "Summary")).toHaveAttribute("aria-selected", "true");
 
-  await page
-    .getByRole("table", { name: "Journeys" })
-    .getByRole("button", { name: "Shorten a link", exact: true })
-    .click();
-  await expect(pane(page, "Paths")).toBeVisible();
-  const journey = page.getByRole("combobox", { name: "Journey" });
-  await expect(journey).toHaveValue("shorten");
-  await openPage(page, "Load curve");
-  await expect(journey).toHaveValue("shorten");
-  await openPage(page, "Paths");
-  await page
-    .getByRole("button", { name: /^Browsers → .*Create API/ })
-    .first()
-    .click();
-  await expect(part(page, "Create API")).toHaveClass(/selected/);
-  await expect(part(page, "Redirect API")).not.toHaveClass(/selected/);
-  await expect(pane(page, "Paths")).toBeVisible();
+  await test.step("a bar, a path, and a risk select their components", async () => {
+    const bars = page.getByRole("list", { name: "Load at which each part is full" });
+    await bars.getByRole("button", { name: "Edge gateway" }).click();
+    await expect(part(page, "Edge gateway")).toHaveClass(/selected/);
+    await expect(placeTab(page, "Summary")).toHaveAttribute("aria-selected", "true");
 
-  await openPage(page, "Findings");
-  await page.getByRole("button", { name: /Losing Link cache takes Links \d of 4 and 3 others down/ }).click();
-  await expect(part(page, "Link cache")).toHaveClass(/selected/);
-  await expect(part(page, "Create API")).not.toHaveClass(/selected/);
-  await expect(page.getByText("How to prevent it")).toBeVisible();
+    await page
+      .getByRole("table", { name: "Journeys" })
+      .getByRole("button", { name: "Shorten a link", exact: true })
+      .click();
+    await expect(pane(page, "Paths")).toBeVisible();
+    const journey = page.getByRole("combobox", { name: "Journey" });
+    await expect(journey).toHaveValue("shorten");
+    await openPage(page, "Load curve");
+    await expect(journey).toHaveValue("shorten");
+    await openPage(page, "Paths");
+    await page
+      .getByRole("button", { name: /^Browsers → .*Create API/ })
+      .first()
+      .click();
+    await expect(part(page, "Create API")).toHaveClass(/selected/);
+    await expect(part(page, "Redirect API")).not.toHaveClass(/selected/);
+    await expect(pane(page, "Paths")).toBeVisible();
+
+    await openPage(page, "Findings");
+    await page.getByRole("button", { name: /Losing Link cache takes Links \d of 4 and 3 others down/ }).click();
+    await expect(part(page, "Link cache")).toHaveClass(/selected/);
+    await expect(part(page, "Create API")).not.toHaveClass(/selected/);
+    await expect(page.getByText("How to prevent it")).toBeVisible();
+  });
+
+  await test.step("a setting shows its default and rejects an invalid value", async () => {
+    await part(page, "Redirect API").click();
+    const latency = page.getByRole("textbox", { name: "Latency without waiting" });
+    await expect(latency).toHaveValue("1.5");
+    // 16 at a time and 16 000 a second take 1 ms of service: a latency below it cannot be.
+    await latency.fill("0.5");
+    await latency.press("Enter");
+    await expect(latency).toHaveValue("0.5");
+    await expect(latency).toHaveAttribute("aria-invalid", "true");
+    await expect(latency).toHaveAccessibleDescription(/Expected/);
+    await expect(page.getByRole("button", { name: "Undo", exact: true })).toBeDisabled();
+    await page.getByRole("button", { name: "Take back latency without waiting" }).click();
+    await expect(latency).toHaveValue("1.5");
+
+    await latency.fill("2");
+    await latency.press("Enter");
+    await expect(latency).not.toHaveAttribute("aria-invalid", "true");
+    await page.getByRole("button", { name: "Back to the default of latency without waiting" }).click();
+    await expect(latency).toHaveValue("");
+    await expect(latency).toHaveAttribute("placeholder", /\d/);
+
+    await page.getByRole("button", { name: "About latency without waiting" }).click();
+    await expect(page.getByRole("dialog", { name: "Latency without waiting" })).toContainText("an estimate");
+    await page.keyboard.press("Escape");
+    await page.getByRole("button", { name: "How it is computed" }).click();
+    await expect(page.getByRole("dialog", { name: "Service" }).getByRole("heading", { name: "Sources" })).toBeVisible();
+  });
+
+  await test.step("requirements set the journey rates and storage", async () => {
+    await page.keyboard.press("Escape");
+    const panel = await openPage(page, "Journeys");
+    await expect(panel).toContainText(/Stored in all\s*274\sTB/u);
+    await panel.getByRole("button", { name: /^Shorten a link/ }).click();
+    const journey = panel.getByRole("article", { name: "Shorten a link" });
+    const rate = journey.getByRole("textbox", { name: "Rate at load 1" });
+    // 100 million users × 11 requests / 86 400 s × 3, of which one in eleven is a write.
+    await expect(rate).toHaveAttribute("placeholder", /^3\s470 from requirements$/u);
+    await panel.getByRole("textbox", { name: "Peak over average" }).fill("6");
+    await panel.getByRole("textbox", { name: "Peak over average" }).press("Enter");
+    await expect(panel).toContainText(/Peak rate\s*76\s400\/s/u);
+    await expect(rate).toHaveAttribute("placeholder", /^6\s940 from requirements$/u);
+  });
 });
 
-test("a finding is mended and comes back with undo, and one that is accepted stays so when the page is loaded again", {
-  tag: "@long",
-}, async ({ page }) => {
+test("a finding is mended and comes back with undo, and one that is accepted stays so when the page is loaded again", async ({
+  page,
+}) => {
   test.slow();
   await openTemplate(page);
   const badge = part(page, "Link cache").getByTitle(/about this part$/);
@@ -152,52 +199,6 @@ test("a finding is mended and comes back with undo, and one that is accepted sta
   await expect(lost).toBeHidden();
   await accepted.getByRole("button", { name: /^Take back/ }).click();
   await expect(lost).toBeVisible();
-});
-
-test("a setting shows its default and source, is refused with the reason beside it, and goes back", {
-  tag: "@long",
-}, async ({ page }) => {
-  await openTemplate(page);
-  await part(page, "Redirect API").click();
-  const latency = page.getByRole("textbox", { name: "Latency without waiting" });
-  await expect(latency).toHaveValue("1.5");
-  // 16 at a time and 16 000 a second take 1 ms of service: a latency below it cannot be.
-  await latency.fill("0.5");
-  await latency.press("Enter");
-  await expect(latency).toHaveValue("0.5");
-  await expect(latency).toHaveAttribute("aria-invalid", "true");
-  await expect(latency).toHaveAccessibleDescription(/Expected/);
-  await expect(page.getByRole("button", { name: "Undo", exact: true })).toBeDisabled();
-  await page.getByRole("button", { name: "Take back latency without waiting" }).click();
-  await expect(latency).toHaveValue("1.5");
-
-  await latency.fill("2");
-  await latency.press("Enter");
-  await expect(latency).not.toHaveAttribute("aria-invalid", "true");
-  await page.getByRole("button", { name: "Back to the default of latency without waiting" }).click();
-  await expect(latency).toHaveValue("");
-  await expect(latency).toHaveAttribute("placeholder", /\d/);
-
-  await page.getByRole("button", { name: "About latency without waiting" }).click();
-  await expect(page.getByRole("dialog", { name: "Latency without waiting" })).toContainText("an estimate");
-  await page.keyboard.press("Escape");
-  await page.getByRole("button", { name: "How it is computed" }).click();
-  await expect(page.getByRole("dialog", { name: "Service" }).getByRole("heading", { name: "Sources" })).toBeVisible();
-});
-
-test("requirements give the rates and the storage, and journeys without a rate share them", async ({ page }) => {
-  await openTemplate(page);
-  const panel = await openPage(page, "Journeys");
-  await expect(panel).toContainText(/Stored in all\s*274\sTB/u);
-  await panel.getByRole("button", { name: /^Shorten a link/ }).click();
-  const journey = panel.getByRole("article", { name: "Shorten a link" });
-  const rate = journey.getByRole("textbox", { name: "Rate at load 1" });
-  // 100 million users × 11 requests / 86 400 s × 3, of which one in eleven is a write.
-  await expect(rate).toHaveAttribute("placeholder", /^3\s470 from requirements$/u);
-  await panel.getByRole("textbox", { name: "Peak over average" }).fill("6");
-  await panel.getByRole("textbox", { name: "Peak over average" }).press("Enter");
-  await expect(panel).toContainText(/Peak rate\s*76\s400\/s/u);
-  await expect(rate).toHaveAttribute("placeholder", /^6\s940 from requirements$/u);
 });
 
 test("how far ahead data is looked at is a requirement, and a disk that is not stated leads to its store", async ({

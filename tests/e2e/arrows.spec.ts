@@ -60,62 +60,77 @@ test("write a word on an arrow, by mouse and by keyboard", async ({ page }) => {
   await expect(arrow(page, /^Client to Service, .*book/)).toBeVisible();
 });
 
-test("an arrow that is turned to a client is only shown, and says why", { tag: "@long" }, async ({ page }) => {
+test("a connection can be reversed and rerouted", async ({ page }) => {
   const line = await drawPair(page);
-  const { x, y } = await middleOf(line);
-  await page.mouse.click(x, y);
-  await page.keyboard.press("Shift+H");
-  await expect(arrow(page, /^Service to Client, only shown/)).toBeVisible();
-  await expect(page.getByText("Shown, not counted. Clients are not called.")).toBeVisible();
-  await page.keyboard.press("Shift+H");
-  // It stays shown until somebody counts it.
-  await expect(arrow(page, /^Client to Service, only shown/)).toBeVisible();
-  await page.mouse.click(x, y, { button: "right" });
-  await page.getByRole("menuitemcheckbox", { name: "Only shown" }).click();
-  await expect(arrow(page, /^Client to Service, synchronous/)).toBeVisible();
+
+  await test.step("a connection to a client is excluded from the analysis, with the reason", async () => {
+    const { x, y } = await middleOf(line);
+    await page.mouse.click(x, y);
+    await page.keyboard.press("Shift+H");
+    await expect(arrow(page, /^Service to Client, only shown/)).toBeVisible();
+    await expect(page.getByText("Shown, not counted. Clients are not called.")).toBeVisible();
+    await page.keyboard.press("Shift+H");
+    // It stays shown until somebody counts it.
+    await expect(arrow(page, /^Client to Service, only shown/)).toBeVisible();
+    await page.mouse.click(x, y, { button: "right" });
+    await page.getByRole("menuitemcheckbox", { name: "Only shown" }).click();
+    await expect(arrow(page, /^Client to Service, synchronous/)).toBeVisible();
+  });
+
+  await test.step("a moved segment stays pinned until the connection is rerouted", async () => {
+    await drag(page, part(page, "Service"), { by: { x: 0, y: 180 } });
+    const { x, y } = await middleOf(line);
+    await page.mouse.click(x, y);
+    const bar = page.getByRole("slider", { name: "Segment 1 of the arrow" });
+    const before = await boxOf(bar);
+    await page.mouse.move(before.x + before.width / 2, before.y + before.height / 2);
+    await page.mouse.down();
+    await page.mouse.move(before.x + before.width / 2 + 40, before.y, { steps: 5 });
+    await page.mouse.up();
+    await expect(bar).toHaveAttribute("aria-valuetext", "pinned");
+    await expect.poll(async () => Math.round((await boxOf(bar)).x - before.x)).toBe(40);
+    // By keys too.
+    await bar.press("ArrowLeft");
+    await expect.poll(async () => Math.round((await boxOf(bar)).x - before.x)).toBe(32);
+    await page.mouse.click(x + 32, y, { button: "right" });
+    await page.getByRole("menuitem", { name: "Route anew" }).click();
+    await expect(bar).toHaveAttribute("aria-valuetext", "free");
+  });
 });
 
-test("a part that is let go on an arrow comes between its ends, in one step", async ({ page }) => {
+test("a connection accepts a dropped component and stays visible at any zoom", async ({ page }) => {
   const line = await drawPair(page);
-  const { x, y } = await middleOf(line);
-  const pane = await boxOf(page.locator(".react-flow__pane"));
-  const worker = page.getByLabel("Parts").getByRole("button", { name: "Worker", exact: true });
-  await worker.dragTo(page.locator(".react-flow__pane"), { targetPosition: { x: x - pane.x, y: y - pane.y } });
-  await expect(arrow(page, /^Client to Worker/)).toBeVisible();
-  await expect(arrow(page, /^Worker to Service/)).toBeVisible();
-  await expect(arrow(page, /^Client to Service/)).toHaveCount(0);
-  await page.keyboard.press("Escape");
-  await page.keyboard.press("ControlOrMeta+z");
-  await expect(arrow(page, /^Client to Service/)).toBeVisible();
-  await expect(part(page, "Worker")).toHaveCount(0);
+
+  await test.step("dropping a component on it inserts the component in one undo step", async () => {
+    const { x, y } = await middleOf(line);
+    const pane = await boxOf(page.locator(".react-flow__pane"));
+    const worker = page.getByLabel("Parts").getByRole("button", { name: "Worker", exact: true });
+    await worker.dragTo(page.locator(".react-flow__pane"), { targetPosition: { x: x - pane.x, y: y - pane.y } });
+    await expect(arrow(page, /^Client to Worker/)).toBeVisible();
+    await expect(arrow(page, /^Worker to Service/)).toBeVisible();
+    await expect(arrow(page, /^Client to Service/)).toHaveCount(0);
+    await page.keyboard.press("Escape");
+    await page.keyboard.press("ControlOrMeta+z");
+    await expect(arrow(page, /^Client to Service/)).toBeVisible();
+    await expect(part(page, "Worker")).toHaveCount(0);
+  });
+
+  await test.step("zooming keeps arrowheads visible without rendering connections again", async () => {
+    await page.keyboard.press("Escape");
+    const seen = () => page.evaluate(sizeOfHead);
+    await page.evaluate(countChanges);
+    for (const _ of [1, 2, 3]) {
+      await page.keyboard.press("Control+-");
+      await expect.poll(seen).toBeGreaterThanOrEqual(9);
+    }
+    expect(await page.evaluate(() => Reflect.get(window, "changedConnections"))).toBe(0);
+    // From afar too, where cards show no more than a name.
+    for (const _ of [1, 2, 3, 4]) await page.keyboard.press("Control+-");
+    await expect.poll(seen).toBeGreaterThanOrEqual(9);
+  });
 });
 
-test("a segment of an arrow is moved and keeps its place until the way is found anew", { tag: "@long" }, async ({
-  page,
-}) => {
-  const line = await drawPair(page);
-  await drag(page, part(page, "Service"), { by: { x: 0, y: 180 } });
-  const { x, y } = await middleOf(line);
-  await page.mouse.click(x, y);
-  const bar = page.getByRole("slider", { name: "Segment 1 of the arrow" });
-  const before = await boxOf(bar);
-  await page.mouse.move(before.x + before.width / 2, before.y + before.height / 2);
-  await page.mouse.down();
-  await page.mouse.move(before.x + before.width / 2 + 40, before.y, { steps: 5 });
-  await page.mouse.up();
-  await expect(bar).toHaveAttribute("aria-valuetext", "pinned");
-  await expect.poll(async () => Math.round((await boxOf(bar)).x - before.x)).toBe(40);
-  // By keys too.
-  await bar.press("ArrowLeft");
-  await expect.poll(async () => Math.round((await boxOf(bar)).x - before.x)).toBe(32);
-  await page.mouse.click(x + 32, y, { button: "right" });
-  await page.getByRole("menuitem", { name: "Route anew" }).click();
-  await expect(bar).toHaveAttribute("aria-valuetext", "free");
-});
-
-test("a number that is dragged onto another makes both calls at once, and keys part them again", {
-  tag: "@long",
-}, async ({ page }) => {
+test("a number that is dragged onto another makes both calls at once, and keys part them again", async ({ page }) => {
   await openEmptyDesign(page);
   await page.keyboard.press("/");
   await page.keyboard.type("api -> pg, redis");
@@ -137,9 +152,7 @@ test("a number that is dragged onto another makes both calls at once, and keys p
   await expect(numbers).toHaveText(["1", "2"]);
 });
 
-test("a free arrow points at a part and follows it; from part to part the same tool draws a call", {
-  tag: "@long",
-}, async ({ page }) => {
+test("a free arrow points at a part and follows it; from part to part the same tool draws a call", async ({ page }) => {
   await drawPair(page);
   await page.keyboard.press("Escape");
   await takeArrow(page);
@@ -165,21 +178,6 @@ test("a free arrow points at a part and follows it; from part to part the same t
   await page.mouse.move(to.x + 90, to.y + 50, { steps: 6 });
   await page.mouse.up();
   await expect(arrow(page, /^Service to Client, only shown/)).toBeVisible();
-});
-
-test("heads and lines stay visible while zooming, and no connection is drawn anew for it", async ({ page }) => {
-  await drawPair(page);
-  await page.keyboard.press("Escape");
-  const seen = () => page.evaluate(sizeOfHead);
-  await page.evaluate(countChanges);
-  for (const _ of [1, 2, 3]) {
-    await page.keyboard.press("Control+-");
-    await expect.poll(seen).toBeGreaterThanOrEqual(9);
-  }
-  expect(await page.evaluate(() => Reflect.get(window, "changedConnections"))).toBe(0);
-  // From afar too, where cards show no more than a name.
-  for (const _ of [1, 2, 3, 4]) await page.keyboard.press("Control+-");
-  await expect.poll(seen).toBeGreaterThanOrEqual(9);
 });
 
 /** Length of the first head on the screen, in pixels: a mark is as long as its line would be wide. Runs in the page. */

@@ -20,9 +20,11 @@ async function chosenFile(page: Page): Promise<Buffer> {
   return Buffer.from(bytes);
 }
 
-test("a backup is kept in a file of one's choice, written again when the designs are shown, until it is stopped", {
-  tag: "@long",
-}, async ({ page, browser, baseURL }) => {
+test("a backup is kept in a file of one's choice, written again when the designs are shown, until it is stopped", async ({
+  page,
+  browser,
+  baseURL,
+}) => {
   await answerPicker(page);
   await openTemplate(page);
   await page.getByRole("button", { name: "All designs" }).click();

@@ -10,9 +10,11 @@ import {
 } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 
-test("a backup of all designs goes to another browser, is added to what is there, and only once", {
-  tag: "@long",
-}, async ({ page, browser, baseURL }) => {
+test("a backup of all designs goes to another browser, is added to what is there, and only once", async ({
+  page,
+  browser,
+  baseURL,
+}) => {
   await openTemplate(page);
   await renameDesign(page, "Links, second thoughts");
   await expect(savedSign(page)).toBeVisible();
@@ -47,7 +49,7 @@ test("a backup of all designs goes to another browser, is added to what is there
   await other.close();
 });
 
-test("both files of the recovery page are taken back, and a broken design stops no other", { tag: "@long" }, async ({
+test("both files of the recovery page are taken back, and a broken design stops no other", async ({
   page,
   browser,
   baseURL,

@@ -11,9 +11,7 @@ Kafka -> Mail worker x2 -> Amazon SES
 CDN # Seat maps are images
 `;
 
-test("a board that was copied as text gives the same board, and the same text again", { tag: "@long" }, async ({
-  page,
-}) => {
+test("a board that was copied as text gives the same board, and the same text again", async ({ page }) => {
   await openEmptyDesign(page);
   await pasteText(page, board);
   await expect(cards(page)).toHaveCount(11);
@@ -30,17 +28,19 @@ test("a board that was copied as text gives the same board, and the same text ag
   await expect(cards(page)).toHaveCount(11);
 });
 
-test("what was drawn can be kept as text", async ({ page }) => {
+test("pasted text becomes a note or a diagram", { tag: "@quick" }, async ({ page }) => {
   await openEmptyDesign(page);
-  await pasteText(page, "web -> api\napi -> pg");
-  await expect(cards(page)).toHaveCount(3);
-  await page.getByRole("button", { name: "Keep as text" }).click();
-  await expect(cards(page)).toHaveCount(0);
-  await expect(page.getByRole("group", { name: /^Note: web -> api/ })).toBeVisible();
-});
 
-test("a flowchart from a page becomes parts, with its groups and without a complaint", async ({ page }) => {
-  const chart = `# How it works
+  await test.step("text syntax can be converted to a note", async () => {
+    await pasteText(page, "web -> api\napi -> pg");
+    await expect(cards(page)).toHaveCount(3);
+    await page.getByRole("button", { name: "Keep as text" }).click();
+    await expect(cards(page)).toHaveCount(0);
+    await expect(page.getByRole("group", { name: /^Note: web -> api/ })).toBeVisible();
+  });
+
+  await test.step("a Mermaid flowchart in Markdown becomes components and groups", async () => {
+    const chart = `# How it works
 
 \`\`\`mermaid
 flowchart LR
@@ -54,11 +54,11 @@ flowchart LR
   class api green
 \`\`\`
 `;
-  await openEmptyDesign(page);
-  await pasteText(page, chart);
-  await expect(cards(page)).toHaveCount(6);
-  await expect(connections(page)).toHaveCount(5);
-  await expect(part(page, "Bookings")).toBeVisible();
-  await expect(page.getByText("Drawn as 7 parts. 2 lines about looks and clicks are passed over.")).toBeVisible();
-  await expect(page.getByRole("alert")).toHaveCount(0);
+    await pasteText(page, chart);
+    await expect(cards(page)).toHaveCount(6);
+    await expect(connections(page)).toHaveCount(5);
+    await expect(part(page, "Bookings")).toBeVisible();
+    await expect(page.getByText("Drawn as 7 parts. 2 lines about looks and clicks are passed over.")).toBeVisible();
+    await expect(page.getByRole("alert")).toHaveCount(0);
+  });
 });

@@ -15,9 +15,9 @@ async function stroke(page: Page, from: readonly [number, number], to: readonly 
   await page.mouse.up();
 }
 
-test("the pen draws, the wheel goes on moving the view, the eraser takes ink and spares parts, and all of it can be undone", {
-  tag: "@long",
-}, async ({ page }) => {
+test("the pen draws, the wheel goes on moving the view, the eraser takes ink and spares parts, and all of it can be undone", async ({
+  page,
+}) => {
   await openEmptyDesign(page);
   await page.keyboard.press("/");
   await page.keyboard.type("client");

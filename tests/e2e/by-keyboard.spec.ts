@@ -27,9 +27,9 @@ async function goTo(page: Page, beginning: string): Promise<void> {
 
 const threeTiers = ["Web, client", "Web to API", "API, service", "API to PostgreSQL", "PostgreSQL, database"];
 
-test("three tiers are typed, named, labelled, counted and put into a region, and read after each step", {
-  tag: "@long",
-}, async ({ page }) => {
+test("three tiers are typed, named, labelled, counted and put into a region, and read after each step", async ({
+  page,
+}) => {
   await openEmptyDesign(page);
   await draw(page, "web->api->pg");
   await expectRead(page, threeTiers);
@@ -118,9 +118,9 @@ test("the same three part by part, from the first to what usually comes next", a
   ]);
 });
 
-test("words and notes are read where they stand, also after a reload, and Ctrl+K adds what is read next", {
-  tag: "@long",
-}, async ({ page }) => {
+test("words and notes are read where they stand, also after a reload, and Ctrl+K adds what is read next", async ({
+  page,
+}) => {
   await openEmptyDesign(page);
   await page.keyboard.press("t");
   await page.keyboard.press("Enter");
@@ -148,7 +148,7 @@ const shop = [
   "pg # no seat is sold twice",
 ];
 
-test("everything is named and can be gone to, also what is out of view", { tag: "@long" }, async ({ page }) => {
+test("everything is named and can be gone to, also what is out of view", async ({ page }) => {
   await openEmptyDesign(page);
   await draw(page, ...shop);
   await page.keyboard.press("Control+a");
@@ -167,9 +167,7 @@ test("everything is named and can be gone to, also what is out of view", { tag: 
   }
 });
 
-test("a board with a drawing on it has no barriers, without figures and with them", { tag: "@long" }, async ({
-  page,
-}) => {
+test("the canvas has no accessibility violations, with and without metrics", { tag: "@prove" }, async ({ page }) => {
   test.slow();
   await openEmptyDesign(page);
   await draw(page, ...shop);

@@ -27,9 +27,9 @@ async function pressCanvas(page: Page): Promise<void> {
   await expect(page.locator(".react-flow__node.selected")).toHaveCount(0);
 }
 
-test("pressing ten parts and the canvas in turn changes the place not once and moves nothing of the right side", {
-  tag: "@long",
-}, async ({ page }) => {
+test("pressing ten parts and the canvas in turn changes the place not once and moves nothing of the right side", async ({
+  page,
+}) => {
   await openTemplate(page);
   await expect.poll(() => utilisation(page, "Redirect API")).toBeGreaterThan(0);
   await part(page, "Redirect API").click();
@@ -53,9 +53,7 @@ test("pressing ten parts and the canvas in turn changes the place not once and m
   expect(new Set(names).size).toBe(10);
 });
 
-test("the sheet keeps its height, folds to a line, and pulled up it has every setting", { tag: "@long" }, async ({
-  page,
-}) => {
+test("the sheet keeps its height, folds to a line, and pulled up it has every setting", async ({ page }) => {
   await openTemplate(page);
   await part(page, "Redirect API").click();
   const size = page.getByRole("separator", { name: "Size of selection" });
@@ -85,33 +83,6 @@ test("the sheet keeps its height, folds to a line, and pulled up it has every se
   await expect(sheet(page)).toContainText("arrive");
 });
 
-test("the sheet shows a connection, a container and several parts as well", { tag: "@long" }, async ({ page }) => {
-  await openTemplate(page);
-  await part(page, "Redirect API").click();
-  await sheet(page)
-    .getByRole("button", { name: /^from Edge gateway/ })
-    .click();
-  await expect(sheet(page).getByRole("heading", { name: "Edge gateway → Redirect API" })).toBeVisible();
-  await expect(sheet(page).getByRole("radio", { name: "waits" })).toBeChecked();
-  await part(page, "Redirect API").click();
-  await part(page, "Link cache").click({ modifiers: ["Shift"] });
-  await expect(sheet(page).getByRole("heading", { name: "2 parts" })).toBeVisible();
-});
-
-test("a command leads straight to its page, also where the right side is folded away", { tag: "@long" }, async ({
-  page,
-}) => {
-  await openTemplate(page);
-  await page.getByRole("button", { name: "Analysis beside the drawing" }).click();
-  await expect(placeTab(page, "Summary")).toHaveCount(0);
-  await page.keyboard.press("Control+K");
-  await page.keyboard.type("Show the capacity table");
-  await page.keyboard.press("Enter");
-  await expect(pane(page, "Capacity").getByRole("grid", { name: "Capacity of each part" })).toBeVisible();
-  await pane(page, "Capacity").getByRole("button", { name: "Load", exact: true }).click();
-  await expect(page.getByRole("button", { name: "Capacity", exact: true })).toBeFocused();
-});
-
 test("before there is a rate one field asks for it, and what is written there is the traffic", async ({ page }) => {
   await openEmptyDesign(page);
   await expect(placeTab(page, "Traffic")).toHaveAttribute("aria-selected", "true");
@@ -130,19 +101,45 @@ test("before there is a rate one field asks for it, and what is written there is
   await expect(placeTab(page, "Summary")).toHaveAttribute("aria-selected", "true");
 });
 
-test("findings that are slight or about the file wait below the others, folded", async ({ page }) => {
+test("the right pane groups minor risks, shows any selection, and opens from a command", async ({ page }) => {
   await openTemplate(page);
-  const failures = await openPlace(page, "Failures");
-  const review = failures.getByRole("group").filter({ hasText: "For a review" });
-  await expect(review).not.toHaveAttribute("open");
-  const waiting = review.getByRole("listitem");
-  await expect(waiting.first()).toBeHidden();
-  await review.getByText("For a review").click();
-  await expect(waiting.first()).toBeVisible();
-  // The lost and the emptied cache are two findings in one line.
-  await expect(failures.getByText(/Also: An emptied Link cache overloads/)).toBeVisible();
-  const proven = Number(await placeTab(page, "Failures").getByText(/^\d+$/).innerText());
-  const possible = await failures.getByRole("region", { name: "What could go wrong" }).getByRole("listitem").count();
-  const all = proven + 1 + possible + (await waiting.count());
-  await expect(await openPage(page, "Findings")).toContainText(`${all} findings from`);
+
+  await test.step("minor risks are collapsed below the others", async () => {
+    const failures = await openPlace(page, "Failures");
+    const review = failures.getByRole("group").filter({ hasText: "For a review" });
+    await expect(review).not.toHaveAttribute("open");
+    const waiting = review.getByRole("listitem");
+    await expect(waiting.first()).toBeHidden();
+    await review.getByText("For a review").click();
+    await expect(waiting.first()).toBeVisible();
+    // The lost and the emptied cache are two findings in one line.
+    await expect(failures.getByText(/Also: An emptied Link cache overloads/)).toBeVisible();
+    const proven = Number(await placeTab(page, "Failures").getByText(/^\d+$/).innerText());
+    const possible = await failures.getByRole("region", { name: "What could go wrong" }).getByRole("listitem").count();
+    const all = proven + 1 + possible + (await waiting.count());
+    await expect(await openPage(page, "Findings")).toContainText(`${all} findings from`);
+  });
+
+  await test.step("the inspector shows a connection and a multiple selection", async () => {
+    await part(page, "Redirect API").click();
+    await sheet(page)
+      .getByRole("button", { name: /^from Edge gateway/ })
+      .click();
+    await expect(sheet(page).getByRole("heading", { name: "Edge gateway → Redirect API" })).toBeVisible();
+    await expect(sheet(page).getByRole("radio", { name: "waits" })).toBeChecked();
+    await part(page, "Redirect API").click();
+    await part(page, "Link cache").click({ modifiers: ["Shift"] });
+    await expect(sheet(page).getByRole("heading", { name: "2 parts" })).toBeVisible();
+  });
+
+  await test.step("a command opens its page if the pane is closed", async () => {
+    await page.getByRole("button", { name: "Analysis beside the drawing" }).click();
+    await expect(placeTab(page, "Summary")).toHaveCount(0);
+    await page.keyboard.press("Control+K");
+    await page.keyboard.type("Show the capacity table");
+    await page.keyboard.press("Enter");
+    await expect(pane(page, "Capacity").getByRole("grid", { name: "Capacity of each part" })).toBeVisible();
+    await pane(page, "Capacity").getByRole("button", { name: "Load", exact: true }).click();
+    await expect(page.getByRole("button", { name: "Capacity", exact: true })).toBeFocused();
+  });
 });

@@ -17,9 +17,9 @@ async function expectInView(page: Page, thing: Locator): Promise<void> {
   }).toPass();
 }
 
-test("a whole design goes into an empty one with all that it has, and its parts into another, in view", {
-  tag: "@long",
-}, async ({ page }) => {
+test("a whole design goes into an empty one with all that it has, and its parts into another, in view", async ({
+  page,
+}) => {
   await openTemplate(page);
   const file = await downloaded(page, () => page.keyboard.press("Control+Shift+S"));
   const text = file.bytes.toString("utf8");
@@ -47,23 +47,33 @@ test("a whole design goes into an empty one with all that it has, and its parts 
   await expect(cards(page)).toHaveCount(count);
 });
 
-test("words become a text or a note at the pointer", async ({ page }) => {
+test("pasted words become text or a note at the pointer", async ({ page }) => {
   await openEmptyDesign(page);
-  await page.mouse.move(420, 240);
-  await pasteText(page, "No seat is sold twice");
-  await expect(page.locator(".react-flow__node-annotation")).toBeFocused();
-  const text = page.getByRole("group", { name: "Text: No seat is sold twice" });
-  await expect(text).toBeVisible();
-  const { x, y, width, height } = await boxOf(text);
-  expect(Math.abs(x + width / 2 - 420)).toBeLessThan(10);
-  expect(Math.abs(y + height / 2 - 240)).toBeLessThan(10);
-  await pasteText(page, "{ web }\napi\npg");
-  const note = page.getByRole("group", { name: /^Note: \{ web \}/ });
-  await expect(note).toBeVisible();
-  expect((await boxOf(note)).y).toBeGreaterThan(y + height);
-  // A note calls nothing.
-  await page.keyboard.press("-");
-  await expect(page.getByText("Select a part first.")).toBeVisible();
+
+  await test.step("plain words", async () => {
+    await page.mouse.move(420, 240);
+    await pasteText(page, "No seat is sold twice");
+    await expect(page.locator(".react-flow__node-annotation")).toBeFocused();
+    const text = page.getByRole("group", { name: "Text: No seat is sold twice" });
+    await expect(text).toBeVisible();
+    const { x, y, width, height } = await boxOf(text);
+    expect(Math.abs(x + width / 2 - 420)).toBeLessThan(10);
+    expect(Math.abs(y + height / 2 - 240)).toBeLessThan(10);
+    await pasteText(page, "{ web }\napi\npg");
+    const note = page.getByRole("group", { name: /^Note: \{ web \}/ });
+    await expect(note).toBeVisible();
+    expect((await boxOf(note)).y).toBeGreaterThan(y + height);
+    // A note calls nothing.
+    await page.keyboard.press("-");
+    await expect(page.getByText("Select a part first.")).toBeVisible();
+  });
+
+  await test.step("text syntax pasted with Shift", async () => {
+    await page.keyboard.press("Control+Shift+V");
+    await pasteText(page, "web -> api -> pg");
+    await expect(page.getByRole("group", { name: "Text: web -> api -> pg" })).toBeVisible();
+    await expect(cards(page)).toHaveCount(0);
+  });
 });
 
 test("deleting a region says what goes with it", async ({ page }) => {
@@ -78,12 +88,4 @@ test("deleting a region says what goes with it", async ({ page }) => {
   await page.mouse.click(x + 40, y + 14);
   await page.keyboard.press("Delete");
   await expect(page.getByRole("button", { name: "Undo: Delete Region and 1 part" })).toBeVisible();
-});
-
-test("with Shift a text that would draw parts is pasted as words", async ({ page }) => {
-  await openEmptyDesign(page);
-  await page.keyboard.press("Control+Shift+V");
-  await pasteText(page, "web -> api -> pg");
-  await expect(page.getByRole("group", { name: "Text: web -> api -> pg" })).toBeVisible();
-  await expect(cards(page)).toHaveCount(0);
 });

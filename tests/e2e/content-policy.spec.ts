@@ -2,32 +2,24 @@ import { metaPolicy } from "#src/server/security-headers.mjs";
 import { openPage } from "./support/pages.ts";
 import { expect, test } from "./support/test.ts";
 
-test("the page carries the content policy, in its header and in itself", async ({ page }) => {
-  const response = await page.goto("/");
-  expect(response?.headers()["content-security-policy"]).toBe(`${metaPolicy}; frame-ancestors 'none'`);
-  await expect(page.locator('meta[http-equiv="Content-Security-Policy"]')).toHaveAttribute("content", metaPolicy);
-  await expect(page.locator("#root")).not.toBeEmpty();
-});
-
-test("the page asks nothing of any other host", async ({ page, baseURL }) => {
-  const hosts = new Set<string>();
-  page.on("request", (request) => hosts.add(new URL(request.url()).origin));
-  await page.goto("/");
-  await page.waitForLoadState("load");
-  await expect(page.locator("#root")).not.toBeEmpty();
-  expect([...hosts]).toEqual([new URL(baseURL ?? "").origin]);
-});
-
-test("a design opens, with its workers, under the policy", async ({ page }) => {
+test("a design and its workers load under the policy without contacting another host", { tag: "@quick" }, async ({
+  page,
+  baseURL,
+}) => {
+  const origins = new Set<string>();
+  page.on("request", (request) => origins.add(new URL(request.url()).origin));
   const workers = ["analysis", "copy"].map((name) =>
     page.waitForEvent("worker", (worker) => worker.url().includes(`/assets/${name}.worker-`)),
   );
   await page.goto("/");
+  // src/server/static-server.test.ts checks the policy in the response header.
+  await expect(page.locator('meta[http-equiv="Content-Security-Policy"]')).toHaveAttribute("content", metaPolicy);
   await page.getByText("URL shortener").first().click();
   expect(await Promise.all(workers)).toHaveLength(2);
+  expect([...origins]).toEqual([new URL(baseURL ?? "").origin]);
 });
 
-test("WebAssembly runs in the simulator, and nowhere else", { tag: "@long" }, async ({ page }) => {
+test("WebAssembly runs in the simulator, and nowhere else", async ({ page }) => {
   const started = page.waitForEvent("worker", (worker) => worker.url().includes("/assets/simulation.worker-"));
   await page.goto("/");
   await page.getByText("URL shortener").first().click();

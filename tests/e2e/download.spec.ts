@@ -18,7 +18,7 @@ const forLater = [
   { what: "a template", words: "Follow a link" },
 ] as const;
 
-test("the first screen fetches nothing that only later screens need", { tag: "@long" }, async ({ page, request }) => {
+test("the first screen fetches nothing that only later screens need", async ({ page, request }) => {
   const chunks = await readChunks(request);
   const inPage = new Set(await pathsInPage(request));
   const application = [...chunks.values()].filter(({ path }) => /\/application-[^/]*\.js$/.test(path));
@@ -67,9 +67,9 @@ test("the recovery page fetches nothing of the application", async ({ page, requ
   expect(asked.filter(({ path }) => /application|editor|canvas|react/.test(path)).map(({ path }) => path)).toEqual([]);
 });
 
-test("the idle first screen starts the analysis, and the pages of detail come with the first parts", {
-  tag: "@long",
-}, async ({ page }) => {
+test("the idle first screen starts the analysis, and the pages of detail come with the first parts", async ({
+  page,
+}) => {
   const asked: string[] = [];
   page.on("request", (asking) => asked.push(asking.url()));
   const analysis = page.waitForEvent("worker", (worker) => worker.url().includes("/analysis.worker-"));

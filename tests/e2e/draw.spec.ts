@@ -7,7 +7,7 @@ const fromPalette = (page: Page, title: string) =>
   page.getByLabel("Parts").getByRole("button", { name: title, exact: true });
 
 test("draw with the pointer: place, connect, move, rename, copy, delete, undo all and redo all", {
-  tag: "@long",
+  tag: "@quick",
 }, async ({ page }) => {
   await openEmptyDesign(page);
 
@@ -110,9 +110,7 @@ test("draw with the keyboard alone", { tag: "@quick" }, async ({ page }) => {
   await expect(connections(page)).toHaveCount(2);
 });
 
-test("a part dropped on a container goes into it, and out again, in one step each", { tag: "@long" }, async ({
-  page,
-}) => {
+test("a part dropped on a container goes into it, and out again, in one step each", async ({ page }) => {
   await openEmptyDesign(page);
   // Beside the open analysis the list is a strip of signs until it is pointed at.
   await fromPalette(page, "Client").hover();
@@ -153,7 +151,7 @@ test("a part dropped on a container goes into it, and out again, in one step eac
   await expect(region).toHaveAccessibleName("Region, region with 1 part");
 });
 
-test("a note is written in place, moved, and kept out of the way of keys", { tag: "@long" }, async ({ page }) => {
+test("a note is written in place, moved, and kept out of the way of keys", async ({ page }) => {
   await openEmptyDesign(page);
   await fromPalette(page, "Service").click();
   await page.mouse.click(420, 200);

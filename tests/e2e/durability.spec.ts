@@ -2,6 +2,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Page } from "@playwright/test";
+import { bySize } from "../support/sample-size.ts";
 import {
   designName,
   openTemplate,
@@ -18,14 +19,14 @@ import { expect, test } from "./support/test.ts";
 // A killed browser is the one fault that no later event tells the page about. `npm run prove` kills it more often. Seldom,
 // it takes a write that was torn by the kill for damage when it starts for the second time, and throws the whole database
 // away; here that is done for it, again and again.
-const kills = process.env.PLIMSOLL_PROVE === "full" ? 40 : 6;
+const kills = bySize({ small: 6, full: 40 });
 const seed = 20_261_121;
 const longestWaitForSaveMs = 3_000;
 
 // Work that is lost once in a while is lost: no second attempt.
 test.describe.configure({ retries: 0 });
 
-test("what was shown as saved outlives a browser that is killed, whenever it is killed", { tag: "@long" }, async ({
+test("what was shown as saved outlives a browser that is killed, whenever it is killed", async ({
   launchOptions,
   baseURL,
   faults,
@@ -87,10 +88,7 @@ test("what was shown as saved outlives a browser that is killed, whenever it is 
   }
 });
 
-test("parts that were deleted or doubled right before the tab was closed stay so", { tag: "@long" }, async ({
-  page,
-  context,
-}) => {
+test("parts that were deleted or doubled right before the tab was closed stay so", async ({ page, context }) => {
   await openTemplate(page);
   const address = page.url();
   const parts = nodesIn((await storedDesign(page, "URL shortener")).text);

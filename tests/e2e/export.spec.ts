@@ -27,7 +27,7 @@ function lookAt(page: Page, base64: string) {
   }, base64);
 }
 
-test("pictures come in two sizes and two themes, and give the design back", { tag: "@long" }, async ({ page }) => {
+test("pictures come in two sizes and two themes, and give the design back", { tag: "@quick" }, async ({ page }) => {
   const writers: string[] = [];
   page.on("request", (request) => {
     if (request.url().includes("export-files")) writers.push(request.url());
@@ -58,50 +58,54 @@ test("pictures come in two sizes and two themes, and give the design back", { ta
   await expect(designName(page)).toHaveValue(title);
 });
 
-test("a picture and a drawing go over the clipboard", async ({ page, context }) => {
-  await context.grantPermissions(["clipboard-read", "clipboard-write"]);
+test("exported images can be copied and use the bundled font", async ({ page, context }) => {
   await openTemplate(page, title);
-  await choose(page, "Copy as a picture (PNG)");
-  await expect(page.getByText("Copied the picture.")).toBeVisible();
-  const types = await page.evaluate(async () => (await navigator.clipboard.read()).flatMap((item) => [...item.types]));
-  expect(types).toEqual(["image/png"]);
-  await choose(page, "Copy as a drawing (SVG)");
-  await expect(page.getByText("Copied the drawing as SVG.")).toBeVisible();
-  const copied = await page.evaluate(() => navigator.clipboard.readText());
-  expect(copied).toMatch(/^<svg [\s\S]*Read balancer[\s\S]*<\/svg>\s*$/);
-});
 
-test("words in a picture and in a drawing are in the application's own font", { tag: "@long" }, async ({ page }) => {
-  await openTemplate(page, title);
-  // Both say the same only when the figures are there.
-  await expect(part(page, "Read balancer")).toHaveAccessibleName(/p99/);
-  const picture = await exported(page, "Download a picture (PNG)");
-  const drawing = (await exported(page, "Download a drawing (SVG)")).bytes.toString("utf8");
-  const without = drawing.replace(/@font-face\{[^}]*\}/g, "");
-  expect(without.length).toBeLessThan(drawing.length);
-  const differing = await page.evaluate(
-    async ([png, ...drawings]) => {
-      const pixelsOf = async (url: string) => {
-        const image = new Image();
-        image.src = url;
-        await image.decode();
-        const canvas = document.createElement("canvas");
-        canvas.width = image.naturalWidth;
-        canvas.height = image.naturalHeight;
-        const context = canvas.getContext("2d");
-        context?.drawImage(image, 0, 0);
-        return context?.getImageData(0, 0, canvas.width, canvas.height).data ?? new Uint8ClampedArray();
-      };
-      const own = await pixelsOf(`data:image/png;base64,${png}`);
-      const others = await Promise.all(
-        drawings.map((svg) => pixelsOf(`data:image/svg+xml;charset=utf-8,${encodeURIComponent(svg)}`)),
-      );
-      return others.map((other) =>
-        own.reduce((count, value, index) => count + (Math.abs(value - (other[index] ?? 0)) > 40 ? 1 : 0), 0),
-      );
-    },
-    [picture.bytes.toString("base64"), drawing, without] as const,
-  );
-  expect(differing[0]).toBeLessThan(100);
-  expect(differing[1]).toBeGreaterThan(1000);
+  await test.step("a PNG and an SVG render text in the same font", async () => {
+    // Both say the same only when the figures are there.
+    await expect(part(page, "Read balancer")).toHaveAccessibleName(/p99/);
+    const picture = await exported(page, "Download a picture (PNG)");
+    const drawing = (await exported(page, "Download a drawing (SVG)")).bytes.toString("utf8");
+    const without = drawing.replace(/@font-face\{[^}]*\}/g, "");
+    expect(without.length).toBeLessThan(drawing.length);
+    const differing = await page.evaluate(
+      async ([png, ...drawings]) => {
+        const pixelsOf = async (url: string) => {
+          const image = new Image();
+          image.src = url;
+          await image.decode();
+          const canvas = document.createElement("canvas");
+          canvas.width = image.naturalWidth;
+          canvas.height = image.naturalHeight;
+          const context = canvas.getContext("2d");
+          context?.drawImage(image, 0, 0);
+          return context?.getImageData(0, 0, canvas.width, canvas.height).data ?? new Uint8ClampedArray();
+        };
+        const own = await pixelsOf(`data:image/png;base64,${png}`);
+        const others = await Promise.all(
+          drawings.map((svg) => pixelsOf(`data:image/svg+xml;charset=utf-8,${encodeURIComponent(svg)}`)),
+        );
+        return others.map((other) =>
+          own.reduce((count, value, index) => count + (Math.abs(value - (other[index] ?? 0)) > 40 ? 1 : 0), 0),
+        );
+      },
+      [picture.bytes.toString("base64"), drawing, without] as const,
+    );
+    expect(differing[0]).toBeLessThan(100);
+    expect(differing[1]).toBeGreaterThan(1000);
+  });
+
+  await test.step("a PNG and an SVG go to the clipboard", async () => {
+    await context.grantPermissions(["clipboard-read", "clipboard-write"]);
+    await choose(page, "Copy as a picture (PNG)");
+    await expect(page.getByText("Copied the picture.")).toBeVisible();
+    const types = await page.evaluate(async () =>
+      (await navigator.clipboard.read()).flatMap((item) => [...item.types]),
+    );
+    expect(types).toEqual(["image/png"]);
+    await choose(page, "Copy as a drawing (SVG)");
+    await expect(page.getByText("Copied the drawing as SVG.")).toBeVisible();
+    const copied = await page.evaluate(() => navigator.clipboard.readText());
+    expect(copied).toMatch(/^<svg [\s\S]*Read balancer[\s\S]*<\/svg>\s*$/);
+  });
 });

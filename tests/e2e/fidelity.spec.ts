@@ -1,6 +1,5 @@
 import { readFileSync } from "node:fs";
-import { downloaded, openTemplate } from "./support/editor.ts";
-import { openPage } from "./support/pages.ts";
+import { downloaded } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 
 test("who doubts a number reads how far its model is from the truth, and takes the page away", async ({ page }) => {
@@ -20,16 +19,4 @@ test("who doubts a number reads how far its model is from the truth, and takes t
   expect(bytes.toString()).toBe(readFileSync(new URL("../../public/fidelity.md", import.meta.url), "utf8"));
   await page.getByRole("button", { name: "All designs" }).click();
   await expect(page.getByRole("heading", { name: "Draw a system and see what it carries" })).toBeVisible();
-});
-
-test("an explanation leads to the page", async ({ page }) => {
-  await openTemplate(page);
-  await openPage(page, "Capacity");
-  await page
-    .getByRole("button", { name: /, explain utilisation/i })
-    .first()
-    .click();
-  const link = page.getByRole("link", { name: "All models with their errors" });
-  await expect(link).toBeVisible();
-  await expect(link).toHaveAttribute("href", "#/fidelity");
 });

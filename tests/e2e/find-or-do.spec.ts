@@ -2,41 +2,46 @@ import { addPart, boxOf, cards, connections, openEmptyDesign } from "./support/c
 import { findOrDo, part } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 
-test("a word and Enter add what was meant, after the part that is selected", { tag: "@long" }, async ({ page }) => {
+test("the command palette adds components and explains unavailable commands", async ({ page }) => {
   await openEmptyDesign(page);
-  await addPart(page, "service");
-  await expect(part(page, "Service")).toBeFocused();
-  await page.keyboard.press("Control+k");
-  await page.keyboard.type("redis");
-  await expect(page.getByRole("option", { name: /^Add Redis after Service/ })).toHaveAttribute("aria-selected", "true");
-  await page.keyboard.press("Escape");
-  await addPart(page, "redis");
-  await expect(part(page, "Redis")).toBeFocused();
-  await expect(page.getByRole("group", { name: /^Service to Redis/ })).toHaveCount(1);
-  await expect(page.getByRole("button", { name: "Back to normal" })).toHaveCount(0);
 
-  // On the open canvas nothing is connected.
-  for (const [word, name] of [
-    ["group", "Boundary"],
-    ["rabbit", "RabbitMQ classic queue"],
-    ["lambda", "AWS Lambda"],
-  ] as const) {
+  await test.step("an unavailable command shows the reason and runs nothing else", async () => {
+    await findOrDo(page, "connect");
+    const commands = page.getByRole("dialog", { name: "Commands" });
+    await expect(commands.getByRole("status")).toHaveText(
+      "“Connect the part to another” is not possible now: Select one part first.",
+    );
     await page.keyboard.press("Escape");
-    await addPart(page, word);
-    await expect(page.getByRole("group", { name: new RegExp(`^${name}, `) })).toHaveCount(1);
-  }
-  await expect(connections(page)).toHaveCount(1);
-});
+    await expect(cards(page)).toHaveCount(0);
+  });
 
-test("what cannot be done now is not replaced by something else, and says why", async ({ page }) => {
-  await openEmptyDesign(page);
-  await findOrDo(page, "connect");
-  const commands = page.getByRole("dialog", { name: "Commands" });
-  await expect(commands.getByRole("status")).toHaveText(
-    "“Connect the part to another” is not possible now: Select one part first.",
-  );
-  await page.keyboard.press("Escape");
-  await expect(cards(page)).toHaveCount(0);
+  await test.step("a name and Enter add the component after the selected one", async () => {
+    await addPart(page, "service");
+    await expect(part(page, "Service")).toBeFocused();
+    await page.keyboard.press("Control+k");
+    await page.keyboard.type("redis");
+    await expect(page.getByRole("option", { name: /^Add Redis after Service/ })).toHaveAttribute(
+      "aria-selected",
+      "true",
+    );
+    await page.keyboard.press("Escape");
+    await addPart(page, "redis");
+    await expect(part(page, "Redis")).toBeFocused();
+    await expect(page.getByRole("group", { name: /^Service to Redis/ })).toHaveCount(1);
+    await expect(page.getByRole("button", { name: "Back to normal" })).toHaveCount(0);
+
+    // On the open canvas nothing is connected.
+    for (const [word, name] of [
+      ["group", "Boundary"],
+      ["rabbit", "RabbitMQ classic queue"],
+      ["lambda", "AWS Lambda"],
+    ] as const) {
+      await page.keyboard.press("Escape");
+      await addPart(page, word);
+      await expect(page.getByRole("group", { name: new RegExp(`^${name}, `) })).toHaveCount(1);
+    }
+    await expect(connections(page)).toHaveCount(1);
+  });
 });
 
 test("the first answer of the search is put down by Enter, and an arrow that is let go asks the same search", async ({

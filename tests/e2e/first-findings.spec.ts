@@ -23,7 +23,7 @@ const reported = [
 
 const region = (page: Page, name: string | RegExp) => page.getByRole("region", { name });
 
-test("Summary and Failures begin with what the owners of Hachyderm reported", { tag: "@long" }, async ({ page }) => {
+test("Summary and Failures begin with what the owners of Hachyderm reported", async ({ page }) => {
   await openTemplate(page);
   await dropFile(page, "hachyderm.plimsoll.json", hachyderm);
   await expect(designName(page)).toHaveValue(/Hachyderm/);
@@ -36,7 +36,7 @@ test("Summary and Failures begin with what the owners of Hachyderm reported", { 
   await expect(region(page, /^(?:Worst first|What could go wrong)/).getByRole("listitem")).toHaveText(reported);
 });
 
-test("two versions tell which findings came and went, and why", { tag: "@long" }, async ({ page }) => {
+test("two versions tell which findings came and went, and why", async ({ page }) => {
   await openTemplate(page);
   await part(page, "Link cache").click();
   await page.keyboard.press("Delete");

@@ -22,7 +22,7 @@ test("the first page goes on where somebody was, says how the design does, and b
   await expect(page.getByRole("link", { name: /^Open / })).toHaveCount(2);
 });
 
-test("the first page finds and does everything by name, and sorts the designs", { tag: "@long" }, async ({ page }) => {
+test("the first page finds and does everything by name, and sorts the designs", async ({ page }) => {
   const names = page.getByRole("link", { name: /^Open / });
   const open = async (words: string, name: string) => {
     await page.keyboard.press("Control+k");

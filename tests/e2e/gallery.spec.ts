@@ -1,7 +1,9 @@
 import { designName } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 
-test("a template is found by a word, by a tag and by its group, and opened by keys alone", async ({ page }) => {
+test("a template is found by a word, by a tag and by its group, and opened by keys alone", { tag: "@quick" }, async ({
+  page,
+}) => {
   await page.goto("/");
   const cards = page.getByRole("main").getByRole("listitem");
   const search = page.getByRole("searchbox", { name: "Find a template" });

@@ -32,147 +32,150 @@ async function isNear(
   return Math.abs(place.x - x) <= 1 && Math.abs(place.y - y) <= 1;
 }
 
-test("with Space or the middle button a drag moves the view, also from a part", { tag: "@long" }, async ({ page }) => {
+test("modifier keys change what a drag does", async ({ page }) => {
   await drawTwoParts(page);
-  const undo = page.getByRole("button", { name: /^Undo/ });
-  const lastStep = await undo.getAttribute("aria-label");
-  const client = await placeOf(page, "Client");
-  const service = await placeOf(page, "Service");
 
-  await page.keyboard.down("Space");
-  await drag(page, part(page, "Service"), { by: { x: -40, y: 64 } });
-  await page.keyboard.up("Space");
-  await expect.poll(() => placeOf(page, "Service")).toEqual({ x: service.x - 40, y: service.y + 64 });
-  expect(await placeOf(page, "Client")).toEqual({ x: client.x - 40, y: client.y + 64 });
+  await test.step("Space or the middle button pans the view", async () => {
+    const undo = page.getByRole("button", { name: /^Undo/ });
+    const lastStep = await undo.getAttribute("aria-label");
+    const client = await placeOf(page, "Client");
+    const service = await placeOf(page, "Service");
 
-  await drag(page, part(page, "Service"), { by: { x: 40, y: -64 }, button: "middle" });
-  await expect.poll(() => placeOf(page, "Service")).toEqual(service);
-  expect(await placeOf(page, "Client")).toEqual(client);
-  expect(await undo.getAttribute("aria-label")).toBe(lastStep);
+    await page.keyboard.down("Space");
+    await drag(page, part(page, "Service"), { by: { x: -40, y: 64 } });
+    await page.keyboard.up("Space");
+    await expect.poll(() => placeOf(page, "Service")).toEqual({ x: service.x - 40, y: service.y + 64 });
+    expect(await placeOf(page, "Client")).toEqual({ x: client.x - 40, y: client.y + 64 });
 
-  // Without a drag Space chooses what has the focus.
-  await page.keyboard.press("Escape");
-  await part(page, "Client").focus();
-  await page.keyboard.press("Space");
-  await expect(page.getByRole("textbox", { name: "client", exact: true })).toHaveValue("Client");
+    await drag(page, part(page, "Service"), { by: { x: 40, y: -64 }, button: "middle" });
+    await expect.poll(() => placeOf(page, "Service")).toEqual(service);
+    expect(await placeOf(page, "Client")).toEqual(client);
+    expect(await undo.getAttribute("aria-label")).toBe(lastStep);
+
+    // Without a drag Space chooses what has the focus.
+    await page.keyboard.press("Escape");
+    await part(page, "Client").focus();
+    await page.keyboard.press("Space");
+    await expect(page.getByRole("textbox", { name: "client", exact: true })).toHaveValue("Client");
+  });
+
+  await test.step("Alt drags a copy without its connections", async () => {
+    const service = await placeOf(page, "Service");
+    await page.keyboard.down("Alt");
+    await drag(page, part(page, "Service"), { by: { x: -96, y: 128 } });
+    await page.keyboard.up("Alt");
+    await expect(cards(page)).toHaveCount(3);
+    await page.keyboard.press("Enter");
+    await page.keyboard.type("Copy");
+    await page.keyboard.press("Enter");
+    await expect(part(page, "Copy")).toBeFocused();
+    expect(await placeOf(page, "Service")).toEqual(service);
+    await expect(connections(page)).toHaveCount(1);
+    await expect(page.getByRole("group", { name: /^Client to Service/ })).toHaveCount(1);
+  });
 });
 
-test("what is dragged stays below the pointer from the press on, however fast it goes, and Escape puts it back", async ({
-  page,
-}) => {
+test("a dragged component stays under the pointer", async ({ page }) => {
   await drawTwoParts(page);
   await findOrDo(page, "snapping");
-  const zoom = page.getByRole("button", { name: /^Zoom \d+ %/ });
-  for (const [key, percent] of [
-    ["Control+0", "100 %"],
-    ["Control+-", /^[5-9]\d %$/],
-  ] as const) {
-    await page.keyboard.press(key);
-    await expect(zoom).toHaveText(percent);
-    for (const steps of [1, 3]) {
-      const { x, y } = await placeOf(page, "Service");
-      await drag(page, part(page, "Service"), { by: { x: -80, y: 60 }, steps });
-      await expect.poll(() => isNear(page, "Service", { x: x - 80, y: y + 60 })).toBe(true);
-      await page.keyboard.press("Control+z");
-      await expect.poll(() => isNear(page, "Service", { x, y })).toBe(true);
+
+  await test.step("at any speed and zoom, until Escape cancels the drag", async () => {
+    const zoom = page.getByRole("button", { name: /^Zoom \d+ %/ });
+    for (const [key, percent] of [
+      ["Control+0", "100 %"],
+      ["Control+-", /^[5-9]\d %$/],
+    ] as const) {
+      await page.keyboard.press(key);
+      await expect(zoom).toHaveText(percent);
+      for (const steps of [1, 3]) {
+        const { x, y } = await placeOf(page, "Service");
+        await drag(page, part(page, "Service"), { by: { x: -80, y: 60 }, steps });
+        await expect.poll(() => isNear(page, "Service", { x: x - 80, y: y + 60 })).toBe(true);
+        await page.keyboard.press("Control+z");
+        await expect.poll(() => isNear(page, "Service", { x, y })).toBe(true);
+      }
     }
-  }
 
-  // Both go, by the same way.
-  await page.keyboard.press("Control+a");
-  const [client, service] = [await placeOf(page, "Client"), await placeOf(page, "Service")];
-  await drag(page, part(page, "Service"), { by: { x: 0, y: 90 }, steps: 1 });
-  await expect.poll(() => isNear(page, "Service", { x: service.x, y: service.y + 90 })).toBe(true);
-  expect(await isNear(page, "Client", { x: client.x, y: client.y + 90 })).toBe(true);
-  await page.keyboard.press("Control+z");
-  await expect.poll(() => isNear(page, "Client", client)).toBe(true);
+    // Both go, by the same way.
+    await page.keyboard.press("Control+a");
+    const [client, service] = [await placeOf(page, "Client"), await placeOf(page, "Service")];
+    await drag(page, part(page, "Service"), { by: { x: 0, y: 90 }, steps: 1 });
+    await expect.poll(() => isNear(page, "Service", { x: service.x, y: service.y + 90 })).toBe(true);
+    expect(await isNear(page, "Client", { x: client.x, y: client.y + 90 })).toBe(true);
+    await page.keyboard.press("Control+z");
+    await expect.poll(() => isNear(page, "Client", client)).toBe(true);
 
-  const undo = page.getByRole("button", { name: /^Undo/ });
-  const lastStep = await undo.getAttribute("aria-label");
-  await page.mouse.move(service.x + 100, service.y + 40);
-  await page.mouse.down();
-  await page.mouse.move(service.x + 20, service.y + 140, { steps: 4 });
-  await expect.poll(() => isNear(page, "Service", { x: service.x - 80, y: service.y + 100 })).toBe(true);
-  await page.keyboard.press("Escape");
-  await expect.poll(() => isNear(page, "Service", service)).toBe(true);
-  await page.mouse.move(service.x - 20, service.y + 180, { steps: 4 });
-  await page.mouse.up();
-  expect(await isNear(page, "Service", service)).toBe(true);
-  expect(await isNear(page, "Client", client)).toBe(true);
-  expect(await undo.getAttribute("aria-label")).toBe(lastStep);
+    const undo = page.getByRole("button", { name: /^Undo/ });
+    const lastStep = await undo.getAttribute("aria-label");
+    await page.mouse.move(service.x + 100, service.y + 40);
+    await page.mouse.down();
+    await page.mouse.move(service.x + 20, service.y + 140, { steps: 4 });
+    await expect.poll(() => isNear(page, "Service", { x: service.x - 80, y: service.y + 100 })).toBe(true);
+    await page.keyboard.press("Escape");
+    await expect.poll(() => isNear(page, "Service", service)).toBe(true);
+    await page.mouse.move(service.x - 20, service.y + 180, { steps: 4 });
+    await page.mouse.up();
+    expect(await isNear(page, "Service", service)).toBe(true);
+    expect(await isNear(page, "Client", client)).toBe(true);
+    expect(await undo.getAttribute("aria-label")).toBe(lastStep);
+  });
+
+  await test.step("while the view pans at the edge of the canvas", async () => {
+    await page.keyboard.press("Control+0");
+    await expect(page.getByRole("button", { name: /^Zoom \d+ %/ })).toHaveText("100 %");
+    await page.locator(".react-flow__pane").click({ position: { x: 8, y: 8 } });
+    await expect(page.locator(".react-flow__node.selected")).toHaveCount(0);
+    const drawing = await boxOf(page.locator(".react-flow"));
+    const [client, service] = [await placeOf(page, "Client"), await placeOf(page, "Service")];
+    const from = { x: service.x + 100, y: service.y + 60 };
+    const to = { x: Math.round(drawing.x + drawing.width) - 4, y: from.y + 80 };
+    await page.mouse.move(from.x, from.y);
+    await page.mouse.down();
+    await page.mouse.move(to.x, to.y, { steps: 6 });
+    await expect.poll(async () => (await placeOf(page, "Client")).x).toBeLessThan(client.x - 60);
+    const held = { x: service.x + to.x - from.x, y: service.y + to.y - from.y };
+    expect(await isNear(page, "Service", held)).toBe(true);
+    // Given up, nothing moves any more.
+    await page.keyboard.press("Escape");
+    await expect(async () => {
+      const { x } = await placeOf(page, "Client");
+      await page.waitForTimeout(200);
+      expect((await placeOf(page, "Client")).x).toBe(x);
+    }).toPass();
+    await page.mouse.up();
+    const [left, right] = [await placeOf(page, "Client"), await placeOf(page, "Service")];
+    expect(Math.abs(right.x - left.x - (service.x - client.x))).toBeLessThanOrEqual(1);
+    expect(right.y).toBe(left.y + service.y - client.y);
+  });
 });
 
-test("at the edge the view moves, and what is dragged stays below the pointer", async ({ page }) => {
+test("the view moves with the wheel, but not when a what-if starts", async ({ page }) => {
   await drawTwoParts(page);
-  await findOrDo(page, "snapping");
-  const drawing = await boxOf(page.locator(".react-flow"));
-  const [client, service] = [await placeOf(page, "Client"), await placeOf(page, "Service")];
-  const from = { x: service.x + 100, y: service.y + 60 };
-  const to = { x: Math.round(drawing.x + drawing.width) - 4, y: from.y + 80 };
-  await page.mouse.move(from.x, from.y);
-  await page.mouse.down();
-  await page.mouse.move(to.x, to.y, { steps: 6 });
-  await expect.poll(async () => (await placeOf(page, "Client")).x).toBeLessThan(client.x - 60);
-  const held = { x: service.x + to.x - from.x, y: service.y + to.y - from.y };
-  expect(await isNear(page, "Service", held)).toBe(true);
-  // Given up, nothing moves any more.
-  await page.keyboard.press("Escape");
-  await expect(async () => {
-    const { x } = await placeOf(page, "Client");
-    await page.waitForTimeout(200);
-    expect((await placeOf(page, "Client")).x).toBe(x);
-  }).toPass();
-  await page.mouse.up();
-  const [left, right] = [await placeOf(page, "Client"), await placeOf(page, "Service")];
-  expect(Math.abs(right.x - left.x - (service.x - client.x))).toBeLessThanOrEqual(1);
-  expect(right.y).toBe(left.y + service.y - client.y);
-});
 
-test("with Alt a copy is dragged: the original stays with its connections, and Enter names the copy", {
-  tag: "@long",
-}, async ({ page }) => {
-  await drawTwoParts(page);
-  const service = await placeOf(page, "Service");
-  await page.keyboard.down("Alt");
-  await drag(page, part(page, "Service"), { by: { x: -96, y: 128 } });
-  await page.keyboard.up("Alt");
-  await expect(cards(page)).toHaveCount(3);
-  await page.keyboard.press("Enter");
-  await page.keyboard.type("Copy");
-  await page.keyboard.press("Enter");
-  await expect(part(page, "Copy")).toBeFocused();
-  expect(await placeOf(page, "Service")).toEqual(service);
-  await expect(connections(page)).toHaveCount(1);
-  await expect(page.getByRole("group", { name: /^Client to Service/ })).toHaveCount(1);
-});
+  await test.step("the what-if banner does not shift the diagram", async () => {
+    const service = await placeOf(page, "Service");
+    await page.keyboard.press("x");
+    await expect(page.getByRole("button", { name: "Back to normal" })).toBeVisible();
+    expect(await placeOf(page, "Service")).toEqual(service);
+  });
 
-test("a supposed loss is said over the drawing, and moves nothing", async ({ page }) => {
-  await drawTwoParts(page);
-  const service = await placeOf(page, "Service");
-  await page.keyboard.press("x");
-  await expect(page.getByRole("button", { name: "Back to normal" })).toBeVisible();
-  expect(await placeOf(page, "Service")).toEqual(service);
-});
-
-test("the wheel moves the view, zooms with Ctrl, and zooms alone for who wants that", { tag: "@long" }, async ({
-  page,
-}) => {
-  await drawTwoParts(page);
-  const zoom = page.getByRole("button", { name: /^Zoom \d+ %/ });
-  const service = await placeOf(page, "Service");
-  await part(page, "Service").hover();
-  await page.mouse.wheel(0, 100);
-  await expect.poll(() => placeOf(page, "Service")).toEqual({ x: service.x, y: service.y - 100 });
-  await expect(zoom).toHaveText("100 %");
-  await page.keyboard.down("Control");
-  await page.mouse.wheel(0, 100);
-  await page.keyboard.up("Control");
-  await expect(zoom).not.toHaveText("100 %");
-  await page.keyboard.press("Control+0");
-  await expect(zoom).toHaveText("100 %");
-  await page.keyboard.press("Control+k");
-  await page.keyboard.type("wheel zooms");
-  await page.keyboard.press("Enter");
-  await page.mouse.wheel(0, -120);
-  await expect(zoom).toHaveText("115 %");
+  await test.step("the wheel pans, and zooms with Ctrl or by preference", async () => {
+    const zoom = page.getByRole("button", { name: /^Zoom \d+ %/ });
+    const service = await placeOf(page, "Service");
+    await part(page, "Service").hover();
+    await page.mouse.wheel(0, 100);
+    await expect.poll(() => placeOf(page, "Service")).toEqual({ x: service.x, y: service.y - 100 });
+    await expect(zoom).toHaveText("100 %");
+    await page.keyboard.down("Control");
+    await page.mouse.wheel(0, 100);
+    await page.keyboard.up("Control");
+    await expect(zoom).not.toHaveText("100 %");
+    await page.keyboard.press("Control+0");
+    await expect(zoom).toHaveText("100 %");
+    await page.keyboard.press("Control+k");
+    await page.keyboard.type("wheel zooms");
+    await page.keyboard.press("Enter");
+    await page.mouse.wheel(0, -120);
+    await expect(zoom).toHaveText("115 %");
+  });
 });

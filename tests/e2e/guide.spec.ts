@@ -15,7 +15,7 @@ test.beforeEach(async ({ page }) => {
   await expect(part(page, "Elasticsearch")).toContainText("%");
 });
 
-test("the guide tries a cache on the design, shows where, and places it", { tag: "@long" }, async ({ page }) => {
+test("the guide tries a cache on the design, shows where, and places it", async ({ page }) => {
   const guide = guideOf(page);
   await chooseInMenu(page, "Guide: when to use what");
   await expect(guide.getByRole("searchbox")).toBeFocused();
@@ -42,9 +42,7 @@ test("the guide tries a cache on the design, shows where, and places it", { tag:
   await expect(part(page, "Redirect API")).toBeVisible();
 });
 
-test("it opens from Ctrl+K and from the page of a kind, and gives the right side back", { tag: "@long" }, async ({
-  page,
-}) => {
+test("it opens from Ctrl+K and from the page of a kind, and gives the right side back", async ({ page }) => {
   const guide = guideOf(page);
   await page.keyboard.press("Control+k");
   await page.keyboard.type("celeb");
@@ -68,7 +66,7 @@ test("it opens from Ctrl+K and from the page of a kind, and gives the right side
   await expectNoBarriers(page, "the table of a choice", "dialog[open]");
 });
 
-test("every page fits on a screen", { tag: "@long" }, async ({ page }) => {
+test("every guide page fits without scrolling", { tag: "@prove" }, async ({ page }) => {
   test.slow();
   const guide = guideOf(page);
   await chooseInMenu(page, "Guide: when to use what");

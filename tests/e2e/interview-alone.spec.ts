@@ -13,9 +13,7 @@ import {
 } from "./support/interview.ts";
 import { expect, test } from "./support/test.ts";
 
-test("somebody asks, estimates and draws without figures, and is told what the board does", { tag: "@long" }, async ({
-  page,
-}) => {
+test("somebody asks, estimates and draws without figures, and is told what the board does", async ({ page }) => {
   const stored = async () => (await storedDesign(page, "Short links")).text;
   await chooseQuestion(page);
   await expectNoBarriers(page, "the choice of a question", "dialog");
@@ -53,9 +51,7 @@ test("somebody asks, estimates and draws without figures, and is told what the b
   await expect(button(page, /^Talking it through no proposal/)).toBeVisible();
 });
 
-test("the clock counts up, ends nothing, and goes on where a closed page left it", { tag: "@long" }, async ({
-  page,
-}) => {
+test("the clock counts up, ends nothing, and goes on where a closed page left it", async ({ page }) => {
   await page.clock.install();
   await beginInterview(page);
   await goToPhase(page, "Draw");

@@ -4,9 +4,7 @@ import { beginInterview, button, drawLine, finish, goToPhase, press, region } fr
 import { judged } from "./support/review.ts";
 import { expect, test } from "./support/test.ts";
 
-test("a still board is asked about, and the answer is shown only after one's own", { tag: "@long" }, async ({
-  page,
-}) => {
+test("a still board is asked about, and the answer is shown only after one's own", async ({ page }) => {
   await page.clock.install();
   await beginInterview(page);
   await goToPhase(page, "Draw");
@@ -39,7 +37,7 @@ test("a still board is asked about, and the answer is shown only after one's own
   await expect(page.locator(".react-flow__node:focus")).toBeVisible();
 });
 
-test("a curve ball stays until it is over, and what it demands stays for good", { tag: "@long" }, async ({ page }) => {
+test("a curveball applies until it ends, and its new requirements remain", { tag: "@prove" }, async ({ page }) => {
   await page.clock.install();
   await beginInterview(page);
   await goToPhase(page, "Draw");

@@ -6,11 +6,10 @@ import { beginInterview, button, clock, drawLine, finish, goToPhase, press, regi
 import { judged, openRecording, recordingText, timeline } from "./support/review.ts";
 import { expect, test } from "./support/test.ts";
 
-const long = { tag: "@long" };
 test.describe.configure({ timeout: 120_000 });
 const parts = (page: Page) => page.locator(".react-flow__node-component");
 
-test("an interview is played again by keys, with the figures that it had", long, async ({ page }) => {
+test("an interview is played again by keys, with the figures that it had", async ({ page }) => {
   await beginInterview(page);
   await goToPhase(page, "Numbers");
   await goToPhase(page, "Draw");
@@ -53,7 +52,9 @@ test("an interview is played again by keys, with the figures that it had", long,
   await expect(parts(page)).toHaveCount(3);
 });
 
-test("a good answer misses one condition, which holds once its shards are larger", long, async ({ page }) => {
+test("the reference answer meets its last condition after its shards are scaled up", { tag: "@prove" }, async ({
+  page,
+}) => {
   await openRecording(page, recordingText.replace('"level":"senior"', '"level":"staff"'));
   await press(page, "Menu");
   await page.getByRole("menuitem", { name: "Go on from a good answer" }).press("Enter");
@@ -66,26 +67,22 @@ test("a good answer misses one condition, which holds once its shards are larger
   await expect(button(page, /^Met: The whole cache is lost/)).toBeVisible();
 });
 
-test(
-  "the report has its pictures and no private note, and its first picture opens as a design",
-  long,
-  async ({ page }) => {
-    await openRecording(page);
-    await press(page, "Export");
-    await expectNoBarriers(page, "the export", "dialog");
-    const textOf = async (name: string) => (await downloaded(page, () => press(page, name))).bytes.toString();
-    const [html, markdown] = [await textOf("HTML"), await textOf("Markdown")];
-    expect([html.match(/<figure/g)?.length, markdown.match(/```mermaid/g)?.length]).toEqual([7, 7]);
-    for (const text of [html, markdown]) expect(text).toMatch(/Carries 1\.\d times the asked load/);
-    expect(html + markdown + (await textOf("Download the recording"))).not.toContain("Guessed at the cache");
-    await page.keyboard.press("Escape");
-    await dropFile(page, "Short links.html", html);
-    await expect(designName(page)).toHaveValue("Short links");
-    await expect(part(page, "Click counter")).toBeVisible();
-  },
-);
+test("the report has its pictures and no private note, and its first picture opens as a design", async ({ page }) => {
+  await openRecording(page);
+  await press(page, "Export");
+  await expectNoBarriers(page, "the export", "dialog");
+  const textOf = async (name: string) => (await downloaded(page, () => press(page, name))).bytes.toString();
+  const [html, markdown] = [await textOf("HTML"), await textOf("Markdown")];
+  expect([html.match(/<figure/g)?.length, markdown.match(/```mermaid/g)?.length]).toEqual([7, 7]);
+  for (const text of [html, markdown]) expect(text).toMatch(/Carries 1\.\d times the asked load/);
+  expect(html + markdown + (await textOf("Download the recording"))).not.toContain("Guessed at the cache");
+  await page.keyboard.press("Escape");
+  await dropFile(page, "Short links.html", html);
+  await expect(designName(page)).toHaveValue("Short links");
+  await expect(part(page, "Click counter")).toBeVisible();
+});
 
-test("a backup brings an interview into another browser, once", long, async ({ page, browser, baseURL }) => {
+test("a backup brings an interview into another browser, once", async ({ page, browser, baseURL }) => {
   await beginInterview(page);
   await drawLine(page, "Browsers -> api");
   await finish(page);
@@ -105,7 +102,7 @@ test("a backup brings an interview into another browser, once", long, async ({ p
   await other.close();
 });
 
-test("a question of one's own opens from a file, and a damaged recording names its fault", long, async ({ page }) => {
+test("a question of one's own opens from a file, and a damaged recording names its fault", async ({ page }) => {
   await page.goto("/");
   await expect(button(page, "New design")).toBeVisible();
   await dropFile(page, "broken.json", recordingText.replace('"topic":"load"', '"topic":"lode"'));
@@ -117,46 +114,42 @@ test("a question of one's own opens from a file, and a damaged recording names i
   await expect(designName(page)).toHaveValue("Our own chat");
 });
 
-test(
-  "a full disk keeps nobody from drawing, and the recording can be taken away",
-  long,
-  async ({ page, context, baseURL }) => {
-    await page.goto("/");
-    const session = await context.newCDPSession(page);
-    const origin = new URL("/", baseURL).href;
-    await session.send("Storage.overrideQuotaForOrigin", { origin, quotaSize: 1 });
-    await beginInterview(page);
-    await drawLine(page, "Browsers -> api");
-    const bar = region(page, "Interview");
-    await expect(bar).toContainText("The recording is not stored");
-    expect((await downloaded(page, () => press(bar, "Download it now"))).bytes.toString()).toContain("Added API");
-    await session.send("Storage.overrideQuotaForOrigin", { origin });
-    await expect(bar).not.toContainText("The recording is not stored");
-  },
-);
+test("a full disk keeps nobody from drawing, and the recording can be taken away", async ({
+  page,
+  context,
+  baseURL,
+}) => {
+  await page.goto("/");
+  const session = await context.newCDPSession(page);
+  const origin = new URL("/", baseURL).href;
+  await session.send("Storage.overrideQuotaForOrigin", { origin, quotaSize: 1 });
+  await beginInterview(page);
+  await drawLine(page, "Browsers -> api");
+  const bar = region(page, "Interview");
+  await expect(bar).toContainText("The recording is not stored");
+  expect((await downloaded(page, () => press(bar, "Download it now"))).bytes.toString()).toContain("Added API");
+  await session.send("Storage.overrideQuotaForOrigin", { origin });
+  await expect(bar).not.toContainText("The recording is not stored");
+});
 
 test.describe(() => {
   test.use({ expectedFaults: /crash/i });
-  test(
-    "after a crash the interview goes on in its minute, with all that was stored",
-    long,
-    async ({ page, context }) => {
-      await page.clock.install();
-      await beginInterview(page);
-      await goToPhase(page, "Draw");
-      await page.clock.fastForward("06:10");
-      await drawLine(page, "Browsers -> api -> postgres");
-      await expect.poll(async () => (await storedDesigns(page))[0]?.nodeCount).toBe(3);
-      const [address, crashed] = [page.url(), page.waitForEvent("crash")];
-      void (await context.newCDPSession(page)).send("Page.crash").catch(() => {});
-      await crashed;
-      const again = await context.newPage();
-      await again.goto(address);
-      await expect(clock(again)).toHaveText("Draw · 6 of 13 min");
-      await finish(again);
-      await timeline(again).press("ArrowLeft");
-      await expect(timeline(again)).toHaveAttribute("aria-valuetext", /^Draw, minute 6\./);
-      await expect(parts(again)).toHaveCount(3);
-    },
-  );
+  test("after a crash the interview goes on in its minute, with all that was stored", async ({ page, context }) => {
+    await page.clock.install();
+    await beginInterview(page);
+    await goToPhase(page, "Draw");
+    await page.clock.fastForward("06:10");
+    await drawLine(page, "Browsers -> api -> postgres");
+    await expect.poll(async () => (await storedDesigns(page))[0]?.nodeCount).toBe(3);
+    const [address, crashed] = [page.url(), page.waitForEvent("crash")];
+    void (await context.newCDPSession(page)).send("Page.crash").catch(() => {});
+    await crashed;
+    const again = await context.newPage();
+    await again.goto(address);
+    await expect(clock(again)).toHaveText("Draw · 6 of 13 min");
+    await finish(again);
+    await timeline(again).press("ArrowLeft");
+    await expect(timeline(again)).toHaveAttribute("aria-valuetext", /^Draw, minute 6\./);
+    await expect(parts(again)).toHaveCount(3);
+  });
 });

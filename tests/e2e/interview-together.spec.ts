@@ -68,7 +68,7 @@ async function writeNote(desk: Page, words: string): Promise<void> {
   await expect(region(desk, "Notes")).toContainText(words);
 }
 
-test("an interview between two machines keeps notes private and outlasts a lost line", { tag: "@long" }, async ({
+test("an interview between two machines keeps notes private and outlasts a lost line", async ({
   page: desk,
   browser,
   faults,
@@ -150,7 +150,7 @@ test("an interview between two machines keeps notes private and outlasts a lost 
   await Promise.all([noor.context().close(), late.context().close()]);
 });
 
-test("a room outlasts reloads, shares notes with a colleague, and has one candidate", { tag: "@long" }, async ({
+test("an interview room survives reloads, shares notes, and admits one candidate", async ({
   page: desk,
   browser,
   faults,

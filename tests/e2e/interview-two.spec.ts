@@ -16,7 +16,6 @@ import {
 import { judged, openRecording, recordingText } from "./support/review.ts";
 import { expect, test } from "./support/test.ts";
 
-const long = { tag: "@long" };
 test.describe.configure({ timeout: 120_000 });
 const builtFolder =
   process.env.PLIMSOLL_E2E_FOLDER ?? `node_modules/.cache/plimsoll/e2e-${process.env.PLIMSOLL_E2E_PORT}`;
@@ -40,7 +39,6 @@ const withoutRelay = test.extend({
 
 withoutRelay(
   "an interviewer leads from a second window, and nothing private reaches the candidate's",
-  long,
   async ({ page, context }) => {
     await page.addInitScript(() => {
       const heard: string[] = [];
@@ -107,59 +105,59 @@ withoutRelay(
   },
 );
 
-test(
-  "a link leads to a recording, which is marked and stands beside another",
-  long,
-  async ({ page, browser, baseURL }) => {
-    await chooseQuestion(page, "Short links", "Senior");
-    await press(page, "Interview somebody");
-    const link = await page.getByLabel("Link for the candidate").inputValue();
-    const noor = await browser.newPage({ baseURL: baseURL ?? "" });
-    await noor.goto(link);
-    await expect(noor.getByRole("radio", { name: "Senior" })).toBeChecked();
-    await press(noor.getByRole("dialog"), "Begin");
-    await goToPhase(noor, "Draw");
-    await drawLine(noor, "Browsers -> api -> postgres");
-    await finish(noor);
-    await press(noor, "Export");
-    await noor.getByLabel(/^The candidate's name/).fill("Noor");
-    const file = await exported(noor);
-    await noor.close();
+test("an interview started from a link is recorded, scored, and compared with another", { tag: "@prove" }, async ({
+  page,
+  browser,
+  baseURL,
+}) => {
+  await chooseQuestion(page, "Short links", "Senior");
+  await press(page, "Interview somebody");
+  const link = await page.getByLabel("Link for the candidate").inputValue();
+  const noor = await browser.newPage({ baseURL: baseURL ?? "" });
+  await noor.goto(link);
+  await expect(noor.getByRole("radio", { name: "Senior" })).toBeChecked();
+  await press(noor.getByRole("dialog"), "Begin");
+  await goToPhase(noor, "Draw");
+  await drawLine(noor, "Browsers -> api -> postgres");
+  await finish(noor);
+  await press(noor, "Export");
+  await noor.getByLabel(/^The candidate's name/).fill("Noor");
+  const file = await exported(noor);
+  await noor.close();
 
-    await openRecording(page, file);
-    for (const row of await region(page, "Marks").getByRole("button").all()) {
-      await row.press("Enter");
-      await page.getByRole("radio", { name: /^1\./ }).press("Space");
-      await page.locator("[aria-expanded=true]").press("Enter");
-    }
-    await page.getByLabel("Your name").fill("Kim");
-    await press(page, "Hand in");
-    const whole = JSON.parse(file);
-    const mark = {
-      type: "mark",
-      dimension: "data",
-      step: 3,
-      proposed: null,
-      words: "Knew its limits",
-      isPrivate: true,
-    };
-    const events = [...whole.events, { ...mark, atMs: 1e7, by: "sam", seq: 1 }];
-    await dropFile(page, "from Sam.json", JSON.stringify({ ...whole, events }));
-    await expect(region(page, "Marks")).toContainText("3 of 4. Knew its limits");
+  await openRecording(page, file);
+  for (const row of await region(page, "Marks").getByRole("button").all()) {
+    await row.press("Enter");
+    await page.getByRole("radio", { name: /^1\./ }).press("Space");
+    await page.locator("[aria-expanded=true]").press("Enter");
+  }
+  await page.getByLabel("Your name").fill("Kim");
+  await press(page, "Hand in");
+  const whole = JSON.parse(file);
+  const mark = {
+    type: "mark",
+    dimension: "data",
+    step: 3,
+    proposed: null,
+    words: "Knew its limits",
+    isPrivate: true,
+  };
+  const events = [...whole.events, { ...mark, atMs: 1e7, by: "sam", seq: 1 }];
+  await dropFile(page, "from Sam.json", JSON.stringify({ ...whole, events }));
+  await expect(region(page, "Marks")).toContainText("3 of 4. Knew its limits");
 
-    await openRecording(page, recordingText);
-    await press(page, "All designs");
-    const boxes = region(page, "Your interviews").getByRole("checkbox");
-    await expect(boxes).toHaveCount(2);
-    for (const box of await boxes.all()) await box.press("Space");
-    await press(page, "Compare");
-    const carries = page.getByRole("row", { name: /^It carries the peak/ });
-    await expect(carries.getByRole("cell", { name: /since minute 21/ })).toBeVisible({ timeout: 60_000 });
-    await expect(carries.getByRole("cell", { name: /^Not met/ })).toBeVisible();
-    await expect(region(page, "Marks")).toContainText("Kim: 1 of 4");
-    await expect(region(page, "The interviewers on Noor")).toContainText(
-      /Data: two steps or more apart.*Knew its limits/s,
-    );
-    await expectNoBarriers(page, "the comparison");
-  },
-);
+  await openRecording(page, recordingText);
+  await press(page, "All designs");
+  const boxes = region(page, "Your interviews").getByRole("checkbox");
+  await expect(boxes).toHaveCount(2);
+  for (const box of await boxes.all()) await box.press("Space");
+  await press(page, "Compare");
+  const carries = page.getByRole("row", { name: /^It carries the peak/ });
+  await expect(carries.getByRole("cell", { name: /since minute 21/ })).toBeVisible({ timeout: 60_000 });
+  await expect(carries.getByRole("cell", { name: /^Not met/ })).toBeVisible();
+  await expect(region(page, "Marks")).toContainText("Kim: 1 of 4");
+  await expect(region(page, "The interviewers on Noor")).toContainText(
+    /Data: two steps or more apart.*Knew its limits/s,
+  );
+  await expectNoBarriers(page, "the comparison");
+});

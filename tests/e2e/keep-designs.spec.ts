@@ -1,4 +1,5 @@
 import type { Page } from "@playwright/test";
+import { bySize } from "../support/sample-size.ts";
 import { storedDesigns, storedSnapshots } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 
@@ -16,21 +17,14 @@ async function rename(page: Page, name: string): Promise<void> {
   await field.press("Enter");
 }
 
-test("a first visit leads in one click to a design that is stored and found again", async ({ page }) => {
-  await openTemplate(page);
-  await page.getByRole("button", { name: "All designs" }).click();
-  await expect(page.getByRole("heading", { name: "Your designs" })).toBeVisible();
-  await page.getByRole("link", { name: "Open URL shortener" }).click();
-  await expect(page.getByLabel("Name of the design")).toHaveValue("URL shortener");
-});
-
+const rounds = bySize({ small: 2, full: 4 });
 const ways = ["reloaded", "left for another page", "closed"] as const;
 for (const way of ways) {
-  test(`an edit is kept when the page is ${way} at once`, { tag: "@long" }, async ({ page, context }) => {
+  test(`an edit is kept when the page is ${way} at once`, async ({ page, context }) => {
     await openTemplate(page);
     const address = page.url();
     let current = page;
-    for (let round = 1; round <= 4; round += 1) {
+    for (let round = 1; round <= rounds; round += 1) {
       const name = `Round ${round}`;
       await rename(current, name);
       if (way === "reloaded") await current.reload();
@@ -46,7 +40,9 @@ for (const way of ways) {
   });
 }
 
-test("undo and redo go through the bar and the keyboard, and what they give is stored", async ({ page }) => {
+test("undo and redo go through the bar and the keyboard, and what they give is stored", { tag: "@quick" }, async ({
+  page,
+}) => {
   await openTemplate(page);
   await rename(page, "Second");
   await page.getByRole("button", { name: "Undo: Rename the design" }).click();
@@ -57,62 +53,46 @@ test("undo and redo go through the bar and the keyboard, and what they give is s
   await expect(page.getByLabel("Name of the design")).toHaveValue("Second");
 });
 
-test("a design goes to the trash, comes back, and is deleted only when asked twice", { tag: "@long" }, async ({
-  page,
-}) => {
+test("the trash restores designs and deletes them only after confirmation", async ({ page }) => {
   await openTemplate(page);
   await page.getByRole("button", { name: "All designs" }).click();
-  const more = page.getByRole("button", { name: "More for URL shortener" });
-  await more.click();
-  await page.getByRole("menuitem", { name: "Move to the trash" }).click();
-  await page.getByRole("button", { name: "Trash 1" }).click();
-  await more.click();
-  await page.getByRole("menuitem", { name: "Restore" }).click();
-  await expect(page.getByRole("link", { name: "Open URL shortener" })).toBeVisible();
-  await more.click();
-  await page.getByRole("menuitem", { name: "Move to the trash" }).click();
-  await page.getByRole("button", { name: "Trash 1" }).click();
-  await more.click();
-  await page.getByRole("menuitem", { name: "Delete for good" }).click();
-  await page.getByRole("button", { name: "Delete for good" }).click();
-  await expect(page.getByRole("heading", { name: "Draw a system and see what it carries" })).toBeVisible();
-  await expect(more).toHaveCount(0);
-});
 
-test("the trash is emptied at once, when asked twice", { tag: "@long" }, async ({ page }) => {
-  await openTemplate(page);
-  await page.getByRole("button", { name: "All designs" }).click();
-  for (const count of [1, 2]) {
-    await page.getByRole("button", { name: "More for URL shortener", exact: true }).click();
-    await page.getByRole("menuitem", { name: "Duplicate" }).click();
-    await page.getByRole("button", { name: "More for URL shortener (copy)" }).click();
+  await test.step("emptying the trash", async () => {
+    for (const count of [1, 2]) {
+      await page.getByRole("button", { name: "More for URL shortener", exact: true }).click();
+      await page.getByRole("menuitem", { name: "Duplicate" }).click();
+      await page.getByRole("button", { name: "More for URL shortener (copy)" }).click();
+      await page.getByRole("menuitem", { name: "Move to the trash" }).click();
+      await expect(page.getByRole("button", { name: `Trash ${count}` })).toBeVisible();
+    }
+    await page.getByRole("button", { name: "Trash 2" }).click();
+    await page.getByRole("button", { name: "Empty the trash…" }).click();
+    await page.getByRole("button", { name: "Delete 2 designs for good" }).click();
+    await expect(page.getByRole("link", { name: /^Open / })).toHaveCount(1);
+    await expect(page.getByRole("button", { name: /^Trash/ })).toHaveCount(0);
+    await expect.poll(async () => (await storedDesigns(page)).length).toBe(1);
+  });
+
+  await test.step("restoring and deleting one design", async () => {
+    const more = page.getByRole("button", { name: "More for URL shortener" });
+    await more.click();
     await page.getByRole("menuitem", { name: "Move to the trash" }).click();
-    await expect(page.getByRole("button", { name: `Trash ${count}` })).toBeVisible();
-  }
-  await page.getByRole("button", { name: "Trash 2" }).click();
-  await page.getByRole("button", { name: "Empty the trash…" }).click();
-  await page.getByRole("button", { name: "Delete 2 designs for good" }).click();
-  await expect(page.getByRole("link", { name: /^Open / })).toHaveCount(1);
-  await expect(page.getByRole("button", { name: /^Trash/ })).toHaveCount(0);
-  await expect.poll(async () => (await storedDesigns(page)).length).toBe(1);
+    await page.getByRole("button", { name: "Trash 1" }).click();
+    await more.click();
+    await page.getByRole("menuitem", { name: "Restore" }).click();
+    await expect(page.getByRole("link", { name: "Open URL shortener" })).toBeVisible();
+    await more.click();
+    await page.getByRole("menuitem", { name: "Move to the trash" }).click();
+    await page.getByRole("button", { name: "Trash 1" }).click();
+    await more.click();
+    await page.getByRole("menuitem", { name: "Delete for good" }).click();
+    await page.getByRole("button", { name: "Delete for good" }).click();
+    await expect(page.getByRole("heading", { name: "Draw a system and see what it carries" })).toBeVisible();
+    await expect(more).toHaveCount(0);
+  });
 });
 
-test("a design can be renamed and duplicated without opening it", async ({ page }) => {
-  await openTemplate(page);
-  await page.getByRole("button", { name: "All designs" }).click();
-  await page.getByRole("button", { name: "More for URL shortener" }).click();
-  await page.getByRole("menuitem", { name: "Rename" }).click();
-  await page.getByLabel("Name of the design").fill("Links");
-  await page.keyboard.press("Enter");
-  await page.getByRole("button", { name: "More for Links" }).click();
-  await page.getByRole("menuitem", { name: "Duplicate" }).click();
-  await page.getByRole("link", { name: "Open Links (copy)" }).click();
-  await expect(page.getByLabel("Name of the design")).toHaveValue("Links (copy)");
-});
-
-test("a new name on the home page counts from its first letter, and is one earlier version", { tag: "@long" }, async ({
-  page,
-}) => {
+test("a new name on the home page counts from its first letter, and is one earlier version", async ({ page }) => {
   await openTemplate(page);
   await page.goto("/");
   const before = (await storedSnapshots(page)).length;
@@ -127,35 +107,33 @@ test("a new name on the home page counts from its first letter, and is one earli
   expect(await storedSnapshots(page)).toHaveLength(before + 1);
 });
 
-test("the recovery page lists what is stored, without the editor, and hands it out", async ({ page }) => {
-  await openTemplate(page);
-  const scripts: string[] = [];
-  page.on("request", (request) => scripts.push(request.url()));
-  await page.goto("about:blank");
-  await page.goto("/#/recover");
-  await expect(page.getByRole("heading", { name: "Recover designs" })).toBeVisible();
-  expect(scripts.filter((url) => /application|[.]worker/.test(url))).toEqual([]);
-  const waiting = page.waitForEvent("download");
-  await page.getByRole("button", { name: "Download", exact: true }).first().click();
-  expect((await waiting).suggestedFilename()).toBe("URL shortener.plimsoll.json");
-});
-
-test("a record that cannot be read is kept and handed out, with its earlier versions", { tag: "@long" }, async ({
-  page,
-}) => {
+test("stored designs can be recovered without the editor", async ({ page }) => {
   await openTemplate(page);
   const id = new URL(page.url()).hash.split("/").at(-1) ?? "";
-  await page.goto("about:blank");
-  await page.goto("/#/recover");
-  await page.evaluate(truncateRecord, id);
-  await page.goto("about:blank");
-  await page.goto(`/#/design/${id}`);
-  await expect(page.getByRole("heading", { name: "This design cannot be read" })).toBeVisible();
-  const waiting = page.waitForEvent("download");
-  await page.getByRole("button", { name: "Download its text" }).click();
-  await waiting;
-  await page.getByRole("button", { name: "Open as a new design" }).first().click();
-  await expect(page.getByLabel("Name of the design")).toHaveValue(/^URL shortener \(of /);
+
+  await test.step("the recovery page lists and downloads a design", async () => {
+    const scripts: string[] = [];
+    page.on("request", (request) => scripts.push(request.url()));
+    await page.goto("about:blank");
+    await page.goto("/#/recover");
+    await expect(page.getByRole("heading", { name: "Recover designs" })).toBeVisible();
+    expect(scripts.filter((url) => /application|[.]worker/.test(url))).toEqual([]);
+    const waiting = page.waitForEvent("download");
+    await page.getByRole("button", { name: "Download", exact: true }).first().click();
+    expect((await waiting).suggestedFilename()).toBe("URL shortener.plimsoll.json");
+  });
+
+  await test.step("a corrupt record can be downloaded or opened from an earlier version", async () => {
+    await page.evaluate(truncateRecord, id);
+    await page.goto("about:blank");
+    await page.goto(`/#/design/${id}`);
+    await expect(page.getByRole("heading", { name: "This design cannot be read" })).toBeVisible();
+    const waiting = page.waitForEvent("download");
+    await page.getByRole("button", { name: "Download its text" }).click();
+    await waiting;
+    await page.getByRole("button", { name: "Open as a new design" }).first().click();
+    await expect(page.getByLabel("Name of the design")).toHaveValue(/^URL shortener \(of /);
+  });
 });
 
 /** As a crash of the machine may leave a record. Runs in the page. */

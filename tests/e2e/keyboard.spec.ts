@@ -15,9 +15,7 @@ import { expect, test } from "./support/test.ts";
 /** More than all stops of the busiest screen. */
 const mostStops = 160;
 
-test("from the template to the doubled bottleneck and out through the export, without a pointer", {
-  tag: "@long",
-}, async ({ page }) => {
+test("from the template to the doubled bottleneck and out through the export, without a pointer", async ({ page }) => {
   await page.goto("/");
   await expect(page.getByRole("button", { name: /^URL shortener/ })).toBeVisible();
   await tabTo(page, page.getByRole("button", { name: /^URL shortener/ }));
@@ -106,35 +104,56 @@ test("parts are walked along their connections, and every stop of the screen sho
   await expect.poll(() => focusedId(page)).toBe(first);
 });
 
-test("F6 goes from the parts to the drawing, the dial and the analysis, and back, and the list of parts is one stop", async ({
-  page,
-}) => {
+test("regions and tooltips are reachable by keyboard", { tag: "@quick" }, async ({ page }) => {
   await openTemplate(page);
-  const search = page.getByRole("searchbox", { name: "Find a part" });
-  await expect.poll(() => utilisation(page, "Redirect API")).toBeGreaterThan(0);
-  await search.focus();
-  await page.keyboard.press("F6");
-  await expect(part(page, "Browsers")).toBeFocused();
-  await page.keyboard.press("F6");
-  await expect(loadDial(page)).toBeFocused();
-  await page.keyboard.press("?");
-  await expect(page.getByRole("dialog")).toContainText("Go to the next part of the screen");
-  await page.keyboard.press("Escape");
-  await loadDial(page).focus();
-  await page.keyboard.press("F6");
-  await expect(placeTab(page, "Summary")).toBeFocused();
-  await page.keyboard.press("F6");
-  await expect(search).toBeFocused();
-  await page.keyboard.press("Shift+F6");
-  await expect(placeTab(page, "Summary")).toBeFocused();
-  await search.focus();
-  await page.keyboard.press("Tab");
-  const parts = page.getByRole("complementary", { name: "Parts" });
-  await expect(parts.getByRole("button", { name: "Client", exact: true })).toBeFocused();
-  await page.keyboard.press("ArrowDown");
-  await expect(parts.getByRole("button", { name: "DNS", exact: true })).toBeFocused();
-  await page.keyboard.press("Shift+Tab");
-  await expect(search).toBeFocused();
+
+  await test.step("F6 cycles through the regions, and the palette is one tab stop", async () => {
+    const search = page.getByRole("searchbox", { name: "Find a part" });
+    await expect.poll(() => utilisation(page, "Redirect API")).toBeGreaterThan(0);
+    await search.focus();
+    await page.keyboard.press("F6");
+    await expect(part(page, "Browsers")).toBeFocused();
+    await page.keyboard.press("F6");
+    await expect(loadDial(page)).toBeFocused();
+    await page.keyboard.press("?");
+    await expect(page.getByRole("dialog")).toContainText("Go to the next part of the screen");
+    await page.keyboard.press("Escape");
+    await loadDial(page).focus();
+    await page.keyboard.press("F6");
+    await expect(placeTab(page, "Summary")).toBeFocused();
+    await page.keyboard.press("F6");
+    await expect(search).toBeFocused();
+    await page.keyboard.press("Shift+F6");
+    await expect(placeTab(page, "Summary")).toBeFocused();
+    await search.focus();
+    await page.keyboard.press("Tab");
+    const parts = page.getByRole("complementary", { name: "Parts" });
+    await expect(parts.getByRole("button", { name: "Client", exact: true })).toBeFocused();
+    await page.keyboard.press("ArrowDown");
+    await expect(parts.getByRole("button", { name: "DNS", exact: true })).toBeFocused();
+    await page.keyboard.press("Shift+Tab");
+    await expect(search).toBeFocused();
+  });
+
+  await test.step("an icon shows its tooltip on hover and focus, until Escape", async () => {
+    const tools = page.getByRole("toolbar", { name: "Tools" }).getByRole("button");
+    const tip = page.getByRole("tooltip");
+    await page.getByRole("button", { name: "Menu", exact: true }).hover();
+    await expect(tip).toHaveText("Menu");
+    await page.getByRole("button", { name: "All designs" }).hover();
+    await expect(tip).toHaveCount(0);
+
+    await tools.first().focus();
+    await page.keyboard.press("ArrowDown");
+    await expect(tools.nth(1)).toBeFocused();
+    await expect(tools.nth(1)).toHaveAccessibleDescription(
+      new RegExp(`^${await tools.nth(1).getAttribute("aria-label")}`),
+    );
+    await expect(tip).toHaveCount(1);
+    await page.keyboard.press("Escape");
+    await expect(tip).toHaveCount(0);
+    await expect(tools.nth(1)).toBeFocused();
+  });
 });
 
 /** Presses Tab until the element has the focus; fails when it never gets there. */
@@ -168,24 +187,3 @@ async function expectVisibleFocus(page: Page): Promise<void> {
   expect(looks).toHaveLength(2);
   expect(looks[0]).not.toBe(looks[1]);
 }
-
-test("a sign tells its name to the pointer and to the keyboard, until Escape", { tag: "@long" }, async ({ page }) => {
-  await openTemplate(page);
-  const tools = page.getByRole("toolbar", { name: "Tools" }).getByRole("button");
-  const tip = page.getByRole("tooltip");
-  await page.getByRole("button", { name: "Menu", exact: true }).hover();
-  await expect(tip).toHaveText("Menu");
-  await page.getByRole("button", { name: "All designs" }).hover();
-  await expect(tip).toHaveCount(0);
-
-  await tools.first().focus();
-  await page.keyboard.press("ArrowDown");
-  await expect(tools.nth(1)).toBeFocused();
-  await expect(tools.nth(1)).toHaveAccessibleDescription(
-    new RegExp(`^${await tools.nth(1).getAttribute("aria-label")}`),
-  );
-  await expect(tip).toHaveCount(1);
-  await page.keyboard.press("Escape");
-  await expect(tip).toHaveCount(0);
-  await expect(tools.nth(1)).toBeFocused();
-});

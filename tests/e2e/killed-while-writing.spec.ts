@@ -2,12 +2,13 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Page } from "@playwright/test";
+import { bySize } from "../support/sample-size.ts";
 import { openTemplate, savedSign, storedDesign } from "./support/editor.ts";
 import { type Life, pause, randomNumbers, startLife } from "./support/killed-browser.ts";
 import { expect, test } from "./support/test.ts";
 
 // `npm run prove` kills the browser ten times.
-const kills = process.env.PLIMSOLL_PROVE === "full" ? 10 : 1;
+const kills = bySize({ small: 1, full: 10 });
 const seed = 20_261_222;
 /** Letters of the last half second may be missing: the longest pause before a save, and a save of a tenth of a second. */
 const longestPauseMs = 400;
@@ -15,9 +16,11 @@ const usualSaveMs = 100;
 
 test.describe.configure({ retries: 0 });
 
-test("a browser that is killed while a note is written loses the last half second of letters at most", {
-  tag: "@long",
-}, async ({ launchOptions, baseURL, faults }) => {
+test("a browser that is killed while a note is written loses the last half second of letters at most", async ({
+  launchOptions,
+  baseURL,
+  faults,
+}) => {
   test.setTimeout(60_000 + kills * 30_000);
   const profile = mkdtempSync(join(tmpdir(), "plimsoll-profile-"));
   const random = randomNumbers(seed);

@@ -2,9 +2,9 @@ import { neighbours } from "../bench/support/neighbours.ts";
 import { dropFile } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 
-test("a thousand parts show how full they are, say that the rest is on its way, and get their curve when it is looked at", {
-  tag: "@long",
-}, async ({ page }) => {
+test("a thousand parts show how full they are, say that the rest is on its way, and get their curve when it is looked at", async ({
+  page,
+}) => {
   test.slow();
   // The page gets the worker's own answers, those after the loads when the test says so: on a fast machine the moment is short.
   await page.addInitScript(() => {

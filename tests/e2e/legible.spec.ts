@@ -1,7 +1,5 @@
-import { spawnSync } from "node:child_process";
-import { join } from "node:path";
 import type { Page } from "@playwright/test";
-import { root } from "../../scripts/lib/processes.mjs";
+import { runCli } from "../support/run-cli.ts";
 import { cards, restingBoxOf } from "./support/canvas.ts";
 import { dropFile, findOrDo, part } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
@@ -52,8 +50,7 @@ interface Kind {
 }
 
 function kindsOfParts(): readonly Kind[] {
-  const cli = join(root, "tests", "tools", "cli.mjs");
-  const { stdout } = spawnSync(process.execPath, [cli, "catalog", "--json"], { encoding: "utf8", maxBuffer: 2 ** 26 });
+  const { stdout } = runCli(["catalog", "--json"]);
   const { kinds }: { readonly kinds: readonly Kind[] } = JSON.parse(stdout);
   return kinds.filter(({ container }) => !container);
 }
@@ -94,9 +91,7 @@ async function zoomBy(page: Page, key: string, before: number): Promise<number> 
   return zoomOf(page);
 }
 
-test("no name and no figure is too small or cut, at any zoom, with figures and without", { tag: "@long" }, async ({
-  page,
-}) => {
+test("no name and no figure is too small or cut, at any zoom, with figures and without", async ({ page }) => {
   test.slow();
   await page.emulateMedia({ reducedMotion: "reduce" });
   const kinds = kindsOfParts();
@@ -139,8 +134,8 @@ async function sizeOfNames(page: Page): Promise<number> {
   return Math.min(...names.map(({ size }) => size));
 }
 
-test("a board of eleven parts is large enough to talk over, on a laptop, a tablet and a wall", {
-  tag: "@long",
+test("an 11-component diagram is legible on a laptop, a tablet, and a projector", {
+  tag: "@prove",
 }, async ({ page }) => {
   await page.emulateMedia({ reducedMotion: "reduce" });
   await page.setViewportSize({ width: 1440, height: 900 });

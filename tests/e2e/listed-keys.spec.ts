@@ -2,7 +2,7 @@ import { keepPage, tableOf } from "../handover/pages.ts";
 import { openTemplate, part } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 
-test("the page of keys lists those that the editor lists", { tag: "@long" }, async ({ page }) => {
+test("the page of keys lists those that the editor lists", async ({ page }) => {
   await openTemplate(page, "Primary with read replicas");
   await expect(part(page, "Read balancer")).toHaveAccessibleName(/p99/);
   await page.keyboard.press("?");

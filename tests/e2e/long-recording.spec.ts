@@ -18,7 +18,7 @@ function recordings(): string {
   });
 }
 
-test("a file with long recordings is stored, and opens again", { tag: "@long" }, async ({ page }) => {
+test("a file with long recordings is stored, and opens again", async ({ page }) => {
   await page.goto("/");
   await expect(page.getByRole("heading", { name: "Draw a system and see what it carries" })).toBeVisible();
   await dropFile(page, "replay.plimsoll.json", recordings());

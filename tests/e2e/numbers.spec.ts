@@ -24,7 +24,7 @@ test("a requirement that is stated gives its rows at once, each says why, and un
   await expect(writes).toHaveCount(0);
 });
 
-test("answers rank the stores, with reasons and their sources", { tag: "@long" }, async ({ page }) => {
+test("answers rank the stores, with reasons and their sources", async ({ page }) => {
   await openTemplate(page);
   await openPage(page, "Numbers");
   await page.getByRole("button", { name: "Which store?" }).click();
@@ -39,9 +39,7 @@ test("answers rank the stores, with reasons and their sources", { tag: "@long" }
   await expect(ranked.first()).toContainText("Message queue");
 });
 
-test("what a choice found is drawn behind the selected part, and one undo takes it away", { tag: "@long" }, async ({
-  page,
-}) => {
+test("what a choice found is drawn behind the selected part, and one undo takes it away", async ({ page }) => {
   await openTemplate(page);
   await part(page, "Redirect API").click();
   await openPage(page, "Numbers");
@@ -63,9 +61,9 @@ test("what a choice found is drawn behind the selected part, and one undo takes 
   await expect(page.getByLabel("Strategy", { exact: true })).toHaveValue("write-around");
 });
 
-test("numbers come first: what is typed reaches the parts that are drawn, and follows until a rate is typed", {
-  tag: "@long",
-}, async ({ page }) => {
+test("numbers come first: what is typed reaches the parts that are drawn, and follows until a rate is typed", async ({
+  page,
+}) => {
   await page.goto("/");
   await page.getByRole("button", { name: "New design" }).click();
   await openPage(page, "Numbers");

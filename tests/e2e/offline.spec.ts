@@ -3,9 +3,10 @@ import { findFreePort } from "../support/free-port.mjs";
 import { part } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 
-test("served below a path elsewhere, the editor offers a new version and opens without its server", {
-  tag: "@long",
-}, async ({ page, baseURL }) => {
+test("served below a path elsewhere, the editor offers a new version and opens without its server", async ({
+  page,
+  baseURL,
+}) => {
   // The whole editor is fetched twice.
   test.slow();
   let version = "first";

@@ -6,7 +6,7 @@ import { expect, test } from "./support/test.ts";
 
 const lesson = new URL("../../src/exchange/templates/failover-lost-writes.plimsoll.json", import.meta.url);
 
-test("on call, a slow database is found with three looks and repaired", { tag: "@long" }, async ({ page }) => {
+test("on-call mode finds a slow database in three checks and repairs it", { tag: "@prove" }, async ({ page }) => {
   await page.goto("/");
   await expect(button(page, /^New design/)).toBeVisible();
   await dropFile(page, "lesson.plimsoll.json", readFileSync(lesson));
@@ -40,9 +40,7 @@ test("on call, a slow database is found with three looks and repaired", { tag: "
   await expect.poll(() => utilisation(page, "Primary A")).toBeLessThan(10);
 });
 
-test("a goal is met while instances are typed, is kept, and leaves as a question", { tag: "@long" }, async ({
-  page,
-}) => {
+test("a goal is met while instances are typed, is kept, and leaves as a question", async ({ page }) => {
   await page.goto("/");
   await press(page, /^New design/);
   await designName(page).waitFor();

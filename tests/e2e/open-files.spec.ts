@@ -23,7 +23,7 @@ function drop([name, content]: readonly [string, string]): void {
   document.body.dispatchEvent(event("drop"));
 }
 
-test("a file dropped anywhere opens as a new design, beside what was open", { tag: "@long" }, async ({ page }) => {
+test("a file dropped anywhere opens as a new design, beside what was open", async ({ page }) => {
   await page.goto("/");
   await page.getByRole("button", { name: /Primary with read replicas/ }).click();
   await expect(page.getByText(/^Saved \d/)).toBeVisible();
@@ -33,32 +33,34 @@ test("a file dropped anywhere opens as a new design, beside what was open", { ta
   await expect(page.getByRole("link", { name: /^Open / })).toHaveCount(2);
 });
 
-test("a file with faults names each of them and its place, and changes nothing", async ({ page }) => {
+test("a dropped file reports its errors or how it was read", { tag: "@quick" }, async ({ page }) => {
   await page.goto("/");
-  await expect(page.getByRole("heading", { name: "Draw a system and see what it carries" })).toBeVisible();
-  await page.evaluate(drop, ["b.json", file.replace('"target":"api"', '"target":"nowhere"')] as const);
-  const dialog = page.getByRole("dialog", { name: '"b.json" cannot be opened' });
-  await expect(dialog).toContainText("nowhere");
-  await expect(dialog).toContainText("$.edges[0].target");
-  await dialog.getByRole("button", { name: "Close" }).first().click();
-  await expect(page.getByRole("link", { name: /^Open / })).toHaveCount(0);
+
+  await test.step("an invalid file shows the error location and stores nothing", async () => {
+    await expect(page.getByRole("heading", { name: "Draw a system and see what it carries" })).toBeVisible();
+    await page.evaluate(drop, ["b.json", file.replace('"target":"api"', '"target":"nowhere"')] as const);
+    const dialog = page.getByRole("dialog", { name: '"b.json" cannot be opened' });
+    await expect(dialog).toContainText("nowhere");
+    await expect(dialog).toContainText("$.edges[0].target");
+    await dialog.getByRole("button", { name: "Close" }).first().click();
+    await expect(page.getByRole("link", { name: /^Open / })).toHaveCount(0);
+  });
+
+  await test.step("a design in Markdown opens with notes on what was corrected", async () => {
+    await expect(page.getByRole("button", { name: "Open file…" })).toBeVisible();
+    const answer = `Here is your design:\n\`\`\`json\n${file.replace('"kind":"service"', '"kind":"API", // ours\n"name":"Menu"')}\n\`\`\``;
+    await page.evaluate(drop, ["chat.md", answer] as const);
+    await expect(page.getByLabel("Name of the design")).toHaveValue("From a file");
+    await expect(part(page, "Menu")).toBeVisible();
+    await page.getByRole("button", { name: "Show how it was read" }).click();
+    const dialog = page.getByRole("dialog", { name: 'How "chat.md" was read' });
+    await expect(dialog).toContainText("Read in spite of a code fence and comments, which JSON does not have.");
+    await expect(dialog).toContainText('The kind "API" is read as "service".');
+    await expect(dialog).toContainText("Line 3");
+  });
 });
 
-test("a design from a chat opens, and says how it was read", async ({ page }) => {
-  await page.goto("/");
-  await expect(page.getByRole("button", { name: "Open file…" })).toBeVisible();
-  const answer = `Here is your design:\n\`\`\`json\n${file.replace('"kind":"service"', '"kind":"API", // ours\n"name":"Menu"')}\n\`\`\``;
-  await page.evaluate(drop, ["chat.md", answer] as const);
-  await expect(page.getByLabel("Name of the design")).toHaveValue("From a file");
-  await expect(part(page, "Menu")).toBeVisible();
-  await page.getByRole("button", { name: "Show how it was read" }).click();
-  const dialog = page.getByRole("dialog", { name: 'How "chat.md" was read' });
-  await expect(dialog).toContainText("Read in spite of a code fence and comments, which JSON does not have.");
-  await expect(dialog).toContainText('The kind "API" is read as "service".');
-  await expect(dialog).toContainText("Line 3");
-});
-
-test("a picture that was exported opens again as the same design", { tag: "@long" }, async ({ page }) => {
+test("a picture that was exported opens again as the same design", async ({ page }) => {
   await page.goto("/");
   await expect(page.getByRole("button", { name: "Open file…" })).toBeVisible();
   await page.evaluate(drop, ["a.plimsoll.json", file] as const);
@@ -76,9 +78,7 @@ test("a picture that was exported opens again as the same design", { tag: "@long
   await expect(page.getByRole("link", { name: "Open From a file" })).toHaveCount(2);
 });
 
-test("a file without places shows all of its drawing, and says so as long as it is being opened", {
-  tag: "@long",
-}, async ({ page }) => {
+test("a file without places shows all of its drawing, and says so as long as it is being opened", async ({ page }) => {
   const wide = JSON.stringify({
     ...JSON.parse(file),
     nodes: ["client", "api", ...Array.from({ length: 12 }, (_, place) => `part-${place}`)].map((id) => ({

@@ -25,9 +25,7 @@ test("Ctrl+G and Enter repeat the container that was chosen last, and its name i
   }
 });
 
-test("three parts go into a region by Ctrl+G, R, and out of it again; nothing moves", { tag: "@long" }, async ({
-  page,
-}) => {
+test("three parts go into a region by Ctrl+G, R, and out of it again; nothing moves", async ({ page }) => {
   await openEmptyDesign(page);
   await page.keyboard.press("/");
   await page.keyboard.type("web->api->pg");

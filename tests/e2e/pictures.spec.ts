@@ -52,9 +52,7 @@ async function expectMiddle(thing: Locator, x: number, y: number): Promise<void>
   expect(Math.abs(box.y + box.height / 2 - y)).toBeLessThan(10);
 }
 
-test("a picture is pasted, another dropped; resized and reloaded, they are there", { tag: "@long" }, async ({
-  page,
-}) => {
+test("a picture is pasted, another dropped; resized and reloaded, they are there", async ({ page }) => {
   const asked: string[] = [];
   page.on("request", (request) => asked.push(new URL(request.url()).pathname));
   await openEmptyDesign(page);
@@ -106,9 +104,7 @@ test("a picture is pasted, another dropped; resized and reloaded, they are there
   expect(kept).not.toMatch(/Taken at|Exif/);
 });
 
-test("a picture with its words is one step, which is exported, undone and done again", { tag: "@long" }, async ({
-  page,
-}) => {
+test("a picture with its words is one step, which is exported, undone and done again", async ({ page }) => {
   await openEmptyDesign(page);
   await give(page, screenshot());
   await page.getByRole("button", { name: "What does it show?" }).click();
@@ -132,9 +128,7 @@ test("a picture with its words is one step, which is exported, undone and done a
   await expect.poll(() => pixelsOf(pictures(page))).toEqual([800, 500]);
 });
 
-test("a copy in another design, and a design of a lost database, have their pictures", { tag: "@long" }, async ({
-  page,
-}) => {
+test("a copy in another design, and a design of a lost database, have their pictures", async ({ page }) => {
   await openEmptyDesign(page);
   await give(page, screenshot());
   await expect(pictures(page)).toHaveCount(1);
@@ -159,9 +153,7 @@ test("a copy in another design, and a design of a lost database, have their pict
   await expect(page.getByText(/lost designs? (?:was|were) restored/)).toBeVisible();
 });
 
-test("key 9 takes a file; what is too large is offered smaller, and what cannot be shown is said", {
-  tag: "@long",
-}, async ({ page }) => {
+test("key 9 takes a file; what is too large is offered smaller, and what cannot be shown is said", async ({ page }) => {
   await openEmptyDesign(page);
   // Noise is what no format makes small.
   const noise = await page.evaluate(async () => {

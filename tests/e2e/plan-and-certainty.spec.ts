@@ -2,7 +2,7 @@ import { loadDial, numberIn, openTemplate, part } from "./support/editor.ts";
 import { openPage, openPlace, pane, sheet } from "./support/pages.ts";
 import { expect, test } from "./support/test.ts";
 
-test("a plan says why each part needs what it needs, and is one undo step", { tag: "@long" }, async ({ page }) => {
+test("a plan says why each part needs what it needs, and is one undo step", async ({ page }) => {
   await openTemplate(page);
   // Three times the declared load is more than the design carries.
   await loadDial(page).press("PageUp");
@@ -37,28 +37,8 @@ test("a plan says why each part needs what it needs, and is one undo step", { ta
   await expect(part(page, "Create API")).toHaveAccessibleName(/service, 2 ×/);
 });
 
-test("a target that nobody could meet is told with the parts to blame", { tag: "@long" }, async ({ page }) => {
-  await openTemplate(page);
-  const panel = await openPage(page, "Journeys");
-  await panel.getByRole("button", { name: /^Follow a link/ }).click();
-  const limit = panel.getByRole("article", { name: "Follow a link" }).getByRole("textbox", { name: "At most" });
-  await limit.fill("25");
-  await limit.press("Enter");
-  await openPage(page, "Capacity");
-  await page.getByRole("button", { name: "Plan capacity" }).click();
-  const dialog = page.getByRole("dialog", { name: "Plan capacity" });
-  await expect(dialog).toContainText(/even when nobody waits, and the target is 25\sms/u, { timeout: 30_000 });
-  const blamed = dialog.getByRole("list", { name: "Where the time goes" }).getByRole("listitem");
-  await expect(blamed.first()).toContainText("Edge gateway");
-  await dialog
-    .getByRole("button", { name: /^(Cancel|Close)$/ })
-    .last()
-    .click();
-  await expect(dialog).toHaveCount(0);
-});
-
-test("a range gives figures an interval, and the assumption that matters most leads back to its field", {
-  tag: "@long",
+test("a range gives metrics an interval, and the top assumption links to its field", {
+  tag: "@prove",
 }, async ({ page }) => {
   await openTemplate(page);
   await part(page, "Redirect API").click();
@@ -99,11 +79,34 @@ test("a range gives figures an interval, and the assumption that matters most le
   await expect(page.getByText(/nine in ten designs carry/)).toBeVisible({ timeout: 30_000 });
 });
 
-test("a figure says what moves it most", { tag: "@long" }, async ({ page }) => {
+test("latency is traced to the components and settings that cause it", async ({ page }) => {
   await openTemplate(page);
-  const p99 = page.getByRole("button", { name: /explain 99th percentile of latency of Follow a link/i });
-  await p99.click();
-  const explanation = page.getByRole("region", { name: /^Explanation: Follow a link/ });
-  await explanation.getByRole("button", { name: "Find out" }).click();
-  await expect(explanation).toContainText(/1\s% more means [\d.]+\s% (more|less)/u, { timeout: 60_000 });
+
+  await test.step("a metric names the setting that affects it most", async () => {
+    const p99 = page.getByRole("button", { name: /explain 99th percentile of latency of Follow a link/i });
+    await p99.click();
+    const explanation = page.getByRole("region", { name: /^Explanation: Follow a link/ });
+    await explanation.getByRole("button", { name: "Find out" }).click();
+    await expect(explanation).toContainText(/1\s% more means [\d.]+\s% (more|less)/u, { timeout: 60_000 });
+  });
+
+  await test.step("an unreachable SLO names the components responsible", async () => {
+    await page.keyboard.press("Escape");
+    const panel = await openPage(page, "Journeys");
+    await panel.getByRole("button", { name: /^Follow a link/ }).click();
+    const limit = panel.getByRole("article", { name: "Follow a link" }).getByRole("textbox", { name: "At most" });
+    await limit.fill("25");
+    await limit.press("Enter");
+    await openPage(page, "Capacity");
+    await page.getByRole("button", { name: "Plan capacity" }).click();
+    const dialog = page.getByRole("dialog", { name: "Plan capacity" });
+    await expect(dialog).toContainText(/even when nobody waits, and the target is 25\sms/u, { timeout: 30_000 });
+    const blamed = dialog.getByRole("list", { name: "Where the time goes" }).getByRole("listitem");
+    await expect(blamed.first()).toContainText("Edge gateway");
+    await dialog
+      .getByRole("button", { name: /^(Cancel|Close)$/ })
+      .last()
+      .click();
+    await expect(dialog).toHaveCount(0);
+  });
 });

@@ -13,7 +13,7 @@ async function chosenOnce(name: string, choose: () => Promise<string>): Promise<
   return chosen;
 }
 
-// `npm test` names the folder that it has just built; a run by hand builds its own, so that two runs do not meet.
+// `npm test` and CI pass the build that they just made. Any other run builds into its own folder, so that runs can overlap.
 const builtFolder = process.env.PLIMSOLL_E2E_FOLDER;
 const source = builtFolder
   ? `--skip-build --folder ${builtFolder}`
@@ -26,14 +26,14 @@ export default defineConfig({
   outputDir: "../../test-results",
   fullyParallel: true,
   forbidOnly: true,
-  // On a machine that is shared, a step of the page may come seconds late. What passes only then is named at the end.
+  // On a shared machine, a page can stall for seconds. The summary names every test that needed its retry.
   retries: 1,
   workers: 2,
   timeout: 60_000,
   expect: { timeout: 10_000 },
   use: {
     baseURL: address,
-    // Most stories read the analysis: somebody has opened it beside the drawing before. Where that matters a journey starts without.
+    // Most tests read the analysis pane, so it starts open. Tests of the first visit override this.
     storageState: {
       cookies: [],
       origins: [
@@ -44,7 +44,7 @@ export default defineConfig({
       ],
     },
     launchOptions: { executablePath: process.env.PLIMSOLL_CHROMIUM },
-    // A trace costs every journey up to half of its time. To look into one that fails: `--trace on`.
+    // Tracing takes up to half of a test's time. To debug a failure, pass `--trace on`.
     trace: "off",
     video: "off",
     screenshot: "only-on-failure",

@@ -7,11 +7,7 @@ import { expect, test } from "./support/test.ts";
  * Every way through the application once, under the served content policy: what the policy refuses, and whatever else the
  * page reports, fails the test by itself.
  */
-test("no way through the application asks for what the content policy refuses", { tag: "@long" }, async ({
-  page,
-  context,
-  baseURL,
-}) => {
+test("no way through the application asks for what the content policy refuses", async ({ page, context, baseURL }) => {
   const foreign = new Set<string>();
   context.on("request", (request) => {
     const { origin, protocol } = new URL(request.url());
@@ -53,9 +49,7 @@ test("no way through the application asks for what the content policy refuses", 
   expect([...foreign]).toEqual([]);
 });
 
-test("a hostile file is shown as text: nothing in it becomes markup, style or code", { tag: "@long" }, async ({
-  page,
-}) => {
+test("a hostile file is shown as text: nothing in it becomes markup, style or code", async ({ page }) => {
   await page.goto("/");
   await expect(page.getByRole("button", { name: "New design" })).toBeVisible();
   const hostile = `"><img src=x onerror="document.title='breached'"><script>document.title='breached'</script>`;

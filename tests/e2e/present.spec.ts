@@ -20,7 +20,7 @@ test("a design is shown slide by slide, and the board stays one", async ({ page 
   await expect(title).toHaveCount(0);
 });
 
-test("frames are slides, and are put in order by mouse and by keyboard", { tag: "@long" }, async ({ page }) => {
+test("frames are slides, and are put in order by mouse and by keyboard", async ({ page }) => {
   await openEmptyDesign(page);
   await page.keyboard.press("/");
   await page.keyboard.type("web -> api");

@@ -31,9 +31,7 @@ async function write(page: Page, name: string, text: string): Promise<void> {
 
 const connection = (page: Page, id: string) => page.locator(`.react-flow__edge[data-id="${id}"]`);
 
-test("work by journey, a call that may fail and shared cores are set in the sheet", { tag: "@long" }, async ({
-  page,
-}) => {
+test("work by journey, a call that may fail and shared cores are set in the sheet", async ({ page }) => {
   await openTemplate(page);
   await dropFile(page, "shop.plimsoll.json", JSON.stringify(shop));
   await expect.poll(() => utilisation(page, "Shop")).toBe(10);

@@ -22,9 +22,7 @@ const shop = JSON.stringify({
   ],
 });
 
-test("a value that nobody stated is set beside the verdict, and Failures tells what came of it", {
-  tag: "@long",
-}, async ({ page }) => {
+test("a value that nobody stated is set beside the verdict, and Failures tells what came of it", async ({ page }) => {
   await page.goto("/");
   await expect(page.getByRole("button", { name: /^URL shortener/ })).toBeVisible();
   await dropFile(page, "shop.plimsoll.json", shop);
@@ -51,9 +49,9 @@ test("a value that nobody stated is set beside the verdict, and Failures tells w
   await expect(story.getByRole("listitem").filter({ hasText: "Orders gets 80/s" }).first()).toBeVisible();
 });
 
-test("of a large design the values stay while the dial turns, say their load, and are tried again on request", {
-  tag: "@long",
-}, async ({ page }) => {
+test("of a large design the values stay while the dial turns, say their load, and are tried again on request", async ({
+  page,
+}) => {
   await page.goto("/");
   await expect(page.getByRole("button", { name: /^URL shortener/ })).toBeVisible();
   await dropFile(page, "large.plimsoll.json", neighbours(60));

@@ -4,9 +4,9 @@ import { press, region } from "./support/interview.ts";
 import { openRecording } from "./support/review.ts";
 import { expect, test } from "./support/test.ts";
 
-test("designs of a lost database come back as last saved, once told; one that was deleted for good does not", {
-  tag: "@long",
-}, async ({ page }) => {
+test("designs of a lost database come back as last saved, once told; one that was deleted for good does not", async ({
+  page,
+}) => {
   await openTemplate(page, "Primary with read replicas");
   await deleteForGood(page, "Primary with read replicas");
   await openTemplate(page, "Chat application");
@@ -35,7 +35,7 @@ test("designs of a lost database come back as last saved, once told; one that wa
   await expect(notice).toHaveCount(0);
 });
 
-test("a finished interview comes back as well, until it is deleted", { tag: "@long" }, async ({ page }) => {
+test("a finished interview comes back as well, until it is deleted", async ({ page }) => {
   await openRecording(page);
   await loseDatabase(page);
   await page.goto("/");
@@ -47,9 +47,7 @@ test("a finished interview comes back as well, until it is deleted", { tag: "@lo
   await expect(page.getByText("This interview is not in this browser.")).toBeVisible();
 });
 
-test("the address of a design finds it after the database was lost, and editing and undo go on", {
-  tag: "@long",
-}, async ({ page }) => {
+test("the address of a design finds it after the database was lost, and editing and undo go on", async ({ page }) => {
   await openTemplate(page);
   await renameDesign(page, "Links");
   await expect(savedSign(page)).toBeVisible();

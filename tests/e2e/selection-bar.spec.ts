@@ -5,7 +5,7 @@ import { expect, test } from "./support/test.ts";
 // Nothing stands beside the drawing: what is selected has its own bar then.
 test.use({ storageState: { cookies: [], origins: [] } });
 
-test("what is done most with a part stands beside it and covers no other", { tag: "@long" }, async ({ page }) => {
+test("what is done most with a part stands beside it and covers no other", async ({ page }) => {
   await openTemplate(page);
   const api = part(page, "Redirect API");
   await expect(api).toHaveAccessibleName(/p99/);
@@ -32,7 +32,7 @@ test("what is done most with a part stands beside it and covers no other", { tag
   await expect(bar).toHaveCount(0);
 });
 
-test("several parts are lined up and put into a region by the bar beside them", { tag: "@long" }, async ({ page }) => {
+test("several parts are lined up and put into a region by the bar beside them", async ({ page }) => {
   await openEmptyDesign(page);
   await pasteText(page, "api -> redis, pg");
   await page.keyboard.press("Escape");
@@ -53,7 +53,7 @@ test("several parts are lined up and put into a region by the bar beside them", 
   await expect(page.getByRole("button", { name: /^Undo.*region round 2 parts/ })).toBeEnabled();
 });
 
-test("the sheet asks what a plain box is, and offers its note as its reason", { tag: "@long" }, async ({ page }) => {
+test("the sheet asks what a plain box is, and offers its note as its reason", async ({ page }) => {
   await openEmptyDesign(page);
   await pasteText(page, "fans, phones, sensors -> checkout # No seat is sold twice");
   await page.keyboard.press("Escape");

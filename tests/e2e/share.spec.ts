@@ -2,7 +2,7 @@ import { writeFileSync } from "node:fs";
 import { createServer } from "node:http";
 import { pathToFileURL } from "node:url";
 import type { Locator, Page } from "@playwright/test";
-import { readPdf, squeezed } from "../handover/read-pdf.ts";
+import { readPdf, squeezed } from "../slow/read-pdf.ts";
 import { findFreePort } from "../support/free-port.mjs";
 import { expectNoBarriers } from "./support/barriers.ts";
 import {
@@ -40,7 +40,7 @@ async function share(page: Page, way: string): Promise<void> {
 
 test.use({ permissions: ["clipboard-read", "clipboard-write"] });
 
-test("a link opens the live board and keeps nothing until a copy is saved", { tag: "@long" }, async ({ page }) => {
+test("a link opens the live board and keeps nothing until a copy is saved", async ({ page }) => {
   await share(page, "Link");
   await expectNoBarriers(page, "the link", "dialog");
   await press(page, "Copy link");
@@ -83,7 +83,7 @@ test("a link opens the live board and keeps nothing until a copy is saved", { ta
   }
 });
 
-test("the print page says what the HTML report says, and prints as text", { tag: "@long" }, async ({ page }) => {
+test("the print view matches the HTML report and prints as text", { tag: "@prove" }, async ({ page }) => {
   test.slow();
   await page.addInitScript(() =>
     Object.assign(window, { print: () => document.body.setAttribute("data-printed", document.title) }),
@@ -116,46 +116,42 @@ test("the print page says what the HTML report says, and prints as text", { tag:
   await expect(page.getByRole("heading", { name: "1. Context" })).toBeVisible({ timeout: 40_000 });
 });
 
-test(
-  "the HTML report opens from a disk, asks for nothing, and works by keyboard",
-  { tag: "@long" },
-  async ({ page, browser }, info) => {
-    await share(page, "Report");
-    await expect(page.getByText("All optional, and kept with the design.")).toBeVisible({ timeout: 40_000 });
-    const { bytes } = await downloaded(page, () => press(page, "Download HTML"));
-    expect(bytes.length).toBeLessThan(300_000);
-    const path = info.outputPath("report.html");
-    writeFileSync(path, bytes);
-    const context = await browser.newContext({ offline: true });
-    const file = await context.newPage();
-    const faults: string[] = [];
-    file.on(
-      "request",
-      (request) => request.isNavigationRequest() || /^data:/.test(request.url()) || faults.push(request.url()),
-    );
-    file.on("console", (message) => faults.push(message.text()));
-    await file.goto(pathToFileURL(path).href);
+test("the HTML report opens from a disk, asks for nothing, and works by keyboard", async ({ page, browser }, info) => {
+  await share(page, "Report");
+  await expect(page.getByText("All optional, and kept with the design.")).toBeVisible({ timeout: 40_000 });
+  const { bytes } = await downloaded(page, () => press(page, "Download HTML"));
+  expect(bytes.length).toBeLessThan(300_000);
+  const path = info.outputPath("report.html");
+  writeFileSync(path, bytes);
+  const context = await browser.newContext({ offline: true });
+  const file = await context.newPage();
+  const faults: string[] = [];
+  file.on(
+    "request",
+    (request) => request.isNavigationRequest() || /^data:/.test(request.url()) || faults.push(request.url()),
+  );
+  file.on("console", (message) => faults.push(message.text()));
+  await file.goto(pathToFileURL(path).href);
 
-    await file.keyboard.press("Tab");
-    await expect(file.getByRole("figure")).toHaveAccessibleName(/Full first/);
-    await file.keyboard.press("ArrowRight");
-    await expect(file.getByRole("figure")).toHaveAccessibleName(/^At its limit.* Full: /);
-    await file.keyboard.press("ArrowRight");
-    await expect(file.getByRole("figure")).toHaveAccessibleName(/^Without /);
-    await file.getByRole("link", { name: /^Read balancer/ }).press("Enter");
-    await expect(file.locator("tr:has(:target)")).toContainText("Read balancer");
-    await expect(file.locator("tr:has(:target)")).toBeInViewport();
-    await file.getByText("How it is got").last().press("Enter");
-    await expect(file.locator(".how[open]")).toContainText(/for capacity \+ .* for use/);
-    await file.getByText("A. Assumptions").press("Enter");
-    await expect(file.getByRole("columnheader", { name: "Taken as usual" })).toBeVisible();
-    expect(faults).toEqual([]);
-    await expectNoBarriers(file, "the HTML report");
-    await context.close();
-  },
-);
+  await file.keyboard.press("Tab");
+  await expect(file.getByRole("figure")).toHaveAccessibleName(/Full first/);
+  await file.keyboard.press("ArrowRight");
+  await expect(file.getByRole("figure")).toHaveAccessibleName(/^At its limit.* Full: /);
+  await file.keyboard.press("ArrowRight");
+  await expect(file.getByRole("figure")).toHaveAccessibleName(/^Without /);
+  await file.getByRole("link", { name: /^Read balancer/ }).press("Enter");
+  await expect(file.locator("tr:has(:target)")).toContainText("Read balancer");
+  await expect(file.locator("tr:has(:target)")).toBeInViewport();
+  await file.getByText("How it is got").last().press("Enter");
+  await expect(file.locator(".how[open]")).toContainText(/for capacity \+ .* for use/);
+  await file.getByText("A. Assumptions").press("Enter");
+  await expect(file.getByRole("columnheader", { name: "Taken as usual" })).toBeVisible();
+  expect(faults).toEqual([]);
+  await expectNoBarriers(file, "the HTML report");
+  await context.close();
+});
 
-test("the help leads to the manual, whose pages lead to one another", { tag: "@long" }, async ({ page }) => {
+test("the help leads to the manual, whose pages lead to one another", async ({ page }) => {
   await openTemplate(page, title);
   await findOrDo(page, "Keyboard shortcuts");
   await page.goto(
@@ -171,7 +167,7 @@ test("the help leads to the manual, whose pages lead to one another", { tag: "@l
   await expect(page.getByRole("heading", { name: "No such page" })).toBeVisible();
 });
 
-test("other tools, chats and spreadsheets get their own forms", { tag: "@long" }, async ({ page }) => {
+test("other tools, chats and spreadsheets get their own forms", async ({ page }) => {
   await share(page, "Other tools");
   await page.getByRole("radio", { name: "draw.io" }).check({ force: true });
   const { name, bytes } = await downloaded(page, () => press(page, "Download .drawio"));
@@ -186,7 +182,7 @@ test("other tools, chats and spreadsheets get their own forms", { tag: "@long" }
   await expect.poll(() => copied(page)).toMatch(/\nSpreader.*\t\d/);
 });
 
-test("a run becomes a film that moves, of at most 10 s and 5 MB", { tag: "@long" }, async ({ page }) => {
+test("a simulation exports as an animated GIF of at most 10 s and 5 MB", { tag: "@prove" }, async ({ page }) => {
   await page.goto("/");
   await expect(page.getByRole("button", { name: "New design" })).toBeVisible();
   await dropFile(page, "shop.line.txt", "web 300/s -> api -> redis, pg");
@@ -223,7 +219,7 @@ test("a run becomes a film that moves, of at most 10 s and 5 MB", { tag: "@long"
   expect(bytes.length).toBeLessThan(5_000_000);
 });
 
-test("another design is compared as an earlier version is", { tag: "@long" }, async ({ page }) => {
+test("another design is compared as an earlier version is", async ({ page }) => {
   await page.goto("/");
   await expect(page.getByRole("button", { name: "New design" })).toBeVisible();
   for (const [name, line] of Object.entries({

@@ -1,8 +1,7 @@
-import { spawnSync } from "node:child_process";
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Locator, Page } from "@playwright/test";
-import { root } from "../../scripts/lib/processes.mjs";
+import { runCli } from "../support/run-cli.ts";
 import { expectNoBarriers } from "./support/barriers.ts";
 import { downloaded, findOrDo, loadDial, openTemplate, part, savedSign, storedDesign } from "./support/editor.ts";
 import { openPage, openPlace, pane } from "./support/pages.ts";
@@ -44,83 +43,77 @@ async function watch(page: Page): Promise<void> {
   await expect(panel(page).getByRole("heading", { name: /answered/ })).toBeVisible(patience);
 }
 
-test("theory stands beside what was measured, with intervals, and a request can be followed", { tag: "@long" }, async ({
-  page,
-}) => {
+test("simulation results are compared with theory and with an earlier run", async ({ page }) => {
   await openSimulation(page);
-  await expect(panel(page).getByRole("heading", { name: "Not simulated yet" })).toBeVisible();
-  await run(page);
-  await expect(page.getByRole("status").filter({ hasText: "The simulation is done" })).toHaveText(/answered, p99/);
-  await expect(panel(page)).toContainText(/In 10\ss simulated, 4 times over, at load 1×.*theory says [\d.]+\sms/u);
 
-  const table = panel(page).getByRole("table", { name: /^Theory beside simulation: / });
-  const p99 = table.getByRole("row", { name: /^p99 / });
-  await expect(p99).toContainText(/[\d.]+\sms.*[\d.]+ ± [\d.]+\sms/u);
-  const offered = table.getByRole("row", { name: /^Offered / });
-  await expect(offered).toContainText("agrees");
-  const choice = panel(page).getByRole("combobox", { name: "Figures of" });
-  await choice.selectOption({ label: "Application A" });
-  await expect(panel(page).getByRole("row", { name: /^Servers busy / })).toContainText(/\d\s%/u);
+  await test.step("a run shows confidence intervals and request traces", async () => {
+    await expect(panel(page).getByRole("heading", { name: "Not simulated yet" })).toBeVisible();
+    await run(page);
+    await expect(page.getByRole("status").filter({ hasText: "The simulation is done" })).toHaveText(/answered, p99/);
+    await expect(panel(page)).toContainText(/In 10\ss simulated, 4 times over, at load 1×.*theory says [\d.]+\sms/u);
 
-  const requests = panel(page).getByRole("grid").filter({ hasText: "Arrived at" });
-  await requests.getByRole("row").nth(2).click();
-  await expect(requests.getByRole("row").nth(2)).toHaveAttribute("aria-selected", "true");
-  const steps = panel(page).getByRole("list", { name: "Steps of the request" });
-  await expect(steps.getByRole("listitem").nth(1)).toContainText(/waiting .*, service /);
-  await panel(page)
-    .getByRole("region", { name: "Single requests" })
-    .getByRole("button", { name: "Show as table" })
-    .click();
-  await expect(panel(page).getByRole("table", { name: "Steps of the request" })).toContainText("Waiting");
-});
+    const table = panel(page).getByRole("table", { name: /^Theory beside simulation: / });
+    const p99 = table.getByRole("row", { name: /^p99 / });
+    await expect(p99).toContainText(/[\d.]+\sms.*[\d.]+ ± [\d.]+\sms/u);
+    const offered = table.getByRole("row", { name: /^Offered / });
+    await expect(offered).toContainText("agrees");
+    const choice = panel(page).getByRole("combobox", { name: "Figures of" });
+    await choice.selectOption({ label: "Application A" });
+    await expect(panel(page).getByRole("row", { name: /^Servers busy / })).toContainText(/\d\s%/u);
 
-test(
-  "the browser finds what the command line finds, to the last digit",
-  { tag: "@long" },
-  async ({ page }, { outputDir }) => {
-    await openSimulation(page);
-    await fillIn(page, "Simulated time", "4");
-    await fillIn(page, "Replications", "3");
-    await fillIn(page, "Seed", "7");
+    const requests = panel(page).getByRole("grid").filter({ hasText: "Arrived at" });
+    await requests.getByRole("row").nth(2).click();
+    await expect(requests.getByRole("row").nth(2)).toHaveAttribute("aria-selected", "true");
+    const steps = panel(page).getByRole("list", { name: "Steps of the request" });
+    await expect(steps.getByRole("listitem").nth(1)).toContainText(/waiting .*, service /);
+    await panel(page)
+      .getByRole("region", { name: "Single requests" })
+      .getByRole("button", { name: "Show as table" })
+      .click();
+    await expect(panel(page).getByRole("table", { name: "Steps of the request" })).toContainText("Waiting");
+  });
+
+  await test.step("two runs appear side by side", async () => {
+    await loadDial(page).press("PageUp");
     await panel(page).getByRole("button", { name: "Run", exact: true }).click();
-    const save = panel(page).getByRole("button", { name: "Save results" });
-    await expect(save).toBeVisible(patience);
-    const { name, bytes } = await downloaded(page, () => save.click());
-    expect(name).toBe(`${template} simulation 1.json`);
-
-    const file = join(outputDir, "design.plimsoll.json");
-    mkdirSync(outputDir, { recursive: true });
-    writeFileSync(file, (await storedDesign(page, template)).text);
-    const cli = join(root, "tests", "tools", "cli.mjs");
-    const options = ["--seconds", "4", "--replications", "3", "--seed", "7", "--json"];
-    const { stdout, status } = spawnSync(process.execPath, [cli, "simulate", file, ...options], { encoding: "utf8" });
-    expect(status).toBe(0);
-    const inBrowser: Readonly<Record<string, unknown>> = JSON.parse(bytes.toString());
-    const inNode: Readonly<Record<string, unknown>> = JSON.parse(stdout);
-    // One figure is by the wall clock, and the theory beside goes through the logarithms of each engine.
-    const { eventsPerSecond: _browser, comparison: _beside, ...found } = inBrowser;
-    const { eventsPerSecond: _node, comparison: _theory, ...expected } = inNode;
-    expect(found["events"]).toBeGreaterThan(100_000);
-    expect(found).toEqual(expected);
-  },
-);
-
-test("two runs stand side by side", { tag: "@long" }, async ({ page }) => {
-  await openSimulation(page);
-  await run(page);
-  await loadDial(page).press("PageUp");
-  await panel(page).getByRole("button", { name: "Run", exact: true }).click();
-  await expect(panel(page)).toContainText(/at load 2×/u, patience);
-  await expect(panel(page).getByRole("heading", { name: /answered, p99/ })).toBeVisible(patience);
-  const region = panel(page).getByRole("region", { name: "Two runs side by side" });
-  await region.getByRole("combobox", { name: "Earlier run" }).selectOption({ index: 1 });
-  const completed = region.getByRole("row", { name: /^completed/ }).first();
-  await expect(completed).toContainText(/\+1.*\/s/u);
-  await expect(region).toContainText(/figures differ by more than their intervals allow/);
-  await expect(panel(page).getByRole("figure", { name: /^Offered and completed/ })).toBeVisible();
+    await expect(panel(page)).toContainText(/at load 2×/u, patience);
+    await expect(panel(page).getByRole("heading", { name: /answered, p99/ })).toBeVisible(patience);
+    const region = panel(page).getByRole("region", { name: "Two runs side by side" });
+    await region.getByRole("combobox", { name: "Earlier run" }).selectOption({ index: 1 });
+    const completed = region.getByRole("row", { name: /^completed/ }).first();
+    await expect(completed).toContainText(/\+1.*\/s/u);
+    await expect(region).toContainText(/figures differ by more than their intervals allow/);
+    await expect(panel(page).getByRole("figure", { name: /^Offered and completed/ })).toBeVisible();
+  });
 });
 
-test("a part that is broken while it is watched lets errors rise, and recovers", { tag: "@long" }, async ({ page }) => {
+test("the browser finds what the command line finds, to the last digit", async ({ page }, { outputDir }) => {
+  await openSimulation(page);
+  await fillIn(page, "Simulated time", "4");
+  await fillIn(page, "Replications", "3");
+  await fillIn(page, "Seed", "7");
+  await panel(page).getByRole("button", { name: "Run", exact: true }).click();
+  const save = panel(page).getByRole("button", { name: "Save results" });
+  await expect(save).toBeVisible(patience);
+  const { name, bytes } = await downloaded(page, () => save.click());
+  expect(name).toBe(`${template} simulation 1.json`);
+
+  const file = join(outputDir, "design.plimsoll.json");
+  mkdirSync(outputDir, { recursive: true });
+  writeFileSync(file, (await storedDesign(page, template)).text);
+  const options = ["--seconds", "4", "--replications", "3", "--seed", "7", "--json"];
+  const { stdout, status } = runCli(["simulate", file, ...options]);
+  expect(status).toBe(0);
+  const inBrowser: Readonly<Record<string, unknown>> = JSON.parse(bytes.toString());
+  const inNode: Readonly<Record<string, unknown>> = JSON.parse(stdout);
+  // One figure is by the wall clock, and the theory beside goes through the logarithms of each engine.
+  const { eventsPerSecond: _browser, comparison: _beside, ...found } = inBrowser;
+  const { eventsPerSecond: _node, comparison: _theory, ...expected } = inNode;
+  expect(found["events"]).toBeGreaterThan(100_000);
+  expect(found).toEqual(expected);
+});
+
+test("a part that is broken while it is watched lets errors rise, and recovers", async ({ page }) => {
   await openSimulation(page);
   await watch(page);
   await expect(part(page, "Database")).toHaveAccessibleName(/waiting/);
@@ -151,7 +144,7 @@ test("a part that is broken while it is watched lets errors rise, and recovers",
   await expect(loadDial(page)).toBeVisible();
 });
 
-test("a run can be paused and stopped", { tag: "@long" }, async ({ page }) => {
+test("a run can be paused and stopped", async ({ page }) => {
   await openSimulation(page);
   await fillIn(page, "Simulated time", "600");
   await findOrDo(page, "run the simulation");
@@ -169,57 +162,58 @@ test("a run can be paused and stopped", { tag: "@long" }, async ({ page }) => {
   await expect(panel(page).getByRole("button", { name: "Run", exact: true })).toBeVisible();
 });
 
-test("a scenario is put together on the screen, is undone and survives", { tag: "@long" }, async ({ page }) => {
+test("a scenario can be edited on its timeline", async ({ page }) => {
   await openSimulation(page);
   const wrong = panel(page).getByRole("region", { name: "What goes wrong" });
-  await wrong.getByRole("button", { name: "New scenario" }).click();
-  const name = wrong.getByRole("textbox", { name: "Name of the scenario" });
-  await name.fill("Black Friday");
-  await name.press("Enter");
-  await wrong.getByRole("combobox", { name: "What happens" }).selectOption("traffic");
-  await setField(wrong, "Times the load", "4");
-  await setField(wrong, "At", "5");
-  await setField(wrong, "For", "20");
-  await wrong.getByRole("button", { name: "Add an effect" }).click();
-  await wrong.getByRole("combobox", { name: "What happens" }).selectOption("zone-down");
-  await setField(wrong, "At", "15");
-  await expect(wrong.getByRole("button", { name: /^Load 4×, at 5\ss, for 20\ss$/u })).toBeVisible();
-  const bar = wrong.getByRole("button", { name: /is lost, at 15\ss/u });
-  await bar.focus();
-  await page.keyboard.press("ArrowRight");
-  await expect(wrong.getByRole("button", { name: /is lost, at 16\ss/u })).toBeVisible();
-  await page.getByRole("button", { name: /^Undo: Change Black Friday/ }).click();
-  await expect(wrong.getByRole("button", { name: /is lost, at (?!16)\d+\ss/u })).toBeVisible();
-  await expect(savedSign(page)).toBeVisible();
 
-  await page.reload();
-  await openPage(page, "Simulation");
-  await wrong.getByRole("combobox", { name: "Scenario", exact: true }).selectOption({ label: "Black Friday" });
-  await expect(wrong.getByRole("list", { name: "Effects of Black Friday" }).getByRole("listitem")).toHaveCount(2);
-  const { text } = await storedDesign(page, template);
-  expect(JSON.parse(text).scenarios).toContainEqual(
-    expect.objectContaining({
-      name: "Black Friday",
-      effects: [{ type: "traffic", amount: 4, atMs: 5000, forMs: 20000 }, expect.objectContaining({ type: "down" })],
-    }),
-  );
-  await wrong.getByRole("button", { name: "Remove Black Friday" }).click();
-  await expect(wrong.getByRole("combobox", { name: "Scenario", exact: true })).toHaveValue("");
-});
+  await test.step("edits can be undone and survive a reload", async () => {
+    await wrong.getByRole("button", { name: "New scenario" }).click();
+    const name = wrong.getByRole("textbox", { name: "Name of the scenario" });
+    await name.fill("Black Friday");
+    await name.press("Enter");
+    await wrong.getByRole("combobox", { name: "What happens" }).selectOption("traffic");
+    await setField(wrong, "Times the load", "4");
+    await setField(wrong, "At", "5");
+    await setField(wrong, "For", "20");
+    await wrong.getByRole("button", { name: "Add an effect" }).click();
+    await wrong.getByRole("combobox", { name: "What happens" }).selectOption("zone-down");
+    await setField(wrong, "At", "15");
+    await expect(wrong.getByRole("button", { name: /^Load 4×, at 5\ss, for 20\ss$/u })).toBeVisible();
+    const bar = wrong.getByRole("button", { name: /is lost, at 15\ss/u });
+    await bar.focus();
+    await page.keyboard.press("ArrowRight");
+    await expect(wrong.getByRole("button", { name: /is lost, at 16\ss/u })).toBeVisible();
+    await page.getByRole("button", { name: /^Undo: Change Black Friday/ }).click();
+    await expect(wrong.getByRole("button", { name: /is lost, at (?!16)\d+\ss/u })).toBeVisible();
+    await expect(savedSign(page)).toBeVisible();
 
-test("an effect is dragged along the strip of time, by its end for longer", { tag: "@long" }, async ({ page }) => {
-  await openSimulation(page);
-  const wrong = panel(page).getByRole("region", { name: "What goes wrong" });
-  await wrong.getByRole("button", { name: "New scenario" }).click();
-  await setField(wrong, "At", "10");
-  await setField(wrong, "For", "10");
-  const bar = wrong.getByRole("button", { name: /is lost, at/ });
-  await expect(bar).toHaveAccessibleName(/at 10\ss, for 10\ss/u);
-  await dragBy(page, bar, 0.5, 60);
-  await expect(bar).toHaveAccessibleName(/at (?!10)\d+\ss, for 10\ss/u);
-  await expect(wrong.getByRole("group", { name: "The chosen effect" })).toBeVisible();
-  await dragBy(page, bar, 0.98, -30);
-  await expect(bar).toHaveAccessibleName(/for [1-9]\ss/u);
+    await page.reload();
+    await openPage(page, "Simulation");
+    await wrong.getByRole("combobox", { name: "Scenario", exact: true }).selectOption({ label: "Black Friday" });
+    await expect(wrong.getByRole("list", { name: "Effects of Black Friday" }).getByRole("listitem")).toHaveCount(2);
+    const { text } = await storedDesign(page, template);
+    expect(JSON.parse(text).scenarios).toContainEqual(
+      expect.objectContaining({
+        name: "Black Friday",
+        effects: [{ type: "traffic", amount: 4, atMs: 5000, forMs: 20000 }, expect.objectContaining({ type: "down" })],
+      }),
+    );
+    await wrong.getByRole("button", { name: "Remove Black Friday" }).click();
+    await expect(wrong.getByRole("combobox", { name: "Scenario", exact: true })).toHaveValue("");
+  });
+
+  await test.step("dragging moves or resizes an effect", async () => {
+    await wrong.getByRole("button", { name: "New scenario" }).click();
+    await setField(wrong, "At", "10");
+    await setField(wrong, "For", "10");
+    const bar = wrong.getByRole("button", { name: /is lost, at/ });
+    await expect(bar).toHaveAccessibleName(/at 10\ss, for 10\ss/u);
+    await dragBy(page, bar, 0.5, 60);
+    await expect(bar).toHaveAccessibleName(/at (?!10)\d+\ss, for 10\ss/u);
+    await expect(wrong.getByRole("group", { name: "The chosen effect" })).toBeVisible();
+    await dragBy(page, bar, 0.98, -30);
+    await expect(bar).toHaveAccessibleName(/for [1-9]\ss/u);
+  });
 });
 
 async function dragBy(page: Page, handle: Locator, share: number, shift: number): Promise<void> {
@@ -239,7 +233,7 @@ async function setField(within: Locator, name: string, value: string): Promise<v
   await box.press("Enter");
 }
 
-test("what is watched is broken and looked back at without a pointer", { tag: "@long" }, async ({ page }) => {
+test("a live simulation supports fault injection and replay by keyboard", { tag: "@prove" }, async ({ page }) => {
   await openSimulation(page);
   await page.keyboard.press("Control+K");
   await page.keyboard.type("watch the simulation");
@@ -271,9 +265,7 @@ test("what is watched is broken and looked back at without a pointer", { tag: "@
 test.describe("when less motion is asked for", () => {
   test.use({ contextOptions: { reducedMotion: "reduce" } });
 
-  test("no request moves over the drawing, and the numbers still step while a part is lost", { tag: "@long" }, async ({
-    page,
-  }) => {
+  test("no request moves over the drawing, and the numbers still step while a part is lost", async ({ page }) => {
     await openTemplate(page, template);
     const load = await openPlace(page, "Load");
     await load.getByRole("combobox", { name: "While this happens" }).selectOption("Web server A is lost");
@@ -287,7 +279,7 @@ test.describe("when less motion is asked for", () => {
   });
 });
 
-test("the simulation has no barriers", { tag: "@long" }, async ({ page }) => {
+test("the simulation has no accessibility violations", { tag: "@prove" }, async ({ page }) => {
   // Two checks of the whole page, two of the panel and a run between them, on machines that may have other things to do.
   test.slow();
   await openSimulation(page);

@@ -15,7 +15,9 @@ async function openBoard(page: Page): Promise<void> {
 /** Where every card stands on the screen, to the pixel. */
 const places = async (page: Page) => Promise.all((await cards(page).all()).map(boxOf));
 
-test("a drawing is a sketch until the client says how often it asks: five keys bring the figures", async ({ page }) => {
+test("a drawing is a sketch until the client says how often it asks: five keys bring the figures", {
+  tag: "@quick",
+}, async ({ page }) => {
   await openBoard(page);
   const figures = cards(page)
     .getByText(/\d\s?%|\d\/s|^p99/u)
@@ -31,9 +33,7 @@ test("a drawing is a sketch until the client says how often it asks: five keys b
   await expect(page.getByPlaceholder("How many a second?")).toBeHidden();
 });
 
-test("= shows and hides the figures, moves nothing, and is remembered for the design", { tag: "@long" }, async ({
-  page,
-}) => {
+test("= shows and hides the figures, moves nothing, and is remembered for the design", async ({ page }) => {
   await openBoard(page);
   // Before there is a rate it asks for it.
   await page.keyboard.press("=");

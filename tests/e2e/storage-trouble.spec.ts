@@ -9,9 +9,11 @@ import {
 } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 
-test("without room the screen says what is not saved, nothing stored is harmed, and saving goes on by itself", {
-  tag: "@long",
-}, async ({ page, context, baseURL }) => {
+test("without room the screen says what is not saved, nothing stored is harmed, and saving goes on by itself", async ({
+  page,
+  context,
+  baseURL,
+}) => {
   await page.goto("/");
   const session = await context.newCDPSession(page);
   // The browser ignores an origin that does not end with a slash, and asks for the quota anew only when room seems short.
@@ -46,9 +48,11 @@ test("without room the screen says what is not saved, nothing stored is harmed, 
   expect(after.text).toBe(file.bytes.toString());
 });
 
-test("a design whose storage was cleared while it was open is stored again, and that is said", {
-  tag: "@long",
-}, async ({ page, context, baseURL }) => {
+test("a design whose storage was cleared while it was open is stored again, and that is said", async ({
+  page,
+  context,
+  baseURL,
+}) => {
   await openTemplate(page);
   const session = await context.newCDPSession(page);
   await session.send("Storage.clearDataForOrigin", { origin: new URL("/", baseURL).href, storageTypes: "all" });
@@ -60,9 +64,11 @@ test("a design whose storage was cleared while it was open is stored again, and 
   await expect(savedSign(page)).toBeVisible();
 });
 
-test("an open design is stored again as soon as the data of the site is cleared, without an edit", {
-  tag: "@long",
-}, async ({ page, context, baseURL }) => {
+test("an open design is stored again as soon as the data of the site is cleared, without an edit", async ({
+  page,
+  context,
+  baseURL,
+}) => {
   await openTemplate(page);
   const session = await context.newCDPSession(page);
   await session.send("Storage.clearDataForOrigin", { origin: new URL("/", baseURL).href, storageTypes: "all" });
@@ -86,9 +92,10 @@ test("designs that the browser has thrown away are missed by name", async ({ pag
   await expect(page.getByText(/This browser no longer has URL shortener/)).toBeVisible();
 });
 
-test("when a newer version takes the database over, the last edit is still stored and the screen only reads", {
-  tag: "@long",
-}, async ({ page, context }) => {
+test("when a newer version takes the database over, the last edit is still stored and the screen only reads", async ({
+  page,
+  context,
+}) => {
   await openTemplate(page);
   const address = page.url();
   const newer = await context.newPage();
@@ -110,7 +117,7 @@ test("when a newer version takes the database over, the last edit is still store
   expect((await storedDesigns(newer)).map((design) => design.text)).toEqual([text]);
 });
 
-test("a record of a newer version is left alone, and the others open", { tag: "@long" }, async ({ page }) => {
+test("a record of a newer version is left alone, and the others open", async ({ page }) => {
   await openTemplate(page, "Primary with read replicas");
   await openTemplate(page);
   const address = page.url();

@@ -19,44 +19,25 @@ const forms = [
   { form: "report", entry: /HTML/, name: "Taken away.html" },
 ] as const;
 
-for (const { form, entry, name } of forms) {
-  test(`a ${form} carries the whole design: dropped on the window it opens as a new one, equal to the last byte`, {
-    tag: "@long",
-  }, async ({ page }) => {
-    await openEditedTemplate(page);
-    const original = await storedDesign(page, "Taken away");
-    const file = await exported(page, entry);
-    expect(file.name).toBe(name);
-    if (form === "design file") expect(file.bytes.toString()).toBe(original.text);
+test("every export embeds the design and reopens as an identical new one", async ({ page }) => {
+  await openEditedTemplate(page);
+  const original = await storedDesign(page, "Taken away");
+  for (const [index, { form, entry, name }] of forms.entries()) {
+    await test.step(form, async () => {
+      const file = await exported(page, entry);
+      expect(file.name).toBe(name);
+      if (form === "design file") expect(file.bytes.toString()).toBe(original.text);
 
-    // Nothing of this browser may be needed: what comes back comes out of the file.
-    const address = page.url();
-    await dropFile(page, name, file.bytes);
-    await expect(page).not.toHaveURL(address);
-    await expect(designName(page)).toHaveValue("Taken away");
-    await expect(savedSign(page)).toBeVisible();
-    const stored = await storedDesigns(page);
-    expect(stored).toHaveLength(2);
-    expect(stored).toContainEqual(original);
-    expect(stored.map(({ text }) => text)).toEqual([original.text, original.text]);
-  });
-}
-
-test("the report says in words and numbers what the screen says", { tag: "@long" }, async ({ page }) => {
-  await openTemplate(page);
-  const detail = await page.getByRole("button", { name: /explain largest load/ }).innerText();
-  const largest = /[\d.]+/.exec(detail)?.[0] ?? "no number";
-  const report = (await exported(page, /Markdown/)).bytes.toString();
-  expect(report).toMatch(/^# URL shortener$/m);
-  expect(report).toContain(largest);
-  for (const words of ["Follow a link", "Redirect API", "Link cache"]) expect(report).toContain(words);
-  expect(report).not.toMatch(/undefined|NaN|\[object|null/);
-  await page.context().grantPermissions(["clipboard-read", "clipboard-write"]);
-  await page.getByRole("button", { name: "Export at once" }).click();
-  await page.getByRole("menuitem", { name: /summary/ }).click();
-  await expect(page.getByText("Copied a summary as Markdown.")).toBeVisible();
-  const summary = await page.evaluate(() => navigator.clipboard.readText());
-  expect(report).toContain(summary.trimEnd());
+      const url = page.url();
+      await dropFile(page, name, file.bytes);
+      await expect(page).not.toHaveURL(url);
+      await expect(designName(page)).toHaveValue("Taken away");
+      await expect(savedSign(page)).toBeVisible();
+      const stored = await storedDesigns(page);
+      expect(stored).toContainEqual(original);
+      expect(stored.map(({ text }) => text)).toEqual(Array(index + 2).fill(original.text));
+    });
+  }
 });
 
 const brokenFiles = [
@@ -77,26 +58,44 @@ const brokenFiles = [
   },
 ] as const;
 
-test("a broken file is refused with line and place, and nothing that is open or stored changes", {
-  tag: "@long",
-}, async ({ page }) => {
+test("reports match the screen, and broken files change nothing", async ({ page }) => {
   await openTemplate(page);
-  const before = await storedDesigns(page);
-  const address = page.url();
-  const whole = before[0]?.text ?? "";
-  for (const { fault, text, says } of brokenFiles) {
-    const broken = text(whole);
-    expect(broken, `the file that ${fault}`).not.toBe(whole);
-    await dropFile(page, "broken.plimsoll.json", broken);
-    const dialog = page.getByRole("dialog", { name: '"broken.plimsoll.json" cannot be opened' });
-    for (const words of says) await expect(dialog).toContainText(words);
-    await dialog.getByRole("button", { name: "Close" }).first().click();
-    await expect(dialog).toHaveCount(0);
-  }
-  await expect(page).toHaveURL(address);
-  expect(await storedDesigns(page)).toEqual(before);
-  await renameDesign(page, "Still editable");
-  await expect(savedSign(page)).toBeVisible();
+
+  await test.step("a broken file is rejected with its line and path", async () => {
+    const before = await storedDesigns(page);
+    const address = page.url();
+    const whole = before[0]?.text ?? "";
+    for (const { fault, text, says } of brokenFiles) {
+      const broken = text(whole);
+      expect(broken, `the file that ${fault}`).not.toBe(whole);
+      await dropFile(page, "broken.plimsoll.json", broken);
+      const dialog = page.getByRole("dialog", { name: '"broken.plimsoll.json" cannot be opened' });
+      for (const words of says) await expect(dialog).toContainText(words);
+      await dialog.getByRole("button", { name: "Close" }).first().click();
+      await expect(dialog).toHaveCount(0);
+    }
+    await expect(page).toHaveURL(address);
+    expect(await storedDesigns(page)).toEqual(before);
+    await renameDesign(page, "Still editable");
+    await expect(savedSign(page)).toBeVisible();
+  });
+
+  await test.step("the Markdown report has the metrics on the screen", async () => {
+    await renameDesign(page, "URL shortener");
+    const detail = await page.getByRole("button", { name: /explain largest load/ }).innerText();
+    const largest = /[\d.]+/.exec(detail)?.[0] ?? "no number";
+    const report = (await exported(page, /Markdown/)).bytes.toString();
+    expect(report).toMatch(/^# URL shortener$/m);
+    expect(report).toContain(largest);
+    for (const words of ["Follow a link", "Redirect API", "Link cache"]) expect(report).toContain(words);
+    expect(report).not.toMatch(/undefined|NaN|\[object|null/);
+    await page.context().grantPermissions(["clipboard-read", "clipboard-write"]);
+    await page.getByRole("button", { name: "Export at once" }).click();
+    await page.getByRole("menuitem", { name: /summary/ }).click();
+    await expect(page.getByText("Copied a summary as Markdown.")).toBeVisible();
+    const summary = await page.evaluate(() => navigator.clipboard.readText());
+    expect(report).toContain(summary.trimEnd());
+  });
 });
 
 async function openEditedTemplate(page: Page): Promise<void> {

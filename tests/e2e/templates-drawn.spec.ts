@@ -1,3 +1,4 @@
+import { sampleOf } from "../support/sample-size.ts";
 import { openTemplate } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 
@@ -36,8 +37,9 @@ function faultsOnScreen(): readonly string[] {
 }
 
 // All templates are measured by their geometry in src/exchange/templates; the fullest show here that the page keeps to it.
-for (const title of ["URL shortener", "Three-tier web application in two zones", "Microservices platform"]) {
-  test(`${title} opens with whole cards, and nothing lies over its words`, { tag: "@long" }, async ({ page }) => {
+const titles = ["Microservices platform", "URL shortener", "Three-tier web application in two zones"];
+for (const title of sampleOf(titles, 3)) {
+  test(`${title} opens with whole cards, and nothing lies over its words`, async ({ page }) => {
     await page.setViewportSize({ width: 1440, height: 900 });
     await openTemplate(page, title);
     await expect(page.getByText("What it costs", { exact: true })).toBeVisible();

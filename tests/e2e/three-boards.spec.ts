@@ -1,5 +1,6 @@
 import type { Locator, Page } from "@playwright/test";
 import { overlaps } from "#src/design/drawing/box.ts";
+import { sampleOf } from "../support/sample-size.ts";
 import { boxOf, cards, connections, openEmptyDesign, restingBoxOf } from "./support/canvas.ts";
 import { part } from "./support/editor.ts";
 import { type InterviewBoard, interviewBoards } from "./support/interview-boards.ts";
@@ -14,8 +15,12 @@ test.use({
 });
 test.describe.configure({ timeout: 240_000 });
 
-for (const board of interviewBoards) {
-  test(`${board.name} by keyboard`, { tag: "@long" }, async ({ page }) => {
+/** At small size, each input method draws a different design. */
+const designsFrom = (first: number) =>
+  sampleOf([...interviewBoards.slice(first), ...interviewBoards.slice(0, first)], 3);
+
+for (const board of designsFrom(0)) {
+  test(`${board.name} by keyboard`, async ({ page }) => {
     await openEmptyDesign(page);
     await page.keyboard.press("/");
     for (const line of board.lines) {
@@ -26,8 +31,10 @@ for (const board of interviewBoards) {
     await page.keyboard.press("Shift+Digit1");
     await expectWhole(page, board);
   });
+}
 
-  test(`${board.name} by mouse`, { tag: "@long" }, async ({ page }) => {
+for (const board of designsFrom(1)) {
+  test(`${board.name} by mouse`, async ({ page }) => {
     await page.setViewportSize({ width: 1920, height: 1080 });
     await openEmptyDesign(page);
     await page.getByRole("complementary", { name: "Parts" }).getByText("Client", { exact: true }).first().click();
@@ -36,10 +43,12 @@ for (const board of interviewBoards) {
     await drawByPresses(page, board, (target) => target.click());
     await expectWhole(page, board);
   });
+}
 
+for (const board of designsFrom(2)) {
   test.describe(() => {
     test.use({ hasTouch: true, isMobile: true, viewport: { width: 820, height: 1180 } });
-    test(`${board.name} by finger`, { tag: "@long" }, async ({ page }) => {
+    test(`${board.name} by finger`, async ({ page }) => {
       await openEmptyDesign(page);
       await page.getByRole("toolbar", { name: "Parts to add" }).getByRole("button", { name: "Client" }).tap();
       await drawByPresses(page, board, (target) => target.tap());

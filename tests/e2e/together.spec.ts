@@ -4,7 +4,6 @@ import { designName, openTemplate, part, renameDesign, savedSign, storedDesigns 
 import { beginInterview, button, chooseQuestion, drawLine, press } from "./support/interview.ts";
 import { collectFaults, expect, test } from "./support/test.ts";
 
-const long = { tag: "@long" };
 test.describe.configure({ timeout: 180_000 });
 // The line is cut on purpose.
 test.use({ expectedFaults: /Failed to load resource.*\/rooms\//, reducedMotion: "reduce" });
@@ -20,7 +19,7 @@ async function allow(page: Page, name: string, right: string): Promise<void> {
 
 const viewOf = (page: Page) => page.locator(".react-flow__viewport").getAttribute("style");
 
-test("two people draw on one design, each in a browser of their own", long, async ({ page: ada, browser, faults }) => {
+test("two people draw on one design, each in a browser of their own", async ({ page: ada, browser, faults }) => {
   const other = await browser.newContext({ reducedMotion: "reduce" });
   await collectFaults(other, faults);
   const ben = await other.newPage();
@@ -44,7 +43,11 @@ test("two people draw on one design, each in a browser of their own", long, asyn
 
   await test.step("each sees where the other points and looks", async () => {
     await part(ben, "Redirect API").click();
-    await expect(ada.locator("[data-pointer]")).toHaveText("Ben");
+    // A pointer move that comes right after joining can be missed, and only the next move sends a position.
+    await expect(async () => {
+      await part(ben, "Redirect API").hover();
+      await expect(ada.locator("[data-pointer]")).toHaveText("Ben", { timeout: 2000 });
+    }).toPass(patient);
     await expect(ada.locator("[data-outline]")).toHaveText("Ben");
     await ben.keyboard.press("Escape");
     await press(ada, "People");
@@ -121,31 +124,27 @@ for (const [where, name] of [
   ["in a second window", "Interviewer"],
   ["in a room", "Kim"],
 ] as const) {
-  test(
-    `an interviewer ${where} points, and draws only when allowed`,
-    long,
-    async ({ page: first, browser, faults }) => {
-      const other = await browser.newContext();
-      await collectFaults(other, faults);
-      const [page, desk] = await (name === "Kim" ? inARoom(first, await other.newPage()) : inTwoWindows(first));
-      await expect(button(page, "People")).toBeVisible(patient);
-      await drawLine(page, "Browsers -> api");
-      await part(desk, "API").click();
-      await desk.keyboard.press("Delete");
-      await expect(desk.getByText("This design can only be read here.")).toBeVisible();
-      await expect(page.locator("[data-outline], [data-pointer]")).toHaveCount(0);
-      await press(desk, "Show my pointer and selection");
-      await expect(page.locator("[data-outline]")).toHaveText(name);
+  test(`an interviewer ${where} points, and draws only when allowed`, async ({ page: first, browser, faults }) => {
+    const other = await browser.newContext();
+    await collectFaults(other, faults);
+    const [page, desk] = await (name === "Kim" ? inARoom(first, await other.newPage()) : inTwoWindows(first));
+    await expect(button(page, "People")).toBeVisible(patient);
+    await drawLine(page, "Browsers -> api");
+    await part(desk, "API").click();
+    await desk.keyboard.press("Delete");
+    await expect(desk.getByText("This design can only be read here.")).toBeVisible();
+    await expect(page.locator("[data-outline], [data-pointer]")).toHaveCount(0);
+    await press(desk, "Show my pointer and selection");
+    await expect(page.locator("[data-outline]")).toHaveText(name);
 
-      await allow(page, name, "May draw");
-      await expect(desk.getByRole("toolbar", { name: "Tools" })).toBeVisible();
-      await drawLine(desk, "API -> Ledger");
-      // It may stand outside the view of the candidate.
-      await expect(page.getByRole("link", { name: /^Ledger, / })).toBeAttached(patient);
-      await allow(page, name, "May point");
-      await expect(desk.getByRole("toolbar", { name: "Tools" })).toHaveCount(0);
-      await expect(part(desk, "Ledger")).toBeAttached();
-      await other.close();
-    },
-  );
+    await allow(page, name, "May draw");
+    await expect(desk.getByRole("toolbar", { name: "Tools" })).toBeVisible();
+    await drawLine(desk, "API -> Ledger");
+    // It may stand outside the view of the candidate.
+    await expect(page.getByRole("link", { name: /^Ledger, / })).toBeAttached(patient);
+    await allow(page, name, "May point");
+    await expect(desk.getByRole("toolbar", { name: "Tools" })).toHaveCount(0);
+    await expect(part(desk, "Ledger")).toBeAttached();
+    await other.close();
+  });
 }

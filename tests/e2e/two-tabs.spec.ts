@@ -1,6 +1,6 @@
 import { expect, test } from "./support/test.ts";
 
-test("a second tab reads, takes over, and nobody's edits are lost", { tag: "@long" }, async ({ page, context }) => {
+test("a second tab reads, takes over, and nobody's edits are lost", async ({ page, context }) => {
   await page.goto("/");
   await page.getByRole("button", { name: /Primary with read replicas/ }).click();
   const name = page.getByLabel("Name of the design");
@@ -31,7 +31,7 @@ test("a second tab reads, takes over, and nobody's edits are lost", { tag: "@lon
   await expect(name).toHaveValue("From the second tab");
 });
 
-test("the list of designs follows what another tab does", async ({ page, context }) => {
+test("the list of designs follows what another tab does", { tag: "@quick" }, async ({ page, context }) => {
   await page.goto("/");
   await expect(page.getByRole("heading", { name: "Draw a system and see what it carries" })).toBeVisible();
   const second = await context.newPage();

@@ -4,64 +4,63 @@ import { expect, test } from "./support/test.ts";
 
 const field = (page: Page, name: string) => page.getByRole("textbox", { name, exact: true });
 
-test("numbers are taken as people write them, and shown in the unit of their field", { tag: "@long" }, async ({
-  page,
-}) => {
+test("number fields accept units and local formats", async ({ page }) => {
   await openTemplate(page);
-  await part(page, "Redirect API").click();
-  const repair = field(page, "Time to repair one instance");
-  for (const [typed, minutes] of [
-    ["90 minutes", "90"],
-    ["5m", "5"],
-    ["1h 30m", "90"],
-    ["2h", "120"],
-  ] as const) {
-    await repair.fill(typed);
-    await repair.press("Enter");
-    await expect(repair).toHaveValue(minutes);
-  }
-  await expect(repair).toHaveAccessibleDescription(/^2h = 120\smin$/u);
 
-  const latency = field(page, "Latency without waiting");
-  await latency.fill("2,125");
-  await expect(latency).toHaveAttribute("aria-invalid", "true");
-  await latency.fill("٢٫٥ ms");
-  await latency.press("Enter");
-  await expect(latency).toHaveValue("2.5");
+  await test.step("an empty field uses the unit of its placeholder", async () => {
+    await part(page, "Link cache").click();
+    const memory = field(page, "Memory for objects");
+    await expect(memory).toHaveValue("");
+    await memory.fill("2 GiB");
+    await memory.press("Enter");
+    await expect(memory).toHaveValue(/^2\s147\s483\s648$/u);
+  });
 
-  await part(page, "Link cache").click();
-  const ratio = field(page, "Hit ratio");
-  await ratio.fill("99,995");
-  await ratio.press("Enter");
-  await expect(ratio).toHaveValue("99.995");
-});
+  await test.step("an ambiguous number asks which value is meant", async () => {
+    await part(page, "Redirect API").click();
+    const latency = field(page, "Latency without waiting");
+    await latency.fill("1,234");
+    await expect(latency).toHaveAccessibleDescription(/Which is meant\?/);
+    await page.keyboard.press("Tab");
+    await expect(page.getByRole("button", { name: /^1\s234\sms$/u })).toBeFocused();
+    await page.keyboard.press("Enter");
+    await expect(latency).toHaveValue(/^1\s234$/u);
+    await expect(latency).toBeFocused();
+    await expect(latency).not.toHaveAttribute("aria-invalid", "true");
 
-test("a field that was never touched takes the units of its placeholder", async ({ page }) => {
-  await openTemplate(page);
-  await part(page, "Link cache").click();
-  const memory = field(page, "Memory for objects");
-  await expect(memory).toHaveValue("");
-  await memory.fill("2 GiB");
-  await memory.press("Enter");
-  await expect(memory).toHaveValue(/^2\s147\s483\s648$/u);
-});
+    await latency.fill("3.456");
+    await page.getByRole("button", { name: /^3\.456\sms$/u }).click();
+    await expect(latency).toHaveValue("3.456");
+    await page.keyboard.press("Control+z");
+    await expect(latency).toHaveValue(/^1\s234$/u);
+  });
 
-test("a number that can be two is asked back, and answered by keyboard or pointer", async ({ page }) => {
-  await openTemplate(page);
-  await part(page, "Redirect API").click();
-  const latency = field(page, "Latency without waiting");
-  await latency.fill("1,234");
-  await expect(latency).toHaveAccessibleDescription(/Which is meant\?/);
-  await page.keyboard.press("Tab");
-  await expect(page.getByRole("button", { name: /^1\s234\sms$/u })).toBeFocused();
-  await page.keyboard.press("Enter");
-  await expect(latency).toHaveValue(/^1\s234$/u);
-  await expect(latency).toBeFocused();
-  await expect(latency).not.toHaveAttribute("aria-invalid", "true");
+  await test.step("values are converted to the unit of the field", async () => {
+    await part(page, "Redirect API").click();
+    const repair = field(page, "Time to repair one instance");
+    for (const [typed, minutes] of [
+      ["90 minutes", "90"],
+      ["5m", "5"],
+      ["1h 30m", "90"],
+      ["2h", "120"],
+    ] as const) {
+      await repair.fill(typed);
+      await repair.press("Enter");
+      await expect(repair).toHaveValue(minutes);
+    }
+    await expect(repair).toHaveAccessibleDescription(/^2h = 120\smin$/u);
 
-  await latency.fill("3.456");
-  await page.getByRole("button", { name: /^3\.456\sms$/u }).click();
-  await expect(latency).toHaveValue("3.456");
-  await page.keyboard.press("Control+z");
-  await expect(latency).toHaveValue(/^1\s234$/u);
+    const latency = field(page, "Latency without waiting");
+    await latency.fill("2,125");
+    await expect(latency).toHaveAttribute("aria-invalid", "true");
+    await latency.fill("٢٫٥ ms");
+    await latency.press("Enter");
+    await expect(latency).toHaveValue("2.5");
+
+    await part(page, "Link cache").click();
+    const ratio = field(page, "Hit ratio");
+    await ratio.fill("99,995");
+    await ratio.press("Enter");
+    await expect(ratio).toHaveValue("99.995");
+  });
 });

@@ -28,9 +28,9 @@ test("three tiers take 13 keys and no click", { tag: "@quick" }, async ({ page }
   await expect(page.getByRole("group", { name: /^PostgreSQL to Replica/ })).toHaveCount(1);
 });
 
-test("a ticket shop of eleven parts takes 93 keys and is one step, whose ghosts stand where the parts will", {
-  tag: "@long",
-}, async ({ page }) => {
+test("a ticket shop of eleven parts takes 93 keys and is one step, whose ghosts stand where the parts will", async ({
+  page,
+}) => {
   await openEmptyDesign(page);
   const hand = new CountedHand(page);
   await hand.type("fans->cdn,gw;gw->search api->elastic;gw->booking api->redis,pg,kafka;kafka->mail worker->ses");
@@ -52,9 +52,7 @@ test("a ticket shop of eleven parts takes 93 keys and is one step, whose ghosts 
   await expect(cards(page)).toHaveCount(0);
 });
 
-test("letters name what is selected, amounts alone change it, and no tool is left taken", { tag: "@long" }, async ({
-  page,
-}) => {
+test("letters name what is selected, amounts alone change it, and no tool is left taken", async ({ page }) => {
   await openEmptyDesign(page);
   await page.keyboard.type("fans -> api -> pg");
   await page.keyboard.press("Enter");
@@ -101,9 +99,7 @@ test("a product's name makes an undecided part that product, and one undo leaves
   await expect(part(page, "postgres")).toBeVisible();
 });
 
-test("words on the board outlast Escape and a reload, and one undo takes them back", { tag: "@long" }, async ({
-  page,
-}) => {
+test("words on the board outlast Escape and a reload, and one undo takes them back", async ({ page }) => {
   await openEmptyDesign(page);
   await page.mouse.dblclick(600, 300);
   await page.keyboard.type("No seat is sold twice");
@@ -117,9 +113,7 @@ test("words on the board outlast Escape and a reload, and one undo takes them ba
   await expect(text).toHaveCount(0);
 });
 
-test("the line keeps its words through Escape and a reload, and Up brings back what was drawn", {
-  tag: "@long",
-}, async ({ page }) => {
+test("the line keeps its words through Escape and a reload, and Up brings back what was drawn", async ({ page }) => {
   await openEmptyDesign(page);
   await page.keyboard.type("api");
   await page.keyboard.press("Enter");
@@ -150,7 +144,7 @@ test("what may be meant otherwise is said with its remedy, and never in the way"
   await expect(part(page, "PostgreSQL")).toHaveAccessibleName(/database/);
 });
 
-test("the same three by mouse: a click, two arrows pulled out and three keys", { tag: "@long" }, async ({ page }) => {
+test("the same three by mouse: a click, two arrows pulled out and three keys", async ({ page }) => {
   await openEmptyDesign(page);
   const hand = new CountedHand(page);
   await hand.press("o");
@@ -168,7 +162,9 @@ test("the same three by mouse: a click, two arrows pulled out and three keys", {
   await expect(page.getByRole("group", { name: /^Service to Relational database/ })).toHaveCount(1);
 });
 
-test("the empty board, the open line and what comes next have no barriers", { tag: "@long" }, async ({ page }) => {
+test("the empty canvas, quick add, and its suggestions have no accessibility violations", { tag: "@prove" }, async ({
+  page,
+}) => {
   await openEmptyDesign(page);
   await expectNoBarriers(page, "the empty board", "main");
   await page.keyboard.type("api x4 -> (postgrse), red");
@@ -183,9 +179,9 @@ test("the empty board, the open line and what comes next have no barriers", { ta
   await expectNoBarriers(page, "what comes next");
 });
 
-test("with single letters switched off every letter writes, and Shift+Enter changes what a part is", {
-  tag: "@long",
-}, async ({ page }) => {
+test("with single letters switched off every letter writes, and Shift+Enter changes what a part is", async ({
+  page,
+}) => {
   await openEmptyDesign(page);
   await findOrDo(page, "single letters are keys");
   await page.keyboard.press("v");

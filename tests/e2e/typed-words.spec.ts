@@ -13,22 +13,33 @@ async function choosePart(page: Page, name: string): Promise<void> {
   await part(page, name).click();
 }
 
-test("a name that is still being written is stored by Ctrl+S, and found after a reload", { tag: "@long" }, async ({
-  page,
-}) => {
+test("a name that is still being typed survives a reload", async ({ page }) => {
   await choosePart(page, "Redirect API");
-  await page.keyboard.press("F2");
-  await page.keyboard.type("Link service");
-  await page.keyboard.press("Control+s");
-  await page.reload();
-  await expect(part(page, "Link service")).toBeVisible();
-  await page.keyboard.press("Control+z");
-  await expect(part(page, "Redirect API")).toBeVisible();
+
+  await test.step("a component name, after Ctrl+S", async () => {
+    await page.keyboard.press("F2");
+    await page.keyboard.type("Link service");
+    await page.keyboard.press("Control+s");
+    await page.reload();
+    await expect(part(page, "Link service")).toBeVisible();
+    await page.keyboard.press("Control+z");
+    await expect(part(page, "Redirect API")).toBeVisible();
+  });
+
+  await test.step("the design name, without leaving its field", async () => {
+    await designName(page).fill("Links");
+    await page.reload();
+    await expect(designName(page)).toHaveValue("Links");
+    await designName(page).fill("");
+    await designName(page).press("Escape");
+    await expect(designName(page)).toHaveValue("Links");
+  });
 });
 
-test("a reason that is still being written outlasts the tab, and the way back to all designs", {
-  tag: "@long",
-}, async ({ page, context }) => {
+test("a reason that is still being written outlasts the tab, and the way back to all designs", async ({
+  page,
+  context,
+}) => {
   await choosePart(page, "Redirect API");
   const address = page.url();
   await page.getByLabel(why).fill("Without it");
@@ -47,38 +58,38 @@ test("a reason that is still being written outlasts the tab, and the way back to
   await expect(next.getByLabel(why)).toHaveValue("Without it nobody finds a link again");
 });
 
-test("Escape keeps the words of a note, and one undo takes them back with the note", { tag: "@long" }, async ({
-  page,
-}) => {
+test("Escape discards an empty note and saves one that has text", async ({ page }) => {
   await choosePart(page, "Redirect API");
-  await page.keyboard.press("n");
-  await page.keyboard.press("Enter");
-  await page.keyboard.type("Ask the team about the cache");
-  await page.keyboard.press("Escape");
-  const note = page.locator(".react-flow__node").getByText("Ask the team about the cache", { exact: true });
-  await expect(note).toBeVisible();
-  await page.keyboard.press("Control+z");
-  await expect(note).toBeHidden();
-  await page.keyboard.press("Control+Shift+z");
-  await expect(note).toBeVisible();
+
+  await test.step("an empty note leaves nothing to undo", async () => {
+    const notes = page.locator(".react-flow__node-annotation");
+    const before = await notes.count();
+    await page.keyboard.press("n");
+    await page.keyboard.press("Enter");
+    await expect(page.getByLabel("Words of the note")).toBeFocused();
+    await expect(notes).toHaveCount(before + 1);
+    await page.keyboard.press("Escape");
+    await expect(notes).toHaveCount(before);
+    await expect(page.getByRole("button", { name: /^Undo/ })).toBeDisabled();
+  });
+
+  await test.step("one undo removes the note and its text", async () => {
+    await page.keyboard.press("n");
+    await expect(page.getByRole("button", { name: "Add a note" })).toHaveAttribute("aria-pressed", "true");
+    await page.keyboard.press("Enter");
+    await expect(page.getByLabel("Words of the note")).toBeFocused();
+    await page.keyboard.type("Ask the team about the cache");
+    await page.keyboard.press("Escape");
+    const note = page.locator(".react-flow__node").getByText("Ask the team about the cache", { exact: true });
+    await expect(note).toBeVisible();
+    await page.keyboard.press("Control+z");
+    await expect(note).toBeHidden();
+    await page.keyboard.press("Control+Shift+z");
+    await expect(note).toBeVisible();
+  });
 });
 
-test("a note that is left empty is gone, and leaves nothing to undo", async ({ page }) => {
-  await choosePart(page, "Redirect API");
-  const notes = page.locator(".react-flow__node-annotation");
-  const before = await notes.count();
-  await page.keyboard.press("n");
-  await page.keyboard.press("Enter");
-  await expect(page.getByLabel("Words of the note")).toBeFocused();
-  await expect(notes).toHaveCount(before + 1);
-  await page.keyboard.press("Escape");
-  await expect(notes).toHaveCount(before);
-  await expect(page.getByRole("button", { name: /^Undo/ })).toBeDisabled();
-});
-
-test("a number counts while it is written, and half of one stays in its field after a reload", {
-  tag: "@long",
-}, async ({ page }) => {
+test("a number counts while it is written, and half of one stays in its field after a reload", async ({ page }) => {
   await choosePart(page, "Redirect API");
   const users = page.getByRole("textbox", { name: "Daily active users", exact: true });
   await openPage(page, "Numbers");
@@ -96,42 +107,33 @@ test("a number counts while it is written, and half of one stays in its field af
   await expect(page.getByText(/^Write a number/)).toBeHidden();
 });
 
-test("the name of the design is what stands in the bar, also when the field is never left", async ({ page }) => {
+test("renaming supports input methods and off-screen components", async ({ page, context }) => {
   await choosePart(page, "Redirect API");
-  await designName(page).fill("Links");
-  await page.reload();
-  await expect(designName(page)).toHaveValue("Links");
-  await designName(page).fill("");
-  await designName(page).press("Escape");
-  await expect(designName(page)).toHaveValue("Links");
-});
 
-test("letters that an input method puts together count when it is done, and its own Enter closes nothing", async ({
-  page,
-  context,
-}) => {
-  await choosePart(page, "Redirect API");
-  await page.keyboard.press("F2");
-  const name = page.getByLabel("Name of Redirect API");
-  const input = await context.newCDPSession(page);
-  await input.send("Input.imeSetComposition", { text: "にほ", selectionStart: 2, selectionEnd: 2 });
-  await expect(name).toHaveValue("にほ");
-  await expect(part(page, "Redirect API")).toBeVisible();
-  await input.send("Input.insertText", { text: "日本" });
-  await expect(part(page, "日本")).toBeVisible();
-  // Safari sends the key that confirms a composition after its end, and tells only by this code whose it is.
-  await name.dispatchEvent("keydown", { key: "Enter", keyCode: 229 });
-  await expect(name).toBeFocused();
-  await page.keyboard.type("n");
-  await expect(name).toHaveValue("日本n");
-});
+  await test.step("an off-screen component scrolls into view", async () => {
+    await page.mouse.wheel(0, 4000);
+    await expect(part(page, "Redirect API")).toBeHidden();
+    await page.keyboard.press("F2");
+    await page.keyboard.type("Link service");
+    await page.keyboard.press("Escape");
+    await expect(part(page, "Link service")).toBeFocused();
+  });
 
-test("a part that is out of view comes into view to be named", { tag: "@long" }, async ({ page }) => {
-  await choosePart(page, "Redirect API");
-  await page.mouse.wheel(0, 4000);
-  await expect(part(page, "Redirect API")).toBeHidden();
-  await page.keyboard.press("F2");
-  await page.keyboard.type("Link service");
-  await page.keyboard.press("Escape");
-  await expect(part(page, "Link service")).toBeFocused();
+  await test.step("composed text applies when the composition ends", async () => {
+    await page.keyboard.press("Control+z");
+    await expect(part(page, "Redirect API")).toBeFocused();
+    await page.keyboard.press("F2");
+    const name = page.getByLabel("Name of Redirect API");
+    const input = await context.newCDPSession(page);
+    await input.send("Input.imeSetComposition", { text: "にほ", selectionStart: 2, selectionEnd: 2 });
+    await expect(name).toHaveValue("にほ");
+    await expect(part(page, "Redirect API")).toBeVisible();
+    await input.send("Input.insertText", { text: "日本" });
+    await expect(part(page, "日本")).toBeVisible();
+    // Safari sends the key that confirms a composition after its end, and tells only by this code whose it is.
+    await name.dispatchEvent("keydown", { key: "Enter", keyCode: 229 });
+    await expect(name).toBeFocused();
+    await page.keyboard.type("n");
+    await expect(name).toHaveValue("日本n");
+  });
 });

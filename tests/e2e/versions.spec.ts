@@ -23,9 +23,9 @@ async function deleteEverything(page: Page): Promise<void> {
   await expect(savedSign(page)).toBeVisible();
 }
 
-test("a design that was emptied and closed comes back from its history, with a way back and forth", {
-  tag: "@long",
-}, async ({ page }) => {
+test("a design that was emptied and closed comes back from its history, with a way back and forth", async ({
+  page,
+}) => {
   await openTemplate(page);
   await deleteEverything(page);
   await page.reload();
@@ -55,9 +55,9 @@ test("a design that was emptied and closed comes back from its history, with a w
   await expect(part(page, "Link cache")).toBeVisible();
 });
 
-test("all of it by keyboard: open, go through the versions, turn the board, name one, bring it back", {
-  tag: "@long",
-}, async ({ page }) => {
+test("all of it by keyboard: open, go through the versions, turn the board, name one, bring it back", async ({
+  page,
+}) => {
   await openTemplate(page);
   await deleteEverything(page);
   await page.keyboard.press("Shift+H");
@@ -92,9 +92,9 @@ test("all of it by keyboard: open, go through the versions, turn the board, name
   await expect(part(page, "Link cache")).toHaveCount(0);
 });
 
-test("a version that cannot be read says so, the others still work, and the figures of both sides explain themselves", {
-  tag: "@long",
-}, async ({ page }) => {
+test("a version that cannot be read says so, the others still work, and the figures of both sides explain themselves", async ({
+  page,
+}) => {
   await openTemplate(page);
   await renameDesign(page, "Second");
   await expect.poll(async () => (await storedSnapshots(page)).length).toBe(2);
@@ -114,9 +114,9 @@ test("a version that cannot be read says so, the others still work, and the figu
   await expect(part(page, "Link cache")).toBeVisible();
 });
 
-test("a design without an earlier version says what will be there; the card of a design leads to its history", {
-  tag: "@long",
-}, async ({ page }) => {
+test("a design without an earlier version says what will be there; the card of a design leads to its history", async ({
+  page,
+}) => {
   await openTemplate(page);
   await page.getByRole("button", { name: "All designs" }).click();
   await page.getByRole("button", { name: "More for URL shortener" }).click();
@@ -126,9 +126,9 @@ test("a design without an earlier version says what will be there; the card of a
   await expect(pane(page)).toHaveCount(0);
 });
 
-test("small saves in a row are one version until they are opened, and a line of what was done shows its part", {
-  tag: "@long",
-}, async ({ page }) => {
+test("small saves in a row are one version until they are opened, and a line of what was done shows its part", async ({
+  page,
+}) => {
   await openTemplate(page);
   await part(page, "Link cache").click();
   for (let step = 2; step <= 7; step += 1) {

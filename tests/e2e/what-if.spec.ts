@@ -3,7 +3,7 @@ import { openPage } from "./support/pages.ts";
 import { expect, test } from "./support/test.ts";
 
 test("take the cache away: the table says who fills up, the drawing shows it, and a scenario keeps it", {
-  tag: "@long",
+  tag: "@quick",
 }, async ({ page }) => {
   await openTemplate(page);
   await openPage(page, "What if");
@@ -29,9 +29,9 @@ test("take the cache away: the table says who fills up, the drawing shows it, an
   await expect.poll(() => utilisation(page, "Links 1 of 4")).toBeCloseTo(47, 0);
 });
 
-test("what happens when a part fails: the answer is there, takes one's own words, and can be practised", {
-  tag: "@long",
-}, async ({ page }) => {
+test("what happens when a part fails: the answer is there, takes one's own words, and can be practised", async ({
+  page,
+}) => {
   await openTemplate(page);
   await part(page, "Links 1 of 4").click();
   await page.getByRole("button", { name: "What happens when it fails?" }).click();

@@ -20,9 +20,7 @@ for (const pointer of ["mouse", "finger"] as const) {
   test.describe(`with a ${pointer}`, () => {
     test.use(pointer === "finger" ? { hasTouch: true, isMobile: true } : {});
 
-    test(`in no window one control covers another, and none is cut, with a ${pointer}`, { tag: "@long" }, async ({
-      page,
-    }) => {
+    test(`in no window one control covers another, and none is cut, with a ${pointer}`, async ({ page }) => {
       await openTemplate(page);
       await part(page, "Redirect API").click();
       for (const [name, width, height] of windows) {

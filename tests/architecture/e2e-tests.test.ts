@@ -1,0 +1,23 @@
+import { expect, test } from "vitest";
+import { e2eFiles, findE2eTests } from "./e2e-tests.ts";
+import { readProjectFile } from "./project-files.ts";
+
+test("every e2e file has a test that runs in CI", () => {
+  expect(e2eFiles.length).toBeGreaterThan(50);
+  expect(e2eFiles.filter((file) => findE2eTests(file).every(({ isProveOnly }) => isProveOnly))).toEqual([]);
+});
+
+test("@prove is only used directly on a test, where the list in the docs finds it", () => {
+  for (const file of e2eFiles) {
+    const listed = findE2eTests(file).filter(({ isProveOnly }) => isProveOnly);
+    expect(readProjectFile(file).match(/@prove/g) ?? [], file).toHaveLength(listed.length);
+  }
+});
+
+test("finds titles and tags, including those of nested tests", () => {
+  const text = `test("plain", () => {});\ntest.describe(() => { test("tagged", { tag: "@prove" }, () => {}); });`;
+  expect(findE2eTests("a.spec.ts", text)).toEqual([
+    { file: "a.spec.ts", title: "plain", isProveOnly: false },
+    { file: "a.spec.ts", title: "tagged", isProveOnly: true },
+  ]);
+});
