@@ -11,6 +11,7 @@ import { analysisInWords } from "#src/mcp/answers.ts";
 import { designOf } from "#src/mcp/files.ts";
 import { inputs, tools } from "#src/mcp/tools.ts";
 import { securityHeadersFor } from "#src/server/security-headers.mjs";
+import { e2eFiles, findE2eTests } from "../architecture/e2e-tests.ts";
 import { examplesIn, tableOf, textOf } from "./pages.ts";
 
 const code = (value: unknown) => `\`${value}\``;
@@ -154,4 +155,12 @@ export const generatedParts: Readonly<Record<string, () => string>> = {
     return fenced("text", analysisInWords(design, {}, false).join("\n"));
   },
   headers,
+  "prove-only-tests": () =>
+    tableOf(
+      ["File", "Test"],
+      e2eFiles
+        .flatMap((file) => findE2eTests(file))
+        .filter(({ isProveOnly }) => isProveOnly)
+        .map(({ file, title }) => [code(file.replace("tests/e2e/", "")), title]),
+    ),
 };
