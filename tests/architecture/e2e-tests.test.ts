@@ -4,12 +4,12 @@ import { readProjectFile } from "./project-files.ts";
 
 test("every e2e file has a test that runs in CI", () => {
   expect(e2eFiles.length).toBeGreaterThan(50);
-  expect(e2eFiles.filter((file) => findE2eTests(file).every(({ isProveOnly }) => isProveOnly))).toEqual([]);
+  expect(e2eFiles.filter((file) => findE2eTests(file).every(({ isExcludedFromCi }) => isExcludedFromCi))).toEqual([]);
 });
 
 test("@prove is only used directly on a test, where the list in the docs finds it", () => {
   for (const file of e2eFiles) {
-    const listed = findE2eTests(file).filter(({ isProveOnly }) => isProveOnly);
+    const listed = findE2eTests(file).filter(({ isExcludedFromCi }) => isExcludedFromCi);
     expect(readProjectFile(file).match(/@prove/g) ?? [], file).toHaveLength(listed.length);
   }
 });
@@ -17,7 +17,7 @@ test("@prove is only used directly on a test, where the list in the docs finds i
 test("finds titles and tags, including those of nested tests", () => {
   const text = `test("plain", () => {});\ntest.describe(() => { test("tagged", { tag: "@prove" }, () => {}); });`;
   expect(findE2eTests("a.spec.ts", text)).toEqual([
-    { file: "a.spec.ts", title: "plain", isProveOnly: false },
-    { file: "a.spec.ts", title: "tagged", isProveOnly: true },
+    { file: "a.spec.ts", title: "plain", isExcludedFromCi: false },
+    { file: "a.spec.ts", title: "tagged", isExcludedFromCi: true },
   ]);
 });

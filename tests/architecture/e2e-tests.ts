@@ -6,7 +6,7 @@ export interface E2eTest {
   readonly file: string;
   readonly title: string;
   /** Tagged `@prove`, so CI doesn't run it. */
-  readonly isProveOnly: boolean;
+  readonly isExcludedFromCi: boolean;
 }
 
 export const e2eFiles: readonly string[] = projectFiles.filter(isE2eTest).sort();
@@ -18,7 +18,11 @@ export function findE2eTests(file: string, text: string = readProjectFile(file))
   walk(parse(file, text).program, (node) => {
     if (node.type !== "CallExpression" || !testNames.has(dottedName(nodeAt(node, "callee")))) return;
     const [title = "", options = "", body] = nodesAt(node, "arguments").map(({ start, end }) => text.slice(start, end));
-    tests.push({ file, title: title.slice(1, -1), isProveOnly: body !== undefined && options.includes('"@prove"') });
+    tests.push({
+      file,
+      title: title.slice(1, -1),
+      isExcludedFromCi: body !== undefined && options.includes('"@prove"'),
+    });
   });
   return tests;
 }

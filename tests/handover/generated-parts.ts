@@ -160,7 +160,7 @@ export const generatedParts: Readonly<Record<string, () => string>> = {
       ["File", "Test"],
       e2eFiles
         .flatMap((file) => findE2eTests(file))
-        .filter(({ isProveOnly }) => isProveOnly)
+        .filter(({ isExcludedFromCi }) => isExcludedFromCi)
         .map(({ file, title }) => [code(file.replace("tests/e2e/", "")), title]),
     ),
 };
