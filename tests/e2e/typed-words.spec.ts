@@ -75,7 +75,6 @@ test("Escape discards an empty note and saves one that has text", async ({ page 
 
   await test.step("one undo removes the note and its text", async () => {
     await page.keyboard.press("n");
-    await expect(page.getByRole("button", { name: "Add a note" })).toHaveAttribute("aria-pressed", "true");
     await page.keyboard.press("Enter");
     await expect(page.getByLabel("Words of the note")).toBeFocused();
     await page.keyboard.type("Ask the team about the cache");

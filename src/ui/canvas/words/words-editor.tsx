@@ -57,7 +57,8 @@ export function WordsEditor({ record, className }: WordsEditorProps) {
         const isEnd = event.key === "Enter" && (event.ctrlKey || event.metaKey);
         if (!isEnd && event.key !== "Escape") return;
         event.currentTarget.blur();
-        focusItem(id);
+        // An empty note was just removed. A pending focus request would blur the next note, which reuses its ID.
+        if (session.store.getState().design.annotations.has(id)) focusItem(id);
       }}
     />
   );
