@@ -44,7 +44,7 @@ const metricSources = ["src/analysis", "src/compile", "src/report", "src/design"
 const changedMetrics = {
   name: "changed template metrics (informational)",
   run: async () => {
-    const { code } = await runNode(join(root, "scripts/compare-figures.mjs"), ["--brief"]);
+    const { code } = await runNode(join(root, "scripts/compare-metrics.mjs"), ["--brief"]);
     return { passed: 0, failed: code > 1 ? 1 : 0 };
   },
 };

@@ -54,6 +54,6 @@ test("counts skipped Playwright tests as failed, and warns about a test that nee
 });
 
 test("npm run prove rejects a filter that matches no file", async () => {
-  const { code, output } = await runNode("scripts/prove.mjs", ["two-solvers", "no-such-test"], { capture: true });
+  const { code, output } = await runNode("scripts/slow-tests.mjs", ["two-solvers", "no-such-test"], { capture: true });
   expect([code, output]).toEqual([2, expect.stringContaining('No test file has "no-such-test" in its path')]);
 });

@@ -70,7 +70,7 @@ test("a connection can be reversed and rerouted", async ({ page }) => {
     await expect(arrow(page, /^Service to Client, only shown/)).toBeVisible();
     await expect(page.getByText("Shown, not counted. Clients are not called.")).toBeVisible();
     await page.keyboard.press("Shift+H");
-    // It stays shown until somebody counts it.
+    // The connection stays excluded from the analysis until the user includes it.
     await expect(arrow(page, /^Client to Service, only shown/)).toBeVisible();
     await page.mouse.click(x, y, { button: "right" });
     await page.getByRole("menuitemcheckbox", { name: "Only shown" }).click();
@@ -130,7 +130,9 @@ test("a connection accepts a dropped component and stays visible at any zoom", a
   });
 });
 
-test("a number that is dragged onto another makes both calls at once, and keys part them again", async ({ page }) => {
+test("dragging one call number onto another makes the calls parallel, and a command separates them", async ({
+  page,
+}) => {
   await openEmptyDesign(page);
   await page.keyboard.press("/");
   await page.keyboard.type("api -> pg, redis");
@@ -152,7 +154,7 @@ test("a number that is dragged onto another makes both calls at once, and keys p
   await expect(numbers).toHaveText(["1", "2"]);
 });
 
-test("a free arrow points at a part and follows it; from part to part the same tool draws a call", async ({ page }) => {
+test("the arrow tool attaches an annotation to a component, or connects two components", async ({ page }) => {
   await drawPair(page);
   await page.keyboard.press("Escape");
   await takeArrow(page);

@@ -15,7 +15,7 @@ async function stroke(page: Page, from: readonly [number, number], to: readonly 
   await page.mouse.up();
 }
 
-test("the pen draws, the wheel goes on moving the view, the eraser takes ink and spares parts, and all of it can be undone", async ({
+test("the pen draws, the wheel still pans, the eraser removes only ink, and each edit can be undone", async ({
   page,
 }) => {
   await openEmptyDesign(page);

@@ -27,7 +27,7 @@ async function goTo(page: Page, beginning: string): Promise<void> {
 
 const threeTiers = ["Web, client", "Web to API", "API, service", "API to PostgreSQL", "PostgreSQL, database"];
 
-test("three tiers are typed, named, labelled, counted and put into a region, and read after each step", async ({
+test("the screen reader list follows a three-tier design as it is typed, renamed, given a rate, and grouped", async ({
   page,
 }) => {
   await openEmptyDesign(page);
@@ -158,7 +158,7 @@ test("everything is named and can be gone to, also what is out of view", async (
   for (const name of ["Fans", "CDN", "Amazon SES", "Note on PostgreSQL: no seat is sold twice"]) {
     await expect(spokenEntry(page, name).first()).toBeAttached();
   }
-  await expect(page.getByRole("navigation", { name: "Everything on the board" }).getByRole("link")).toHaveCount(22);
+  await expect(page.getByRole("navigation", { name: "Everything on the canvas" }).getByRole("link")).toHaveCount(22);
   for (const name of ["Amazon SES", "Fans"]) {
     await spokenEntry(page, `${name}, `).focus();
     await page.keyboard.press("Enter");

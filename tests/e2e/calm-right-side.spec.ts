@@ -27,7 +27,7 @@ async function pressCanvas(page: Page): Promise<void> {
   await expect(page.locator(".react-flow__node.selected")).toHaveCount(0);
 }
 
-test("pressing ten parts and the canvas in turn changes the place not once and moves nothing of the right side", async ({
+test("selecting and deselecting ten components changes neither the tab nor the layout of the right pane", async ({
   page,
 }) => {
   await openTemplate(page);

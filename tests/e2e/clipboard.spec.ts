@@ -17,7 +17,7 @@ async function expectInView(page: Page, thing: Locator): Promise<void> {
   }).toPass();
 }
 
-test("a whole design goes into an empty one with all that it has, and its parts into another, in view", async ({
+test("a pasted design fills an empty design, or adds its components to the visible area of another", async ({
   page,
 }) => {
   await openTemplate(page);

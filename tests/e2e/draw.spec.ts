@@ -110,7 +110,7 @@ test("draw with the keyboard alone", { tag: "@quick" }, async ({ page }) => {
   await expect(connections(page)).toHaveCount(2);
 });
 
-test("a part dropped on a container goes into it, and out again, in one step each", async ({ page }) => {
+test("dragging a component into or out of a container is one undo step", async ({ page }) => {
   await openEmptyDesign(page);
   // Beside the open analysis the list is a strip of signs until it is pointed at.
   await fromPalette(page, "Client").hover();

@@ -88,7 +88,7 @@ test("what was shown as saved outlives a browser that is killed, whenever it is 
   }
 });
 
-test("parts that were deleted or doubled right before the tab was closed stay so", async ({ page, context }) => {
+test("a delete or duplicate made just before the tab closes is saved", async ({ page, context }) => {
   await openTemplate(page);
   const address = page.url();
   const parts = nodesIn((await storedDesign(page, "URL shortener")).text);

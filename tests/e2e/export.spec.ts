@@ -11,7 +11,7 @@ async function choose(page: Page, entry: string): Promise<void> {
 
 const exported = (page: Page, entry: string): Promise<Download> => downloaded(page, () => choose(page, entry));
 
-/** Size and the colour of the first pixel of a PNG, as the browser decodes it. */
+/** Decodes a PNG in the browser, and returns its size and the color of a corner pixel. */
 function lookAt(page: Page, base64: string) {
   return page.evaluate(async (text) => {
     const image = new Image();
@@ -27,7 +27,7 @@ function lookAt(page: Page, base64: string) {
   }, base64);
 }
 
-test("pictures come in two sizes and two themes, and give the design back", { tag: "@quick" }, async ({ page }) => {
+test("PNG export offers two sizes and two themes, and reopens as the design", { tag: "@quick" }, async ({ page }) => {
   const writers: string[] = [];
   page.on("request", (request) => {
     if (request.url().includes("export-files")) writers.push(request.url());
@@ -51,7 +51,7 @@ test("pictures come in two sizes and two themes, and give the design back", { ta
   expect(once.name).toBe(`${title}.png`);
   expect(once.bytes.includes("plimsoll-design")).toBe(true);
 
-  // The picture opens as the design that it shows.
+  // The image embeds the design, so it reopens as one.
   const address = page.url();
   await dropFile(page, once.name, once.bytes);
   await expect(page).not.toHaveURL(address);
@@ -62,9 +62,9 @@ test("exported images can be copied and use the bundled font", async ({ page, co
   await openTemplate(page, title);
 
   await test.step("a PNG and an SVG render text in the same font", async () => {
-    // Both say the same only when the figures are there.
+    // The two exports match only after the metrics are computed.
     await expect(part(page, "Read balancer")).toHaveAccessibleName(/p99/);
-    const picture = await exported(page, "Download a picture (PNG)");
+    const image = await exported(page, "Download a picture (PNG)");
     const drawing = (await exported(page, "Download a drawing (SVG)")).bytes.toString("utf8");
     const without = drawing.replace(/@font-face\{[^}]*\}/g, "");
     expect(without.length).toBeLessThan(drawing.length);
@@ -89,7 +89,7 @@ test("exported images can be copied and use the bundled font", async ({ page, co
           own.reduce((count, value, index) => count + (Math.abs(value - (other[index] ?? 0)) > 40 ? 1 : 0), 0),
         );
       },
-      [picture.bytes.toString("base64"), drawing, without] as const,
+      [image.bytes.toString("base64"), drawing, without] as const,
     );
     expect(differing[0]).toBeLessThan(100);
     expect(differing[1]).toBeGreaterThan(1000);

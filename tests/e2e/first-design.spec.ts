@@ -38,9 +38,7 @@ test("one click on a first visit shows an analysed design, which is kept byte fo
   expect(await storedDesigns(page)).toEqual([stored]);
 });
 
-test("the design is listed with its picture, and can be renamed, doubled, thrown away and brought back", async ({
-  page,
-}) => {
+test("a design is listed with a thumbnail, and can be renamed, duplicated, trashed, and restored", async ({ page }) => {
   await openTemplate(page);
   await page.getByRole("button", { name: "All designs" }).click();
   const card = page.getByRole("listitem").filter({ has: page.getByRole("link", { name: "Open URL shortener" }) });

@@ -7,7 +7,7 @@ import { expect, test } from "./support/test.ts";
 test.use({ contextOptions: { reducedMotion: "reduce" } });
 
 /** A client that calls a service, which is selected. */
-async function drawTwoParts(page: Page): Promise<void> {
+async function drawClientAndService(page: Page): Promise<void> {
   await openEmptyDesign(page);
   await addPart(page, "client");
   await expect(part(page, "Client")).toBeFocused();
@@ -17,39 +17,39 @@ async function drawTwoParts(page: Page): Promise<void> {
   await expect(part(page, "Service")).toBeFocused();
 }
 
-const placeOf = async (page: Page, name: string) => {
+const positionOf = async (page: Page, name: string) => {
   const { x, y } = await boxOf(part(page, name));
   return { x: Math.round(x), y: Math.round(y) };
 };
 
-/** Pointers stand on whole pixels, and parts between them. */
+/** Allows 1 px, because pointer coordinates are integers and component positions are not. */
 async function isNear(
   page: Page,
   name: string,
   { x, y }: { readonly x: number; readonly y: number },
 ): Promise<boolean> {
-  const place = await placeOf(page, name);
-  return Math.abs(place.x - x) <= 1 && Math.abs(place.y - y) <= 1;
+  const position = await positionOf(page, name);
+  return Math.abs(position.x - x) <= 1 && Math.abs(position.y - y) <= 1;
 }
 
 test("modifier keys change what a drag does", async ({ page }) => {
-  await drawTwoParts(page);
+  await drawClientAndService(page);
 
   await test.step("Space or the middle button pans the view", async () => {
     const undo = page.getByRole("button", { name: /^Undo/ });
     const lastStep = await undo.getAttribute("aria-label");
-    const client = await placeOf(page, "Client");
-    const service = await placeOf(page, "Service");
+    const client = await positionOf(page, "Client");
+    const service = await positionOf(page, "Service");
 
     await page.keyboard.down("Space");
     await drag(page, part(page, "Service"), { by: { x: -40, y: 64 } });
     await page.keyboard.up("Space");
-    await expect.poll(() => placeOf(page, "Service")).toEqual({ x: service.x - 40, y: service.y + 64 });
-    expect(await placeOf(page, "Client")).toEqual({ x: client.x - 40, y: client.y + 64 });
+    await expect.poll(() => positionOf(page, "Service")).toEqual({ x: service.x - 40, y: service.y + 64 });
+    expect(await positionOf(page, "Client")).toEqual({ x: client.x - 40, y: client.y + 64 });
 
     await drag(page, part(page, "Service"), { by: { x: 40, y: -64 }, button: "middle" });
-    await expect.poll(() => placeOf(page, "Service")).toEqual(service);
-    expect(await placeOf(page, "Client")).toEqual(client);
+    await expect.poll(() => positionOf(page, "Service")).toEqual(service);
+    expect(await positionOf(page, "Client")).toEqual(client);
     expect(await undo.getAttribute("aria-label")).toBe(lastStep);
 
     // Without a drag Space chooses what has the focus.
@@ -60,7 +60,7 @@ test("modifier keys change what a drag does", async ({ page }) => {
   });
 
   await test.step("Alt drags a copy without its connections", async () => {
-    const service = await placeOf(page, "Service");
+    const service = await positionOf(page, "Service");
     await page.keyboard.down("Alt");
     await drag(page, part(page, "Service"), { by: { x: -96, y: 128 } });
     await page.keyboard.up("Alt");
@@ -69,14 +69,14 @@ test("modifier keys change what a drag does", async ({ page }) => {
     await page.keyboard.type("Copy");
     await page.keyboard.press("Enter");
     await expect(part(page, "Copy")).toBeFocused();
-    expect(await placeOf(page, "Service")).toEqual(service);
+    expect(await positionOf(page, "Service")).toEqual(service);
     await expect(connections(page)).toHaveCount(1);
     await expect(page.getByRole("group", { name: /^Client to Service/ })).toHaveCount(1);
   });
 });
 
 test("a dragged component stays under the pointer", async ({ page }) => {
-  await drawTwoParts(page);
+  await drawClientAndService(page);
   await findOrDo(page, "snapping");
 
   await test.step("at any speed and zoom, until Escape cancels the drag", async () => {
@@ -88,7 +88,7 @@ test("a dragged component stays under the pointer", async ({ page }) => {
       await page.keyboard.press(key);
       await expect(zoom).toHaveText(percent);
       for (const steps of [1, 3]) {
-        const { x, y } = await placeOf(page, "Service");
+        const { x, y } = await positionOf(page, "Service");
         await drag(page, part(page, "Service"), { by: { x: -80, y: 60 }, steps });
         await expect.poll(() => isNear(page, "Service", { x: x - 80, y: y + 60 })).toBe(true);
         await page.keyboard.press("Control+z");
@@ -98,7 +98,7 @@ test("a dragged component stays under the pointer", async ({ page }) => {
 
     // Both go, by the same way.
     await page.keyboard.press("Control+a");
-    const [client, service] = [await placeOf(page, "Client"), await placeOf(page, "Service")];
+    const [client, service] = [await positionOf(page, "Client"), await positionOf(page, "Service")];
     await drag(page, part(page, "Service"), { by: { x: 0, y: 90 }, steps: 1 });
     await expect.poll(() => isNear(page, "Service", { x: service.x, y: service.y + 90 })).toBe(true);
     expect(await isNear(page, "Client", { x: client.x, y: client.y + 90 })).toBe(true);
@@ -126,45 +126,45 @@ test("a dragged component stays under the pointer", async ({ page }) => {
     await page.locator(".react-flow__pane").click({ position: { x: 8, y: 8 } });
     await expect(page.locator(".react-flow__node.selected")).toHaveCount(0);
     const drawing = await boxOf(page.locator(".react-flow"));
-    const [client, service] = [await placeOf(page, "Client"), await placeOf(page, "Service")];
+    const [client, service] = [await positionOf(page, "Client"), await positionOf(page, "Service")];
     const from = { x: service.x + 100, y: service.y + 60 };
     const to = { x: Math.round(drawing.x + drawing.width) - 4, y: from.y + 80 };
     await page.mouse.move(from.x, from.y);
     await page.mouse.down();
     await page.mouse.move(to.x, to.y, { steps: 6 });
-    await expect.poll(async () => (await placeOf(page, "Client")).x).toBeLessThan(client.x - 60);
+    await expect.poll(async () => (await positionOf(page, "Client")).x).toBeLessThan(client.x - 60);
     const held = { x: service.x + to.x - from.x, y: service.y + to.y - from.y };
     expect(await isNear(page, "Service", held)).toBe(true);
     // Given up, nothing moves any more.
     await page.keyboard.press("Escape");
     await expect(async () => {
-      const { x } = await placeOf(page, "Client");
+      const { x } = await positionOf(page, "Client");
       await page.waitForTimeout(200);
-      expect((await placeOf(page, "Client")).x).toBe(x);
+      expect((await positionOf(page, "Client")).x).toBe(x);
     }).toPass();
     await page.mouse.up();
-    const [left, right] = [await placeOf(page, "Client"), await placeOf(page, "Service")];
+    const [left, right] = [await positionOf(page, "Client"), await positionOf(page, "Service")];
     expect(Math.abs(right.x - left.x - (service.x - client.x))).toBeLessThanOrEqual(1);
     expect(right.y).toBe(left.y + service.y - client.y);
   });
 });
 
 test("the view moves with the wheel, but not when a what-if starts", async ({ page }) => {
-  await drawTwoParts(page);
+  await drawClientAndService(page);
 
   await test.step("the what-if banner does not shift the diagram", async () => {
-    const service = await placeOf(page, "Service");
+    const service = await positionOf(page, "Service");
     await page.keyboard.press("x");
     await expect(page.getByRole("button", { name: "Back to normal" })).toBeVisible();
-    expect(await placeOf(page, "Service")).toEqual(service);
+    expect(await positionOf(page, "Service")).toEqual(service);
   });
 
   await test.step("the wheel pans, and zooms with Ctrl or by preference", async () => {
     const zoom = page.getByRole("button", { name: /^Zoom \d+ %/ });
-    const service = await placeOf(page, "Service");
+    const service = await positionOf(page, "Service");
     await part(page, "Service").hover();
     await page.mouse.wheel(0, 100);
-    await expect.poll(() => placeOf(page, "Service")).toEqual({ x: service.x, y: service.y - 100 });
+    await expect.poll(() => positionOf(page, "Service")).toEqual({ x: service.x, y: service.y - 100 });
     await expect(zoom).toHaveText("100 %");
     await page.keyboard.down("Control");
     await page.mouse.wheel(0, 100);

@@ -13,7 +13,9 @@ import {
 } from "./support/interview.ts";
 import { expect, test } from "./support/test.ts";
 
-test("somebody asks, estimates and draws without figures, and is told what the board does", async ({ page }) => {
+test("a candidate asks questions, estimates, and draws with metrics hidden, then gets an evaluation", async ({
+  page,
+}) => {
   const stored = async () => (await storedDesign(page, "Short links")).text;
   await chooseQuestion(page);
   await expectNoBarriers(page, "the choice of a question", "dialog");

@@ -4,7 +4,7 @@ import { beginInterview, button, drawLine, finish, goToPhase, press, region } fr
 import { judged } from "./support/review.ts";
 import { expect, test } from "./support/test.ts";
 
-test("a still board is asked about, and the answer is shown only after one's own", async ({ page }) => {
+test("an idle candidate gets a question, and sees the solution only after answering", async ({ page }) => {
   await page.clock.install();
   await beginInterview(page);
   await goToPhase(page, "Draw");

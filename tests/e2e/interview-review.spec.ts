@@ -9,7 +9,7 @@ import { expect, test } from "./support/test.ts";
 test.describe.configure({ timeout: 120_000 });
 const parts = (page: Page) => page.locator(".react-flow__node-component");
 
-test("an interview is played again by keys, with the figures that it had", async ({ page }) => {
+test("an interview replays by keyboard with the metrics of each moment", async ({ page }) => {
   await beginInterview(page);
   await goToPhase(page, "Numbers");
   await goToPhase(page, "Draw");
@@ -67,7 +67,7 @@ test("the reference answer meets its last condition after its shards are scaled 
   await expect(button(page, /^Met: The whole cache is lost/)).toBeVisible();
 });
 
-test("the report has its pictures and no private note, and its first picture opens as a design", async ({ page }) => {
+test("the report has diagrams but no private notes, and reopens as a design", async ({ page }) => {
   await openRecording(page);
   await press(page, "Export");
   await expectNoBarriers(page, "the export", "dialog");
@@ -114,7 +114,7 @@ test("a question of one's own opens from a file, and a damaged recording names i
   await expect(designName(page)).toHaveValue("Our own chat");
 });
 
-test("a full disk keeps nobody from drawing, and the recording can be taken away", async ({
+test("if the disk is full, drawing still works and the recording can be downloaded", async ({
   page,
   context,
   baseURL,

@@ -2,7 +2,7 @@ import { neighbours } from "../bench/support/neighbours.ts";
 import { dropFile } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 
-test("a thousand parts show how full they are, say that the rest is on its way, and get their curve when it is looked at", async ({
+test("a design with 1,000 components shows utilization first and computes the load curve on demand", async ({
   page,
 }) => {
   test.slow();

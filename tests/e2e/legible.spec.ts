@@ -91,7 +91,7 @@ async function zoomBy(page: Page, key: string, before: number): Promise<number> 
   return zoomOf(page);
 }
 
-test("no name and no figure is too small or cut, at any zoom, with figures and without", async ({ page }) => {
+test("names and metrics are legible and not truncated at any zoom", async ({ page }) => {
   test.slow();
   await page.emulateMedia({ reducedMotion: "reduce" });
   const kinds = kindsOfParts();

@@ -39,7 +39,7 @@ test("answers rank the stores, with reasons and their sources", async ({ page })
   await expect(ranked.first()).toContainText("Message queue");
 });
 
-test("what a choice found is drawn behind the selected part, and one undo takes it away", async ({ page }) => {
+test("a recommended database is added after the selected component in one undo step", async ({ page }) => {
   await openTemplate(page);
   await part(page, "Redirect API").click();
   await openPage(page, "Numbers");
@@ -61,9 +61,7 @@ test("what a choice found is drawn behind the selected part, and one undo takes 
   await expect(page.getByLabel("Strategy", { exact: true })).toHaveValue("write-around");
 });
 
-test("numbers come first: what is typed reaches the parts that are drawn, and follows until a rate is typed", async ({
-  page,
-}) => {
+test("requirements set the traffic until the user enters a rate", async ({ page }) => {
   await page.goto("/");
   await page.getByRole("button", { name: "New design" }).click();
   await openPage(page, "Numbers");

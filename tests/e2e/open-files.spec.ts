@@ -60,7 +60,7 @@ test("a dropped file reports its errors or how it was read", { tag: "@quick" }, 
   });
 });
 
-test("a picture that was exported opens again as the same design", async ({ page }) => {
+test("an exported PNG reopens as the same design", async ({ page }) => {
   await page.goto("/");
   await expect(page.getByRole("button", { name: "Open file…" })).toBeVisible();
   await page.evaluate(drop, ["a.plimsoll.json", file] as const);

@@ -2,7 +2,7 @@ import { loadDial, numberIn, openTemplate, part } from "./support/editor.ts";
 import { openPage, openPlace, pane, sheet } from "./support/pages.ts";
 import { expect, test } from "./support/test.ts";
 
-test("a plan says why each part needs what it needs, and is one undo step", async ({ page }) => {
+test("a capacity plan explains each instance count and applies in one undo step", async ({ page }) => {
   await openTemplate(page);
   // Three times the declared load is more than the design carries.
   await loadDial(page).press("PageUp");

@@ -22,7 +22,7 @@ const shop = JSON.stringify({
   ],
 });
 
-test("a value that nobody stated is set beside the verdict, and Failures tells what came of it", async ({ page }) => {
+test("an assumption can be set next to the verdict, and the Failures tab shows the result", async ({ page }) => {
   await page.goto("/");
   await expect(page.getByRole("button", { name: /^URL shortener/ })).toBeVisible();
   await dropFile(page, "shop.plimsoll.json", shop);
@@ -49,7 +49,7 @@ test("a value that nobody stated is set beside the verdict, and Failures tells w
   await expect(story.getByRole("listitem").filter({ hasText: "Orders gets 80/s" }).first()).toBeVisible();
 });
 
-test("of a large design the values stay while the dial turns, say their load, and are tried again on request", async ({
+test("in a large design, assumptions are recomputed only on request and show the load that they apply to", async ({
   page,
 }) => {
   await page.goto("/");

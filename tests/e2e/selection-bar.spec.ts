@@ -5,7 +5,7 @@ import { expect, test } from "./support/test.ts";
 // Nothing stands beside the drawing: what is selected has its own bar then.
 test.use({ storageState: { cookies: [], origins: [] } });
 
-test("what is done most with a part stands beside it and covers no other", async ({ page }) => {
+test("the selection toolbar offers common actions and covers no component", async ({ page }) => {
   await openTemplate(page);
   const api = part(page, "Redirect API");
   await expect(api).toHaveAccessibleName(/p99/);
@@ -32,7 +32,7 @@ test("what is done most with a part stands beside it and covers no other", async
   await expect(bar).toHaveCount(0);
 });
 
-test("several parts are lined up and put into a region by the bar beside them", async ({ page }) => {
+test("the selection toolbar aligns components and groups them in a region", async ({ page }) => {
   await openEmptyDesign(page);
   await pasteText(page, "api -> redis, pg");
   await page.keyboard.press("Escape");

@@ -40,7 +40,7 @@ async function share(page: Page, way: string): Promise<void> {
 
 test.use({ permissions: ["clipboard-read", "clipboard-write"] });
 
-test("a link opens the live board and keeps nothing until a copy is saved", async ({ page }) => {
+test("a share link opens an interactive design and stores nothing until the user saves a copy", async ({ page }) => {
   await share(page, "Link");
   await expectNoBarriers(page, "the link", "dialog");
   await press(page, "Copy link");

@@ -106,14 +106,14 @@ test("the browser finds what the command line finds, to the last digit", async (
   expect(status).toBe(0);
   const inBrowser: Readonly<Record<string, unknown>> = JSON.parse(bytes.toString());
   const inNode: Readonly<Record<string, unknown>> = JSON.parse(stdout);
-  // One figure is by the wall clock, and the theory beside goes through the logarithms of each engine.
+  // Event rate depends on the wall clock, and the analytic comparison on each JavaScript engine's logarithm.
   const { eventsPerSecond: _browser, comparison: _beside, ...found } = inBrowser;
   const { eventsPerSecond: _node, comparison: _theory, ...expected } = inNode;
   expect(found["events"]).toBeGreaterThan(100_000);
   expect(found).toEqual(expected);
 });
 
-test("a part that is broken while it is watched lets errors rise, and recovers", async ({ page }) => {
+test("failing a component during a live simulation raises the error rate until it recovers", async ({ page }) => {
   await openSimulation(page);
   await watch(page);
   await expect(part(page, "Database")).toHaveAccessibleName(/waiting/);
@@ -265,7 +265,7 @@ test("a live simulation supports fault injection and replay by keyboard", { tag:
 test.describe("when less motion is asked for", () => {
   test.use({ contextOptions: { reducedMotion: "reduce" } });
 
-  test("no request moves over the drawing, and the numbers still step while a part is lost", async ({ page }) => {
+  test("requests are not animated, and metrics still update during an outage", async ({ page }) => {
     await openTemplate(page, template);
     const load = await openPlace(page, "Load");
     await load.getByRole("combobox", { name: "While this happens" }).selectOption("Web server A is lost");

@@ -15,7 +15,7 @@ async function openBoard(page: Page): Promise<void> {
 /** Where every card stands on the screen, to the pixel. */
 const places = async (page: Page) => Promise.all((await cards(page).all()).map(boxOf));
 
-test("a drawing is a sketch until the client says how often it asks: five keys bring the figures", {
+test("a design shows no metrics until its client has a rate, which takes five keystrokes", {
   tag: "@quick",
 }, async ({ page }) => {
   await openBoard(page);
@@ -33,7 +33,7 @@ test("a drawing is a sketch until the client says how often it asks: five keys b
   await expect(page.getByPlaceholder("How many a second?")).toBeHidden();
 });
 
-test("= shows and hides the figures, moves nothing, and is remembered for the design", async ({ page }) => {
+test("= toggles metrics without moving anything, and the choice is saved per design", async ({ page }) => {
   await openBoard(page);
   // Before there is a rate it asks for it.
   await page.keyboard.press("=");

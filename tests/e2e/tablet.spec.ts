@@ -89,7 +89,7 @@ test("a second finger puts back what the first one drags, and both zoom the view
   expect(Math.abs(zoomed.y - 60 - (await boxOf(card)).y)).toBeLessThan(6);
 });
 
-test("a finger that rests on a part opens its menu", async ({ page }) => {
+test("a long press on a component opens its menu", async ({ page }) => {
   await openTemplate(page);
   // As in Safari, which sends none.
   await page.evaluate(() =>

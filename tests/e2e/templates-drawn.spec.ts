@@ -39,7 +39,7 @@ function faultsOnScreen(): readonly string[] {
 // All templates are measured by their geometry in src/exchange/templates; the fullest show here that the page keeps to it.
 const titles = ["Microservices platform", "URL shortener", "Three-tier web application in two zones"];
 for (const title of sampleOf(titles, 3)) {
-  test(`${title} opens with whole cards, and nothing lies over its words`, async ({ page }) => {
+  test(`${title} opens at full detail with no overlapping or truncated labels`, async ({ page }) => {
     await page.setViewportSize({ width: 1440, height: 900 });
     await openTemplate(page, title);
     await expect(page.getByText("What it costs", { exact: true })).toBeVisible();

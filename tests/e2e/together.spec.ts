@@ -140,7 +140,7 @@ for (const [where, name] of [
     await allow(page, name, "May draw");
     await expect(desk.getByRole("toolbar", { name: "Tools" })).toBeVisible();
     await drawLine(desk, "API -> Ledger");
-    // It may stand outside the view of the candidate.
+    // The new component may be outside the candidate's viewport.
     await expect(page.getByRole("link", { name: /^Ledger, / })).toBeAttached(patient);
     await allow(page, name, "May point");
     await expect(desk.getByRole("toolbar", { name: "Tools" })).toHaveCount(0);

@@ -2,9 +2,7 @@ import { loadDial, openTemplate, shownLoad } from "./support/editor.ts";
 import { placeNames, placeTab } from "./support/pages.ts";
 import { expect, test } from "./support/test.ts";
 
-test("on a page that the browser translates, figures stay right and no part of the screen is lost", async ({
-  page,
-}) => {
+test("browser translation leaves metrics correct and breaks no pane", async ({ page }) => {
   await openTemplate(page);
   await page.evaluate(translate);
   await expect(page.getByRole("heading", { name: /‹How long people wait/ })).toBeVisible();

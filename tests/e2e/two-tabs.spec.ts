@@ -1,6 +1,6 @@
 import { expect, test } from "./support/test.ts";
 
-test("a second tab reads, takes over, and nobody's edits are lost", async ({ page, context }) => {
+test("a second tab is read-only until it takes over, and no edits are lost", async ({ page, context }) => {
   await page.goto("/");
   await page.getByRole("button", { name: /Primary with read replicas/ }).click();
   const name = page.getByLabel("Name of the design");

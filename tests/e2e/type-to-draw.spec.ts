@@ -28,9 +28,7 @@ test("three tiers take 13 keys and no click", { tag: "@quick" }, async ({ page }
   await expect(page.getByRole("group", { name: /^PostgreSQL to Replica/ })).toHaveCount(1);
 });
 
-test("a ticket shop of eleven parts takes 93 keys and is one step, whose ghosts stand where the parts will", async ({
-  page,
-}) => {
+test("an 11-component ticket shop takes 93 keystrokes, matches its preview, and is one undo step", async ({ page }) => {
   await openEmptyDesign(page);
   const hand = new CountedHand(page);
   await hand.type("fans->cdn,gw;gw->search api->elastic;gw->booking api->redis,pg,kafka;kafka->mail worker->ses");
@@ -99,7 +97,7 @@ test("a product's name makes an undecided part that product, and one undo leaves
   await expect(part(page, "postgres")).toBeVisible();
 });
 
-test("words on the board outlast Escape and a reload, and one undo takes them back", async ({ page }) => {
+test("text on the canvas survives Escape and a reload, and one undo removes it", async ({ page }) => {
   await openEmptyDesign(page);
   await page.mouse.dblclick(600, 300);
   await page.keyboard.type("No seat is sold twice");
@@ -113,7 +111,7 @@ test("words on the board outlast Escape and a reload, and one undo takes them ba
   await expect(text).toHaveCount(0);
 });
 
-test("the line keeps its words through Escape and a reload, and Up brings back what was drawn", async ({ page }) => {
+test("quick add retains its text through Escape and a reload, and Up recalls earlier entries", async ({ page }) => {
   await openEmptyDesign(page);
   await page.keyboard.type("api");
   await page.keyboard.press("Enter");
@@ -179,7 +177,7 @@ test("the empty canvas, quick add, and its suggestions have no accessibility vio
   await expectNoBarriers(page, "what comes next");
 });
 
-test("with single letters switched off every letter writes, and Shift+Enter changes what a part is", async ({
+test("with single-key shortcuts off, any character starts quick add, and Shift+Enter changes the component type", async ({
   page,
 }) => {
   await openEmptyDesign(page);

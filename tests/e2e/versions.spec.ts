@@ -55,9 +55,7 @@ test("a design that was emptied and closed comes back from its history, with a w
   await expect(part(page, "Link cache")).toBeVisible();
 });
 
-test("all of it by keyboard: open, go through the versions, turn the board, name one, bring it back", async ({
-  page,
-}) => {
+test("versions can be opened, browsed, compared, named, and restored by keyboard", async ({ page }) => {
   await openTemplate(page);
   await deleteEverything(page);
   await page.keyboard.press("Shift+H");
@@ -92,9 +90,7 @@ test("all of it by keyboard: open, go through the versions, turn the board, name
   await expect(part(page, "Link cache")).toHaveCount(0);
 });
 
-test("a version that cannot be read says so, the others still work, and the figures of both sides explain themselves", async ({
-  page,
-}) => {
+test("an unreadable version shows an error, and the others still compare with explained metrics", async ({ page }) => {
   await openTemplate(page);
   await renameDesign(page, "Second");
   await expect.poll(async () => (await storedSnapshots(page)).length).toBe(2);
@@ -126,7 +122,7 @@ test("a design without an earlier version says what will be there; the card of a
   await expect(pane(page)).toHaveCount(0);
 });
 
-test("small saves in a row are one version until they are opened, and a line of what was done shows its part", async ({
+test("consecutive small saves appear as one expandable version, and each change links to its component", async ({
   page,
 }) => {
   await openTemplate(page);

@@ -29,7 +29,7 @@ test("take the cache away: the table says who fills up, the drawing shows it, an
   await expect.poll(() => utilisation(page, "Links 1 of 4")).toBeCloseTo(47, 0);
 });
 
-test("what happens when a part fails: the answer is there, takes one's own words, and can be practised", async ({
+test("the failure drill shows the computed answer, accepts the user's own, and has a practice mode", async ({
   page,
 }) => {
   await openTemplate(page);

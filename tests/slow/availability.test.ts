@@ -27,10 +27,10 @@ if (folder === null)
   console.warn("The fault trees were not checked. Set PLIMSOLL_FAULT_TREES to the folder of the Aralia files.");
 else checkFaultTrees(folder);
 
-function checkFaultTrees(place: string): void {
+function checkFaultTrees(treeFolder: string): void {
   describe("fault trees of the Aralia benchmark", () => {
     it.each(sampleOf(tables.faultTrees, 4))("$tree: P(top) = $top, $minimalCutSets minimal cut sets", (row) => {
-      const tree = readFaultTree(readFileSync(`${place}/${row.tree}.xml`, "utf8"));
+      const tree = readFaultTree(readFileSync(`${treeFolder}/${row.tree}.xml`, "utf8"));
       expect([tree.gates, tree.eventNames.length]).toEqual([row.gates, row.events]);
       const figures = tree.probability.map((unavailability) => ({ unavailability, failuresPerHour: 0 }));
       // The system is up when the top event has not come.

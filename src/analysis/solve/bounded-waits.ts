@@ -11,7 +11,7 @@ import { fittedWaitingLaw, type WaitMoments } from "../queueing/waiting-law.ts";
 import { blend } from "./outcome.ts";
 import type { StationState } from "./solved-station.ts";
 
-/** Measured on random designs; see `tests/slow/held-workers.test.ts`. */
+/** Measured on random designs; see `tests/slow/blocking-workers.test.ts`. */
 export const layeredPools: Exactness = {
   kind: "approximation",
   model: "Held workers as closed populations, by flow-equivalent servers",

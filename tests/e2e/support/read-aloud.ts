@@ -22,11 +22,11 @@ async function listedOnBoard(page: Page): Promise<readonly string[]> {
       return child === undefined ? [] : linksIn(child);
     }),
   ];
-  const list = nodes.find(({ role, name }) => role?.value === "navigation" && name?.value === boardName);
+  const list = nodes.find(({ role, name }) => role?.value === "navigation" && name?.value === listName);
   return list === undefined ? [] : linksIn(list);
 }
 
-const boardName = "Everything on the board";
+const listName = "Everything on the canvas";
 
 /** The board is read as these words, in any wording behind them, and as nothing else. */
 export async function expectRead(page: Page, beginnings: readonly string[]): Promise<void> {
@@ -38,5 +38,5 @@ export async function expectRead(page: Page, beginnings: readonly string[]): Pro
 
 /** An entry of the list, to which a screen reader goes by keys of its own. */
 export function spokenEntry(page: Page, beginning: string): Locator {
-  return page.getByRole("navigation", { name: boardName }).getByRole("link", { name: new RegExp(`^${beginning}`) });
+  return page.getByRole("navigation", { name: listName }).getByRole("link", { name: new RegExp(`^${beginning}`) });
 }

@@ -27,9 +27,9 @@ export interface JudgedCell {
  * Measures a cell. Each interval has the confidence 1 − 0.001/n for n figures of the family, so that with 99.9 % all n hold
  * their truths at once, whatever their dependence (C. E. Bonferroni 1936).
  *
- * @param figures n
+ * @param valueCount n
  */
-export function judgeCell(cell: TableCell, figures: number, seed: number): readonly JudgedCell[] {
+export function judgeCell(cell: TableCell, valueCount: number, seed: number): readonly JudgedCell[] {
   const perReplication = Math.ceil(cell.requests / REPLICATIONS);
   const measured = measuredDesign(cell.text, {
     durationMs: (perReplication * 1000) / cell.ratePerSecond,
@@ -37,7 +37,7 @@ export function judgeCell(cell: TableCell, figures: number, seed: number): reado
     replications: REPLICATIONS,
     seed,
   });
-  const confidence = 1 - (1 - FAMILY_CONFIDENCE) / figures;
+  const confidence = 1 - (1 - FAMILY_CONFIDENCE) / valueCount;
   return cell.truths.map((truth) => judge(cell, truth, measured, confidence));
 }
 

@@ -49,7 +49,7 @@ export function SpokenBoard() {
   );
   if (count === 0) return null;
   return (
-    <nav className={`${hiddenStyles["hidden"]} ${styles["board"]}`} aria-label="Everything on the board">
+    <nav className={`${hiddenStyles["hidden"]} ${styles["board"]}`} aria-label="Everything on the canvas">
       {isListed ? (
         <ul>
           {things.map((thing) => (

@@ -4,7 +4,7 @@ import { press, region } from "./support/interview.ts";
 import { openRecording } from "./support/review.ts";
 import { expect, test } from "./support/test.ts";
 
-test("designs of a lost database come back as last saved, once told; one that was deleted for good does not", async ({
+test("if the browser deletes the database, the last saved designs are restored with one notice, and deleted ones are not", async ({
   page,
 }) => {
   await openTemplate(page, "Primary with read replicas");

@@ -1,5 +1,5 @@
-// node scripts/compare-figures.mjs [COMMIT] [--brief] [--template ID …]: the whole reports of all template designs here beside those of a
-// commit, by default the one where this branch left main: every figure that differs, to the last digit. Exit status 1 when there are any; --brief names only their fields.
+// node scripts/compare-metrics.mjs [COMMIT] [--brief] [--template ID …]: lists every template metric that differs from a commit,
+// by default the merge base with main. Exits with 1 if any differ. --brief lists only the field names.
 import "./lib/node-version.mjs";
 import { copyFileSync, existsSync, mkdtempSync, readFileSync, rmSync, symlinkSync } from "node:fs";
 import { tmpdir } from "node:os";

@@ -5,8 +5,8 @@ import { expect, test } from "./support/test.ts";
 
 const why = "Why is it here, and which number proves it?";
 
-/** Opens a template and chooses a part, whose settings then stand beside the canvas. */
-async function choosePart(page: Page, name: string): Promise<void> {
+/** Opens a template and selects a component, which shows its settings in the inspector. */
+async function selectComponent(page: Page, name: string): Promise<void> {
   await page.goto("/");
   await page.getByRole("button", { name: /URL shortener/ }).click();
   await expect(savedSign(page)).toBeVisible();
@@ -14,7 +14,7 @@ async function choosePart(page: Page, name: string): Promise<void> {
 }
 
 test("a name that is still being typed survives a reload", async ({ page }) => {
-  await choosePart(page, "Redirect API");
+  await selectComponent(page, "Redirect API");
 
   await test.step("a component name, after Ctrl+S", async () => {
     await page.keyboard.press("F2");
@@ -40,7 +40,7 @@ test("a reason that is still being written outlasts the tab, and the way back to
   page,
   context,
 }) => {
-  await choosePart(page, "Redirect API");
+  await selectComponent(page, "Redirect API");
   const address = page.url();
   await page.getByLabel(why).fill("Without it");
   await page.getByLabel(why).press("End");
@@ -59,7 +59,7 @@ test("a reason that is still being written outlasts the tab, and the way back to
 });
 
 test("Escape discards an empty note and saves one that has text", async ({ page }) => {
-  await choosePart(page, "Redirect API");
+  await selectComponent(page, "Redirect API");
 
   await test.step("an empty note leaves nothing to undo", async () => {
     const notes = page.locator(".react-flow__node-annotation");
@@ -89,7 +89,7 @@ test("Escape discards an empty note and saves one that has text", async ({ page 
 });
 
 test("a number counts while it is written, and half of one stays in its field after a reload", async ({ page }) => {
-  await choosePart(page, "Redirect API");
+  await selectComponent(page, "Redirect API");
   const users = page.getByRole("textbox", { name: "Daily active users", exact: true });
   await openPage(page, "Numbers");
   await users.fill("12");
@@ -107,7 +107,7 @@ test("a number counts while it is written, and half of one stays in its field af
 });
 
 test("renaming supports input methods and off-screen components", async ({ page, context }) => {
-  await choosePart(page, "Redirect API");
+  await selectComponent(page, "Redirect API");
 
   await test.step("an off-screen component scrolls into view", async () => {
     await page.mouse.wheel(0, 4000);

@@ -3,10 +3,10 @@ import { overlaps } from "#src/design/drawing/box.ts";
 import { sampleOf } from "../support/sample-size.ts";
 import { boxOf, cards, connections, openEmptyDesign, restingBoxOf } from "./support/canvas.ts";
 import { part } from "./support/editor.ts";
-import { type InterviewBoard, interviewBoards } from "./support/interview-boards.ts";
+import { type InterviewBoard, interviewBoards } from "./support/interview-designs.ts";
 import { expect, test } from "./support/test.ts";
 
-// Each board with one thing in hand alone. Pictures of all of them, light and dark, are left with the results.
+// Each test uses one input method, and saves light and dark screenshots with its results.
 
 test.use({
   actionTimeout: 20_000,
@@ -19,40 +19,40 @@ test.describe.configure({ timeout: 240_000 });
 const designsFrom = (first: number) =>
   sampleOf([...interviewBoards.slice(first), ...interviewBoards.slice(0, first)], 3);
 
-for (const board of designsFrom(0)) {
-  test(`${board.name} by keyboard`, async ({ page }) => {
+for (const design of designsFrom(0)) {
+  test(`${design.name} by keyboard`, async ({ page }) => {
     await openEmptyDesign(page);
     await page.keyboard.press("/");
-    for (const line of board.lines) {
+    for (const line of design.lines) {
       await page.keyboard.insertText(line);
       await page.keyboard.press("Enter");
     }
     await page.keyboard.press("Escape");
     await page.keyboard.press("Shift+Digit1");
-    await expectWhole(page, board);
+    await expectWhole(page, design);
   });
 }
 
-for (const board of designsFrom(1)) {
-  test(`${board.name} by mouse`, async ({ page }) => {
+for (const design of designsFrom(1)) {
+  test(`${design.name} by mouse`, async ({ page }) => {
     await page.setViewportSize({ width: 1920, height: 1080 });
     await openEmptyDesign(page);
     await page.getByRole("complementary", { name: "Parts" }).getByText("Client", { exact: true }).first().click();
     await page.mouse.click(460, 400);
     await page.mouse.click(460, 800);
-    await drawByPresses(page, board, (target) => target.click());
-    await expectWhole(page, board);
+    await drawByPresses(page, design, (target) => target.click());
+    await expectWhole(page, design);
   });
 }
 
-for (const board of designsFrom(2)) {
+for (const design of designsFrom(2)) {
   test.describe(() => {
     test.use({ hasTouch: true, isMobile: true, viewport: { width: 820, height: 1180 } });
-    test(`${board.name} by finger`, async ({ page }) => {
+    test(`${design.name} by finger`, async ({ page }) => {
       await openEmptyDesign(page);
       await page.getByRole("toolbar", { name: "Parts to add" }).getByRole("button", { name: "Client" }).tap();
-      await drawByPresses(page, board, (target) => target.tap());
-      await expectWhole(page, board);
+      await drawByPresses(page, design, (target) => target.tap());
+      await expectWhole(page, design);
     });
   });
 }

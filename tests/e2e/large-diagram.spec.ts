@@ -2,7 +2,9 @@ import { openLarge } from "../bench/support/gestures.ts";
 import { boxOf, connections, drag } from "./support/canvas.ts";
 import { expect, test } from "./support/test.ts";
 
-test("bundled arrows of a large board follow their parts, and can be pressed and reached by keys", async ({ page }) => {
+test("batched connections in a large diagram follow their components and respond to mouse and keyboard", async ({
+  page,
+}) => {
   await openLarge(page, "/", 150);
   const card = (id: string) => page.locator(`.react-flow__node[data-id="${id}"]`);
   const bundles = page.locator("[data-bundled]");

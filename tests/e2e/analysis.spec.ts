@@ -7,13 +7,13 @@ function capacityRow(page: Page, name: string) {
   return page.getByRole("grid", { name: "Capacity of each part" }).getByRole("row", { name: new RegExp(`^${name}`) });
 }
 
-function figure(page: Page, rowName: string, words: string) {
+function metricButton(page: Page, rowName: string, words: string) {
   return capacityRow(page, rowName).getByRole("button", { name: new RegExp(`, explain ${words}`, "i") });
 }
 
 /** "64 000/s" as 64 000. */
 async function rateOf(page: Page, rowName: string, words: string): Promise<number> {
-  const text = (await figure(page, rowName, words).innerText()).replaceAll(/\s/gu, "");
+  const text = (await metricButton(page, rowName, words).innerText()).replaceAll(/\s/gu, "");
   const found = /^([\d.]+)(M?)\/s/.exec(text);
   if (found === null) throw new Error(`"${text}" is no rate`);
   return Number(found[1]) * (found[2] === "M" ? 1e6 : 1);
@@ -59,13 +59,11 @@ test("adding instances raises capacity and can be undone", { tag: "@quick" }, as
   });
 });
 
-test("a figure explains itself with formula, numbers, assumptions and their sources", { tag: "@quick" }, async ({
-  page,
-}) => {
+test("a metric shows its formula, inputs, assumptions, and sources", { tag: "@quick" }, async ({ page }) => {
   await openTemplate(page);
   await openPage(page, "Capacity");
-  const asked = figure(page, "Redirect API", "utilisation");
-  await asked.click();
+  const utilizationButton = metricButton(page, "Redirect API", "utilisation");
+  await utilizationButton.click();
   const explanation = page.getByRole("region", { name: "Explanation: Redirect API: utilisation" });
   await expect(explanation).toBeFocused();
   await expect(explanation).toContainText("ρ = λ · S / m");
@@ -121,7 +119,7 @@ test("the analysis pane links to the canvas, and validates settings and requirem
     await part(page, "Redirect API").click();
     const latency = page.getByRole("textbox", { name: "Latency without waiting" });
     await expect(latency).toHaveValue("1.5");
-    // 16 at a time and 16 000 a second take 1 ms of service: a latency below it cannot be.
+    // A concurrency of 16 at 16,000 req/s implies a 1 ms service time, so a lower latency is invalid.
     await latency.fill("0.5");
     await latency.press("Enter");
     await expect(latency).toHaveValue("0.5");
@@ -167,7 +165,7 @@ test("a finding is mended and comes back with undo, and one that is accepted sta
   test.slow();
   await openTemplate(page);
   const badge = part(page, "Link cache").getByTitle(/about this part$/);
-  // Only what a number proves is marked on the drawing.
+  // The diagram shows badges only for risks that a metric confirms.
   await expect(badge).toHaveText("1");
   await openPage(page, "Findings");
   const endless = page.getByRole("button", { name: /^\w+ \d calls can wait for ever/ });
@@ -201,9 +199,7 @@ test("a finding is mended and comes back with undo, and one that is accepted sta
   await expect(lost).toBeVisible();
 });
 
-test("how far ahead data is looked at is a requirement, and a disk that is not stated leads to its store", async ({
-  page,
-}) => {
+test("the storage forecast uses the planning horizon and links to a database with no disk size", async ({ page }) => {
   await openTemplate(page, "Chat application");
   await openPage(page, "Data");
   const room = page.getByRole("region", { name: "When room runs out" });

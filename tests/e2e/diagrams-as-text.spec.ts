@@ -11,7 +11,7 @@ Kafka -> Mail worker x2 -> Amazon SES
 CDN # Seat maps are images
 `;
 
-test("a board that was copied as text gives the same board, and the same text again", async ({ page }) => {
+test("a diagram that is pasted as text copies back to the same text", async ({ page }) => {
   await openEmptyDesign(page);
   await pasteText(page, board);
   await expect(cards(page)).toHaveCount(11);

@@ -52,7 +52,7 @@ async function expectMiddle(thing: Locator, x: number, y: number): Promise<void>
   expect(Math.abs(box.y + box.height / 2 - y)).toBeLessThan(10);
 }
 
-test("a picture is pasted, another dropped; resized and reloaded, they are there", async ({ page }) => {
+test("pasted and dropped images survive a resize and a reload", async ({ page }) => {
   const asked: string[] = [];
   page.on("request", (request) => asked.push(new URL(request.url()).pathname));
   await openEmptyDesign(page);
@@ -104,7 +104,7 @@ test("a picture is pasted, another dropped; resized and reloaded, they are there
   expect(kept).not.toMatch(/Taken at|Exif/);
 });
 
-test("a picture with its words is one step, which is exported, undone and done again", async ({ page }) => {
+test("an image and its alt text are exported, and form one undo step", async ({ page }) => {
   await openEmptyDesign(page);
   await give(page, screenshot());
   await page.getByRole("button", { name: "What does it show?" }).click();
@@ -128,7 +128,7 @@ test("a picture with its words is one step, which is exported, undone and done a
   await expect.poll(() => pixelsOf(pictures(page))).toEqual([800, 500]);
 });
 
-test("a copy in another design, and a design of a lost database, have their pictures", async ({ page }) => {
+test("images survive a copy to another design and the loss of the database", async ({ page }) => {
   await openEmptyDesign(page);
   await give(page, screenshot());
   await expect(pictures(page)).toHaveCount(1);

@@ -59,7 +59,7 @@ describe("differences of two reports", () => {
   });
 });
 
-describe("compare-figures", () => {
+describe("compare-metrics", () => {
   const setting = "src/compile/results/outages-at.ts";
   let checkout = "";
   let temporary = "";
@@ -90,7 +90,7 @@ describe("compare-figures", () => {
     writeFileSync(join(checkout, setting), changed);
     const { stdout, stderr, status } = spawnSync(
       process.execPath,
-      ["scripts/compare-figures.mjs", "HEAD", "--brief", "--template", "primary-replicas"],
+      ["scripts/compare-metrics.mjs", "HEAD", "--brief", "--template", "primary-replicas"],
       { cwd: checkout, encoding: "utf8", env: { ...process.env, TMPDIR: temporary, TEMP: temporary, TMP: temporary } },
     );
     expect(stderr).toBe("");

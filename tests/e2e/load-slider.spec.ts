@@ -6,9 +6,7 @@ import { expect, test } from "./support/test.ts";
 /** Generous: a drag feels stuck above 100 ms, and this machine may be shared. */
 const longestTaskMs = 200;
 
-test("dragging the dial moves every figure, past the break there is no steady state, and the screen keeps up", async ({
-  page,
-}) => {
+test("dragging the load slider updates metrics, shows overload, and never blocks the UI", async ({ page }) => {
   await page.addInitScript(recordLongTasks);
   await openTemplate(page);
   await openPage(page, "Overview");
@@ -48,7 +46,7 @@ test("dragging the dial moves every figure, past the break there is no steady st
   await expect(rate).toContainText(/34\s700/u);
 });
 
-test("the dial stands where the design breaks, and every figure there can be explained", async ({ page }) => {
+test("a command sets the load slider to max throughput, and that metric shows its explanation", async ({ page }) => {
   await openTemplate(page);
   await expect(part(page, "Redirect API"), "the design is analysed").toHaveAccessibleName(/utilisation/u);
   await page.keyboard.press("Control+K");

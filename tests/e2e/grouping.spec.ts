@@ -25,7 +25,7 @@ test("Ctrl+G and Enter repeat the container that was chosen last, and its name i
   }
 });
 
-test("three parts go into a region by Ctrl+G, R, and out of it again; nothing moves", async ({ page }) => {
+test("Ctrl+G, R groups three components in a region, and ungrouping moves nothing", async ({ page }) => {
   await openEmptyDesign(page);
   await page.keyboard.press("/");
   await page.keyboard.type("web->api->pg");
