@@ -42,7 +42,7 @@ if (!existsSync(join(folder, "index.html"))) {
 
 if (values.temporary) process.on("exit", () => rmSync(folder, { recursive: true, force: true }));
 const { rooms, origin } = values;
-const startupError = await serve(folder, { port, rooms, origin, isStrict: values["strict-port"], say: console.log });
+const startupError = await serve(folder, { port, rooms, origin, isStrict: values["strict-port"], log: console.log });
 if (startupError !== null) {
   console.error(startupError);
   process.exit(1);

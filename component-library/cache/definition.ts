@@ -88,7 +88,7 @@ export default defineKind({
       settings: { concurrency: 4, capacityPerSecond: 800_000, latencyMs: 0.2 },
     },
     {
-      title: "ElastiCache over two zones",
+      title: "ElastiCache, Multi-AZ",
       source: published(
         "Amazon ElastiCache has a 99.99% multi-AZ SLA. The 0.5 ms latency is an estimate that includes a cross-zone hop.",
         "vendor",

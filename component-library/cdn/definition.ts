@@ -53,7 +53,7 @@ export default defineKind({
       settings: { hitRatio: 0.95 },
     },
     {
-      title: "Fastly, pages for a minute",
+      title: "Fastly, 1-minute TTL",
       source: estimate("85% hit ratio for popular pages with a one-minute TTL."),
       settings: { hitRatio: 0.85, ttlMs: 60_000, servesStaleOnFailure: true },
     },

@@ -43,7 +43,7 @@ export default defineKind({
       : `warehouse, ${instances} nodes, ${formatBytes(scannedBytes)}/query`,
   presets: [
     {
-      title: "Amazon Redshift, 4 nodes, 10 GB a query",
+      title: "Amazon Redshift, 4 nodes, 10 GB per query",
       source: published(
         "Amazon Redshift has a 99.9% SLA (public SLA list). Four nodes scan 10 GB per query at the default scan rate.",
         "secondary",
@@ -61,7 +61,7 @@ export default defineKind({
       settings: { concurrency: 200, capacityPerSecond: 50, latencyMs: 4000, promisedAvailability: 0.9999 },
     },
     {
-      title: "Snowflake, medium warehouse, 10 GB a query",
+      title: "Snowflake, medium warehouse, 10 GB per query",
       source: published(
         "Snowflake's SLA is a query error rate below 1% for 99.9% of the time. The default MAX_CONCURRENCY_LEVEL is 8. 0.5 s per query is an estimate.",
         "vendor",
@@ -76,7 +76,7 @@ export default defineKind({
       },
     },
     {
-      title: "ClickHouse, 3 nodes, 1 GB a query",
+      title: "ClickHouse, 3 nodes, 1 GB per query",
       source: estimate("4 GB/s per node, with all cores scanning columns in parallel."),
       settings: {
         instances: 3,
@@ -90,7 +90,7 @@ export default defineKind({
       },
     },
     {
-      title: "Databricks SQL, 8 nodes, 20 GB a query",
+      title: "Databricks SQL, 8 nodes, 20 GB per query",
       source: published(
         "Azure Databricks has a 99.95% SLA (public SLA list). Estimates: 10 concurrent queries per cluster, and 0.5 s per query plus the scan.",
         "secondary",
@@ -105,7 +105,7 @@ export default defineKind({
       },
     },
     {
-      title: "Azure Synapse, 4 nodes, 10 GB a query",
+      title: "Azure Synapse, 4 nodes, 10 GB per query",
       source: published(
         "Azure Synapse has a 99.9% SLA (public SLA list). Estimates: 32 concurrent queries, and 0.5 s per query plus the scan.",
         "secondary",

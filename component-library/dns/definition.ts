@@ -100,7 +100,7 @@ export default defineKind({
       settings: { cachedRatio: 0.95 },
     },
     {
-      title: "Own name server, 1 core",
+      title: "Self-hosted name server, 1 core",
       source: estimate("20,000 in-memory lookups per second on one core. A manual restart takes an hour."),
       settings: {
         billing: "machines",

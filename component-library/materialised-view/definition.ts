@@ -77,7 +77,7 @@ export default defineKind({
       settings: { maintenance: "on-write", maintenanceWork: 5 },
     },
     {
-      title: "Read model of CQRS",
+      title: "CQRS read model",
       source: defined("The read model serves every read."),
       settings: { coveredRatio: 1 },
     },

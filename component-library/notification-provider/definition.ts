@@ -44,7 +44,7 @@ export default defineKind({
     rateLimitPerSecond === null ? "notifications" : `notifications, max ${formatRate(rateLimitPerSecond)}`,
   presets: [
     {
-      title: "Twilio, SMS from one long number",
+      title: "Twilio, SMS from one long code",
       source: published(
         "Twilio sends 1 message/s per long code and queues the excess. In the US, the limit for a registered number (A2P 10DLC) depends on its trust score (unverified).",
         "vendor",

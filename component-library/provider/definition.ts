@@ -43,7 +43,7 @@ export default defineKind({
     },
     { title: "Google Cloud", source: defined("Groups components and never fails."), settings: {} },
     {
-      title: "Own data center",
+      title: "On-premises data center",
       source: defined("Groups components and never fails."),
       settings: {},
     },

@@ -189,7 +189,7 @@ export default defineKind({
       },
     },
     {
-      title: "SQLite, in the process",
+      title: "SQLite, embedded",
       source: estimate("10,000 in-process reads/s. A single writer locks the file."),
       settings: { concurrency: 1, capacityPerSecond: 10_000, latencyMs: 0.1, writeWork: 5 },
     },

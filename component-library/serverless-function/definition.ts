@@ -80,7 +80,7 @@ export default defineKind({
       settings: { coldStartMs: 1000, concurrency: 20_000, capacityPerSecond: 400_000 },
     },
     {
-      title: "Google Cloud Run, 80 requests a copy",
+      title: "Google Cloud Run, concurrency 80",
       source: published(
         "Google Cloud Run defaults to 80 concurrent requests per instance. This preset uses 100 instances. The 1 s cold start is an estimate.",
         "vendor",

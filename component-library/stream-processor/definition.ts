@@ -37,7 +37,7 @@ export default defineKind({
     `stream processor, ${instances} × ${concurrency}${resultIntervalMs === null ? "" : `, every ${formatDurationMs(resultIntervalMs)}`}`,
   presets: [
     {
-      title: "Apache Flink, results at once",
+      title: "Apache Flink, immediate output",
       source: defined("Three instances with default settings."),
       settings: { instances: 3 },
     },

@@ -142,7 +142,7 @@ export default defineKind({
       settings: { partitions: 1, concurrency: 1, capacityPerSecond: 80_000, latencyMs: 0.3, rebalancePauseMs: 0 },
     },
     {
-      title: "NATS JetStream, 3 copies",
+      title: "NATS JetStream, 3 replicas",
       source: estimate("50,000 messages/s per node, with consensus across three replicas."),
       settings: {
         instances: 3,

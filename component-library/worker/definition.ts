@@ -31,7 +31,7 @@ export default defineKind({
       settings: { concurrency: 8, capacityPerSecond: 160, latencyMs: 50, holdsWorkerWhileWaiting: true },
     },
     {
-      title: "AWS Lambda, 100 at a time",
+      title: "AWS Lambda, concurrency 100",
       source: estimate("100 concurrent executions of 100 ms each, with a 99.95% SLA (2019 AWS list)."),
       settings: {
         concurrency: 100,

@@ -25,6 +25,6 @@ export async function open(file: string | undefined, options: OpenOptions, log: 
       `${file}: $: too large for a link; expected a smaller design (or drag the file into the editor)`,
     ]);
   exitWithParent();
-  const errorMessage = await serve(folder, { ...options, fragment, say: log });
+  const errorMessage = await serve(folder, { ...options, fragment, log });
   if (errorMessage !== null) throw new InvalidInputError([errorMessage]);
 }

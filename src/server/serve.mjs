@@ -7,7 +7,7 @@ const PORTS_TO_TRY = 50;
 const RETRY_INTERVAL_MS = 500;
 
 /**
- * @typedef {{ port: number, isStrict?: boolean, fragment?: string, say: (message: string) => void }} Options
+ * @typedef {{ port: number, isStrict?: boolean, fragment?: string, log: (message: string) => void }} Options
  * `fragment` is appended to the printed URL.
  */
 
@@ -24,12 +24,15 @@ export async function serve(folder, { rooms = false, origin, ...options }) {
   if (!rooms) return origin === undefined ? serveWith(null, folder, options) : "--origin works only with --rooms.";
   const redis = process.env.PLIMSOLL_REDIS;
   const { createRelay } = await import("./rooms/relay.mjs");
-  const relay = await createRelay({ origin, redis, say: options.say });
+  const relay = await createRelay({ origin, redis, log: options.log });
   if (typeof relay === "string") return relay;
   // A proxy forwards to a fixed port, so don't fall back to another one.
   const error = await serveWith(relay, folder, origin === undefined ? options : { ...options, isStrict: true });
   if (error !== null) relay.end();
-  else options.say(`Rooms are open for ${origin ?? "this machine"}${redis ? ", shared through Redis" : ""}.`);
+  else
+    options.log(
+      `Rooms are open for collaboration ${origin === undefined ? "on localhost" : `at ${origin}`}${redis ? ", shared through Redis" : ""}.`,
+    );
   return error;
 }
 
@@ -38,7 +41,7 @@ export async function serve(folder, { rooms = false, origin, ...options }) {
  * @param {string} folder
  * @param {Options} options
  */
-async function serveWith(relay, folder, { port: preferredPort, isStrict = false, fragment = "", say }) {
+async function serveWith(relay, folder, { port: preferredPort, isStrict = false, fragment = "", log }) {
   const files = readServedFiles(folder);
   const serveAt = (/** @type {number} */ port) => listenOnLoopback(() => createStaticServer(files, relay), port);
   const urlFor = (/** @type {number} */ port) => `http://localhost:${port}/`;
@@ -46,7 +49,7 @@ async function serveWith(relay, folder, { port: preferredPort, isStrict = false,
   let port = preferredPort;
   let close = await serveAt(port);
   if (close === null && !isStrict && (await servesSameBuild(port, files))) {
-    say(`Plimsoll is already open at ${urlFor(port)}${fragment} in another process. Waiting for that process to exit.`);
+    log(`Plimsoll is already open at ${urlFor(port)}${fragment} in another process. Waiting for that process to exit.`);
     while (close === null) {
       await sleep(RETRY_INTERVAL_MS);
       close = await serveAt(port);
@@ -58,7 +61,7 @@ async function serveWith(relay, folder, { port: preferredPort, isStrict = false,
   }
   if (close === null) return `Ports ${preferredPort} to ${lastPort} are all in use.`;
   if (port !== preferredPort) {
-    say(
+    log(
       `Port ${preferredPort} is in use. Browsers store designs per origin, so designs saved at ${urlFor(preferredPort)} are unavailable until that port is free.`,
     );
   }
@@ -68,6 +71,6 @@ async function serveWith(relay, folder, { port: preferredPort, isStrict = false,
       process.exit(0);
     });
   }
-  say(`Plimsoll is open at ${urlFor(port)}${fragment}`);
+  log(`Plimsoll is open at ${urlFor(port)}${fragment}`);
   return null;
 }

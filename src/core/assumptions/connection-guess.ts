@@ -44,7 +44,7 @@ const reasons: Readonly<Record<TrafficRule, (facts: Facts) => string>> = {
   retry: ({ source, target }) => `${source} sends only failed messages to ${target} for a retry`,
   token: ({ source, target }) => `${source} can verify tokens locally and calls ${target} only for sign-ins`,
   config: ({ source, target }) => `${source} usually caches what it reads from ${target}`,
-  dashboard: ({ source, target }) => `${source} waits for ${target} to answer a dashboard query`,
+  dashboard: ({ source, target }) => `${source} waits for ${target} to respond to a dashboard query`,
   alert: ({ source, target }) => `few events in ${source} raise an alert in ${target}`,
   telemetry: ({ source, target }) => `${source} usually samples or aggregates its telemetry for ${target}`,
   bulk: ({ source, target }) => `data from ${source} is usually loaded into ${target} in bulk`,

@@ -32,10 +32,10 @@ describe("SLA", () => {
 
   /** Vendor SLAs, as cited in each preset's source. */
   test.each([
-    ["data-warehouse", "Amazon Redshift, 4 nodes, 10 GB a query", 0.999],
-    ["data-warehouse", "Snowflake, medium warehouse, 10 GB a query", 0.999],
-    ["data-warehouse", "Databricks SQL, 8 nodes, 20 GB a query", 0.9995],
-    ["data-warehouse", "Azure Synapse, 4 nodes, 10 GB a query", 0.999],
+    ["data-warehouse", "Amazon Redshift, 4 nodes, 10 GB per query", 0.999],
+    ["data-warehouse", "Snowflake, medium warehouse, 10 GB per query", 0.999],
+    ["data-warehouse", "Databricks SQL, 8 nodes, 20 GB per query", 0.9995],
+    ["data-warehouse", "Azure Synapse, 4 nodes, 10 GB per query", 0.999],
     ["document-store", "Firestore", 0.9999],
     ["graph-database", "Amazon Neptune, 8 vCPU, 2 hops", 0.999],
     ["key-value-store", "DynamoDB, new on-demand table, reads", 0.9999],
@@ -51,7 +51,7 @@ describe("SLA", () => {
     ["search-index", "Azure AI Search, 3 replicas", 0.999],
     ["wide-column-store", "Google Bigtable, 3 SSD nodes", 0.999],
     ["wide-column-store", "Amazon Keyspaces, LOCAL_QUORUM", 0.9999],
-    ["cache", "ElastiCache over two zones", 0.9999],
+    ["cache", "ElastiCache, Multi-AZ", 0.9999],
     ["queue", "Amazon MQ for RabbitMQ", 0.999],
     ["stream", "Amazon MSK, 3 brokers", 0.999],
     ["nat-gateway", "AWS NAT gateway", 0.999],

@@ -47,7 +47,7 @@ test("listMetricChanges lists only visibly changed metrics, and whether each imp
   expect(moved.map((row) => ({ ...row, before: plain(row.before), after: plain(row.after) }))).toEqual([
     { name: "j p99 latency", before: "overloaded", after: "40 ms", isBetter: true },
     { name: "j error rate", before: "20%", after: "0.001%", isBetter: true },
-    { name: "Saturation point", before: "0.8×", after: "1.6×", isBetter: true },
+    { name: "Max throughput", before: "0.8×", after: "1.6×", isBetter: true },
     { name: "Monthly cost", before: "$100", after: "$150", isBetter: false },
   ]);
   const still = { ...effect, before: reportWith(40, 0, 1, 1), after: reportWith(40.01, 0.00001, 1, 1) };

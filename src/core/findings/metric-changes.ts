@@ -65,7 +65,7 @@ export function listMetricChanges(design: Design, { before, after }: FixEffect):
       .slice(0, maxJourneys),
   );
   const designChanges = [
-    ...compareMetric("Saturation point", ...readBoth(before, after, ({ maxLoad }) => maxLoad), formatLoadLimit, true),
+    ...compareMetric("Max throughput", ...readBoth(before, after, ({ maxLoad }) => maxLoad), formatLoadLimit, true),
     ...compareMetric("Monthly cost", ...readBoth(before, after, ({ cost }) => cost.monthlyTotal), formatMoney, false),
   ];
   return [...journeyChanges, ...designChanges].map(({ by: _by, ...change }) => change);

@@ -111,5 +111,5 @@ export function describeFullRecovery({ recoveryMs }: StoreReport["oneLost"]): st
   if (recoveryMs === undefined) return "";
   return recoveryMs === null
     ? "unable to recover without intervention"
-    : `back to normal after ${formatDurationMs(recoveryMs)}`;
+    : `fully recovered after ${formatDurationMs(recoveryMs)}`;
 }

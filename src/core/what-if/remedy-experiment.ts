@@ -1,13 +1,13 @@
 import type { RecordBatch } from "#src/core/design/commands/upsert-records.ts";
 
-/** Scaling remedies, in order of increasing effort. */
+/** Scaling optimizations, in order of increasing effort. */
 export const remedyIds = ["index", "instances", "larger", "cache", "cdn", "replicas", "shards"] as const;
 
 export type RemedyId = (typeof remedyIds)[number];
 
 export interface ExperimentOptions {
   /**
-   * A single remedy is tried on the busiest components that support it. "all" tries each remedy on its busiest
+   * A single optimization is tried on the busiest components that support it. "all" tries each on its busiest
    * candidate.
    */
   readonly remedy: RemedyId | "all";
@@ -23,7 +23,7 @@ export interface ExperimentMetrics {
   readonly monthlyCost: number | null;
 }
 
-/** The result of applying a scaling remedy to a copy of the design and solving it. */
+/** The result of applying an optimization to a copy of the design and solving it. */
 export interface RemedyExperiment {
   readonly remedy: RemedyId;
   readonly node: string;
@@ -34,7 +34,7 @@ export interface RemedyExperiment {
    */
   readonly verdict: "pays" | "early" | "useless" | "stale";
   readonly isWriteOnly: boolean;
-  /** The proposed size of the remedy. `drawn` lists the components that it adds. */
+  /** The proposed size of the optimization. `additions` lists the components that it adds. */
   readonly amount: number;
   readonly drawn: RecordBatch;
   readonly before: ExperimentMetrics;

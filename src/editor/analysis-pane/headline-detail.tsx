@@ -26,7 +26,7 @@ export function HeadlineDetail({ detail, children }: HeadlineDetailProps) {
             <MetricLink
               key={segment.figure}
               metric={{ of: "design", figure: segment.figure }}
-              label={segment.figure === "maxLoad" ? "saturation point" : "load limit"}
+              label={segment.figure === "maxLoad" ? "max throughput" : "load limit"}
             >
               {segment.text}
             </MetricLink>

@@ -176,7 +176,7 @@ function KneeNote({
       ) : (
         <>
           At{" "}
-          <MetricLink metric={{ of: "design", figure: "maxLoad" }} label="saturation point">
+          <MetricLink metric={{ of: "design", figure: "maxLoad" }} label="max throughput">
             {formatLimit(report.maxLoad)}
           </MetricLink>{" "}
           peak load, {bottleneck} saturates and latency is unbounded.

@@ -30,7 +30,7 @@ export function SensitivityTab() {
   if (!hasJourneys) {
     return (
       <EmptyState title="No sensitivity analysis yet">
-        Add a journey with a request rate to see which inputs affect its latency and the saturation point.
+        Add a journey with a request rate to see which inputs affect its latency and max throughput.
       </EmptyState>
     );
   }

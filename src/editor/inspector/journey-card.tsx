@@ -125,7 +125,7 @@ export function JourneyCard({ design, journey }: JourneyCardProps) {
             integer={false}
             likely={displayedJourney.ratePerSecond ?? null}
             range={journey.ranges?.ratePerSecond}
-            variant="words"
+            variant="text"
             onChange={(range) =>
               session.run(
                 `Set rate range of ${displayName}`,

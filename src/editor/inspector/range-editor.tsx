@@ -21,8 +21,8 @@ export interface RangeEditorProps {
   readonly range: SettingRange | undefined;
   /** Sets the range in one undo step, or removes it if undefined. Returns an error message, or null on success. */
   readonly onChange: (range: SettingRange | undefined) => string | null;
-  /** Renders the trigger as an icon button ("sign") or a text button ("words"). */
-  readonly variant?: "sign" | "words";
+  /** Renders the trigger as an icon button or a text button. */
+  readonly variant?: "icon" | "text";
 }
 
 /** Formats a range, such as "800 to 1,200 /s". */
@@ -33,12 +33,12 @@ export function formatBounds([low, high]: SettingRange, unit: Unit): string {
 }
 
 /** Edits the uncertainty range of a numeric setting. An unset bound defaults to the most likely value. */
-export function RangeEditor({ title, unit, integer, likely, range, onChange, variant = "sign" }: RangeEditorProps) {
+export function RangeEditor({ title, unit, integer, likely, range, onChange, variant = "icon" }: RangeEditorProps) {
   const fieldScope = useContext(FieldScope);
   const name = title.toLowerCase();
   const label = range === undefined ? `Add range for ${name}` : `Range for ${name}: ${formatBounds(range, unit)}`;
   const trigger =
-    variant === "words" ? (
+    variant === "text" ? (
       <Button size="small" variant="quiet" icon={<MoveHorizontal size={13} />} aria-label={label}>
         {range === undefined ? "Add range" : formatBounds(range, unit)}
       </Button>

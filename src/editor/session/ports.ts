@@ -227,7 +227,7 @@ export type BackgroundAnalysisQuery =
   | ({ readonly type: "fix" } & FixOptions)
   /** Computes the traffic and utilization for each alternative to a guess. */
   | ({ readonly type: "guess" } & GuessTrialOptions)
-  /** Computes the effects of the guide's remedies. */
+  /** Computes the effects of the guide's optimizations. */
   | ({ readonly type: "trials" } & ExperimentOptions);
 
 export interface BackgroundAnalysisRequest {

@@ -54,7 +54,8 @@ export type SaveState =
     };
 
 /**
- * The active canvas tool. `nodeKind` is the component type that the next click adds, with an optional preset. `annotationFont` is the annotation that the next click creates.
+ * The active canvas tool. `place` is the component type that the next click adds, with an optional preset.
+ * `write` is the annotation type that the next click creates.
  */
 export type Tool =
   | "select"

@@ -18,7 +18,7 @@ export interface BackgroundAnalysisRunOptions {
   readonly catalog: Catalog;
   readonly post: (response: BackgroundAnalysisResponse) => void;
   readonly nowMs: () => number;
-  /** The app supplies this, because the remedies belong to the guide. */
+  /** The app supplies this, because the optimizations belong to the guide. */
   readonly runTrials: (
     design: Design,
     catalog: Catalog,

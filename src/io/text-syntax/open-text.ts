@@ -1,6 +1,6 @@
 import { kindDirectory } from "#library/catalog.ts";
 import { upsertRecords } from "#src/core/design/commands/upsert-records.ts";
-import type { DesignNode, ParseWarning as ReadingNote } from "#src/core/design/document.ts";
+import type { DesignNode, ParseWarning as DocumentWarning } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
 import type { DesignReadResult } from "#src/core/design/file/read-design-file.ts";
 import { limits } from "#src/core/design/limits.ts";
@@ -50,7 +50,7 @@ export function prepareForAutoLayout(nodes: readonly DesignNode[]): readonly Des
   return needsAutoLayout(nodes) ? nodes.map(({ position: _, ...node }) => node) : nodes;
 }
 
-function toReadingNote({ at, text: message }: ParseWarning, text: string): ReadingNote {
+function toReadingNote({ at, text: message }: ParseWarning, text: string): DocumentWarning {
   const before = text.slice(0, at.from).split("\n");
   return { path: "$", message, line: before.length, column: (before.at(-1)?.length ?? 0) + 1 };
 }

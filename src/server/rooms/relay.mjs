@@ -19,17 +19,17 @@ import { createMemoryRegistry } from "./room-registry.mjs";
  * - `GET /rooms/ID` opens a member's event stream.
  * - `POST /rooms/ID` sends a message.
  *
- * @param {{ origin?: string | undefined, redis?: string | undefined, say: (message: string) => void,
+ * @param {{ origin?: string | undefined, redis?: string | undefined, log: (message: string) => void,
  * limits?: import("./limits.mjs").Limits }} options
  * @returns {Promise<Relay | string>} The relay, or an error message.
  */
-export async function createRelay({ origin, redis, say, limits = defaultLimits }) {
+export async function createRelay({ origin, redis, log, limits = defaultLimits }) {
   const publicUrl = origin === undefined ? null : parseOrigin(origin);
   if (origin !== undefined && publicUrl === null)
     return "--origin must be the public URL without a path, such as https://plimsoll.example.com";
   const streams = createEventStreams(limits);
   const registry = redis
-    ? await (await import("./redis-room-registry.mjs")).createRedisRegistry(redis, streams, limits, say)
+    ? await (await import("./redis-room-registry.mjs")).createRedisRegistry(redis, streams, limits, log)
     : createMemoryRegistry(streams, limits);
   if (typeof registry === "string") return registry;
   const ignore = () => {};

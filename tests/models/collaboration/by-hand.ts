@@ -16,7 +16,7 @@ export interface Setting {
 
 /** Starts an in-process relay that stops when the test ends. Returns its port. */
 export async function relayHere(setting: Setting = {}): Promise<number> {
-  const relay = await createRelay({ ...setting, limits: { ...limits, ...setting.limits }, say: () => {} });
+  const relay = await createRelay({ ...setting, limits: { ...limits, ...setting.limits }, log: () => {} });
   if (typeof relay === "string") throw new Error(relay);
   const server = createStaticServer(new Map(), relay).listen(0, "127.0.0.1");
   onTestFinished(() => {

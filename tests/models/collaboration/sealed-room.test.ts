@@ -96,7 +96,7 @@ describe("an encrypted room", () => {
     guest.words.send("Noor");
     await soon(() => expect(owner.heard).toEqual(["Noor"]));
     expect(second.log()).toBe(
-      `Plimsoll is open at http://localhost:${first.port}/\nRooms are open for this machine.\n`,
+      `Plimsoll is open at http://localhost:${first.port}/\nRooms are open for collaboration on localhost.\n`,
     );
   });
 });

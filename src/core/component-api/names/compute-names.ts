@@ -51,7 +51,7 @@ export const computeNames: NameRows = {
     products("Lambda, AWS Lambda, Lambda function, Lambda@Edge", "AWS Lambda, Node.js or Python"),
     products("cloud function, Google Cloud Functions, GCF, Firebase Functions", "Google Cloud Functions"),
     products("Azure Functions|azure function, Function App, Durable Functions", "Azure Functions, consumption plan"),
-    products("Cloud Run, (Azure) Container Apps, (AWS) App Runner", "Google Cloud Run, 80 requests a copy"),
+    products("Cloud Run, (Azure) Container Apps, (AWS) App Runner", "Google Cloud Run, concurrency 80"),
     products(
       `Cloudflare Workers|cloudflare worker, edge worker, Durable Objects, CloudFront Functions, Fastly Compute,
       Deno Deploy`,
@@ -62,7 +62,7 @@ export const computeNames: NameRows = {
   "stream-processor": [
     nouns(`stream processor, stream processing, streaming job, stream job, stream aggregator, window aggregator,
       ETL`),
-    products("Flink, PyFlink", "Apache Flink, results at once"),
+    products("Flink, PyFlink", "Apache Flink, immediate output"),
     products(
       "Spark, PySpark, Spark Streaming, Structured Streaming",
       "Spark Structured Streaming, micro-batches of 1 s",

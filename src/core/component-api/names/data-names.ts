@@ -12,7 +12,7 @@ export const dataNames: NameRows = {
     products("Oracle Database|oracle, Exadata", "Oracle Database, 16 cores"),
     products("SQL Server|mssql, IBM Db2, Sybase, Informix, Firebird, SAP HANA, VoltDB, TigerBeetle, Patroni"),
     products("CockroachDB|cockroach|crdb, YugabyteDB|yugabyte, TiDB, OceanBase", "CockroachDB, 3 nodes of 8 vCPU"),
-    products("SQLite", "SQLite, in the process"),
+    products("SQLite", "SQLite, embedded"),
     products("(Amazon) RDS", "Amazon RDS, two zones"),
     products("(Amazon) Aurora, Aurora writer, Aurora Serverless", "Amazon Aurora, 8 vCPU"),
     products("Cloud SQL", "Google Cloud SQL, two zones"),
@@ -186,7 +186,7 @@ export const dataNames: NameRows = {
     products("Memcached|memcache, EVCache", "Memcached, 4 cores"),
     products("Hazelcast, Infinispan, GemFire, Geode, NCache", "Hazelcast, 3 members"),
     products("Apache Ignite", "Apache Ignite, 3 nodes"),
-    products("ElastiCache|elastic cache", "ElastiCache over two zones"),
+    products("ElastiCache|elastic cache", "ElastiCache, Multi-AZ"),
     managed("Memorystore, Azure Cache for Redis, Upstash, Momento, Redis Cloud, Redis Enterprise", "Managed cache"),
   ],
   "client-side-cache": [

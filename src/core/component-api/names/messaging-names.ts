@@ -44,7 +44,7 @@ export const messagingNames: NameRows = {
     products("Redpanda", "Redpanda, 3 brokers"),
     products("Pulsar", "Pulsar, 3 brokers"),
     products("Redis Streams|redis stream", "Redis Streams"),
-    products("JetStream", "NATS JetStream, 3 copies"),
+    products("JetStream", "NATS JetStream, 3 replicas"),
     products("EventStoreDB, KurrentDB, Pravega"),
     products("(Amazon) MSK", "Amazon MSK, 3 brokers"),
     managed(

@@ -42,7 +42,7 @@ export const trafficNames: NameRows = {
     products("CloudFront", "CloudFront, static files"),
     products("Cloudflare", "Cloudflare, whole site"),
     products("Akamai", "Akamai, static files"),
-    products("Fastly", "Fastly, pages for a minute"),
+    products("Fastly", "Fastly, 1-minute TTL"),
     products("Front Door, Azure Front Door|afd", "Azure Front Door"),
     products("(Google) Cloud CDN, Media CDN", "Google Cloud CDN"),
     products(`Azure CDN, BunnyCDN, Bunny.net, KeyCDN, CDN77, StackPath, Edgio, Limelight, Gcore, CacheFly, jsDelivr,
@@ -62,7 +62,7 @@ export const trafficNames: NameRows = {
       "Managed DNS, anycast",
     ),
     products("CoreDNS", "CoreDNS in a cluster"),
-    products("!BIND, PowerDNS, Unbound, dnsmasq", "Own name server, 1 core"),
+    products("!BIND, PowerDNS, Unbound, dnsmasq", "Self-hosted name server, 1 core"),
   ],
   firewall: [
     nouns("firewall, WAF, web application firewall, DDoS protection, bot protection"),

@@ -376,7 +376,7 @@ export class Evaluation {
     let before: readonly number[] = [];
     let converged = false;
     // Loops with a gain near 1 need many sweeps. Sums and mixtures are cheap enough for that, but timeouts, joins, and
-    // holds aren't.
+    // blocking calls aren't.
     const cheap = looping.length > 0 && looping.every((routine) => hasPointwiseTransform(this.prepared, routine));
     const maxSweeps = cheap ? MAX_LOOP_SWEEPS : MAX_SWEEPS;
     this.relaxesMoments = cheap;

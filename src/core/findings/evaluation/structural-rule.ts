@@ -46,5 +46,5 @@ export function safeReductions(find: (context: StructureContext) => readonly Red
   };
 }
 
-/** The affected journeys default to those of the first node, unless `harm` lists them. */
+/** The affected journeys default to those of the first node, unless `budgetImpact` lists them. */
 export type StructuralFinding = Finding & { readonly nodes: readonly string[] };

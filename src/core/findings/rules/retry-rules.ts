@@ -1,6 +1,6 @@
 import { minutesPerAverageYear } from "#src/core/component-api/rules/failure-impact.ts";
 import type { Finding } from "#src/core/component-api/rules/failure-rule.ts";
-import { circuitBreakerFix as breakersBefore } from "#src/core/component-api/rules/fixes.ts";
+import { circuitBreakerFix } from "#src/core/component-api/rules/fixes.ts";
 import { upstreamNodes } from "#src/core/component-api/rules/node-queries.ts";
 import type { CallFacts, DesignFacts, NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
 import { edgeSettingsOf } from "#src/core/design/edge-settings.ts";
@@ -39,7 +39,7 @@ function canSaturate(component: NodeFacts): boolean {
 
 function circuitBreakerFix(design: DesignFacts, id: string): Pick<Finding, "fix"> {
   const component = design.nodes.find((candidate) => candidate.id === id);
-  return component === undefined ? {} : breakersBefore(component);
+  return component === undefined ? {} : circuitBreakerFix(component);
 }
 
 const potentialRetryStorm: StructuralRule = {

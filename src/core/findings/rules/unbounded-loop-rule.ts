@@ -38,7 +38,7 @@ export const unboundedLoopRule: StructuralRule = {
           detection: `Traffic to ${nameOf(target)} keeps growing while client traffic is flat.`,
           response: `Pause the calls from ${nameOf(source)} to ${nameOf(target)}.`,
           prevention:
-            "Skip work that's already done, or limit the number of hops. If the connection only shows a response, mark it as drawn only.",
+            "Skip work that's already done, or limit the number of hops. If the connection only shows a response, select Display only.",
           fix: {
             title: `End the loop at ${connectionNames}`,
             edit: { edgeSettings: Object.fromEntries(edges.map((id) => [id, { endsLoop: true }])) },

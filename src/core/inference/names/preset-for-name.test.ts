@@ -12,7 +12,7 @@ test.each([
   ["mysql replicas", "read-replica", "MySQL replica, 8 vCPU"],
   ["rds standby", "read-replica", "Managed read replica"],
   ["aurora mysql", "relational-database", "Amazon Aurora, 8 vCPU"],
-  ["redis on elasticache", "cache", "ElastiCache over two zones"],
+  ["redis on elasticache", "cache", "ElastiCache, Multi-AZ"],
   ["managed kafka", "stream", "Managed stream"],
   ["azure queue", "queue", "Managed queue"],
   ["self-hosted kafka", "stream", "Kafka, 3 brokers, 1 kB messages"],

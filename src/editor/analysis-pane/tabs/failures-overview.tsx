@@ -122,7 +122,7 @@ interface FailureDetailsProps {
 }
 
 function FailureDetails({ design, report, rest }: FailureDetailsProps) {
-  const { summary: answer, details: more } = dataHeadline(design, report.data);
+  const { summary: answer, details: dataDetails } = dataHeadline(design, report.data);
   return (
     <>
       <RecentRiskChanges />
@@ -133,7 +133,7 @@ function FailureDetails({ design, report, rest }: FailureDetailsProps) {
         <p className={styles["quiet"]}>
           {report.data.stores.length === 0
             ? "The design has no data stores."
-            : [answer, more[0]].filter(Boolean).join(". ")}
+            : [answer, dataDetails[0]].filter(Boolean).join(". ")}
         </p>
       </SectionBlock>
       {rest.length === 0 ? null : (

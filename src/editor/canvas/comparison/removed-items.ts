@@ -25,7 +25,7 @@ export interface RemovedItems {
 /**
  * Positions removed items where they were, or at the nearest free position if that's now occupied. If the versions have
  * little in common, the removed items go below the current diagram so that both are readable.
- * @param cards Boxes of the current nodes.
+ * @param currentBoxes Boxes of the current nodes.
  * @param notes Boxes of the current notes.
  */
 export function layoutRemovedItems(

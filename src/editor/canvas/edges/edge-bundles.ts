@@ -23,7 +23,7 @@ export interface EdgeBundle {
 const cellSize = 1500;
 
 export function groupIntoBundles(
-  edgeStyles: Iterable<readonly [id: string, look: BundleStyle]>,
+  edgeStyles: Iterable<readonly [id: string, style: BundleStyle]>,
   routes: Routes,
 ): readonly EdgeBundle[] {
   const bundles = new Map<string, EdgeBundle & { readonly ids: string[] }>();

@@ -26,7 +26,7 @@ export function InlineTextEditor({ record, className }: InlineTextEditorProps) {
   const { id, type, text = "" } = record;
   const [wasEmpty] = useState(text === "");
   const field = useTextEditing({
-    label: `words of ${id}`,
+    label: `text of ${id}`,
     committedText: text,
     commit: (next) =>
       run("Edit text", updateAnnotation, { annotation: { ...record, text: next }, kinds: kindDirectory }),

@@ -60,7 +60,7 @@ export function startAutomatedInterviewer(
     if (openQuestion !== null) log.add({ type: "put-away", asked: openQuestion });
   }
 
-  function ask(prompts: InterviewPrompts): boolean {
+  function askNextQuestion(prompts: InterviewPrompts): boolean {
     const [asked] = nextQuestions(prompts, state().round, state().recording.level);
     if (asked === undefined) return false;
     dismissQuestion();
@@ -110,7 +110,7 @@ export function startAutomatedInterviewer(
     isWorking = false;
     if (typeof prompts === "string" || modelRevision !== session.store.getState().modelRevision) return;
     if (duePrompt() === "curve-ball" && throwNextCurveball(prompts)) return;
-    if (duePrompt() === "question" && idleForMs() >= idleMs.ask) ask(prompts);
+    if (duePrompt() === "question" && idleForMs() >= idleMs.ask) askNextQuestion(prompts);
   }
 
   const cleanups = [
@@ -129,15 +129,15 @@ export function startAutomatedInterviewer(
   ];
 
   return {
-    askQuestion: () => onRequest(ask, "There are no more questions about this design for now."),
+    askQuestion: () => onRequest(askNextQuestion, "There are no more questions about this design for now."),
     throwCurveball: () => onRequest(throwNextCurveball, "There are no more curveballs for this design."),
     answer(value) {
       const question = findOpenQuestion(state().round);
       if (question === null) return;
-      const asked = question.asked.id;
-      log.add({ type: "answered", asked, value });
+      const questionId = question.asked.id;
+      log.add({ type: "answered", asked: questionId, value });
       // A human interviewer decides when to reveal an answer. For a prediction, the canvas shows the answer.
-      if (question.by === candidate || isPrediction(question.asked)) log.add({ type: "revealed", asked });
+      if (question.by === candidate || isPrediction(question.asked)) log.add({ type: "revealed", asked: questionId });
       if (isPrediction(question.asked)) dismissQuestion();
     },
     dismissQuestion,

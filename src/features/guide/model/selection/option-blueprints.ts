@@ -68,7 +68,7 @@ const storeBlueprints: Readonly<Record<string, OptionBlueprint>> = {
   },
   object: { nodes: [{ kind: "object-storage", preset: "Amazon S3, reads and writes" }] },
   consensus: { nodes: [{ kind: "consensus-store", preset: "etcd, 3 members" }] },
-  warehouse: { nodes: [{ kind: "data-warehouse", preset: "Snowflake, medium warehouse, 10 GB a query" }] },
+  warehouse: { nodes: [{ kind: "data-warehouse", preset: "Snowflake, medium warehouse, 10 GB per query" }] },
 };
 
 const storageBlueprints: Readonly<Record<string, OptionBlueprint>> = {

@@ -90,7 +90,7 @@ export const metricReaders: Readonly<Record<QuestionMetricName, MetricReader>> =
       completedPerSecond === null || offeredPerSecond === 0 ? null : completedPerSecond / offeredPerSecond,
   ),
   maxLoad: {
-    describe: (multiple) => `The saturation point is ${multiple}`,
+    describe: (multiple) => `Max throughput is ${multiple}`,
     unit: "limit",
     read: ({ report }) => ({
       // A design with no bottleneck can handle any load.

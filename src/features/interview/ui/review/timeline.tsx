@@ -115,7 +115,7 @@ const markerIcons = new Map([
   ["note", StickyNote],
 ]);
 
-const TimelineMarkers = memo(function Signs({
+const TimelineMarkers = memo(function TimelineMarkers({
   entries,
   endMs,
 }: {
