@@ -37,7 +37,7 @@ function canSaturate(component: NodeFacts): boolean {
   return isKnown && !(rateLimit !== null && rateLimit.ratePerSecond < (capacityPerSecond ?? 0));
 }
 
-function circuitBreakerFix(design: DesignFacts, id: string): Pick<Finding, "fix"> {
+function breakerFixFor(design: DesignFacts, id: string): Pick<Finding, "fix"> {
   const component = design.nodes.find((candidate) => candidate.id === id);
   return component === undefined ? {} : circuitBreakerFix(component);
 }
@@ -70,7 +70,7 @@ const potentialRetryStorm: StructuralRule = {
         response: "Shed load or disable retries until the queue drains. Adding instances may not be enough.",
         prevention:
           "Use fewer retries, a retry budget, a circuit breaker, or a shorter queue, or cancel calls on timeout.",
-        ...circuitBreakerFix(design, node.id),
+        ...breakerFixFor(design, node.id),
       }));
   },
 };
@@ -105,7 +105,7 @@ const activeRetryStorm: StructuralRule = {
         detection: `Calls to ${nameOf(node.id)} time out, and it receives more requests than its callers do.`,
         response: "Disable retries or shed load until the queue drains.",
         prevention: "Use fewer retries, a retry budget, a circuit breaker, a longer timeout, or more capacity.",
-        ...circuitBreakerFix(design, node.id),
+        ...breakerFixFor(design, node.id),
       }));
   },
 };
