@@ -1,5 +1,5 @@
 import type { Routine } from "#src/core/engine/model/analysis-model.ts";
-import type { CompiledDesign } from "./compile-design.ts";
+import type { CompiledDesign } from "./compiled-design.ts";
 import { type Operation, operationOver } from "./operations.ts";
 import type { ResolvedEdge } from "./resolved-design.ts";
 

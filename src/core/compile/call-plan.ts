@@ -1,5 +1,6 @@
 import type { Program } from "#src/core/engine/model/analysis-model.ts";
 import { batchSize } from "./batches.ts";
+import { type CallGroup, groupByOrder } from "./call-group.ts";
 import { operationOver } from "./operations.ts";
 import type { KeyRange } from "./partitions.ts";
 import {
@@ -94,27 +95,6 @@ export function applicableEdges(edges: readonly ResolvedEdge[], context: PlanCon
   });
 }
 
-interface CallGroup {
-  readonly edges: readonly ResolvedEdge[];
-  readonly fallbacks: readonly ResolvedEdge[];
-  /** The request succeeds even if the whole group fails, including its fallbacks. */
-  readonly isOptional?: boolean;
-}
-
-/**
- * Builds a call group. A failed optional call doesn't count toward a quorum and still triggers its fallback. In those
- * two cases, the optional flag moves to the group, which is optional only if all of its calls are.
- */
-export function createCallGroup(edges: readonly ResolvedEdge[], fallbacks: readonly ResolvedEdge[]): CallGroup {
-  if (!edges.some(({ optional }) => optional)) return { edges, fallbacks };
-  const syncEdges = edges.filter(({ mode, target }) => mode !== "asynchronous" || target.kind.role === "broker");
-  const isOptional = syncEdges.every(({ optional }) => optional);
-  const hasQuorum = syncEdges.length > 1 && syncEdges.some(({ quorum }) => quorum !== null);
-  const isBacked = isOptional && fallbacks.length > 0 && syncEdges.every(({ target }) => target.kind.role !== "cache");
-  if (!hasQuorum && !isBacked) return { edges, fallbacks };
-  return { edges: edges.map((edge) => ({ ...edge, optional: false })), fallbacks, isOptional };
-}
-
 /**
  * Builds the program for all calls of a visit. Calls with the same `order` run in parallel and join on their quorum.
  * Other calls run in sequence. A cache lookup branches on hit or miss, and a fallback backs the preceding group.
@@ -176,45 +156,6 @@ function callerWritesTo(edge: ResolvedEdge, edges: readonly ResolvedEdge[], cont
   if (cache === undefined) return true;
   const policy = cache.expectations.writes;
   return !((policy === "through" || policy === "behind") && context.hasOutgoingCalls(cache));
-}
-
-/** @param allEdges All outgoing edges, including those that this visit skips. */
-function groupByOrder(edges: readonly ResolvedEdge[], allEdges: readonly ResolvedEdge[]): readonly CallGroup[] {
-  const cacheOrders = new Map<string, number>();
-  for (const { target, operation, order } of edges) {
-    // If a visit reads a cache and then fills it, the read determines the cache's position.
-    const isFilled = operation === "write" && cacheOrders.has(target.node.id);
-    if (target.kind.role === "cache" && !isFilled) cacheOrders.set(target.node.id, order);
-  }
-  const orderOf = (edge: ResolvedEdge): number => {
-    const cacheOrder = edge.of === null || edge.hasExplicitOrder ? undefined : cacheOrders.get(edge.of);
-    // A database that is listed before its cache is still called after it.
-    return cacheOrder !== undefined && edge.order <= cacheOrder ? cacheOrder + 0.5 : edge.order;
-  };
-  const byOrder = new Map<number, { edges: ResolvedEdge[]; fallbacks: ResolvedEdge[] }>();
-  const sorted = [...edges].sort((first, second) => orderOf(first) - orderOf(second));
-  for (const edge of sorted) {
-    if (edge.condition === "fallback") continue;
-    const group = byOrder.get(orderOf(edge)) ?? { edges: [], fallbacks: [] };
-    group.edges.push(edge);
-    byOrder.set(orderOf(edge), group);
-  }
-  const groups = [...byOrder];
-  for (const edge of sorted) {
-    if (edge.condition !== "fallback") continue;
-    // A fallback with the same order as a call backs only that call. A visit that skips the call skips the fallback
-    // too.
-    const isBacked = (other: ResolvedEdge) => other.condition !== "fallback" && other.order === edge.order;
-    if (allEdges.some(isBacked)) {
-      const backed = edges.find(isBacked);
-      if (backed !== undefined) byOrder.get(orderOf(backed))?.fallbacks.push(edge);
-      continue;
-    }
-    // Any other fallback backs the previous call, or else the first call. It never runs if there is no other call.
-    const before = groups.filter(([order]) => order <= orderOf(edge)).at(-1);
-    (before ?? groups[0])?.[1].fallbacks.push(edge);
-  }
-  return groups.map(([, group]) => createCallGroup(group.edges, group.fallbacks));
 }
 
 type CacheOutcomes = ReadonlyMap<string, "hit" | "miss">;

@@ -2,7 +2,7 @@ import { findCallLoops } from "#src/core/engine/flow/call-loops.ts";
 import { buildRoutineGraph } from "#src/core/engine/flow/routine-graph.ts";
 import { staticOutcomes } from "#src/core/engine/flow/static-outcomes.ts";
 import { solveTraffic } from "#src/core/engine/flow/traffic-equations.ts";
-import type { CompiledDesign } from "./compile-design.ts";
+import type { CompiledDesign } from "./compiled-design.ts";
 
 /** Returns reads per second at 1× load, by node index, using only the traffic equations. */
 export function readRates({ model, unreachable }: CompiledDesign): readonly number[] {

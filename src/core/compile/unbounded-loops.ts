@@ -4,7 +4,7 @@ import { staticOutcomes } from "#src/core/engine/flow/static-outcomes.ts";
 import { callMultiplicities, isLoopGainBelowOne } from "#src/core/engine/flow/visit-ratios.ts";
 import type { AnalysisModel } from "#src/core/engine/model/analysis-model.ts";
 import { once } from "#src/core/util/once.ts";
-import type { CompiledDesign } from "./compile-design.ts";
+import type { CompiledDesign } from "./compiled-design.ts";
 import { Loops } from "./loops.ts";
 import type { ResolvedDesign, ResolvedEdge } from "./resolved-design.ts";
 

@@ -1,9 +1,9 @@
 import type { VisitContext } from "#src/core/component-api/visit-context.ts";
 import type { MultiKeyLookup, Program, RoutingPolicy } from "#src/core/engine/model/analysis-model.ts";
 import { groupAdmissionChecks } from "./admission-checks.ts";
+import { createCallGroup } from "./call-group.ts";
 import {
   applicableEdges,
-  createCallGroup,
   edgeProgram,
   meanCalls,
   type PlanContext,

@@ -1,12 +1,8 @@
 import { createStore } from "zustand/vanilla";
 import { withOmissions } from "#src/core/compile/results/omissions.ts";
-import { computeAutoLayout } from "#src/core/design/auto-layout.ts";
 import { applyChange } from "#src/core/design/change.ts";
-import { moveNodes } from "#src/core/design/commands/move-nodes.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
-import { needsLayout } from "#src/core/design/queries.ts";
-import { placeMissing, quickLayout } from "#src/core/design/quick-layout.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { withRisks } from "#src/core/findings/slow-recoveries.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
@@ -23,8 +19,9 @@ import {
 } from "./edit-controller.ts";
 import { collectStepImages, parseEditingState, serializeEditingState } from "./editing-state.ts";
 import { trackLastChange } from "./last-change.ts";
+import { createLayoutController } from "./layout-controller.ts";
 import { createNodeMetricsMerger } from "./node-metrics-merger.ts";
-import type { AnalysisResponse, LayoutResult } from "./ports.ts";
+import type { AnalysisResponse } from "./ports.ts";
 import { followerSaveState, readOnlySaver } from "./read-only-saver.ts";
 import { metricsHiddenMessage, redactMetrics } from "./redact-metrics.ts";
 import { createSaver } from "./saver.ts";
@@ -262,52 +259,15 @@ export function createSession(options: SessionOptions): Session {
     });
   }
 
-  async function autoLayout(): Promise<void> {
-    if (!checkEditable()) return;
-    const { design, selectedNodes } = getState();
-    if (design.nodes.size === 0) return;
-    try {
-      const { signal } = new AbortController();
-      const placement = await computeAutoLayout(design, selectedNodes, options.kinds.isContainer, (subDesign) =>
-        options.layout.layout(subDesign, signal),
-      );
-      if (closed) return;
-      if (getState().design !== design) {
-        notify("info", "Auto layout was canceled because the design changed. Run it again.");
-        return;
-      }
-      if (placement === null) notify("info", "The layout is already up to date.");
-      else edits.runAsSeparateStep("Auto layout", moveNodes, placement);
-    } catch (error) {
-      notify("problem", `Auto layout failed: ${error instanceof Error ? error.message : String(error)}`);
-    }
-  }
-
-  /** Positions the nodes that have no position. Falls back to the quick layout if the layout engine fails. */
-  async function layoutIfNeeded(): Promise<void> {
-    const { design } = getState();
-    if (!needsLayout(design)) return;
-    const isPartlyPlaced = [...design.nodes.values()].some((node) => node.position !== undefined);
-    const placement = isPartlyPlaced
-      ? placeMissing(design)
-      : await options.layout.layout(design, new AbortController().signal).catch(() => quickLayout(design));
-    if (closed) return;
-    const now = getState();
-    const placed = moveNodes(now.design, now.design === design ? placement : placeMissing(now.design));
-    if (placed.ok) change(placed.value, "load");
-  }
-
-  /**
-   * Computes an auto layout of the selection only. Returns null if the layout fails or the design changes meanwhile.
-   */
-  async function arrangeSelected(): Promise<LayoutResult | null> {
-    const { design, selectedNodes } = getState();
-    const { signal } = new AbortController();
-    const placement = await computeAutoLayout(design, selectedNodes, options.kinds.isContainer, (subDesign) =>
-      options.layout.layout(subDesign, signal),
-    ).catch(() => null);
-    return closed || getState().design !== design ? null : placement;
-  }
+  const { autoLayout, layoutIfNeeded, arrangeSelected } = createLayoutController({
+    current: getState,
+    kinds: options.kinds,
+    layout: options.layout,
+    edits,
+    checkEditable,
+    isClosed: () => closed,
+    notify,
+  });
 
   const clipboard = createClipboard({
     current: getState,

@@ -1,6 +1,5 @@
 import type { Design } from "#src/core/design/document.ts";
 import { type ImageDataByRef, resolveImageRefs, resolveImageRefsInText } from "#src/core/design/file/image-refs.ts";
-import { readStoredDesign } from "#src/core/design/file/read-design-file.ts";
 import type { KindDirectory } from "#src/core/design/kind-directory.ts";
 import { checksum } from "#src/core/util/checksum.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
@@ -33,15 +32,7 @@ import {
 import { importBackupDesign } from "./import-backup-design.ts";
 import type { LocalBackups } from "./local-backups.ts";
 import { type NameIndexEntry, readNameIndex, type TextStore, writeNameIndex } from "./name-index.ts";
-import { defaultSnapshotLimits } from "./snapshot-policy.ts";
-import {
-  deleteSnapshotIfUnnamed,
-  listVersions,
-  nameSnapshot,
-  pruneSnapshots,
-  readSnapshot,
-  removeSnapshots,
-} from "./snapshot-records.ts";
+import { deleteSnapshotIfUnnamed, removeSnapshots } from "./snapshot-records.ts";
 import {
   conflictError,
   newerRecordError,
@@ -50,6 +41,7 @@ import {
   toStorageError,
   unavailableError,
 } from "./storage-errors.ts";
+import { createVersionHistory } from "./version-history.ts";
 import { watchDesigns } from "./watch-designs.ts";
 import { writeWithQuotaRetry } from "./write-with-quota-retry.ts";
 
@@ -79,16 +71,15 @@ type StorageResult<Value> = Result<Value, StorageError>;
 
 /** Saves that take longer than this are read back and verified. */
 const slowSaveMs = 100;
-const savesBetweenPrunings = 25;
 
 export function createDesignStorage(options: DesignStorageOptions): DesignDatabase {
   const { connection, kinds, clock, copies } = options;
   const listeners = new Set<() => void>();
-  const savesSincePruning = new Map<string, number>();
   const verified = new Set<string>();
   /** Caches each design's creation time, because `saveBeforeUnload` must write it without reading the record. */
   const createdAtById = new Map<string, number>();
   const storedImages = new StoredImageSet();
+  const { prunePeriodically, ...versionHistory } = createVersionHistory(connection, kinds, broadcastChange);
   let hasSaved = false;
   let hasCheckedForMissing = false;
 
@@ -240,17 +231,6 @@ export function createDesignStorage(options: DesignStorageOptions): DesignDataba
     return succeed(await afterWrite(record, editing?.text ?? null, imageData));
   }
 
-  async function prunePeriodically(id: string): Promise<void> {
-    const saves = (savesSincePruning.get(id) ?? 0) + 1;
-    savesSincePruning.set(id, saves % savesBetweenPrunings);
-    if (saves < savesBetweenPrunings) return;
-    // Pruning errors are ignored, because the next pruning catches up.
-    await connection.write(async (database) => {
-      await pruneSnapshots(database, id, defaultSnapshotLimits);
-      return succeed(null);
-    });
-  }
-
   /**
    * Updates a record in one transaction, regardless of its revision. Removes revision `since` from the version history.
    */
@@ -390,20 +370,6 @@ export function createDesignStorage(options: DesignStorageOptions): DesignDataba
       return outcome;
     },
     loadEditingState: (id) => connection.read(async (database) => succeed(await readEditingRecord(database, id))),
-    snapshots: (id) => connection.read(async (database) => succeed(await listVersions(database, id))),
-    async nameSnapshot(id, revision, name) {
-      const named = await write((database) => nameSnapshot(database, id, revision, name));
-      if (named.ok) broadcastChange();
-      return named;
-    },
-    async loadSnapshot(id, revision) {
-      const readResult = await connection.read((database) => readSnapshot(database, id, revision));
-      if (!readResult.ok) return readResult;
-      const { text, images } = readResult.value;
-      const design = readStoredDesign(text, kinds);
-      if (design.ok) return succeed(resolveImageRefs(design.value, images));
-      const message = "This version can't be read.";
-      return fail({ code: "unreadable", message, text, problems: design.problem });
-    },
+    ...versionHistory,
   };
 }

@@ -7,7 +7,6 @@ import type { Traffic } from "../flow/traffic-equations.ts";
 import { constantDistribution } from "../latency/constant-distribution.ts";
 import { beginDistributionRound } from "../latency/distribution-cache.ts";
 import type { Program } from "../model/analysis-model.ts";
-import type { LatencyDistribution } from "../model/latency-distribution.ts";
 import { findMinInstances, instancesOf } from "./autoscaled-pools.ts";
 import { BlockingPoolSolver } from "./blocking-pool-solver.ts";
 import { branchCorrelation } from "./branch-correlation.ts";
@@ -15,15 +14,7 @@ import { buildFlowVariability, roundRobinFlows } from "./build-flow-variability.
 import { type CallOutcome, callOutcome } from "./call-outcome.ts";
 import { forkJoinOutcome } from "./fork-join-outcome.ts";
 import { hasSameArrivals } from "./has-same-arrivals.ts";
-import { closeLoop, livePlaceholders, momentPlaceholders } from "./loop-distribution.ts";
-import { LoopExtrapolation } from "./loop-extrapolation.ts";
-import {
-  convergenceValues,
-  hasConverged,
-  hasPointwiseTransform,
-  reduceToMoments,
-  withPlaceholder,
-} from "./loop-members.ts";
+import { reduceToMoments, withPlaceholder } from "./loop-members.ts";
 import {
   holdingTimeDistribution,
   inSequence,
@@ -36,18 +27,15 @@ import {
 } from "./outcome.ts";
 import type { PreparedModel, SolveStep } from "./prepared-model.ts";
 import { solvePoolWithQueue } from "./queue-behind-pool.ts";
+import { Relaxation } from "./relaxation.ts";
 import { repeatedOutcome } from "./repeated-outcome.ts";
 import { computeStationState, stateFor, visitOutcome } from "./station-state.ts";
 import type { Demand, StationState } from "./station-types.ts";
 import { stationsIn, type WorkerPool } from "./worker-pools.ts";
 
-/** Call loops converge at the rate of their gain. Blocking stations converge much faster or not at all. */
-const MAX_LOOP_SWEEPS = 5000;
-const MAX_SWEEPS = 200;
 /** Costs in steps of the work budget. */
 const STEPS_PER_CALL = 2000;
 const STEPS_PER_STATION = 4000;
-const noSteps: Program = { op: "sequence", steps: [] };
 
 /**
  * One bottom-up pass over the call graph at fixed flows. It solves the stations and composes the outcomes of all
@@ -67,10 +55,8 @@ export class Evaluation {
   private readonly workOutcomeCache: (Outcome | undefined)[] = [];
   private readonly groups = new Map<Program, Outcome>();
   private readonly workers: BlockingPoolSolver | null = null;
-  private relaxing = false;
-  /** True while relaxing a loop of sums and mixtures, which needs only means and variances. */
-  private relaxesMoments = false;
-  private placeholders: Pick<ReadonlyMap<number, LatencyDistribution>, "get"> = new Map();
+  /** Null unless a cyclic step is being solved. */
+  private relaxation: Relaxation | null = null;
 
   /**
    * `factor` scales the flows. `only` selects the non-blocking stations to solve, and `pools` lists the pools that
@@ -108,9 +94,9 @@ export class Evaluation {
   run(steps: readonly SolveStep[] = this.prepared.steps): this {
     for (const step of steps) {
       if (step.isCyclic) {
-        this.relaxing = true;
-        this.relax(step);
-        this.relaxing = false;
+        this.relaxation = new Relaxation(this.prepared, this, (cyclicStep) => this.sweep(cyclicStep));
+        this.relaxation.relax(step);
+        this.relaxation = null;
       }
       if (!step.isCyclic) this.sweep(step);
     }
@@ -210,7 +196,7 @@ export class Evaluation {
     });
     const outcome = forkJoinOutcome(branches, program.needed, this.branchCorrelation(program));
     // Don't cache during relaxation because the inputs are still changing.
-    if (!this.relaxing) this.groups.set(program, outcome);
+    if (this.relaxation === null) this.groups.set(program, outcome);
     return outcome;
   }
 
@@ -258,14 +244,14 @@ export class Evaluation {
     if (site === undefined) throw new Error(`Call ${index} is not in the model`);
     const placeholder =
       this.prepared.loopOf[routine] === this.prepared.loopOf[site.routine]
-        ? this.placeholders.get(site.routine)
+        ? this.relaxation?.placeholders.get(site.routine)
         : undefined;
     spend(STEPS_PER_CALL);
     const callee = this.routines[site.routine] ?? instantSuccess;
     const target = placeholder === undefined ? callee : withPlaceholder(callee, placeholder);
     const isCoarse = this.prepared.usesMoments === true;
     const call = callOutcome(site, isCoarse ? reduceToMoments(target) : target, this.conditions.admitted[index] ?? 1);
-    const keepsMoments = isCoarse || (this.relaxesMoments && placeholder !== undefined);
+    const keepsMoments = isCoarse || (this.relaxation?.relaxesMoments === true && placeholder !== undefined);
     const result = keepsMoments ? { ...call, outcome: reduceToMoments(call.outcome) } : call;
     this.calls[index] = result;
     return result.outcome;
@@ -360,57 +346,6 @@ export class Evaluation {
     for (const routine of step.routines) {
       const program = this.prepared.model.routines[routine]?.program;
       if (program !== undefined) this.routines[routine] = this.outcomeOf(program, routine);
-    }
-  }
-
-  /**
-   * Runs Gauss–Seidel iteration over mutually dependent routines and blocking stations until means, variances, and
-   * fractions converge.
-   */
-  private relax(step: SolveStep): void {
-    const members = new Set(step.routines);
-    const looping = step.routines.filter((routine) => (this.prepared.loopOf[routine] ?? -1) >= 0);
-    const internalCalls = this.prepared.model.calls.flatMap((call, index) =>
-      members.has(call.routine) ? [index] : [],
-    );
-    let before: readonly number[] = [];
-    let converged = false;
-    // Loops with a gain near 1 need many sweeps. Sums and mixtures are cheap enough for that, but timeouts, joins, and
-    // blocking calls aren't.
-    const cheap = looping.length > 0 && looping.every((routine) => hasPointwiseTransform(this.prepared, routine));
-    const maxSweeps = cheap ? MAX_LOOP_SWEEPS : MAX_SWEEPS;
-    this.relaxesMoments = cheap;
-    const extrapolation = new LoopExtrapolation(looping);
-    for (let sweep = 0; sweep < maxSweeps && !converged; sweep++) {
-      if (cheap && sweep > 0) extrapolation.improve(this.routines);
-      this.placeholders = (cheap ? livePlaceholders : momentPlaceholders)(looping, this.routines);
-      for (const call of internalCalls) this.calls[call] = undefined;
-      this.sweep(step);
-      const after = convergenceValues(step, this.stations, this.routines, cheap);
-      converged = hasConverged(after, before, cheap ? sweep : 0);
-      before = after;
-    }
-    if (!converged) this.unconverged.push(step.routines);
-    this.relaxesMoments = false;
-    if (cheap) this.refineLoops(step, looping, internalCalls);
-    this.placeholders = new Map();
-  }
-
-  /** Replaces the two-moment placeholders of a loop with its full distributions. */
-  private refineLoops(step: SolveStep, looping: readonly number[], internalCalls: readonly number[]): void {
-    if (looping.some((routine) => (this.routines[routine]?.distribution ?? null) === null)) return;
-    const placeholders = momentPlaceholders(looping, this.routines);
-    this.placeholders = placeholders;
-    for (const call of internalCalls) this.calls[call] = undefined;
-    const programOf = (routine: number): Program => this.prepared.model.routines[routine]?.program ?? noSteps;
-    const outcomes = new Map(looping.map((routine) => [routine, this.outcomeOf(programOf(routine), routine)]));
-    for (const [routine, outcome] of closeLoop(placeholders, outcomes)) this.routines[routine] = outcome;
-    this.placeholders = new Map();
-    for (const call of internalCalls) this.calls[call] = undefined;
-    for (const routine of step.routines) {
-      // Reevaluate calls inside the loop so that external callers get the full distributions.
-      const outcome = this.outcomeOf(programOf(routine), routine);
-      if (!outcomes.has(routine)) this.routines[routine] = outcome;
     }
   }
 }
