@@ -142,6 +142,18 @@ describe("downtime", () => {
   );
 });
 
+describe("the slow query title", () => {
+  it.each([
+    [550, "82%"],
+    [996, "0.4%"],
+    [999.9, "any"],
+  ])("at %d of 1,000 req/s reports saturation if queries get %s slower", (ratePerSecond, slowdown) => {
+    const database = { kind: "relational-database", settings: { capacityPerSecond: 1000, writeWork: 1 } };
+    const risk = riskOf(chain(ratePerSecond, [database]), "database.slow-query");
+    expect(risk?.title).toContain(`saturates if queries get ${slowdown} slower`);
+  });
+});
+
 describe("related risks", () => {
   it("report the same tolerated slowdown for a database and the caller that blocks on it", () => {
     const caller = { kind: "service", settings: { instances: 10, concurrency: 100, holdsWorkerWhileWaiting: true } };

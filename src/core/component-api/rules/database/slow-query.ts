@@ -30,16 +30,21 @@ export const slowQueryRule: FailureRule<ScannedStore> = {
     const blockingCalls = syncCalls.filter(({ from }) => from.settings["holdsWorkerWhileWaiting"] === true);
     const names = (blockingCalls.length > 0 ? blockingCalls : syncCalls).map(({ from }) => from.name).join(", ");
     return {
-      title: `${name} saturates if queries take ${formatMultiple(factor)} as long`,
+      title: `${name} saturates if queries get ${formatIncrease(factor)} slower`,
       budgetImpact: { lost: 1, minutesPerYear: minutesAboveLoad(factor) },
       evidence: { factorTolerated: factor, utilization: offeredUtilization, waitMsMean: waitMs.mean, callers: names },
-      impact: `Utilization is ${formatPercent(offeredUtilization)}. A dropped index, lock contention, or ${formatMultiple(factor)} the load makes the queue grow without bound${names === "" ? "" : ` and stalls ${names}`}.`,
-      detection: `Mean query time above ${formatMultiple(Math.sqrt(factor))} its current value.`,
+      impact: `Utilization is ${formatPercent(offeredUtilization)}. A dropped index, lock contention, or ${formatIncrease(factor)} more load makes the queue grow without bound${names === "" ? "" : ` and stalls ${names}`}.`,
+      detection: `Queries that get ${formatIncrease(Math.sqrt(factor))} slower on average.`,
       response: "Find and kill the queries with the highest total time.",
       prevention: "Set query timeouts, index frequent queries, read from replicas, or use a larger machine.",
     };
   },
 };
+
+/** Formats 1.004 as "0.4%", and an increase below 0.1% as "any". With a bounded queue, the factor can be below 1. */
+function formatIncrease(factor: number): string {
+  return factor < 1.001 ? "any" : formatPercent(factor - 1, { digits: factor < 1.01 ? 1 : 2 });
+}
 
 /** Table scans below this fraction of the load aren't reported. */
 const minScanLoadFraction = 0.1;
