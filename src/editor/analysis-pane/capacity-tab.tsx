@@ -1,5 +1,4 @@
 import { Scaling } from "lucide-react";
-import { useState } from "react";
 import { catalog, kindDirectory } from "#library/catalog.ts";
 import { setSetting } from "#src/core/design/commands/set-setting.ts";
 import type { Design } from "#src/core/design/document.ts";
@@ -11,6 +10,8 @@ import { nodeMetrics } from "#src/core/metrics/definitions/node-metrics.ts";
 import { type NodeReport, utilizationTarget } from "#src/core/results/analysis-report.ts";
 import { formatCount, formatMultiple, formatPercent } from "#src/core/util/format.ts";
 import { MetricLink } from "#src/editor/shared/metric-link.tsx";
+import { isPlannerOpenSlice } from "#src/editor/ui-store/pane-slices.ts";
+import { uiStore, useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { classNames } from "#src/editor/widgets/class-names.ts";
@@ -27,7 +28,9 @@ export function CapacityTab() {
   const report = useSession((state) => state.report);
   const selected = useSession((state) => state.selectedNodes);
   const highlight = useHighlight();
-  const [isPlanning, setPlanning] = useState(false);
+  const session = useSessionCommands();
+  const isPlanning = useUi(isPlannerOpenSlice);
+  const setPlanning = (isOpen: boolean) => uiStore(session).set(isPlannerOpenSlice, isOpen);
   const rows = (report?.nodes ?? []).filter((node) => node.capacityPerSecond !== null);
   if (report === null || rows.length === 0) {
     return (

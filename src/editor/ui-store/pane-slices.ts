@@ -17,6 +17,9 @@ export const openedFindingSlice = defineSlice<string | null>(() => null);
 /** The journey ID that all analysis tabs show. Null means the first journey. */
 export const selectedJourneySlice = defineSlice<string | null>(() => null);
 
+/** True while the capacity page shows its planner dialog. */
+export const isPlannerOpenSlice = defineSlice<boolean>(() => false);
+
 export interface DrillView {
   readonly page: "answers" | "checklist" | "practice";
   /** ID of a component or location. Null picks the one whose failure has the most impact. */
