@@ -1,6 +1,11 @@
 import { describe, expect, it } from "vitest";
+import { catalog } from "#library/catalog.ts";
+import { productName } from "#src/core/component-api/product-name.ts";
 import { searchAllSuggestions } from "#src/editor/shared/node-suggestions.ts";
 import { type CommandSources, commandGroups } from "#src/editor/shell/command-groups.ts";
+import { findKindsWithSetting } from "#src/editor/shell/find-kinds-with-setting.ts";
+import { synonymTables } from "#src/editor/shell/synonym-tables.ts";
+import { rankCommands } from "#src/editor/widgets/rank-commands.ts";
 import { findStrongGuideMatches } from "#src/features/guide/model/search-guide.ts";
 import { typed } from "#tests/support/editor/typed-design.ts";
 
@@ -24,11 +29,19 @@ function offers(parts: readonly string[] = [], isSelected = true): CommandSource
       action("Show everything", ["fit", "zoom"]),
       action("Cut the selection", [], "No component is selected."),
     ],
+    synonyms: { formerLabels: { "Auto layout": ["Arrange automatically"] }, terms: { Undo: ["history", "revert"] } },
+    settings: (words) =>
+      findKindsWithSetting(catalog.values(), words).map(({ kind }) => ({
+        id: `setting ${kind.id}`,
+        label: kind.title,
+        onRun,
+      })),
     nodes: parts.map((label) => ({ id: `part ${label}`, label, onRun })),
     addable: (words) =>
       searchAllSuggestions(words).map(({ kind, title, named = null }) => ({
         id: `add ${kind}`,
         label: `Add ${title}`,
+        title,
         named,
         onRun,
       })),
@@ -106,12 +119,81 @@ describe("commandGroups", () => {
     expect(hits("receipts")).toEqual(["add “receipts”", "guide chat-signals"]);
   });
 
+  it("adds an exactly named component type first, and still lists the design's components", () => {
+    expect(first("cache", ["Link cache", "Cache"])).toBe("add cache");
+    expect(hits("cache", ["Link cache", "Cache"]).filter((id) => id.startsWith("part "))).toEqual([
+      "part Cache",
+      "part Link cache",
+    ]);
+    expect(first("add a load balancer")).toBe("add load-balancer");
+  });
+
+  it("ranks a standard term below a component with that exact name and above other components", () => {
+    expect(first("reverting")).toBe("Undo");
+    expect(first("history", ["History"])).toBe("part History");
+    expect(hits("history", ["History DB"]).slice(0, 2)).toEqual(["Undo", "part History DB"]);
+  });
+
+  it("finds an action by the start of its former label, but not by one word of it", () => {
+    expect(first("arrange autom")).toBe("Auto layout");
+    expect(hits("automatically")).not.toContain("Auto layout");
+  });
+
+  it("ranks a plain box first if a query that contains a command's label looks like a name", () => {
+    expect(first("nicer auto layout")).toBe("Auto layout");
+    expect(first("auto layout service")).toBe("add “auto layout service”");
+    expect(first("Nicer auto layout")).toBe("add “Nicer auto layout”");
+  });
+
+  it("ranks a component type that has the named setting above a plain box", () => {
+    expect(first("rebalance pause")).toBe("setting stream");
+  });
+
+  it("offers only a plain box for a query without words", () => {
+    expect(hits("?!")).toEqual(["add “?!”"]);
+  });
+
   it("lists each command once", () => {
     for (const words of ["undo", "connect", "cut", "search", "redis", "show"]) {
       const run = hits(words, ["Undo", "Redis"]).filter((id) => !id.startsWith("add "));
       expect(run).toEqual([...new Set(run)]);
     }
   });
+});
+
+const { formerLabels, terms } = synonymTables;
+const tableSources: CommandSources = {
+  ...offers(),
+  synonyms: synonymTables,
+  actions: Object.keys({ ...formerLabels, ...terms }).map((id) => ({ id, group: "edit", label: "Action", onRun })),
+  pages: () => [],
+};
+const firstId = (query: string) => commandGroups(tableSources, query)[0]?.commands[0]?.id;
+
+describe("synonym tables", () => {
+  const misses = (table: typeof terms) =>
+    Object.entries(table).flatMap(([id, texts]) =>
+      texts.filter((text) => firstId(text) !== id).map((text) => `${id}: ${text}`),
+    );
+
+  it("ranks each synonym's own action first, except for the one label that two actions shared", () => {
+    expect(misses(terms)).toEqual([]);
+    expect(misses(formerLabels)).toEqual(["figures: Numbers"]);
+  });
+
+  it("doesn't displace any component type or product name", () => {
+    const names = [...catalog.values()].flatMap(({ title, presets }) => [
+      title,
+      ...presets.map((preset) => productName(preset.title)),
+    ]);
+    expect([...new Set(names)].filter((name) => !firstId(name)?.startsWith("add "))).toEqual([]);
+  });
+});
+
+it("rankCommands matches inflections after literal matches", () => {
+  const commands = [{ label: "Practice an interview" }, { label: "Interviews" }, { label: "New design" }];
+  expect(rankCommands(commands, "interviews")).toEqual([commands[1], commands[0]]);
+  expect(rankCommands(commands, "practising")).toEqual([commands[0]]);
 });
 
 /** Common search terms for each component type. */
@@ -133,7 +215,7 @@ const everydayWords: Readonly<Record<string, readonly string[]>> = {
   "serverless-function": ["lambda"],
   region: ["region"],
   network: ["vpc"],
-  boundary: ["group"],
+  boundary: ["boundary"],
   "authentication-service": ["auth"],
   "key-value-store": ["dynamo"],
   "object-storage": ["s3", "blob"],
@@ -151,7 +233,7 @@ it("the command palette and quick add map 42 common words to the same component 
   const words = Object.entries(everydayWords).flatMap(([kind, all]) => all.map((word) => [word, kind] as const));
   expect(words).toHaveLength(42);
   for (const [word, kind] of words) {
-    expect(first(word), word).toBe(`add ${kind}`);
+    expect(firstId(word), word).toBe(`add ${kind}`);
     const [drawn] = typed(word).design.nodes.values();
     expect(drawn?.kind, word).toBe(activities.has(word) ? "undecided" : kind);
   }

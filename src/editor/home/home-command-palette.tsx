@@ -18,8 +18,8 @@ interface HomeCommandPaletteProps {
 
 const themes: readonly PaletteCommand[] = [
   { id: "system", label: "Use system theme", keywords: ["theme"], onRun: () => chooseTheme("system") },
-  { id: "light", label: "Use light theme", keywords: ["theme"], onRun: () => chooseTheme("light") },
-  { id: "dark", label: "Use dark theme", keywords: ["theme"], onRun: () => chooseTheme("dark") },
+  { id: "light", label: "Use light theme", keywords: ["theme", "light mode"], onRun: () => chooseTheme("light") },
+  { id: "dark", label: "Use dark theme", keywords: ["theme", "dark mode"], onRun: () => chooseTheme("dark") },
 ];
 
 /** Searches designs, commands, and templates from the home page. */

@@ -205,7 +205,7 @@ export function Home(props: HomeProps) {
           designs={activeDesigns}
           actions={[
             { id: "new", label: "New design", keywords: ["empty", "create"], onRun: () => onAdd(emptyDesign()) },
-            { id: "open-file", label: "Import file", keywords: ["import", "load"], onRun: onOpenFile },
+            { id: "open-file", label: "Import file", keywords: ["open", "load", "upload"], onRun: onOpenFile },
             { id: "interview", label: "Practice an interview", keywords: ["mock", "recordings"], onRun: onInterview },
             {
               id: "practise",
@@ -213,7 +213,7 @@ export function Home(props: HomeProps) {
               keywords: ["failure", "drill", "question"],
               onRun: () => void startFromTemplate(pickRandomSystem(), onStartDrill, onProblem),
             },
-            { id: "save-backup", label: "Back up all designs", onRun: onSaveBackup },
+            { id: "save-backup", label: "Back up all designs", keywords: ["backup", "export"], onRun: onSaveBackup },
           ]}
           onAdd={onAdd}
           onProblem={onProblem}

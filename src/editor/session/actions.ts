@@ -23,7 +23,7 @@ export interface Action {
   readonly browserShortcuts?: readonly string[];
   /** If true, another action with the same shortcut takes priority when it's enabled for the selection. */
   readonly isLowPriority?: boolean;
-  /** Search synonyms for the command palette. */
+  /** Related words for the command palette. Terms that must rank first go in `shell/standard-terms.ts`. */
   readonly keywords?: readonly string[];
   /**
    * If true, the action is irreversible, so its single-letter shortcut is delayed in case the user is typing a word.
@@ -97,7 +97,7 @@ export function sessionActions(session: Session): readonly Action[] {
       name: "Duplicate selection",
       group: "edit",
       shortcuts: ["Ctrl+D"],
-      keywords: ["copy", "clone", "duplicate the selection"],
+      keywords: ["copy", "clone"],
       disabledReason: (state) =>
         state.selectedNodes.size === 0 ? "No component is selected." : requireEditable(state),
       run: session.duplicateSelection,
@@ -107,7 +107,7 @@ export function sessionActions(session: Session): readonly Action[] {
       name: "Delete selection",
       group: "edit",
       shortcuts: ["Delete", "Backspace"],
-      keywords: ["remove", "delete the selection"],
+      keywords: ["remove"],
       disabledReason: requireSelection,
       run: session.removeSelection,
     },
@@ -116,7 +116,6 @@ export function sessionActions(session: Session): readonly Action[] {
       name: "Select all",
       group: "edit",
       shortcuts: ["Ctrl+A"],
-      keywords: ["select everything"],
       disabledReason: ({ design }) =>
         design.nodes.size + design.annotations.size === 0 ? "The design is empty." : null,
       run: () => {
@@ -129,7 +128,6 @@ export function sessionActions(session: Session): readonly Action[] {
       name: "Deselect all",
       group: "edit",
       shortcuts: ["Escape"],
-      keywords: ["select nothing"],
       disabledReason: alwaysEnabled,
       run: () => {
         session.select([], []);
@@ -142,7 +140,7 @@ export function sessionActions(session: Session): readonly Action[] {
       name: "Auto layout",
       group: "arrange",
       shortcuts: ["Shift+T"],
-      keywords: ["layout", "tidy", "auto", "arrange automatically"],
+      keywords: ["layout", "tidy", "auto"],
       disabledReason: (state) => (state.design.nodes.size === 0 ? "The design is empty." : requireEditable(state)),
       run: () => void session.autoLayout(),
     },
@@ -208,7 +206,7 @@ export function sessionActions(session: Session): readonly Action[] {
       name: "Reset to peak load",
       group: "design",
       shortcuts: [],
-      keywords: ["reset", "dial", "slider", "set the load to the declared peak"],
+      keywords: ["reset", "dial", "slider"],
       disabledReason: ({ load }) => (load === 1 ? "Already at peak load." : null),
       run: () => session.setLoad(1),
     },
@@ -217,7 +215,7 @@ export function sessionActions(session: Session): readonly Action[] {
       name: "Set load to max throughput",
       group: "design",
       shortcuts: [],
-      keywords: ["maximum", "limit", "dial", "slider", "breaks", "set the load to what the design can carry"],
+      keywords: ["maximum", "limit", "dial", "slider", "breaks"],
       disabledReason: (state) => requireAnalysis(state) ?? loadLimitDisabledReason(state.report),
       run: () => {
         const limit = getState().report?.loadLimit;
@@ -225,12 +223,11 @@ export function sessionActions(session: Session): readonly Action[] {
       },
     },
     ...pageNames.map(
-      ([page, name, synonym]): Action => ({
+      ([page, name]): Action => ({
         id: `pane-${page}`,
         name: `Show ${name}`,
         group: "panes",
         shortcuts: [],
-        keywords: [`show ${synonym}`],
         disabledReason: alwaysEnabled,
         run: () => session.showPage(page),
       }),
@@ -238,28 +235,27 @@ export function sessionActions(session: Session): readonly Action[] {
   ];
 }
 
-/** Each entry has the page ID, its name, and its former name as a search synonym. */
 const pageNames = [
-  ["summary", "summary", "the summary"],
-  ["load", "load", "how much it can take"],
-  ["failures", "failures", "what can fail"],
-  ["costs", "cost", "what it costs"],
-  ["traffic", "traffic", "the traffic"],
-  ["assumptions", "assumptions", "assumptions"],
-  ["overview", "overview", "the overview"],
-  ["paths", "paths", "the paths"],
-  ["capacity", "capacity", "the capacity table"],
-  ["load-curve", "load curve", "the load curve"],
-  ["data", "data", "the data tables"],
-  ["certainty", "sensitivity", "what matters most"],
-  ["findings", "risks", "the findings"],
-  ["what-if", "what-if", "what happens without each part"],
-  ["availability", "availability", "the availability"],
-  ["simulation", "simulation", "the simulation"],
-  ["cost", "cost by component", "the cost of each part"],
-  ["journeys", "journeys", "the journeys and requirements"],
-  ["numbers", "estimates", "the requirements and their numbers"],
-] as const satisfies readonly (readonly [PanePage, string, string])[];
+  ["summary", "summary"],
+  ["load", "load"],
+  ["failures", "failures"],
+  ["costs", "cost"],
+  ["traffic", "traffic"],
+  ["assumptions", "assumptions"],
+  ["overview", "overview"],
+  ["paths", "paths"],
+  ["capacity", "capacity"],
+  ["load-curve", "load curve"],
+  ["data", "data"],
+  ["certainty", "sensitivity"],
+  ["findings", "risks"],
+  ["what-if", "what-if"],
+  ["availability", "availability"],
+  ["simulation", "simulation"],
+  ["cost", "cost by component"],
+  ["journeys", "journeys"],
+  ["numbers", "estimates"],
+] as const satisfies readonly (readonly [PanePage, string])[];
 
 function loadLimitDisabledReason(report: AnalysisReport | null): string | null {
   if (report?.isMaxLoadWithinTargetsPending === true) return "The load limit is still being computed.";

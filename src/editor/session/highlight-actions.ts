@@ -22,7 +22,7 @@ export function highlightActions(session: Session): readonly Action[] {
     name: color === null ? "Remove highlight" : `Highlight in ${color}`,
     group: "edit",
     shortcuts: [],
-    keywords: ["colour", "color", "mark", "marker", ...(color === null ? ["take the highlight away"] : [])],
+    keywords: ["color", "mark", "marker"],
     disabledReason: (state) => {
       if (state.selectedNodes.size === 0) return "Nothing is selected.";
       if (state.saveState.state === "read-only") return "This design is read-only.";

@@ -6,31 +6,10 @@ import type { Session, SessionState } from "./session.ts";
 
 type WhatIfEffect = Pick<ScenarioEffect, "type" | "amount">;
 
-const whatIfOptions: readonly (WhatIfEffect &
-  Pick<Action, "id" | "name" | "shortcuts"> & { readonly synonym: string })[] = [
-  {
-    id: "suppose-down",
-    name: "What if this fails",
-    shortcuts: ["X"],
-    type: "down",
-    synonym: "see the design without it",
-  },
-  {
-    id: "suppose-slow",
-    name: "What if this is 10× slower",
-    shortcuts: [],
-    type: "slow",
-    amount: 10,
-    synonym: "see it ten times as slow",
-  },
-  {
-    id: "suppose-errors",
-    name: "What if 50% of its requests fail",
-    shortcuts: [],
-    type: "errors",
-    amount: 0.5,
-    synonym: "see half of its requests fail",
-  },
+const whatIfOptions: readonly (WhatIfEffect & Pick<Action, "id" | "name" | "shortcuts">)[] = [
+  { id: "suppose-down", name: "What if this fails", shortcuts: ["X"], type: "down" },
+  { id: "suppose-slow", name: "What if this is 10× slower", shortcuts: [], type: "slow", amount: 10 },
+  { id: "suppose-errors", name: "What if 50% of its requests fail", shortcuts: [], type: "errors", amount: 0.5 },
 ];
 
 /** Returns the ID of the selected node or edge, or null unless exactly one is selected. */
@@ -49,12 +28,12 @@ export function whatIfActions(session: Session): readonly Action[] {
   const keywords = ["what if", "failure", "take down", "chaos", "analysis"];
   return [
     ...whatIfOptions.map(
-      ({ id, name, shortcuts, type, amount, synonym }): Action => ({
+      ({ id, name, shortcuts, type, amount }): Action => ({
         id,
         name,
         group: "tools",
         shortcuts,
-        keywords: [...keywords, synonym],
+        keywords,
         disabledReason: (state) => {
           if (state.redaction !== null) return metricsHiddenMessage;
           // The canvas shows the live simulation, so failures must be injected there.
@@ -88,7 +67,7 @@ export function whatIfActions(session: Session): readonly Action[] {
       name: "Clear what-if",
       group: "tools",
       shortcuts: ["Shift+X"],
-      keywords: [...keywords, "see the design as it works again"],
+      keywords,
       disabledReason: ({ whatIfEffects }) => (whatIfEffects.length === 0 ? "No what-if is active." : null),
       run: () => session.setWhatIfEffects([]),
     },

@@ -14,16 +14,22 @@ import {
 import { openGuidePage, useGuideIndex } from "#src/editor/ui-store/guide-port.ts";
 import { useActions, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { CommandPalette } from "#src/editor/widgets/command-palette.tsx";
+import { useWhenIdle } from "#src/editor/widgets/preloadable-component.tsx";
 import { parseTextSyntax } from "#src/io/text-syntax/parse-text-syntax.ts";
 import { commandGroups } from "./command-groups.ts";
+import { findKindsWithSetting } from "./find-kinds-with-setting.ts";
+import { preloadSynonyms, useSynonyms } from "./use-synonyms.ts";
 
 interface CommandDialogProps {
   readonly open: boolean;
   readonly onClose: () => void;
 }
 
+const maxSettingResults = 5;
+
 /** The command palette, which searches actions, the design's components, and component types to add. */
 export function CommandDialog({ open, onClose }: CommandDialogProps) {
+  useWhenIdle(true, preloadSynonyms);
   return open ? <OpenCommandDialog onClose={onClose} /> : null;
 }
 
@@ -32,6 +38,7 @@ function OpenCommandDialog({ onClose }: { readonly onClose: () => void }) {
   const actions = useActions();
   const state = useSession((current) => current);
   const guide = useGuideIndex();
+  const synonyms = useSynonyms();
   const sources = useMemo(() => {
     const run = (id: string) => actions.find((action) => action.id === id)?.run();
     const caller = selectedCaller(state);
@@ -43,6 +50,7 @@ function OpenCommandDialog({ onClose }: { readonly onClose: () => void }) {
       return {
         id: `add ${key}`,
         label: `Add ${title}${afterSuffix(kind)}`,
+        title,
         hint,
         named,
         icon: iconOf(kind),
@@ -52,19 +60,35 @@ function OpenCommandDialog({ onClose }: { readonly onClose: () => void }) {
         },
       };
     };
+    const nodes = [...state.design.nodes.values()].map((node) => ({
+      id: `part ${node.id}`,
+      label: node.name ?? node.id,
+      kind: node.kind,
+      hint: catalog.get(node.kind)?.title ?? node.kind,
+      icon: iconOf(node.kind),
+      onRun: () => {
+        session.select([node.id], []);
+        run("fit-selection");
+      },
+    }));
+    const settings = (query: string) => {
+      const matches = findKindsWithSetting(catalog.values(), query);
+      const inDesign = matches.flatMap(({ kind, setting }) =>
+        nodes.filter((node) => node.kind === kind.id).map((node) => ({ ...node, hint: setting })),
+      );
+      const addable = matches.flatMap(({ kind: { id, title }, setting }) =>
+        toAddCommand({ key: id, title, hint: setting, kind: id, selection: { part: { kind: id } } }),
+      );
+      return [...inDesign, ...addable]
+        .slice(0, maxSettingResults)
+        .map((command) => ({ ...command, id: `setting ${command.id}` }));
+    };
     return {
       // Omit the action that opens this palette.
       actions: actions.filter(({ id }) => id !== "search").map((action) => commandOf(action, state)),
-      nodes: [...state.design.nodes.values()].map((node) => ({
-        id: `part ${node.id}`,
-        label: node.name ?? node.id,
-        hint: catalog.get(node.kind)?.title ?? node.kind,
-        icon: iconOf(node.kind),
-        onRun: () => {
-          session.select([node.id], []);
-          run("fit-selection");
-        },
-      })),
+      synonyms,
+      nodes,
+      settings,
       next: caller === null ? [] : suggestNextNodes(state.design, caller.id, "").flatMap(toAddCommand),
       addable: (query: string) => searchAllSuggestions(query).flatMap(toAddCommand),
       pages: (query: string) =>
@@ -84,7 +108,7 @@ function OpenCommandDialog({ onClose }: { readonly onClose: () => void }) {
           void session.addFromText(parseTextSyntax(`${caller === null ? "" : "-> "}"${query.replaceAll('"', "")}"`)),
       }),
     };
-  }, [actions, state, session, guide]);
+  }, [actions, state, session, guide, synonyms]);
   const find = useCallback((query: string) => commandGroups(sources, query), [sources]);
   return <CommandPalette open onClose={onClose} find={find} placeholder="Search commands and components" />;
 }

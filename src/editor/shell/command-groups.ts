@@ -3,6 +3,7 @@ import { matchesAllTerms, normalizeForSearch, rankMatch } from "#src/core/util/s
 import type { ActionGroup } from "#src/editor/session/actions.ts";
 import type { PaletteCommand, PaletteGroup } from "#src/editor/widgets/command-palette.tsx";
 import { rankCommands } from "#src/editor/widgets/rank-commands.ts";
+import { matchActions, type SynonymTables } from "./match-actions.ts";
 
 export const groupTitles: readonly (readonly [ActionGroup, string])[] = [
   ["edit", "Edit"],
@@ -16,26 +17,26 @@ export const groupTitles: readonly (readonly [ActionGroup, string])[] = [
 
 export interface CommandSources {
   readonly actions: readonly (PaletteCommand & { readonly group: ActionGroup })[];
+  readonly synonyms: SynonymTables;
   /** Commands that go to each component in the design. */
   readonly nodes: readonly PaletteCommand[];
   /** Commands that add the components that typically follow the selected one. */
   readonly next: readonly PaletteCommand[];
   /** Returns commands that add the component types that match the query, best match first. */
-  readonly addable: (query: string) => readonly (PaletteCommand & Pick<ComponentEntry, "named">)[];
+  readonly addable: (query: string) => readonly (PaletteCommand & Pick<ComponentEntry, "named" | "title">)[];
+  /** Returns commands that go to or add a component with a setting that the query names. */
+  readonly settings: (query: string) => readonly PaletteCommand[];
   /** Returns the matching guide pages. `isNamed` is true if the query is one of the page's names. */
   readonly pages: (query: string) => readonly (PaletteCommand & { readonly isNamed: boolean })[];
   /** Returns a command that adds a plain box named after the query. */
   readonly plain: (query: string) => PaletteCommand;
 }
 
-/**
- * Groups the search results in this order: exact action names, product names, the design's components, actions that
- * start with the query, component types to add, other matches, and guide pages. A disabled action ranks below other
- * name matches but above substring matches, because a user who types an action's name rarely wants those.
- */
+type Section = readonly [heading: string, commands: readonly PaletteCommand[]];
+
+/** Returns the search results, best first, or every command if the query is empty. */
 export function commandGroups(sources: CommandSources, query: string): readonly PaletteGroup[] {
-  const normalizedQuery = normalizeForSearch(query);
-  return normalizedQuery === "" ? defaultGroups(sources) : searchGroups(sources, normalizedQuery, query.trim());
+  return normalizeForSearch(query) === "" ? defaultGroups(sources) : searchGroups(sources, query.trim());
 }
 
 function defaultGroups({ actions, nodes, next }: CommandSources): readonly PaletteGroup[] {
@@ -51,51 +52,90 @@ function defaultGroups({ actions, nodes, next }: CommandSources): readonly Palet
   ];
 }
 
-function searchGroups(
-  { actions, nodes, addable, pages, plain }: CommandSources,
+function searchGroups(sources: CommandSources, query: string): readonly PaletteGroup[] {
+  const normalizedQuery = normalizeForSearch(query);
+  const actions = matchActions(sources.actions, sources.synonyms, query);
+  const added = matchAddable(sources, normalizedQuery);
+  const pages = sources.pages(normalizedQuery);
+  const nodes = rankCommands(sources.nodes, normalizedQuery);
+  const exactNodes = nodes.filter(({ label }) => rankMatch(label, normalizedQuery) === 0);
+  const wordNodes = nodes.filter(({ label }) => matchesAllTerms(label, normalizedQuery.split(" ")));
+  const prefixed = sources.actions.filter(({ label }) =>
+    `${normalizeForSearch(label)} `.startsWith(`${normalizedQuery} `),
+  );
+  const substringMatches = rankCommands(sources.actions, normalizedQuery);
+  const enabled = (commands: readonly PaletteCommand[]) => commands.filter(canRun);
+  const isName = isComponentName(query);
+  const sections: readonly Section[] = [
+    ["Commands", enabled(actions.exact)],
+    ["Add component", added.exact],
+    ["Go to component", exactNodes],
+    // Disabled commands rank here too, so that "undo" shows why it can't run and doesn't add a box.
+    ["Commands", [...actions.exact, ...actions.term]],
+    ["Go to component", wordNodes],
+    ["Add component", added.byKeyword],
+    ["Commands", [...enabled(prefixed), ...prefixed, ...enabled(actions.word)]],
+    ["Add component", added.byTitle],
+    ["Guide", pages.filter(({ isNamed }) => isNamed)],
+    ["Settings", sources.settings(query)],
+    ["Commands", enabled([...actions.partial, ...(isName ? [] : actions.mention)])],
+    ["Add component", added.partial],
+    ["Guide", isName ? [] : findPagesForLastWord(sources, normalizedQuery)],
+    // A query such as "Feed" is more likely a name for a box than a search for the weak matches below.
+    ["Add plain box", [sources.plain(query)]],
+    ["More", [...added.weak, ...nodes, ...enabled([...actions.mention, ...substringMatches])]],
+    ["Guide", pages],
+    ["Unavailable", [...actions.word, ...actions.partial, ...substringMatches]],
+  ];
+  return toGroups(sections);
+}
+
+/** Lists each command only in its first section, and merges adjacent sections that have the same heading. */
+function toGroups(sections: readonly Section[]): readonly PaletteGroup[] {
+  const listed = new Set<string>();
+  const groups: { id: string; heading: string; commands: PaletteCommand[] }[] = [];
+  for (const [heading, commands] of sections) {
+    for (const command of commands) {
+      if (listed.has(command.id)) continue;
+      listed.add(command.id);
+      if (groups.at(-1)?.heading !== heading) groups.push({ id: `${groups.length}`, heading, commands: [] });
+      groups.at(-1)?.commands.push(command);
+    }
+  }
+  return groups;
+}
+
+/** Assigns the component types that match to the strongest kind of match. "Add a cache" searches for "cache". */
+function matchAddable(
+  { addable }: CommandSources,
   normalizedQuery: string,
-  query: string,
-): readonly PaletteGroup[] {
-  const enabled = actions.filter(canRun);
-  const added = addable(normalizedQuery);
-  const isExactMatch = (command: PaletteCommand) => rankMatch(command.label, normalizedQuery) === 0;
-  const isPrefixMatch = ({ label }: PaletteCommand) =>
-    `${normalizeForSearch(label)} `.startsWith(`${normalizedQuery} `);
-  const isNodeMatch = ({ label }: PaletteCommand) =>
-    (rankMatch(label, normalizedQuery) ?? 3) < 3 || matchesAllTerms(label, normalizedQuery.split(" "));
-  const exact = enabled.filter(isExactMatch);
-  const disabled = rankCommands(actions, normalizedQuery).filter((action) => !canRun(action));
-  const disabledPrefixMatches = disabled.filter(isPrefixMatch);
-  // "Connect" runs the action with that prefix, but "search" adds a search index because it names a component type.
-  const prefixMatches =
-    added[0]?.named == null ? enabled.filter((action) => isPrefixMatch(action) && !exact.includes(action)) : [];
-  const named = rankCommands(nodes.filter(isNodeMatch), normalizedQuery);
-  const others = [
-    ...enabled.filter((action) => !exact.includes(action) && !prefixMatches.includes(action)),
-    ...nodes.filter((node) => !named.includes(node)),
-  ];
-  const goTo = { id: "parts", heading: "Go to component", commands: named };
-  const add = { id: "catalogue", heading: "Add component", commands: added };
-  const guide = { id: "guide", heading: "Guide", commands: pages(normalizedQuery) };
-  const plainBox = { id: "plain", heading: "Add plain box", commands: [plain(query)] };
-  const disabledMatches = { ...unavailableGroup(disabledPrefixMatches), id: "meant" };
-  const addsProduct = added[0]?.named === "product";
-  const addsNamed = added[0]?.named != null;
-  // The Undo action ranks above a component named "Undo log".
-  const isOnlyExactMatchDisabled = disabledPrefixMatches.some(isExactMatch) && !addsNamed && !named.some(isExactMatch);
-  return [
-    { id: "exact", heading: "Commands", commands: exact },
-    ...(isOnlyExactMatchDisabled ? [disabledMatches] : []),
-    ...(addsProduct ? [add, goTo] : [goTo]),
-    { id: "begun", heading: "Commands", commands: prefixMatches },
-    ...(addsNamed && !addsProduct ? [add] : []),
-    ...(isOnlyExactMatchDisabled ? [] : [disabledMatches]),
-    ...(addsNamed ? [] : [add]),
-    { id: "others", heading: "More", commands: rankCommands(others, normalizedQuery) },
-    // A query such as "Feed" is more likely a name for a box than a guide search.
-    ...(guide.commands[0]?.isNamed ? [guide, plainBox] : [plainBox, guide]),
-    unavailableGroup(disabled.filter((action) => !disabledPrefixMatches.includes(action))),
-  ];
+): Readonly<Record<"exact" | "byKeyword" | "byTitle" | "partial" | "weak", readonly PaletteCommand[]>> {
+  const direct = addable(normalizedQuery);
+  const name = direct.length > 0 ? normalizedQuery : normalizedQuery.replace(/^(add|create|insert|new) (an? )?/, "");
+  const all = name === normalizedQuery ? direct : addable(name);
+  const [best] = all;
+  const allIf = (condition: boolean) => (condition ? all : []);
+  return {
+    exact: allIf(best?.named === "product" || rankMatch(best?.title ?? "", name) === 0),
+    byKeyword: allIf(best?.named != null),
+    byTitle: allIf(all.some(({ title }) => rankMatch(title, name) === 1)),
+    partial: allIf(
+      name.includes(" ") ||
+        all.some(({ title, hint = "" }) => matchesAllTerms(title, [name]) || rankMatch(hint, name) === 1),
+    ),
+    weak: all,
+  };
+}
+
+/** The last word is usually the topic: "connection timeout" finds the page on timeouts. */
+function findPagesForLastWord({ pages }: CommandSources, normalizedQuery: string): readonly PaletteCommand[] {
+  const lastSpace = normalizedQuery.lastIndexOf(" ");
+  return lastSpace === -1 ? [] : pages(normalizedQuery.slice(lastSpace + 1)).filter(({ isNamed }) => isNamed);
+}
+
+/** "Share service" and "Order history" are names, but "service cost" and "API latency" are searches. */
+function isComponentName(query: string): boolean {
+  return /^\p{Lu}\p{Ll}|\s(api|cache|database|db|queue|server|service|store|worker)$/u.test(query);
 }
 
 function canRun({ disabledReason }: PaletteCommand): boolean {

@@ -26,7 +26,7 @@ export function useSimulationActions(): void {
         ...common,
         id: "simulate",
         name: "Run simulation",
-        keywords: ["measure", "replications"],
+        keywords: ["measure"],
         run: begin("measure"),
       },
       {

@@ -18,11 +18,6 @@ const menuFailures: readonly Pick<InjectableFailure, "id" | "name">[] = [
   { id: "traffic", name: "Triple traffic for 10 s" },
 ];
 
-const synonyms: Partial<Record<InjectableFailure["id"], readonly string[]>> = {
-  cold: ["empty the cache"],
-  cut: ["cut off"],
-};
-
 /** Registers menu and command palette actions that inject failures into the selection during a live run. */
 export function useFaultInjectionActions(): void {
   const session = useSessionCommands();
@@ -56,7 +51,7 @@ function createFailureAction(session: Session, { id, name }: Pick<InjectableFail
     name,
     group: "tools",
     shortcuts: [],
-    keywords: ["simulation", "break", "failure", "chaos", "inject", ...(synonyms[id] ?? [])],
+    keywords: ["simulation", "break", "failure", "chaos", "inject"],
     disabledReason: ({ design, selectedNodes, selectedEdges }) => {
       if (id === "traffic") return null;
       const target = selectedTarget(selectedNodes, selectedEdges, design);

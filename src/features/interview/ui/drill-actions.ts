@@ -4,17 +4,7 @@ import { metricsHiddenMessage } from "#src/editor/session/redact-metrics.ts";
 import type { Session, SessionState } from "#src/editor/session/session.ts";
 import { showDrill } from "#src/editor/ui-store/pane-slices.ts";
 
-const keywords = [
-  "failure",
-  "drill",
-  "interview",
-  "outage",
-  "runbook",
-  "checklist",
-  "incident",
-  "what happens when it fails",
-  "practise",
-];
+const keywords = ["failure", "drill", "interview", "outage", "runbook", "checklist", "incident", "practice"];
 
 function selectedFailableNode({ selectedNodes, design }: SessionState): string | null {
   const [selectedId, ...others] = selectedNodes;

@@ -9,7 +9,8 @@ export const caching: Chapter = {
       title: "When to use a cache",
       label: "Cache",
       lead: "A cache stores frequently requested data to reduce load on the origin.",
-      keywords: "caching, cache, cache or not, frequently accessed data, hit ratio, personal data, cold cache",
+      keywords:
+        "caching, cache, cache or not, frequently accessed data, hit ratio, cache hit ratio, hit rate, cache hit rate, miss rate, cache miss, personal data, cold cache",
       kinds: ["cache", "query-cache"],
       experiment: "cache",
       blocks: [
@@ -49,7 +50,8 @@ export const caching: Chapter = {
       title: "Cache eviction and invalidation",
       label: "Eviction",
       lead: "Eviction frees memory in a full cache. Invalidation removes stale entries.",
-      keywords: "eviction, cache invalidation, invalidation, lru, lfu, ttl, stale, flush, stampede, thundering herd",
+      keywords:
+        "eviction, cache invalidation, invalidation, lru, lfu, ttl, time to live, expiration, expiry, stale, flush, stampede, thundering herd",
       blocks: [
         table(
           ["Eviction", "Evicts", "Best for"],

@@ -150,7 +150,7 @@ export const databases: Chapter = {
       label: "Connection pool",
       lead: "A pool reuses open connections, so queries skip the handshake and authentication.",
       keywords:
-        "connection pooling, pool, pool size, hikaricp, pgbouncer, too many connections, idle connections, database performance",
+        "connection pooling, pool, pool size, max connections, hikaricp, pgbouncer, too many connections, idle connections, database performance",
       blocks: [
         sides(
           {

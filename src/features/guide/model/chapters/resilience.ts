@@ -106,7 +106,7 @@ export const resilience: Chapter = {
       label: "Timeouts",
       lead: "A slow dependency blocks its callers' threads. A 30 s timeout is too long to protect them.",
       keywords:
-        "timeouts, retries, retry storm, backoff, jitter, bulkhead, envoy, pending requests, service mesh, hedging",
+        "timeouts, retries, retry storm, retry budget, retry policy, max attempts, deadline, backoff, exponential backoff, jitter, bulkhead, envoy, pending requests, service mesh, hedging",
       kinds: ["service-mesh-proxy"],
       blocks: [
         table(

@@ -26,7 +26,6 @@ export function OnCallBar({ onCall, onNewIncident, onLeave }: OnCallBarProps) {
       name: "Reveal root cause",
       group: "view",
       shortcuts: ["Shift+R"],
-      keywords: ["show me what it was"],
       isIrreversible: true,
       disabledReason: alwaysEnabled,
       run: () => onCall.perform({ type: "give-up" }),

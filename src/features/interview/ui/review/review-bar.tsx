@@ -51,12 +51,11 @@ export function ReviewBar({ review, commands }: { readonly review: Review; reado
       return commands.openAsNew({ ...design, name });
     }
     return {
-      again: { ...action("practise-again", "Practice again", commands.practiceAgain), keywords: ["practise"] },
-      moment: { ...action("open-moment", "Open snapshot as new design", openSnapshot), keywords: ["open this moment"] },
+      again: action("practise-again", "Practice again", commands.practiceAgain),
+      moment: action("open-moment", "Open snapshot as new design", openSnapshot),
       export: action("export-interview", "Export", () => setExporting(true), "Ctrl+S", "Ctrl+P"),
       good: {
         ...action("good-answer", "Start from reference solution", commands.startFromReference),
-        keywords: ["go on from a good answer"],
         disabledReason: () =>
           review.log.store.getState().recording.question.reference === undefined
             ? "This question has no reference solution."

@@ -31,7 +31,6 @@ export function NoteInput({ log, atMs }: { readonly log: InterviewLog; readonly 
           name: "Add note",
           group: "edit",
           shortcuts: ["N"],
-          keywords: ["write a note"],
           disabledReason: () => null,
           run,
         },

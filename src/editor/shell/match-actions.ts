@@ -1,0 +1,95 @@
+import type { PaletteCommand } from "#src/editor/widgets/command-palette.tsx";
+import {
+  cachedSearchPhrase,
+  containsPhrase,
+  coversQuery,
+  isSamePhrase,
+  type SearchPhrase,
+  toSearchPhrase,
+} from "./search-phrase.ts";
+
+/** Both tables are keyed by action ID. */
+export interface SynonymTables {
+  readonly formerLabels: Readonly<Record<string, readonly string[]>>;
+  readonly terms: Readonly<Record<string, readonly string[]>>;
+}
+
+/** The actions that match a query, from the strongest kind of match to the weakest. The lists can overlap. */
+export interface ActionMatches {
+  /** The query is the action's label or a former label. */
+  readonly exact: readonly PaletteCommand[];
+  /** The query is a standard term for the action, or an inflection of its label. */
+  readonly term: readonly PaletteCommand[];
+  /** The label has every word of the query, or the query is a keyword. */
+  readonly word: readonly PaletteCommand[];
+  /** The query is the start of a synonym, or combines words from several. */
+  readonly partial: readonly PaletteCommand[];
+  /** The query has a standard term and other words: "database latency". Longer terms come first. */
+  readonly mention: readonly PaletteCommand[];
+}
+
+interface IndexedAction {
+  readonly action: PaletteCommand;
+  readonly label: SearchPhrase;
+  readonly formerLabels: readonly SearchPhrase[];
+  readonly terms: readonly SearchPhrase[];
+  readonly keywords: readonly SearchPhrase[];
+}
+
+type Condition = (entry: IndexedAction) => boolean;
+
+export function matchActions(actions: readonly PaletteCommand[], tables: SynonymTables, text: string): ActionMatches {
+  const query = toSearchPhrase(text);
+  const entries = actions.map((action) => indexAction(action, tables));
+  const matching = (...conditions: readonly Condition[]) =>
+    conditions.flatMap((condition) => entries.filter(condition)).map(({ action }) => action);
+  const isLiteral = ({ literal }: SearchPhrase) => literal === query.literal;
+  const isSame = (phrase: SearchPhrase) => isSamePhrase(phrase, query);
+  const startsWithQuery = ({ literal }: SearchPhrase) => query.literal !== "" && literal.startsWith(query.literal);
+  // One word from inside a synonym is too weak a hint: "Orders" is a name, not a search for "call order".
+  const isOneWord = query.words.length === 1;
+  return {
+    exact: matching(
+      ({ label }) => isLiteral(label),
+      ({ formerLabels }) => formerLabels.some(isLiteral),
+    ),
+    term: matching(
+      ({ terms }) => terms.some(isLiteral),
+      ({ label }) => isSame(label),
+      ({ terms }) => terms.some(isSame),
+      ({ formerLabels }) => formerLabels.some(({ literal }) => literal === `show${query.literal}`),
+    ),
+    word: matching(
+      ({ label }) => containsPhrase(label, query),
+      ({ keywords }) => keywords.some(isSame),
+      ({ label }) => coversQuery([label], query),
+    ),
+    partial: matching(
+      ({ terms }) => terms.some((term) => term.words.length === query.words.length && coversQuery([term], query)),
+      ({ terms }) => terms.some((term) => (isOneWord ? startsWithQuery(term) : coversQuery([term], query))),
+      ({ formerLabels }) => text.includes(" ") && formerLabels.some(startsWithQuery),
+      ({ label, terms, keywords }) => coversQuery([label, ...(isOneWord ? [] : terms), ...keywords], query),
+    ),
+    mention: entries
+      .map((entry) => ({ action: entry.action, length: longestMention(entry, query) }))
+      .filter(({ length }) => length > 0)
+      .sort((one, other) => other.length - one.length)
+      .map(({ action }) => action),
+  };
+}
+
+function indexAction(action: PaletteCommand, { formerLabels, terms }: SynonymTables): IndexedAction {
+  return {
+    action,
+    label: cachedSearchPhrase(action.label),
+    formerLabels: (formerLabels[action.id] ?? []).map(cachedSearchPhrase),
+    terms: (terms[action.id] ?? []).map(cachedSearchPhrase),
+    keywords: (action.keywords ?? []).map(cachedSearchPhrase),
+  };
+}
+
+/** Returns the length, in characters, of the longest label or term in the query, or 0 if there's none. */
+function longestMention({ label, terms }: IndexedAction, query: SearchPhrase): number {
+  const mentioned = [label, ...terms].filter((phrase) => containsPhrase(query, phrase));
+  return Math.max(0, ...mentioned.map(({ words }) => words.join("").length));
+}

@@ -1,0 +1,98 @@
+interface SearchTerms {
+  /** The label of the expected first result. */
+  readonly label: string;
+  /** Queries, separated by commas. */
+  readonly synonyms: string;
+}
+
+/** Standard terms and their first result in the URL shortener template, with nothing selected. */
+export const searchTerms: readonly SearchTerms[] = [
+  {
+    label: "Show summary",
+    synonyms: "bottleneck, bottlenecks, throughput, max throughput, choke point, where is the bottleneck",
+  },
+  {
+    label: "Show load",
+    synonyms: "latency, p99, tail latency, response time, p99 latency, end-to-end latency, how fast is it",
+  },
+  { label: "Show paths", synonyms: "p50, p95, percentiles, latency breakdown, critical path, 95th percentile" },
+  {
+    label: "Show capacity",
+    synonyms: "capacity, utilization, utilisation, headroom, saturation, CPU, memory usage, over capacity",
+  },
+  { label: "Plan capacity", synonyms: "capacity planning, right-sizing" },
+  { label: "Show load curve", synonyms: "load curve, scalability" },
+  {
+    label: "Show failures",
+    synonyms:
+      "failures, SPOF, SPOFs, single point of failure, reliability, resilience, single points of failure, weakest link",
+  },
+  { label: "Show risks", synonyms: "risks, risk, warnings, problems, risk assessment" },
+  { label: "Show what-if", synonyms: "what if, outage, failover, blast radius, database outage" },
+  {
+    label: "Show availability",
+    synonyms: "availability, uptime, downtime, nines, SLA, error budget, MTTR, 99.95%, mean time to recovery",
+  },
+  { label: "Show data", synonyms: "durability, data loss, replication lag, RPO, storage growth" },
+  { label: "Show cost", synonyms: "cost, costs, pricing, monthly bill, TCO, AWS bill, cheaper" },
+  { label: "Show cost by component", synonyms: "cost breakdown" },
+  {
+    label: "Show traffic",
+    synonyms: "traffic, RPS, QPS, requests per second, req/s, SLO, SLOs, workload, reqs/sec, concurrent users",
+  },
+  { label: "Show journeys", synonyms: "request flow, user journey, use cases" },
+  { label: "Show estimates", synonyms: "back of the envelope, DAU, estimation" },
+  { label: "Show assumptions", synonyms: "assumptions, defaults" },
+  { label: "Show sensitivity", synonyms: "sensitivity analysis, uncertainty, Monte Carlo" },
+  {
+    label: "Run simulation",
+    synonyms: "simulate, simulating, load test, load testing, stress test, benchmark, k6, run a load test",
+  },
+  { label: "Show simulation", synonyms: "simulation, chaos, chaos engineering, fault injection" },
+  { label: "Import file", synonyms: "import, open, upload, import Mermaid" },
+  {
+    label: "Export to another tool",
+    synonyms: "export, Mermaid, draw.io, drawio, Excalidraw, export as Mermaid, PlantUML",
+  },
+  { label: "Export as PNG", synonyms: "PNG, export to PNG, screenshot, save as picture" },
+  { label: "Export as SVG", synonyms: "SVG" },
+  { label: "Print or save as PDF", synonyms: "PDF, print, report" },
+  { label: "Export design file", synonyms: "JSON, download" },
+  { label: "Toggle dark mode", synonyms: "dark mode, light mode, theme, colour scheme" },
+  { label: "Zoom to fit", synonyms: "zoom to fit, fit to screen" },
+  { label: "Auto layout", synonyms: "auto layout, tidy, organise" },
+  { label: "Undo", synonyms: "undo" },
+  { label: "Rename", synonyms: "rename" },
+  { label: "Group", synonyms: "group" },
+  { label: "Copy", synonyms: "copy & paste" },
+  { label: "Version history", synonyms: "history, versions, diff, previous version" },
+  { label: "Back up all designs", synonyms: "backup, backups" },
+  { label: "Share", synonyms: "share, sharing" },
+  { label: "Collaborate", synonyms: "collaborate, collaboration, invite, invite teammates" },
+  { label: "Practice an interview", synonyms: "interview, mock interview, practise" },
+  { label: "Show all designs", synonyms: "template, templates, new design" },
+  { label: "Keyboard shortcuts", synonyms: "shortcuts, hotkeys, help, keybinds" },
+  { label: "Present", synonyms: "presentation, full screen" },
+  {
+    label: "Timeouts, retries, and bulkheads",
+    synonyms: "timeout, retry, retries, exponential backoff, connection timeout",
+  },
+  { label: "When to use a cache", synonyms: "hit rate, cache hit ratio" },
+  { label: "Cache eviction and invalidation", synonyms: "TTL" },
+  { label: "When to use a connection pool", synonyms: "pool size" },
+  { label: "Add Shard router", synonyms: "sharding" },
+  { label: "Add Cache", synonyms: "cache, add cache" },
+  { label: "Add Redis", synonyms: "redis" },
+  { label: "Add Load balancer", synonyms: "load balancer" },
+  { label: "Add Queue", synonyms: "queue" },
+  { label: "Add CDN", synonyms: "CDN" },
+  { label: "Add Availability zone", synonyms: "availability zone" },
+  { label: "Add Read replica", synonyms: "read replica" },
+  { label: "Redirect API", synonyms: "Redirect API, redirect" },
+  { label: "Add “Feed”", synonyms: "Feed" },
+  { label: "Add “Orders”", synonyms: "Orders" },
+  { label: "Add “Fraud check”", synonyms: "Fraud check" },
+  { label: "Click events", synonyms: "partition skew" },
+  { label: "Add Kafka", synonyms: "add a kafka" },
+  { label: "Add “Billing service”", synonyms: "Billing service" },
+];
