@@ -108,7 +108,7 @@ export const layers: readonly Layer[] = [
   },
   {
     name: "component-views",
-    files: /^src\/editor\/shared\/kind-(?:views\.ts|icon\.tsx)$/,
+    files: /^src\/editor\/shared\/kind-(?:assets\.ts|icon\.tsx)$/,
     mayImport: ["util", "component-api", "component-types", "catalog", "widgets"],
     packages: ["react"],
   },

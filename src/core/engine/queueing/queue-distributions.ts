@@ -84,18 +84,18 @@ function contendedDistributions(spec: QueueSpec, solution: QueueSolution, servic
 function abandonmentDistributions(spec: QueueSpec, solution: QueueSolution, serviceTimeMs: number): QueueDistributions {
   const { abandonment, serviceStretch = 1 } = solution;
   if (abandonment === undefined) throw new Error("abandonmentDistributions: the solution has no abandonment metrics");
-  const fit = ({ waitProbability, conditionalMean, conditionalScv }: WaitStats): LatencyDistribution =>
+  const fitWait = ({ waitProbability, conditionalMean, conditionalScv }: WaitStats): LatencyDistribution =>
     fitWaitDistribution({ waitProbability, conditionalMeanMs: conditionalMean * serviceTimeMs, conditionalScv });
   const { waiting, served, abandoned } =
     abandonment.distributions === null
       ? {
-          waiting: fit({
+          waiting: fitWait({
             waitProbability: solution.waitProbability,
             conditionalMean: solution.conditionalMeanWait,
             conditionalScv: solution.conditionalScv,
           }),
-          served: fit(abandonment.served),
-          abandoned: abandonment.abandonedFraction > 0 ? fit(abandonment.abandoned) : null,
+          served: fitWait(abandonment.served),
+          abandoned: abandonment.abandonedFraction > 0 ? fitWait(abandonment.abandoned) : null,
         }
       : fromErlangA(abandonment.distributions(serviceTimeMs));
   const service = serviceTimeDistribution(serviceTimeMs * serviceStretch, spec.variability);
