@@ -111,7 +111,7 @@ function EdgeBody(props: EdgeBodyProps) {
   const hasHalo = !isFar || selected;
   const path = hasHalo ? roundedPath(route.points) : "";
   const accessibleLabel =
-    split === null ? appearance.label : [split.label, `inferred: ${split.chip}`].filter(Boolean).join(", ");
+    split === null ? appearance.label : [split.label, `guessed: ${split.chip}`].filter(Boolean).join(", ");
   const center = labelPlacement?.center ?? route.label;
   const chip = labelPlacement?.shape.chip;
   // If there's no space for a chip, it appears with the selection.
