@@ -21,7 +21,7 @@ export function hostAsCandidate({ id, ...options }: SharedDesignOptions) {
   const presence = startPresence(options.session, options.transport, host.roster);
   return {
     presence,
-    setRight: host.setAccess,
+    setAccess: host.setAccess,
     close(): void {
       presence.close();
       host.close();
