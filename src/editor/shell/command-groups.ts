@@ -70,6 +70,8 @@ function searchGroups(sources: CommandSources, query: string): readonly PaletteG
     ["Commands", enabled(actions.exact)],
     ["Add component", added.exact],
     ["Go to component", exactNodes],
+    // A type's keyword outranks a disabled command of the same name: "group" adds a boundary if nothing is selected.
+    ["Add component", actions.exact.some((action) => !canRun(action)) ? added.byKeyword : []],
     // Disabled commands rank here too, so that "undo" shows why it can't run and doesn't add a box.
     ["Commands", [...actions.exact, ...actions.term]],
     ["Go to component", wordNodes],
