@@ -47,9 +47,9 @@ const responseSchema = v.variant("type", [
   v.object({ type: v.literal("certainty"), certainty: v.looseObject({ samples: v.number() }) }),
   v.object({ type: v.literal("what-if"), whatIf: v.looseObject({ load: v.number() }), isComplete: v.boolean() }),
   v.object({ type: v.literal("backing"), backing: v.looseObject({ deciding: v.array(v.looseObject({})) }) }),
-  v.object({ type: v.literal("fix"), effect: v.looseObject({ gone: v.array(v.looseObject({})) }) }),
+  v.object({ type: v.literal("fix"), effect: v.looseObject({ resolved: v.array(v.looseObject({})) }) }),
   v.object({ type: v.literal("guess"), outcomes: v.array(v.nullable(v.looseObject({ traffic: v.number() }))) }),
-  v.object({ type: v.literal("trials"), trials: v.array(v.looseObject({ part: v.string() })) }),
+  v.object({ type: v.literal("trials"), trials: v.array(v.looseObject({ node: v.string() })) }),
   v.object({ type: v.literal("problem"), problems: v.array(v.looseObject({ message: v.string() })) }),
   v.object({ type: v.literal("failure"), message: v.string() }),
 ]);
