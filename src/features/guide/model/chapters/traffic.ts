@@ -155,9 +155,9 @@ export const traffic: Chapter = {
         table(
           ["Strategy", "Best for", "Caution"],
           [
-            [["Reactive", "Daily traffic cycles", "Detection and startup take minutes"], "thumb"],
-            [["Scheduled", "Sales, live events, launches", "Also prewarm caches and load balancers"], "thumb"],
-            [["Fixed", "Steady or low load", "You always pay for peak capacity"], "thumb"],
+            [["Reactive", "Daily traffic cycles", "Takes minutes to respond"], "thumb"],
+            [["Scheduled", "Sales, events, launches", "Prewarm caches and load balancers"], "thumb"],
+            [["Fixed", "Steady or low load", "Always billed for the peak"], "thumb"],
             [["Serverless", "Infrequent, short tasks", "Cold starts"], "thumb"],
           ],
         ),
