@@ -86,7 +86,7 @@ test("dialogs, menus, and the recovery page have no accessibility violations", {
     await expectNoBarriers(page, "the capacity plan", "dialog");
     await page.keyboard.press("Escape");
     await page.keyboard.press("Control+K");
-    await expect(page.getByRole("dialog", { name: "Command palette" })).toBeVisible();
+    await expect(page.getByRole("dialog", { name: "Commands" })).toBeVisible();
     await expectNoBarriers(page, "commands", "dialog[open]");
     await page.keyboard.press("Escape");
     await chooseInMenu(page, "Keyboard shortcuts");

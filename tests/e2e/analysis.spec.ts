@@ -111,7 +111,9 @@ test("the analysis pane links to the canvas, and validates settings and requirem
     await expect(pane(page, "Paths")).toBeVisible();
 
     await openPage(page, "Risks");
-    await page.getByRole("button", { name: /An outage of Link cache overloads Links \d of 4 and 3 others/ }).click();
+    await page
+      .getByRole("button", { name: /An outage of Link cache overloads Links \d of 4 and 3 other components/ })
+      .click();
     await expect(part(page, "Link cache")).toHaveClass(/selected/);
     await expect(part(page, "Create API")).not.toHaveClass(/selected/);
     await expect(page.getByText("Prevention")).toBeVisible();

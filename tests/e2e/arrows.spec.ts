@@ -52,7 +52,7 @@ test("a connection can be labeled by mouse and by keyboard", async ({ page }) =>
   await page.keyboard.press("Enter");
   await expect(page.getByLabel("Label of Client → Service")).toHaveValue("book");
   await page.keyboard.press("ArrowDown");
-  await expect(page.getByRole("option", { name: "GET" })).toHaveAttribute("aria-selected", "true");
+  await expect(page.getByRole("option", { name: "GET", exact: true })).toHaveAttribute("aria-selected", "true");
   await page.keyboard.press("Enter");
   await expect(arrow(page, /^Client to Service, .*GET/)).toBeVisible();
 

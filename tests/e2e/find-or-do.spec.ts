@@ -7,7 +7,7 @@ test("the command palette adds components and explains unavailable commands", as
 
   await test.step("an unavailable command shows the reason and runs nothing else", async () => {
     await findOrDo(page, "connect");
-    const commands = page.getByRole("dialog", { name: "Command palette" });
+    const commands = page.getByRole("dialog", { name: "Commands" });
     await expect(commands.getByRole("status")).toHaveText(
       "“Connect to component” is unavailable: Select one component first.",
     );

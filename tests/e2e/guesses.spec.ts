@@ -83,7 +83,7 @@ test("only writes reach the payment provider of a web shop, and two clicks chang
       .getByRole("textbox", { name: /^Rate of/ })
       .first()
       .fill("12000");
-    const list = (await openPlace(page, "Assumptions")).getByRole("region", { name: "Inferred traffic" });
+    const list = (await openPlace(page, "Assumptions")).getByRole("region", { name: "Guessed traffic" });
     await expect(list).toContainText(/Payment provider\s*Can change the verdict/);
     await expectNoBarriers(page, "the Assumptions list");
     await list.getByRole("button", { name: "Confirm all" }).click();

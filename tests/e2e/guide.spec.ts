@@ -22,7 +22,7 @@ test("the guide evaluates a cache for the design, previews its position, and add
   await page.keyboard.type("caching");
   const trial = guide.getByRole("region", { name: "In this design" });
   await expect(trial).toContainText("Adding a cache in front of Elasticsearch is recommended");
-  await expect(trial).toContainText(/16% with \d+% cache hits/);
+  await expect(trial).toContainText(/cache hits: 16% utilization/);
   await guide.getByRole("button", { name: "2 sources" }).click();
   await expect(guide.getByRole("list", { name: "Sources" })).toContainText("Cache-Aside");
   await expectNoBarriers(page, "the guide", "[data-region=pane]");
@@ -54,7 +54,7 @@ test("the guide opens from the command palette and from a component's documentat
   await page.keyboard.press("Enter");
   await expect(guide.getByRole("heading", { level: 2 })).toBeFocused();
   await guide.getByLabel("Mean followers").fill("10");
-  await expect(guide).toContainText(/Push: 5,000 writes\/s/);
+  await expect(guide).toContainText(/Push: 5,000\swrites\/s/);
   await guide.getByRole("button", { name: "Close" }).click();
   await expect(page.getByRole("tab", { name: "Summary" })).toBeFocused();
 
