@@ -9,6 +9,13 @@ export function findComparisonError(recordings: readonly Pick<Recording, "questi
   if (first === undefined) return "Select the interviews to compare.";
   if (recordings.length > maxComparedRecordings) return `You can compare up to ${maxComparedRecordings} interviews.`;
   if (others.some(({ id }) => id !== first.id)) return "You can only compare interviews that use the same question.";
-  const isSame = others.every(({ expects, board }) => sameJson([expects, board], [first.expects, first.board]));
+  const isSame = others.every((question) => sameJson(evaluatedFields(question), evaluatedFields(first)));
   return isSame ? null : "The question changed between these interviews.";
+}
+
+/** Omits display text, so that recordings stay comparable if a release rewords their question. */
+function evaluatedFields({ expects, board }: Recording["question"]): unknown {
+  return JSON.parse(
+    JSON.stringify([expects, board], (key, value) => (key === "says" || key === "name" ? undefined : value)),
+  );
 }
