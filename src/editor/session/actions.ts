@@ -212,7 +212,7 @@ export function sessionActions(session: Session): readonly Action[] {
     },
     {
       id: "load-limit",
-      name: "Set load to max throughput",
+      name: "Set load to the load limit",
       group: "design",
       shortcuts: [],
       keywords: ["maximum", "limit", "dial", "slider", "breaks"],
