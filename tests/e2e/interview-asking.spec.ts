@@ -7,12 +7,12 @@ import { expect, test } from "./support/test.ts";
 test("an idle candidate gets a question, and sees the solution only after answering", async ({ page }) => {
   await page.clock.install();
   await beginInterview(page);
-  await goToPhase(page, "Draw");
+  await goToPhase(page, "Design");
   await drawLine(page, "Browsers -> api x1 -> postgres");
-  await goToPhase(page, "Deepen");
+  await goToPhase(page, "Deep dive");
   await page.clock.fastForward("00:10");
-  const card = region(page, "A question about your board");
-  await expect(card).toContainText("Which part is full first?");
+  const card = region(page, "Follow-up question");
+  await expect(card).toContainText("which component saturates first?");
   await expect(card).not.toContainText("× peak load");
   await expectNoBarriers(page, "a question");
 
@@ -20,10 +20,10 @@ test("an idle candidate gets a question, and sees the solution only after answer
   await expect(card.getByRole("radio", { name: "API" })).toBeFocused();
   await page.keyboard.press("Space");
   await page.keyboard.press("Enter");
-  await expect(card).toContainText(/You said: API\. That is right\..*API is full at 0\.0\d+× peak load/);
+  await expect(card).toContainText(/Your answer: API\. Correct\..*API saturates at 0\.0\d+× peak load/);
   expect(await utilization(page, "API")).toBeNaN();
   await press(card, "Explain");
-  await press(card, "Show on the board");
+  await press(card, "Show on canvas");
   await expect.poll(() => utilization(page, "API")).toBeGreaterThan(100);
   await expectNoBarriers(page, "an answer");
 
@@ -33,19 +33,19 @@ test("an idle candidate gets a question, and sees the solution only after answer
   await page.keyboard.insertText("40k");
   await page.keyboard.press("Enter");
   await expect(card).toContainText(/within 5%/);
-  await press(card, "Close the question");
+  await press(card, "Close question");
   await expect(page.locator(".react-flow__node:focus")).toBeVisible();
 });
 
 test("a curveball applies until it ends, and its new requirements remain", { tag: "@prove" }, async ({ page }) => {
   await page.clock.install();
   await beginInterview(page);
-  await goToPhase(page, "Draw");
+  await goToPhase(page, "Design");
   await drawLine(page, "Browsers -> api x40 -> redis x20");
-  await goToPhase(page, "Break");
+  await goToPhase(page, "Stress test");
   await page.clock.fastForward("00:10");
-  const card = region(page, "A curve ball");
-  await expect(card).toContainText("A link is on television");
+  const card = region(page, "Curveball");
+  await expect(card).toContainText("A link appears on TV");
   expect(await utilization(page, "API")).toBeNaN();
   await press(card, "I don't know");
   await expect.poll(() => utilization(page, "API")).toBeGreaterThan(400);
@@ -58,17 +58,17 @@ test("a curveball applies until it ends, and its new requirements remain", { tag
   await page.clock.fastForward("03:00");
   await drawLine(page, "api x400");
   await expect(card).toContainText(/Recovered after [34] min/);
-  await press(card, "Over");
+  await press(card, "End curveball");
   await page.keyboard.press("Shift+R");
   await expect.poll(() => utilization(page, "API")).toBeLessThan(10);
 
-  await findOrDo(page, "Throw me a curve ball");
-  await expect(card).toContainText("the old one must never be served again");
+  await findOrDo(page, "Get a curveball");
+  await expect(card).toContainText("the old URL must never be served again");
   await page.keyboard.press("Control+z");
   await expect.poll(() => utilization(page, "API")).toBeGreaterThan(40);
-  await expect.poll(async () => (await storedDesign(page, "Short links")).text).toContain('"consistency": "strong"');
+  await expect.poll(async () => (await storedDesign(page, "URL shortener")).text).toContain('"consistency": "strong"');
   await finish(page);
   await judged(page);
-  await press(page, /^Failure/);
-  await expect(button(page, /on television.*minute \d+, recovered after [34] min/)).toBeVisible();
+  await press(page, /^Reliability/);
+  await expect(button(page, /on TV.*minute \d+, recovered after [34] min/)).toBeVisible();
 });

@@ -11,8 +11,8 @@ const parts = (page: Page) => page.locator(".react-flow__node-component");
 
 test("an interview replays by keyboard with the metrics of each moment", async ({ page }) => {
   await beginInterview(page);
-  await goToPhase(page, "Numbers");
-  await goToPhase(page, "Draw");
+  await goToPhase(page, "Estimate");
+  await goToPhase(page, "Design");
   await page.keyboard.press("Shift+R");
   await drawLine(page, "Browsers -> api x40");
   await expect.poll(() => utilization(page, "API")).toBeGreaterThan(0);
@@ -27,7 +27,7 @@ test("an interview replays by keyboard with the metrics of each moment", async (
   await page.keyboard.press("Home");
   await page.keyboard.press("]");
   await page.keyboard.press("]");
-  await expect(timeline(page)).toHaveAttribute("aria-valuetext", /^Draw, minute 0\. Draw begins/);
+  await expect(timeline(page)).toHaveAttribute("aria-valuetext", /^Design, minute 0\. Design phase started/);
   await expect(parts(page)).toHaveCount(1);
   while (!(await timeline(page).getAttribute("aria-valuetext"))?.includes("Added API"))
     await page.keyboard.press("ArrowRight");
@@ -35,16 +35,16 @@ test("an interview replays by keyboard with the metrics of each moment", async (
   await page.keyboard.press("n");
   await page.keyboard.insertText("? Why forty");
   await page.keyboard.press("Enter");
-  await press(page, /^Talking it through no proposal/);
+  await press(page, /^Communication no suggested score/);
   await page.getByRole("radio", { name: /^2\. Follows/ }).press("Space");
   await expectNoBarriers(page, "the review");
 
-  await press(page, "Open this moment as a design");
-  await expect(designName(page)).toHaveValue("Short links, minute 0");
+  await press(page, "Open snapshot as new design");
+  await expect(designName(page)).toHaveValue("URL shortener, minute 0");
   await expect(parts(page)).toHaveCount(2);
   await press(page, "All designs");
   await region(page, "Your interviews").getByRole("link").press("Enter");
-  await expect(button(page, /^Talking it through marked 2 of 4/)).toBeVisible();
+  await expect(button(page, /^Communication scored 2 of 4/)).toBeVisible();
   await expect(parts(page)).toHaveCount(3);
   await press(page, /Why forty/);
   await expect(parts(page)).toHaveCount(2);
@@ -52,16 +52,17 @@ test("an interview replays by keyboard with the metrics of each moment", async (
   await expect(parts(page)).toHaveCount(3);
 });
 
-test("the reference answer meets its last condition after its shards are scaled up", { tag: "@prove" }, async ({
+test("the reference solution meets its last condition after its shards are scaled up", { tag: "@prove" }, async ({
   page,
 }) => {
+  // The recording is a version 1 fixture, so its question keeps the original wording.
   await openRecording(page, recordingText.replace('"level":"senior"', '"level":"staff"'));
   await press(page, "Menu");
-  await page.getByRole("menuitem", { name: "Go on from a good answer" }).press("Enter");
+  await page.getByRole("menuitem", { name: "Start from reference solution" }).press("Enter");
   await page.getByText(/^Conditions met/).press("Enter");
   await expect(button(page, /^Not met/)).toHaveText([/The whole cache is lost/]);
   await press(page, /^Not met: The whole cache is lost/);
-  await press(page, "Show on the board");
+  await press(page, "Show on canvas");
   await expect.poll(() => utilization(page, "Links 1 of 4")).toBeGreaterThan(100);
   await drawLine(page, [1, 2, 3, 4].map((shard) => `"Links ${shard} of 4" x4`).join(", "));
   await expect(button(page, /^Met: The whole cache is lost/)).toBeVisible();
@@ -70,24 +71,28 @@ test("the reference answer meets its last condition after its shards are scaled 
 test("the report has diagrams but no private notes, and reopens as a design", async ({ page }) => {
   await openRecording(page);
   await press(page, "Export");
-  await expectNoBarriers(page, "the export", "dialog");
+  await expectNoBarriers(page, "the export dialog", "dialog");
   const textOf = async (name: string) => (await downloaded(page, () => press(page, name))).bytes.toString();
   const [html, markdown] = [await textOf("HTML"), await textOf("Markdown")];
   expect([html.match(/<figure/g)?.length, markdown.match(/```mermaid/g)?.length]).toEqual([7, 7]);
   for (const text of [html, markdown]) expect(text).toMatch(/Load limit: 1\.\d+× peak/);
-  expect(html + markdown + (await textOf("Download the recording"))).not.toContain("Guessed at the cache");
+  expect(html + markdown + (await textOf("Download recording"))).not.toContain("Guessed at the cache");
   await page.keyboard.press("Escape");
   await dropFile(page, "Short links.html", html);
   await expect(designName(page)).toHaveValue("Short links");
   await expect(part(page, "Click counter")).toBeVisible();
 });
 
-test("a backup brings an interview into another browser, once", async ({ page, browser, baseURL }) => {
+test("importing a backup restores an interview in another browser, and a second import adds nothing", async ({
+  page,
+  browser,
+  baseURL,
+}) => {
   await beginInterview(page);
   await drawLine(page, "Browsers -> api");
   await finish(page);
   await press(page, "All designs");
-  const { name, bytes } = await downloaded(page, () => press(page, "Save a backup"));
+  const { name, bytes } = await downloaded(page, () => press(page, "Back up all designs"));
   await expect(page.getByText("Saved a backup of 1 design and 1 interview.").first()).toBeVisible();
   const other = await browser.newPage({ baseURL: baseURL ?? "" });
   await other.goto("/");
@@ -95,14 +100,14 @@ test("a backup brings an interview into another browser, once", async ({ page, b
   await dropFile(other, name, bytes);
   await expect(other.getByText("Added 1 design and 1 interview.").first()).toBeVisible();
   await dropFile(other, name, bytes);
-  await expect(other.getByText(/^Nothing was added/).first()).toBeVisible();
+  await expect(other.getByText(/^Added nothing/).first()).toBeVisible();
   await region(other, "Your interviews").getByRole("link").click();
   await expect(part(other, "API")).toBeVisible();
-  await expect(other.getByLabel(/^Write a note/)).toBeVisible();
+  await expect(other.getByLabel(/^Add a note/)).toBeVisible();
   await other.close();
 });
 
-test("a question of one's own opens from a file, and a damaged recording names its fault", async ({ page }) => {
+test("a custom question opens from a file, and a corrupt recording reports the path of its error", async ({ page }) => {
   await page.goto("/");
   await expect(button(page, "New design")).toBeVisible();
   await dropFile(page, "broken.json", recordingText.replace('"topic":"load"', '"topic":"lode"'));
@@ -113,7 +118,7 @@ test("a question of one's own opens from a file, and a damaged recording names i
     "utf8",
   );
   await dropFile(page, "ours.question.json", JSON.stringify({ ...JSON.parse(chat), title: "Our own chat" }));
-  await press(page.getByRole("dialog"), "Begin");
+  await press(page.getByRole("dialog"), "Start");
   await expect(designName(page)).toHaveValue("Our own chat");
 });
 
@@ -129,18 +134,18 @@ test("if the disk is full, drawing still works and the recording can be download
   await beginInterview(page);
   await drawLine(page, "Browsers -> api");
   const bar = region(page, "Interview");
-  await expect(bar).toContainText("The recording is not stored");
-  expect((await downloaded(page, () => press(bar, "Download it now"))).bytes.toString()).toContain("Added API");
+  await expect(bar).toContainText("The recording isn't saved");
+  expect((await downloaded(page, () => press(bar, "Download recording"))).bytes.toString()).toContain("Added API");
   await session.send("Storage.overrideQuotaForOrigin", { origin });
-  await expect(bar).not.toContainText("The recording is not stored");
+  await expect(bar).not.toContainText("The recording isn't saved");
 });
 
 test.describe(() => {
   test.use({ expectedFaults: /crash/i });
-  test("after a crash the interview goes on in its minute, with all that was stored", async ({ page, context }) => {
+  test("an interview resumes at the same minute with its saved design after a crash", async ({ page, context }) => {
     await page.clock.install();
     await beginInterview(page);
-    await goToPhase(page, "Draw");
+    await goToPhase(page, "Design");
     await page.clock.fastForward("06:10");
     await drawLine(page, "Browsers -> api -> postgres");
     await expect.poll(async () => (await storedDesigns(page))[0]?.nodeCount).toBe(3);
@@ -149,10 +154,10 @@ test.describe(() => {
     await crashed;
     const again = await context.newPage();
     await again.goto(address);
-    await expect(clock(again)).toHaveText("Draw · 6 of 13 min");
+    await expect(clock(again)).toHaveText("Design · 6 of 13 min");
     await finish(again);
     await timeline(again).press("ArrowLeft");
-    await expect(timeline(again)).toHaveAttribute("aria-valuetext", /^Draw, minute 6\./);
+    await expect(timeline(again)).toHaveAttribute("aria-valuetext", /^Design, minute 6\./);
     await expect(parts(again)).toHaveCount(3);
   });
 });

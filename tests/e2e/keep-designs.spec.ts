@@ -3,24 +3,24 @@ import { bySize } from "../support/sample-size.ts";
 import { storedDesigns, storedSnapshots } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 
-/** Opens the first template and waits until it is stored. */
+/** Opens the URL shortener template and waits until it's saved. */
 async function openTemplate(page: Page): Promise<void> {
   await page.goto("/");
   await page.getByRole("button", { name: /URL shortener/ }).click();
-  await expect(page.getByLabel("Name of the design")).toHaveValue("URL shortener");
+  await expect(page.getByLabel("Design name")).toHaveValue("URL shortener");
   await expect(page.getByText(/^Saved \d/)).toBeVisible();
 }
 
 async function rename(page: Page, name: string): Promise<void> {
-  const field = page.getByLabel("Name of the design");
+  const field = page.getByLabel("Design name");
   await field.fill(name);
   await field.press("Enter");
 }
 
 const rounds = bySize({ small: 2, full: 4 });
-const ways = ["reloaded", "left for another page", "closed"] as const;
+const ways = ["reloaded", "navigated away from", "closed"] as const;
 for (const way of ways) {
-  test(`an edit is kept when the page is ${way} at once`, async ({ page, context }) => {
+  test(`an edit persists if the page is ${way} immediately`, async ({ page, context }) => {
     await openTemplate(page);
     const address = page.url();
     let current = page;
@@ -28,29 +28,29 @@ for (const way of ways) {
       const name = `Round ${round}`;
       await rename(current, name);
       if (way === "reloaded") await current.reload();
-      else if (way === "left for another page") await current.goto("about:blank");
+      else if (way === "navigated away from") await current.goto("about:blank");
       else {
         await current.close();
         current = await context.newPage();
       }
       if (way !== "reloaded") await current.goto(address);
-      await expect(current.getByLabel("Name of the design")).toHaveValue(name);
+      await expect(current.getByLabel("Design name")).toHaveValue(name);
       await expect(current.getByText(/^Saved \d/)).toBeVisible();
     }
   });
 }
 
-test("undo and redo go through the bar and the keyboard, and what they give is stored", { tag: "@quick" }, async ({
+test("undo and redo work from the toolbar and the keyboard, and the result is saved", { tag: "@quick" }, async ({
   page,
 }) => {
   await openTemplate(page);
   await rename(page, "Second");
-  await page.getByRole("button", { name: "Undo: Rename the design" }).click();
-  await expect(page.getByLabel("Name of the design")).toHaveValue("URL shortener");
+  await page.getByRole("button", { name: "Undo: Rename design" }).click();
+  await expect(page.getByLabel("Design name")).toHaveValue("URL shortener");
   await page.keyboard.press("Control+Shift+Z");
-  await expect(page.getByLabel("Name of the design")).toHaveValue("Second");
+  await expect(page.getByLabel("Design name")).toHaveValue("Second");
   await page.reload();
-  await expect(page.getByLabel("Name of the design")).toHaveValue("Second");
+  await expect(page.getByLabel("Design name")).toHaveValue("Second");
 });
 
 test("the trash restores designs and deletes them only after confirmation", async ({ page }) => {
@@ -59,46 +59,46 @@ test("the trash restores designs and deletes them only after confirmation", asyn
 
   await test.step("emptying the trash", async () => {
     for (const count of [1, 2]) {
-      await page.getByRole("button", { name: "More for URL shortener", exact: true }).click();
+      await page.getByRole("button", { name: "More actions for URL shortener", exact: true }).click();
       await page.getByRole("menuitem", { name: "Duplicate" }).click();
-      await page.getByRole("button", { name: "More for URL shortener (copy)" }).click();
-      await page.getByRole("menuitem", { name: "Move to the trash" }).click();
+      await page.getByRole("button", { name: "More actions for URL shortener (copy)" }).click();
+      await page.getByRole("menuitem", { name: "Move to trash" }).click();
       await expect(page.getByRole("button", { name: `Trash ${count}` })).toBeVisible();
     }
     await page.getByRole("button", { name: "Trash 2" }).click();
-    await page.getByRole("button", { name: "Empty the trash…" }).click();
-    await page.getByRole("button", { name: "Delete 2 designs for good" }).click();
+    await page.getByRole("button", { name: "Empty trash…" }).click();
+    await page.getByRole("button", { name: "Delete 2 designs" }).click();
     await expect(page.getByRole("link", { name: /^Open / })).toHaveCount(1);
     await expect(page.getByRole("button", { name: /^Trash/ })).toHaveCount(0);
     await expect.poll(async () => (await storedDesigns(page)).length).toBe(1);
   });
 
   await test.step("restoring and deleting one design", async () => {
-    const more = page.getByRole("button", { name: "More for URL shortener" });
+    const more = page.getByRole("button", { name: "More actions for URL shortener" });
     await more.click();
-    await page.getByRole("menuitem", { name: "Move to the trash" }).click();
+    await page.getByRole("menuitem", { name: "Move to trash" }).click();
     await page.getByRole("button", { name: "Trash 1" }).click();
     await more.click();
     await page.getByRole("menuitem", { name: "Restore" }).click();
     await expect(page.getByRole("link", { name: "Open URL shortener" })).toBeVisible();
     await more.click();
-    await page.getByRole("menuitem", { name: "Move to the trash" }).click();
+    await page.getByRole("menuitem", { name: "Move to trash" }).click();
     await page.getByRole("button", { name: "Trash 1" }).click();
     await more.click();
-    await page.getByRole("menuitem", { name: "Delete for good" }).click();
-    await page.getByRole("button", { name: "Delete for good" }).click();
-    await expect(page.getByRole("heading", { name: "Draw a system and see what it carries" })).toBeVisible();
+    await page.getByRole("menuitem", { name: "Delete permanently" }).click();
+    await page.getByRole("button", { name: "Delete permanently" }).click();
+    await expect(page.getByRole("heading", { name: "Draw a system and see how it scales" })).toBeVisible();
     await expect(more).toHaveCount(0);
   });
 });
 
-test("a new name on the home page counts from its first letter, and is one earlier version", async ({ page }) => {
+test("renaming a design on the home page saves on each keystroke and creates one version", async ({ page }) => {
   await openTemplate(page);
   await page.goto("/");
   const before = (await storedSnapshots(page)).length;
-  await page.getByRole("button", { name: "More for URL shortener" }).click();
+  await page.getByRole("button", { name: "More actions for URL shortener" }).click();
   await page.getByRole("menuitem", { name: "Rename" }).click();
-  const field = page.getByLabel("Name of the design");
+  const field = page.getByLabel("Design name");
   await field.pressSequentially("Links of ", { delay: 60 });
   await expect(field).toBeFocused();
   await expect.poll(async () => (await storedDesigns(page))[0]?.name).toBe("Links of ");
@@ -117,7 +117,7 @@ test("stored designs can be recovered without the editor", async ({ page }) => {
     await page.goto("about:blank");
     await page.goto("/#/recover");
     await expect(page.getByRole("heading", { name: "Recover designs" })).toBeVisible();
-    expect(scripts.filter((url) => /application|[.]worker/.test(url))).toEqual([]);
+    expect(scripts.filter((script) => /application|[.]worker/.test(script))).toEqual([]);
     const waiting = page.waitForEvent("download");
     await page.getByRole("button", { name: "Download", exact: true }).first().click();
     expect((await waiting).suggestedFilename()).toBe("URL shortener.plimsoll.json");
@@ -127,16 +127,16 @@ test("stored designs can be recovered without the editor", async ({ page }) => {
     await page.evaluate(truncateRecord, id);
     await page.goto("about:blank");
     await page.goto(`/#/design/${id}`);
-    await expect(page.getByRole("heading", { name: "This design cannot be read" })).toBeVisible();
+    await expect(page.getByRole("heading", { name: "Can't read this design" })).toBeVisible();
     const waiting = page.waitForEvent("download");
-    await page.getByRole("button", { name: "Download its text" }).click();
+    await page.getByRole("button", { name: "Download raw data" }).click();
     await waiting;
     await page.getByRole("button", { name: "Open as a new design" }).first().click();
-    await expect(page.getByLabel("Name of the design")).toHaveValue(/^URL shortener \(of /);
+    await expect(page.getByLabel("Design name")).toHaveValue(/^URL shortener \(saved /);
   });
 });
 
-/** As a crash of the machine may leave a record. Runs in the page. */
+/** Corrupts a saved design, as a system crash might. Runs in the page. */
 function truncateRecord(id: string): Promise<void> {
   return new Promise((resolve, reject) => {
     const opening = indexedDB.open("plimsoll");

@@ -12,10 +12,10 @@ import {
 import { placeTab, sheet } from "./support/pages.ts";
 import { expect, test } from "./support/test.ts";
 
-/** More than all stops of the busiest screen. */
+/** Exceeds the number of tab stops on the busiest screen. */
 const mostStops = 160;
 
-test("from the template to the doubled bottleneck and out through the export, without a pointer", async ({ page }) => {
+test("a user can open a template, scale its bottleneck, and export it with only the keyboard", async ({ page }) => {
   await page.goto("/");
   await expect(page.getByRole("button", { name: /^URL shortener/ })).toBeVisible();
   await tabTo(page, page.getByRole("button", { name: /^URL shortener/ }));
@@ -44,7 +44,7 @@ test("from the template to the doubled bottleneck and out through the export, wi
     await expect.poll(() => utilization(page, "Redirect API")).toBeCloseTo(before / 2, -0.3);
   });
 
-  await test.step("turn the load up and down", async () => {
+  await test.step("increase and decrease the load", async () => {
     await tabTo(page, loadDial(page), "Shift+Tab");
     await page.keyboard.press("ArrowRight");
     expect(await shownLoad(page)).toBe(1.1);
@@ -58,7 +58,7 @@ test("from the template to the doubled bottleneck and out through the export, wi
     expect(await shownLoad(page)).toBe(0.1);
   });
 
-  await test.step("take the instances back and give them again", async () => {
+  await test.step("undo and redo the instance change", async () => {
     await page.keyboard.press("Control+Z");
     await expect.poll(() => numberIn(capacity)).toBe(ratePerSecond);
     await page.keyboard.press("Control+Shift+Z");
@@ -66,13 +66,13 @@ test("from the template to the doubled bottleneck and out through the export, wi
     await expect(savedSign(page)).toBeVisible();
   });
 
-  await test.step("read the shortcuts, come back, and take the design away", async () => {
-    await tabTo(page, page.getByRole("button", { name: "Export at once" }), "Shift+Tab");
+  await test.step("open and close the shortcut list, then export the design", async () => {
+    await tabTo(page, page.getByRole("button", { name: "Export" }), "Shift+Tab");
     await page.keyboard.press("?");
     const help = page.getByRole("dialog", { name: "Keyboard shortcuts" });
     await expect(help).toContainText("Undo");
     await page.keyboard.press("Escape");
-    await expect(page.getByRole("button", { name: "Export at once" })).toBeFocused();
+    await expect(page.getByRole("button", { name: "Export" })).toBeFocused();
     await page.keyboard.press("Enter");
     await expect(page.getByRole("menuitem").first()).toBeFocused();
     const waiting = page.waitForEvent("download");
@@ -81,9 +81,9 @@ test("from the template to the doubled bottleneck and out through the export, wi
   });
 });
 
-test("parts are walked along their connections, and every stop of the screen shows where it is", async ({ page }) => {
+test("Alt+arrow keys follow connections between components, and focus is visible", async ({ page }) => {
   await page.goto("/");
-  await expect(page.getByRole("searchbox", { name: "Find a template" })).toBeVisible();
+  await expect(page.getByRole("searchbox", { name: "Search templates" })).toBeVisible();
   await page.keyboard.press("/");
   await page.keyboard.type("read replicas");
   await tabTo(page, page.getByRole("button", { name: /^Primary with read replicas/ }));
@@ -93,8 +93,10 @@ test("parts are walked along their connections, and every stop of the screen sho
   await expect(parts.first()).toBeVisible();
   await tabTo(page, parts.first());
   await expectVisibleFocus(page);
-  // The focus has passed through the narrow list of parts, and has not moved it sideways.
-  expect(await page.getByRole("complementary", { name: "Parts" }).evaluate(({ scrollLeft }) => scrollLeft)).toBe(0);
+  // Tabbing through the collapsed component palette must not scroll it horizontally.
+  expect(
+    await page.getByRole("complementary", { name: "Component palette" }).evaluate(({ scrollLeft }) => scrollLeft),
+  ).toBe(0);
   await page.keyboard.press("Enter");
   await expect(sheet(page).getByRole("textbox").first()).toBeVisible();
   const first = await focusedId(page);
@@ -108,7 +110,7 @@ test("regions and tooltips are reachable by keyboard", { tag: "@quick" }, async 
   await openTemplate(page);
 
   await test.step("F6 cycles through the regions, and the palette is one tab stop", async () => {
-    const search = page.getByRole("searchbox", { name: "Find a part" });
+    const search = page.getByRole("searchbox", { name: "Search components" });
     await expect.poll(() => utilization(page, "Redirect API")).toBeGreaterThan(0);
     await search.focus();
     await page.keyboard.press("F6");
@@ -116,7 +118,7 @@ test("regions and tooltips are reachable by keyboard", { tag: "@quick" }, async 
     await page.keyboard.press("F6");
     await expect(loadDial(page)).toBeFocused();
     await page.keyboard.press("?");
-    await expect(page.getByRole("dialog")).toContainText("Go to the next part of the screen");
+    await expect(page.getByRole("dialog")).toContainText("Focus next pane");
     await page.keyboard.press("Escape");
     await loadDial(page).focus();
     await page.keyboard.press("F6");
@@ -127,7 +129,7 @@ test("regions and tooltips are reachable by keyboard", { tag: "@quick" }, async 
     await expect(placeTab(page, "Summary")).toBeFocused();
     await search.focus();
     await page.keyboard.press("Tab");
-    const parts = page.getByRole("complementary", { name: "Parts" });
+    const parts = page.getByRole("complementary", { name: "Component palette" });
     await expect(parts.getByRole("button", { name: "Client", exact: true })).toBeFocused();
     await page.keyboard.press("ArrowDown");
     await expect(parts.getByRole("button", { name: "DNS", exact: true })).toBeFocused();
@@ -156,20 +158,20 @@ test("regions and tooltips are reachable by keyboard", { tag: "@quick" }, async 
   });
 });
 
-/** Presses Tab until the element has the focus; fails when it never gets there. */
+/** Presses the key until the target has focus. Throws after `maxTabStops` presses. */
 async function tabTo(page: Page, target: Locator, key: "Tab" | "Shift+Tab" = "Tab"): Promise<void> {
   for (let stop = 0; stop < mostStops; stop += 1) {
     await page.keyboard.press(key);
     if (await target.evaluate((element) => element === document.activeElement)) return;
   }
-  throw new Error(`${mostStops} presses of ${key} do not lead to ${target}`);
+  throw new Error(`${target} didn't get focus after ${mostStops} presses of ${key}`);
 }
 
 function focusedId(page: Page): Promise<string | null> {
   return page.evaluate(() => document.activeElement?.getAttribute("data-id") ?? null);
 }
 
-/** What has the focus looks different from what has it not. */
+/** Asserts that the focused element's style changes when it loses focus. */
 async function expectVisibleFocus(page: Page): Promise<void> {
   const looks = await page.evaluate(() => {
     const element = document.activeElement;

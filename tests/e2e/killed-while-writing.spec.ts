@@ -7,16 +7,16 @@ import { openTemplate, savedSign, storedDesign } from "./support/editor.ts";
 import { type Life, pause, randomNumbers, startLife } from "./support/killed-browser.ts";
 import { expect, test } from "./support/test.ts";
 
-// `npm run prove` kills the browser ten times.
+// The slow test suite (`npm run prove`) kills the browser 10 times.
 const kills = bySize({ small: 1, full: 10 });
 const seed = 20_261_222;
-/** Letters of the last half second may be missing: the longest pause before a save, and a save of a tenth of a second. */
+/** A crash can lose 500 ms of typing: the max save debounce (400 ms) plus a typical save (100 ms). */
 const longestPauseMs = 400;
 const usualSaveMs = 100;
 
 test.describe.configure({ retries: 0 });
 
-test("a browser that is killed while a note is written loses the last half second of letters at most", async ({
+test("killing the browser while a note is being typed loses at most the last 500 ms of text", async ({
   launchOptions,
   baseURL,
   faults,
@@ -34,12 +34,12 @@ test("a browser that is killed while a note is written loses the last half secon
       await life.page.locator(".react-flow__pane").click({ position: { x: 5, y: 5 } });
       await life.page.keyboard.press("n");
       await life.page.keyboard.press("Enter");
-      await expect(life.page.getByLabel("Words of the note")).toBeFocused();
-      // Its first letter tells a note from the others.
+      await expect(life.page.getByLabel("Edit note")).toBeFocused();
+      // The first character identifies each note.
       const mark = `${"0123456789"[kill - 1]}. `;
       const written = writeUntilDeath(life.page, mark, random);
       await pause(1_000 + random() * 2_000);
-      // On a machine that is busy with other things a save takes longer, and nothing can be sooner than it.
+      // Saves take longer on a busy machine, so the allowance scales with the slowest observed save.
       const allowedMs = longestPauseMs + Math.max(usualSaveMs, 2 * life.longestSaveMs());
       const killedAtMs = Date.now();
       await life.kill();
@@ -50,12 +50,12 @@ test("a browser that is killed while a note is written loses the last half secon
       await savedSign(life.page).waitFor();
       const kept = (await notes(life.page)).find((note) => note.startsWith(mark.charAt(0))) ?? "";
       const text = letters.map(({ letter }) => letter).join("");
-      expect(text.startsWith(kept), `kill ${kill}: "${kept}" is not how "${text}" begins`).toBe(true);
+      expect(text.startsWith(kept), `kill ${kill}: "${kept}" isn't a prefix of "${text}"`).toBe(true);
       const firstMissing = letters[kept.length];
       const missingMs = firstMissing === undefined ? 0 : killedAtMs - firstMissing.atMs;
-      const missing = `${letters.length - kept.length} of ${letters.length} letters, ${Math.max(0, missingMs)} ms`;
-      console.log(`kill ${kill}: ${missing} are missing, ${allowedMs} ms may be`);
-      expect(missingMs, `kill ${kill}: letters of ${missingMs} ms are missing`).toBeLessThanOrEqual(allowedMs);
+      const missing = `${letters.length - kept.length} of ${letters.length} characters, ${Math.max(0, missingMs)} ms`;
+      console.log(`kill ${kill}: lost ${missing} (limit: ${allowedMs} ms)`);
+      expect(missingMs, `kill ${kill}: lost ${missingMs} ms of typing`).toBeLessThanOrEqual(allowedMs);
     }
   } finally {
     await life.kill();
@@ -65,11 +65,11 @@ test("a browser that is killed while a note is written loses the last half secon
 
 interface Letter {
   readonly letter: string;
-  /** When the page had taken it; infinite when it died first. */
+  /** Time when the page handled the keystroke, or Infinity if the browser was killed first. */
   atMs: number;
 }
 
-/** Writes as fast as people do, without a stop. */
+/** Types continuously at human speed until the browser is killed. */
 async function writeUntilDeath(page: Page, mark: string, random: () => number): Promise<readonly Letter[]> {
   const letters: Letter[] = [];
   const alphabet = "abcdefghijklmnopqrstuvwxyz ";

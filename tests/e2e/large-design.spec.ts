@@ -6,7 +6,8 @@ test("a design with 1,000 components shows utilization first and computes the lo
   page,
 }) => {
   test.slow();
-  // The page gets the worker's own answers, those after the loads when the test says so: on a fast machine the moment is short.
+  // Delays all worker messages except utilization until the test releases them. On a fast machine, the intermediate
+  // state is otherwise too brief to observe.
   await page.addInitScript(() => {
     window.Worker = class extends Worker {
       constructor(address: string | URL, options?: WorkerOptions) {
@@ -24,12 +25,12 @@ test("a design with 1,000 components shows utilization first and computes the lo
   await expect(page.getByRole("button", { name: "New design" })).toBeVisible();
   await dropFile(page, "large.plimsoll.json", neighbors(1000));
   const patient = expect.configure({ timeout: 60_000 });
-  const waiting = page.getByText("Latencies, limits, costs and findings are on their way.");
+  const waiting = page.getByText("Computing latency, limits, cost, and risks.");
   await patient(waiting).toBeVisible();
-  await patient(page.getByText(/^api-199 is the fullest, at 16.9%/)).toBeVisible();
+  await patient(page.getByText(/^api-199 has the highest utilization: 16.9%/)).toBeVisible();
   await patient(page.locator("#canvas-sentence-api-100")).toContainText("170 per second");
   await page.evaluate(() => window.dispatchEvent(new Event("release")));
   await patient(waiting).toBeHidden();
   await page.getByRole("tab", { name: "Load" }).click();
-  await patient(page.getByLabel("99th percentile of the latency against the traffic").first()).toBeVisible();
+  await patient(page.getByLabel("p99 latency by traffic").first()).toBeVisible();
 });

@@ -12,7 +12,7 @@ test("batched connections in a large diagram follow their components and respond
     bundles.locator("path").evaluateAll((all) => all.map((one) => one.getAttribute("d") ?? "").join(""));
   await expect(connections(page)).toHaveCount(0);
   const before = await shapes();
-  // A line and a head for each.
+  // Each connection has two subpaths: the line and the arrowhead.
   expect(before.match(/M/g)).toHaveLength(2 * 225);
 
   await drag(page, card("n135"), { by: { x: 0, y: 150 }, steps: 4 });
@@ -20,12 +20,12 @@ test("batched connections in a large diagram follow their components and respond
 
   const [from, to] = [await boxOf(card("n10")), await boxOf(card("n11"))];
   await page.mouse.click((from.x + from.width + to.x) / 2, from.y + from.height / 2);
-  await expect(page.locator(".react-flow__edge.selected")).toHaveAccessibleName(/^Part 10 to Part 1[12]/);
+  await expect(page.locator(".react-flow__edge.selected")).toHaveAccessibleName(/^Node 10 to Node 1[12]/);
   await expect(bundles).toHaveAttribute("data-bundled", "224");
 
   await card("n30").click();
   await expect(connections(page)).toHaveCount(0);
-  for (const name of [/^Part 30 to Part 31/, /^Part 30 to Part 32/]) {
+  for (const name of [/^Node 30 to Node 31/, /^Node 30 to Node 32/]) {
     await page.keyboard.press("Tab");
     await expect(page.getByRole("group", { name })).toBeFocused();
   }

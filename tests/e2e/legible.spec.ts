@@ -5,20 +5,20 @@ import { dropFile, findOrDo, part } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 import { ticketBooking } from "./support/ticket-booking.ts";
 
-/** The least size of letters on the screen, in pixels, with up to half a percent of rounding. */
+/** Minimum on-screen font size in pixels, with 0.5% tolerance for rounding. */
 const leastSize = 11 * 0.995;
 const cardWidth = 194;
 
 interface Words {
   readonly card: string;
   readonly text: string;
-  /** Of the letters, in pixels of the screen. */
+  /** Font size in screen pixels. */
   readonly size: number;
-  /** How far they stand out of their card, as a part of its width. */
+  /** Horizontal overflow as a fraction of the component's width. */
   readonly outside: number;
 }
 
-/** All words that can be seen on cards, whatever they say. */
+/** Measures all visible text on components. */
 function wordsOnCards(page: Page): Promise<readonly Words[]> {
   return page.evaluate((width) => {
     const found: Words[] = [];
@@ -33,7 +33,7 @@ function wordsOnCards(page: Page): Promise<readonly Words[]> {
         if (box.width === 0 || node.parentElement === null) continue;
         const { fontSize, textOverflow } = getComputedStyle(node.parentElement);
         const size = (Number.parseFloat(fontSize) * frame.width) / width;
-        // What a part is by its settings may end in "…"; names may not.
+        // Captions can be truncated with an ellipsis, but names can't.
         const isShortened = textOverflow === "ellipsis";
         const outside = isShortened ? 0 : Math.max(frame.left - box.left, box.right - frame.right, 0) / frame.width;
         found.push({ card: card.getAttribute("data-id") ?? "", text: node.textContent ?? "", size, outside });
@@ -55,7 +55,7 @@ function kindsOfParts(): readonly Kind[] {
   return kinds.filter(({ container }) => !container);
 }
 
-/** A part of every kind with the name that it has by itself. */
+/** Builds a design with one component of each type, using default names. */
 function everyKind(kinds: readonly Kind[]): string {
   const columns = 8;
   return JSON.stringify({
@@ -84,7 +84,7 @@ const zoomOf = async (page: Page) => {
   return Number(/\d+/.exec((await button.getAttribute("aria-label")) ?? "")?.[0]);
 };
 
-/** One step; without motion the view is there at once. */
+/** Zooms one step. With reduced motion, the viewport updates immediately. */
 async function zoomBy(page: Page, key: string, before: number): Promise<number> {
   await page.keyboard.press(key);
   await expect.poll(() => zoomOf(page)).not.toBe(before);
@@ -122,9 +122,9 @@ test("names and metrics are legible and not truncated at any zoom", async ({ pag
   expect(seen).toBeGreaterThan(500);
 });
 
-/** In pixels, of the names on the cards: the largest words of each. */
+/** Returns the smallest font size among three component names, in pixels. */
 async function sizeOfNames(page: Page): Promise<number> {
-  // A dialog that is still closing takes keys.
+  // A closing dialog still captures keystrokes.
   await expect(page.getByRole("dialog")).toHaveCount(0);
   await page.keyboard.press("Shift+1");
   await restingBoxOf(part(page, "Booking API"));
@@ -142,16 +142,16 @@ test("an 11-component diagram is legible on a laptop, a tablet, and a projector"
   await open(page, ticketBooking(1000));
   await expect(part(page, "Fans")).toHaveAccessibleName(/per second/);
   await expect(page.getByRole("tablist", { name: "Analysis" })).toBeVisible();
-  expect(await sizeOfNames(page), "with numbers beside the right side").toBeGreaterThanOrEqual(12);
-  await findOrDo(page, "Analysis beside the drawing");
-  await findOrDo(page, "List of parts");
+  expect(await sizeOfNames(page), "with metrics and the analysis pane").toBeGreaterThanOrEqual(12);
+  await findOrDo(page, "Analysis pane");
+  await findOrDo(page, "Component palette");
   await page.keyboard.press("=");
-  expect(await sizeOfNames(page), "in a sketch").toBeGreaterThanOrEqual(18);
+  expect(await sizeOfNames(page), "without metrics").toBeGreaterThanOrEqual(18);
   await page.setViewportSize({ width: 820, height: 1180 });
   expect(await sizeOfNames(page), "on a tablet").toBeGreaterThanOrEqual(11);
   await page.keyboard.press("=");
   await page.setViewportSize({ width: 1920, height: 1080 });
   await page.keyboard.press("Alt+z");
   await expect(page.getByRole("region", { name: "Slide", exact: true })).toBeVisible();
-  expect(await sizeOfNames(page), "presented").toBeGreaterThanOrEqual(20);
+  expect(await sizeOfNames(page), "in presentation mode").toBeGreaterThanOrEqual(20);
 });

@@ -1,8 +1,8 @@
-import { keepPage, tableOf } from "../docs/pages.ts";
+import { checkGeneratedSections, formatTable } from "../docs/pages.ts";
 import { openTemplate, part } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 
-test("the page of keys lists those that the editor lists", async ({ page }) => {
+test("docs/shortcuts.md lists the same shortcuts as the editor", async ({ page }) => {
   await openTemplate(page, "Primary with read replicas");
   await expect(part(page, "Read balancer")).toHaveAccessibleName(/p99/);
   await page.keyboard.press("?");
@@ -17,7 +17,7 @@ test("the page of keys lists those that the editor lists", async ({ page }) => {
       ]),
     })),
   );
-  keepPage("docs/keys.md", () =>
-    groups.map(({ title, rows }) => `## ${title}\n\n${tableOf(["does", "keys"], rows.sort())}`).join("\n\n"),
+  checkGeneratedSections("docs/shortcuts.md", () =>
+    groups.map(({ title, rows }) => `## ${title}\n\n${formatTable(["Action", "Keys"], rows.sort())}`).join("\n\n"),
   );
 });

@@ -19,8 +19,8 @@ test("keeps the editor usable if a file fails to load, and reloads without losin
     await expect(notice).toContainText("the page wasn't reloaded");
   });
 
-  await test.step("reports a missing worker, and leaves a mode whose layer is missing", async () => {
-    for (const action of ["Arrange automatically", "Present"]) {
+  await test.step("reports a worker that fails to load, and exits presentation mode if its code fails to load", async () => {
+    for (const action of ["Auto layout", "Present"]) {
       await notice.getByRole("button", { name: "Dismiss" }).click();
       await findOrDo(page, action);
       await expect(notice).toBeVisible();

@@ -3,7 +3,7 @@ import { loadDial, openTemplate, part, shownLoad } from "./support/editor.ts";
 import { openPage } from "./support/pages.ts";
 import { expect, test } from "./support/test.ts";
 
-/** Generous: a drag feels stuck above 100 ms, and this machine may be shared. */
+/** A drag feels unresponsive above 100 ms. The limit is doubled because the machine might be shared. */
 const longestTaskMs = 200;
 
 test("dragging the load slider updates metrics, shows overload, and never blocks the UI", async ({ page }) => {
@@ -11,7 +11,7 @@ test("dragging the load slider updates metrics, shows overload, and never blocks
   await openTemplate(page);
   await openPage(page, "Overview");
   const bottleneck = part(page, "Redirect API");
-  await expect(bottleneck).toHaveAccessibleName(/utilisation \d+%, [^,]+ per second, p99/u);
+  await expect(bottleneck).toHaveAccessibleName(/utilization \d+%, [\d,]+ per second, p99/u);
   const rate = page.getByRole("row", { name: /^Follow a link/ });
   await expect(rate).toContainText(/34,700/u);
   await page.evaluate(() => performance.mark("drag"));
@@ -24,33 +24,33 @@ test("dragging the load slider updates metrics, shows overload, and never blocks
     await page.mouse.move(x + offset, y);
     seen.push(await shownLoad(page));
   }
-  expect(seen, "the dial follows the pointer").toEqual([...seen].sort((first, second) => first - second));
+  expect(seen, "the slider follows the pointer").toEqual([...seen].sort((first, second) => first - second));
   const load = seen.at(-1) ?? 0;
   expect(load).toBeGreaterThan(2.5);
-  await expect(page.getByRole("heading", { name: `Journeys at load ${load}×` })).toBeVisible();
-  await expect(bottleneck).toHaveAccessibleName(/overloaded, .*, no steady state/u);
+  await expect(page.getByRole("heading", { name: `Journeys at ${load}× peak load` })).toBeVisible();
+  await expect(bottleneck).toHaveAccessibleName(/overloaded, .*, overloaded/u);
   for (const percentile of [2, 3]) await expect(rate.getByRole("cell").nth(percentile)).not.toContainText(/\d\s?ms/u);
   await expect(rate).toContainText("missed");
-  await expect(page.getByText(/Redirect API is offered more than it can serve/)).toBeVisible();
+  await expect(page.getByText(/Redirect API is overloaded/)).toBeVisible();
 
   for (let offset = 80; offset >= -80; offset -= 8) await page.mouse.move(x + offset, y);
   await page.mouse.up();
   const low = await shownLoad(page);
   expect(low).toBeLessThan(0.5);
-  await expect(page.getByRole("heading", { name: `Journeys at load ${low}×` })).toBeVisible();
-  await expect(bottleneck).toHaveAccessibleName(/utilisation \d+%, [^,]+ per second, p99/u);
+  await expect(page.getByRole("heading", { name: `Journeys at ${low}× peak load` })).toBeVisible();
+  await expect(bottleneck).toHaveAccessibleName(/utilization \d+%, [\d,]+ per second, p99/u);
   await expect(rate).toContainText("met");
-  expect(await longTasksSince(page, "drag"), "tasks that kept the screen from answering").toEqual([]);
+  expect(await longTasksSince(page, "drag"), "long tasks that blocked the UI").toEqual([]);
 
-  await page.getByRole("button", { name: "Back to 1×" }).click();
+  await page.getByRole("button", { name: "Reset to 1×" }).click();
   await expect(rate).toContainText(/34,700/u);
 });
 
 test("a command sets the load slider to the load limit, and that metric shows its explanation", async ({ page }) => {
   await openTemplate(page);
-  await expect(part(page, "Redirect API"), "the design is analysed").toHaveAccessibleName(/utilisation/u);
+  await expect(part(page, "Redirect API"), "the design is analyzed").toHaveAccessibleName(/utilization/u);
   await page.keyboard.press("Control+K");
-  await page.keyboard.type("what the design can carry");
+  await page.keyboard.type("Set load to the load limit");
   await page.keyboard.press("Enter");
   await expect(part(page, "Redirect API")).toHaveAccessibleName(/ 99\.\d+%/u);
   await expect(page.getByText("Meets all 4 SLOs at 1.83× peak load")).toBeVisible();
@@ -63,11 +63,11 @@ test("a command sets the load slider to the load limit, and that metric shows it
 
 async function middleOf(page: Page): Promise<{ readonly x: number; readonly y: number }> {
   const box = await loadDial(page).boundingBox();
-  if (box === null) throw new Error("The dial is not on screen");
+  if (box === null) throw new Error("The load slider isn't visible");
   return { x: box.x + box.width / 2, y: box.y + box.height / 2 };
 }
 
-/** Runs in the page, before it. */
+/** Records long tasks. Runs in the page as an init script. */
 function recordLongTasks(): void {
   const tasks: { readonly startMs: number; readonly durationMs: number }[] = [];
   Reflect.set(window, "longTasks", tasks);

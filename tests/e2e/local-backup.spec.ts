@@ -11,7 +11,7 @@ test("if the browser deletes the database, the last saved designs are restored w
   await deleteForGood(page, "Primary with read replicas");
   await openTemplate(page, "Chat application");
   await page.getByRole("button", { name: "All designs" }).click();
-  await choose(page, "Chat application", "Move to the trash");
+  await choose(page, "Chat application", "Move to trash");
   await expect(page.getByRole("button", { name: "Trash 1" })).toBeVisible();
   await openTemplate(page);
   await renameDesign(page, "Links");
@@ -21,7 +21,7 @@ test("if the browser deletes the database, the last saved designs are restored w
 
   await loseDatabase(page);
   await page.goto("/");
-  const notice = page.getByRole("status").filter({ hasText: "2 lost designs were restored" });
+  const notice = page.getByRole("status").filter({ hasText: "Restored 2 lost designs" });
   await expect(notice).toContainText("Chat application");
   await expect(page.getByRole("link", { name: /^Open / })).toHaveCount(1);
   await expect(page.getByRole("link", { name: "Open Links" })).toBeVisible();
@@ -35,19 +35,19 @@ test("if the browser deletes the database, the last saved designs are restored w
   await expect(notice).toHaveCount(0);
 });
 
-test("a finished interview comes back as well, until it is deleted", async ({ page }) => {
+test("a finished interview is restored from the local backup until it's deleted", async ({ page }) => {
   await openRecording(page);
   await loseDatabase(page);
   await page.goto("/");
   await expect(region(page, "Your interviews").getByRole("link")).toContainText("Short links");
-  await press(page, "Delete the recording");
-  await press(page, "Delete for good");
+  await press(page, "Delete recording");
+  await press(page, "Delete permanently");
   await expect(region(page, "Your interviews")).toBeHidden();
   await page.goto("/#/interview/first");
-  await expect(page.getByText("This interview is not in this browser.")).toBeVisible();
+  await expect(page.getByText("This interview isn't stored in this browser.")).toBeVisible();
 });
 
-test("the address of a design finds it after the database was lost, and editing and undo go on", async ({ page }) => {
+test("a design's URL, editing, and undo still work after the database is deleted", async ({ page }) => {
   await openTemplate(page);
   await renameDesign(page, "Links");
   await expect(savedSign(page)).toBeVisible();
@@ -55,62 +55,62 @@ test("the address of a design finds it after the database was lost, and editing 
   await loseDatabase(page);
   await page.goto(address);
   await expect(designName(page)).toHaveValue("Links");
-  await expect(page.getByText("A lost design was restored")).toBeVisible();
+  await expect(page.getByText("Restored a lost design")).toBeVisible();
   await renameDesign(page, "Links again");
   await expect(savedSign(page)).toBeVisible();
   await loseDatabase(page);
   await page.goto(address);
   await expect(designName(page)).toHaveValue("Links again");
-  await page.getByRole("button", { name: "Undo: Rename the design" }).click();
+  await page.getByRole("button", { name: "Undo: Rename design" }).click();
   await expect(designName(page)).toHaveValue("Links");
-  await page.getByRole("button", { name: "Undo: Rename the design" }).click();
+  await page.getByRole("button", { name: "Undo: Rename design" }).click();
   await expect(designName(page)).toHaveValue("URL shortener");
 });
 
-test("a design that is open when the database is lost stays the same design", async ({ page, context, baseURL }) => {
+test("an open design keeps its ID if the database is deleted", async ({ page, context, baseURL }) => {
   await openTemplate(page);
   const [before] = await storedDesigns(page);
   const address = page.url();
   const session = await context.newCDPSession(page);
   await session.send("Storage.clearDataForOrigin", { origin: new URL("/", baseURL).href, storageTypes: "indexeddb" });
   await renameDesign(page, "Still here");
-  await expect(page.getByText("A lost design was restored")).toBeVisible();
+  await expect(page.getByText("Restored a lost design")).toBeVisible();
   await expect(savedSign(page)).toBeVisible();
   expect(page.url()).toBe(address);
   expect(await storedDesigns(page)).toMatchObject([{ id: before?.id, name: "Still here" }]);
 });
 
-test("the recovery page hands out second copies that the database lacks", async ({ page }) => {
+test("the recovery page offers local backups of designs that are missing from the database", async ({ page }) => {
   await openTemplate(page);
   await renameDesign(page, "Links");
   await expect(savedSign(page)).toBeVisible();
   await page.goto("about:blank");
   await page.goto("/#/recover");
   await expect(page.getByRole("heading", { name: "Recover designs" })).toBeVisible();
-  await expect(page.getByText(/Second copies/)).toHaveCount(0);
+  await expect(page.getByText(/Local backups/)).toHaveCount(0);
   await loseDatabase(page);
   await page.goto("/#/recover");
-  await expect(page.getByText("Second copies of designs that the database lacks: 1")).toBeVisible();
+  await expect(page.getByText("Local backups of designs missing from the database: 1")).toBeVisible();
   const waiting = page.waitForEvent("download");
   await page.getByRole("button", { name: "Download", exact: true }).click();
   expect((await waiting).suggestedFilename()).toBe("Links.plimsoll.json");
 });
 
 async function choose(page: Page, design: string, entry: string): Promise<void> {
-  await page.getByRole("button", { name: `More for ${design}` }).click();
+  await page.getByRole("button", { name: `More actions for ${design}` }).click();
   await page.getByRole("menuitem", { name: entry }).click();
 }
 
 async function deleteForGood(page: Page, design: string): Promise<void> {
   await page.getByRole("button", { name: "All designs" }).click();
-  await choose(page, design, "Move to the trash");
+  await choose(page, design, "Move to trash");
   await page.getByRole("button", { name: "Trash 1" }).click();
-  await choose(page, design, "Delete for good");
-  await page.getByRole("button", { name: "Delete for good" }).click();
-  await expect(page.getByRole("button", { name: `More for ${design}` })).toHaveCount(0);
+  await choose(page, design, "Delete permanently");
+  await page.getByRole("button", { name: "Delete permanently" }).click();
+  await expect(page.getByRole("button", { name: `More actions for ${design}` })).toHaveCount(0);
 }
 
-/** From a page of the same origin that does not run the application. */
+/** Deletes the database from a same-origin page that doesn't run the app. */
 async function loseDatabase(page: Page): Promise<void> {
   await page.goto("about:blank");
   await page.goto("/plimsoll.svg");

@@ -1,7 +1,7 @@
 import { designName, dropFile, part, savedSign, storedDesign } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 
-/** Arrivals of four journeys, as many as a design may have: four million characters without a blank. */
+/** Builds a design with four arrival traces of the maximum length: 4 million characters with no whitespace. */
 function recordings(): string {
   const timesMs = Array.from({ length: 100_000 }, (_, place) => 1_000_000 + place * 10.5);
   const arrivals = { pattern: "trace", timesMs, periodMs: 3_000_000 };
@@ -18,9 +18,9 @@ function recordings(): string {
   });
 }
 
-test("a file with long recordings is stored, and opens again", async ({ page }) => {
+test("a design with large arrival traces saves and reopens", async ({ page }) => {
   await page.goto("/");
-  await expect(page.getByRole("heading", { name: "Draw a system and see what it carries" })).toBeVisible();
+  await expect(page.getByRole("heading", { name: "Draw a system and see how it scales" })).toBeVisible();
   await dropFile(page, "replay.plimsoll.json", recordings());
   await expect(designName(page)).toHaveValue("Replay of a sale", { timeout: 30_000 });
   await expect(savedSign(page)).toBeVisible();

@@ -3,11 +3,11 @@ import { findFreePort } from "../support/free-port.mjs";
 import { part } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 
-test("served below a path elsewhere, the editor offers a new version and opens without its server", async ({
+test("the editor offers updates and works offline if it's served from a subpath on another origin", async ({
   page,
   baseURL,
 }) => {
-  // The whole editor is fetched twice.
+  // This test downloads the whole editor twice.
   test.slow();
   let version = "first";
   const server = createServer((request, answer) => {
@@ -25,14 +25,14 @@ test("served below a path elsewhere, the editor offers a new version and opens w
   const port = await findFreePort();
   server.listen(port, "127.0.0.1");
   try {
-    // Browsers take this name for a secure place on this machine, and the editor takes it for a team's.
+    // Browsers treat *.localhost as a secure local origin, while the editor treats it as a team deployment.
     await page.goto(`http://team.localhost:${port}/tools/`);
     await page.evaluate(async () => void (await navigator.serviceWorker.ready));
     version = "second";
     await page.reload();
     await expect(page.getByText("A new version of Plimsoll is ready.")).toBeVisible({ timeout: 45_000 });
     await expect(page.locator("body")).toHaveAttribute("data-version", "first");
-    await page.getByRole("button", { name: "Load it" }).click();
+    await page.getByRole("button", { name: "Reload" }).click();
     await expect(page.locator("body")).toHaveAttribute("data-version", "second");
   } finally {
     server.close().closeAllConnections();

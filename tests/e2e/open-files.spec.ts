@@ -13,7 +13,7 @@ const file = JSON.stringify({
   journeys: [{ id: "read", source: "client", ratePerSecond: 10 }],
 });
 
-/** Drops a file in the middle of the page. Runs there. */
+/** Drops a file on the page. Runs in the page. */
 function drop([name, content]: readonly [string, string]): void {
   const data = new DataTransfer();
   data.items.add(new File([content], name, { type: "application/json" }));
@@ -23,23 +23,23 @@ function drop([name, content]: readonly [string, string]): void {
   document.body.dispatchEvent(event("drop"));
 }
 
-test("a file dropped anywhere opens as a new design, beside what was open", async ({ page }) => {
+test("a dropped file opens as a new design without replacing the current one", async ({ page }) => {
   await page.goto("/");
   await page.getByRole("button", { name: /Primary with read replicas/ }).click();
   await expect(page.getByText(/^Saved \d/)).toBeVisible();
   await page.evaluate(drop, ["a.plimsoll.json", file] as const);
-  await expect(page.getByLabel("Name of the design")).toHaveValue("From a file");
+  await expect(page.getByLabel("Design name")).toHaveValue("From a file");
   await page.getByRole("button", { name: "All designs" }).click();
   await expect(page.getByRole("link", { name: /^Open / })).toHaveCount(2);
 });
 
-test("a dropped file reports its errors or how it was read", { tag: "@quick" }, async ({ page }) => {
+test("a dropped file reports errors or import notes", { tag: "@quick" }, async ({ page }) => {
   await page.goto("/");
 
   await test.step("an invalid file shows the error location and stores nothing", async () => {
-    await expect(page.getByRole("heading", { name: "Draw a system and see what it carries" })).toBeVisible();
+    await expect(page.getByRole("heading", { name: "Draw a system and see how it scales" })).toBeVisible();
     await page.evaluate(drop, ["b.json", file.replace('"target":"api"', '"target":"nowhere"')] as const);
-    const dialog = page.getByRole("dialog", { name: '"b.json" cannot be opened' });
+    const dialog = page.getByRole("dialog", { name: `Can't import "b.json"` });
     await expect(dialog).toContainText("nowhere");
     await expect(dialog).toContainText("$.edges[0].target");
     await dialog.getByRole("button", { name: "Close" }).first().click();
@@ -47,38 +47,38 @@ test("a dropped file reports its errors or how it was read", { tag: "@quick" }, 
   });
 
   await test.step("a design in Markdown opens with notes on what was corrected", async () => {
-    await expect(page.getByRole("button", { name: "Open file…" })).toBeVisible();
+    await expect(page.getByRole("button", { name: "Import file…" })).toBeVisible();
     const answer = `Here is your design:\n\`\`\`json\n${file.replace('"kind":"service"', '"kind":"API", // ours\n"name":"Menu"')}\n\`\`\``;
     await page.evaluate(drop, ["chat.md", answer] as const);
-    await expect(page.getByLabel("Name of the design")).toHaveValue("From a file");
+    await expect(page.getByLabel("Design name")).toHaveValue("From a file");
     await expect(part(page, "Menu")).toBeVisible();
-    await page.getByRole("button", { name: "Show how it was read" }).click();
-    const dialog = page.getByRole("dialog", { name: 'How "chat.md" was read' });
-    await expect(dialog).toContainText("Read in spite of a code fence and comments, which JSON does not have.");
-    await expect(dialog).toContainText('The kind "API" is read as "service".');
+    await page.getByRole("button", { name: "Show details" }).click();
+    const dialog = page.getByRole("dialog", { name: 'Import notes for "chat.md"' });
+    await expect(dialog).toContainText("Accepted nonstandard JSON: a code fence and comments.");
+    await expect(dialog).toContainText('Interpreted component type "API" as "service".');
     await expect(dialog).toContainText("Line 3");
   });
 });
 
 test("an exported PNG reopens as the same design", async ({ page }) => {
   await page.goto("/");
-  await expect(page.getByRole("button", { name: "Open file…" })).toBeVisible();
+  await expect(page.getByRole("button", { name: "Import file…" })).toBeVisible();
   await page.evaluate(drop, ["a.plimsoll.json", file] as const);
-  await expect(page.getByLabel("Name of the design")).toHaveValue("From a file");
-  await page.getByRole("button", { name: "Export at once" }).click();
+  await expect(page.getByLabel("Design name")).toHaveValue("From a file");
+  await page.getByRole("button", { name: "Export" }).click();
   const waiting = page.waitForEvent("download");
-  await page.getByRole("menuitem", { name: "Download a picture (PNG)" }).click();
+  await page.getByRole("menuitem", { name: "Export as PNG", exact: true }).click();
   const picture = await waiting;
   await page.getByRole("button", { name: "All designs" }).click();
   const choosing = page.waitForEvent("filechooser");
-  await page.getByRole("button", { name: "Open file…" }).click();
+  await page.getByRole("button", { name: "Import file…" }).click();
   await (await choosing).setFiles(await picture.path());
-  await expect(page.getByLabel("Name of the design")).toHaveValue("From a file");
+  await expect(page.getByLabel("Design name")).toHaveValue("From a file");
   await page.getByRole("button", { name: "All designs" }).click();
   await expect(page.getByRole("link", { name: "Open From a file" })).toHaveCount(2);
 });
 
-test("a file without places shows all of its drawing, and says so as long as it is being opened", async ({ page }) => {
+test("a file without positions shows a loading message, then fits the whole diagram in view", async ({ page }) => {
   const wide = JSON.stringify({
     ...JSON.parse(file),
     nodes: ["client", "api", ...Array.from({ length: 12 }, (_, place) => `part-${place}`)].map((id) => ({
@@ -100,15 +100,15 @@ test("a file without places shows all of its drawing, and says so as long as it 
     await route.continue();
   });
   await page.goto("/");
-  await expect(page.getByRole("button", { name: "Open file…" })).toBeVisible();
+  await expect(page.getByRole("button", { name: "Import file…" })).toBeVisible();
   await page.evaluate(drop, ["chat.md", `\`\`\`json\n${wide}\n\`\`\``] as const);
-  await expect(page.getByText("Opening the design")).toBeVisible();
+  await expect(page.getByText("Loading design…")).toBeVisible();
   letIn();
   const cards = page.getByRole("group", { name: /^(client|api|part-\d+), / });
   for (const name of ["From a file", "Beside it"]) {
-    await expect(page.getByLabel("Name of the design")).toHaveValue(name);
+    await expect(page.getByLabel("Design name")).toHaveValue(name);
     await expect(cards).toHaveCount(14);
-    // The automatic layout has arrived when every part has a place that is kept.
+    // Auto layout is done when every component has a saved position.
     await expect.poll(async () => JSON.parse((await storedDesign(page, name)).text).nodes.every(isPlaced)).toBe(true);
     for (const card of await cards.all()) await expect(card).toBeInViewport({ ratio: 0.99 });
     if (name === "From a file")

@@ -3,7 +3,7 @@ import { root } from "../../scripts/lib/processes.mjs";
 import { provideBrowser } from "../support/browser.mjs";
 import { findFreePort } from "../support/free-port.mjs";
 
-// This file is read again in every worker: what the first reading decides, the others inherit.
+// Each worker reloads this file and inherits the first load's choices through environment variables.
 process.env.PLIMSOLL_CHROMIUM = await chosenOnce("PLIMSOLL_CHROMIUM_PROVED", provideBrowser);
 const port = await chosenOnce("PLIMSOLL_E2E_PORT", async () => String(await findFreePort()));
 
@@ -13,7 +13,7 @@ async function chosenOnce(name: string, choose: () => Promise<string>): Promise<
   return chosen;
 }
 
-// `npm test` and CI pass the build that they just made. Any other run builds into its own folder, so that runs can overlap.
+// `npm test` and CI pass in an existing build. Other runs build into separate folders, so they can run concurrently.
 const builtFolder = process.env.PLIMSOLL_E2E_FOLDER;
 const source = builtFolder
   ? `--skip-build --folder ${builtFolder}`
@@ -26,7 +26,7 @@ export default defineConfig({
   outputDir: "../../test-results",
   fullyParallel: true,
   forbidOnly: true,
-  // On a shared machine, a page can stall for seconds. The summary names every test that needed its retry.
+  // On a shared machine, a page can stall for seconds. The summary lists every test that needed a retry.
   retries: 1,
   workers: 2,
   timeout: 60_000,

@@ -4,10 +4,10 @@ import { openPage, pageNames } from "./support/pages.ts";
 import { expect, test } from "./support/test.ts";
 
 /**
- * Every way through the application once, under the served content policy: what the policy refuses, and whatever else the
- * page reports, fails the test by itself.
+ * Visits every feature under the production Content Security Policy. The test fixture fails on any violation or page
+ * error.
  */
-test("no way through the application asks for what the content policy refuses", async ({ page, context, baseURL }) => {
+test("no feature violates the Content Security Policy or calls another origin", async ({ page, context, baseURL }) => {
   const foreign = new Set<string>();
   context.on("request", (request) => {
     const { origin, protocol } = new URL(request.url());
@@ -22,20 +22,20 @@ test("no way through the application asks for what the content policy refuses", 
   await openPage(page, "Load curve");
   await expect(page.getByRole("figure").first().locator("canvas")).toBeVisible();
 
-  await page.getByRole("button", { name: "Arrange automatically" }).click();
-  await expect(page.getByRole("button", { name: "Undo: Arrange automatically" })).toBeEnabled();
+  await page.getByRole("button", { name: "Auto layout" }).click();
+  await expect(page.getByRole("button", { name: "Undo: Auto layout" })).toBeEnabled();
   for (const worker of ["/assets/analysis.worker-", "/assets/elk-worker"]) {
     expect(workers).toContainEqual(expect.stringContaining(worker));
   }
 
   await part(page, "Redirect API").click();
-  await page.getByRole("button", { name: "How it is computed" }).click();
+  await page.getByRole("button", { name: "How it's modeled" }).click();
   await expect(page.getByRole("dialog")).toContainText("Service");
   await page.keyboard.press("Escape");
 
   for (const name of await exportNames(page)) {
-    await page.getByRole("button", { name: "Export at once" }).click();
-    const { bytes } = await downloaded(page, () => page.getByRole("menuitem", { name }).click());
+    await page.getByRole("button", { name: "Export" }).click();
+    const { bytes } = await downloaded(page, () => page.getByRole("menuitem").getByText(name, { exact: true }).click());
     expect(bytes.length, name).toBeGreaterThan(100);
   }
   await dropFile(page, "not-a-design.txt", "nothing");
@@ -49,7 +49,7 @@ test("no way through the application asks for what the content policy refuses", 
   expect([...foreign]).toEqual([]);
 });
 
-test("a hostile file is shown as text: nothing in it becomes markup, style or code", async ({ page }) => {
+test("markup, styles, and scripts in a malicious file render as plain text", async ({ page }) => {
   await page.goto("/");
   await expect(page.getByRole("button", { name: "New design" })).toBeVisible();
   const hostile = `"><img src=x onerror="document.title='breached'"><script>document.title='breached'</script>`;
@@ -68,7 +68,7 @@ test("a hostile file is shown as text: nothing in it becomes markup, style or co
   await expect(designName(page)).toHaveValue(hostile);
   await expect(page.getByRole("heading", { name: /^Handles/ })).toBeVisible();
   for (const name of pageNames) await openPage(page, name);
-  await page.getByRole("button", { name: "Export at once" }).click();
+  await page.getByRole("button", { name: "Export" }).click();
   const { bytes } = await downloaded(page, () => page.getByRole("menuitem", { name: /SVG/ }).first().click());
   const picture = await page.context().newPage();
   await picture.setContent("<title>picture</title>");
@@ -84,11 +84,11 @@ test("a hostile file is shown as text: nothing in it becomes markup, style or co
 });
 
 async function exportNames(page: Page): Promise<readonly string[]> {
-  await page.getByRole("button", { name: "Export at once" }).click();
-  const entries = page.getByRole("menuitem").filter({ hasText: "Download" });
+  await page.getByRole("button", { name: "Export" }).click();
+  const entries = page.getByRole("menuitem").filter({ hasText: /^Export (design|as|report)/ });
   await expect(entries.first()).toBeVisible();
   const names: string[] = [];
-  for (const entry of await entries.all()) names.push((await entry.getByText(/^Download/).innerText()).trim());
+  for (const entry of await entries.all()) names.push((await entry.getByText(/^Export/).innerText()).trim());
   await page.keyboard.press("Escape");
   expect(names.length).toBeGreaterThanOrEqual(4);
   return names;

@@ -5,7 +5,7 @@ import { expect, test } from "./support/test.ts";
 
 test.use({ contextOptions: { reducedMotion: "reduce" } });
 
-test("a design is shown slide by slide, and the board stays one", async ({ page }) => {
+test("presentation mode steps through slides, and Escape returns to the editor", async ({ page }) => {
   await openTemplate(page, "URL shortener");
   await page.keyboard.press("Alt+z");
   const title = page.getByRole("region", { name: "Slide", exact: true }).getByRole("heading");
@@ -20,7 +20,7 @@ test("a design is shown slide by slide, and the board stays one", async ({ page 
   await expect(title).toHaveCount(0);
 });
 
-test("frames are slides, and are put in order by mouse and by keyboard", async ({ page }) => {
+test("frames become slides that can be reordered by mouse and keyboard", async ({ page }) => {
   await openEmptyDesign(page);
   await page.keyboard.press("/");
   await page.keyboard.type("web -> api");
@@ -38,7 +38,7 @@ test("frames are slides, and are put in order by mouse and by keyboard", async (
     await page.keyboard.type(`Only ${name}`);
     await page.keyboard.press("Control+Enter");
   }
-  // By its title a frame takes along what lies in it.
+  // Dragging a frame by its title moves its contents.
   const [web, api] = [await boxOf(part(page, "Web")), await boxOf(part(page, "API"))];
   const title = await boxOf(page.getByText("Only Web", { exact: true }));
   await page.mouse.move(title.x + 20, title.y + 12);
@@ -51,12 +51,12 @@ test("frames are slides, and are put in order by mouse and by keyboard", async (
     await downBy(page.getByText("Only Web", { exact: true }), title.y),
   );
   expect(await boxOf(part(page, "API"))).toEqual(api);
-  // Back in one step, which is named after what was dragged.
+  // The move is one undo step, named after the dragged frame.
   await expect(page.getByRole("button", { name: "Undo: Move the frame" })).toBeVisible();
   await page.keyboard.press("Control+z");
   await expect.poll(() => boxOf(part(page, "Web"))).toEqual(web);
 
-  await findOrDo(page, "put the slides in order");
+  await findOrDo(page, "Reorder slides");
   const slides = page.getByRole("list", { name: "All slides" }).getByRole("listitem");
   await expect(slides).toHaveText([/Only Web/, /Only API/]);
   const [first, second] = [await boxOf(slides.first()), await boxOf(slides.last())];

@@ -32,25 +32,25 @@ async function write(page: Page, name: string, text: string): Promise<void> {
 
 const connection = (page: Page, id: string) => page.locator(`.react-flow__edge[data-id="${id}"]`);
 
-test("work by journey, a call that may fail and shared cores are set in the sheet", async ({ page }) => {
+test("the inspector sets work per journey, optional dependencies, and shared CPU cores", async ({ page }) => {
   await openTemplate(page);
   await dropFile(page, "shop.plimsoll.json", JSON.stringify(shop));
   await expect.poll(() => utilization(page, "Shop")).toBe(10);
 
   await connection(page, "in").dispatchEvent("click");
-  await sheet(page).getByRole("button", { name: "Work by journey" }).click();
-  await write(page, "Work of Pay", "11");
+  await sheet(page).getByRole("button", { name: "Set work by journey" }).click();
+  await write(page, "Work for Pay", "11");
   await expect.poll(() => utilization(page, "Shop")).toBe(20);
 
   await connection(page, "out").dispatchEvent("click");
-  await sheet(page).getByRole("switch", { name: "May fail" }).click();
-  await expect(sheet(page).getByText("Unanswered", { exact: true })).toBeAttached();
+  await sheet(page).getByRole("switch", { name: "Optional dependency" }).click();
+  await expect(sheet(page).getByText("Failed (optional)", { exact: true })).toBeAttached();
 
   await part(page, "Alice").dispatchEvent("click");
-  await write(page, "Cores that the parts inside share", "2");
+  await write(page, "Shared CPU cores", "2");
   await expect(
     sheet(page)
-      .getByRole("button", { name: /^60%.*utilisation of Alice/u })
+      .getByRole("button", { name: /^60%.*utilization of Alice/u })
       .first(),
   ).toBeAttached();
 
@@ -59,8 +59,8 @@ test("work by journey, a call that may fail and shared cores are set in the shee
     await sheet(page)
       .getByRole("button", { name: /more: number of keys/ })
       .click();
-    await write(page, "Skew of the keys", "1.2");
-    const error = sheet(page).getByText(/but not how many there are/);
+    await write(page, "Key skew", "1.2");
+    const error = sheet(page).getByText(/requires the number of keys/);
     await expect(error).toBeVisible();
     await write(page, "Number of keys", "1000");
     await expect(error).toBeHidden();

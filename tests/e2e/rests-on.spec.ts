@@ -3,7 +3,7 @@ import { dropFile, part } from "./support/editor.ts";
 import { openPlace, placeTab } from "./support/pages.ts";
 import { expect, test } from "./support/test.ts";
 
-/** 400/s, of which a cache leaves 80/s to a store that serves 100/s. */
+/** The cache absorbs all but 80 of 400 req/s, and the database can serve 100 req/s. */
 const shop = JSON.stringify({
   format: "plimsoll",
   version: 1,
@@ -27,10 +27,10 @@ test("an assumption can be set in the Assumptions tab, and the Failures tab show
   await expect(page.getByRole("button", { name: /^URL shortener/ })).toBeVisible();
   await dropFile(page, "shop.plimsoll.json", shop);
   await expect(page.getByRole("heading", { name: "Handles up to 1.24× peak load" })).toBeVisible({ timeout: 30_000 });
-  await page.getByRole("button", { name: "What this assumes" }).click();
+  await page.getByRole("button", { name: "View assumptions" }).click();
   await expect(placeTab(page, "Assumptions")).toBeFocused();
   const row = page.getByRole("listitem").filter({ hasText: "Redis: hit ratio" });
-  await expect(row).toContainText(/At 60.%, the design saturates at 0\.625×, not 1\.25×/u, { timeout: 30_000 });
+  await expect(row).toContainText(/At 60%, the design saturates at 0\.625×, not 1\.25×/u, { timeout: 30_000 });
   await row.getByRole("button").press("Enter");
   await expect(row.getByRole("textbox", { name: "Hit ratio" })).toBeFocused();
   await page.keyboard.type("50");
@@ -38,10 +38,14 @@ test("an assumption can be set in the Assumptions tab, and the Failures tab show
   await expect(row.getByRole("textbox")).toHaveValue("50");
 
   const failures = await openPlace(page, "Failures");
-  const story = failures.getByRole("region", { name: "What the last change did" });
-  await expect(story).toContainText(/Redis: hit ratio 80.% → 50.%\. Orders gets 200\/s, not 80\/s/u);
+  const story = failures.getByRole("region", { name: "Effect of the last change" });
+  await expect(story).toContainText(
+    /Redis: hit ratio 80% → 50%\. Traffic to Orders changed from 80\sreq\/s to 200\sreq\/s/u,
+  );
   await page.getByRole("button", { name: "Undo: Change hit ratio" }).click();
-  await expect(story.getByRole("listitem").filter({ hasText: "Orders gets 80/s" }).first()).toBeVisible();
+  await expect(
+    story.getByRole("listitem").filter({ hasText: "Traffic to Orders changed from 200 req/s to 80 req/s" }).first(),
+  ).toBeVisible();
 });
 
 test("in a large design, assumptions are recomputed only on request and show the load that they apply to", async ({
@@ -53,9 +57,9 @@ test("in a large design, assumptions are recomputed only on request and show the
   const values = (await openPlace(page, "Assumptions")).getByRole("region", { name: "Default values" });
   await expect(values.getByRole("listitem")).toHaveCount(3, { timeout: 60_000 });
   await page.getByRole("slider", { name: "Load" }).press("ArrowRight");
-  await expect(values).toContainText("Tried at load 1×.");
-  await values.getByRole("button", { name: "Try at this load" }).press("Enter");
+  await expect(values).toContainText("Analyzed at 1× peak load.");
+  await values.getByRole("button", { name: "Rerun at the current load" }).press("Enter");
   await expect(values.locator("[aria-busy=false]")).toBeFocused({ timeout: 60_000 });
-  await expect(values).not.toContainText("Tried at load");
+  await expect(values).not.toContainText("Analyzed at");
   await expect(values.getByRole("listitem")).toHaveCount(3);
 });

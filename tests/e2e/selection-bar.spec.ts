@@ -2,7 +2,7 @@ import { boxOf, cards, openEmptyDesign, pasteText } from "./support/canvas.ts";
 import { openTemplate, part } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 
-// Nothing stands beside the drawing: what is selected has its own bar then.
+// The selection toolbar appears only if the analysis pane is closed, which is the default.
 test.use({ storageState: { cookies: [], origins: [] } });
 
 test("the selection toolbar offers common actions and covers no component", async ({ page }) => {
@@ -10,7 +10,7 @@ test("the selection toolbar offers common actions and covers no component", asyn
   const api = part(page, "Redirect API");
   await expect(api).toHaveAccessibleName(/p99/);
   await api.click();
-  const bar = page.getByRole("toolbar", { name: "What to do with Redirect API" });
+  const bar = page.getByRole("toolbar", { name: "Actions for Redirect API" });
   await expect(bar).toBeVisible();
   const own = await boxOf(bar);
   for (const card of await cards(page).all()) {
@@ -19,16 +19,16 @@ test("the selection toolbar offers common actions and covers no component", asyn
     expect(isApart).toBe(true);
   }
 
-  await bar.getByRole("button", { name: "One instance more of Redirect API" }).click();
+  await bar.getByRole("button", { name: "Add instance to Redirect API" }).click();
   await expect(api).toHaveAccessibleName(/service, 5 × 16/);
   expect(await boxOf(bar)).toEqual(own);
   await bar.getByRole("button", { name: /^Next/ }).click();
-  await expect(page.getByRole("dialog", { name: "What comes after Redirect API" })).toBeVisible();
+  await expect(page.getByRole("dialog", { name: "Add a component after Redirect API" })).toBeVisible();
   await expect(bar).toHaveCount(0);
   await page.keyboard.press("Escape");
   await expect(bar).toBeVisible();
 
-  await page.getByRole("button", { name: "Analysis beside the drawing" }).click();
+  await page.getByRole("button", { name: "Analysis pane" }).click();
   await expect(bar).toHaveCount(0);
 });
 
@@ -41,28 +41,30 @@ test("the selection toolbar aligns components and groups them in a region", asyn
   await database.click({ modifiers: ["Shift"] });
   const apart = async () => Math.abs((await boxOf(api)).y - (await boxOf(database)).y);
   expect(await apart()).toBeGreaterThan(20);
-  const bar = page.getByRole("toolbar", { name: "Arrange 2 things" });
-  await expect(bar.getByRole("button", { name: "Distribute across" })).toBeDisabled();
-  await bar.getByRole("button", { name: "Align bottoms" }).click();
+  const bar = page.getByRole("toolbar", { name: "Arrange 2 items" });
+  await expect(bar.getByRole("button", { name: "Distribute horizontally" })).toBeDisabled();
+  await bar.getByRole("button", { name: "Align bottom" }).click();
   await expect.poll(apart).toBeLessThan(1);
   await expect(bar).toBeVisible();
-  await bar.getByRole("button", { name: /^Put a container/ }).click();
+  await bar.getByRole("button", { name: /^Group/ }).click();
   const outlined = page.waitForFunction(() => document.querySelectorAll("[data-taken-in]").length === 2);
   await page.getByRole("menuitem", { name: /^Region/ }).click();
   await outlined;
-  await expect(page.getByRole("button", { name: /^Undo.*region round 2 parts/ })).toBeEnabled();
+  await expect(page.getByRole("button", { name: /^Undo.*region around 2 components/ })).toBeEnabled();
 });
 
-test("the sheet asks what a plain box is, and offers its note as its reason", async ({ page }) => {
+test("the inspector offers a type for a plain box, and can use its note as the rationale", async ({ page }) => {
   await openEmptyDesign(page);
   await pasteText(page, "fans, phones, sensors -> checkout # No seat is sold twice");
   await page.keyboard.press("Escape");
   await part(page, "Checkout").click();
-  await page.getByRole("button", { name: "Analysis beside the drawing" }).click();
-  await page.getByRole("button", { name: "Choose its kind" }).click();
+  await page.getByRole("button", { name: "Analysis pane" }).click();
+  await page.getByRole("button", { name: "Choose type" }).click();
   await expect(page.getByRole("menu")).toBeVisible();
   await page.keyboard.press("Escape");
-  await page.getByRole("button", { name: "Why is it here?" }).click();
-  await page.getByRole("button", { name: "Take the words of its note" }).click();
-  await expect(page.getByRole("textbox", { name: /^Why is it here/ })).toHaveValue("No seat is sold twice");
+  await page.getByRole("button", { name: "Rationale" }).click();
+  await page.getByRole("button", { name: "Use text from pinned note" }).click();
+  await expect(page.getByRole("textbox", { name: /^Why is this component needed/ })).toHaveValue(
+    "No seat is sold twice",
+  );
 });

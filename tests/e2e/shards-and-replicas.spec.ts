@@ -14,17 +14,17 @@ test("shards and replicates a database in the inspector", async ({ page }) => {
     await field.fill(value);
     await field.press("Enter");
   };
-  // One machine serves 5,600 req/s.
+  // One instance serves 5,600 req/s.
   await set("Shards", "4");
   await expect.poll(() => utilization(page, "Database")).toBeCloseTo(8.9, 1);
-  await set("Hot shard share", "70%");
+  await set("Hot shard traffic", "70%");
   await expect.poll(() => utilization(page, "Database")).toBe(25);
-  await openPage(page, "What if");
+  await openPage(page, "What-if");
   await expect(page.getByRole("heading", { name: "1 single point of failure" })).toBeVisible();
-  await expect(page.getByRole("row", { name: /^1 instance of Database/ })).toContainText(/1\s?400/);
+  await expect(page.getByRole("row", { name: /^1 instance of Database/ })).toContainText(/1,400/);
 
   await set("Replicas per shard", "2");
-  await page.getByLabel("Reads go to", { exact: true }).selectOption("replicas");
+  await page.getByLabel("Read routing", { exact: true }).selectOption("replicas");
   await expect.poll(() => utilization(page, "Database")).toBeCloseTo(12.5, -0.1);
   await expect(part(page, "Database")).toContainText("4 shards + 8 replicas");
   await expect(page.getByRole("row", { name: /^2–4, each/ })).toContainText(/1\.8\s?%/);

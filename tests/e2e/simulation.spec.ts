@@ -7,9 +7,9 @@ import { downloaded, findOrDo, loadDial, openTemplate, part, savedSign, storedDe
 import { openPage, openPlace, pane } from "./support/pages.ts";
 import { expect, test } from "./support/test.ts";
 
-/** Two thousand requests a second: a second of it is simulated in a moment. */
+/** At 2,000 req/s, this template simulates quickly. */
 const template = "Three-tier web application in two zones";
-/** Simulations share the machine with other journeys. */
+/** Simulations compete for CPU with other tests. */
 const patience = { timeout: 45_000 };
 
 function panel(page: Page): Locator {
@@ -27,75 +27,77 @@ async function fillIn(page: Page, field: string, value: string): Promise<void> {
   await box.press("Enter");
 }
 
-/** Runs some replications of ten seconds each, enough for the 99th percentile, and waits for what they found. */
+/** Simulates four 10 s runs, enough to estimate p99, and waits for the results. */
 async function run(page: Page): Promise<void> {
   await fillIn(page, "Simulated time", "10");
-  await fillIn(page, "Replications", "4");
+  await fillIn(page, "Runs", "4");
   await panel(page).getByRole("button", { name: "Run", exact: true }).click();
   await expect(
-    panel(page).getByRole("heading", { name: /% of requests completed, p99 [\d. ]+ ± [\d.]+\s(ms|s)$/u }),
+    panel(page).getByRole("heading", { name: /% of requests completed, p99 [\d.,]+ ± [\d.]+\s(ms|s)$/u }),
   ).toBeVisible(patience);
 }
 
 async function watch(page: Page): Promise<void> {
   await panel(page).getByRole("button", { name: "Watch", exact: true }).click();
-  await expect(page.getByRole("region", { name: "Playback of the simulation" })).toBeVisible();
+  await expect(page.getByRole("region", { name: "Simulation playback" })).toBeVisible();
   await expect(panel(page).getByRole("heading", { name: /requests completed/ })).toBeVisible(patience);
 }
 
-test("simulation results are compared with theory and with an earlier run", async ({ page }) => {
+test("simulation results are compared with the analytic model and with an earlier run", async ({ page }) => {
   await openSimulation(page);
 
   await test.step("a run shows confidence intervals and request traces", async () => {
     await expect(panel(page).getByRole("heading", { name: "Not simulated yet" })).toBeVisible();
     await run(page);
-    await expect(page.getByRole("status").filter({ hasText: "The simulation is done" })).toHaveText(
+    await expect(page.getByRole("status").filter({ hasText: "Simulation finished" })).toHaveText(
       /requests completed, p99/,
     );
-    await expect(panel(page)).toContainText(/In 10\ss simulated, 4 times over, at load 1×.*theory says [\d.]+\sms/u);
+    await expect(panel(page)).toContainText(
+      /Simulated 10\ss × 4 runs at 1× peak load.*the analytic model predicts [\d.]+\sms/u,
+    );
 
-    const table = panel(page).getByRole("table", { name: /^Theory beside simulation: / });
+    const table = panel(page).getByRole("table", { name: /^Analytic model vs\. simulation: / });
     const p99 = table.getByRole("row", { name: /^p99 / });
     await expect(p99).toContainText(/[\d.]+\sms.*[\d.]+ ± [\d.]+\sms/u);
-    const offered = table.getByRole("row", { name: /^Offered / });
-    await expect(offered).toContainText("agrees");
-    const choice = panel(page).getByRole("combobox", { name: "Figures of" });
+    const offered = table.getByRole("row", { name: /^Request rate / });
+    await expect(offered).toContainText("matches");
+    const choice = panel(page).getByRole("combobox", { name: "Show metrics for" });
     await choice.selectOption({ label: "Application A" });
-    await expect(panel(page).getByRole("row", { name: /^Servers busy / })).toContainText(/\d%/u);
+    await expect(panel(page).getByRole("row", { name: /^Busy servers / })).toContainText(/\d%/u);
 
     const requests = panel(page).getByRole("grid").filter({ hasText: "Arrived at" });
     await requests.getByRole("row").nth(2).click();
     await expect(requests.getByRole("row").nth(2)).toHaveAttribute("aria-selected", "true");
-    const steps = panel(page).getByRole("list", { name: "Steps of the request" });
-    await expect(steps.getByRole("listitem").nth(1)).toContainText(/waiting .*, service /);
+    const steps = panel(page).getByRole("list", { name: "Request spans" });
+    await expect(steps.getByRole("listitem").nth(1)).toContainText(/queueing .*, service /);
     await panel(page)
-      .getByRole("region", { name: "Single requests" })
+      .getByRole("region", { name: "Request traces" })
       .getByRole("button", { name: "Show as table" })
       .click();
-    await expect(panel(page).getByRole("table", { name: "Steps of the request" })).toContainText("Waiting");
+    await expect(panel(page).getByRole("table", { name: "Request spans" })).toContainText("Queueing");
   });
 
   await test.step("two runs appear side by side", async () => {
     await loadDial(page).press("PageUp");
     await panel(page).getByRole("button", { name: "Run", exact: true }).click();
-    await expect(panel(page)).toContainText(/at load 2×/u, patience);
+    await expect(panel(page)).toContainText(/at 2× peak load/u, patience);
     await expect(panel(page).getByRole("heading", { name: /requests completed, p99/ })).toBeVisible(patience);
-    const region = panel(page).getByRole("region", { name: "Two runs side by side" });
+    const region = panel(page).getByRole("region", { name: "Compare runs" });
     await region.getByRole("combobox", { name: "Earlier run" }).selectOption({ index: 1 });
-    const completed = region.getByRole("row", { name: /^completed/ }).first();
+    const completed = region.getByRole("row", { name: /^throughput/ }).first();
     await expect(completed).toContainText(/\+1.*\/s/u);
-    await expect(region).toContainText(/figures differ by more than their intervals allow/);
-    await expect(panel(page).getByRole("figure", { name: /^Offered and completed/ })).toBeVisible();
+    await expect(region).toContainText(/metrics differ significantly/);
+    await expect(panel(page).getByRole("figure", { name: /^Offered load and throughput/ })).toBeVisible();
   });
 });
 
-test("the browser finds what the command line finds, to the last digit", async ({ page }, { outputDir }) => {
+test("the browser and the CLI produce identical simulation results", async ({ page }, { outputDir }) => {
   await openSimulation(page);
   await fillIn(page, "Simulated time", "4");
-  await fillIn(page, "Replications", "3");
+  await fillIn(page, "Runs", "3");
   await fillIn(page, "Seed", "7");
   await panel(page).getByRole("button", { name: "Run", exact: true }).click();
-  const save = panel(page).getByRole("button", { name: "Save results" });
+  const save = panel(page).getByRole("button", { name: "Export results" });
   await expect(save).toBeVisible(patience);
   const { name, bytes } = await downloaded(page, () => save.click());
   expect(name).toBe(`${template} simulation 1.json`);
@@ -108,7 +110,7 @@ test("the browser finds what the command line finds, to the last digit", async (
   expect(status).toBe(0);
   const inBrowser: Readonly<Record<string, unknown>> = JSON.parse(bytes.toString());
   const inNode: Readonly<Record<string, unknown>> = JSON.parse(stdout);
-  // Event rate depends on the wall clock, and the analytic comparison on each JavaScript engine's logarithm.
+  // The event rate depends on the wall clock, and the analytic comparison depends on the JavaScript engine's Math.log.
   const { eventsPerSecond: _browser, comparison: _beside, ...found } = inBrowser;
   const { eventsPerSecond: _node, comparison: _theory, ...expected } = inNode;
   expect(found["events"]).toBeGreaterThan(100_000);
@@ -118,29 +120,29 @@ test("the browser finds what the command line finds, to the last digit", async (
 test("failing a component during a live simulation raises the error rate until it recovers", async ({ page }) => {
   await openSimulation(page);
   await watch(page);
-  await expect(part(page, "Database")).toHaveAccessibleName(/waiting/);
+  await expect(part(page, "Database")).toHaveAccessibleName(/queued/);
   await part(page, "Database").click();
   await expect(panel(page)).toBeVisible();
-  const broken = panel(page).getByRole("region", { name: "Break something" });
-  await expect(broken.getByRole("combobox", { name: "What" })).toHaveValue(/./);
-  await broken.getByRole("radio", { name: "For good" }).check();
+  const broken = panel(page).getByRole("region", { name: "Inject a failure" });
+  await expect(broken.getByRole("combobox", { name: "Target" })).toHaveValue(/./);
+  await broken.getByRole("radio", { name: "Permanent" }).check();
   await broken.getByRole("button", { name: "Take down" }).click();
-  await expect(panel(page).getByRole("list", { name: "What happened" })).toContainText("Database is lost", patience);
+  await expect(panel(page).getByRole("list", { name: "Event log" })).toContainText("Database is down", patience);
   await expect(part(page, "Database")).toHaveAccessibleName(/failed/, patience);
-  await expect(panel(page).getByRole("figure", { name: /^Failed requests/ })).toBeVisible(patience);
-  await expect(panel(page).getByRole("heading", { level: 2 })).toHaveText(/^Failing: [1-8]?\d[.\s]/u, patience);
+  await expect(panel(page).getByRole("figure", { name: /^Errors of/ })).toBeVisible(patience);
+  await expect(panel(page).getByRole("heading", { level: 2 })).toHaveText(/^Failing: [1-8]?\d[.%]/u, patience);
 
   await broken.getByRole("button", { name: "Recover" }).click();
-  await expect(panel(page).getByRole("list", { name: "What happened" })).toContainText("Database is back", patience);
+  await expect(panel(page).getByRole("list", { name: "Event log" })).toContainText("Database recovered", patience);
 
-  const moment = page.getByRole("slider", { name: "Moment of the run" });
+  const moment = page.getByRole("slider", { name: "Playback position" });
   await moment.press("Home");
   await expect(page.getByRole("button", { name: "Live" })).toHaveAttribute("aria-pressed", "false");
   await expect(part(page, "Database")).not.toHaveAccessibleName(/failed/);
   await page.getByRole("button", { name: "Live" }).click();
-  await panel(page).getByRole("button", { name: "End and measure" }).click();
-  await expect(panel(page)).toContainText("theory speaks of steady states", patience);
-  await page.getByRole("button", { name: "Close the player" }).click();
+  await panel(page).getByRole("button", { name: "Finish and measure" }).click();
+  await expect(panel(page)).toContainText("the analytic model covers only steady states", patience);
+  await page.getByRole("button", { name: "Close player" }).click();
   await expect(loadDial(page)).toBeVisible();
 
   await test.step("a run includes the active what-if, and closing the player ends the run", async () => {
@@ -150,8 +152,8 @@ test("failing a component during a live simulation raises the error rate until i
     await watch(page);
     await expect(outOfDate).toBeHidden();
     await expect(panel(page).getByRole("heading", { level: 2 })).toHaveText(/^Failing: /, patience);
-    await expect(panel(page)).toContainText("what-if “Database is lost”");
-    await page.getByRole("button", { name: "End the simulation" }).click();
+    await expect(panel(page)).toContainText("what-if “Database is down”");
+    await page.getByRole("button", { name: "End simulation" }).click();
     await expect(panel(page).getByRole("button", { name: "Run", exact: true })).toBeVisible();
   });
 });
@@ -159,44 +161,44 @@ test("failing a component during a live simulation raises the error rate until i
 test("a run can be paused and stopped", async ({ page }) => {
   await openSimulation(page);
   await fillIn(page, "Simulated time", "600");
-  await findOrDo(page, "run the simulation");
+  await findOrDo(page, "Run simulation");
   await expect(panel(page).getByRole("progressbar", { name: "Simulating" })).toHaveAttribute(
     "aria-valuenow",
     /./,
     patience,
   );
-  await expect(panel(page).getByRole("figure", { name: /^Offered and completed/ })).toBeVisible(patience);
+  await expect(panel(page).getByRole("figure", { name: /^Offered load and throughput/ })).toBeVisible(patience);
   await panel(page).getByRole("button", { name: "Pause" }).click();
   await expect(panel(page).getByRole("heading", { name: "Paused" })).toBeVisible();
-  await panel(page).getByRole("button", { name: "Go on" }).click();
+  await panel(page).getByRole("button", { name: "Resume" }).click();
   await panel(page).getByRole("button", { name: "Stop" }).click();
-  await expect(panel(page).getByRole("heading", { name: "Stopped before its end" })).toBeVisible();
+  await expect(panel(page).getByRole("heading", { name: "Stopped early" })).toBeVisible();
   await expect(panel(page).getByRole("button", { name: "Run", exact: true })).toBeVisible();
 });
 
 test("a scenario can be edited on its timeline", async ({ page }) => {
   await openSimulation(page);
-  const wrong = panel(page).getByRole("region", { name: "What goes wrong" });
+  const wrong = panel(page).getByRole("region", { name: "Failure scenario" });
 
   await test.step("edits can be undone and survive a reload", async () => {
     await wrong.getByRole("button", { name: "New scenario" }).click();
-    const name = wrong.getByRole("textbox", { name: "Name of the scenario" });
+    const name = wrong.getByRole("textbox", { name: "Scenario name" });
     await name.fill("Black Friday");
     await name.press("Enter");
-    await wrong.getByRole("combobox", { name: "What happens" }).selectOption("traffic");
-    await setField(wrong, "Times the load", "4");
-    await setField(wrong, "At", "5");
-    await setField(wrong, "For", "20");
-    await wrong.getByRole("button", { name: "Add an effect" }).click();
-    await wrong.getByRole("combobox", { name: "What happens" }).selectOption("zone-down");
-    await setField(wrong, "At", "15");
+    await wrong.getByRole("combobox", { name: "Effect" }).selectOption("traffic");
+    await setField(wrong, "Load multiplier", "4");
+    await setField(wrong, "Start", "5");
+    await setField(wrong, "Duration", "20");
+    await wrong.getByRole("button", { name: "Add effect" }).click();
+    await wrong.getByRole("combobox", { name: "Effect" }).selectOption("zone-down");
+    await setField(wrong, "Start", "15");
     await expect(wrong.getByRole("button", { name: /^Load 4×, at 5\ss, for 20\ss$/u })).toBeVisible();
-    const bar = wrong.getByRole("button", { name: /is lost, at 15\ss/u });
+    const bar = wrong.getByRole("button", { name: /is down, at 15\ss/u });
     await bar.focus();
     await page.keyboard.press("ArrowRight");
-    await expect(wrong.getByRole("button", { name: /is lost, at 16\ss/u })).toBeVisible();
+    await expect(wrong.getByRole("button", { name: /is down, at 16\ss/u })).toBeVisible();
     await page.getByRole("button", { name: /^Undo: Change Black Friday/ }).click();
-    await expect(wrong.getByRole("button", { name: /is lost, at (?!16)\d+\ss/u })).toBeVisible();
+    await expect(wrong.getByRole("button", { name: /is down, at (?!16)\d+\ss/u })).toBeVisible();
     await expect(savedSign(page)).toBeVisible();
 
     await page.reload();
@@ -216,13 +218,13 @@ test("a scenario can be edited on its timeline", async ({ page }) => {
 
   await test.step("dragging moves or resizes an effect", async () => {
     await wrong.getByRole("button", { name: "New scenario" }).click();
-    await setField(wrong, "At", "10");
-    await setField(wrong, "For", "10");
-    const bar = wrong.getByRole("button", { name: /is lost, at/ });
+    await setField(wrong, "Start", "10");
+    await setField(wrong, "Duration", "10");
+    const bar = wrong.getByRole("button", { name: /is down, at/ });
     await expect(bar).toHaveAccessibleName(/at 10\ss, for 10\ss/u);
     await dragBy(page, bar, 0.5, 60);
     await expect(bar).toHaveAccessibleName(/at (?!10)\d+\ss, for 10\ss/u);
-    await expect(wrong.getByRole("group", { name: "The chosen effect" })).toBeVisible();
+    await expect(wrong.getByRole("group", { name: "Selected effect" })).toBeVisible();
     await dragBy(page, bar, 0.98, -30);
     await expect(bar).toHaveAccessibleName(/for [1-9]\ss/u);
   });
@@ -230,7 +232,7 @@ test("a scenario can be edited on its timeline", async ({ page }) => {
 
 async function dragBy(page: Page, handle: Locator, share: number, shift: number): Promise<void> {
   const box = await handle.boundingBox();
-  if (box === null) throw new Error("There is nothing to drag");
+  if (box === null) throw new Error("The drag handle isn't visible");
   const at = { x: box.x + box.width * share, y: box.y + box.height / 2 };
   await page.mouse.move(at.x, at.y);
   await page.mouse.down();
@@ -248,7 +250,7 @@ async function setField(within: Locator, name: string, value: string): Promise<v
 test("a live simulation supports fault injection and replay by keyboard", { tag: "@prove" }, async ({ page }) => {
   await openSimulation(page);
   await page.keyboard.press("Control+K");
-  await page.keyboard.type("watch the simulation");
+  await page.keyboard.type("Watch simulation");
   await page.keyboard.press("Enter");
   await expect(panel(page).getByRole("heading", { name: /requests completed/ })).toBeVisible(patience);
   await page.keyboard.press("Control+K");
@@ -256,13 +258,13 @@ test("a live simulation supports fault injection and replay by keyboard", { tag:
   await page.keyboard.press("Enter");
   await expect(part(page, "Database")).toBeFocused();
   await page.keyboard.press("Control+K");
-  await page.keyboard.type("half of its requests fail");
+  await page.keyboard.type("Fail 50% of requests");
   await page.keyboard.press("Enter");
-  await expect(panel(page).getByRole("list", { name: "What happened" })).toContainText(
-    /50\s% of requests to Database fail/u,
+  await expect(panel(page).getByRole("list", { name: "Event log" })).toContainText(
+    /50% of requests to Database fail/u,
     patience,
   );
-  const moment = page.getByRole("slider", { name: "Moment of the run" });
+  const moment = page.getByRole("slider", { name: "Playback position" });
   await moment.focus();
   await page.keyboard.press("Home");
   await expect(moment).toHaveAttribute("aria-valuetext", /^0\sms of/u);
@@ -274,25 +276,25 @@ test("a live simulation supports fault injection and replay by keyboard", { tag:
   await expect(moment).toHaveAttribute("aria-valuetext", /^[2-9][\d.]*\ss of/u, patience);
 });
 
-test.describe("when less motion is asked for", () => {
+test.describe("with reduced motion", () => {
   test.use({ contextOptions: { reducedMotion: "reduce" } });
 
   test("requests are not animated, and metrics still update during an outage", async ({ page }) => {
     await openTemplate(page, template);
     const load = await openPlace(page, "Load");
-    await load.getByRole("combobox", { name: "While this happens" }).selectOption("Web server A is lost");
-    await load.getByRole("button", { name: "Watch it run" }).click();
-    await expect(part(page, "Database")).toHaveAccessibleName(/waiting/, patience);
+    await load.getByRole("combobox", { name: "Scenario" }).selectOption("Web server A fails");
+    await load.getByRole("button", { name: "Start live simulation" }).click();
+    await expect(part(page, "Database")).toHaveAccessibleName(/queued/, patience);
     await expect(part(page, "Web server A")).toHaveAccessibleName(/failed/, patience);
-    const drawing = page.getByRole("region", { name: "Drawing" });
+    const drawing = page.getByRole("region", { name: "Canvas" });
     await expect(drawing.locator("canvas")).toHaveCount(0);
-    const moment = page.getByRole("slider", { name: "Moment of the run" });
+    const moment = page.getByRole("slider", { name: "Playback position" });
     await expect(moment).not.toHaveAttribute("aria-valuenow", "0", patience);
   });
 });
 
 test("the simulation has no accessibility violations", { tag: "@prove" }, async ({ page }) => {
-  // Two checks of the whole page, two of the panel and a run between them, on machines that may have other things to do.
+  // This test runs two full-page scans, two panel scans, and a simulation, possibly on a busy machine.
   test.slow();
   await openSimulation(page);
   await expectNoBarriers(page, "before");
@@ -304,6 +306,6 @@ test("the simulation has no accessibility violations", { tag: "@prove" }, async 
   await watch(page);
   await part(page, "Database").click();
   await panel(page).getByRole("button", { name: "Take down" }).click();
-  await expect(panel(page).getByRole("list", { name: "What happened" })).toContainText("Database is lost", patience);
+  await expect(panel(page).getByRole("list", { name: "Event log" })).toContainText("Database is down", patience);
   await expectNoBarriers(page, "watched");
 });

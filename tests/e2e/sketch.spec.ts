@@ -12,7 +12,7 @@ async function openBoard(page: Page): Promise<void> {
   await expect(savedSign(page)).toBeVisible();
 }
 
-/** Where every card stands on the screen, to the pixel. */
+/** Returns the bounding box of every component. */
 const places = async (page: Page) => Promise.all((await cards(page).all()).map(boxOf));
 
 test("a design shows no metrics until its client has a rate, which takes five keystrokes", {
@@ -23,21 +23,21 @@ test("a design shows no metrics until its client has a rate, which takes five ke
     .getByText(/\d\s?%|\d\/s|^p99/u)
     .filter({ visible: true });
   await expect(figures).toHaveCount(0);
-  await expect(cards(page).getByTitle(/about this part$/)).toHaveCount(0);
+  await expect(cards(page).getByTitle(/for this component$/)).toHaveCount(0);
 
   await part(page, "Fans").click();
-  await expect(page.getByPlaceholder("How many a second?")).toBeVisible();
+  await expect(page.getByPlaceholder("Requests per second")).toBeVisible();
   for (const key of ["1", "k", "/", "s", "Enter"]) await page.keyboard.press(key);
   await expect(part(page, "Fans")).toHaveAccessibleName(/1,000 per second/u);
   await expect(part(page, "Booking API").getByText(/%/).filter({ visible: true })).toBeVisible();
-  await expect(page.getByPlaceholder("How many a second?")).toBeHidden();
+  await expect(page.getByPlaceholder("Requests per second")).toBeHidden();
 });
 
-test("= toggles metrics without moving anything, and the choice is saved per design", async ({ page }) => {
+test("the = key toggles metrics without moving components, and the choice is saved per design", async ({ page }) => {
   await openBoard(page);
-  // Before there is a rate it asks for it.
+  // If no rate is set, the key opens the rate prompt.
   await page.keyboard.press("=");
-  const question = page.getByRole("textbox", { name: "How many a second?" });
+  const question = page.getByRole("textbox", { name: "Requests per second" });
   await expect(question).toBeFocused();
   await question.fill("many");
   await question.press("Enter");

@@ -2,7 +2,7 @@ import type { Page } from "@playwright/test";
 import { openTemplate, part, savedSign } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 
-test("moving a part says the moves, each of them, and nothing of saving", async ({ page }) => {
+test("screen readers announce each move of a component, but not autosaves", async ({ page }) => {
   await openTemplate(page);
   await listen(page);
   await part(page, "Redirect API").click();
@@ -20,11 +20,11 @@ test("moving a part says the moves, each of them, and nothing of saving", async 
   await expect.poll(async () => (await heard(page)).slice(5).join(" ")).toMatch(/Saved in this browser/);
 });
 
-/** Collects what a screen reader would read out: every change of the words in a live region. */
+/** Records every text change in a live region, which a screen reader would announce. */
 async function listen(page: Page): Promise<void> {
   await page.evaluate(() => {
     const words: string[] = [];
-    Object.assign(window, { heardWords: words });
+    Object.assign(window, { announcements: words });
     const last = new Map<Element, string>();
     const regions = () => document.querySelectorAll("[role=status], [role=alert], [aria-live]:not([aria-live=off])");
     for (const region of regions()) last.set(region, region.textContent);
@@ -39,5 +39,5 @@ async function listen(page: Page): Promise<void> {
 }
 
 function heard(page: Page): Promise<readonly string[]> {
-  return page.evaluate(() => (window as unknown as { readonly heardWords: readonly string[] }).heardWords);
+  return page.evaluate(() => (window as unknown as { readonly announcements: readonly string[] }).announcements);
 }

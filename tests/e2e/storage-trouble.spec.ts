@@ -9,14 +9,14 @@ import {
 } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 
-test("without room the screen says what is not saved, nothing stored is harmed, and saving goes on by itself", async ({
+test("if storage is full, the editor warns about unsaved edits, preserves saved data, and retries automatically", async ({
   page,
   context,
   baseURL,
 }) => {
   await page.goto("/");
   const session = await context.newCDPSession(page);
-  // The browser ignores an origin that does not end with a slash, and asks for the quota anew only when room seems short.
+  // The browser ignores an origin without a trailing slash, and rechecks the quota only when space runs low.
   const origin = new URL("/", baseURL).href;
   await session.send("Storage.overrideQuotaForOrigin", { origin, quotaSize: 80_000 });
   await openTemplate(page);
@@ -30,14 +30,14 @@ test("without room the screen says what is not saved, nothing stored is harmed, 
       return state;
     })
     .toBe("Not saved");
-  const banner = page.getByRole("alert").filter({ hasText: "Your last edits are not saved" });
-  await expect(banner).toContainText("no room left");
+  const banner = page.getByRole("alert").filter({ hasText: "Your latest edits aren't saved" });
+  await expect(banner).toContainText("Browser storage is full");
   const [before, ...more] = await storedDesigns(page);
   expect(more).toEqual([]);
   expect(JSON.parse(before?.text ?? "")).toMatchObject({ name: before?.name });
   expect(before?.name).not.toBe(`Edit ${edits}`);
 
-  const file = await downloaded(page, () => banner.getByRole("button", { name: "Download the file" }).click());
+  const file = await downloaded(page, () => banner.getByRole("button", { name: "Export design file" }).click());
   expect(JSON.parse(file.bytes.toString())).toMatchObject({ name: `Edit ${edits}` });
 
   await test.step("the edits reopen as unsaved after a reload", async () => {
@@ -63,7 +63,7 @@ test("without room the screen says what is not saved, nothing stored is harmed, 
   });
 });
 
-test("a design whose storage was cleared while it was open is stored again, and that is said", async ({
+test("if storage is cleared, the next edit saves the open design again and shows a notice", async ({
   page,
   context,
   baseURL,
@@ -72,22 +72,18 @@ test("a design whose storage was cleared while it was open is stored again, and 
   const session = await context.newCDPSession(page);
   await session.send("Storage.clearDataForOrigin", { origin: new URL("/", baseURL).href, storageTypes: "all" });
   await renameDesign(page, "Still here");
-  await expect(page.getByText(/It has been stored again/)).toBeVisible();
+  await expect(page.getByText(/has been saved again/)).toBeVisible();
   await expect(savedSign(page)).toBeVisible();
   await page.reload();
   await expect(designName(page)).toHaveValue("Still here");
   await expect(savedSign(page)).toBeVisible();
 });
 
-test("an open design is stored again as soon as the data of the site is cleared, without an edit", async ({
-  page,
-  context,
-  baseURL,
-}) => {
+test("if site data is cleared, the open design is saved again without an edit", async ({ page, context, baseURL }) => {
   await openTemplate(page);
   const session = await context.newCDPSession(page);
   await session.send("Storage.clearDataForOrigin", { origin: new URL("/", baseURL).href, storageTypes: "all" });
-  await expect(page.getByText(/It has been stored again/)).toBeVisible();
+  await expect(page.getByText(/has been saved again/)).toBeVisible();
   await expect(savedSign(page)).toBeVisible();
   await page.close();
   const next = await context.newPage();
@@ -96,18 +92,18 @@ test("an open design is stored again as soon as the data of the site is cleared,
   await expect(designName(next)).toHaveValue("URL shortener");
 });
 
-test("designs that the browser has thrown away are missed by name", async ({ page, context, baseURL }) => {
+test("the home page names designs that the browser has deleted", async ({ page, context, baseURL }) => {
   await openTemplate(page);
   const session = await context.newCDPSession(page);
   await page.goto("about:blank");
   const storageTypes = "indexeddb,file_systems";
   await session.send("Storage.clearDataForOrigin", { origin: new URL("/", baseURL).href, storageTypes });
   await page.goto("/");
-  await expect(page.getByText("A stored design is gone")).toBeVisible();
+  await expect(page.getByText("A saved design is missing")).toBeVisible();
   await expect(page.getByText(/This browser no longer has URL shortener/)).toBeVisible();
 });
 
-test("when a newer version takes the database over, the last edit is still stored and the screen only reads", async ({
+test("if a newer app version upgrades the database, the last edit is saved and the editor becomes read-only", async ({
   page,
   context,
 }) => {
@@ -121,18 +117,18 @@ test("when a newer version takes the database over, the last edit is still store
   await expect(page.getByText(/A newer version of Plimsoll/).first()).toBeVisible();
 
   await renameDesign(page, "Too late");
-  await expect(page.getByRole("status").filter({ hasText: "Read only" })).toBeVisible();
+  await expect(page.getByRole("status").filter({ hasText: "Read-only" })).toBeVisible();
   const { text } = await storedDesign(newer, "Written just before");
 
   await page.goto("about:blank");
   await page.goto(address);
   await expect(designName(page)).toHaveValue("Written just before");
   await renameDesign(page, "Not from this version");
-  await expect(page.getByRole("status").filter({ hasText: "Read only" })).toBeVisible();
+  await expect(page.getByRole("status").filter({ hasText: "Read-only" })).toBeVisible();
   expect((await storedDesigns(newer)).map((design) => design.text)).toEqual([text]);
 });
 
-test("a record of a newer version is left alone, and the others open", async ({ page }) => {
+test("a record from a newer app version is left unchanged, and other designs still open", async ({ page }) => {
   await openTemplate(page, "Primary with read replicas");
   await openTemplate(page);
   const address = page.url();
@@ -142,14 +138,14 @@ test("a record of a newer version is left alone, and the others open", async ({ 
   await page.evaluate(markAsNewer, id);
   const before = await storedDesigns(page);
   await page.goto(address);
-  await expect(page.getByRole("heading", { name: "This design needs a newer version of Plimsoll" })).toBeVisible();
+  await expect(page.getByRole("heading", { name: "This design requires a newer version of Plimsoll" })).toBeVisible();
   expect(await storedDesigns(page)).toEqual(before);
   await page.getByRole("button", { name: "All designs" }).click();
   await page.getByRole("link", { name: "Open Primary with read replicas" }).click();
   await expect(designName(page)).toBeEditable();
 });
 
-/** What a later version does when it is opened in another tab. Runs in the page. */
+/** Upgrades the schema, as a newer app version in another tab would. Runs in the page. */
 function upgradeDatabase(): Promise<void> {
   return new Promise((resolve, reject) => {
     const inUse = indexedDB.open("plimsoll");
@@ -157,7 +153,7 @@ function upgradeDatabase(): Promise<void> {
     inUse.onsuccess = () => {
       const { version } = inUse.result;
       inUse.result.close();
-      // The library of the application counts in tens.
+      // The app's IndexedDB library multiplies schema versions by 10.
       const opening = indexedDB.open("plimsoll", version + 10);
       opening.onerror = () => reject(opening.error);
       opening.onupgradeneeded = () => opening.result.createObjectStore("later");

@@ -11,11 +11,11 @@ test.use({
 });
 
 const next = (page: Page, title: string) =>
-  page.getByRole("toolbar", { name: /^What to do with/ }).getByRole("button", { name: `Next: ${title}` });
+  page.getByRole("toolbar", { name: /^Actions for/ }).getByRole("button", { name: `Add ${title} next` });
 
-test("three tiers on a tablet take three taps", async ({ page }) => {
+test("a three-tier design takes three taps on a tablet", async ({ page }) => {
   await openEmptyDesign(page);
-  await page.getByRole("toolbar", { name: "Parts to add" }).getByRole("button", { name: "Client" }).tap();
+  await page.getByRole("toolbar", { name: "Add a component" }).getByRole("button", { name: "Client" }).tap();
   await next(page, "Service").tap();
   await next(page, "Relational database").tap();
   await expect(cards(page)).toHaveCount(3);
@@ -25,9 +25,9 @@ test("three tiers on a tablet take three taps", async ({ page }) => {
   await expect(page.getByRole("group", { name: /^Service to Relational database/ })).toHaveCount(1);
 });
 
-test("what comes next stands below, once the board is as wide as the tablet", async ({ page }) => {
+test("the next component is placed below if the diagram already fills the tablet's width", async ({ page }) => {
   await openEmptyDesign(page);
-  await page.getByRole("toolbar", { name: "Parts to add" }).getByRole("button", { name: "Client" }).tap();
+  await page.getByRole("toolbar", { name: "Add a component" }).getByRole("button", { name: "Client" }).tap();
   const kinds = ["Load balancer", "Service", "Relational database", "Read replica"];
   for (const kind of kinds) await next(page, kind).tap();
   const [database, replica] = [await boxOf(part(page, "Relational database")), await boxOf(part(page, "Read replica"))];
@@ -35,13 +35,11 @@ test("what comes next stands below, once the board is as wide as the tablet", as
   expect(replica.y).toBeGreaterThan(database.y + database.height);
 });
 
-test("a finger drags a part out of the bar, reads its figures and opens a place below the drawing", async ({
-  page,
-}) => {
+test("touch input can drag in a component, show its metrics, and open an analysis tab", async ({ page }) => {
   await openTemplate(page);
-  const service = page.getByRole("toolbar", { name: "Parts to add" }).getByRole("button", { name: "Service" });
+  const service = page.getByRole("toolbar", { name: "Add a component" }).getByRole("button", { name: "Service" });
   const from = await boxOf(service);
-  // As quick as a throw, on any machine: the tap after it must still count.
+  // Fixed timestamps make this a fast fling on any machine. The next tap must still register.
   const finger = await fingersOn(page, { secondsApart: 0.016 });
   const start = { x: from.x + from.width / 2, y: from.y + from.height / 2 };
   await finger("touchStart", start);
@@ -53,17 +51,17 @@ test("a finger drags a part out of the bar, reads its figures and opens a place 
   await expect(page.getByRole("textbox", { name: "Name of Service" })).toBeFocused();
 
   await part(page, "Redirect API").tap();
-  const sheet = page.getByRole("toolbar", { name: "What to do with Redirect API" });
-  await expect(sheet).toContainText(/full54.%/u);
-  await page.getByRole("navigation", { name: "Open the analysis" }).getByRole("button", { name: "Cost" }).tap();
+  const sheet = page.getByRole("toolbar", { name: "Actions for Redirect API" });
+  await expect(sheet).toContainText(/Utilization54%/u);
+  await page.getByRole("navigation", { name: "Analysis tabs" }).getByRole("button", { name: "Cost" }).tap();
   const cost = page.getByRole("tabpanel", { name: "Cost" });
-  await expect(cost.getByRole("heading", { name: /a month$/ })).toBeInViewport();
+  await expect(cost.getByRole("heading", { name: /\/month$/ })).toBeInViewport();
   await expect(part(page, "Browsers")).toBeInViewport();
-  await page.getByRole("button", { name: "Close the analysis" }).tap();
+  await page.getByRole("button", { name: "Close analysis pane" }).tap();
   await expect(cost).toHaveCount(0);
 });
 
-test("a second finger puts back what the first one drags, and both zoom the view", async ({ page }) => {
+test("a second finger cancels a drag and starts a pinch zoom", async ({ page }) => {
   await openTemplate(page);
   const card = part(page, "Redirect API");
   const placeOf = () => card.evaluate(({ style }) => style.transform);
@@ -85,13 +83,13 @@ test("a second finger puts back what the first one drags, and both zoom the view
   for (const up of [20, 40, 60]) await fingers("touchMove", { ...middle, y: middle.y - up });
   await fingers("touchEnd");
   await expect(page.getByRole("button", { name: /^Undo.*Move Redirect API/i })).toBeEnabled();
-  // As far as the finger went, but for the step into line.
+  // The component moves as far as the finger, apart from snapping.
   expect(Math.abs(zoomed.y - 60 - (await boxOf(card)).y)).toBeLessThan(6);
 });
 
 test("a long press on a component opens its menu", async ({ page }) => {
   await openTemplate(page);
-  // As in Safari, which sends none.
+  // Emulates Safari, which sends no contextmenu event for a long press.
   await page.evaluate(() =>
     window.addEventListener("contextmenu", (event) => event.isTrusted && event.stopImmediatePropagation(), true),
   );

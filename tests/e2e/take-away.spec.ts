@@ -14,8 +14,8 @@ import { expect, test } from "./support/test.ts";
 
 const forms = [
   { form: "design file", entry: /design file|\(JSON\)/i, name: "Taken away.plimsoll.json" },
-  { form: "drawing", entry: /SVG/, name: "Taken away.svg" },
-  { form: "picture", entry: /PNG/, name: "Taken away.png" },
+  { form: "SVG", entry: /SVG/, name: "Taken away.svg" },
+  { form: "PNG", entry: /PNG/, name: "Taken away.png" },
   { form: "report", entry: /HTML/, name: "Taken away.html" },
 ] as const;
 
@@ -42,26 +42,26 @@ test("every export embeds the design and reopens as an identical new one", async
 
 const brokenFiles = [
   {
-    fault: "is cut off in the middle",
+    fault: "is truncated",
     text: (whole: string) => whole.slice(0, 400),
     says: [/Line \d+/],
   },
   {
-    fault: "leads to a part that is not there",
+    fault: "references a missing component",
     text: (whole: string) => whole.replace('"target": "link-cache"', '"target": "nowhere"'),
     says: [/Line \d+, \$\.edges\[\d+\]\.target/, /nowhere/],
   },
   {
-    fault: "has a word where a number belongs",
+    fault: "has a string in a number field",
     text: (whole: string) => whole.replace('"peakFactor": 3', '"peakFactor": "many"'),
     says: [/Line \d+, \$\.requirements\.peakFactor/, /number/],
   },
 ] as const;
 
-test("reports match the screen, and broken files change nothing", async ({ page }) => {
+test("reports match the screen, and invalid files change nothing", async ({ page }) => {
   await openTemplate(page);
 
-  await test.step("a broken file is rejected with its line and path", async () => {
+  await test.step("an invalid file is rejected with its line and path", async () => {
     const before = await storedDesigns(page);
     const address = page.url();
     const whole = before[0]?.text ?? "";
@@ -69,7 +69,7 @@ test("reports match the screen, and broken files change nothing", async ({ page 
       const broken = text(whole);
       expect(broken, `the file that ${fault}`).not.toBe(whole);
       await dropFile(page, "broken.plimsoll.json", broken);
-      const dialog = page.getByRole("dialog", { name: '"broken.plimsoll.json" cannot be opened' });
+      const dialog = page.getByRole("dialog", { name: `Can't import "broken.plimsoll.json"` });
       for (const words of says) await expect(dialog).toContainText(words);
       await dialog.getByRole("button", { name: "Close" }).first().click();
       await expect(dialog).toHaveCount(0);
@@ -90,9 +90,9 @@ test("reports match the screen, and broken files change nothing", async ({ page 
     for (const words of ["Follow a link", "Redirect API", "Link cache"]) expect(report).toContain(words);
     expect(report).not.toMatch(/undefined|NaN|\[object|null/);
     await page.context().grantPermissions(["clipboard-read", "clipboard-write"]);
-    await page.getByRole("button", { name: "Export at once" }).click();
+    await page.getByRole("button", { name: "Export" }).click();
     await page.getByRole("menuitem", { name: /summary/ }).click();
-    await expect(page.getByText("Copied a summary as Markdown.")).toBeVisible();
+    await expect(page.getByText("Copied the summary as Markdown.")).toBeVisible();
     const summary = await page.evaluate(() => navigator.clipboard.readText());
     expect(report).toContain(summary.trimEnd());
   });
@@ -106,6 +106,6 @@ async function openEditedTemplate(page: Page): Promise<void> {
 }
 
 async function exported(page: Page, entry: RegExp): Promise<Download> {
-  await page.getByRole("button", { name: "Export at once" }).click();
+  await page.getByRole("button", { name: "Export" }).click();
   return downloaded(page, () => page.getByRole("menuitem", { name: entry }).first().click());
 }

@@ -2,7 +2,7 @@ import { sampleOf } from "../support/sample-size.ts";
 import { openTemplate } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 
-/** Runs in the page: words that a line runs through, that lie on others, or that are cut. */
+/** Finds text that's crossed by a connection, overlaps another element, or is truncated. Runs in the page. */
 function faultsOnScreen(): readonly string[] {
   const all = (selector: string) => [...document.querySelectorAll(selector)];
   const labels = all(".react-flow__edgelabel-renderer > div");
@@ -22,27 +22,28 @@ function faultsOnScreen(): readonly string[] {
     const through = lines.filter((line) =>
       line.some(({ x, y }) => x > box.left && x < box.right && y > box.top && y < box.bottom),
     );
-    // A label stands on its own line.
-    if (through.length > (isLabel ? 1 : 0)) faults.push(`a line crosses ${thing.textContent}`);
+    // A label is expected to overlap its own connection.
+    if (through.length > (isLabel ? 1 : 0)) faults.push(`a connection crosses ${thing.textContent}`);
     const met = things.filter(
       ({ box: { left, right, top, bottom } }) =>
         left < box.right && right > box.left && top < box.bottom && bottom > box.top,
     );
-    if (isLabel && met.length > 1) faults.push(`${thing.textContent} lies on something`);
+    if (isLabel && met.length > 1) faults.push(`${thing.textContent} overlaps another element`);
   }
   for (const words of all(".react-flow__node span"))
     if (getComputedStyle(words).textOverflow === "ellipsis" && words.scrollWidth > words.clientWidth)
-      faults.push(`${words.textContent} is cut`);
+      faults.push(`${words.textContent} is truncated`);
   return faults;
 }
 
-// All templates are measured by their geometry in src/io/templates; the fullest show here that the page keeps to it.
+// Unit tests in src/io/templates check every template's geometry. This test checks that the densest ones render to
+// match.
 const titles = ["Microservices platform", "URL shortener", "Three-tier web application in two zones"];
 for (const title of sampleOf(titles, 3)) {
   test(`${title} opens at full detail with no overlapping or truncated labels`, async ({ page }) => {
     await page.setViewportSize({ width: 1440, height: 900 });
     await openTemplate(page, title);
-    await expect(page.getByText("What it costs", { exact: true })).toBeVisible();
+    await expect(page.getByRole("heading", { name: "Cost", exact: true })).toBeVisible();
     await expect(page.locator('[data-size="whole"]')).toBeVisible();
     await expect.poll(() => page.evaluate(faultsOnScreen)).toEqual([]);
   });

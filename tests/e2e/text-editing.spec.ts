@@ -3,7 +3,7 @@ import { designName, part, savedSign } from "./support/editor.ts";
 import { openPage } from "./support/pages.ts";
 import { expect, test } from "./support/test.ts";
 
-const why = "Why is it here, and which number proves it?";
+const why = "Why is this component needed? Cite a metric.";
 
 /** Opens a template and selects a component, which shows its settings in the inspector. */
 async function selectComponent(page: Page, name: string): Promise<void> {
@@ -36,7 +36,7 @@ test("a name that is still being typed survives a reload", async ({ page }) => {
   });
 });
 
-test("a reason that is still being written outlasts the tab, and the way back to all designs", async ({
+test("a rationale that's still being typed survives closing the tab and going to the home page", async ({
   page,
   context,
 }) => {
@@ -66,7 +66,7 @@ test("Escape discards an empty note and saves one that has text", async ({ page 
     const before = await notes.count();
     await page.keyboard.press("n");
     await page.keyboard.press("Enter");
-    await expect(page.getByLabel("Words of the note")).toBeFocused();
+    await expect(page.getByLabel("Edit note")).toBeFocused();
     await expect(notes).toHaveCount(before + 1);
     await page.keyboard.press("Escape");
     await expect(notes).toHaveCount(before);
@@ -76,7 +76,7 @@ test("Escape discards an empty note and saves one that has text", async ({ page 
   await test.step("one undo removes the note and its text", async () => {
     await page.keyboard.press("n");
     await page.keyboard.press("Enter");
-    await expect(page.getByLabel("Words of the note")).toBeFocused();
+    await expect(page.getByLabel("Edit note")).toBeFocused();
     await page.keyboard.type("Ask the team about the cache");
     await page.keyboard.press("Escape");
     const note = page.locator(".react-flow__node").getByText("Ask the team about the cache", { exact: true });
@@ -88,22 +88,22 @@ test("Escape discards an empty note and saves one that has text", async ({ page 
   });
 });
 
-test("a number counts while it is written, and half of one stays in its field after a reload", async ({ page }) => {
+test("a number applies as it's typed, and invalid input stays in its field after a reload", async ({ page }) => {
   await selectComponent(page, "Redirect API");
   const users = page.getByRole("textbox", { name: "Daily active users", exact: true });
-  await openPage(page, "Numbers");
+  await openPage(page, "Estimates");
   await users.fill("12");
   await users.press("End");
   await users.pressSequentially("5000");
   await expect(users).toHaveValue("125000");
   await users.pressSequentially("x");
   await page.reload();
-  await openPage(page, "Numbers");
+  await openPage(page, "Estimates");
   await expect(users).toHaveValue("125000x");
-  await expect(page.getByText(/^Write a number/)).toBeVisible();
+  await expect(page.getByText(/^Enter a number/)).toBeVisible();
   await users.fill("");
   await users.blur();
-  await expect(page.getByText(/^Write a number/)).toBeHidden();
+  await expect(page.getByText(/^Enter a number/)).toBeHidden();
 });
 
 test("renaming supports input methods and off-screen components", async ({ page, context }) => {
@@ -129,7 +129,7 @@ test("renaming supports input methods and off-screen components", async ({ page,
     await expect(part(page, "Redirect API")).toBeVisible();
     await input.send("Input.insertText", { text: "日本" });
     await expect(part(page, "日本")).toBeVisible();
-    // Safari sends the key that confirms a composition after its end, and tells only by this code whose it is.
+    // Safari sends the key that confirms a composition after compositionend. Only keyCode 229 identifies it.
     await name.dispatchEvent("keydown", { key: "Enter", keyCode: 229 });
     await expect(name).toBeFocused();
     await page.keyboard.type("n");

@@ -5,41 +5,36 @@ import { beginInterview, button, chooseQuestion, drawLine, press } from "./suppo
 import { collectFaults, expect, test } from "./support/test.ts";
 
 test.describe.configure({ timeout: 180_000 });
-// The line is cut on purpose.
+// These tests drop the network connection on purpose.
 test.use({ expectedFaults: /Failed to load resource.*\/rooms\//, reducedMotion: "reduce" });
 
 const patient = { timeout: 40_000 };
-const people = (page: Page) => page.getByRole("dialog", { name: "People" });
+const people = (page: Page) => page.getByRole("dialog", { name: "Participants" });
 
 async function allow(page: Page, name: string, right: string): Promise<void> {
-  await press(page, "People");
-  await people(page).getByLabel(`What ${name} may do`).selectOption(right);
+  await press(page, "Participants");
+  await people(page).getByLabel(`Access for ${name}`).selectOption(right);
   await page.keyboard.press("Escape");
 }
 
 const viewOf = (page: Page) => page.locator(".react-flow__viewport").getAttribute("style");
 
-test("two people draw on one design, each in a browser of their own", async ({
-  page: firstTab,
-  context,
-  browser,
-  faults,
-}) => {
+test("two users edit one design from separate browsers", async ({ page: firstTab, context, browser, faults }) => {
   let ada = firstTab;
   const other = await browser.newContext({ reducedMotion: "reduce" });
   await collectFaults(other, faults);
   const ben = await other.newPage();
   await openTemplate(ada);
   await press(ada, "Share");
-  await ada.getByRole("tab", { name: /^Draw together/ }).click();
+  await ada.getByRole("tab", { name: /^Collaborate/ }).click();
   await ada.getByLabel("Your name").fill("Ada");
-  await button(ada, "Open a room").click();
-  const link = await ada.getByLabel("The link to the room").inputValue();
+  await button(ada, "Open room").click();
+  const link = await ada.getByLabel("Room link").inputValue();
   await ada.keyboard.press("Escape");
 
-  await test.step("the link is a question, and its key leaves the address", async () => {
+  await test.step("the link opens an invitation, and the key is removed from the URL", async () => {
     await ben.goto(link);
-    await expect(ben.getByRole("heading", { name: "Ada invites you to a design" })).toBeVisible(patient);
+    await expect(ben.getByRole("heading", { name: "Ada invited you to a design" })).toBeVisible(patient);
     await expect(ben).toHaveURL(/#\/together\/[\w-]{22}$/);
     await expectNoBarriers(ben, "the invitation");
     await ben.getByLabel("Your name").fill("Ben");
@@ -47,17 +42,17 @@ test("two people draw on one design, each in a browser of their own", async ({
     await expect(designName(ben)).toHaveValue("URL shortener", patient);
   });
 
-  await test.step("each sees where the other points and looks", async () => {
+  await test.step("participants see each other's pointer, selection, and viewport", async () => {
     await part(ben, "Redirect API").click();
-    // A pointer move that comes right after joining can be missed, and only the next move sends a position.
+    // A pointer move right after joining can be missed, and only the next move sends a position.
     await expect(async () => {
       await part(ben, "Redirect API").hover();
       await expect(ada.locator("[data-pointer]")).toHaveText("Ben", { timeout: 2000 });
     }).toPass(patient);
     await expect(ada.locator("[data-outline]")).toHaveText("Ben");
     await ben.keyboard.press("Escape");
-    await press(ada, "People");
-    await expectNoBarriers(ada, "the list of people", '[role="dialog"]');
+    await press(ada, "Participants");
+    await expectNoBarriers(ada, "the participant list", '[role="dialog"]');
     await press(ada, "Follow Ben");
     await ada.keyboard.press("Escape");
     const before = await viewOf(ada);
@@ -66,7 +61,7 @@ test("two people draw on one design, each in a browser of their own", async ({
     await press(ada, "Stop following Ben");
   });
 
-  await test.step("both draw, and undo is one's own", async () => {
+  await test.step("both users edit, and undo reverts only the user's own change", async () => {
     await drawLine(ben, "Thumbnails: service");
     await expect(part(ada, "Thumbnails")).toBeAttached();
     await renameDesign(ada, "Short links");
@@ -76,20 +71,20 @@ test("two people draw on one design, each in a browser of their own", async ({
     await expect(designName(ada)).toHaveValue("Short links");
   });
 
-  await test.step("what is drawn while the holder is away arrives when she is back", async () => {
+  await test.step("edits made while the host is offline sync when the host returns", async () => {
     await expect(savedSign(ada)).toBeVisible();
     const address = ada.url();
     await ada.close();
-    await expect(ben.getByText("Ada is away.")).toBeVisible(patient);
+    await expect(ben.getByText("Ada is offline.")).toBeVisible(patient);
     await renameDesign(ben, "Links of Ben");
-    await expect(ben.getByText(/Waiting to be sent/)).toBeVisible();
+    await expect(ben.getByText(/waiting to be sent/)).toBeVisible();
     await ben.evaluate(() => location.assign("#/"));
     await expect(ben.getByRole("alertdialog", { name: "Leave with 1 unsent change?" })).toBeVisible();
     await press(ben, "Stay");
     ada = await context.newPage();
     await ada.goto(address);
     await expect(designName(ada)).toHaveValue("Links of Ben", patient);
-    await expect(ben.getByText("Ada is away.")).toHaveCount(0);
+    await expect(ben.getByText("Ada is offline.")).toHaveCount(0);
   });
 
   await test.step("the room's key stays out of the stored design", async () => {
@@ -101,15 +96,15 @@ test("two people draw on one design, each in a browser of their own", async ({
     expect(JSON.stringify(await storedDesigns(ada))).not.toContain(key);
   });
 
-  await test.step("a right is taken away at once, and a copy outlasts the room", async () => {
-    await allow(ada, "Ben", "May look");
+  await test.step("revoking access applies immediately, and a guest can save a copy after the room closes", async () => {
+    await allow(ada, "Ben", "Can view");
     await expect(ben.getByRole("toolbar", { name: "Tools" })).toHaveCount(0);
-    await press(ada, "People");
-    await press(ada, "Invite, or close the room");
-    await press(ada, "Close the room");
+    await press(ada, "Participants");
+    await press(people(ada), "Manage room");
+    await press(ada, "Close room");
     await expect(ben.getByText(/^The room is closed\. /)).toBeVisible();
     await press(ben, "Save a copy");
-    await expect(button(ben, "Open it")).toBeVisible();
+    await expect(button(ben, "Open")).toBeVisible();
     const texts = async (page: Page) => (await storedDesigns(page)).map(({ text }) => text);
     await expect(async () => expect(await texts(ben)).toEqual(await texts(ada))).toPass();
   });
@@ -120,7 +115,7 @@ async function inTwoWindows(page: Page): Promise<readonly [Page, Page]> {
   await beginInterview(page);
   await press(page, "Invite");
   const opening = page.context().waitForEvent("page");
-  await press(page, "Open the interviewer's console");
+  await press(page, "Open interviewer console");
   const desk = await opening;
   await page.keyboard.press("Escape");
   return [page, desk];
@@ -128,13 +123,13 @@ async function inTwoWindows(page: Page): Promise<readonly [Page, Page]> {
 
 async function inARoom(desk: Page, page: Page): Promise<readonly [Page, Page]> {
   await chooseQuestion(desk);
-  await press(desk, "Interview somebody");
-  await button(desk, "Begin, and invite by link").click();
-  await desk.getByLabel("Your name, for the invitation").fill("Kim");
-  await button(desk, "Open a room").click();
-  await page.goto(await desk.getByLabel("Link to the room, for the candidate").inputValue());
+  await press(desk, "Interview someone");
+  await button(desk, "Start and invite by link").click();
+  await desk.getByLabel("Your name").fill("Kim");
+  await button(desk, "Open room").click();
+  await page.goto(await desk.getByLabel("Candidate link").inputValue());
   await desk.keyboard.press("Escape");
-  await page.getByLabel("Your name, for the interviewer").fill("Noor", patient);
+  await page.getByLabel("Your name").fill("Noor", patient);
   await page.keyboard.press("Enter");
   return [page, desk];
 }
@@ -143,25 +138,29 @@ for (const [where, name] of [
   ["in a second window", "Interviewer"],
   ["in a room", "Kim"],
 ] as const) {
-  test(`an interviewer ${where} points, and draws only when allowed`, async ({ page: first, browser, faults }) => {
+  test(`an interviewer ${where} can point, and can edit only with permission`, async ({
+    page: first,
+    browser,
+    faults,
+  }) => {
     const other = await browser.newContext();
     await collectFaults(other, faults);
     const [page, desk] = await (name === "Kim" ? inARoom(first, await other.newPage()) : inTwoWindows(first));
-    await expect(button(page, "People")).toBeVisible(patient);
+    await expect(button(page, "Participants")).toBeVisible(patient);
     await drawLine(page, "Browsers -> api");
     await part(desk, "API").click();
     await desk.keyboard.press("Delete");
-    await expect(desk.getByText("This design can only be read here.")).toBeVisible();
+    await expect(desk.getByText("This design is read-only.")).toBeVisible();
     await expect(page.locator("[data-outline], [data-pointer]")).toHaveCount(0);
     await press(desk, "Show my pointer and selection");
     await expect(page.locator("[data-outline]")).toHaveText(name);
 
-    await allow(page, name, "May draw");
+    await allow(page, name, "Can edit");
     await expect(desk.getByRole("toolbar", { name: "Tools" })).toBeVisible();
     await drawLine(desk, "API -> Ledger");
     // The new component may be outside the candidate's viewport.
     await expect(page.getByRole("link", { name: /^Ledger, / })).toBeAttached(patient);
-    await allow(page, name, "May point");
+    await allow(page, name, "Can point");
     await expect(desk.getByRole("toolbar", { name: "Tools" })).toHaveCount(0);
     await expect(part(desk, "Ledger")).toBeAttached();
     await other.close();

@@ -5,17 +5,17 @@ import { expect, test } from "./support/test.ts";
 test("browser translation leaves metrics correct and breaks no pane", async ({ page }) => {
   await openTemplate(page);
   await page.evaluate(translate);
-  await expect(page.getByRole("heading", { name: /‹How long people wait/ })).toBeVisible();
+  await expect(page.getByRole("heading", { name: /‹p99 latency/ })).toBeVisible();
 
   await loadDial(page).focus();
   for (const key of ["End", "Home", "ArrowRight", "PageUp", "PageDown", "End"]) await page.keyboard.press(key);
   const load = await shownLoad(page);
   expect(load).toBe(100);
   const dial = page.locator("[data-region=dial]");
-  await expect(dial).toContainText(/3\.82\sM requests\/s/u);
+  await expect(dial).toContainText(/3\.82M\sreq\/s/u);
   await expect(page.getByText(/set by the latency SLO/)).toHaveCount(1);
   await page.keyboard.press("Home");
-  await expect(dial).toContainText(/3,820 requests\/s/u);
+  await expect(dial).toContainText(/3,820\sreq\/s/u);
   await expect(page.getByText("Redirect API", { exact: true }).first()).toBeVisible();
 
   const links = page.getByRole("tabpanel").locator("[data-page]");
@@ -26,20 +26,20 @@ test("browser translation leaves metrics correct and breaks no pane", async ({ p
       await placeTab(page, place).click();
     }
   }
-  await expect(page.getByText(/cannot be shown/)).toHaveCount(0);
+  await expect(page.getByText(/Can't display/)).toHaveCount(0);
 
-  // Drawn by a library that puts nodes into the page itself.
+  // The chart library inserts its own DOM nodes.
   await placeTab(page, "Load").click();
   await links.filter({ hasText: "Load curve" }).click();
   await expect(page.locator("figure canvas").first()).toBeVisible();
 });
 
-test.describe("a part of the screen that fails", () => {
+test.describe("a pane that throws while rendering", () => {
   test.use({ expectedFaults: /removeChild|not a child of this node/ });
 
-  test("comes back by itself when there is something new to show", async ({ page }) => {
+  test("recovers automatically on the next update", async ({ page }) => {
     await openTemplate(page);
-    // As when an extension has taken away what the next tab takes the place of.
+    // Emulates a browser extension that removed the DOM node that the next tab replaces.
     await page.locator("[data-region=pane]").evaluate((pane) => {
       const { removeChild } = Node.prototype;
       Node.prototype.removeChild = function <Child extends Node>(this: Node, child: Child): Child {
@@ -47,22 +47,22 @@ test.describe("a part of the screen that fails", () => {
         Node.prototype.removeChild = removeChild;
         throw new DOMException("The node to be removed is not a child of this node.", "NotFoundError");
       };
-      // Figures that are still on their way bring the part back at once, so the message may stand for a moment only.
+      // Pending metrics can trigger recovery immediately, so the error message might appear only briefly.
       new MutationObserver((changes) => {
         const added = changes.flatMap((change) => [...change.addedNodes]);
-        if (added.some((node) => /the analysis cannot be shown/.test(node.textContent ?? "")))
-          document.documentElement.dataset["wasLost"] = "true";
+        if (added.some((node) => /Can't display the analysis pane/.test(node.textContent ?? "")))
+          document.documentElement.dataset["hadError"] = "true";
       }).observe(document.body, { childList: true, subtree: true });
     });
     await placeTab(page, "Cost").click();
-    await expect(page.locator("html")).toHaveAttribute("data-was-lost", "true");
+    await expect(page.locator("html")).toHaveAttribute("data-had-error", "true");
     await loadDial(page).press("ArrowRight");
-    await expect(page.getByText(/the analysis cannot be shown/)).toHaveCount(0);
+    await expect(page.getByText(/Can't display the analysis pane/)).toHaveCount(0);
     await expect(placeTab(page, "Cost")).toBeVisible();
   });
 });
 
-/** As browsers do: every text makes way for two elements around its translation, and so does every text that comes later. */
+/** Emulates browser translation: wraps every current and future text node in two font elements. */
 function translate(): void {
   const translated = (text: Text): void => {
     const isLeftOut = text.parentElement?.closest("font, script, style, svg, textarea, [translate=no]") !== null;

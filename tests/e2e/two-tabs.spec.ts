@@ -3,15 +3,15 @@ import { expect, test } from "./support/test.ts";
 test("a second tab is read-only until it takes over, and no edits are lost", async ({ page, context }) => {
   await page.goto("/");
   await page.getByRole("button", { name: /Primary with read replicas/ }).click();
-  const name = page.getByLabel("Name of the design");
+  const name = page.getByLabel("Design name");
   await name.fill("From the first tab");
   await name.press("Enter");
   await expect(page.getByText(/^Saved \d/)).toBeVisible();
 
   const second = await context.newPage();
   await second.goto(page.url());
-  const secondName = second.getByLabel("Name of the design");
-  await expect(second.getByRole("button", { name: /^Read only/ })).toBeVisible();
+  const secondName = second.getByLabel("Design name");
+  await expect(second.getByRole("button", { name: /^Read-only/ })).toBeVisible();
   await expect(secondName).not.toBeEditable();
 
   await name.fill("Still from the first tab");
@@ -19,21 +19,21 @@ test("a second tab is read-only until it takes over, and no edits are lost", asy
   await expect(page.getByText(/^Saved \d/)).toBeVisible();
 
   await expect(secondName).toHaveValue("Still from the first tab");
-  await second.getByRole("button", { name: "Take over" }).click();
+  await second.getByRole("button", { name: "Take over editing" }).click();
   await expect(secondName).toHaveValue("Still from the first tab");
   await expect(secondName).toBeEditable();
-  await expect(page.getByRole("button", { name: /^Read only/ })).toBeVisible();
+  await expect(page.getByRole("button", { name: /^Read-only/ })).toBeVisible();
 
   await secondName.fill("From the second tab");
   await secondName.press("Enter");
   await expect(second.getByText(/^Saved \d/)).toBeVisible();
-  await page.getByRole("button", { name: "Take over" }).click();
+  await page.getByRole("button", { name: "Take over editing" }).click();
   await expect(name).toHaveValue("From the second tab");
 });
 
-test("the list of designs follows what another tab does", { tag: "@quick" }, async ({ page, context }) => {
+test("the design list updates when another tab creates a design", { tag: "@quick" }, async ({ page, context }) => {
   await page.goto("/");
-  await expect(page.getByRole("heading", { name: "Draw a system and see what it carries" })).toBeVisible();
+  await expect(page.getByRole("heading", { name: "Draw a system and see how it scales" })).toBeVisible();
   const second = await context.newPage();
   await second.goto("/");
   await second.getByRole("button", { name: /Primary with read replicas/ }).click();

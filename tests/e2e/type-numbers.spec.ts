@@ -9,22 +9,22 @@ test("number fields accept units and local formats", async ({ page }) => {
 
   await test.step("an empty field uses the unit of its placeholder", async () => {
     await part(page, "Link cache").click();
-    const memory = field(page, "Memory for objects");
+    const memory = field(page, "Cache memory");
     await expect(memory).toHaveValue("");
     await memory.fill("2 GiB");
     await memory.press("Enter");
-    await expect(memory).toHaveValue(/^2\s147\s483\s648$/u);
+    await expect(memory).toHaveValue("2,147,483,648");
   });
 
   await test.step("an ambiguous number asks which value is meant", async () => {
     await part(page, "Redirect API").click();
-    const latency = field(page, "Latency without waiting");
+    const latency = field(page, "Base latency");
     await latency.fill("1,234");
-    await expect(latency).toHaveAccessibleDescription(/Which is meant\?/);
+    await expect(latency).toHaveAccessibleDescription(/Did you mean:/);
     await page.keyboard.press("Tab");
-    await expect(page.getByRole("button", { name: /^1\s234\sms$/u })).toBeFocused();
+    await expect(page.getByRole("button", { name: /^1234\sms$/u })).toBeFocused();
     await page.keyboard.press("Enter");
-    await expect(latency).toHaveValue(/^1\s234$/u);
+    await expect(latency).toHaveValue("1234");
     await expect(latency).toBeFocused();
     await expect(latency).not.toHaveAttribute("aria-invalid", "true");
 
@@ -32,12 +32,12 @@ test("number fields accept units and local formats", async ({ page }) => {
     await page.getByRole("button", { name: /^3\.456\sms$/u }).click();
     await expect(latency).toHaveValue("3.456");
     await page.keyboard.press("Control+z");
-    await expect(latency).toHaveValue(/^1\s234$/u);
+    await expect(latency).toHaveValue("1234");
   });
 
   await test.step("values are converted to the unit of the field", async () => {
     await part(page, "Redirect API").click();
-    const repair = field(page, "Time to repair one instance");
+    const repair = field(page, "Mean time to repair");
     for (const [typed, minutes] of [
       ["90 minutes", "90"],
       ["5m", "5"],
@@ -50,7 +50,7 @@ test("number fields accept units and local formats", async ({ page }) => {
     }
     await expect(repair).toHaveAccessibleDescription(/^2h = 120\smin$/u);
 
-    const latency = field(page, "Latency without waiting");
+    const latency = field(page, "Base latency");
     await latency.fill("2,125");
     await expect(latency).toHaveAttribute("aria-invalid", "true");
     await latency.fill("٢٫٥ ms");

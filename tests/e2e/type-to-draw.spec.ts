@@ -5,13 +5,13 @@ import { CountedHand } from "./support/counted.ts";
 import { findOrDo, part, savedSign } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 
-// The view is where it goes at once.
+// With reduced motion, the viewport moves without animation.
 test.use({ contextOptions: { reducedMotion: "reduce" } });
 
-const line = (page: Page) => page.getByRole("textbox", { name: "Type to draw" });
+const line = (page: Page) => page.getByRole("textbox", { name: "Quick add" });
 const undo = (page: Page) => page.getByRole("button", { name: /^Undo/ });
 
-test("three tiers take 13 keys and no click", { tag: "@quick" }, async ({ page }) => {
+test("a three-tier design takes 13 keystrokes and no clicks", { tag: "@quick" }, async ({ page }) => {
   await openEmptyDesign(page);
   const hand = new CountedHand(page);
   await hand.type("web->api->pg");
@@ -20,7 +20,7 @@ test("three tiers take 13 keys and no click", { tag: "@quick" }, async ({ page }
   await expect(page.getByRole("group", { name: /^Web to API/ })).toHaveCount(1);
   await expect(page.getByRole("group", { name: /^API to PostgreSQL/ })).toHaveCount(1);
   expect(hand).toMatchObject({ keys: 13, clicks: 0, drags: 0 });
-  // Open and empty for the next line, which goes on from the last part.
+  // Quick add stays open and empty, and the next entry continues from the last component.
   await expect(line(page)).toBeFocused();
   await expect(line(page)).toHaveValue("");
   await page.keyboard.type("-> replica");
@@ -32,9 +32,9 @@ test("an 11-component ticket shop takes 93 keystrokes, matches its preview, and 
   await openEmptyDesign(page);
   const hand = new CountedHand(page);
   await hand.type("fans->cdn,gw;gw->search api->elastic;gw->booking api->redis,pg,kafka;kafka->mail worker->ses");
-  await expect(page.getByText("11 new parts, 10 arrows").first()).toBeVisible();
+  await expect(page.getByText("11 new components, 10 connections").first()).toBeVisible();
   const ghost = page.locator("[data-ghost]", { hasText: "Mail worker" });
-  // The view goes where all of them are, once nobody types.
+  // After typing stops, the viewport moves to fit the whole preview.
   const place = await restingBoxOf(ghost);
   expect(place.y).toBeLessThan(660);
   await hand.press("Enter");
@@ -44,13 +44,15 @@ test("an 11-component ticket shop takes 93 keystrokes, matches its preview, and 
   const stands = await restingBoxOf(part(page, "Mail worker"));
   expect(Math.hypot(stands.x - place.x, stands.y - place.y)).toBeLessThan(2);
   await expect(page.locator("[data-ghost]")).toHaveCount(0);
-  await expect(undo(page)).toHaveAccessibleName(/^Undo: Draw /);
+  await expect(undo(page)).toHaveAccessibleName(/^Undo: Add /);
   await page.keyboard.press("Escape");
   await page.keyboard.press("Control+z");
   await expect(cards(page)).toHaveCount(0);
 });
 
-test("letters name what is selected, amounts alone change it, and no tool is left taken", async ({ page }) => {
+test("typing renames the selection, typing an amount changes its settings, and no tool stays active", async ({
+  page,
+}) => {
   await openEmptyDesign(page);
   await page.keyboard.type("fans -> api -> pg");
   await page.keyboard.press("Enter");
@@ -60,12 +62,12 @@ test("letters name what is selected, amounts alone change it, and no tool is lef
   await page.keyboard.type("Booking DB");
   await page.keyboard.press("Enter");
   await expect(part(page, "Booking DB")).toBeFocused();
-  // X supposes a loss and V takes a tool; two letters are a word.
+  // Alone, X starts a what-if and V selects a tool. Two characters in a row count as text.
   await part(page, "API").click();
   await page.keyboard.type("x4");
   await page.keyboard.press("Enter");
   await expect(part(page, "API")).toHaveAccessibleName(/4 × /);
-  await expect(page.getByRole("button", { name: "Back to normal" })).toHaveCount(0);
+  await expect(page.getByRole("button", { name: "Clear what-if" })).toHaveCount(0);
 
   const hand = new CountedHand(page);
   await part(page, "Fans").click();
@@ -85,14 +87,14 @@ test("letters name what is selected, amounts alone change it, and no tool is lef
   await expect(cards(page)).toHaveCount(3);
 });
 
-test("a product's name makes an undecided part that product, and one undo leaves the words", async ({ page }) => {
+test("typing a product name sets a plain box's type, and one undo keeps the typed name", async ({ page }) => {
   await openEmptyDesign(page);
   await page.keyboard.press("r");
   await page.mouse.click(480, 300);
   await page.keyboard.type("postgres");
   await page.keyboard.press("Enter");
   await expect(part(page, "PostgreSQL")).toHaveAccessibleName(/database/);
-  await expect(undo(page)).toHaveAccessibleName("Undo: Make it PostgreSQL");
+  await expect(undo(page)).toHaveAccessibleName("Undo: Rename to PostgreSQL");
   await page.keyboard.press("Control+z");
   await expect(part(page, "postgres")).toBeVisible();
 });
@@ -132,7 +134,7 @@ test("quick add retains its text through Escape and a reload, and Up recalls ear
   await expect(line(page)).toHaveValue("api");
 });
 
-test("what may be meant otherwise is said with its remedy, and never in the way", async ({ page }) => {
+test("quick add suggests a correction for a typo without taking focus", async ({ page }) => {
   await openEmptyDesign(page);
   await page.keyboard.type("api -> (postgrse)");
   await page.getByRole("button", { name: "PostgreSQL?" }).click();
@@ -142,7 +144,7 @@ test("what may be meant otherwise is said with its remedy, and never in the way"
   await expect(part(page, "PostgreSQL")).toHaveAccessibleName(/database/);
 });
 
-test("the same three by mouse: a click, two arrows pulled out and three keys", async ({ page }) => {
+test("a three-tier design takes one click, two drags, and three keystrokes with the mouse", async ({ page }) => {
   await openEmptyDesign(page);
   const hand = new CountedHand(page);
   await hand.press("o");
@@ -164,24 +166,24 @@ test("the empty canvas, quick add, and its suggestions have no accessibility vio
   page,
 }) => {
   await openEmptyDesign(page);
-  await expectNoBarriers(page, "the empty board", "main");
+  await expectNoBarriers(page, "the empty canvas", "main");
   await page.keyboard.type("api x4 -> (postgrse), red");
-  await expect(page.getByRole("list", { name: "What the word could become" })).toBeVisible();
-  await expectNoBarriers(page, "the open line", "main");
+  await expect(page.getByRole("list", { name: "Suggestions" })).toBeVisible();
+  await expectNoBarriers(page, "quick add", "main");
   await page.keyboard.press("Enter");
   await page.keyboard.press("Escape");
   await part(page, "API").focus();
   await page.keyboard.press("Enter");
   await page.keyboard.press("Control+ArrowRight");
   await expect(page.getByRole("option").first()).toBeVisible();
-  await expectNoBarriers(page, "what comes next");
+  await expectNoBarriers(page, "the next component picker");
 });
 
 test("with single-key shortcuts off, any character starts quick add, and Shift+Enter changes the component type", async ({
   page,
 }) => {
   await openEmptyDesign(page);
-  await findOrDo(page, "single letters are keys");
+  await findOrDo(page, "Single-key shortcuts");
   await page.keyboard.press("v");
   await expect(line(page)).toHaveValue("v");
   await page.keyboard.type("ideo store");
@@ -189,7 +191,7 @@ test("with single-key shortcuts off, any character starts quick add, and Shift+E
   await page.keyboard.press("Escape");
   await part(page, "Video store").click();
   await page.keyboard.press("Shift+Enter");
-  await expect(page.getByRole("listbox", { name: "Video store becomes" })).toBeVisible();
+  await expect(page.getByRole("listbox", { name: "Change Video store to" })).toBeVisible();
   await page.keyboard.type("object storage");
   await page.keyboard.press("Enter");
   await expect(part(page, "Video store")).toHaveAccessibleName(/object/i);

@@ -10,10 +10,10 @@ import {
 } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 
-const pane = (page: Page): Locator => page.getByRole("region", { name: "Versions", exact: true });
+const pane = (page: Page): Locator => page.getByRole("region", { name: "Version history", exact: true });
 const version = (page: Page, name: string | RegExp): Locator => pane(page).getByRole("radio", { name });
 const side = (page: Page, name: string): Locator =>
-  page.getByRole("group", { name: "Version on the board" }).getByLabel(name);
+  page.getByRole("group", { name: "Version shown on canvas" }).getByLabel(name);
 
 async function deleteEverything(page: Page): Promise<void> {
   await page.keyboard.press("Control+a");
@@ -23,17 +23,15 @@ async function deleteEverything(page: Page): Promise<void> {
   await expect(savedSign(page)).toBeVisible();
 }
 
-test("a design that was emptied and closed comes back from its history, with a way back and forth", async ({
-  page,
-}) => {
+test("an emptied design can be restored from version history after a reload, with undo and redo", async ({ page }) => {
   await openTemplate(page);
   await deleteEverything(page);
   await page.reload();
-  await chooseInMenu(page, "Show earlier versions");
-  await expect(pane(page).getByRole("heading", { name: "Everything is gone" })).toBeVisible();
+  await chooseInMenu(page, "Version history");
+  await expect(pane(page).getByRole("heading", { name: "All components removed" })).toBeVisible();
 
   await side(page, "Before").click();
-  await expect(page.getByRole("status").filter({ hasText: /^This is the version of \d/ })).toHaveCount(1);
+  await expect(page.getByRole("status").filter({ hasText: /^This is the version from \d/ })).toHaveCount(1);
   await expect(part(page, "Link cache")).toContainText("p99");
   await expect(designName(page)).not.toBeEditable();
   await part(page, "Link cache").click();
@@ -42,16 +40,16 @@ test("a design that was emptied and closed comes back from its history, with a w
   const instances = pane(page).getByRole("textbox", { name: "Instances", exact: true });
   await instances.pressSequentially("9");
   await expect(instances).toHaveValue("3");
-  await expect(page.getByText(/It can be changed after it was brought back/)).toBeVisible();
+  await expect(page.getByText(/after you restore this version/)).toBeVisible();
   await expect(pane(page).getByRole("combobox").first()).toBeDisabled();
-  await pane(page).getByRole("button", { name: "What changed" }).click();
+  await pane(page).getByRole("button", { name: "Changes" }).click();
 
-  await page.getByRole("button", { name: "Bring back this version" }).click();
+  await page.getByRole("button", { name: "Restore this version" }).click();
   await expect(pane(page)).toHaveCount(0);
   await expect(part(page, "Link cache")).toBeVisible();
-  await page.getByRole("button", { name: /^Undo: Bring back / }).click();
+  await page.getByRole("button", { name: /^Undo: Restore / }).click();
   await expect(part(page, "Link cache")).toHaveCount(0);
-  await page.getByRole("button", { name: /^Redo: Bring back / }).click();
+  await page.getByRole("button", { name: /^Redo: Restore / }).click();
   await expect(part(page, "Link cache")).toBeVisible();
 });
 
@@ -59,11 +57,11 @@ test("versions can be opened, browsed, compared, named, and restored by keyboard
   await openTemplate(page);
   await deleteEverything(page);
   await page.keyboard.press("Shift+H");
-  await expect(version(page, /oldest/)).toBeFocused();
+  await expect(version(page, /Oldest/)).toBeFocused();
   await page.keyboard.press("ArrowUp");
-  await expect(pane(page).getByText("Choose an earlier version below")).toBeVisible();
+  await expect(pane(page).getByText("Select an earlier version below")).toBeVisible();
   await page.keyboard.press("ArrowDown");
-  await expect(pane(page).getByRole("heading", { name: "Everything is gone" })).toBeVisible();
+  await expect(pane(page).getByRole("heading", { name: "All components removed" })).toBeVisible();
 
   await page.keyboard.press("Shift+Tab");
   await expect(page.getByRole("button", { name: "Name this version" })).toBeFocused();
@@ -82,7 +80,7 @@ test("versions can be opened, browsed, compared, named, and restored by keyboard
   await page.keyboard.press("ArrowLeft");
   await expect(part(page, "Link cache")).toBeVisible();
   await page.keyboard.press("Tab");
-  await expect(page.getByRole("button", { name: "Bring back “Before the accident”" })).toBeFocused();
+  await expect(page.getByRole("button", { name: "Restore “Before the accident”" })).toBeFocused();
   await page.keyboard.press("Enter");
   await expect(pane(page)).toHaveCount(0);
   await expect(part(page, "Link cache")).toBeVisible();
@@ -99,25 +97,23 @@ test("an unreadable version shows an error, and the others still compare with ex
   await expect.poll(async () => (await storedSnapshots(page)).length).toBe(3);
   await damageSnapshot(page, 2);
   await page.keyboard.press("Shift+H");
-  await expect(pane(page).getByText("This version cannot be shown")).toBeVisible();
-  await version(page, /oldest/).check();
+  await expect(pane(page).getByText("Can't load this version")).toBeVisible();
+  await version(page, /Oldest/).check();
   await expect(pane(page).getByText("Link cache: cache, 3 × 80% hits")).toBeVisible();
-  await expect(pane(page).getByRole("row", { name: /^Largest load .* worse$/ })).toContainText("% less");
+  await expect(pane(page).getByRole("row", { name: /^Max throughput .* worse$/ })).toContainText("% less");
   await pane(page)
-    .getByRole("button", { name: /explain Largest load, before/ })
+    .getByRole("button", { name: /explain Max throughput, before/ })
     .click();
   await expect(page.getByRole("region", { name: /^Explanation: / })).toContainText("1.84×");
   await expect(part(page, "Link cache")).toBeVisible();
 });
 
-test("a design without an earlier version says what will be there; the card of a design leads to its history", async ({
-  page,
-}) => {
+test("version history opens from the home page and shows an empty state for a new design", async ({ page }) => {
   await openTemplate(page);
   await page.getByRole("button", { name: "All designs" }).click();
-  await page.getByRole("button", { name: "More for URL shortener" }).click();
-  await page.getByRole("menuitem", { name: "Earlier versions" }).click();
-  await expect(pane(page).getByText("No earlier version yet")).toBeVisible();
+  await page.getByRole("button", { name: "More actions for URL shortener" }).click();
+  await page.getByRole("menuitem", { name: "Version history" }).click();
+  await expect(pane(page).getByText("No earlier versions yet")).toBeVisible();
   await page.keyboard.press("Escape");
   await expect(pane(page)).toHaveCount(0);
 });
@@ -133,9 +129,9 @@ test("consecutive small saves appear as one expandable version, and each change 
   }
   await page.keyboard.press("Escape");
   await page.keyboard.press("Shift+H");
-  const each = pane(page).getByRole("button", { name: "Each of these 4 versions" });
+  const each = pane(page).getByRole("button", { name: "Show all 4 versions" });
   await expect(pane(page).getByRole("radio")).toHaveCount(4);
-  await expect(version(page, /^1 part moved/)).toHaveCount(2);
+  await expect(version(page, /^1 component moved/)).toHaveCount(2);
   await each.click();
   await expect(pane(page).getByRole("radio")).toHaveCount(7);
   await each.click();
@@ -151,12 +147,12 @@ test("consecutive small saves appear as one expandable version, and each change 
   const ghost = page.locator("s").filter({ hasText: "Link cache" });
   await expect(ghost).not.toBeInViewport();
   await pane(page)
-    .getByRole("button", { name: /^Gone: Link cache/ })
+    .getByRole("button", { name: /^Removed: Link cache/ })
     .click();
   await expect(ghost).toBeInViewport();
 });
 
-/** Runs in the page, beside the application: cuts the text of one stored version off. */
+/** Truncates the text of one saved version, bypassing the app. */
 async function damageSnapshot(page: Page, revision: number): Promise<void> {
   await page.evaluate(
     (wanted) =>

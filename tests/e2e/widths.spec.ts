@@ -5,10 +5,10 @@ import { expect, test } from "./support/test.ts";
 
 test.use({ storageState: { cookies: [], origins: [] } });
 
-/** Windows in CSS pixels; at 200 % of browser zoom one of 1 440 × 900 has half of that. */
+/** Viewport sizes in CSS pixels. Browser zoom of 200% halves a 1440 × 900 window. */
 const windows = [
-  ["a telephone", 390, 844],
-  ["a telephone held across", 844, 390],
+  ["a phone", 390, 844],
+  ["a phone in landscape", 844, 390],
   ["200% zoom on a laptop", 720, 450],
   ["a tablet", 820, 1180],
   ["a small laptop", 1280, 800],
@@ -20,19 +20,19 @@ for (const pointer of ["mouse", "finger"] as const) {
   test.describe(`with a ${pointer}`, () => {
     test.use(pointer === "finger" ? { hasTouch: true, isMobile: true } : {});
 
-    test(`in no window one control covers another, and none is cut, with a ${pointer}`, async ({ page }) => {
+    test(`no control is covered or clipped at any viewport size with a ${pointer}`, async ({ page }) => {
       await openTemplate(page);
       await part(page, "Redirect API").click();
       for (const [name, width, height] of windows) {
         await page.setViewportSize({ width, height });
-        // A bar at the part comes when all has been at rest for a moment.
+        // The selection toolbar appears after the layout settles.
         await restingBoxOf(page.getByRole("banner"));
         expect(await coveredControls(page), name).toEqual([]);
         if (height >= 500) continue;
-        const dock = page.getByRole("button", { name: "Load 1× and quick line" });
+        const dock = page.getByRole("button", { name: "Load 1× and quick add" });
         await dock.click();
         await expect(page.getByRole("slider", { name: "Load" })).toBeInViewport({ ratio: 1 });
-        expect(await coveredControls(page), `${name}, with its dock unfolded`).toEqual([]);
+        expect(await coveredControls(page), `${name}, with the dock expanded`).toEqual([]);
         await dock.click();
         await expect(page.getByRole("slider", { name: "Load" })).toBeHidden();
       }
@@ -41,8 +41,7 @@ for (const pointer of ["mouse", "finger"] as const) {
 }
 
 /**
- * Names of controls round the drawing that lie over one another, or reach out of the window. What is scrolled out of sight, or lies
- * inside another control, covers nothing.
+ * Lists controls outside the canvas that overlap or extend past the viewport. Ignores scrollable and nested controls.
  */
 function coveredControls(page: Page): Promise<readonly string[]> {
   return page.evaluate(() => {
@@ -58,10 +57,10 @@ function coveredControls(page: Page): Promise<readonly string[]> {
       element.getAttribute("aria-label") ?? (element.textContent.trim() || element.tagName);
     const faults: string[] = [];
     for (const { element, box } of controls) {
-      const scrolls = element.closest("[role=tabpanel], [aria-label=Parts]") !== null;
+      const scrolls = element.closest("[role=tabpanel], [aria-label='Component palette']") !== null;
       if (scrolls) continue;
       const isCut = box.left < -1 || box.top < -1 || box.right > innerWidth + 1 || box.bottom > innerHeight + 1;
-      if (isCut) faults.push(`${nameOf(element)} reaches out of the window`);
+      if (isCut) faults.push(`${nameOf(element)} extends past the viewport`);
       for (const other of controls) {
         if (other.element === element || element.contains(other.element) || other.element.contains(element)) continue;
         const across = Math.min(box.right, other.box.right) - Math.max(box.left, other.box.left);
@@ -73,7 +72,7 @@ function coveredControls(page: Page): Promise<readonly string[]> {
   });
 }
 
-test("the drawing has the width, and opening what stands beside it moves nothing on it", async ({ page }) => {
+test("the canvas fills most of the window, and opening side panes doesn't move the diagram", async ({ page }) => {
   await page.setViewportSize({ width: 1440, height: 900 });
   await openTemplate(page);
   const api = part(page, "Redirect API");
@@ -81,26 +80,28 @@ test("the drawing has the width, and opening what stands beside it moves nothing
   const before = await place();
   const share = () => page.evaluate(freeShare);
   expect(await share()).toBeGreaterThanOrEqual(0.8);
-  const list = page.getByRole("button", { name: "List of parts" });
+  const list = page.getByRole("button", { name: "Component palette" });
   await list.click();
   expect(await share()).toBeGreaterThanOrEqual(0.95);
-  await page.getByRole("button", { name: "Analysis beside the drawing" }).click();
+  await page.getByRole("button", { name: "Analysis pane" }).click();
   await list.click();
-  // Its search has the focus, and the list its whole width: over the drawing.
-  await page.getByRole("searchbox", { name: "Find a part" }).press("Escape");
+  // While its search field has focus, the palette expands over the canvas.
+  await page.getByRole("searchbox", { name: "Search components" }).press("Escape");
   await expect.poll(share).toBeGreaterThanOrEqual(0.65);
-  const rail = page.getByRole("complementary", { name: "Parts" });
+  const rail = page.getByRole("complementary", { name: "Component palette" });
   await expect(rail.getByText("Load balancer", { exact: true })).not.toBeInViewport();
   await rail.hover();
   await expect(rail.getByText("Load balancer", { exact: true })).toBeInViewport();
   expect(await place()).toEqual(before);
 });
 
-/** Share of the window's width that the drawing has beside the tools, the list of parts and the right side. Runs in the page. */
+/**
+ * Returns the fraction of the window's width that the toolbar and side panes leave for the canvas. Runs in the page.
+ */
 function freeShare(): number {
   const stage = document.querySelector("main")?.getBoundingClientRect();
   if (stage === undefined) return 0;
-  const left = [...document.querySelectorAll("[aria-label=Tools], [aria-label=Parts]")];
+  const left = [...document.querySelectorAll("[aria-label=Tools], [aria-label='Component palette']")];
   const reach = Math.max(stage.left, ...left.map((element) => element.getBoundingClientRect().right));
   return (stage.right - reach) / innerWidth;
 }
