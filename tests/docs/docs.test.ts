@@ -24,22 +24,28 @@ test.each(pages.filter((page) => page !== "shortcuts.md"))("the generated sectio
   );
 });
 
-function formatPageTable(folder: string): string {
+function formatPageTable(): string {
   const rows = pages.map((page) => {
     const [, title, firstSentence] = /^# (.*)\n+([\s\S]*?\.)\s/.exec(readText(`docs/${page}`)) ?? [];
-    return [`[${title}](${folder}${page})`, firstSentence?.replaceAll("\n", " ")];
+    return [`[${title}](${page})`, firstSentence?.replaceAll("\n", " ")];
   });
   return formatTable(["Page", "Description"], rows);
 }
 
 test("the manual's index lists every page with its first sentence", () =>
-  checkGeneratedSections("docs/README.md", () => formatPageTable("")));
+  checkGeneratedSections("docs/README.md", formatPageTable));
 
-test("the README has the current page list and URL shortener metrics", async () => {
+test("the README links every page and has at most 600 words", () => {
+  const readme = readText("README.md");
+  expect(pages.filter((page) => !readme.includes(`(docs/${page})`))).toEqual([]);
+  expect(readme.split(/\s+/).length).toBeLessThanOrEqual(600);
+});
+
+test("the README has the current URL shortener metrics", async () => {
   const context = contextOf(await templateDesign("url-shortener"));
   const metrics = keyMetrics(context).map(({ value, label }) => `**${value}** ${label}`);
   const headline = `> ${verdictOf(context)}\n>\n> ${metrics.join(" · ")}`;
-  checkGeneratedSections("README.md", (name) => (name === "headline" ? headline : formatPageTable("docs/")));
+  checkGeneratedSections("README.md", () => headline);
 });
 
 test("the published JSON Schema is current", () =>

@@ -7,7 +7,7 @@ const forLater = [
   { what: "the editor", words: "The layout is already up to date." },
   { what: "the chart", words: "u-over" },
   { what: "the canvas", words: "react-flow__" },
-  { what: "the report exporter", words: "Saturation point, as a multiple of peak load" },
+  { what: "the report exporter", words: "Max throughput, as a multiple of peak load" },
   { what: "the SVG exporter", words: "<defs>" },
   { what: "the interview review", words: "Playback position" },
   { what: "follow-up questions", words: "Follow-up question" },

@@ -76,9 +76,9 @@ test("a range gives metrics an interval, and the top assumption links to its fie
   await editor.getByRole("button", { name: "Remove range" }).click();
   await page.keyboard.press("Escape");
   await openPlace(page, "Summary");
-  await expect(page.getByText(/the saturation point \(90% interval\) is/)).toHaveCount(0);
+  await expect(page.getByText(/max throughput \(90% interval\) is/)).toHaveCount(0);
   await page.getByRole("button", { name: /^Undo: Set capacity.* range of/ }).click();
-  await expect(page.getByText(/the saturation point \(90% interval\) is/)).toBeVisible({ timeout: 30_000 });
+  await expect(page.getByText(/max throughput \(90% interval\) is/)).toBeVisible({ timeout: 30_000 });
 });
 
 test("latency is traced to the components and settings that cause it", async ({ page }) => {

@@ -56,7 +56,7 @@ function behindRouters(): readonly NetworkCase[] {
           });
           builder.journey(utilization * 500, builder.routine("router", { op: "route", policy, options }));
           return {
-            name: `${policy} over 4 services (${law}), one store, ρ = ${utilization}`,
+            name: `${policy} over 4 services (${law}), one database, ρ = ${utilization}`,
             group: "balanced",
             model: builder.build(),
           };
@@ -76,7 +76,7 @@ function held(): readonly NetworkCase[] {
       const service = builder.routine("service", hold(pool, delay(4, variability), builder.call(inner)));
       const after = builder.server("after", { serviceMs: 1, variability });
       builder.journey(700, builder.routine("client", sequence(builder.call(service), builder.call(after))));
-      return { name: `held workers, then a store (${law})`, group: "held", model: builder.build() };
+      return { name: `blocking workers that call a database (${law})`, group: "held", model: builder.build() };
     });
 }
 
@@ -86,13 +86,13 @@ function closed(): readonly NetworkCase[] {
     const store = builder.server("store", { serviceMs: 20, variability });
     const service = builder.server("service", { serviceMs: 30, servers: 4, variability }, builder.call(store));
     builder.closedJourney(users, 500, builder.routine("client", builder.call(service)));
-    return { name: `${users} users, 4 workers, one store, c² = ${variability ** 2}`, group, model: builder.build() };
+    return { name: `${users} users, 4 workers, one database, c² = ${variability ** 2}`, group, model: builder.build() };
   };
   const repair = (users: number): NetworkCase => {
     const builder = new ModelBuilder();
     const service = builder.server("service", { serviceMs: 30, servers: 2 });
     builder.closedJourney(users, 300, builder.routine("client", builder.call(service)));
-    return { name: `${users} users of 2 servers alone`, group: "closed", model: builder.build() };
+    return { name: `${users} users, 2 servers`, group: "closed", model: builder.build() };
   };
   const pooled = (users: number): NetworkCase => {
     const builder = new ModelBuilder();
@@ -100,7 +100,7 @@ function closed(): readonly NetworkCase[] {
     const pool = builder.station("service", { serviceMs: 30, servers: 4 });
     const service = builder.routine("service", hold(pool, delay(30, 1), builder.call(store)));
     builder.closedJourney(users, 500, builder.routine("client", builder.call(service)));
-    return { name: `${users} users of 4 held workers`, group: "closed general", model: builder.build() };
+    return { name: `${users} users, 4 blocking workers`, group: "closed general", model: builder.build() };
   };
   return [
     ...[5, 20, 30, 60].map((users) => twoTiers(users, 1, "closed")),
@@ -118,7 +118,7 @@ function mixed(): readonly NetworkCase[] {
     const [service, store] = [builder.station("service", { serviceMs: 30, servers: 4 }), builder.station("store")];
     builder.closedJourney(20, 500, builder.routine("users", sequence(work(service, 30), work(store, 20))));
     builder.journey(ratePerSecond, builder.routine("stream", work(store, 20), 1));
-    return { name: `20 users beside ${ratePerSecond} requests/s`, group: "closed mixed", model: builder.build() };
+    return { name: `20 users plus ${ratePerSecond} req/s`, group: "closed mixed", model: builder.build() };
   });
   const kinds = [2, 8].map((many): NetworkCase => {
     const builder = new ModelBuilder();
@@ -126,7 +126,7 @@ function mixed(): readonly NetworkCase[] {
     builder.closedJourney(20, 500, builder.routine("slow", sequence(work(service, 30), work(store, 20))));
     const twice = sequence(work(service, 30), work(store, 20), work(store, 20));
     builder.closedJourney(many, 100, builder.routine("quick", twice, 1));
-    return { name: `20 users beside ${many} quicker ones`, group: "closed mixed", model: builder.build() };
+    return { name: `20 users plus ${many} faster users`, group: "closed mixed", model: builder.build() };
   });
   return [...beside, ...kinds];
 }

@@ -28,8 +28,8 @@ describe("networks with general service times", () => {
   it("reproduces three rows of the reference table in a short simulation", () => {
     for (const name of [
       "4/8/2 servers, Erlang-4, ρ = 0.6",
-      "20 users, 4 workers, one store, c² = 1",
-      "random over 4 services (constant), one store, ρ = 0.6",
+      "20 users, 4 workers, one database, c² = 1",
+      "random over 4 services (constant), one database, ρ = 0.6",
     ]) {
       const found = networkCases().find((one) => one.name === name);
       const row = simulated.rows.find((one) => one.name === name);

@@ -22,7 +22,7 @@ export const stationTolerances = {
   "Erlang B": { probability: exact },
   "M/G/1": { mean: exact, percentile: within(3.5, "") },
   "M/D/c, M/PH/c": { mean: toTable(1e-4), percentile: within(4, "") },
-  "M/G/c between exact neighbours": {
+  "M/G/c between exact neighbors": {
     mean: within(1, "light load, where queueing delay is about 1% of the service time"),
   },
   "M/G/c beyond 16 servers": {

@@ -49,7 +49,7 @@ function SaturationInterval() {
   if (!hasRanges || interval === null) return null;
   return (
     <p>
-      Given your input ranges, the saturation point (90% interval) is{" "}
+      Given your input ranges, max throughput (90% interval) is{" "}
       <button type="button" className={styles["inline"]} onClick={() => session.showPage("certainty")}>
         {interval}
       </button>

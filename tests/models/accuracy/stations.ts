@@ -125,7 +125,7 @@ function mgcRows(): readonly AccuracyRow[] {
         against,
         figure: "mean queueing delay",
       },
-      stationTolerances["M/G/c between exact neighbours"].mean,
+      stationTolerances["M/G/c between exact neighbors"].mean,
       cases.filter(isBetween),
     ),
     fidelityRow(

@@ -50,7 +50,7 @@ export function capacitySection({ design, catalog, report }: ReportContext): Blo
       : [
           {
             type: "bars" as const,
-            title: "Saturation point, as a multiple of peak load",
+            title: "Max throughput, as a multiple of peak load",
             items: bars.map(({ name, row: { what: limitedResource, load } }) => ({
               label: limitedResource === null ? name : `${name}: ${limitedResource}`,
               value: load,

@@ -7,7 +7,7 @@ export function guessTable({ design, report, verdictChanges = {} }: ReportContex
   const { rows, summary } = groupGuesses(reportGuesses(design, report, verdictChanges));
   return [
     ...table(
-      ["Inferred traffic", "Inferred value", "Effect", "Reason", "Alternatives"],
+      ["Guessed traffic", "Guessed value", "Effect", "Reason", "Alternatives"],
       rows.map(({ subject, label, effect, reason, alternatives, changesVerdict }) => [
         subject,
         label,
