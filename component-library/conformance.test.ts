@@ -7,20 +7,20 @@ import { serviceTimeMs } from "#src/core/component-api/serving-settings.ts";
 import type { SettingField } from "#src/core/design/settings.ts";
 import { kindIcons, loadKindPage } from "#src/editor/shared/kind-assets.ts";
 import { conformanceRules, type KindFolder } from "#tests/support/components/conformance.ts";
-import { costFaults } from "#tests/support/components/cost-conformance.ts";
-import { badKind } from "#tests/support/components/invalid-kind.ts";
+import { checkCost } from "#tests/support/components/cost-conformance.ts";
+import { invalidKind } from "#tests/support/components/invalid-kind.ts";
 import { catalog, kindDirectory } from "./catalog.ts";
 
-const texts = import.meta.glob<string>("./*/*", { query: "?raw", import: "default", eager: true });
+const fileContents = import.meta.glob<string>("./*/*", { query: "?raw", import: "default", eager: true });
 const definitions = import.meta.glob<ComponentKind>("./*/definition.ts", { import: "default", eager: true });
 
 const filesByFolder = new Map<string, string[]>();
-for (const path of Object.keys(texts)) {
+for (const path of Object.keys(fileContents)) {
   const [, folder = "", file = ""] = path.split("/");
   filesByFolder.set(folder, [...(filesByFolder.get(folder) ?? []), file]);
 }
 
-function folderOf(name: string): KindFolder {
+function loadKindFolder(name: string): KindFolder {
   const kind = definitions[`./${name}/definition.ts`];
   const Icon = kindIcons.get(name);
   if (kind === undefined || Icon === undefined)
@@ -28,10 +28,10 @@ function folderOf(name: string): KindFolder {
   return {
     name,
     files: filesByFolder.get(name) ?? [],
-    readme: texts[`./${name}/README.md`] ?? "",
-    test: texts[`./${name}/${name}.test.ts`] ?? "",
-    icon: texts[`./${name}/icon.svg`] ?? "",
-    drawnIcon: renderToStaticMarkup(createElement(Icon, { size: 20 })),
+    readme: fileContents[`./${name}/README.md`] ?? "",
+    test: fileContents[`./${name}/${name}.test.ts`] ?? "",
+    icon: fileContents[`./${name}/icon.svg`] ?? "",
+    renderedIcon: renderToStaticMarkup(createElement(Icon, { size: 20 })),
     kind,
   };
 }
@@ -39,21 +39,21 @@ function folderOf(name: string): KindFolder {
 const folders = [...filesByFolder.keys()].sort();
 
 describe.each(folders)("%s", (name) => {
-  test.each(conformanceRules)("$name", ({ faults }) => {
-    expect(faults(folderOf(name))).toEqual([]);
+  test.each(conformanceRules)("$name", ({ check }) => {
+    expect(check(loadKindFolder(name))).toEqual([]);
   });
 
   test("either rejects the settings or has a finite latency, for any input that the form allows", () => {
-    const { kind } = folderOf(name);
+    const { kind } = loadKindFolder(name);
     fc.assert(
-      fc.property(settingsOf(kind.form), (raw) => {
+      fc.property(arbitrarySettings(kind.form), (raw) => {
         if (kind.check(raw).length > 0) return;
         const serving = kind.serving(raw);
         const ratio = kind.hitRatio(raw);
         const { units, unitsNeeded } = kind.reliability(raw);
         expect(kind.check(JSON.parse(JSON.stringify(kind.resolve(raw))))).toEqual([]);
         expect(kind.caption(raw)).not.toBe("");
-        expect(costFaults(kind, raw)).toEqual([]);
+        expect(checkCost(kind, raw)).toEqual([]);
         expect(units).toBeGreaterThanOrEqual(unitsNeeded);
         if (ratio !== null) expect(ratio >= 0 && ratio <= 1).toBe(true);
         if (serving === null) return;
@@ -65,18 +65,18 @@ describe.each(folders)("%s", (name) => {
   });
 });
 
-function settingsOf(form: readonly SettingField[]): fc.Arbitrary<Record<string, unknown>> {
-  return fc.record(Object.fromEntries(form.map((field) => [field.name, settingValue(field)])), { requiredKeys: [] });
+function arbitrarySettings(form: readonly SettingField[]): fc.Arbitrary<Record<string, unknown>> {
+  return fc.record(Object.fromEntries(form.map((field) => [field.name, arbitrarySettingValue(field)])), { requiredKeys: [] });
 }
 
-function settingValue(field: SettingField): fc.Arbitrary<unknown> {
+function arbitrarySettingValue(field: SettingField): fc.Arbitrary<unknown> {
   const bounds = { min: field.minimum ?? 0, max: field.maximum ?? 1, noNaN: true };
   switch (field.input) {
     case "number":
       return field.optional ? fc.option(fc.double(bounds)) : fc.double(bounds);
     case "integer": {
-      const whole = fc.double(bounds).map(Math.round);
-      return field.optional ? fc.option(whole) : whole;
+      const integer = fc.double(bounds).map(Math.round);
+      return field.optional ? fc.option(integer) : integer;
     }
     case "choice":
       return fc.constantFrom(...(field.choices ?? []).map((option) => option.value));
@@ -95,8 +95,8 @@ describe("conformance suite", () => {
     expect(conformanceRules.length).toBeGreaterThanOrEqual(10);
   });
 
-  test.each(conformanceRules)("rejects the invalid fixture: $name", ({ faults }) => {
-    expect(faults(badKind)).not.toEqual([]);
+  test.each(conformanceRules)("rejects the invalid fixture: $name", ({ check }) => {
+    expect(check(invalidKind)).not.toEqual([]);
   });
 
   test("keeps the invalid fixture out of the catalog", () => expect(catalog.has("bad-kind")).toBe(false));

@@ -38,13 +38,13 @@ describe("report diffs", () => {
   });
 
   it("are grouped by report field", () => {
-    const found = [
+    const differences = [
       { path: "1×.nodes[api].waitMs", before: 4, after: 5 },
       { path: "1×.nodes[store].waitMs", before: 1, after: 1.1 },
     ];
     const byTemplate = new Map([
-      ["chat", found],
-      ["feed", found.slice(1)],
+      ["chat", differences],
+      ["feed", differences.slice(1)],
     ]);
     expect(formatDifferences(byTemplate, { isBrief: true })).toEqual([
       "nodes[].waitMs: 3 in 2 templates, by at most 20%",
@@ -54,7 +54,7 @@ describe("report diffs", () => {
 });
 
 describe("compare-metrics", () => {
-  const setting = "src/core/compile/results/outage-reports.ts";
+  const sourceFile = "src/core/compile/results/outage-reports.ts";
   let checkout = "";
   let temporary = "";
 
@@ -78,10 +78,10 @@ describe("compare-metrics", () => {
   afterAll(() => rmSync(checkout, { recursive: true, force: true }));
 
   it("lists the metrics that a change affects, and removes its temporary files", { timeout: 120_000 }, () => {
-    const text = readFileSync(join(checkout, setting), "utf8");
+    const text = readFileSync(join(checkout, sourceFile), "utf8");
     const changed = text.replace("const hoursPerYear = 8766;", "const hoursPerYear = 8760;");
     expect(changed).not.toBe(text);
-    writeFileSync(join(checkout, setting), changed);
+    writeFileSync(join(checkout, sourceFile), changed);
     const { stdout, stderr, status } = spawnSync(
       process.execPath,
       ["scripts/compare-metrics.mjs", "HEAD", "--brief", "--template", "primary-replicas"],

@@ -33,12 +33,12 @@ function start(build: string) {
   const args = ["--skip-build", "--port", String(port), "--folder", join(folder, build)];
   const child = spawn(process.execPath, [join(root, "scripts/start.mjs"), ...args], { stdio: "pipe" });
   running.push(child);
-  let said = "";
+  let output = "";
   child.stdout.on("data", (chunk: Buffer) => {
-    said += chunk.toString("utf8");
+    output += chunk.toString("utf8");
   });
-  const says = (what: RegExp) => expect.poll(() => said, { timeout: 20_000 }).toMatch(what);
-  return { child, says };
+  const waitForOutput = (pattern: RegExp) => expect.poll(() => output, { timeout: 20_000 }).toMatch(pattern);
+  return { child, says: waitForOutput };
 }
 
 describe("npm start on the preferred port", () => {

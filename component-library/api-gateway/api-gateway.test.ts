@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { client, type DesignText, serves } from "#tests/models/design-reports.ts";
-import { proveRules } from "#tests/models/rules/prove-rules.ts";
+import { testRules } from "#tests/models/rules/prove-rules.ts";
 import { recordVisit } from "#tests/support/components/recording-visit.ts";
 import gateway from "./definition.ts";
 
@@ -36,15 +36,15 @@ test("meets the 99.95% SLA as a managed service (MTBF 1,999 h, MTTR 1 h)", () =>
   expect(mtbfHours / (mtbfHours + mttrMinutes / 60)).toBeCloseTo(0.9995, 10);
 });
 
-const steady = { mtbfHours: 1e9, mttrMinutes: 0 };
+const neverFails = { mtbfHours: 1e9, mttrMinutes: 0 };
 
 /** Clients call a 100 req/s gateway in front of a 200 req/s service. */
-function guarded(gateway: object, ratePerSecond: number): DesignText {
+function gatewayDesign(gateway: object, ratePerSecond: number): DesignText {
   return {
     nodes: [
       client,
-      ["gw", "api-gateway", serves(10, 1, { ...steady, ...gateway })],
-      ["api", "service", serves(5, 1, steady)],
+      ["gw", "api-gateway", serves(10, 1, { ...neverFails, ...gateway })],
+      ["api", "service", serves(5, 1, neverFails)],
     ],
     edges: [
       ["client", "gw"],
@@ -55,11 +55,11 @@ function guarded(gateway: object, ratePerSecond: number): DesignText {
 }
 
 /** The service's p99 latency is 92 ms. */
-const waiting = (longestAnswerMs: number): DesignText => ({
+const timeoutDesign = (longestAnswerMs: number): DesignText => ({
   nodes: [
     client,
     ["gateway", "api-gateway", { latencyMs: 0.01, capacityPerSecond: 1e7, longestAnswerMs }],
-    ["a", "service", serves(20, 100, steady)],
+    ["a", "service", serves(20, 100, neverFails)],
   ],
   edges: [
     ["client", "gateway"],
@@ -69,7 +69,7 @@ const waiting = (longestAnswerMs: number): DesignText => ({
 });
 
 /** The gateway calls both an authentication service and a backend. */
-const authenticated = (calls: object): DesignText => ({
+const authDesign = (calls: object): DesignText => ({
   nodes: [client, ["gateway", "api-gateway"], ["auth", "authentication-service"], ["a", "service"]],
   edges: [
     ["client", "gateway"],
@@ -82,26 +82,26 @@ const authenticated = (calls: object): DesignText => ({
   ],
 });
 
-proveRules("api-gateway", {
+testRules("api-gateway", {
   "gateway.asks-authentication": {
-    fires: authenticated({ weight: 1 }),
+    fires: authDesign({ weight: 1 }),
     evidence: { shareThatEndsThere: 0.5 },
-    silent: authenticated({}),
+    silent: authDesign({}),
   },
   "gateway.answer-limit": {
-    fires: waiting(90),
+    fires: timeoutDesign(90),
     evidence: { longestAnswerMs: 90 },
-    silent: waiting(100),
+    silent: timeoutDesign(100),
   },
   // The load is twice the sustained rate limit.
   "gateway.rate-limit": {
-    fires: guarded({ rateLimitPerSecond: 10, limiterPolicy: "token-bucket", burst: 1000 }, 20),
+    fires: gatewayDesign({ rateLimitPerSecond: 10, limiterPolicy: "token-bucket", burst: 1000 }, 20),
     evidence: { askedPerSecond: 20, limitPerSecond: 10, rejectedPerSecond: 10, shareRejected: 0.5 },
-    silent: guarded({ rateLimitPerSecond: 100, limiterPolicy: "token-bucket", burst: 1000 }, 20),
+    silent: gatewayDesign({ rateLimitPerSecond: 100, limiterPolicy: "token-bucket", burst: 1000 }, 20),
   },
   "gateway.bottleneck": {
-    fires: guarded({}, 80),
+    fires: gatewayDesign({}, 80),
     evidence: { headroom: 1.25, headroomBehind: 2.5, utilization: 0.8 },
-    silent: guarded({}, 50),
+    silent: gatewayDesign({}, 50),
   },
 });

@@ -9,13 +9,13 @@ test("a zone is down 30 min/year (0.25 outages of 2 h), and two zones overlap fo
 });
 
 test("a Tier III data center is down 1.6 h/year, and a Tier I data center 28.8 h/year", () => {
-  const hoursOut = (tier: string) => {
+  const downtimeHours = (tier: string) => {
     const preset = zone.presets.find(({ title }) => title === `Data center, Tier ${tier}`);
     const { mtbfHours, mttrMinutes } = zone.reliability(preset?.settings ?? {});
     return (1 - mtbfHours / (mtbfHours + mttrMinutes / 60)) * 8760;
   };
-  expect(hoursOut("III")).toBeCloseTo(1.6, 1);
-  expect(hoursOut("I")).toBeCloseTo(28.8, 1);
+  expect(downtimeHours("III")).toBeCloseTo(1.6, 1);
+  expect(downtimeHours("I")).toBeCloseTo(28.8, 1);
 });
 
 test("is a group and serves no requests", () => {

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { proveRules } from "#tests/models/rules/prove-rules.ts";
-import { storageProofs } from "#tests/models/rules/storage-proofs.ts";
+import { testRules } from "#tests/models/rules/prove-rules.ts";
+import { storageRuleCases } from "#tests/models/rules/storage-proofs.ts";
 import { recordVisit } from "#tests/support/components/recording-visit.ts";
 import disk from "./definition.ts";
 
@@ -24,4 +24,4 @@ test("requires every volume of a stripe to be up", () => {
   expect(disk.reliability({ instances: 4 })).toMatchObject({ units: 4, unitsNeeded: 4 });
 });
 
-proveRules("block-storage", storageProofs("block-storage"));
+testRules("block-storage", storageRuleCases("block-storage"));

@@ -4,8 +4,8 @@ import { recordVisit } from "#tests/support/components/recording-visit.ts";
 import filter from "./definition.ts";
 
 test("passes 107 of 1,000 reads with 10 bits per element, 7 hashes, and 10% of keys present", () => {
-  const mistaken = falsePositiveRatio(1_000_000, 10_000_000, 7);
-  expect(1000 * (0.1 + 0.9 * mistaken)).toBeCloseTo(107.4, 1);
+  const falsePositives = falsePositiveRatio(1_000_000, 10_000_000, 7);
+  expect(1000 * (0.1 + 0.9 * falsePositives)).toBeCloseTo(107.4, 1);
   expect(recordVisit(filter, { presentRatio: 0.1 })).toBe("serve((0.1074: calls in order or 0.8926: nothing))");
 });
 

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { cacheProofs, staleProof } from "#tests/models/rules/cache-proofs.ts";
-import { proveRules } from "#tests/models/rules/prove-rules.ts";
+import { cacheRuleCases, staleRuleCase } from "#tests/models/rules/cache-proofs.ts";
+import { testRules } from "#tests/models/rules/prove-rules.ts";
 import { recordVisit } from "#tests/support/components/recording-visit.ts";
 import cache from "./definition.ts";
 
@@ -92,7 +92,7 @@ test("replicas reduce capacity, and a write goes to all replicas but waits only 
   expect(recordVisit(cache, replicated, { outgoing: [] })).toBe("serve()");
 });
 
-proveRules("cache", {
-  ...cacheProofs("cache"),
-  "cache.stale": staleProof("cache", { strategy: "write-around" }),
+testRules("cache", {
+  ...cacheRuleCases("cache"),
+  "cache.stale": staleRuleCase("cache", { strategy: "write-around" }),
 });

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { cacheProofs } from "#tests/models/rules/cache-proofs.ts";
-import { proveRules } from "#tests/models/rules/prove-rules.ts";
+import { cacheRuleCases } from "#tests/models/rules/cache-proofs.ts";
+import { testRules } from "#tests/models/rules/prove-rules.ts";
 import { recordVisit } from "#tests/support/components/recording-visit.ts";
 import cdn from "./definition.ts";
 
@@ -32,4 +32,4 @@ test("computes an LRU hit ratio for 100,000 videos of 1 GB in a 20 TB cache", ()
   expect(hitRatio).toBeLessThan(0.8);
 });
 
-proveRules("cdn", cacheProofs("cdn"));
+testRules("cdn", cacheRuleCases("cdn"));

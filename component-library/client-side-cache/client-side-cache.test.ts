@@ -8,7 +8,7 @@ test("serves hits locally and forwards misses and writes", () => {
 });
 
 test("hits 78.3% for one client with 100 objects, 0.1 reads/s, and a 1-hour TTL", () => {
-  const one = { keys: 100, skew: 0, readsPerSecond: 0.1, ttlMs: 3_600_000 };
-  expect(cache.hitRatio(one)).toBeCloseTo(3.6 / 4.6, 6);
-  expect(cache.content(one)?.hitRatio).toBeCloseTo(3.6 / 4.6, 6);
+  const singleClient = { keys: 100, skew: 0, readsPerSecond: 0.1, ttlMs: 3_600_000 };
+  expect(cache.hitRatio(singleClient)).toBeCloseTo(3.6 / 4.6, 6);
+  expect(cache.content(singleClient)?.hitRatio).toBeCloseTo(3.6 / 4.6, 6);
 });

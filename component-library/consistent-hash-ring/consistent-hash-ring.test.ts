@@ -8,6 +8,6 @@ test("routes each request to the owner of its key", () => {
 });
 
 test("load varies by 8.9% across 5 nodes with 100 virtual nodes each", () => {
-  const points = Number(ring.resolve({})["virtualNodes"]);
-  expect(Math.sqrt(4 / (5 * points + 1))).toBeCloseTo(0.0894, 4);
+  const virtualNodes = Number(ring.resolve({})["virtualNodes"]);
+  expect(Math.sqrt(4 / (5 * virtualNodes + 1))).toBeCloseTo(0.0894, 4);
 });

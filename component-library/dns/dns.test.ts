@@ -11,8 +11,8 @@ test("resolves 5% of requests if resolvers cache 95%", () => {
 });
 
 test("caches 120 of 121 lookups with a 60 s TTL and 2 req/s per resolver", () => {
-  const kept = dns.resolve({ recordTtlMs: 60_000, resolverPerSecond: 2 });
-  expect(kept["cachedRatio"]).toBeCloseTo(120 / 121, 12);
+  const settings = dns.resolve({ recordTtlMs: 60_000, resolverPerSecond: 2 });
+  expect(settings["cachedRatio"]).toBeCloseTo(120 / 121, 12);
   expect(dns.resolve({ recordTtlMs: 60_000, resolverPerSecond: 2, cachedRatio: 0.5 })["cachedRatio"]).toBe(0.5);
   expect(dns.resolve({})["cachedRatio"]).toBe(0);
 });

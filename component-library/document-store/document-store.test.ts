@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { databaseProofs } from "#tests/models/rules/database-proofs.ts";
-import { proveRules } from "#tests/models/rules/prove-rules.ts";
+import { databaseRuleCases } from "#tests/models/rules/database-proofs.ts";
+import { testRules } from "#tests/models/rules/prove-rules.ts";
 import { recordVisit } from "#tests/support/components/recording-visit.ts";
 import store from "./definition.ts";
 
@@ -26,4 +26,4 @@ test("rejects a quorum larger than the replica count", () => {
   });
 });
 
-proveRules("document-store", databaseProofs("document-store"));
+testRules("document-store", databaseRuleCases("document-store"));

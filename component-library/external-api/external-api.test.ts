@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { serviceTimeMs } from "#src/core/component-api/serving-settings.ts";
-import { externalProofs, hangingProof } from "#tests/models/rules/external-proofs.ts";
-import { proveRule, proveRules } from "#tests/models/rules/prove-rules.ts";
+import { externalRuleCases, hangingCallRuleCase } from "#tests/models/rules/external-proofs.ts";
+import { expectRuleCase, testRules } from "#tests/models/rules/prove-rules.ts";
 import { recordVisit } from "#tests/support/components/recording-visit.ts";
 import api from "./definition.ts";
 
@@ -26,7 +26,7 @@ test("models a quota as a token bucket (default burst 10) without changing its c
   expect(api.serving({ rateLimitPerSecond: 100 })).toEqual(api.serving({}));
 });
 
-proveRules("external-api", externalProofs("external-api"));
+testRules("external-api", externalRuleCases("external-api"));
 
 test("external.slow fires if the timeout is too long for the caller's blocked threads", () =>
-  proveRule("external.slow", hangingProof("external-api")));
+  expectRuleCase("external.slow", hangingCallRuleCase("external-api")));

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { proveRules } from "#tests/models/rules/prove-rules.ts";
-import { storageProofs } from "#tests/models/rules/storage-proofs.ts";
+import { testRules } from "#tests/models/rules/prove-rules.ts";
+import { storageRuleCases } from "#tests/models/rules/storage-proofs.ts";
 import { recordVisit } from "#tests/support/components/recording-visit.ts";
 import files from "./definition.ts";
 
@@ -16,4 +16,4 @@ test("105 MB/s limits 128 KiB operations to 800/s, regardless of the IOPS limit"
   expect(files.serving({})?.capacityPerSecond).toBe(55_000);
 });
 
-proveRules("file-storage", storageProofs("file-storage", { writeWork: 1, extraWriteMs: 0 }));
+testRules("file-storage", storageRuleCases("file-storage", { writeWork: 1, extraWriteMs: 0 }));

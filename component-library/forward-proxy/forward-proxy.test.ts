@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { cacheProofs } from "#tests/models/rules/cache-proofs.ts";
-import { proveRules } from "#tests/models/rules/prove-rules.ts";
+import { cacheRuleCases } from "#tests/models/rules/cache-proofs.ts";
+import { testRules } from "#tests/models/rules/prove-rules.ts";
 import { recordVisit } from "#tests/support/components/recording-visit.ts";
 import proxy from "./definition.ts";
 
@@ -17,4 +17,4 @@ test("calls the origin itself instead of using cache-aside", () => {
   expect(proxy.edges({})).toMatchObject({ cacheAside: false, writes: "through" });
 });
 
-proveRules("forward-proxy", cacheProofs("forward-proxy"));
+testRules("forward-proxy", cacheRuleCases("forward-proxy"));

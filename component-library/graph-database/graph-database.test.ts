@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { databaseProofs } from "#tests/models/rules/database-proofs.ts";
-import { proveRules } from "#tests/models/rules/prove-rules.ts";
+import { databaseRuleCases } from "#tests/models/rules/database-proofs.ts";
+import { testRules } from "#tests/models/rules/prove-rules.ts";
 import { recordVisit } from "#tests/support/components/recording-visit.ts";
 import graph from "./definition.ts";
 
@@ -21,4 +21,4 @@ test("uses the configured capacity if hops aren't set", () => {
   expect(graph.serving({ neighbours: 500 })?.capacityPerSecond).toBe(8000);
 });
 
-proveRules("graph-database", databaseProofs("graph-database"));
+testRules("graph-database", databaseRuleCases("graph-database"));

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { databaseProofs } from "#tests/models/rules/database-proofs.ts";
-import { proveRules } from "#tests/models/rules/prove-rules.ts";
+import { databaseRuleCases } from "#tests/models/rules/database-proofs.ts";
+import { testRules } from "#tests/models/rules/prove-rules.ts";
 import { recordVisit } from "#tests/support/components/recording-visit.ts";
 import store from "./definition.ts";
 
@@ -13,10 +13,10 @@ test("serves reads and replicates writes", () => {
 
 test("four partitions serve 12,000 reads/s, or 7,500 if a hot key gets 40% of them", () => {
   const serving = store.serving({ instances: 4 });
-  const ofOne = serving?.capacityPerSecond ?? 0;
-  expect((serving?.instances ?? 0) * ofOne).toBe(12_000);
-  expect(ofOne / 0.4).toBe(7500);
+  const partitionCapacity = serving?.capacityPerSecond ?? 0;
+  expect((serving?.instances ?? 0) * partitionCapacity).toBe(12_000);
+  expect(partitionCapacity / 0.4).toBe(7500);
   expect(serving?.latencyMs).toBe(4);
 });
 
-proveRules("key-value-store", databaseProofs("key-value-store"));
+testRules("key-value-store", databaseRuleCases("key-value-store"));

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { serviceTimeMs } from "#src/core/component-api/serving-settings.ts";
 import { client, type DesignText, serves } from "#tests/models/design-reports.ts";
-import { proveRule, proveRules } from "#tests/models/rules/prove-rules.ts";
+import { expectRuleCase, testRules } from "#tests/models/rules/prove-rules.ts";
 import { recordVisit } from "#tests/support/components/recording-visit.ts";
 import loadBalancer from "./definition.ts";
 
@@ -40,7 +40,7 @@ test("routes at random with sticky sessions, unless the policy is hash", () => {
 });
 
 /** A self-hosted load balancer with 99% availability per instance. */
-const alone = (instances: number): DesignText => ({
+const selfHostedDesign = (instances: number): DesignText => ({
   nodes: [
     client,
     ["lb", "load-balancer", { instances, mtbfHours: 99, mttrMinutes: 60 }],
@@ -59,15 +59,15 @@ const alone = (instances: number): DesignText => ({
   ],
 });
 
-const steady = { mtbfHours: 1e9, mttrMinutes: 0 };
+const neverFails = { mtbfHours: 1e9, mttrMinutes: 0 };
 
 /** Two identical targets with a capacity of 100 req/s each. */
-const balanced = (settings: object, weight = 1, ratePerSecond = 100): DesignText => ({
+const twoTargetDesign = (settings: object, weight = 1, ratePerSecond = 100): DesignText => ({
   nodes: [
     client,
     ["lb", "load-balancer", settings],
-    ["a", "service", serves(10, 1, steady)],
-    ["b", "service", serves(10, 1, steady)],
+    ["a", "service", serves(10, 1, neverFails)],
+    ["b", "service", serves(10, 1, neverFails)],
   ],
   edges: [
     ["client", "lb"],
@@ -78,11 +78,11 @@ const balanced = (settings: object, weight = 1, ratePerSecond = 100): DesignText
 });
 
 /** A request takes 1 ms in the load balancer and 1 ms in one of two instances, with no queueing. */
-const watched = (policy: string): DesignText => ({
+const latencySloDesign = (policy: string): DesignText => ({
   nodes: [
     client,
-    ["lb", "load-balancer", serves(1, 1, { ...steady, variability: 0, policy })],
-    ["a", "service", serves(1, 1, { ...steady, variability: 0, instances: 2 })],
+    ["lb", "load-balancer", serves(1, 1, { ...neverFails, variability: 0, policy })],
+    ["a", "service", serves(1, 1, { ...neverFails, variability: 0, instances: 2 })],
   ],
   edges: [
     ["client", "lb"],
@@ -91,12 +91,12 @@ const watched = (policy: string): DesignText => ({
   journeys: [{ id: "j", source: "client", ratePerSecond: 1e-9, latencyTargets: [{ percentile: 99, ms: 5 }] }],
 });
 
-const encrypted = (ratePerSecond: number): DesignText =>
-  balanced({ ...serves(0.1, 1), newConnectionRatio: 0.5, handshakeMs: 2 }, 1, ratePerSecond);
+const tlsDesign = (ratePerSecond: number): DesignText =>
+  twoTargetDesign({ ...serves(0.1, 1), newConnectionRatio: 0.5, handshakeMs: 2 }, 1, ratePerSecond);
 
 /** The service's p99 latency is 92 ms. */
-const waiting = (longestAnswerMs: number): DesignText => ({
-  nodes: [client, ["lb", "load-balancer", { longestAnswerMs }], ["a", "service", serves(20, 100, steady)]],
+const timeoutDesign = (longestAnswerMs: number): DesignText => ({
+  nodes: [client, ["lb", "load-balancer", { longestAnswerMs }], ["a", "service", serves(20, 100, neverFails)]],
   edges: [
     ["client", "lb"],
     ["lb", "a"],
@@ -104,7 +104,7 @@ const waiting = (longestAnswerMs: number): DesignText => ({
   ratePerSecond: 1,
 });
 
-const checkedBy = (healthCheck: string): DesignText => ({
+const healthCheckDesign = (healthCheck: string): DesignText => ({
   nodes: [
     client,
     ["lb", "load-balancer", { healthCheck }],
@@ -118,63 +118,63 @@ const checkedBy = (healthCheck: string): DesignText => ({
   ],
 });
 
-proveRules("load-balancer", {
+testRules("load-balancer", {
   "gateway.answer-limit": {
-    fires: waiting(90),
+    fires: timeoutDesign(90),
     evidence: { longestAnswerMs: 90 },
-    silent: waiting(100),
+    silent: timeoutDesign(100),
   },
   "load-balancer.down": {
-    fires: alone(1),
+    fires: selfHostedDesign(1),
     evidence: { availability: 0.99, requestsLostPerSecond: 30, shareOfTrafficLost: 0.75 },
-    silent: alone(2),
+    silent: selfHostedDesign(2),
   },
   "load-balancer.shallow-health-check": {
     // Half of the 100 req/s goes to the hung target until two health checks, 30 s apart, fail.
-    fires: balanced({ healthCheck: "connection" }),
+    fires: twoTargetDesign({ healthCheck: "connection" }),
     evidence: { requestsToHangingTargetPerSecond: 50, ejectionMs: 60_000, requestsLostWithRequestChecks: 3000 },
-    silent: balanced({ healthCheck: "request" }),
+    silent: twoTargetDesign({ healthCheck: "request" }),
   },
   "load-balancer.deep-health-check": {
     // Ejection takes two health checks, 30 s apart.
-    fires: checkedBy("dependencies"),
+    fires: healthCheckDesign("dependencies"),
     evidence: { instances: 3, ejectionMs: 60_000, requestsLostPerSecond: 100 },
-    silent: checkedBy("request"),
+    silent: healthCheckDesign("request"),
   },
   "load-balancer.uneven": {
-    fires: balanced({}, 3),
+    fires: twoTargetDesign({}, 3),
     evidence: { busiestOverMean: 1.5, hottestUtilization: 0.75, meanUtilization: 0.5 },
-    silent: balanced({}, 1.4),
+    silent: twoTargetDesign({}, 1.4),
   },
   "load-balancer.sticky-loss": {
-    fires: balanced({ stickySessions: true, sessionState: "in-instance" }),
+    fires: twoTargetDesign({ stickySessions: true, sessionState: "in-instance" }),
     evidence: { shareOfSessionsLost: 0.5, requestsConcernedPerSecond: 50, instances: 2 },
-    silent: balanced({ stickySessions: true, sessionState: "shared" }),
+    silent: twoTargetDesign({ stickySessions: true, sessionState: "shared" }),
   },
   "structure.session-affinity-state": {
-    fires: balanced({ sessionState: "in-instance" }),
+    fires: twoTargetDesign({ sessionState: "in-instance" }),
     evidence: { shareWithoutSession: 0.5, requestsWithoutSessionPerSecond: 50, instances: 2 },
-    silent: balanced({ sessionState: "in-instance", stickySessions: true }),
+    silent: twoTargetDesign({ sessionState: "in-instance", stickySessions: true }),
   },
   "load-balancer.slow-backend": {
-    fires: watched("round-robin"),
+    fires: latencySloDesign("round-robin"),
     evidence: { latencyMs: 2, latencyWithSlowTargetMs: 11, targetMs: 5 },
-    silent: watched("least-connections"),
+    silent: latencySloDesign("least-connections"),
   },
   "load-balancer.tls-overload": {
     // One core handles 400 handshakes/s at 2 ms each.
-    fires: encrypted(800),
+    fires: tlsDesign(800),
     evidence: { handshakesPerSecond: 400, handshakeShareOfCores: 0.8 },
-    silent: encrypted(600),
+    silent: tlsDesign(600),
   },
 });
 
 test("structure.session-affinity-state fires if sticky sessions leave new instances idle", () => {
-  const scaled = (maxInstances: number): DesignText => ({
+  const autoscaledDesign = (maxInstances: number): DesignText => ({
     nodes: [
       client,
       ["lb", "load-balancer", { stickySessions: true, sessionState: "in-instance" }],
-      ["a", "service", serves(10, 1, { ...steady, instances: 2, maxInstances })],
+      ["a", "service", serves(10, 1, { ...neverFails, instances: 2, maxInstances })],
     ],
     edges: [
       ["client", "lb"],
@@ -182,9 +182,9 @@ test("structure.session-affinity-state fires if sticky sessions leave new instan
     ],
     ratePerSecond: 100,
   });
-  proveRule("structure.session-affinity-state", {
-    fires: scaled(6),
+  expectRuleCase("structure.session-affinity-state", {
+    fires: autoscaledDesign(6),
     evidence: { instances: 2, instancesAtMost: 6, requestsPinnedPerSecond: 100 },
-    silent: scaled(2),
+    silent: autoscaledDesign(2),
   });
 });

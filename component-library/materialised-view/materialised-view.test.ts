@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { cacheProofs } from "#tests/models/rules/cache-proofs.ts";
-import { proveRules } from "#tests/models/rules/prove-rules.ts";
+import { cacheRuleCases } from "#tests/models/rules/cache-proofs.ts";
+import { testRules } from "#tests/models/rules/prove-rules.ts";
 import { recordVisit } from "#tests/support/components/recording-visit.ts";
 import view from "./definition.ts";
 
@@ -16,5 +16,5 @@ test("with scheduled refresh, forwards writes unchanged and bounds staleness by 
   expect(view.content({})).toMatchObject({ ttlMs: null, writesUpdateEntries: true });
 });
 
-const { "cache.down": down } = cacheProofs("materialised-view", { coveredRatio: 0.9 });
-proveRules("materialised-view", { "cache.down": down });
+const { "cache.down": down } = cacheRuleCases("materialised-view", { coveredRatio: 0.9 });
+testRules("materialised-view", { "cache.down": down });

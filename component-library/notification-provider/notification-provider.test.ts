@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { externalProofs } from "#tests/models/rules/external-proofs.ts";
-import { proveRules } from "#tests/models/rules/prove-rules.ts";
+import { externalRuleCases } from "#tests/models/rules/external-proofs.ts";
+import { testRules } from "#tests/models/rules/prove-rules.ts";
 import { recordVisit } from "#tests/support/components/recording-visit.ts";
 import provider from "./definition.ts";
 
@@ -13,4 +13,4 @@ test("counts each message segment against the rate limit", () => {
   expect(limit?.burst).toBe(333);
 });
 
-proveRules("notification-provider", externalProofs("notification-provider"));
+testRules("notification-provider", externalRuleCases("notification-provider"));

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { serviceTimeMs } from "#src/core/component-api/serving-settings.ts";
-import { proveRules } from "#tests/models/rules/prove-rules.ts";
-import { largeObjectProof, storageProofs } from "#tests/models/rules/storage-proofs.ts";
+import { testRules } from "#tests/models/rules/prove-rules.ts";
+import { largeObjectRuleCase, storageRuleCases } from "#tests/models/rules/storage-proofs.ts";
 import { recordVisit } from "#tests/support/components/recording-visit.ts";
 import storage from "./definition.ts";
 
@@ -16,7 +16,7 @@ test("has a 100 ms service time with 550 slots at 5,500 req/s, and 4 prefixes se
   expect((serving?.instances ?? 0) * (serving?.capacityPerSecond ?? 0)).toBe(22_000);
 });
 
-proveRules("object-storage", {
-  ...storageProofs("object-storage"),
-  "storage.large-object-timeout": largeObjectProof("object-storage"),
+testRules("object-storage", {
+  ...storageRuleCases("object-storage"),
+  "storage.large-object-timeout": largeObjectRuleCase("object-storage"),
 });

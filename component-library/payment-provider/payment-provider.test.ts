@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { externalProofs } from "#tests/models/rules/external-proofs.ts";
-import { proveRules } from "#tests/models/rules/prove-rules.ts";
+import { externalRuleCases } from "#tests/models/rules/external-proofs.ts";
+import { testRules } from "#tests/models/rules/prove-rules.ts";
 import { recordVisit } from "#tests/support/components/recording-visit.ts";
 import provider from "./definition.ts";
 
@@ -11,4 +11,4 @@ test("pauses challenged payments for the payer's confirmation before serving the
   );
 });
 
-proveRules("payment-provider", externalProofs("payment-provider"));
+testRules("payment-provider", externalRuleCases("payment-provider"));

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { serviceTimeMs } from "#src/core/component-api/serving-settings.ts";
-import { messageProofs } from "#tests/models/rules/broker-proofs.ts";
-import { proveRules } from "#tests/models/rules/prove-rules.ts";
+import { messageRuleCases } from "#tests/models/rules/broker-proofs.ts";
+import { testRules } from "#tests/models/rules/prove-rules.ts";
 import { recordVisit } from "#tests/support/components/recording-visit.ts";
 import topic from "./definition.ts";
 
@@ -24,4 +24,4 @@ test("drops, duplicates, or delays messages according to the delivery guarantee"
   expect(topic.messageLog({ deliveryGuarantee: "at-most-once" })?.maxReceives).toBe(1);
 });
 
-proveRules("pub-sub", messageProofs("pub-sub"));
+testRules("pub-sub", messageRuleCases("pub-sub"));

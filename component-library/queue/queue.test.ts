@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { serviceTimeMs } from "#src/core/component-api/serving-settings.ts";
-import { messageProofs } from "#tests/models/rules/broker-proofs.ts";
-import { proveRules } from "#tests/models/rules/prove-rules.ts";
+import { messageRuleCases } from "#tests/models/rules/broker-proofs.ts";
+import { testRules } from "#tests/models/rules/prove-rules.ts";
 import { recordVisit } from "#tests/support/components/recording-visit.ts";
 import queue from "./definition.ts";
 
@@ -26,4 +26,4 @@ test("drops, duplicates, or delays messages according to the delivery guarantee"
   expect(queue.messageLog({ deliveryGuarantee: "at-most-once" })?.maxReceives).toBe(1);
 });
 
-proveRules("queue", messageProofs("queue"));
+testRules("queue", messageRuleCases("queue"));

@@ -8,7 +8,7 @@ test("routes each admitted request by its journey", () => {
 
 test("has a default limit and supports all five algorithms", () => {
   expect(limiter.rateLimit({})).toEqual({ policy: "token-bucket", ratePerSecond: 1000, burst: 10, windowMs: 1000 });
-  const ways = limiter.form.find(({ name }) => name === "limiterPolicy")?.choices?.map(({ value }) => value) ?? [];
-  expect(ways).toHaveLength(5);
-  for (const limiterPolicy of ways) expect(limiter.rateLimit({ limiterPolicy })?.policy).toBe(limiterPolicy);
+  const policies = limiter.form.find(({ name }) => name === "limiterPolicy")?.choices?.map(({ value }) => value) ?? [];
+  expect(policies).toHaveLength(5);
+  for (const limiterPolicy of policies) expect(limiter.rateLimit({ limiterPolicy })?.policy).toBe(limiterPolicy);
 });

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { serviceTimeMs } from "#src/core/component-api/serving-settings.ts";
 import { client, type DesignText, serves } from "#tests/models/design-reports.ts";
-import { databaseProofs } from "#tests/models/rules/database-proofs.ts";
-import { proveRule, proveRules } from "#tests/models/rules/prove-rules.ts";
+import { databaseRuleCases } from "#tests/models/rules/database-proofs.ts";
+import { expectRuleCase, testRules } from "#tests/models/rules/prove-rules.ts";
 import { recordVisit } from "#tests/support/components/recording-visit.ts";
 import database from "./definition.ts";
 
@@ -48,31 +48,31 @@ test("adds write work for indexes, conflicts, and multiple primaries, and latenc
   expect(recordVisit(database, { instances: 3, multiPrimary: true, indexes: 5 })).toBe("serve(calls in order)");
 });
 
-const indexed = (settings: object): DesignText => ({
+const indexDesign = (settings: object): DesignText => ({
   nodes: [client, ["db", "relational-database", serves(1, 4, settings)]],
   edges: [["client", "db"]],
 });
 
-proveRules("relational-database", {
-  ...databaseProofs("relational-database"),
+testRules("relational-database", {
+  ...databaseRuleCases("relational-database"),
   "database.unfit-index": {
-    fires: indexed({ indexKind: "hash", rangeReadRatio: 0.1, textReadRatio: 0.05 }),
+    fires: indexDesign({ indexKind: "hash", rangeReadRatio: 0.1, textReadRatio: 0.05 }),
     evidence: { scansPerSecond: 15, utilization: (15 * 0.1) / 4 },
-    silent: indexed({ rangeReadRatio: 0.1, textReadRatio: 0.05, fullTextIndex: true }),
+    silent: indexDesign({ rangeReadRatio: 0.1, textReadRatio: 0.05, fullTextIndex: true }),
   },
 });
 
 // The load is 1,000 reads/s at a capacity of 4,000. Scans are 1% of reads and take 100 times the work, so the total
 // work is 0.99 + 1 times that of indexed reads.
 test("database.slow-query fires for unindexed reads", () => {
-  const read = (scanRatio: number): DesignText => ({
+  const scanDesign = (scanRatio: number): DesignText => ({
     nodes: [client, ["db", "relational-database", serves(1, 4, { scanRatio, scanWork: 100 })]],
     edges: [["client", "db"]],
     ratePerSecond: 1000,
   });
-  proveRule("database.slow-query", {
-    fires: read(0.01),
+  expectRuleCase("database.slow-query", {
+    fires: scanDesign(0.01),
     evidence: { scansPerSecond: 10, shareOfWork: 1 / 1.99, tableGrowthTolerated: 1 + (1 - 1.99 / 4) / 0.25 },
-    silent: read(0),
+    silent: scanDesign(0),
   });
 });

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { serviceTimeMs } from "#src/core/component-api/serving-settings.ts";
-import { cacheProofs } from "#tests/models/rules/cache-proofs.ts";
-import { proveRules } from "#tests/models/rules/prove-rules.ts";
+import { cacheRuleCases } from "#tests/models/rules/cache-proofs.ts";
+import { testRules } from "#tests/models/rules/prove-rules.ts";
 import { recordVisit } from "#tests/support/components/recording-visit.ts";
 import proxy from "./definition.ts";
 
@@ -16,4 +16,4 @@ test("has a 67 µs service time with 4 cores at 60,000 req/s, and forwards half 
   expect(10_000 * (1 - (proxy.hitRatio({ hitRatio: 0.5 }) ?? 1))).toBe(5000);
 });
 
-proveRules("reverse-proxy", cacheProofs("reverse-proxy"));
+testRules("reverse-proxy", cacheRuleCases("reverse-proxy"));

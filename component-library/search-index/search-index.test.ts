@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { serviceTimeMs } from "#src/core/component-api/serving-settings.ts";
 import { client, type DesignText, serves } from "#tests/models/design-reports.ts";
-import { proveRule, proveRules } from "#tests/models/rules/prove-rules.ts";
+import { expectRuleCase, testRules } from "#tests/models/rules/prove-rules.ts";
 import { recordVisit } from "#tests/support/components/recording-visit.ts";
 import search from "./definition.ts";
 
@@ -24,24 +24,24 @@ test("has a 20 ms service time with 8 slots at 400 queries/s, and 3 nodes serve 
   expect((serving?.instances ?? 0) * (serving?.capacityPerSecond ?? 0)).toBe(1200);
 });
 
-const steady = { mtbfHours: 1e9, mttrMinutes: 0 };
+const neverFails = { mtbfHours: 1e9, mttrMinutes: 0 };
 
-const used = (settings: object, ratePerSecond = 50, operation: "read" | "write" = "read"): DesignText => ({
-  nodes: [client, ["search", "search-index", serves(10, 1, { ...steady, ...settings })]],
+const searchDesign = (settings: object, ratePerSecond = 50, operation: "read" | "write" = "read"): DesignText => ({
+  nodes: [client, ["search", "search-index", serves(10, 1, { ...neverFails, ...settings })]],
   edges: [["client", "search"]],
   ratePerSecond,
   operation,
 });
 
-const indexed = (settings: object): DesignText => used(settings, 50, "write");
+const indexingDesign = (settings: object): DesignText => searchDesign(settings, 50, "write");
 
 /** At 50% utilization, the worker and the index each take 20 ms, including queueing delay. */
-const fresh = (freshnessTargetMs: number): DesignText => ({
+const freshnessDesign = (freshnessTargetMs: number): DesignText => ({
   nodes: [
     client,
     ["queue", "queue"],
-    ["worker", "worker", serves(10, 1, steady)],
-    ["search", "search-index", serves(10, 1, { ...steady, freshnessTargetMs })],
+    ["worker", "worker", serves(10, 1, neverFails)],
+    ["search", "search-index", serves(10, 1, { ...neverFails, freshnessTargetMs })],
   ],
   edges: [
     ["client", "queue"],
@@ -53,49 +53,49 @@ const fresh = (freshnessTargetMs: number): DesignText => ({
 });
 
 /** The index grows by 1 GB/day, and all of its data is hot. */
-const growing = (memoryBytes: number): DesignText => ({
-  ...indexed({ memoryBytes }),
+const growthDesign = (memoryBytes: number): DesignText => ({
+  ...indexingDesign({ memoryBytes }),
   requirements: { recordsPerDay: 1e6, recordBytes: 1000, planningYears: 1, hotDataShare: 1 },
 });
 
-proveRules("search-index", {
+testRules("search-index", {
   "search.index-lag": {
-    fires: fresh(1000),
+    fires: freshnessDesign(1000),
     evidence: { lagMs: 1040, freshnessTargetMs: 1000 },
-    silent: fresh(1050),
+    silent: freshnessDesign(1050),
   },
   "search.query-of-death": {
     // 0.5 · (0.999 + 0.001 · 1 001) = 1
-    fires: used({ queryTimeoutMs: 11_000 }),
+    fires: searchDesign({ queryTimeoutMs: 11_000 }),
     evidence: { costFactor: 1001, queryMsThatFills: 10_010 },
-    silent: used({ queryTimeoutMs: 10_000 }),
+    silent: searchDesign({ queryTimeoutMs: 10_000 }),
   },
   "search.shard-imbalance": {
     // Two fifths of 150 req/s go to a node with a capacity of 100 req/s.
-    fires: used({ instances: 4, instanceWeights: "2, 1, 1, 1" }, 150),
+    fires: searchDesign({ instances: 4, instanceWeights: "2, 1, 1, 1" }, 150),
     evidence: { busiestOverMean: 1.6, busiestUtilization: 0.6, meanUtilization: 0.375 },
-    silent: used({ instances: 4, instanceWeights: "1.2, 1, 1, 1" }, 150),
+    silent: searchDesign({ instances: 4, instanceWeights: "1.2, 1, 1, 1" }, 150),
   },
   "search.split-brain": {
-    fires: used({ leaders: 2 }),
+    fires: searchDesign({ leaders: 2 }),
     evidence: { leaders: 2, majority: 2, failuresTolerated: 0 },
-    silent: used({ leaders: 3, fencing: "fenced" }),
+    silent: searchDesign({ leaders: 3, fencing: "fenced" }),
   },
   "search.memory-pressure": {
-    fires: growing(100e9),
+    fires: growthDesign(100e9),
     evidence: { daysToFull: 100, memoryBytes: 100e9 },
-    silent: growing(400e9),
+    silent: growthDesign(400e9),
   },
   "search.mapping-explosion": {
-    fires: indexed({ newFields: "indexed" }),
+    fires: indexingDesign({ newFields: "indexed" }),
     evidence: { documentsPerSecond: 50, documentsPerDay: 4_320_000 },
-    silent: indexed({ newFields: "limited" }),
+    silent: indexingDesign({ newFields: "limited" }),
   },
 });
 
 test("search.split-brain fires if leader election doesn't require a majority", () =>
-  proveRule("search.split-brain", {
-    fires: indexed({ leaders: 5, fencing: "none" }),
+  expectRuleCase("search.split-brain", {
+    fires: indexingDesign({ leaders: 5, fencing: "none" }),
     evidence: { leaders: 5, writesPerSecond: 50 },
-    silent: indexed({ leaders: 5, fencing: "fenced" }),
+    silent: indexingDesign({ leaders: 5, fencing: "fenced" }),
   }));

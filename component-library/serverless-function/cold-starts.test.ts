@@ -15,8 +15,8 @@ function simulatedRatio(ratePerSecond: number, timeMs: number, idleMs: number, r
     if (warm >= 0) freeAt[warm] = now + busyMs;
     else {
       cold += 1;
-      const dead = freeAt.findIndex((since) => since + idleMs < now);
-      freeAt[dead >= 0 ? dead : freeAt.length] = now + busyMs;
+      const expired = freeAt.findIndex((since) => since + idleMs < now);
+      freeAt[expired >= 0 ? expired : freeAt.length] = now + busyMs;
     }
   }
   return cold / requests;
@@ -39,10 +39,10 @@ describe("coldStartRatio", () => {
     [100, 50, 2000, 0.45, 1.05],
   ])(
     "at %d req/s, %d ms per request, and a %d ms idle timeout, is %d to %d times the simulated ratio",
-    (rate, timeMs, idleMs, least, most) => {
-      const times = coldStartRatio(rate, timeMs, idleMs) / simulatedRatio(rate, timeMs, idleMs, 300_000);
-      expect(times).toBeGreaterThan(least);
-      expect(times).toBeLessThan(most);
+    (rate, timeMs, idleMs, minFactor, maxFactor) => {
+      const factor = coldStartRatio(rate, timeMs, idleMs) / simulatedRatio(rate, timeMs, idleMs, 300_000);
+      expect(factor).toBeGreaterThan(minFactor);
+      expect(factor).toBeLessThan(maxFactor);
     },
   );
 });

@@ -21,8 +21,8 @@ test("models key skew only if a skew is set and the policy is hash", () => {
 });
 
 test("load varies by 9.5% across 10 shards with 100 virtual nodes each", () => {
-  const points = Number(router.resolve({})["virtualNodes"]);
-  expect(Math.sqrt(9 / (10 * points + 1))).toBeCloseTo(0.0948, 4);
+  const virtualNodes = Number(router.resolve({})["virtualNodes"]);
+  expect(Math.sqrt(9 / (10 * virtualNodes + 1))).toBeCloseTo(0.0948, 4);
 });
 
 test("scatters range reads under hash partitioning, and adds a lookup under directory partitioning", () => {

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { databaseProofs } from "#tests/models/rules/database-proofs.ts";
-import { proveRules } from "#tests/models/rules/prove-rules.ts";
+import { databaseRuleCases } from "#tests/models/rules/database-proofs.ts";
+import { testRules } from "#tests/models/rules/prove-rules.ts";
 import { recordVisit } from "#tests/support/components/recording-visit.ts";
 import shard from "./definition.ts";
 
@@ -16,4 +16,4 @@ test("16 shards serve 89,600 req/s if balanced, and 74,667 if the hottest gets 1
   expect(total / 1.2).toBeCloseTo(74_667, 0);
 });
 
-proveRules("shard", databaseProofs("shard"));
+testRules("shard", databaseRuleCases("shard"));

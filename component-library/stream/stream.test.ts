@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { serviceTimeMs } from "#src/core/component-api/serving-settings.ts";
-import { streamProofs } from "#tests/models/rules/broker-proofs.ts";
-import { proveRules } from "#tests/models/rules/prove-rules.ts";
+import { streamRuleCases } from "#tests/models/rules/broker-proofs.ts";
+import { testRules } from "#tests/models/rules/prove-rules.ts";
 import { recordVisit } from "#tests/support/components/recording-visit.ts";
 import stream from "./definition.ts";
 
@@ -25,4 +25,4 @@ test("drops, duplicates, or delays messages according to the delivery guarantee"
   expect(stream.messageLog({ deliveryGuarantee: "at-most-once" })?.maxReceives).toBe(1);
 });
 
-proveRules("stream", streamProofs());
+testRules("stream", streamRuleCases());

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { databaseProofs } from "#tests/models/rules/database-proofs.ts";
-import { proveRules } from "#tests/models/rules/prove-rules.ts";
+import { databaseRuleCases } from "#tests/models/rules/database-proofs.ts";
+import { testRules } from "#tests/models/rules/prove-rules.ts";
 import { recordVisit } from "#tests/support/components/recording-visit.ts";
 import database from "./definition.ts";
 
@@ -18,7 +18,7 @@ test("stores 778 GB for 15 days of 300,000 points/s at 2 bytes each", () => {
   expect(database.caption({})).toMatch(/778\sGB/);
 });
 
-proveRules(
+testRules(
   "time-series-database",
-  databaseProofs("time-series-database", { queryWork: 1, pointsPerWrite: 1, bytesPerPoint: 1000, retentionDays: 3650 }),
+  databaseRuleCases("time-series-database", { queryWork: 1, pointsPerWrite: 1, bytesPerPoint: 1000, retentionDays: 3650 }),
 );

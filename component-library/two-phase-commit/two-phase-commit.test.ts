@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { client, type DesignText } from "#tests/models/design-reports.ts";
-import { proveRules } from "#tests/models/rules/prove-rules.ts";
+import { testRules } from "#tests/models/rules/prove-rules.ts";
 import { recordVisit } from "#tests/support/components/recording-visit.ts";
 import coordinator from "./definition.ts";
 
@@ -14,7 +14,7 @@ test("fails over only if it has a standby", () => {
   expect(coordinator.failover({ standbys: 1 })).toEqual({ detectionMs: 10_000, promotionMs: 5000 });
 });
 
-const committing = (settings: object): DesignText => ({
+const transactionDesign = (settings: object): DesignText => ({
   nodes: [
     client,
     ["coordinator", "two-phase-commit", settings],
@@ -29,10 +29,10 @@ const committing = (settings: object): DesignText => ({
   journeys: [{ id: "j", source: "client", operation: "write", ratePerSecond: 100 }],
 });
 
-proveRules("two-phase-commit", {
+testRules("two-phase-commit", {
   "two-phase-commit.blocked": {
-    fires: committing({ mttrMinutes: 5 }),
+    fires: transactionDesign({ mttrMinutes: 5 }),
     evidence: { participants: 2, lockedMs: 300_000, transactionsPerSecond: 100 },
-    silent: committing({ standbys: 1 }),
+    silent: transactionDesign({ standbys: 1 }),
   },
 });

@@ -18,7 +18,7 @@ test("never fails", () => {
   expect(mtbfHours / (mtbfHours + mttrMinutes / 60)).toBe(1);
 });
 
-function drawn(...chain: readonly (readonly [id: string, kind: string])[]): Design {
+function chainDesign(...chain: readonly (readonly [id: string, kind: string])[]): Design {
   const nodes = new Map(chain.map(([id, kind]): [string, DesignNode] => [id, { id, kind }]));
   const edges = new Map(
     chain.slice(1).map(([target], index): [string, DesignEdge] => {
@@ -37,9 +37,9 @@ function reportOf(design: Design): AnalysisReport {
 }
 
 test("doesn't affect downstream metrics, and adds a single warning", () => {
-  const without = reportOf(drawn(["fans", "client"], ["api", "service"], ["pg", "relational-database"]));
-  const behind = reportOf(
-    drawn(
+  const baseline = reportOf(chainDesign(["fans", "client"], ["api", "service"], ["pg", "relational-database"]));
+  const withPlainBoxes = reportOf(
+    chainDesign(
       ["fans", "client"],
       ["shop", "undecided"],
       ["api", "service"],
@@ -47,12 +47,12 @@ test("doesn't affect downstream metrics, and adds a single warning", () => {
       ["pg", "relational-database"],
     ),
   );
-  expect(behind.journeys[0]?.latencyMs).toEqual(without.journeys[0]?.latencyMs);
-  expect(behind.maxLoad).toBe(without.maxLoad);
-  expect(behind.outages.availability).toBe(without.outages.availability);
-  expect(behind.cost.monthlyTotal).toEqual(without.cost.monthlyTotal);
-  expect(behind.warnings).toEqual([...without.warnings, "2 plain boxes have no component type and add no latency."]);
-  expect(reportOf(drawn(["fans", "client"], ["shop", "undecided"])).warnings).toEqual([
+  expect(withPlainBoxes.journeys[0]?.latencyMs).toEqual(baseline.journeys[0]?.latencyMs);
+  expect(withPlainBoxes.maxLoad).toBe(baseline.maxLoad);
+  expect(withPlainBoxes.outages.availability).toBe(baseline.outages.availability);
+  expect(withPlainBoxes.cost.monthlyTotal).toEqual(baseline.cost.monthlyTotal);
+  expect(withPlainBoxes.warnings).toEqual([...baseline.warnings, "2 plain boxes have no component type and add no latency."]);
+  expect(reportOf(chainDesign(["fans", "client"], ["shop", "undecided"])).warnings).toEqual([
     "1 plain box has no component type and adds no latency.",
   ]);
 });

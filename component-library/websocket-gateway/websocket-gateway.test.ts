@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { client, type DesignText } from "#tests/models/design-reports.ts";
-import { proveRules } from "#tests/models/rules/prove-rules.ts";
+import { testRules } from "#tests/models/rules/prove-rules.ts";
 import { recordVisit } from "#tests/support/components/recording-visit.ts";
 import gateway from "./definition.ts";
 
@@ -23,16 +23,16 @@ test("is limited by memory instead of sockets if each connection uses 1 MB", () 
   expect(gateway.caption({ memoryBytesPerConnection: 1_000_000 })).toBe("connections, up to 2,000");
 });
 
-const connected = (ratePerSecond: number): DesignText => ({
+const gatewayDesign = (ratePerSecond: number): DesignText => ({
   nodes: [client, ["gateway", "websocket-gateway", { messagesPerConnectionPerSecond: 0.1 }]],
   edges: [["client", "gateway"]],
   ratePerSecond,
 });
 
-proveRules("websocket-gateway", {
+testRules("websocket-gateway", {
   "websocket.connection-limit": {
-    fires: connected(3000),
+    fires: gatewayDesign(3000),
     evidence: { connections: 30_000, maxConnections: 20_000 },
-    silent: connected(1300),
+    silent: gatewayDesign(1300),
   },
 });

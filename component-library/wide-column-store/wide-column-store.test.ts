@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { client, type DesignText } from "#tests/models/design-reports.ts";
-import { databaseProofs } from "#tests/models/rules/database-proofs.ts";
-import { proveRules } from "#tests/models/rules/prove-rules.ts";
+import { databaseRuleCases } from "#tests/models/rules/database-proofs.ts";
+import { testRules } from "#tests/models/rules/prove-rules.ts";
 import { recordVisit } from "#tests/support/components/recording-visit.ts";
 import store from "./definition.ts";
 
@@ -35,21 +35,21 @@ const {
   "database.primary-down": _primary,
   "database.replica-lag": _replicas,
   ...proofs
-} = databaseProofs("wide-column-store", { instances: 1 });
+} = databaseRuleCases("wide-column-store", { instances: 1 });
 
 /** Three replicas on three nodes receive 100 writes/s. */
-const copied = (writeQuorum: number): DesignText => ({
+const quorumDesign = (writeQuorum: number): DesignText => ({
   nodes: [client, ["db", "wide-column-store", { replicas: 3, writeQuorum, readQuorum: 2 }]],
   edges: [["client", "db"]],
   operation: "write",
   ratePerSecond: 100,
 });
 
-proveRules("wide-column-store", {
+testRules("wide-column-store", {
   ...proofs,
   "database.split-brain": {
-    fires: copied(1),
+    fires: quorumDesign(1),
     evidence: { copies: 3, writeQuorum: 1, readQuorum: 2, writesPerSecond: 100 },
-    silent: copied(2),
+    silent: quorumDesign(2),
   },
 });

@@ -48,16 +48,16 @@ function run(args: readonly string[], { input = "", env = {} }: { input?: string
 }
 
 const number = v.number();
-const maybe = v.nullable(v.number());
-const percentiles = v.object({ mean: maybe, p50: maybe, p90: maybe, p95: maybe, p99: maybe, p999: maybe });
+const nullableNumber = v.nullable(v.number());
+const percentiles = v.object({ mean: nullableNumber, p50: nullableNumber, p90: nullableNumber, p95: nullableNumber, p99: nullableNumber, p999: nullableNumber });
 
 /** The documented schema of `analyze --json`. */
-const analysis = v.object({
+const analysisSchema = v.object({
   format: v.literal("plimsoll-analysis"),
   version: v.literal(1),
   load: number,
-  maxLoad: maybe,
-  maxLoadWithinTargets: maybe,
+  maxLoad: nullableNumber,
+  maxLoadWithinTargets: nullableNumber,
   breaksFirst: v.array(v.string()),
   journeys: v.array(
     v.object({
@@ -67,12 +67,12 @@ const analysis = v.object({
       errorRate: number,
       latencyMs: percentiles,
       availability: number,
-      maxPerSecond: maybe,
+      maxPerSecond: nullableNumber,
       bottleneck: v.nullable(v.string()),
       meetsTargets: v.boolean(),
       paths: v.array(v.object({ nodes: v.array(v.string()), share: number, latencyMs: percentiles })),
       breakdown: v.array(
-        v.object({ node: v.string(), visits: number, serviceMs: number, waitMs: maybe, networkMs: number }),
+        v.object({ node: v.string(), visits: number, serviceMs: number, waitMs: nullableNumber, networkMs: number }),
       ),
     }),
   ),
@@ -81,15 +81,15 @@ const analysis = v.object({
       id: v.string(),
       arrivalsPerSecond: number,
       utilization: number,
-      capacityPerSecond: maybe,
-      headroom: maybe,
-      queueLength: maybe,
-      waitMs: v.object({ mean: maybe, p99: maybe }),
-      residenceMs: v.object({ mean: maybe, p99: maybe }),
+      capacityPerSecond: nullableNumber,
+      headroom: nullableNumber,
+      queueLength: nullableNumber,
+      waitMs: v.object({ mean: nullableNumber, p99: nullableNumber }),
+      residenceMs: v.object({ mean: nullableNumber, p99: nullableNumber }),
       rejectedPerSecond: number,
-      instancesNeeded: maybe,
+      instancesNeeded: nullableNumber,
       availability: number,
-      monthlyCost: maybe,
+      monthlyCost: nullableNumber,
     }),
   ),
   edges: v.array(v.object({ id: v.string(), callsPerSecond: number, bytesPerSecond: number })),
@@ -112,7 +112,7 @@ const analysis = v.object({
 describe("analyze", () => {
   test("prints every documented field with the textbook values", () => {
     const { status, stdout } = plimsoll("analyze", "shop.plimsoll.json", "--json", "--check");
-    const report = v.parse(analysis, JSON.parse(stdout));
+    const report = v.parse(analysisSchema, JSON.parse(stdout));
     expect(status).toBe(0);
     const [journey] = report.journeys;
     const api = report.nodes.find(({ id }) => id === "api");
@@ -133,9 +133,9 @@ describe("analyze", () => {
 
   test("--load and --scenario change the load", () => {
     const { stdout } = plimsoll("analyze", "shop.plimsoll.json", "--json", "--load", "1.5");
-    expect(v.parse(analysis, JSON.parse(stdout)).nodes.find(({ id }) => id === "api")?.utilization).toBeCloseTo(0.75);
+    expect(v.parse(analysisSchema, JSON.parse(stdout)).nodes.find(({ id }) => id === "api")?.utilization).toBeCloseTo(0.75);
     const rush = plimsoll("analyze", "shop.plimsoll.json", "--json", "--scenario", "rush");
-    const report = v.parse(analysis, JSON.parse(rush.stdout));
+    const report = v.parse(analysisSchema, JSON.parse(rush.stdout));
     expect(report.journeys[0]?.latencyMs.p99).toBeNull();
     expect(report.journeys[0]?.completedPerSecond).toBeCloseTo(200, 3);
   });
@@ -170,7 +170,7 @@ describe("analyze", () => {
 });
 
 describe("invalid input exits with 2 and prints the file, location, and expected value of each error", () => {
-  const faulty = `{
+  const invalidDesign = `{
   "format": "plimsoll", "version": 1,
   "nodes": [
     { "id": "a", "kind": "servise" },
@@ -179,7 +179,7 @@ describe("invalid input exits with 2 and prints the file, location, and expected
 }`;
 
   test("a file with two errors", () => {
-    writeFileSync(inFolder("faulty.json"), faulty);
+    writeFileSync(inFolder("faulty.json"), invalidDesign);
     const { status, stdout, stderr } = plimsoll("analyze", "faulty.json");
     expect(status).toBe(2);
     expect(stdout).toBe("");
@@ -226,9 +226,9 @@ describe("invalid input exits with 2 and prints the file, location, and expected
 describe("output files", () => {
   test("report overwrites an existing file only with --force", () => {
     writeFileSync(inFolder("mine.md"), "mine");
-    const refused = plimsoll("report", "shop.plimsoll.json", "--out", "mine.md");
-    expect(refused.status).toBe(2);
-    expect(refused.stderr).toMatch(/^mine\.md: \$: file already exists; expected .*--force/);
+    const rejected = plimsoll("report", "shop.plimsoll.json", "--out", "mine.md");
+    expect(rejected.status).toBe(2);
+    expect(rejected.stderr).toMatch(/^mine\.md: \$: file already exists; expected .*--force/);
     expect(readFileSync(inFolder("mine.md"), "utf8")).toBe("mine");
     expect(existsSync(inFolder("mine.svg"))).toBe(false);
     expect(plimsoll("report", "shop.plimsoll.json", "--out", "mine.md", "--force").status).toBe(0);
@@ -294,9 +294,9 @@ describe("Unix conventions", () => {
 
   test("an internal error prints one line and exits with 70, and PLIMSOLL_DEBUG adds the stack trace", () => {
     const NODE_OPTIONS = "--import data:text/javascript,JSON.stringify=()=>{throw(new(TypeError)('boom'))}";
-    const fault = run(["analyze", "shop.plimsoll.json", "--json"], { env: { NODE_OPTIONS } });
-    expect(fault).toMatchObject({ status: 70, stdout: "" });
-    expect(fault.stderr).toMatch(/^Internal error: .*boom.*bug in Plimsoll.*Report it.*PLIMSOLL_DEBUG=1.*\n$/);
+    const crash = run(["analyze", "shop.plimsoll.json", "--json"], { env: { NODE_OPTIONS } });
+    expect(crash).toMatchObject({ status: 70, stdout: "" });
+    expect(crash.stderr).toMatch(/^Internal error: .*boom.*bug in Plimsoll.*Report it.*PLIMSOLL_DEBUG=1.*\n$/);
     const env = { NODE_OPTIONS, PLIMSOLL_DEBUG: "1" };
     expect(run(["analyze", "shop.plimsoll.json", "--json"], { env }).stderr).toMatch(/boom.*\n {4}at /s);
   });

@@ -21,12 +21,12 @@ test("drill prints the six steps and the unanswered questions for a component", 
   expect(checklists).toHaveLength(1);
   const all = JSON.parse(run("--json").stdout);
   expect(checklists).toEqual(all.checklists.filter(({ node }: { node: string }) => node === "order-store"));
-  const { alike: _, ...alone } = drills[0];
-  expect(all.drills).toContainEqual(expect.objectContaining(alone));
+  const { alike: _, ...ownDrill } = drills[0];
+  expect(all.drills).toContainEqual(expect.objectContaining(ownDrill));
   // Only two outages are solved: one instance of this component, and all of its instances.
   expect(solved).toBe(2);
   expect(all.solved).toBeGreaterThan(10);
-  const wrong = run("nobody");
-  expect(wrong.status).toBe(2);
-  expect(wrong.stderr).toContain('component "nobody" not found; expected the ID of a component, zone, or region');
+  const unknownComponent = run("nobody");
+  expect(unknownComponent.status).toBe(2);
+  expect(unknownComponent.stderr).toContain('component "nobody" not found; expected the ID of a component, zone, or region');
 });

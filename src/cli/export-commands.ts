@@ -51,7 +51,7 @@ export function addExportCommands(root: Command): void {
       "after",
       formats
         .map(
-          ({ title, extension, keeps, loses }) => `\n${title} (.${extension})\n  ${keeps}\n  Not preserved: ${loses}`,
+          ({ title, extension, preserves, loses }) => `\n${title} (.${extension})\n  ${preserves}\n  Not preserved: ${loses}`,
         )
         .join(""),
     )

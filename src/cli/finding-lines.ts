@@ -17,11 +17,11 @@ export function formatFindingLines(design: Design, risks: readonly Risk[], showA
   if (showAll)
     return formatSections(groupByIssue(risks).map((group) => ({ ...group, lines: formatRiskGroup(design, group) })));
   const { aboutFile } = findingsByTier(risks);
-  const told = topFindings(risks);
-  const hiddenCount = openRisks(risks).length - told.length - aboutFile.length;
+  const reported = topFindings(risks);
+  const hiddenCount = openRisks(risks).length - reported.length - aboutFile.length;
   return [
     ...formatSections(
-      told.map((first) => ({ tier: first.waitsForReview ? "waiting" : "proven", lines: [formatRisk(first)] })),
+      reported.map((first) => ({ tier: first.waitsForReview ? "waiting" : "proven", lines: [formatRisk(first)] })),
     ),
     ...(aboutFile.length === 0 ? [] : ["", `Design file notes: ${aboutFile.map(formatBrief).join(" ")}`]),
     ...(hiddenCount === 0 ? [] : [`Use --all to list ${hiddenCount} more ${hiddenCount === 1 ? "risk" : "risks"}.`]),

@@ -18,7 +18,7 @@ beforeAll(() => {
 
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-function shop(targetMs: number, more: object) {
+function shop(targetMs: number, overrides: object) {
   return {
     format: "plimsoll",
     version: 1,
@@ -26,7 +26,7 @@ function shop(targetMs: number, more: object) {
     journeys: [{ id: "buy", source: "user", ratePerSecond: 180, latencyTargets: [{ percentile: 99, ms: targetMs }] }],
     nodes: [
       { id: "user", kind: "client" },
-      { id: "api", kind: "service", settings: { concurrency: 1, capacityPerSecond: 200, latencyMs: 5 }, ...more },
+      { id: "api", kind: "service", settings: { concurrency: 1, capacityPerSecond: 200, latencyMs: 5 }, ...overrides },
     ],
     edges: [{ id: "e", source: "user", target: "api", settings: { networkMs: 0 } }],
     scenarios: [{ id: "rush", effects: [{ type: "traffic", amount: 3 }] }],
@@ -59,9 +59,9 @@ test("plan exits with 1 for an impossible SLO only with --check, and with 2 for 
 test("analyze prints intervals only if the design has ranges, including with a scenario", () => {
   const plain = JSON.parse(plimsoll("analyze", "shop.plimsoll.json", "--json").stdout);
   expect(Object.hasOwn(plain, "intervals")).toBe(false);
-  const unsure = plimsoll("analyze", "unsure.plimsoll.json", "--json").stdout;
-  expect(plimsoll("analyze", "unsure.plimsoll.json", "--json").stdout).toBe(unsure);
-  const { intervals } = JSON.parse(unsure);
+  const withRanges = plimsoll("analyze", "unsure.plimsoll.json", "--json").stdout;
+  expect(plimsoll("analyze", "unsure.plimsoll.json", "--json").stdout).toBe(withRanges);
+  const { intervals } = JSON.parse(withRanges);
   expect(intervals).toMatchObject({ samples: 200, seed: 1, unusableSamples: 0 });
   expect(intervals.assumptions).toEqual([
     { of: "node", id: "api", setting: "capacityPerSecond", low: 120, likely: 200, high: 300 },

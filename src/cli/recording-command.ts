@@ -37,7 +37,7 @@ export function evaluateRecording(file: string, options: RecordingOptions, print
   const { level, question } = recording;
   const analysis = analyzeRecording(recording);
   const evidence = collectEvidence(recording, analysis);
-  const marks = suggestScores(evidence).map(({ dimension, score, ...rest }) => ({
+  const scores = suggestScores(evidence).map(({ dimension, score, ...rest }) => ({
     dimension,
     proposed: score,
     wanted: expectedScore(level, dimension),
@@ -51,9 +51,9 @@ export function evaluateRecording(file: string, options: RecordingOptions, print
     level,
     headline,
     carried: loadLimits,
-    marks,
+    marks: scores,
   };
-  const lines = marks.flatMap(({ dimension, proposed, wanted, sentence, evidence: observations }) => [
+  const lines = scores.flatMap(({ dimension, proposed, wanted, sentence, evidence: observations }) => [
     "",
     `${dimensionRubrics[dimension].title}: ${proposed === null ? "no suggested score" : formatScore(proposed)} (expected: ${wanted}). ${sentence}`,
     ...observations.map(({ holds, says, when, found }) =>

@@ -19,35 +19,35 @@ function crc32(bytes: Uint8Array): number {
 
 function chunk(type: string, data: Uint8Array): Buffer {
   const body = Buffer.concat([Buffer.from(type, "latin1"), data]);
-  const [size, check] = [Buffer.alloc(4), Buffer.alloc(4)];
+  const [size, checksum] = [Buffer.alloc(4), Buffer.alloc(4)];
   size.writeUInt32BE(data.length);
-  check.writeUInt32BE(crc32(body));
-  return Buffer.concat([size, body, check]);
+  checksum.writeUInt32BE(crc32(body));
+  return Buffer.concat([size, body, checksum]);
 }
 
 /** Returns a valid 2 × 2 grayscale PNG. */
-function tinyPng(...more: readonly Buffer[]): Uint8Array {
+function tinyPng(...extraChunks: readonly Buffer[]): Uint8Array {
   const header = Buffer.from([0, 0, 0, 2, 0, 0, 0, 2, 8, 0, 0, 0, 0]);
   const signature = Buffer.from([0x89, 0x50, 0x4e, 0x47, 0x0d, 0x0a, 0x1a, 0x0a]);
   const pixels = deflateSync(Buffer.from([0, 10, 20, 0, 30, 40]));
   return new Uint8Array(
-    Buffer.concat([signature, chunk("IHDR", header), ...more, chunk("IDAT", pixels), chunk("IEND", Buffer.alloc(0))]),
+    Buffer.concat([signature, chunk("IHDR", header), ...extraChunks, chunk("IDAT", pixels), chunk("IEND", Buffer.alloc(0))]),
   );
 }
 
 /** Returns each chunk's type and data, and whether its CRC is valid. */
-function chunksOf(png: Uint8Array): readonly { type: string; data: Buffer; isSound: boolean }[] {
+function chunksOf(png: Uint8Array): readonly { type: string; data: Buffer; hasValidCrc: boolean }[] {
   const bytes = Buffer.from(png);
   const chunks = [];
-  for (let at = 8; at < bytes.length; ) {
-    const size = bytes.readUInt32BE(at);
-    const body = bytes.subarray(at + 4, at + 8 + size);
+  for (let offset = 8; offset < bytes.length; ) {
+    const size = bytes.readUInt32BE(offset);
+    const body = bytes.subarray(offset + 4, offset + 8 + size);
     chunks.push({
       type: body.toString("latin1", 0, 4),
       data: body.subarray(4),
-      isSound: bytes.readUInt32BE(at + 8 + size) === crc32(body),
+      hasValidCrc: bytes.readUInt32BE(offset + 8 + size) === crc32(body),
     });
-    at += 12 + size;
+    offset += 12 + size;
   }
   return chunks;
 }
@@ -85,7 +85,7 @@ describe("a design embedded in a PNG", () => {
         expect(readFromPng(withDesign)).toBe(text);
         const chunks = chunksOf(withDesign);
         expect(chunks.map(({ type }) => type)).toEqual(["IHDR", "iTXt", "IDAT", "IEND"]);
-        expect(chunks.every(({ isSound }) => isSound)).toBe(true);
+        expect(chunks.every(({ hasValidCrc }) => hasValidCrc)).toBe(true);
       }),
     );
   });
@@ -102,19 +102,19 @@ describe("a design embedded in a PNG", () => {
   test("leaves the other chunks unchanged", () => {
     const png = tinyPng();
     const withDesign = embedInPng(png, "text");
-    const kept = chunksOf(withDesign).filter(({ type }) => type !== "iTXt");
-    expect(kept).toEqual(chunksOf(png));
+    const otherChunks = chunksOf(withDesign).filter(({ type }) => type !== "iTXt");
+    expect(otherChunks).toEqual(chunksOf(png));
   });
 
   test("reads as null, without throwing, if any byte is corrupted or the file is truncated", () => {
     const withDesign = embedInPng(tinyPng(), "a design that must not change unnoticed");
     const start = 8 + 25;
     const size = Buffer.from(withDesign).readUInt32BE(start);
-    for (let at = start; at < start + 12 + size; at++) {
+    for (let offset = start; offset < start + 12 + size; offset++) {
       for (const flip of [0x01, 0x80]) {
         const damaged = withDesign.slice();
-        damaged[at] = (damaged[at] ?? 0) ^ flip;
-        expect(readFromPng(damaged), `byte ${at}`).toBeNull();
+        damaged[offset] = (damaged[offset] ?? 0) ^ flip;
+        expect(readFromPng(damaged), `byte ${offset}`).toBeNull();
       }
     }
     for (let length = 0; length < start + 12 + size; length++) {
@@ -152,9 +152,9 @@ describe("decompress", () => {
 
   test("returns the original bytes if they are exactly at the limit", () => {
     const bytes = Uint8Array.from({ length: 100_000 }, (_, index) => (index * index) % 251);
-    const packed = deflateSync(bytes);
-    expect(decompress(packed, 100_000)).toEqual(bytes);
-    expect(decompress(packed, 99_999)).toBeNull();
+    const compressed = deflateSync(bytes);
+    expect(decompress(compressed, 100_000)).toEqual(bytes);
+    expect(decompress(compressed, 99_999)).toBeNull();
   });
 
   test("makes readFromPng return null for a decompression bomb", () => {
@@ -163,8 +163,8 @@ describe("decompress", () => {
   });
 
   test("returns null for truncated data", () => {
-    const packed = deflateSync(Buffer.from("some text that is long enough to be cut"));
-    expect(decompress(packed.subarray(0, packed.length - 12), 1000)).toBeNull();
+    const compressed = deflateSync(Buffer.from("some text that is long enough to be cut"));
+    expect(decompress(compressed.subarray(0, compressed.length - 12), 1000)).toBeNull();
     expect(decompress(new Uint8Array(), 1000)).toBeNull();
   });
 });

@@ -13,11 +13,11 @@ test("computeImageSize scales a wide diagram down to the browser's max side leng
 test("computeImageSize stays within browser limits and preserves the aspect ratio", () => {
   const side = fc.integer({ min: 100, max: 200_000 });
   fc.assert(
-    fc.property(side, side, fc.constantFrom(1, 2), (width, height, wanted) => {
-      const size = computeImageSize(width, height, wanted);
+    fc.property(side, side, fc.constantFrom(1, 2), (width, height, requestedScale) => {
+      const size = computeImageSize(width, height, requestedScale);
       expect(Math.max(size.width, size.height)).toBeLessThanOrEqual(maxImageSide);
       expect(size.width * size.height).toBeLessThanOrEqual(maxImagePixels);
-      expect(size.scale).toBeLessThanOrEqual(wanted);
+      expect(size.scale).toBeLessThanOrEqual(requestedScale);
       expect(Math.abs(size.width - width * size.scale)).toBeLessThanOrEqual(1);
       expect(Math.abs(size.height - height * size.scale)).toBeLessThanOrEqual(1);
     }),

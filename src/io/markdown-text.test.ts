@@ -4,7 +4,7 @@ import { cellsOf } from "#tests/support/io/markdown.ts";
 import { escapeMarkdown, markdownTable } from "./markdown-text.ts";
 
 /** Returns escaped text as a Markdown renderer shows it. */
-const shown = (markdown: string) => markdown.replace(/\\([!-/:-@[-`{-~])/g, "$1");
+const unescapeMarkdown = (markdown: string) => markdown.replace(/\\([!-/:-@[-`{-~])/g, "$1");
 
 const columns = [
   { title: "One", kind: "text" },
@@ -17,7 +17,7 @@ describe("Markdown escaping", () => {
       fc.property(fc.string({ unit: "grapheme", maxLength: 60 }), (text) => {
         const escaped = escapeMarkdown(text);
         expect(escaped).not.toMatch(/[\r\n]/);
-        expect(shown(escaped)).toBe(text.replace(/\p{Cc}+/gu, " ").trim());
+        expect(unescapeMarkdown(escaped)).toBe(text.replace(/\p{Cc}+/gu, " ").trim());
       }),
     );
   });

@@ -14,13 +14,13 @@ const svg = (withSource: boolean) => renderSvg(design, catalog, null, { ...optio
 
 const utf16 = (text: string) => new Uint8Array(Buffer.from(text, "utf16le"));
 const latin1 = (text: string) => new Uint8Array(Buffer.from(text, "latin1"));
-const swapped = (bytes: Uint8Array) => new Uint8Array(Buffer.from(bytes).swap16());
+const swapBytes = (bytes: Uint8Array) => new Uint8Array(Buffer.from(bytes).swap16());
 const utf32 = (text: string, isLittleEndian: boolean) => {
   const view = new DataView(new ArrayBuffer(4 * [...text].length));
-  for (const [index, sign] of [...text].entries()) view.setUint32(4 * index, sign.codePointAt(0) ?? 0, isLittleEndian);
+  for (const [index, char] of [...text].entries()) view.setUint32(4 * index, char.codePointAt(0) ?? 0, isLittleEndian);
   return new Uint8Array(view.buffer);
 };
-const named = (name: string) => file.replace(/"name": "[^"]*"/, `"name": "${name}"`);
+const withName = (name: string) => file.replace(/"name": "[^"]*"/, `"name": "${name}"`);
 
 describe("openFile detects the text encoding", () => {
   const cityName = "Köln 🚢";
@@ -31,25 +31,25 @@ describe("openFile detects the text encoding", () => {
   };
 
   test.each([
-    ["UTF-16LE", utf16(`\ufeff${named(cityName)}`)],
-    ["UTF-16BE", swapped(utf16(`\ufeff${named(cityName)}`))],
-    ["UTF-32", utf32(`\ufeff${named(cityName)}`, true)],
-    ["UTF-32BE", utf32(`\ufeff${named(cityName)}`, false)],
+    ["UTF-16LE", utf16(`\ufeff${withName(cityName)}`)],
+    ["UTF-16BE", swapBytes(utf16(`\ufeff${withName(cityName)}`))],
+    ["UTF-32", utf32(`\ufeff${withName(cityName)}`, true)],
+    ["UTF-32BE", utf32(`\ufeff${withName(cityName)}`, false)],
   ])("reads %s with a byte order mark", (_, bytes) => {
     expect(read(bytes)).toEqual([cityName]);
   });
 
   test.each([
-    ["UTF-16", utf16(named(cityName))],
-    ["UTF-16", swapped(utf16(named(cityName)))],
-    ["UTF-32", utf32(named(cityName), true)],
-    ["UTF-32", utf32(named(cityName), false)],
+    ["UTF-16", utf16(withName(cityName))],
+    ["UTF-16", swapBytes(utf16(withName(cityName)))],
+    ["UTF-32", utf32(withName(cityName), true)],
+    ["UTF-32", utf32(withName(cityName), false)],
   ])("reads %s without a byte order mark, and adds a note", (encoding, bytes) => {
     expect(read(bytes)).toEqual([cityName, `The file doesn't declare an encoding. It was read as ${encoding}.`]);
   });
 
   test("falls back to Windows-1252 for Western European text, and quotes a sample in a note", () => {
-    const [name, note] = read(latin1(named("Größe in Köln")));
+    const [name, note] = read(latin1(withName("Größe in Köln")));
     expect(name).toBe("Größe in Köln");
     expect(note).toMatch(
       /^The file isn't UTF-8, so it was read as Windows-1252 \(Latin-1\)\. If “Größe” on line 4 looks wrong/,
@@ -75,7 +75,7 @@ describe("openFile detects the format by content, regardless of the file name", 
     ["binary data", Uint8Array.from({ length: 300 }, (_, index) => (index * 37) % 256), "syntax", /isn't a text file/],
     [
       "text in an unsupported encoding",
-      latin1(named("Çàêàçû")),
+      latin1(withName("Çàêàçû")),
       "syntax",
       /characters on line 4 that aren't valid Unicode/,
     ],

@@ -5,45 +5,45 @@ import { Client, InMemoryTransport } from "@modelcontextprotocol/client";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { createServer } from "./server.ts";
 
-const around = mkdtempSync(join(tmpdir(), "plimsoll-mcp-"));
-const folder = join(around, "project");
+const parentFolder = mkdtempSync(join(tmpdir(), "plimsoll-mcp-"));
+const folder = join(parentFolder, "project");
 const client = new Client({ name: "test", version: "1" });
 const design = "web 100/s -> api x2 -> pg";
 
 beforeAll(async () => {
   mkdirSync(folder);
-  const [one, other] = InMemoryTransport.createLinkedPair();
+  const [serverTransport, clientTransport] = InMemoryTransport.createLinkedPair();
   await createServer({ folder, write: (path, text) => writeFileSync(path, text), rasterize: async () => null }).connect(
-    one,
+    serverTransport,
   );
-  await client.connect(other);
+  await client.connect(clientTransport);
 });
 
 afterAll(async () => {
   await client.close();
-  rmSync(around, { recursive: true });
+  rmSync(parentFolder, { recursive: true });
 });
 
-async function ask(name: string, given: Record<string, unknown>): Promise<string> {
+async function callTool(name: string, args: Record<string, unknown>): Promise<string> {
   const {
     content: [first],
     isError,
-  } = await client.callTool({ name, arguments: given });
+  } = await client.callTool({ name, arguments: args });
   const text = first?.type === "text" ? first.text : "";
-  expect(text.length).toBeLessThanOrEqual(given["detail"] === "parts" ? 12_000 : 4000);
+  expect(text.length).toBeLessThanOrEqual(args["detail"] === "parts" ? 12_000 : 4000);
   return isError === true ? `Rejected: ${text}` : text;
 }
 
 test("MCP tools respond within the size limit and name the method behind their metrics", async () => {
   expect((await client.listTools()).tools).toHaveLength(6);
-  expect(await ask("find_parts", { words: "redis" })).toMatch(/^cache: /);
-  expect(await ask("find_parts", { kind: "cache" })).toMatch(/hitRatio = 0\.\d+ \(ratio\)/);
-  expect(await ask("analyze_design", { design, detail: "parts" })).toMatch(
+  expect(await callTool("find_parts", { words: "redis" })).toMatch(/^cache: /);
+  expect(await callTool("find_parts", { kind: "cache" })).toMatch(/hitRatio = 0\.\d+ \(ratio\)/);
+  expect(await callTool("analyze_design", { design, detail: "parts" })).toMatch(
     /Load limit: .*\((?:exact|approximation): .*→ PostgreSQL/s,
   );
-  expect(await ask("simulate_design", { design, seconds: 5 })).toMatch(/^Simulated .*p50: .* ± .*analytic/s);
-  expect(await ask("what_if", { design, without: "PostgreSQL" })).toContain("If PostgreSQL fails: ");
-  expect(await ask("plan_instances", { design, load: 50 })).toMatch(/API: 2 → \d/);
+  expect(await callTool("simulate_design", { design, seconds: 5 })).toMatch(/^Simulated .*p50: .* ± .*analytic/s);
+  expect(await callTool("what_if", { design, without: "PostgreSQL" })).toContain("If PostgreSQL fails: ");
+  expect(await callTool("plan_instances", { design, load: 50 })).toMatch(/API: 2 → \d/);
   expect(JSON.stringify(await client.readResource({ uri: "plimsoll://templates/url-shortener" }))).toContain(
     "Redirect API",
   );
@@ -61,35 +61,35 @@ test("simulate_design reports results for a scenario that changes over time", as
     journeys: [{ id: "browse", source: "web", ratePerSecond: 100 }],
     scenarios: [{ id: "outage", effects: [{ type: "down", target: "api", atMs: 5000 }] }],
   };
-  expect(await ask("simulate_design", { design: outage, scenario: "outage", seconds: 10 })).toMatch(
+  expect(await callTool("simulate_design", { design: outage, scenario: "outage", seconds: 10 })).toMatch(
     /Failing: (?:4[89]|5[01])[\d.]*% of requests completed.*browse: offered .*error rate/su,
   );
 });
 
 test("an invalid design returns its errors, truncated to the size limit", async () => {
   const nodes = Array.from({ length: 60 }, (_, at) => ({ id: `n${at}`, kind: "cache", colours: 1 }));
-  expect(await ask("analyze_design", { design: { format: "plimsoll", version: 1, nodes } })).toMatch(
+  expect(await callTool("analyze_design", { design: { format: "plimsoll", version: 1, nodes } })).toMatch(
     /^Rejected: \$\.nodes\[0\]\.colours: .*; expected .*Truncated/s,
   );
-  expect(await ask("simulate_design", { design, seconds: 61 })).toMatch(/^Rejected/);
+  expect(await callTool("simulate_design", { design, seconds: 61 })).toMatch(/^Rejected/);
 });
 
 test("save_design overwrites a file only if the caller passes its current fingerprint", async () => {
   const file = "docs/shop.plimsoll.json";
-  expect(await ask("save_design", { design, file })).toMatch(/^Saved/);
-  expect(await ask("save_design", { design: "web -> redis", file })).toMatch(/^Rejected: replaces/);
-  const [, replaces] = /File fingerprint: (\w{8})/.exec(await ask("analyze_design", { file })) ?? [];
-  expect(await ask("save_design", { design: "web -> redis", file, replaces })).toMatch(/^Saved/);
-  expect(await ask("save_design", { design, file, replaces })).toMatch(/^Rejected: replaces/);
+  expect(await callTool("save_design", { design, file })).toMatch(/^Saved/);
+  expect(await callTool("save_design", { design: "web -> redis", file })).toMatch(/^Rejected: replaces/);
+  const [, replaces] = /File fingerprint: (\w{8})/.exec(await callTool("analyze_design", { file })) ?? [];
+  expect(await callTool("save_design", { design: "web -> redis", file, replaces })).toMatch(/^Saved/);
+  expect(await callTool("save_design", { design, file, replaces })).toMatch(/^Rejected: replaces/);
   expect(readFileSync(join(folder, file), "utf8")).toContain("Redis");
 });
 
 test("MCP tools reject paths outside the working directory", async () => {
-  symlinkSync(around, join(folder, "up"));
-  const outside = join(around, "a.plimsoll.json");
+  symlinkSync(parentFolder, join(folder, "up"));
+  const outside = join(parentFolder, "a.plimsoll.json");
   for (const file of ["../a.plimsoll.json", "up/a.plimsoll.json", outside]) {
-    expect(await ask("save_design", { design, file })).toContain("is outside the server's working directory");
-    expect(await ask("analyze_design", { file })).toContain("is outside the server's working directory");
+    expect(await callTool("save_design", { design, file })).toContain("is outside the server's working directory");
+    expect(await callTool("analyze_design", { file })).toContain("is outside the server's working directory");
   }
   expect(existsSync(outside)).toBe(false);
 });

@@ -9,7 +9,7 @@ import { metaPolicy } from "./security-headers.mjs";
 import { readServedFiles } from "./served-files.mjs";
 import { createStaticServer, listenOnLoopback } from "./static-server.mjs";
 
-interface Answer {
+interface HttpResponse {
   readonly status: number;
   readonly headers: IncomingHttpHeaders;
   readonly body: string;
@@ -43,7 +43,7 @@ afterAll(() => {
 });
 
 /** Sends the path unchanged. `fetch` would normalize it. */
-function ask(path: string, options: { method?: string; headers?: Record<string, string> } = {}): Promise<Answer> {
+function sendRequest(path: string, options: { method?: string; headers?: Record<string, string> } = {}): Promise<HttpResponse> {
   return new Promise((resolve, reject) => {
     const sent = request({ host: "127.0.0.1", port, path, ...options }, (response) => {
       let body = "";
@@ -75,7 +75,7 @@ function fetchBytes(path: string, headers: Record<string, string>) {
 
 describe("the static server", () => {
   it("allows WebAssembly only in the simulation worker", async () => {
-    const policyOf = async (path: string) => (await ask(path)).headers["content-security-policy"];
+    const policyOf = async (path: string) => (await sendRequest(path)).headers["content-security-policy"];
     expect(await policyOf("/assets/simulation.worker-x_1-Y.js")).toContain("script-src 'self' 'wasm-unsafe-eval';");
     for (const path of ["/", "/assets/other.worker-1a2b.js", "/simulation.worker-1a2b.js", "/assets/x/../main.js"]) {
       expect(await policyOf(path), path).not.toContain("wasm");
@@ -84,7 +84,7 @@ describe("the static server", () => {
 
   it("sends the security headers with every response, including errors", async () => {
     for (const path of ["/", "/assets/main-1a2b.js", "/none.js", "/../secret.txt"]) {
-      const { headers } = await ask(path);
+      const { headers } = await sendRequest(path);
       expect(headers["content-security-policy"], path).toBe(`${metaPolicy}; frame-ancestors 'none'`);
       expect(headers["x-content-type-options"], path).toBe("nosniff");
       expect(headers["referrer-policy"], path).toBe("no-referrer");
@@ -100,23 +100,23 @@ describe("the static server", () => {
     "/%00",
     "/%zz",
   ])("rejects %s", async (path) => {
-    const { status, body } = await ask(path);
+    const { status, body } = await sendRequest(path);
     expect(status).toBe(400);
     expect(body).not.toContain("secret\n");
   });
 
   it("doesn't follow a symbolic link out of its directory", async () => {
-    expect((await ask("/link.txt")).status).toBe(404);
+    expect((await sendRequest("/link.txt")).status).toBe(404);
   });
 
   it("serves the app for an app route, and returns 404 for a missing file", async () => {
-    expect((await ask("/designs/shop")).headers["location"]).toBe("/");
-    expect((await ask("/shop?tab=1")).body).toBe("<title>The application</title>");
-    expect((await ask("/assets/gone-9z.js")).status).toBe(404);
+    expect((await sendRequest("/designs/shop")).headers["location"]).toBe("/");
+    expect((await sendRequest("/shop?tab=1")).body).toBe("<title>The application</title>");
+    expect((await sendRequest("/assets/gone-9z.js")).status).toBe(404);
   });
 
   it("reports only its name, version, and build ID", async () => {
-    const { status, body } = await ask("/plimsoll.json");
+    const { status, body } = await sendRequest("/plimsoll.json");
     expect(status).toBe(200);
     expect(JSON.parse(body)).toEqual({
       name: "plimsoll",
@@ -128,34 +128,34 @@ describe("the static server", () => {
   it("keeps serving the original build if the files on disk change", async () => {
     rmSync(join(folder, "dist", "assets"), { recursive: true });
     writeFileSync(join(folder, "dist", "index.html"), "<title>Another</title>");
-    expect((await ask("/assets/main-1a2b.js")).body).toBe("export {};");
-    expect((await ask("/")).body).toBe("<title>The application</title>");
+    expect((await sendRequest("/assets/main-1a2b.js")).body).toBe("export {};");
+    expect((await sendRequest("/")).body).toBe("<title>The application</title>");
   });
 
   it("allows long-term caching only for hashed files", async () => {
-    const page = await ask("/");
+    const page = await sendRequest("/");
     expect(page.headers["cache-control"]).toBe("no-cache");
-    const asset = await ask("/assets/main-1a2b.js");
+    const asset = await sendRequest("/assets/main-1a2b.js");
     expect(asset.headers["cache-control"]).toContain("immutable");
-    const again = await ask("/", { headers: { "if-none-match": String(page.headers.etag) } });
+    const again = await sendRequest("/", { headers: { "if-none-match": String(page.headers.etag) } });
     expect(again.status).toBe(304);
   });
 
   it.each([
     ["gzip, deflate, br, zstd", "br", brotliDecompressSync],
     ["gzip;q=1.0, br;q=0", "gzip", gunzipSync],
-  ])("compresses large text files if the browser accepts %s", async (accepted, coding, unpack) => {
+  ])("compresses large text files if the browser accepts %s", async (accepted, encoding, decompress) => {
     const headers = { "accept-encoding": accepted };
-    const answer = await fetchBytes("/assets/large-3c4d.js", headers);
-    expect(answer.headers["content-encoding"]).toBe(coding);
-    expect(answer.headers.vary).toBe("Accept-Encoding");
-    expect(answer.bytes.length).toBe(Number(answer.headers["content-length"]));
-    expect(answer.bytes.length).toBeLessThan(largeScript.length / 10);
-    expect(unpack(answer.bytes).toString("utf8")).toBe(largeScript);
-    const again = await fetchBytes("/assets/large-3c4d.js", { ...headers, "if-none-match": answer.headers.etag ?? "" });
+    const compressed = await fetchBytes("/assets/large-3c4d.js", headers);
+    expect(compressed.headers["content-encoding"]).toBe(encoding);
+    expect(compressed.headers.vary).toBe("Accept-Encoding");
+    expect(compressed.bytes.length).toBe(Number(compressed.headers["content-length"]));
+    expect(compressed.bytes.length).toBeLessThan(largeScript.length / 10);
+    expect(decompress(compressed.bytes).toString("utf8")).toBe(largeScript);
+    const again = await fetchBytes("/assets/large-3c4d.js", { ...headers, "if-none-match": compressed.headers.etag ?? "" });
     expect([again.status, again.bytes.length]).toEqual([304, 0]);
-    const picture = await fetchBytes("/assets/picture-5e6f.png", headers);
-    expect([picture.headers["content-encoding"], picture.bytes.length]).toEqual([undefined, largeScript.length]);
+    const image = await fetchBytes("/assets/picture-5e6f.png", headers);
+    expect([image.headers["content-encoding"], image.bytes.length]).toEqual([undefined, largeScript.length]);
   });
 
   it("sends uncompressed files if the client accepts no encoding", async () => {
@@ -164,9 +164,9 @@ describe("the static server", () => {
   });
 
   it("allows only GET and HEAD", async () => {
-    const head = await ask("/", { method: "HEAD" });
+    const head = await sendRequest("/", { method: "HEAD" });
     expect([head.status, head.body]).toEqual([200, ""]);
-    expect((await ask("/", { method: "POST" })).status).toBe(405);
+    expect((await sendRequest("/", { method: "POST" })).status).toBe(405);
   });
 
   it("returns null if the port is in use", async () => {

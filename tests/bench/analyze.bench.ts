@@ -3,17 +3,17 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { bench, describe } from "vitest";
 import { root } from "../../scripts/lib/processes.mjs";
-import { besideFirstVersion, bundleIn, firstVersion, leastInTurns } from "./support/first-version.ts";
-import { neighbors } from "./support/neighbors.ts";
-import { type Held, holdRatios, measuredOnce, once } from "./support/ratios.ts";
+import { withBaselineCheckout, bundleIn, baselineCommit, measureInterleaved } from "./support/first-version.ts";
+import { linkedSystemsFile } from "./support/neighbors.ts";
+import { type RatioRow, assertRatios, measuredOnce, once } from "./support/ratios.ts";
 
 // Measures the whole CLI process, including startup and all threads, as the OS reports it.
 
 const ROUNDS = 3;
-const tellUsage = `data:text/javascript,process.on("exit", () => console.error(JSON.stringify(process.resourceUsage())))`;
+const usageHook = `data:text/javascript,process.on("exit", () => console.error(JSON.stringify(process.resourceUsage())))`;
 
 function usageOf(command: readonly string[]) {
-  const { status, stderr } = spawnSync(process.execPath, ["--import", tellUsage, ...command], {
+  const { status, stderr } = spawnSync(process.execPath, ["--import", usageHook, ...command], {
     stdio: ["ignore", "ignore", "pipe"],
     encoding: "utf8",
   });
@@ -24,19 +24,19 @@ function usageOf(command: readonly string[]) {
 
 function measure(checkout: string, folder: string): void {
   const file = join(folder, "large.plimsoll.json");
-  writeFileSync(file, neighbors(1000));
-  const programs = [root, checkout].map((place) => bundleIn(place, "src/cli/main.ts"));
-  const rowsOf = (command: readonly string[], mostTime: number): readonly Held[] => {
-    const least = leastInTurns(
+  writeFileSync(file, linkedSystemsFile(1000));
+  const programs = [root, checkout].map((directory) => bundleIn(directory, "src/cli/main.ts"));
+  const rowsOf = (command: readonly string[], maxTimeRatio: number): readonly RatioRow[] => {
+    const best = measureInterleaved(
       ROUNDS,
       programs.map((program) => () => usageOf([program, ...command, file])),
     );
     return [
-      [`${command.join(" ")}, CPU seconds`, least(0, "seconds"), least(1, "seconds"), mostTime],
-      [`${command.join(" ")}, peak memory (MB)`, least(0, "megabytes"), least(1, "megabytes"), 1 / 2],
+      [`${command.join(" ")}, CPU seconds`, best(0, "seconds"), best(1, "seconds"), maxTimeRatio],
+      [`${command.join(" ")}, peak memory (MB)`, best(0, "megabytes"), best(1, "megabytes"), 1 / 2],
     ];
   };
-  holdRatios("CLI with 1,000 components", firstVersion, [
+  assertRatios("CLI with 1,000 components", baselineCommit, [
     ...rowsOf(["analyze"], 1 / 4),
     ...rowsOf(["analyze", "--json"], 1 / 2),
   ]);
@@ -45,7 +45,7 @@ function measure(checkout: string, folder: string): void {
 describe("analyze compared with the baseline commit", () => {
   bench(
     "1,000 components",
-    measuredOnce(() => besideFirstVersion(measure)),
+    measuredOnce(() => withBaselineCheckout(measure)),
     once,
   );
 });

@@ -2,25 +2,25 @@ import { bench, describe } from "vitest";
 import { loadCurve } from "#src/core/compile/analyze.ts";
 import { outagesOfDesign } from "#src/core/compile/results/outages.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { analysisOf, designOf, FileWriter } from "./support/designs.ts";
-import { holdRatio, measuredOnce, middleCpuMs, once, printRows } from "./support/ratios.ts";
+import { analysisOf, designOf, DesignBuilder } from "./support/designs.ts";
+import { assertRatio, measuredOnce, medianCpuMs, once, printRows } from "./support/ratios.ts";
 
 /** Design topologies in which every component affects availability. */
 const shapes: Readonly<Record<string, (count: number) => Design>> = {
-  chain: (count) => below(count, (place) => place - 1),
-  "ternary tree": (count) => below(count, (place) => Math.floor((place - 1) / 3)),
-  "two-zone pairs with a shared dependency and a fallback": pairs,
+  chain: (count) => callTree(count, (index) => index - 1),
+  "ternary tree": (count) => callTree(count, (index) => Math.floor((index - 1) / 3)),
+  "two-zone pairs with a shared dependency and a fallback": zonePairs,
 };
 
-function below(count: number, caller: (place: number) => number): Design {
-  const file = new FileWriter();
-  for (let place = 0; place < count; place++)
-    file.edge(place === 0 ? "client" : `s${caller(place)}`, file.service(`s${place}`));
+function callTree(count: number, caller: (index: number) => number): Design {
+  const file = new DesignBuilder();
+  for (let index = 0; index < count; index++)
+    file.edge(index === 0 ? "client" : `s${caller(index)}`, file.service(`s${index}`));
   return file.design(50);
 }
 
 /** Each level has a load balancer, a service in each of two zones, a shared dependency, and a fallback for it. */
-function pairs(count: number): Design {
+function zonePairs(count: number): Design {
   const nodes: unknown[] = [
     { id: "client", kind: "client" },
     { id: "za", kind: "availability-zone" },
@@ -32,15 +32,15 @@ function pairs(count: number): Design {
   };
   const levels = Math.floor(count / 5);
   for (let level = 0; level < levels; level++) {
-    const [router, main, spare] = [`lb${level}`, `m${level}`, `f${level}`];
-    nodes.push({ id: router, kind: "load-balancer" }, { id: main, kind: "service" }, { id: spare, kind: "service" });
+    const [router, main, fallback] = [`lb${level}`, `m${level}`, `f${level}`];
+    nodes.push({ id: router, kind: "load-balancer" }, { id: main, kind: "service" }, { id: fallback, kind: "service" });
     if (level === 0) edge("client", router);
     for (const side of ["a", "b"]) {
       const id = `s${level}${side}`;
       nodes.push({ id, kind: "service", parent: `z${side}`, settings: { instances: 2 } });
       edge(router, id);
       edge(id, main, { order: 1 });
-      edge(id, spare, { condition: "fallback", order: 1 });
+      edge(id, fallback, { condition: "fallback", order: 1 });
       if (level + 1 < levels) edge(id, `lb${level + 1}`, { order: 2 });
     }
   }
@@ -50,9 +50,9 @@ function pairs(count: number): Design {
 
 const sizes = [50, 200, 800, 3200] as const;
 /** Max time ratio if the component count doubles. Linear growth is 2, and garbage collection adds to it. */
-const MOST_PER_DOUBLING = 3;
+const MAX_RATIO_PER_DOUBLING = 3;
 /** Max ratio of the full availability analysis time to the load curve time, at 200 components. */
-const MOST_OF_LOAD_CURVE = 1;
+const MAX_RATIO_TO_LOAD_CURVE = 1;
 
 describe("scaling of the availability analysis with downtime, cut sets, and importance", () => {
   for (const [name, design] of Object.entries(shapes)) {
@@ -60,20 +60,20 @@ describe("scaling of the availability analysis with downtime, cut sets, and impo
       name,
       measuredOnce(() => {
         const rows: (string | number)[][] = [["components", "ms", "load curve", "per doubling"]];
-        let before: { readonly parts: number; readonly ms: number } | null = null;
-        let last = 0;
-        for (const parts of sizes) {
-          const analysis = analysisOf(design(parts));
-          const ms = middleCpuMs(5, () => void outagesOfDesign(analysis.compiled, [1]).details().combined(false));
-          const curveMs = parts > 200 ? null : middleCpuMs(1, () => [...loadCurve(analysis)]);
-          if (parts === 200 && curveMs !== null)
-            holdRatio(`${name}, 200 components, relative to a load curve`, ms / curveMs, MOST_OF_LOAD_CURVE);
-          last = before === null ? 0 : 2 ** (Math.log(ms / before.ms) / Math.log(parts / before.parts));
-          rows.push([String(parts), ms, curveMs ?? "not measured", last]);
-          before = { parts, ms };
+        let before: { readonly nodeCount: number; readonly ms: number } | null = null;
+        let ratioPerDoubling = 0;
+        for (const nodeCount of sizes) {
+          const analysis = analysisOf(design(nodeCount));
+          const ms = medianCpuMs(5, () => void outagesOfDesign(analysis.compiled, [1]).details().combined(false));
+          const curveMs = nodeCount > 200 ? null : medianCpuMs(1, () => [...loadCurve(analysis)]);
+          if (nodeCount === 200 && curveMs !== null)
+            assertRatio(`${name}, 200 components, relative to a load curve`, ms / curveMs, MAX_RATIO_TO_LOAD_CURVE);
+          ratioPerDoubling = before === null ? 0 : 2 ** (Math.log(ms / before.ms) / Math.log(nodeCount / before.nodeCount));
+          rows.push([String(nodeCount), ms, curveMs ?? "not measured", ratioPerDoubling]);
+          before = { nodeCount, ms };
         }
         printRows(name, rows);
-        holdRatio(`${name}, 800 to 3,200 components, per doubling`, last, MOST_PER_DOUBLING);
+        assertRatio(`${name}, 800 to 3,200 components, per doubling`, ratioPerDoubling, MAX_RATIO_PER_DOUBLING);
       }),
       once,
     );

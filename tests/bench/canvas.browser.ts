@@ -1,6 +1,6 @@
 import { expect, type Page, test } from "@playwright/test";
 import { serveBareCanvas } from "./support/bare-canvas.ts";
-import { gestures, movesOfGesture, openBare, openLarge } from "./support/gestures.ts";
+import { gestures, movesPerGesture, openBare, openLarge } from "./support/gestures.ts";
 
 // Compares the canvas with a bare React Flow canvas of the same size (plain nodes, two handles, step edges, no
 // metrics). Measures main-thread CPU time per mouse move, because frame times follow the refresh rate and show nothing
@@ -11,11 +11,11 @@ import { gestures, movesOfGesture, openBare, openLarge } from "./support/gesture
 const sizes = [500, 1000];
 const rounds = Number(process.env["PLIMSOLL_ROUNDS"] ?? 3);
 
-const earlierAddress = process.env["PLIMSOLL_EARLIER"];
+const earlierUrl = process.env["PLIMSOLL_EARLIER"];
 
 /** Max ratio of a gesture's CPU time to the bare canvas, at `assertedSize` components. */
-const mostOverBare = 1.2;
-const heldSize = 1000;
+const maxRatioToBare = 1.2;
+const assertedSize = 1000;
 
 /** CPU milliseconds per mouse move, by gesture. */
 type Costs = ReadonlyMap<string, number>;
@@ -30,30 +30,30 @@ for (const size of sizes) {
   test(`${size} components: panning, zooming, and dragging compared with a bare canvas`, async ({ page, baseURL }) => {
     test.setTimeout(rounds * 900_000);
     const earlier =
-      earlierAddress === undefined || size === heldSize ? [] : [["the earlier version", earlierAddress] as const];
+      earlierUrl === undefined || size === assertedSize ? [] : [["the earlier version", earlierUrl] as const];
     const applications = [["ours", baseURL ?? ""] as const, ...earlier];
     const measured = new Map<string, Costs[]>();
-    const note = (name: string, costs: Costs) => measured.set(name, [...(measured.get(name) ?? []), costs]);
+    const record = (name: string, costs: Costs) => measured.set(name, [...(measured.get(name) ?? []), costs]);
     for (let round = 0; round < rounds; round += 1) {
-      for (const [name, address] of applications) {
-        await openLarge(page, address, size);
-        note(name, await measure(page));
+      for (const [name, url] of applications) {
+        await openLarge(page, url, size);
+        record(name, await measure(page));
       }
-      await openBare(page, bareCanvas.address, size);
-      note("bare", await measure(page));
+      await openBare(page, bareCanvas.url, size);
+      record("bare", await measure(page));
     }
-    const least = (name: string, gesture: string) =>
+    const minCost = (name: string, gesture: string) =>
       Math.min(...(measured.get(name) ?? []).map((costs) => costs.get(gesture) ?? Number.NaN));
     for (const gesture of measured.get("ours")?.[0]?.keys() ?? []) {
-      const [ours, bare] = [least("ours", gesture), least("bare", gesture)];
-      const others = earlier.map(([name]) => `, ${(ours / least(name, gesture)).toFixed(2)} times ${name}`).join("");
+      const [ours, bare] = [minCost("ours", gesture), minCost("bare", gesture)];
+      const others = earlier.map(([name]) => `, ${(ours / minCost(name, gesture)).toFixed(2)} times ${name}`).join("");
       console.log(
         `${size} components, ${gesture}: ${ours.toFixed(1)} ms per move, ${(ours / bare).toFixed(2)} times the bare canvas${others}`,
       );
-      for (const [name] of earlier) expect.soft(ours, gesture).toBeLessThanOrEqual(least(name, gesture));
+      for (const [name] of earlier) expect.soft(ours, gesture).toBeLessThanOrEqual(minCost(name, gesture));
       expect(ours).toBeGreaterThan(0);
       expect(bare).toBeGreaterThan(0);
-      if (size === heldSize) expect.soft(ours / bare, gesture).toBeLessThanOrEqual(mostOverBare);
+      if (size === assertedSize) expect.soft(ours / bare, gesture).toBeLessThanOrEqual(maxRatioToBare);
     }
   });
 }
@@ -81,5 +81,5 @@ async function costOf(page: Page, act: () => Promise<void>): Promise<number> {
   await act();
   const cost = (await taskSeconds()) - before;
   await browser.detach();
-  return (1000 * cost) / movesOfGesture;
+  return (1000 * cost) / movesPerGesture;
 }

@@ -7,7 +7,7 @@ import { prepareModel } from "#src/core/engine/solve/prepare-model.ts";
 import type { PreparedModel } from "#src/core/engine/solve/prepared-model.ts";
 import { solveModel } from "#src/core/engine/solve/solve-model.ts";
 import { ModelBuilder, parallel, sequence, work } from "#tests/support/engine/build-model.ts";
-import { holdRatio, measuredOnce, middleCpuMs, once, printRows } from "./support/ratios.ts";
+import { assertRatio, measuredOnce, medianCpuMs, once, printRows } from "./support/ratios.ts";
 
 const PERCENTILES = [0.5, 0.9, 0.95, 0.99, 0.999];
 
@@ -39,16 +39,16 @@ function design(settings: Partial<CallSite>, joins: boolean): PreparedModel {
   return prepared.value;
 }
 
-function percentiles(law: LatencyDistribution | null): void {
-  if (law !== null) quantiles(law, PERCENTILES);
+function percentiles(distribution: LatencyDistribution | null): void {
+  if (distribution !== null) quantiles(distribution, PERCENTILES);
 }
 
 /** Solves at a different load on each call, as if the user dragged the load slider. */
-function dial(prepared: PreparedModel): () => void {
+function solveAtNewLoads(prepared: PreparedModel): () => void {
   return () => {
     // A new load prevents cache hits.
-    turns += 1;
-    const solution = solveModel(prepared, 0.85 + (turns % 40) / 400 + turns * 1e-9);
+    solveCount += 1;
+    const solution = solveModel(prepared, 0.85 + (solveCount % 40) / 400 + solveCount * 1e-9);
     for (const { waitDistribution, sojournDistribution } of solution.stations) {
       percentiles(waitDistribution);
       percentiles(sojournDistribution);
@@ -61,11 +61,11 @@ function dial(prepared: PreparedModel): () => void {
 }
 
 function stations(): void {
-  for (let turn = 0; turn < 200; turn++) {
+  for (let iteration = 0; iteration < 200; iteration++) {
     percentiles(
       solveStation({
         // A new rate prevents cache hits.
-        arrivalRatePerSecond: 400 + turn + (evaluations++ % 1000) / 1000,
+        arrivalRatePerSecond: 400 + iteration + (evaluations++ % 1000) / 1000,
         serviceTimeMs: 10,
         serviceVariability: 0.5,
         servers: 8,
@@ -78,25 +78,25 @@ function stations(): void {
 }
 
 let evaluations = 0;
-let turns = 0;
+let solveCount = 0;
 
 describe("50 nodes with all percentiles, compared with the percentiles of 200 M/G/c stations", () => {
   bench(
     "takes no longer, with or without joins",
     measuredOnce(() => {
       stations();
-      const stationsMs = middleCpuMs(15, stations);
+      const stationsMs = medianCpuMs(15, stations);
       const rows: (string | number)[][] = [["", "ratio to 200 stations"]];
       for (const [name, joins] of [
         ["sequential calls", false],
         ["parallel calls", true],
       ] as const) {
         const prepared = design({}, joins);
-        const turned = dial(prepared);
-        for (let turn = 0; turn < 5; turn++) turned();
-        const ratio = middleCpuMs(25, turned) / stationsMs;
+        const solveNext = solveAtNewLoads(prepared);
+        for (let iteration = 0; iteration < 5; iteration++) solveNext();
+        const ratio = medianCpuMs(25, solveNext) / stationsMs;
         rows.push([name, ratio]);
-        holdRatio(`50 nodes with ${name}, relative to 200 stations`, ratio, 1);
+        assertRatio(`50 nodes with ${name}, relative to 200 stations`, ratio, 1);
       }
       printRows("50 nodes with all percentiles", rows);
     }),
@@ -106,9 +106,9 @@ describe("50 nodes with all percentiles, compared with the percentiles of 200 M/
 
 // The summary shows each row's time relative to the fastest in its group.
 describe("50 nodes with all percentiles, by call pattern", () => {
-  bench("sequential calls", dial(design({}, false)));
-  bench("parallel calls", dial(design({}, true)));
-  bench("rare timeouts", dial(design({ timeoutMs: 400, retries: 1 }, false)));
-  bench("frequent timeouts at every level, with a retry", dial(design({ timeoutMs: 40, retries: 1 }, false)));
-  bench("frequent timeouts with parallel calls", dial(design({ timeoutMs: 40, retries: 1 }, true)));
+  bench("sequential calls", solveAtNewLoads(design({}, false)));
+  bench("parallel calls", solveAtNewLoads(design({}, true)));
+  bench("rare timeouts", solveAtNewLoads(design({ timeoutMs: 400, retries: 1 }, false)));
+  bench("frequent timeouts at every level, with a retry", solveAtNewLoads(design({ timeoutMs: 40, retries: 1 }, false)));
+  bench("frequent timeouts with parallel calls", solveAtNewLoads(design({ timeoutMs: 40, retries: 1 }, true)));
 });

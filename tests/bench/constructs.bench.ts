@@ -1,25 +1,25 @@
 import { bench, describe } from "vitest";
 import { reportAt } from "#src/core/compile/analyze.ts";
 import { erlangC } from "#src/core/engine/queueing/erlang-c.ts";
-import { analysisOf, FileWriter } from "./support/designs.ts";
-import { measuredOnce, middleCpuMs, once, printRows } from "./support/ratios.ts";
+import { analysisOf, DesignBuilder } from "./support/designs.ts";
+import { measuredOnce, medianCpuMs, once, printRows } from "./support/ratios.ts";
 
-type Draw = (file: FileWriter, caller: string, name: string) => void;
+type AddCalls = (file: DesignBuilder, caller: string, name: string) => void;
 
 const oneCall =
-  (edge: Readonly<Record<string, unknown>>, node: Readonly<Record<string, unknown>> = {}): Draw =>
+  (edge: Readonly<Record<string, unknown>>, node: Readonly<Record<string, unknown>> = {}): AddCalls =>
   (file, caller, name) => {
     file.edge(caller, file.service(name, node), edge);
   };
 const twoCalls =
-  (first: Readonly<Record<string, unknown>>, second: Readonly<Record<string, unknown>> = first): Draw =>
+  (first: Readonly<Record<string, unknown>>, second: Readonly<Record<string, unknown>> = first): AddCalls =>
   (file, caller, name) => {
     file.edge(caller, file.service(`${name}a`), first);
     file.edge(caller, file.service(`${name}b`), second);
   };
 
 /** Call patterns with one or two callees. Each is repeated `SYSTEMS` times behind one frontend. */
-const constructs: Readonly<Record<string, Draw>> = {
+const constructs: Readonly<Record<string, AddCalls>> = {
   "plain call": oneCall({}),
   "three calls": oneCall({ calls: 3 }),
   "call with 50% probability": oneCall({ calls: 0.5 }),
@@ -49,14 +49,14 @@ const RUNS = 5;
 const WARM_UPS = 4;
 
 /** In this case, the caller blocks a thread while it waits. */
-const held = "blocking call";
+const blockingLabel = "blocking call";
 
-function design(draw: Draw, caller: Readonly<Record<string, unknown>>) {
-  const file = new FileWriter();
+function design(addCalls: AddCalls, caller: Readonly<Record<string, unknown>>) {
+  const file = new DesignBuilder();
   file.edge("client", file.service("front", { capacityPerSecond: 4000, concurrency: 20, latencyMs: 9 }));
   for (let system = 0; system < SYSTEMS; system++) {
     file.edge("front", file.service(`caller${system}`, caller));
-    draw(file, `caller${system}`, `callee${system}`);
+    addCalls(file, `caller${system}`, `callee${system}`);
   }
   return file.design(90);
 }
@@ -67,23 +67,23 @@ describe("cost of each construct", () => {
     measuredOnce(() => {
       let sum = 0;
       const evaluations = 20_000;
-      const bareMs = middleCpuMs(RUNS, (run) => {
+      const bareMs = medianCpuMs(RUNS, (run) => {
         for (let k = 0; k < evaluations; k++) sum += erlangC(16, 12 + ((k + run) % 1000) * 1e-3);
       });
       if (!(sum > 0)) throw new Error("Expected a positive wait probability");
       const bareMsEach = bareMs / evaluations;
       const rows: (string | number)[][] = [["construct", "Erlang C evaluations per node", "ratio to a plain call"]];
       let plain = 0;
-      const measure = (name: string, draw: Draw, caller: Readonly<Record<string, unknown>>): void => {
-        const analysis = analysisOf(design(draw, caller));
+      const measure = (name: string, addCalls: AddCalls, caller: Readonly<Record<string, unknown>>): void => {
+        const analysis = analysisOf(design(addCalls, caller));
         for (let run = 0; run < WARM_UPS; run++) reportAt(analysis, 0.5 + run / 50);
-        const ms = middleCpuMs(RUNS, (run) => void reportAt(analysis, 0.8 + run / 50));
+        const ms = medianCpuMs(RUNS, (run) => void reportAt(analysis, 0.8 + run / 50));
         const each = ms / analysis.compiled.model.nodeIds.length / bareMsEach;
         plain ||= each;
         rows.push([name, each.toFixed(0), each / plain]);
       };
-      for (const [name, draw] of Object.entries(constructs)) measure(name, draw, {});
-      measure(held, oneCall({}), { holdsWorkerWhileWaiting: true, concurrency: 16, latencyMs: 60 });
+      for (const [name, addCalls] of Object.entries(constructs)) measure(name, addCalls, {});
+      measure(blockingLabel, oneCall({}), { holdsWorkerWhileWaiting: true, concurrency: 16, latencyMs: 60 });
       printRows("report at a new load", rows);
     }),
     once,

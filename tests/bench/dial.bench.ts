@@ -3,10 +3,10 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { bench, describe } from "vitest";
 import { root } from "../../scripts/lib/processes.mjs";
-import { besideFirstVersion, bundleIn, firstVersion, leastInTurns } from "./support/first-version.ts";
-import { neighbors } from "./support/neighbors.ts";
-import type { PressTimes } from "./support/presses.ts";
-import { type Held, holdRatios, measuredOnce, once } from "./support/ratios.ts";
+import { withBaselineCheckout, bundleIn, baselineCommit, measureInterleaved } from "./support/first-version.ts";
+import { linkedSystemsFile } from "./support/neighbors.ts";
+import type { StepTimes } from "./support/presses.ts";
+import { type RatioRow, assertRatios, measuredOnce, once } from "./support/ratios.ts";
 
 // Measures the worker's time for a load slider step. `load-slider.browser.ts` also includes the page.
 
@@ -18,37 +18,37 @@ const sizes = [
   { parts: 100, presses: 20, mostToLoads: 1 / 3 },
   { parts: 1000, presses: 2, mostToLoads: 1 / 4 },
 ];
-const MOST_TO_REPORT = 1 / 2;
+const MAX_REPORT_RATIO = 1 / 2;
 /** Max ratio of the time to compute utilization for 1,000 components to the time for 100. */
-const MOST_GROWTH = 10;
+const MAX_GROWTH = 10;
 
 function measure(checkout: string, folder: string): void {
   const file = join(folder, "large.plimsoll.json");
-  const programs = [root, checkout].map((place) => bundleIn(place, "tests/bench/support/presses.ts"));
-  const rows: Held[] = [];
-  const growth: Held[] = [];
+  const programs = [root, checkout].map((directory) => bundleIn(directory, "tests/bench/support/presses.ts"));
+  const rows: RatioRow[] = [];
+  const growth: RatioRow[] = [];
   for (const traffic of ["calm", "overloaded"] as const) {
-    const [few = 0, many = 0] = sizes.map(({ parts, presses, mostToLoads }) => {
-      writeFileSync(file, neighbors(parts, traffic));
-      const timesOf = (program: string) => (): PressTimes =>
-        JSON.parse(execFileSync(process.execPath, [program, file, String(presses)], { encoding: "utf8" }));
-      const least = leastInTurns(2, programs.map(timesOf));
+    const [smallMs = 0, largeMs = 0] = sizes.map(({ parts: nodeCount, presses: steps, mostToLoads: maxUtilizationRatio }) => {
+      writeFileSync(file, linkedSystemsFile(nodeCount, traffic));
+      const timesOf = (program: string) => (): StepTimes =>
+        JSON.parse(execFileSync(process.execPath, [program, file, String(steps)], { encoding: "utf8" }));
+      const best = measureInterleaved(2, programs.map(timesOf));
       rows.push(
-        [`${parts} components, ${traffic}, until utilization`, least(0, "loads"), least(1, "loads"), mostToLoads],
-        [`${parts} components, ${traffic}, until the report`, least(0, "report"), least(1, "report"), MOST_TO_REPORT],
+        [`${nodeCount} components, ${traffic}, until utilization`, best(0, "loads"), best(1, "loads"), maxUtilizationRatio],
+        [`${nodeCount} components, ${traffic}, until the report`, best(0, "report"), best(1, "report"), MAX_REPORT_RATIO],
       );
-      return least(0, "loads");
+      return best(0, "loads");
     });
-    growth.push([`1,000 components, ${traffic}`, many, few, MOST_GROWTH]);
+    growth.push([`1,000 components, ${traffic}`, largeMs, smallMs, MAX_GROWTH]);
   }
-  holdRatios("Worker CPU ms per load slider step", firstVersion, rows);
-  holdRatios("CPU ms until utilization, by design size", "100 components", growth);
+  assertRatios("Worker CPU ms per load slider step", baselineCommit, rows);
+  assertRatios("CPU ms until utilization, by design size", "100 components", growth);
 }
 
 describe("a load slider step compared with the baseline commit", () => {
   bench(
     "100 and 1,000 components",
-    measuredOnce(() => besideFirstVersion(measure)),
+    measuredOnce(() => withBaselineCheckout(measure)),
     once,
   );
 });

@@ -1,5 +1,5 @@
 import { expect, test } from "@playwright/test";
-import { type Chunk, closureOf, pathsInPage, readChunks } from "../e2e/support/chunks.ts";
+import { type Chunk, closureOf, readEntryPaths, readChunks } from "../e2e/support/chunks.ts";
 
 // Reports the gzipped and parsed size of each chunk that the first visit and the first design download.
 
@@ -11,7 +11,7 @@ test("script and style sizes by the first screen that needs them", async ({ page
   await page.goto("/");
   await expect(page.getByRole("button", { name: "New design" })).toBeVisible();
   const early = [...fetched].filter((path) => !isTemplate(path));
-  const home = closureOf(chunks, [...(await pathsInPage(request)), ...early]);
+  const home = closureOf(chunks, [...(await readEntryPaths(request)), ...early]);
   report("home", chunks, home);
 
   await page.getByRole("button", { name: "New design" }).click();

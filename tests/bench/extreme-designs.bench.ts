@@ -10,7 +10,7 @@ import { writeHtml } from "#src/io/report/write-html.ts";
 import { bundleForNode } from "../../scripts/lib/bundle.mjs";
 import { chain, gateway, ladder, loop, mesh, nesting } from "../support/extreme-designs.ts";
 import { designOf } from "./support/designs.ts";
-import { holdRatio, measuredOnce, once, printRows } from "./support/ratios.ts";
+import { assertRatio, measuredOnce, once, printRows } from "./support/ratios.ts";
 
 const MAX_SECONDS = 3;
 const MAX_MEGABYTES = 500;
@@ -72,8 +72,8 @@ async function run(text: string, [command = "", ...rest]: readonly string[], sto
     });
     const status = await new Promise<number | null>((resolve) => child.on("close", resolve));
     // Mermaid export has its own size limit.
-    const isRefusal = (command === "simulate" || rest.includes("out.mmd")) && status === UNUSABLE_INPUT;
-    if (status !== 0 && !isRefusal) throw new Error(`${command} exited with ${status}: ${stderr}`);
+    const isRejected = (command === "simulate" || rest.includes("out.mmd")) && status === UNUSABLE_INPUT;
+    if (status !== 0 && !isRejected) throw new Error(`${command} exited with ${status}: ${stderr}`);
     const { userCPUTime, maxRSS }: NodeJS.ResourceUsage = JSON.parse(stderr.split("USAGE ")[1] ?? "");
     return { status, seconds: userCPUTime / 1e6, megabytes: maxRSS / 1024 };
   } finally {
@@ -106,8 +106,8 @@ describe("extreme designs", () => {
         rows.set(`simulate ${name}`, await run(text, ["simulate"], true));
       print("first output", rows);
       for (const [name, { seconds, megabytes }] of rows) {
-        holdRatio(`${name}, user CPU seconds`, seconds, MAX_SECONDS);
-        holdRatio(`${name}, MB`, megabytes, MAX_MEGABYTES);
+        assertRatio(`${name}, user CPU seconds`, seconds, MAX_SECONDS);
+        assertRatio(`${name}, MB`, megabytes, MAX_MEGABYTES);
       }
     }),
     once,

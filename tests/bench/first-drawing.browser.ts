@@ -1,7 +1,7 @@
 import { type APIRequestContext, type BrowserContext, expect, type Page, test } from "@playwright/test";
 import { closureOf, readChunks } from "../e2e/support/chunks.ts";
 import { serveBareCanvas } from "./support/bare-canvas.ts";
-import { holdRatio, printRows } from "./support/ratios.ts";
+import { assertRatio, printRows } from "./support/ratios.ts";
 
 // Measures the time to open an editable new design, compared with a bare React Flow page. Times are main-thread CPU
 // time. The minimum of several rounds counts, because other processes only add time. Sizes are compressed bytes as
@@ -17,7 +17,7 @@ const rounds = 5;
 const excalidraw = { cold: 2.6, warm: 2.6 };
 
 /** Bytes that the baseline commit sent for a new design: 2,049 kB for the page and 823 kB for the analysis. */
-const firstVersionBytes = 2_872_000;
+const baselineBytes = 2_872_000;
 
 interface Costs {
   /** Time from navigation until the home page is idle and the editor is prefetched. */
@@ -36,16 +36,16 @@ test("opening a new design, compared with a bare canvas", async ({ browser, base
     for (let round = 0; round < rounds; round += 1) {
       const context = await browser.newContext({ baseURL: baseURL ?? "", storageState: { cookies: [], origins: [] } });
       for (const state of ["cold", "warm"] as const) {
-        costs[state].push({ ...(await openDrawing(context, fetched)), bare: await openBare(context, bare.address) });
+        costs[state].push({ ...(await openNewDesign(context, fetched)), bare: await openBare(context, bare.url) });
       }
       await context.close();
     }
-    const least = (state: "cold" | "warm", part: keyof Costs) => Math.min(...costs[state].map((cost) => cost[part]));
-    const over = (state: "cold" | "warm", part: keyof Costs) => least(state, part) / least(state, "bare");
+    const minCost = (state: "cold" | "warm", phase: keyof Costs) => Math.min(...costs[state].map((cost) => cost[phase]));
+    const ratioToBare = (state: "cold" | "warm", phase: keyof Costs) => minCost(state, phase) / minCost(state, "bare");
     printRows("Page CPU time, relative to a bare canvas page:", [
       ["", "cold", "warm"],
-      ["home page, with the editor prefetched", over("cold", "home"), over("warm", "home")],
-      ["home page to a new design", over("cold", "drawing"), over("warm", "drawing")],
+      ["home page, with the editor prefetched", ratioToBare("cold", "home"), ratioToBare("warm", "home")],
+      ["home page to a new design", ratioToBare("cold", "drawing"), ratioToBare("warm", "drawing")],
       ["Excalidraw page (measured once)", excalidraw.cold, excalidraw.warm],
     ]);
 
@@ -59,18 +59,18 @@ test("opening a new design, compared with a bare canvas", async ({ browser, base
     ]);
     const bytes = await sentBytes(request, needed);
     printRows("Bytes until the new design is idle, relative to the baseline commit:", [
-      [`${needed.size} files`, bytes / firstVersionBytes],
+      [`${needed.size} files`, bytes / baselineBytes],
     ]);
     for (const state of ["cold", "warm"] as const) {
-      holdRatio(`new design relative to Excalidraw, ${state}`, over(state, "drawing") / excalidraw[state], 1);
+      assertRatio(`new design relative to Excalidraw, ${state}`, ratioToBare(state, "drawing") / excalidraw[state], 1);
     }
-    holdRatio("bytes for a new design", bytes / firstVersionBytes, 1 / 3);
+    assertRatio("bytes for a new design", bytes / baselineBytes, 1 / 3);
   } finally {
     bare.close();
   }
 });
 
-async function openDrawing(context: BrowserContext, fetched: Set<string>): Promise<Omit<Costs, "bare">> {
+async function openNewDesign(context: BrowserContext, fetched: Set<string>): Promise<Omit<Costs, "bare">> {
   const page = await context.newPage();
   page.on("response", (response) => {
     const { protocol, pathname } = new URL(response.url());
@@ -78,47 +78,47 @@ async function openDrawing(context: BrowserContext, fetched: Set<string>): Promi
     if (protocol !== "blob:") fetched.add(pathname);
   });
   const editor = page.waitForResponse(/\/editor-screen-[^/]*\.js$/);
-  const spentMs = await clockOf(page);
+  const spentMs = await startCpuClock(page);
   await page.goto("/");
   await editor;
-  await rest(page, spentMs);
+  await waitForIdle(page, spentMs);
   // Locating the button by name would add 10% to the measured time.
   const button = await page.getByRole("button", { name: "New design" }).boundingBox();
   if (button === null) throw new Error('The "New design" button is missing');
   const home = await spentMs();
   await page.mouse.click(button.x + button.width / 2, button.y + button.height / 2);
   await expect(page.locator(".react-flow__pane")).toBeVisible();
-  await rest(page, spentMs);
-  const drawing = (await spentMs()) - home;
+  await waitForIdle(page, spentMs);
+  const newDesign = (await spentMs()) - home;
   await page.close();
-  return { home, drawing };
+  return { home, drawing: newDesign };
 }
 
-async function openBare(context: BrowserContext, address: string): Promise<number> {
+async function openBare(context: BrowserContext, url: string): Promise<number> {
   const page = await context.newPage();
-  const spentMs = await clockOf(page);
-  await page.goto(`${address}?size=0`);
+  const spentMs = await startCpuClock(page);
+  await page.goto(`${url}?size=0`);
   await expect(page.locator(".react-flow__pane")).toBeVisible();
-  await rest(page, spentMs);
+  await waitForIdle(page, spentMs);
   const spent = await spentMs();
   await page.close();
   return spent;
 }
 
 /** Waits until the page has been almost idle for a second. On a busy machine, it processes downloads late. */
-async function rest(page: Page, spentMs: () => Promise<number>): Promise<void> {
+async function waitForIdle(page: Page, spentMs: () => Promise<number>): Promise<void> {
   await page.waitForLoadState("networkidle");
   let before = await spentMs();
-  for (let quiet = 0, looks = 0; quiet < 4 && looks < 80; looks += 1) {
+  for (let idlePolls = 0, polls = 0; idlePolls < 4 && polls < 80; polls += 1) {
     await page.waitForTimeout(250);
     const now = await spentMs();
-    quiet = now - before < 3 ? quiet + 1 : 0;
+    idlePolls = now - before < 3 ? idlePolls + 1 : 0;
     before = now;
   }
 }
 
 /** Returns a function that reads the main thread's CPU time, which excludes time spent waiting for a CPU. */
-async function clockOf(page: Page): Promise<() => Promise<number>> {
+async function startCpuClock(page: Page): Promise<() => Promise<number>> {
   const browser = await page.context().newCDPSession(page);
   await browser.send("Performance.enable", { timeDomain: "threadTicks" });
   return async () => {

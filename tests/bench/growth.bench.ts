@@ -5,15 +5,15 @@ import type { Design } from "#src/core/design/document.ts";
 import { fullReportAt } from "#src/core/metrics/full-report.ts";
 import { whatIf } from "#src/core/what-if/what-if.ts";
 import { renderSvg } from "#src/io/svg/render-svg.ts";
-import { analysisOf, designOf, FileWriter } from "./support/designs.ts";
-import { holdRatio, measuredOnce, middleCpuMs, once, printRows } from "./support/ratios.ts";
+import { analysisOf, designOf, DesignBuilder } from "./support/designs.ts";
+import { assertRatio, measuredOnce, medianCpuMs, once, printRows } from "./support/ratios.ts";
 
 /** Design topologies, by node count. */
 const shapes: Readonly<Record<string, (count: number) => Design>> = {
   chain: (count) => chain(count, () => {}),
-  "sequential fan-out": (count) => fan(count, {}),
-  "parallel fan-out": (count) => fan(count, { order: 1 }),
-  "ternary tree": (count) => threes(count),
+  "sequential fan-out": (count) => fanOut(count, {}),
+  "parallel fan-out": (count) => fanOut(count, { order: 1 }),
+  "ternary tree": (count) => ternaryTree(count),
   "an optional call at each level": (count) =>
     chain(Math.floor(count / 2), (file, level) => {
       file.edge(`s${level}`, file.service(`side${level}`), { calls: 0.3 });
@@ -24,28 +24,28 @@ const shapes: Readonly<Record<string, (count: number) => Design>> = {
     }),
 };
 
-function chain(levels: number, beside: (file: FileWriter, level: number) => void): Design {
-  const file = new FileWriter();
+function chain(levels: number, addSideCalls: (file: DesignBuilder, level: number) => void): Design {
+  const file = new DesignBuilder();
   for (let level = 0; level < levels; level++) {
     const id = file.service(`s${level}`);
     file.edge(level === 0 ? "client" : `s${level - 1}`, id);
-    beside(file, level);
+    addSideCalls(file, level);
   }
   return file.design(100);
 }
 
-function fan(count: number, settings: { readonly order?: number }): Design {
-  const file = new FileWriter();
+function fanOut(count: number, settings: { readonly order?: number }): Design {
+  const file = new DesignBuilder();
   file.edge("client", file.service("front"));
-  for (let place = 1; place < count; place++) file.edge("front", file.service(`s${place}`), settings);
+  for (let index = 1; index < count; index++) file.edge("front", file.service(`s${index}`), settings);
   return file.design(100);
 }
 
-function threes(count: number): Design {
-  const file = new FileWriter();
-  for (let place = 0; place < count; place++) {
-    const id = file.service(`s${place}`);
-    file.edge(place === 0 ? "client" : `s${Math.floor((place - 1) / 3)}`, id);
+function ternaryTree(count: number): Design {
+  const file = new DesignBuilder();
+  for (let index = 0; index < count; index++) {
+    const id = file.service(`s${index}`);
+    file.edge(index === 0 ? "client" : `s${Math.floor((index - 1) / 3)}`, id);
   }
   return file.design(80);
 }
@@ -55,9 +55,9 @@ const sizes = [10, 50, 500, 5000] as const;
  * Max time ratio if the node count doubles. Linear growth is 2, and quadratic growth is 4. Garbage collection adds to
  * it.
  */
-const MOST_PER_DOUBLING = 3;
+const MAX_RATIO_PER_DOUBLING = 3;
 /** The limit applies to the whole process, including the topologies measured earlier. */
-const MOST_MEGABYTES = 2500;
+const MAX_MEGABYTES = 2500;
 
 describe("scaling from 10 to 5,000 nodes: prepare and solve with all percentiles", () => {
   for (const [name, design] of Object.entries(shapes)) {
@@ -66,20 +66,20 @@ describe("scaling from 10 to 5,000 nodes: prepare and solve with all percentiles
       measuredOnce(() => {
         const rows: (string | number)[][] = [["nodes", "ms", "ms per node", "per doubling"]];
         let before: { readonly nodes: number; readonly ms: number } | null = null;
-        let last = 0;
+        let ratioPerDoubling = 0;
         for (const nodes of sizes) {
           // The client counts as a node.
-          const drawn = design(nodes - 1);
+          const sizedDesign = design(nodes - 1);
           // A new load on each run prevents cache hits.
-          const ms = middleCpuMs(nodes >= 5000 ? 1 : 5, (run) => void reportAt(analysisOf(drawn), 0.8 + run / 100));
-          last = before === null ? 0 : 2 ** (Math.log(ms / before.ms) / Math.log(nodes / before.nodes));
-          rows.push([String(nodes), ms, ms / nodes, last]);
+          const ms = medianCpuMs(nodes >= 5000 ? 1 : 5, (run) => void reportAt(analysisOf(sizedDesign), 0.8 + run / 100));
+          ratioPerDoubling = before === null ? 0 : 2 ** (Math.log(ms / before.ms) / Math.log(nodes / before.nodes));
+          rows.push([String(nodes), ms, ms / nodes, ratioPerDoubling]);
           before = { nodes, ms };
         }
         const megabytes = process.memoryUsage().rss / 1e6;
         printRows(`${name}, ${megabytes.toFixed(0)} MB in use`, rows);
-        holdRatio(`${name}, 500 to 5,000 nodes, per doubling`, last, MOST_PER_DOUBLING);
-        holdRatio(`${name}, MB at 5,000 nodes`, megabytes, MOST_MEGABYTES);
+        assertRatio(`${name}, 500 to 5,000 nodes, per doubling`, ratioPerDoubling, MAX_RATIO_PER_DOUBLING);
+        assertRatio(`${name}, MB at 5,000 nodes`, megabytes, MAX_MEGABYTES);
       }),
       once,
     );
@@ -90,14 +90,14 @@ describe("scaling from 10 to 5,000 nodes: prepare and solve with all percentiles
  * Builds four layers of services and databases, with two connections per component and one journey per 50 components.
  * Most calls are occasional.
  */
-function layered(parts: number): Design {
-  const clients = Math.ceil(parts / 50);
+function layered(nodeCount: number): Design {
+  const clients = Math.ceil(nodeCount / 50);
   const layers = 4;
-  const perLayer = Math.floor((parts - clients) / layers);
-  const idOf = (layer: number, place: number): string => `l${layer}-${place % perLayer}`;
-  const journeys = Array.from({ length: clients }, (_, place) => ({
-    id: `j${place}`,
-    source: `client-${place}`,
+  const perLayer = Math.floor((nodeCount - clients) / layers);
+  const idOf = (layer: number, index: number): string => `l${layer}-${index % perLayer}`;
+  const journeys = Array.from({ length: clients }, (_, index) => ({
+    id: `j${index}`,
+    source: `client-${index}`,
     ratePerSecond: 10,
   }));
   const nodes: unknown[] = journeys.map(({ source }) => ({ id: source, kind: "client" }));
@@ -107,58 +107,58 @@ function layered(parts: number): Design {
   };
   for (let layer = 0; layer < layers; layer++) {
     const kind = layer === layers - 1 ? "relational-database" : "service";
-    for (let place = 0; place < perLayer; place++) {
-      const settings = { instances: 3, capacityPerSecond: 400 + (place % 50) };
-      nodes.push({ id: idOf(layer, place), kind, settings });
+    for (let index = 0; index < perLayer; index++) {
+      const settings = { instances: 3, capacityPerSecond: 400 + (index % 50) };
+      nodes.push({ id: idOf(layer, index), kind, settings });
       if (layer === 0) {
-        if (place < clients) connect(`client-${place}`, idOf(0, place), 1);
+        if (index < clients) connect(`client-${index}`, idOf(0, index), 1);
         continue;
       }
-      connect(idOf(layer - 1, place), idOf(layer, place), 0.2);
-      connect(idOf(layer - 1, place * 7 + 1), idOf(layer, place), 0.05);
-      if (place % 2 === 0) connect(idOf(0, place * 13 + 1), idOf(layer, place), 0.05);
+      connect(idOf(layer - 1, index), idOf(layer, index), 0.2);
+      connect(idOf(layer - 1, index * 7 + 1), idOf(layer, index), 0.05);
+      if (index % 2 === 0) connect(idOf(0, index * 13 + 1), idOf(layer, index), 0.05);
     }
   }
   return designOf(JSON.stringify({ format: "plimsoll", version: 1, journeys, nodes, edges: [...edges.values()] }));
 }
 
 /** Number of outages solved per design. A report solves 500. */
-const LOSSES = 25;
+const OUTAGES = 25;
 /** Max ratio of the time per component in the larger design to the smaller one. Linear growth is 1. */
-const MOST_PER_PART = 2;
+const MAX_RATIO_PER_NODE = 2;
 
 describe("CLI scaling from 10 to 5,000 components with two connections each", () => {
   bench(
     "analyze, render, and one outage",
     measuredOnce(() => {
       const rows: (string | number)[][] = [["components", "analyze ms", "render ms", "outage ms"]];
-      const figures = new Map<number, readonly number[]>();
+      const timesBySize = new Map<number, readonly number[]>();
       // The first design is repeated because its first run includes warm-up.
-      for (const parts of [10, 10, 100, 1000, 5000]) {
-        const design = layered(parts);
-        const runs = parts < 1000 ? 3 : 1;
+      for (const nodeCount of [10, 10, 100, 1000, 5000]) {
+        const design = layered(nodeCount);
+        const runs = nodeCount < 1000 ? 3 : 1;
         const analysis = analysisOf(design);
         let report = fullReportAt(analysis, catalog, 1);
-        const analyze = middleCpuMs(runs, (run) => {
+        const analyze = medianCpuMs(runs, (run) => {
           report = fullReportAt(analysisOf(design), catalog, 1 + run / 100);
         });
         const options = { theme: "light", background: true, withSource: true } as const;
-        const render = middleCpuMs(runs, () => void renderSvg(design, catalog, report, options));
+        const render = medianCpuMs(runs, () => void renderSvg(design, catalog, report, options));
         let solved = 1;
-        const losses = middleCpuMs(1, () => {
-          solved = whatIf(analysis, catalog, { load: report.load, report, first: LOSSES }).solved;
+        const outagesMs = medianCpuMs(1, () => {
+          solved = whatIf(analysis, catalog, { load: report.load, report, first: OUTAGES }).solved;
         });
-        figures.set(parts, [analyze, render, losses / solved]);
-        rows.push([String(parts), analyze, render, losses / solved]);
+        timesBySize.set(nodeCount, [analyze, render, outagesMs / solved]);
+        rows.push([String(nodeCount), analyze, render, outagesMs / solved]);
       }
       printRows("two connections per component", rows);
-      for (const [place, what] of ["analyze", "render", "one outage"].entries()) {
-        for (const [few, many] of [
+      for (const [index, operation] of ["analyze", "render", "one outage"].entries()) {
+        for (const [smallSize, largeSize] of [
           [100, 1000],
           [1000, 5000],
         ] as const) {
-          const ratio = (figures.get(many)?.[place] ?? Number.NaN) / (figures.get(few)?.[place] ?? 0);
-          holdRatio(`${what}, time per component at ${many} relative to ${few}`, (ratio * few) / many, MOST_PER_PART);
+          const ratio = (timesBySize.get(largeSize)?.[index] ?? Number.NaN) / (timesBySize.get(smallSize)?.[index] ?? 0);
+          assertRatio(`${operation}, time per component at ${largeSize} relative to ${smallSize}`, (ratio * smallSize) / largeSize, MAX_RATIO_PER_NODE);
         }
       }
     }),

@@ -6,7 +6,7 @@ import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import { fullReportAt } from "#src/core/metrics/full-report.ts";
 import { sketchFrom } from "../support/sketches.ts";
 import { analysisOf } from "./support/designs.ts";
-import { holdRatio, measuredOnce, middleCpuMs, once, printRows } from "./support/ratios.ts";
+import { assertRatio, measuredOnce, medianCpuMs, once, printRows } from "./support/ratios.ts";
 
 const systems = 20;
 const runs = 41;
@@ -39,17 +39,17 @@ describe("inference after an edit", () => {
       if (design.nodes.size !== 200) throw new Error(`The design has ${design.nodes.size} components`);
       const edits = Array.from({ length: runs }, (_, run) => renamed(design, run));
       // Process CPU time includes the JIT compiler's threads, so the first runs are reported separately.
-      const cold = middleCpuMs(runs, (run) => void inferTraffic(renamed(design, runs + run)));
+      const cold = medianCpuMs(runs, (run) => void inferTraffic(renamed(design, runs + run)));
       for (let run = 0; run < warmUpRuns; run++) inferTraffic(renamed(design, run));
-      const inference = middleCpuMs(runs, (run) => void inferTraffic(edits[run] ?? design));
-      const analysis = middleCpuMs(9, (run) => void fullReportAt(analysisOf(design), catalog, 0.5 + run / 100));
+      const inference = medianCpuMs(runs, (run) => void inferTraffic(edits[run] ?? design));
+      const analysis = medianCpuMs(9, (run) => void fullReportAt(analysisOf(design), catalog, 0.5 + run / 100));
       printRows("200 components, CPU time", [
         ["", "ms", "ratio to analysis"],
         ["inference, first runs", cold, cold / analysis],
         ["inference", inference, inference / analysis],
         ["analysis", analysis, 1],
       ]);
-      holdRatio(`inference relative to its budget of ${budgetMs} ms`, inference / budgetMs, 1);
+      assertRatio(`inference relative to its budget of ${budgetMs} ms`, inference / budgetMs, 1);
     }),
     once,
   );

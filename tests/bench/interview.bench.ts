@@ -13,12 +13,12 @@ import { minuteMs } from "#src/features/interview/model/round/phases.ts";
 import { recordChanges } from "#src/features/interview/state/change-recorder.ts";
 import { openInterviewLog } from "#src/features/interview/state/interview-log.ts";
 import { openSession } from "#tests/support/editor/session.ts";
-import { goodBoard, withSettings } from "#tests/support/interview/interview.ts";
-import { begun, continued } from "#tests/support/interview/recording.ts";
-import { holdRatios, measuredOnce, middleCpuMs, once, printRows } from "./support/ratios.ts";
+import { referenceDesignFor, withSettings } from "#tests/support/interview/interview.ts";
+import { startRecording, appendSteps } from "#tests/support/interview/recording.ts";
+import { assertRatios, measuredOnce, medianCpuMs, once, printRows } from "./support/ratios.ts";
 
-const recording = await begun();
-const board = await goodBoard(recording);
+const recording = await startRecording();
+const goodDesign = await referenceDesignFor(recording);
 const spec = specOf(recording);
 const sized = (design: Design, count: number) => withSettings(design, "redirect-api", { instances: 4 + count });
 
@@ -26,9 +26,9 @@ const resize: Command<number> = (design, count) => succeed(sized(design, count))
 
 /** Measures one edit, including its undo step and the serialization for storage. */
 function editMs(isRecorded: boolean): number {
-  const { session } = openSession(board);
+  const { session } = openSession(goodDesign);
   const log = openInterviewLog({
-    stored: { recording: { ...recording, start: board }, me: candidate, boardId: "board", elapsedMs: 0 },
+    stored: { recording: { ...recording, start: goodDesign }, me: candidate, boardId: "board", elapsedMs: 0 },
     isStored: true,
     by: candidate,
     clock: { nowMs: () => 0 },
@@ -37,7 +37,7 @@ function editMs(isRecorded: boolean): number {
   });
   const recorder = isRecorded ? recordChanges(session, log) : null;
   const edits = 40;
-  const all = middleCpuMs(7, (run) => {
+  const totalMs = medianCpuMs(7, (run) => {
     for (let edit = 1; edit <= edits; edit++) {
       session.run("Resize", resize, run * edits + edit);
       printDesignFile(session.store.getState().design);
@@ -47,35 +47,35 @@ function editMs(isRecorded: boolean): number {
   });
   recorder?.close();
   void Promise.all([log.close(), session.close()]);
-  return all / edits;
+  return totalMs / edits;
 }
 
 describe("interview overhead", () => {
   bench(
     "conditions, recorded edits, and replay seeks",
     measuredOnce(() => {
-      const analysis = middleCpuMs(9, (run) => void analyzeAgainstSpec(sized(board, run), spec));
+      const analysis = medianCpuMs(9, (run) => void analyzeAgainstSpec(sized(goodDesign, run), spec));
       const conditions = conditionsOf(recording.question, spec);
-      const facts = analyzeAgainstSpec(sized(board, 20), spec);
-      const losses = middleCpuMs(1, () => void facts?.outages());
-      const judging = middleCpuMs(9, () => void conditions.map((condition) => evaluateCondition(condition, facts)));
-      const turns = [0, 1, 2].map(() => [editMs(false), editMs(true)] as const);
-      const [plain, recorded] = [Math.min(...turns.map(([one]) => one)), Math.min(...turns.map(([, other]) => other))];
-      const hour = continued(
-        { ...recording, start: board },
-        ...Array.from({ length: 1000 }, (_, at) => sized(board, at + 1)),
+      const facts = analyzeAgainstSpec(sized(goodDesign, 20), spec);
+      const outagesMs = medianCpuMs(1, () => void facts?.outages());
+      const evaluationMs = medianCpuMs(9, () => void conditions.map((condition) => evaluateCondition(condition, facts)));
+      const rounds = [0, 1, 2].map(() => [editMs(false), editMs(true)] as const);
+      const [plain, recorded] = [Math.min(...rounds.map(([one]) => one)), Math.min(...rounds.map(([, other]) => other))];
+      const hour = appendSteps(
+        { ...recording, start: goodDesign },
+        ...Array.from({ length: 1000 }, (_, at) => sized(goodDesign, at + 1)),
       );
       const designAt = createReplay(hour);
-      const many = (work: () => unknown) => middleCpuMs(5, () => void Array.from({ length: 20 }, work)) / 20;
-      printRows("Milliseconds (no limit)", [["all outages of the design, for failure conditions", losses]]);
-      holdRatios("Milliseconds", "reference", [
-        ["all conditions vs. the analysis", judging, analysis, 0.5],
+      const meanMs = (work: () => unknown) => medianCpuMs(5, () => void Array.from({ length: 20 }, work)) / 20;
+      printRows("Milliseconds (no limit)", [["all outages of the design, for failure conditions", outagesMs]]);
+      assertRatios("Milliseconds", "reference", [
+        ["all conditions vs. the analysis", evaluationMs, analysis, 0.5],
         // This covers only the session's work. Rendering and metrics take 100 times as long.
         ["a recorded edit vs. an unrecorded edit", recorded, plain, 1.8],
         [
           "the longest seek in 1,000 steps vs. a full replay",
-          many(() => designAt(999 * minuteMs)),
-          many(() => lastDesign(hour)),
+          meanMs(() => designAt(999 * minuteMs)),
+          meanMs(() => lastDesign(hour)),
           0.15,
         ],
       ]);

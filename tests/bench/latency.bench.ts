@@ -11,7 +11,7 @@ function chain(hops: number): LatencyDistribution {
 }
 
 /** Counts the transform evaluations per hop for five percentiles, using a probe hop with negligible latency. */
-function pointsPerHop(law: LatencyDistribution): number {
+function pointsPerHop(distribution: LatencyDistribution): number {
   let points = 0;
   const probe = smoothDistribution({
     meanMs: 1e-9,
@@ -21,7 +21,7 @@ function pointsPerHop(law: LatencyDistribution): number {
       return { re: new Float64Array(re.length).fill(1), im: new Float64Array(re.length) };
     },
   });
-  quantiles(sequence([law, probe]), PERCENTILES);
+  quantiles(sequence([distribution, probe]), PERCENTILES);
   return points;
 }
 
@@ -47,10 +47,10 @@ function bareLoop(multiplications: number): number {
 // loop.
 describe("five percentiles of a chain", () => {
   for (const hops of [10, 100, 1000]) {
-    const law = chain(hops);
-    const multiplications = hops * pointsPerHop(law);
+    const distribution = chain(hops);
+    const multiplications = hops * pointsPerHop(distribution);
     bench(`${hops} hops`, () => {
-      quantiles(law, PERCENTILES);
+      quantiles(distribution, PERCENTILES);
     });
     bench(`${multiplications} bare complex multiplications (${hops} hops)`, () => {
       bareLoop(multiplications);

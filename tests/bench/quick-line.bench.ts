@@ -8,9 +8,9 @@ import { findAddedItems } from "#src/editor/canvas/insert/added-items.ts";
 import { parseTextSyntax } from "#src/io/text-syntax/parse-text-syntax.ts";
 import { planText } from "#src/io/text-syntax/plan-text.ts";
 import { analysisOf } from "./support/designs.ts";
-import { holdRatio, measuredOnce, middleCpuMs, once, printRows } from "./support/ratios.ts";
+import { assertRatio, measuredOnce, medianCpuMs, once, printRows } from "./support/ratios.ts";
 
-const PARTS = 200;
+const NODE_COUNT = 200;
 const RUNS = 41;
 const typedLine = "booking api 7 ~> kafka: sold -> mail worker x2 -> ses";
 
@@ -25,21 +25,21 @@ function type(text: string, design: Design): Design {
 
 describe("a keystroke in quick add", () => {
   bench(
-    `${PARTS} components`,
+    `${NODE_COUNT} components`,
     measuredOnce(() => {
-      let board = emptyDesign("Design");
-      for (let system = 0; system < PARTS / 4; system++) {
-        board = type(`crowd-${system} 100/s -> booking api ${system} -> redis ${system}, pg ${system}`, board);
+      let largeDesign = emptyDesign("Design");
+      for (let system = 0; system < NODE_COUNT / 4; system++) {
+        largeDesign = type(`crowd-${system} 100/s -> booking api ${system} -> redis ${system}, pg ${system}`, largeDesign);
       }
-      if (board.nodes.size !== PARTS) throw new Error(`The design has ${board.nodes.size} components`);
-      const letter = middleCpuMs(RUNS, (run) => void type(typedLine.slice(0, 12 + run), board));
-      const analysis = middleCpuMs(9, (run) => void fullReportAt(analysisOf(board), catalog, 0.5 + run / 100));
-      printRows(`${PARTS} components, CPU time`, [
+      if (largeDesign.nodes.size !== NODE_COUNT) throw new Error(`The design has ${largeDesign.nodes.size} components`);
+      const keystrokeMs = medianCpuMs(RUNS, (run) => void type(typedLine.slice(0, 12 + run), largeDesign));
+      const analysis = medianCpuMs(9, (run) => void fullReportAt(analysisOf(largeDesign), catalog, 0.5 + run / 100));
+      printRows(`${NODE_COUNT} components, CPU time`, [
         ["", "ms", "ratio to analysis"],
-        ["keystroke", letter, letter / analysis],
+        ["keystroke", keystrokeMs, keystrokeMs / analysis],
         ["analysis", analysis, 1],
       ]);
-      holdRatio("a keystroke relative to the analysis", letter / analysis, 0.06);
+      assertRatio("a keystroke relative to the analysis", keystrokeMs / analysis, 0.06);
     }),
     once,
   );

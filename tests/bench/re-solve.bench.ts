@@ -4,7 +4,7 @@ import type { Design } from "#src/core/design/document.ts";
 import { fullReportAt } from "#src/core/metrics/full-report.ts";
 import { createAnalysisLoop } from "#src/editor/workers/analysis-loop.ts";
 import { analysisOf, designOf } from "./support/designs.ts";
-import { holdRatio, measuredOnce, middleCpuMs, once, printRows } from "./support/ratios.ts";
+import { assertRatio, measuredOnce, medianCpuMs, once, printRows } from "./support/ratios.ts";
 
 /** Builds five-component subsystems, each with a journey. `change` varies the database of the first subsystem. */
 function design(count: number, change: number) {
@@ -44,9 +44,9 @@ function design(count: number, change: number) {
 const RUNS = 9;
 
 const analysisIn =
-  (drawn: Design) =>
+  (design: Design) =>
   (load: number): void => {
-    fullReportAt(analysisOf(drawn), catalog, load);
+    fullReportAt(analysisOf(design), catalog, load);
   };
 
 describe("incremental solve compared with a full solve", () => {
@@ -59,11 +59,11 @@ describe("incremental solve compared with a full solve", () => {
         for (let run = 0; run < 5; run++) fullReportAt(analysisOf(plain), catalog, 0.4 + run / 1000);
         // Each design is parsed from its file, so it's a fresh copy, like every change that reaches the worker.
         const drawn = Array.from({ length: 2 * RUNS }, (_, run) => analysisIn(design(count, 1 + run)));
-        const fromNothing = middleCpuMs(RUNS, (run) => drawn[run]?.(load(run)));
+        const fullSolve = medianCpuMs(RUNS, (run) => drawn[run]?.(load(run)));
         fullReportAt(analysisOf(plain), catalog, 0.9);
-        const afterChange = middleCpuMs(RUNS, (run) => drawn[RUNS + run]?.(0.9));
+        const afterChange = medianCpuMs(RUNS, (run) => drawn[RUNS + run]?.(0.9));
         const analysis = analysisOf(plain);
-        const newLoad = middleCpuMs(RUNS, (run) => void fullReportAt(analysis, catalog, load(run) + 0.005));
+        const newLoad = medianCpuMs(RUNS, (run) => void fullReportAt(analysis, catalog, load(run) + 0.005));
 
         let posted = 0;
         const loop = createAnalysisLoop({
@@ -78,18 +78,18 @@ describe("incremental solve compared with a full solve", () => {
         const before = process.cpuUsage();
         for (let run = 0; run < RUNS; run++) await loop.receive({ type: "change-load", revision: 1, load: 0.9 });
         const { user, system } = process.cpuUsage(before);
-        const dialBack = (user + system) / 1000 / RUNS;
+        const previousLoad = (user + system) / 1000 / RUNS;
         if (posted !== RUNS + 1) throw new Error(`Received ${posted} responses`);
 
         printRows(`${count} nodes, CPU time`, [
           ["", "ms", "ratio to full solve"],
-          ["full solve", fromNothing, 1],
-          ["after one setting changes", afterChange, afterChange / fromNothing],
-          ["at a new load", newLoad, newLoad / fromNothing],
-          ["at a previous load", dialBack, dialBack / fromNothing],
+          ["full solve", fullSolve, 1],
+          ["after one setting changes", afterChange, afterChange / fullSolve],
+          ["at a new load", newLoad, newLoad / fullSolve],
+          ["at a previous load", previousLoad, previousLoad / fullSolve],
         ]);
-        holdRatio("after one setting changes", afterChange / fromNothing, 0.9);
-        holdRatio("at a previous load", dialBack / fromNothing, 0.1);
+        assertRatio("after one setting changes", afterChange / fullSolve, 0.9);
+        assertRatio("at a previous load", previousLoad / fullSolve, 0.1);
       }),
       once,
     );

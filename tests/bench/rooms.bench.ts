@@ -3,12 +3,12 @@ import { createClient } from "redis";
 import { bench, describe } from "vitest";
 import { startRedis, startRelay } from "../support/relays.ts";
 import { measuredOnce, once, printRows } from "./support/ratios.ts";
-import { fillRooms, type Load } from "./support/room-load.ts";
+import { fillRooms, type RoomLoad } from "./support/room-load.ts";
 
 /**
  * Makes the relay print its CPU time and memory use on SIGUSR2, including the memory retained after garbage collection.
  */
-const saysUsage = `process.on("SIGUSR2", () => {
+const usageHook = `process.on("SIGUSR2", () => {
   const { user, system } = process.cpuUsage();
   const { rss } = process.memoryUsage();
   gc();
@@ -16,7 +16,7 @@ const saysUsage = `process.on("SIGUSR2", () => {
   const after = process.cpuUsage();
   console.log(JSON.stringify({ beforeUs: user + system, afterUs: after.user + after.system, rss, held: heapUsed + external }));
 });`;
-const nodeFlags = ["--expose-gc", "--import", `data:text/javascript,${encodeURIComponent(saysUsage)}`];
+const nodeFlags = ["--expose-gc", "--import", `data:text/javascript,${encodeURIComponent(usageHook)}`];
 
 type Usage = Readonly<Record<"beforeUs" | "afterUs" | "rss" | "held", number>>;
 
@@ -35,7 +35,7 @@ async function redisUs(url: string | undefined): Promise<number> {
   return [...times].reduce((sum, [, seconds]) => sum + Number(seconds) * 1e6, 0);
 }
 
-async function measure(load: Load, redis?: string) {
+async function measure(load: RoomLoad, redis?: string) {
   const relay = await startRelay({ nodeFlags, redis: redis ?? "" });
   try {
     const empty = await usageOf(relay);
@@ -48,13 +48,13 @@ async function measure(load: Load, redis?: string) {
     const usedUs = after.beforeUs - before.afterUs;
     const name = `${load.rooms} rooms, ${load.perSecond}/s each${redis === undefined ? "" : ", Redis"}`;
     if (waysMs.length !== sent) throw new Error(`${name}: ${waysMs.length} of ${sent} messages arrived`);
-    const wayMs = (share: number) => waysMs[Math.floor(share * sent)] ?? 0;
+    const latencyQuantileMs = (fraction: number) => waysMs[Math.floor(fraction * sent)] ?? 0;
     return [
       name,
       String(sent - waysMs.length),
       (sent * 1000) / tookMs,
-      wayMs(0.5),
-      wayMs(0.99),
+      latencyQuantileMs(0.5),
+      latencyQuantileMs(0.99),
       usedUs / sent,
       usedUs / load.seconds / 1e4,
       (redisAfter - redisBefore) / load.seconds / 1e4,
@@ -66,17 +66,17 @@ async function measure(load: Load, redis?: string) {
   }
 }
 
-const head = ["", "lost", "sent/s", "p50 ms", "p99 ms", "µs/message", "% of a core", "Redis %", "kB/room", "total MB"];
-const usual: Load = { rooms: 200, perSecond: 4, seconds: 8 };
+const header = ["", "lost", "sent/s", "p50 ms", "p99 ms", "µs/message", "% of a core", "Redis %", "kB/room", "total MB"];
+const typicalLoad: RoomLoad = { rooms: 200, perSecond: 4, seconds: 8 };
 
 describe("two-member rooms on one relay", () => {
   bench(
     "no message is lost",
     measuredOnce(async () => {
-      const rows = [head, await measure({ ...usual, rooms: 100 }), await measure(usual)];
-      rows.push(await measure({ ...usual, rooms: 1000, perSecond: 0.5 }));
+      const rows = [header, await measure({ ...typicalLoad, rooms: 100 }), await measure(typicalLoad)];
+      rows.push(await measure({ ...typicalLoad, rooms: 1000, perSecond: 0.5 }));
       const redis = await startRedis();
-      if (redis !== null) rows.push(await measure(usual, redis.url).finally(redis.stop));
+      if (redis !== null) rows.push(await measure(typicalLoad, redis.url).finally(redis.stop));
       // CPU percentages are relative to the planned duration. Latency depends on the other load on the machine.
       printRows("Two-member rooms on one relay", rows);
     }),

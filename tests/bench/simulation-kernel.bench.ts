@@ -2,11 +2,11 @@ import { bench, describe } from "vitest";
 import { EventQueue } from "#src/core/engine/simulation/kernel/event-queue.ts";
 import { randomStream } from "#src/core/engine/simulation/random-streams.ts";
 import { simulateStation } from "../models/simulated-station.ts";
-import { holdRatio, measuredOnce, middleCpuMs, once, printRows } from "./support/ratios.ts";
+import { assertRatio, measuredOnce, medianCpuMs, once, printRows } from "./support/ratios.ts";
 
 const EVENTS = 400_000;
 const RUNS = 7;
-const WAITING = [12, 125, 1200, 7000] as const;
+const PENDING_COUNTS = [12, 125, 1200, 7000] as const;
 
 /** Number of inter-event times. They are sampled in advance so that only the queues are measured. */
 const GAPS = 1 << 16;
@@ -14,9 +14,9 @@ const stream = randomStream({ seed: 1, replication: 0, owner: "bench", purpose: 
 const gaps = Float64Array.from({ length: GAPS }, () => stream.exponential());
 
 /** The hold model (D. W. Jones, CACM 29, 1986) removes the earliest event and reschedules it. */
-function holdOnQueue(waiting: number): number {
+function holdOnQueue(pending: number): number {
   const queue = new EventQueue();
-  for (let event = 0; event < waiting; event++) queue.schedule(gaps[event % GAPS] ?? 0, 1, event, 0);
+  for (let event = 0; event < pending; event++) queue.schedule(gaps[event % GAPS] ?? 0, 1, event, 0);
   for (let event = 0; event < EVENTS && queue.next(); event++) {
     queue.schedule(queue.time + (gaps[event % GAPS] ?? 0), queue.code, queue.first, queue.second);
   }
@@ -24,10 +24,10 @@ function holdOnQueue(waiting: number): number {
 }
 
 /** Runs the hold model, and each event also reschedules a distant timeout, like a request that completes in time. */
-function holdWithTimeouts(waiting: number): number {
+function holdWithTimeouts(pending: number): number {
   const queue = new EventQueue();
-  const timeouts = new Int32Array(waiting);
-  for (let event = 0; event < waiting; event++) {
+  const timeouts = new Int32Array(pending);
+  for (let event = 0; event < pending; event++) {
     queue.schedule(gaps[event % GAPS] ?? 0, 1, event, 0);
     timeouts[event] = queue.schedule(50, 2, event, 0);
   }
@@ -40,17 +40,17 @@ function holdWithTimeouts(waiting: number): number {
 }
 
 /** Uses a typed-array heap of times, the simplest possible future event list: no tie-breaking, payloads, or handles. */
-function holdOnBareHeap(waiting: number): number {
-  const heap = new Float64Array(waiting);
-  for (let event = 0; event < waiting; event++) heap[event] = gaps[event % GAPS] ?? 0;
+function holdOnBareHeap(pending: number): number {
+  const heap = new Float64Array(pending);
+  for (let event = 0; event < pending; event++) heap[event] = gaps[event % GAPS] ?? 0;
   heap.sort();
   let time = 0;
   for (let event = 0; event < EVENTS; event++) {
     time = heap[0] ?? 0;
     const next = time + (gaps[event % GAPS] ?? 0);
     let hole = 0;
-    for (let child = 1; child < waiting; child = 2 * hole + 1) {
-      if (child + 1 < waiting && (heap[child + 1] ?? 0) < (heap[child] ?? 0)) child++;
+    for (let child = 1; child < pending; child = 2 * hole + 1) {
+      if (child + 1 < pending && (heap[child + 1] ?? 0) < (heap[child] ?? 0)) child++;
       if ((heap[child] ?? 0) >= next) break;
       heap[hole] = heap[child] ?? 0;
       hole = child;
@@ -88,16 +88,16 @@ class ObjectHeap {
 
   push(event: PlainEvent): void {
     const { heap } = this;
-    let place = heap.length;
+    let index = heap.length;
     heap.push(event);
-    while (place > 0) {
-      const parent = (place - 1) >> 1;
-      const above = heap[parent];
-      if (above === undefined || isBefore(above, event)) break;
-      heap[place] = above;
-      place = parent;
+    while (index > 0) {
+      const parent = (index - 1) >> 1;
+      const parentEvent = heap[parent];
+      if (parentEvent === undefined || isBefore(parentEvent, event)) break;
+      heap[index] = parentEvent;
+      index = parent;
     }
-    heap[place] = event;
+    heap[index] = event;
   }
 
   pop(): PlainEvent | undefined {
@@ -105,28 +105,28 @@ class ObjectHeap {
     const top = heap[0];
     const last = heap.pop();
     if (last === undefined || heap.length === 0) return top;
-    let place = 0;
-    for (let child = 1; child < heap.length; child = 2 * place + 1) {
-      let least = heap[child];
+    let index = 0;
+    for (let child = 1; child < heap.length; child = 2 * index + 1) {
+      let earliest = heap[child];
       const right = heap[child + 1];
-      if (least === undefined) break;
-      if (right !== undefined && isBefore(right, least)) {
-        least = right;
+      if (earliest === undefined) break;
+      if (right !== undefined && isBefore(right, earliest)) {
+        earliest = right;
         child++;
       }
-      if (isBefore(last, least)) break;
-      heap[place] = least;
-      place = child;
+      if (isBefore(last, earliest)) break;
+      heap[index] = earliest;
+      index = child;
     }
-    heap[place] = last;
+    heap[index] = last;
     return top;
   }
 }
 
-function holdOnObjects(waiting: number): number {
+function holdOnObjects(pending: number): number {
   const heap = new ObjectHeap();
   let sequence = 0;
-  for (let event = 0; event < waiting; event++) {
+  for (let event = 0; event < pending; event++) {
     heap.push({ time: gaps[event % GAPS] ?? 0, sequence: sequence++, code: 1, first: event, second: 0 });
   }
   let time = 0;
@@ -140,10 +140,10 @@ function holdOnObjects(waiting: number): number {
   return time;
 }
 
-function measured(work: (waiting: number) => number, waiting: number): number {
-  middleCpuMs(2, () => work(waiting));
-  return middleCpuMs(RUNS, () => {
-    if (!(work(waiting) > 0)) throw new Error("Simulated time didn't advance");
+function measureMs(work: (pending: number) => number, pending: number): number {
+  medianCpuMs(2, () => work(pending));
+  return medianCpuMs(RUNS, () => {
+    if (!(work(pending) > 0)) throw new Error("Simulated time didn't advance");
   });
 }
 
@@ -151,15 +151,15 @@ describe("simulation kernel events per CPU second", () => {
   bench(
     "event queue relative to reference implementations",
     measuredOnce(() => {
-      const loopMs = measured(bareArrayLoop, 0);
-      const rows = WAITING.map((waiting) => {
-        const queueMs = measured(holdOnQueue, waiting);
+      const loopMs = measureMs(bareArrayLoop, 0);
+      const rows = PENDING_COUNTS.map((pending) => {
+        const queueMs = measureMs(holdOnQueue, pending);
         return {
-          waiting,
+          waiting: pending,
           againstLoop: loopMs / queueMs,
-          againstBareHeap: measured(holdOnBareHeap, waiting) / queueMs,
-          againstObjects: measured(holdOnObjects, waiting) / queueMs,
-          withTimeouts: queueMs / measured(holdWithTimeouts, waiting),
+          againstBareHeap: measureMs(holdOnBareHeap, pending) / queueMs,
+          againstObjects: measureMs(holdOnObjects, pending) / queueMs,
+          withTimeouts: queueMs / measureMs(holdWithTimeouts, pending),
         };
       });
       printRows("Events per CPU second, relative to:", [
@@ -173,22 +173,22 @@ describe("simulation kernel events per CPU second", () => {
         ]),
       ]);
       const arrivals = 100_000;
-      const station = { servers: 1, offeredLoad: 0.8, variability: 1, places: null, arrivals, seed: 1, replication: 0 };
+      const station = { servers: 1, offeredLoad: 0.8, variability: 1, queueLimit: null, arrivals, seed: 1, replication: 0 };
       let events = 0;
       const simulate = () => {
         events = simulateStation(station).events;
       };
-      middleCpuMs(2, simulate);
-      const stationMs = middleCpuMs(RUNS, simulate);
-      const shareOf = (work: (waiting: number) => number) => (measured(work, 2) / EVENTS / stationMs) * events;
+      medianCpuMs(2, simulate);
+      const stationMs = medianCpuMs(RUNS, simulate);
+      const speedRatio = (work: (pending: number) => number) => (measureMs(work, 2) / EVENTS / stationMs) * events;
       printRows("M/M/1 with random streams and statistics: events per CPU second, relative to:", [
-        ["event queue with 2 pending events", shareOf(holdOnQueue)],
-        ["bare heap of 2 times", shareOf(holdOnBareHeap)],
-        ["heap of 2 objects", shareOf(holdOnObjects)],
+        ["event queue with 2 pending events", speedRatio(holdOnQueue)],
+        ["bare heap of 2 times", speedRatio(holdOnBareHeap)],
+        ["heap of 2 objects", speedRatio(holdOnObjects)],
       ]);
-      for (const { waiting, againstBareHeap, againstObjects } of rows) {
-        holdRatio(`bare heap speed relative to the queue with ${waiting} events`, 1 / againstBareHeap, 5);
-        holdRatio(`object heap speed relative to the queue with ${waiting} events`, 1 / againstObjects, 1.25);
+      for (const { waiting: pending, againstBareHeap, againstObjects } of rows) {
+        assertRatio(`bare heap speed relative to the queue with ${pending} events`, 1 / againstBareHeap, 5);
+        assertRatio(`object heap speed relative to the queue with ${pending} events`, 1 / againstObjects, 1.25);
       }
     }),
     once,

@@ -1,5 +1,5 @@
 import { bench, describe } from "vitest";
-import { holdRatio, measuredOnce, once, printRows } from "./support/ratios.ts";
+import { assertRatio, measuredOnce, once, printRows } from "./support/ratios.ts";
 import { measureSimulationSpeed } from "./support/simulation-speed.ts";
 
 describe("simulator events per CPU second", () => {
@@ -19,8 +19,8 @@ describe("simulator events per CPU second", () => {
           ["20 services in a chain", twentyOfC],
         ]);
         // The measured ratios are 0.31 and 0.55. The C loop supports one component type and measures one mean.
-        holdRatio("C speed relative to the simulator, M/M/1", 1 / singleOfC, 4.5);
-        holdRatio("C speed relative to the simulator, 20 services", 1 / twentyOfC, 2.6);
+        assertRatio("C speed relative to the simulator, M/M/1", 1 / singleOfC, 4.5);
+        assertRatio("C speed relative to the simulator, 20 services", 1 / twentyOfC, 2.6);
       }
       printRows("CPU time per event, relative to 100 requests in flight:", [
         ["requests in flight", "ratio", "ratio of logarithms"],
@@ -28,10 +28,10 @@ describe("simulator events per CPU second", () => {
       ]);
       // The targets are 50% and 25% of the loop's speed. The measured slowdowns are 1.3 to 1.6 and 1.4 to 2.6,
       // depending on how V8 optimizes the loop.
-      holdRatio("bare loop speed relative to the simulator, M/M/1", 1 / single, 2);
-      holdRatio("bare loop speed relative to the simulator, 20 services", 1 / twenty, 4);
+      assertRatio("bare loop speed relative to the simulator, M/M/1", 1 / single, 2);
+      assertRatio("bare loop speed relative to the simulator, 20 services", 1 / twenty, 4);
       for (const { users, ratio, ratioOfLogarithms } of growth) {
-        holdRatio(`an event with ${users} requests in flight`, ratio, ratioOfLogarithms);
+        assertRatio(`an event with ${users} requests in flight`, ratio, ratioOfLogarithms);
       }
     }),
     once,

@@ -55,36 +55,36 @@ function fileOf(count: number): string {
   return JSON.stringify({ format: "plimsoll", version: 1, journeys, nodes, edges });
 }
 
-function parsed(file: string) {
+function parseDesign(file: string) {
   const read = readDesignFile(file, kindDirectory);
   if (!read.ok) throw new Error(JSON.stringify(read.problem));
   return read.value;
 }
 
-function prepared(design: ReturnType<typeof parsed>) {
+function prepareDesign(design: ReturnType<typeof parseDesign>) {
   const analysis = prepareAnalysis(design, catalog);
   if (!analysis.ok) throw new Error(JSON.stringify(analysis.problem));
   return analysis.value;
 }
 
-function judge(analysis: PreparedAnalysis, report: AnalysisReport): void {
+function findRisks(analysis: PreparedAnalysis, report: AnalysisReport): void {
   const search = new RiskSearch(analysis, catalog, report);
   while (!search.step());
 }
 
 const cases = [10, 100, 1000].map((count) => {
   const file = fileOf(count);
-  const design = parsed(file);
-  const analysis = prepared(design);
+  const design = parseDesign(file);
+  const analysis = prepareDesign(design);
   // Warms the results that a session caches across loads: the load limit and the solutions without caches.
   const report = reportAt(analysis, 0.9);
-  judge(analysis, report);
+  findRisks(analysis, report);
   return { count, file, design, analysis, report };
 });
 
 // Each group's summary shows every row's time relative to the fastest. Time should grow linearly with the node count.
 describe("read a design file", () => {
-  for (const { count, file } of cases) bench(`${count} nodes`, () => void parsed(file));
+  for (const { count, file } of cases) bench(`${count} nodes`, () => void parseDesign(file));
 });
 
 describe("compile a design", () => {
@@ -92,7 +92,7 @@ describe("compile a design", () => {
 });
 
 describe("prepare a design: compile, saturation loads, availability", () => {
-  for (const { count, design } of cases) bench(`${count} nodes`, () => void prepared(design));
+  for (const { count, design } of cases) bench(`${count} nodes`, () => void prepareDesign(design));
 });
 
 describe("report at a load", () => {
@@ -106,7 +106,7 @@ describe("report at a load", () => {
 });
 
 describe("find the risks in a report", () => {
-  for (const { count, analysis, report } of cases) bench(`${count} nodes`, () => judge(analysis, report));
+  for (const { count, analysis, report } of cases) bench(`${count} nodes`, () => findRisks(analysis, report));
 });
 
 describe("single points of failure", () => {

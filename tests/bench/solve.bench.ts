@@ -32,13 +32,13 @@ function design(count: number): AnalysisModel {
   return builder.build();
 }
 
-function readied(count: number) {
+function prepareDesign(count: number) {
   const result = prepareModel(design(count));
   if (!result.ok) throw new Error("unbounded");
   return result.value;
 }
 
-const models = [10, 100, 1000].map((count) => ({ count, model: design(count), ready: readied(count) }));
+const models = [10, 100, 1000].map((count) => ({ count, model: design(count), ready: prepareDesign(count) }));
 
 describe("solve a prepared design without percentiles", () => {
   for (const { count, ready } of models) {

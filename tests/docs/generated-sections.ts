@@ -108,7 +108,7 @@ export const generatedSections: Readonly<Record<string, () => string>> = {
   formats: () =>
     formatTable(
       ["Format", "Extension", "Includes", "Omits"],
-      formats.map(({ title, extension, keeps, loses }) => [title, inlineCode(`.${extension}`), keeps, loses]),
+      formats.map(({ title, extension, preserves, loses }) => [title, inlineCode(`.${extension}`), preserves, loses]),
     ),
   links: () =>
     formatTable(

@@ -1,22 +1,22 @@
 import type { Page } from "@playwright/test";
-import { loadDial, openTemplate, part, savedSign } from "./support/editor.ts";
-import { openPage, openPlace, pane, placeTab, sheet } from "./support/pages.ts";
+import { loadSlider, openTemplate, componentNode, savedIndicator } from "./support/editor.ts";
+import { openPage, openTab, detailPage, analysisTab, inspectorPane } from "./support/pages.ts";
 import { expect, test } from "./support/test.ts";
 
 function capacityRow(page: Page, name: string) {
   return page.getByRole("grid", { name: "Capacity by component" }).getByRole("row", { name: new RegExp(`^${name}`) });
 }
 
-function metricButton(page: Page, rowName: string, words: string) {
-  return capacityRow(page, rowName).getByRole("button", { name: new RegExp(`, explain ${words}`, "i") });
+function metricButton(page: Page, rowName: string, metric: string) {
+  return capacityRow(page, rowName).getByRole("button", { name: new RegExp(`, explain ${metric}`, "i") });
 }
 
 /** Parses the rate in a table cell, such as 64000 for "64,000/s". */
-async function rateOf(page: Page, rowName: string, words: string): Promise<number> {
-  const text = (await metricButton(page, rowName, words).innerText()).replaceAll(/[\s,]/gu, "");
-  const found = /^([\d.]+)(M?)\/s/.exec(text);
-  if (found === null) throw new Error(`"${text}" is not a rate`);
-  return Number(found[1]) * (found[2] === "M" ? 1e6 : 1);
+async function readRate(page: Page, rowName: string, metric: string): Promise<number> {
+  const text = (await metricButton(page, rowName, metric).innerText()).replaceAll(/[\s,]/gu, "");
+  const match = /^([\d.]+)(M?)\/s/.exec(text);
+  if (match === null) throw new Error(`"${text}" is not a rate`);
+  return Number(match[1]) * (match[2] === "M" ? 1e6 : 1);
 }
 
 test("adding instances raises capacity and can be undone", { tag: "@quick" }, async ({ page }) => {
@@ -27,17 +27,17 @@ test("adding instances raises capacity and can be undone", { tag: "@quick" }, as
     await expect(bars.getByRole("listitem").first()).toContainText("Redirect API");
 
     await openPage(page, "Capacity");
-    const before = await rateOf(page, "Redirect API", "capacity");
+    const before = await readRate(page, "Redirect API", "capacity");
     expect(before).toBe(64_000);
-    await part(page, "Redirect API").click();
+    await componentNode(page, "Redirect API").click();
     const instances = page.getByRole("textbox", { name: "Instances", exact: true });
     await expect(instances).toHaveValue("4");
     await instances.fill("8");
     await instances.press("Enter");
 
     await openPage(page, "Capacity");
-    await expect.poll(() => rateOf(page, "Redirect API", "capacity")).toBe(2 * before);
-    await openPlace(page, "Summary");
+    await expect.poll(() => readRate(page, "Redirect API", "capacity")).toBe(2 * before);
+    await openTab(page, "Summary");
     await expect(bars.getByRole("listitem").first()).toContainText("Click counter");
 
     await page.getByRole("button", { name: /^Undo: Set instances of Redirect API/ }).click();
@@ -45,19 +45,19 @@ test("adding instances raises capacity and can be undone", { tag: "@quick" }, as
   });
 
   await test.step("the suggested instance count applies in one click", async () => {
-    await loadDial(page).press("PageUp");
-    await expect(part(page, "Redirect API")).toHaveAccessibleName(/overloaded|utilization [789]\d%/u);
+    await loadSlider(page).press("PageUp");
+    await expect(componentNode(page, "Redirect API")).toHaveAccessibleName(/overloaded|utilization [789]\d%/u);
     await openPage(page, "Capacity");
-    const offer = capacityRow(page, "Redirect API").getByRole("button", {
+    const scaleButton = capacityRow(page, "Redirect API").getByRole("button", {
       name: /^Scale Redirect API to \d+ instances/,
     });
-    const wanted = Number(/\d+/.exec((await offer.getAttribute("aria-label")) ?? "")?.[0]);
-    expect(wanted).toBeGreaterThan(4);
-    await offer.click();
-    await expect(offer).toHaveCount(0);
-    await expect(part(page, "Redirect API")).toHaveAccessibleName(new RegExp(`service, ${wanted} ×`));
+    const suggestedCount = Number(/\d+/.exec((await scaleButton.getAttribute("aria-label")) ?? "")?.[0]);
+    expect(suggestedCount).toBeGreaterThan(4);
+    await scaleButton.click();
+    await expect(scaleButton).toHaveCount(0);
+    await expect(componentNode(page, "Redirect API")).toHaveAccessibleName(new RegExp(`service, ${suggestedCount} ×`));
     await page.keyboard.press("Control+Z");
-    await expect(offer).toBeVisible();
+    await expect(scaleButton).toBeVisible();
   });
 });
 
@@ -77,7 +77,7 @@ test("a metric shows its formula, inputs, assumptions, and sources", { tag: "@qu
   await expect(explanation).toContainText("Exact");
   await expect(page.getByRole("link", { name: "Model accuracy" })).toHaveAttribute("href", "#/fidelity");
 
-  await loadDial(page).press("ArrowRight");
+  await loadSlider(page).press("ArrowRight");
   await expect(explanation).not.toContainText(/54\.3%/u);
   await explanation.press("Escape");
   await expect(explanation).toHaveCount(0);
@@ -89,14 +89,14 @@ test("the analysis pane links to the canvas, and validates settings and requirem
   await test.step("a bar, a path, and a risk select their components", async () => {
     const bars = page.getByRole("list", { name: "Load at which each component saturates" });
     await bars.getByRole("button", { name: "Edge gateway" }).click();
-    await expect(part(page, "Edge gateway")).toHaveClass(/selected/);
-    await expect(placeTab(page, "Summary")).toHaveAttribute("aria-selected", "true");
+    await expect(componentNode(page, "Edge gateway")).toHaveClass(/selected/);
+    await expect(analysisTab(page, "Summary")).toHaveAttribute("aria-selected", "true");
 
     await page
       .getByRole("table", { name: "Journeys" })
       .getByRole("button", { name: "Shorten a link", exact: true })
       .click();
-    await expect(pane(page, "Paths")).toBeVisible();
+    await expect(detailPage(page, "Paths")).toBeVisible();
     const journey = page.getByRole("combobox", { name: "Journey" });
     await expect(journey).toHaveValue("shorten");
     await openPage(page, "Load curve");
@@ -106,21 +106,21 @@ test("the analysis pane links to the canvas, and validates settings and requirem
       .getByRole("button", { name: /^Browsers → .*Create API/ })
       .first()
       .click();
-    await expect(part(page, "Create API")).toHaveClass(/selected/);
-    await expect(part(page, "Redirect API")).not.toHaveClass(/selected/);
-    await expect(pane(page, "Paths")).toBeVisible();
+    await expect(componentNode(page, "Create API")).toHaveClass(/selected/);
+    await expect(componentNode(page, "Redirect API")).not.toHaveClass(/selected/);
+    await expect(detailPage(page, "Paths")).toBeVisible();
 
     await openPage(page, "Risks");
     await page
       .getByRole("button", { name: /An outage of Link cache overloads Links \d of 4 and 3 other components/ })
       .click();
-    await expect(part(page, "Link cache")).toHaveClass(/selected/);
-    await expect(part(page, "Create API")).not.toHaveClass(/selected/);
+    await expect(componentNode(page, "Link cache")).toHaveClass(/selected/);
+    await expect(componentNode(page, "Create API")).not.toHaveClass(/selected/);
     await expect(page.getByText("Prevention")).toBeVisible();
   });
 
   await test.step("a setting shows its default and rejects an invalid value", async () => {
-    await part(page, "Redirect API").click();
+    await componentNode(page, "Redirect API").click();
     const latency = page.getByRole("textbox", { name: "Base latency" });
     await expect(latency).toHaveValue("1.5");
     // A concurrency of 16 at 16,000 req/s implies a 1 ms service time, so a lower latency is invalid.
@@ -166,49 +166,49 @@ test("the analysis pane links to the canvas, and validates settings and requirem
 test("a risk's fix can be undone, and an accepted risk stays accepted after a reload", async ({ page }) => {
   test.slow();
   await openTemplate(page);
-  const badge = part(page, "Link cache").getByTitle(/for this component$/);
+  const badge = componentNode(page, "Link cache").getByTitle(/for this component$/);
   // The diagram shows badges only for risks that a metric confirms.
   await expect(badge).toHaveText("1");
   await openPage(page, "Risks");
-  const endless = page.getByRole("button", { name: /^\w+ \d calls have no timeout/ });
-  await endless.click();
+  const timeoutRisk = page.getByRole("button", { name: /^\w+ \d calls have no timeout/ });
+  await timeoutRisk.click();
   await expect(page.getByText("Resolves this risk")).toBeVisible();
   await page.getByRole("button", { name: /^Add timeouts to \d calls/ }).click();
-  await expect(endless).toBeHidden();
+  await expect(timeoutRisk).toBeHidden();
   await page.getByRole("button", { name: /^Undo: Add timeouts/ }).click();
-  await expect(endless).toBeVisible();
+  await expect(timeoutRisk).toBeVisible();
 
   await badge.click();
   await expect(page.getByRole("button", { name: "Only Link cache" })).toBeVisible();
-  await expect(endless).toBeHidden();
-  const lost = page.getByRole("button", { name: /^\w+ An outage of Link cache overloads/ });
+  await expect(timeoutRisk).toBeHidden();
+  const outageRisk = page.getByRole("button", { name: /^\w+ An outage of Link cache overloads/ });
   // Clicking the badge expanded its risk.
   await page.getByRole("button", { name: "Accept risk…" }).click();
   await page.getByRole("textbox", { name: "Reason for accepting this risk" }).fill("The shards are resized in spring.");
   await page.getByRole("button", { name: "Accept", exact: true }).click();
-  await expect(lost).toBeHidden();
+  await expect(outageRisk).toBeHidden();
   await expect(badge).toBeHidden();
-  await expect(savedSign(page)).toBeVisible();
+  await expect(savedIndicator(page)).toBeVisible();
 
   await page.reload();
   await openPage(page, "Risks");
   const accepted = page.getByRole("region", { name: "Accepted risks" });
   await expect(accepted).toContainText("The shards are resized in spring.");
-  await expect(lost).toBeHidden();
+  await expect(outageRisk).toBeHidden();
   await accepted.getByRole("button", { name: /^Reopen/ }).click();
-  await expect(lost).toBeVisible();
+  await expect(outageRisk).toBeVisible();
 });
 
 test("the storage forecast uses the planning horizon and links to a database with no disk size", async ({ page }) => {
   await openTemplate(page, "Chat application");
   await openPage(page, "Data");
-  const room = page.getByRole("region", { name: "Capacity forecast" });
-  await expect(room).toContainText("after 1 year");
-  await room.getByText("3 years").click();
-  await expect(room).toContainText("after 3 years");
+  const forecast = page.getByRole("region", { name: "Capacity forecast" });
+  await expect(forecast).toContainText("after 1 year");
+  await forecast.getByText("3 years").click();
+  await expect(forecast).toContainText("after 3 years");
   await page.getByRole("button", { name: /^Undo: Set planning horizon/ }).click();
-  await expect(room).toContainText("after 1 year");
+  await expect(forecast).toContainText("after 1 year");
 
-  await room.getByRole("button", { name: "Messages", exact: true }).click();
-  await expect(sheet(page)).toContainText("Messages");
+  await forecast.getByRole("button", { name: "Messages", exact: true }).click();
+  await expect(inspectorPane(page)).toContainText("Messages");
 });

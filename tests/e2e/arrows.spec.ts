@@ -1,13 +1,13 @@
 import type { Locator, Page } from "@playwright/test";
 import { boxOf, drag, openEmptyDesign } from "./support/canvas.ts";
-import { findOrDo, part } from "./support/editor.ts";
+import { runCommand, componentNode } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 
-const arrow = (page: Page, name: RegExp): Locator => page.getByRole("group", { name });
+const connection = (page: Page, name: RegExp): Locator => page.getByRole("group", { name });
 
 /** Returns the midpoint of the connection's path, which can differ from the center of its bounding box. */
-async function middleOf(line: Locator): Promise<{ readonly x: number; readonly y: number }> {
-  return line
+async function midpointOf(edge: Locator): Promise<{ readonly x: number; readonly y: number }> {
+  return edge
     .locator("path")
     .first()
     .evaluate((path: SVGPathElement) => {
@@ -18,35 +18,35 @@ async function middleOf(line: Locator): Promise<{ readonly x: number; readonly y
 }
 
 /** Selects the arrow tool and waits for it, because the drawing tools load on first use. */
-async function takeArrow(page: Page): Promise<void> {
+async function selectArrowTool(page: Page): Promise<void> {
   await page.keyboard.press("a");
   await expect(page.locator('[data-tool="arrow"]')).toBeAttached();
 }
 
 async function drawPair(page: Page): Promise<Locator> {
   await openEmptyDesign(page);
-  const parts = page.getByLabel("Component palette");
-  await parts.getByRole("button", { name: "Client", exact: true }).click();
+  const palette = page.getByLabel("Component palette");
+  await palette.getByRole("button", { name: "Client", exact: true }).click();
   await page.mouse.click(330, 300);
-  await parts.getByRole("button", { name: "Service", exact: true }).click();
+  await palette.getByRole("button", { name: "Service", exact: true }).click();
   await page.mouse.click(740, 300);
   await page.keyboard.press("Escape");
-  await part(page, "Client").hover();
-  await part(page, "Client").locator('[data-side="right"]').hover();
+  await componentNode(page, "Client").hover();
+  await componentNode(page, "Client").locator('[data-side="right"]').hover();
   await page.mouse.down();
-  const service = await boxOf(part(page, "Service"));
+  const service = await boxOf(componentNode(page, "Service"));
   await page.mouse.move(service.x + 90, service.y + 50, { steps: 6 });
   await page.mouse.up();
-  return arrow(page, /^Client to Service/);
+  return connection(page, /^Client to Service/);
 }
 
 test("a connection can be labeled by mouse and by keyboard", async ({ page }) => {
-  const line = await drawPair(page);
-  const { x, y } = await middleOf(line);
+  const edge = await drawPair(page);
+  const { x, y } = await midpointOf(edge);
   await page.mouse.dblclick(x, y);
   await page.keyboard.type("book");
   await page.keyboard.press("Enter");
-  await expect(arrow(page, /^Client to Service, .*book/)).toBeFocused();
+  await expect(connection(page, /^Client to Service, .*book/)).toBeFocused();
 
   // The arrow keys select a suggested label.
   await page.keyboard.press("Enter");
@@ -54,82 +54,82 @@ test("a connection can be labeled by mouse and by keyboard", async ({ page }) =>
   await page.keyboard.press("ArrowDown");
   await expect(page.getByRole("option", { name: "GET", exact: true })).toHaveAttribute("aria-selected", "true");
   await page.keyboard.press("Enter");
-  await expect(arrow(page, /^Client to Service, .*GET/)).toBeVisible();
+  await expect(connection(page, /^Client to Service, .*GET/)).toBeVisible();
 
   await page.keyboard.press("ControlOrMeta+z");
-  await expect(arrow(page, /^Client to Service, .*book/)).toBeVisible();
+  await expect(connection(page, /^Client to Service, .*book/)).toBeVisible();
 });
 
 test("a connection can be reversed and rerouted", async ({ page }) => {
-  const line = await drawPair(page);
+  const edge = await drawPair(page);
 
   await test.step("a connection to a client is excluded from the analysis, with the reason", async () => {
-    const { x, y } = await middleOf(line);
+    const { x, y } = await midpointOf(edge);
     await page.mouse.click(x, y);
     await page.keyboard.press("Shift+H");
-    await expect(arrow(page, /^Service to Client, display only/)).toBeVisible();
+    await expect(connection(page, /^Service to Client, display only/)).toBeVisible();
     await expect(
       page.getByText("This connection is display-only and carries no traffic. A client can't receive calls."),
     ).toBeVisible();
     await page.keyboard.press("Shift+H");
-    await expect(arrow(page, /^Client to Service, synchronous/)).toBeVisible();
+    await expect(connection(page, /^Client to Service, synchronous/)).toBeVisible();
     await page.mouse.click(x, y, { button: "right" });
     await page.getByRole("menuitemcheckbox", { name: "Display only" }).click();
-    await expect(arrow(page, /^Client to Service, display only/)).toBeVisible();
+    await expect(connection(page, /^Client to Service, display only/)).toBeVisible();
     await page.keyboard.press("ControlOrMeta+z");
-    await expect(arrow(page, /^Client to Service, synchronous/)).toBeVisible();
+    await expect(connection(page, /^Client to Service, synchronous/)).toBeVisible();
   });
 
   await test.step("a moved segment stays pinned until the connection is rerouted", async () => {
-    await drag(page, part(page, "Service"), { by: { x: 0, y: 180 } });
-    const { x, y } = await middleOf(line);
+    await drag(page, componentNode(page, "Service"), { by: { x: 0, y: 180 } });
+    const { x, y } = await midpointOf(edge);
     await page.mouse.click(x, y);
-    const bar = page.getByRole("slider", { name: "Connection segment 1" });
-    const before = await boxOf(bar);
+    const segmentHandle = page.getByRole("slider", { name: "Connection segment 1" });
+    const before = await boxOf(segmentHandle);
     await page.mouse.move(before.x + before.width / 2, before.y + before.height / 2);
     await page.mouse.down();
     await page.mouse.move(before.x + before.width / 2 + 40, before.y, { steps: 5 });
     await page.mouse.up();
-    await expect(bar).toHaveAttribute("aria-valuetext", "pinned");
-    await expect.poll(async () => Math.round((await boxOf(bar)).x - before.x)).toBe(40);
+    await expect(segmentHandle).toHaveAttribute("aria-valuetext", "pinned");
+    await expect.poll(async () => Math.round((await boxOf(segmentHandle)).x - before.x)).toBe(40);
     // The arrow keys also move the segment.
-    await bar.press("ArrowLeft");
-    await expect.poll(async () => Math.round((await boxOf(bar)).x - before.x)).toBe(32);
+    await segmentHandle.press("ArrowLeft");
+    await expect.poll(async () => Math.round((await boxOf(segmentHandle)).x - before.x)).toBe(32);
     await page.mouse.click(x + 32, y, { button: "right" });
     await page.getByRole("menuitem", { name: "Reset route" }).click();
-    await expect(bar).toHaveAttribute("aria-valuetext", "free");
+    await expect(segmentHandle).toHaveAttribute("aria-valuetext", "free");
   });
 });
 
 test("a connection accepts a dropped component and stays visible at any zoom", async ({ page }) => {
-  const line = await drawPair(page);
+  const edge = await drawPair(page);
 
   await test.step("dropping a component on it inserts the component in one undo step", async () => {
-    const { x, y } = await middleOf(line);
+    const { x, y } = await midpointOf(edge);
     const pane = await boxOf(page.locator(".react-flow__pane"));
     const worker = page.getByLabel("Component palette").getByRole("button", { name: "Worker", exact: true });
     await worker.dragTo(page.locator(".react-flow__pane"), { targetPosition: { x: x - pane.x, y: y - pane.y } });
-    await expect(arrow(page, /^Client to Worker/)).toBeVisible();
-    await expect(arrow(page, /^Worker to Service/)).toBeVisible();
-    await expect(arrow(page, /^Client to Service/)).toHaveCount(0);
+    await expect(connection(page, /^Client to Worker/)).toBeVisible();
+    await expect(connection(page, /^Worker to Service/)).toBeVisible();
+    await expect(connection(page, /^Client to Service/)).toHaveCount(0);
     await page.keyboard.press("Escape");
     await page.keyboard.press("ControlOrMeta+z");
-    await expect(arrow(page, /^Client to Service/)).toBeVisible();
-    await expect(part(page, "Worker")).toHaveCount(0);
+    await expect(connection(page, /^Client to Service/)).toBeVisible();
+    await expect(componentNode(page, "Worker")).toHaveCount(0);
   });
 
   await test.step("zooming keeps arrowheads visible without rendering connections again", async () => {
     await page.keyboard.press("Escape");
-    const seen = () => page.evaluate(sizeOfHead);
-    await page.evaluate(countChanges);
+    const arrowheadSize = () => page.evaluate(measureArrowhead);
+    await page.evaluate(countEdgeMutations);
     for (const _ of [1, 2, 3]) {
       await page.keyboard.press("Control+-");
-      await expect.poll(seen).toBeGreaterThanOrEqual(9);
+      await expect.poll(arrowheadSize).toBeGreaterThanOrEqual(9);
     }
     expect(await page.evaluate(() => Reflect.get(window, "changedConnections"))).toBe(0);
     // Arrowheads also stay visible at zoom levels where components show only their names.
     for (const _ of [1, 2, 3, 4]) await page.keyboard.press("Control+-");
-    await expect.poll(seen).toBeGreaterThanOrEqual(9);
+    await expect.poll(arrowheadSize).toBeGreaterThanOrEqual(9);
   });
 });
 
@@ -141,7 +141,7 @@ test("dragging one call number onto another makes the calls parallel, and a comm
   await page.keyboard.type("api -> pg, redis");
   await page.keyboard.press("Enter");
   await page.keyboard.press("Escape");
-  await part(page, "API").click();
+  await componentNode(page, "API").click();
   const numbers = page.locator("[data-call]");
   await expect(numbers).toHaveText(["1", "2"]);
   const [first, second] = [await boxOf(numbers.first()), await boxOf(numbers.last())];
@@ -150,53 +150,53 @@ test("dragging one call number onto another makes the calls parallel, and a comm
   await page.mouse.move(first.x + first.width / 2, first.y + first.height / 2, { steps: 5 });
   await page.mouse.up();
   await expect(numbers).toHaveText(["1", "1"]);
-  await arrow(page, /^API to Redis/).focus();
+  await connection(page, /^API to Redis/).focus();
   await page.keyboard.press("Enter");
-  await findOrDo(page, "run sequentially");
-  await part(page, "API").click();
+  await runCommand(page, "run sequentially");
+  await componentNode(page, "API").click();
   await expect(numbers).toHaveText(["1", "2"]);
 });
 
 test("the arrow tool attaches an annotation to a component, or connects two components", async ({ page }) => {
   await drawPair(page);
   await page.keyboard.press("Escape");
-  await takeArrow(page);
-  const service = await boxOf(part(page, "Service"));
+  await selectArrowTool(page);
+  const service = await boxOf(componentNode(page, "Service"));
   await page.mouse.move(service.x + 60, service.y + 200);
   await page.mouse.down();
   await page.mouse.move(service.x + 90, service.y + 50, { steps: 6 });
   await page.mouse.up();
-  const free = page.getByRole("group", { name: "Arrow", exact: true });
-  await expect(free).toBeFocused();
+  const annotation = page.getByRole("group", { name: "Arrow", exact: true });
+  await expect(annotation).toBeFocused();
   await page.keyboard.press("Enter");
   await page.keyboard.type("later?");
   await page.keyboard.press("ControlOrMeta+Enter");
-  const named = page.getByRole("group", { name: "Arrow: later?" });
-  const before = await boxOf(named);
-  await drag(page, part(page, "Service"), { by: { x: 0, y: -80 } });
-  await expect.poll(async () => Math.round((await boxOf(named)).height - before.height)).toBeGreaterThan(60);
+  const labeledAnnotation = page.getByRole("group", { name: "Arrow: later?" });
+  const before = await boxOf(labeledAnnotation);
+  await drag(page, componentNode(page, "Service"), { by: { x: 0, y: -80 } });
+  await expect.poll(async () => Math.round((await boxOf(labeledAnnotation)).height - before.height)).toBeGreaterThan(60);
 
-  await takeArrow(page);
-  const [from, to] = [await boxOf(part(page, "Service")), await boxOf(part(page, "Client"))];
+  await selectArrowTool(page);
+  const [from, to] = [await boxOf(componentNode(page, "Service")), await boxOf(componentNode(page, "Client"))];
   await page.mouse.move(from.x + 90, from.y + 50);
   await page.mouse.down();
   await page.mouse.move(to.x + 90, to.y + 50, { steps: 6 });
   await page.mouse.up();
-  await expect(arrow(page, /^Service to Client, display only/)).toBeVisible();
+  await expect(connection(page, /^Service to Client, display only/)).toBeVisible();
 });
 
 /**
  * Returns the on-screen length of the first arrowhead, in pixels. The marker scales with the stroke width. Runs in the
  * page.
  */
-function sizeOfHead(): number {
+function measureArrowhead(): number {
   const head = document.querySelector<SVGPathElement>(".react-flow__edge path[marker-end]");
   if (head === null) return 0;
   return Math.round(Number.parseFloat(getComputedStyle(head).strokeWidth) * (head.getScreenCTM()?.a ?? 0) * 100) / 100;
 }
 
 /** Counts DOM mutations inside the edge layer, excluding the layer's own attributes. Runs in the page. */
-function countChanges(): void {
+function countEdgeMutations(): void {
   const layer = document.querySelector(".react-flow__edges");
   if (layer === null) throw new Error("The edge layer is missing");
   Reflect.set(window, "changedConnections", 0);

@@ -1,9 +1,9 @@
 import type { Page } from "@playwright/test";
-import { dropFile, openTemplate, renameDesign, savedSign } from "./support/editor.ts";
+import { dropFile, openTemplate, renameDesign, savedIndicator } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 
 /** Stubs the native save dialog, which tests can't control, with a file in the origin private file system. */
-async function answerPicker(page: Page): Promise<void> {
+async function stubSaveFilePicker(page: Page): Promise<void> {
   await page.addInitScript(() => {
     const pick = async () => (await navigator.storage.getDirectory()).getFileHandle("Mine.zip", { create: true });
     Reflect.set(window, "showSaveFilePicker", pick);
@@ -11,7 +11,7 @@ async function answerPicker(page: Page): Promise<void> {
 }
 
 /** Returns the contents of the backup file, or an empty buffer if the file doesn't exist. */
-async function chosenFile(page: Page): Promise<Buffer> {
+async function readBackupFile(page: Page): Promise<Buffer> {
   const bytes = await page.evaluate(async () => {
     const root = await navigator.storage.getDirectory();
     const file = await root.getFileHandle("Mine.zip").catch(() => null);
@@ -25,35 +25,35 @@ test("automatic backup rewrites the chosen file when the home page opens, until 
   browser,
   baseURL,
 }) => {
-  await answerPicker(page);
+  await stubSaveFilePicker(page);
   await openTemplate(page);
   await page.getByRole("button", { name: "All designs" }).click();
   await page.getByRole("button", { name: "Set up automatic backup…" }).click();
   await expect(page.getByText("and backed up to Mine.zip. The last backup was today.")).toBeVisible();
-  const first = await chosenFile(page);
+  const first = await readBackupFile(page);
   expect(first.length).toBeGreaterThan(100);
 
   await page.reload();
   await page.getByRole("link", { name: "Open URL shortener" }).click();
   await renameDesign(page, "Links, second thoughts");
-  await expect(savedSign(page)).toBeVisible();
+  await expect(savedIndicator(page)).toBeVisible();
   await page.getByRole("button", { name: "All designs" }).click();
-  await expect.poll(async () => first.equals(await chosenFile(page))).toBe(false);
-  const second = await chosenFile(page);
+  await expect.poll(async () => first.equals(await readBackupFile(page))).toBe(false);
+  const second = await readBackupFile(page);
 
-  const other = await browser.newContext(baseURL === undefined ? {} : { baseURL });
-  const there = await other.newPage();
-  await there.goto("/");
-  await expect(there.getByRole("heading", { name: "Draw a system and see how it scales" })).toBeVisible();
-  await dropFile(there, "Mine.zip", second);
-  await expect(there.getByRole("link", { name: "Open Links, second thoughts" })).toBeVisible();
-  await other.close();
+  const otherContext = await browser.newContext(baseURL === undefined ? {} : { baseURL });
+  const otherPage = await otherContext.newPage();
+  await otherPage.goto("/");
+  await expect(otherPage.getByRole("heading", { name: "Draw a system and see how it scales" })).toBeVisible();
+  await dropFile(otherPage, "Mine.zip", second);
+  await expect(otherPage.getByRole("link", { name: "Open Links, second thoughts" })).toBeVisible();
+  await otherContext.close();
 
   await page.getByRole("button", { name: "Stop automatic backup" }).click();
   await expect(page.getByRole("button", { name: "Set up automatic backup…" })).toBeVisible();
   await page.reload();
   await expect(page.getByText("in this browser only")).toBeVisible();
-  expect(second.equals(await chosenFile(page))).toBe(true);
+  expect(second.equals(await readBackupFile(page))).toBe(true);
 });
 
 test("automatic backup is not offered if the browser has no save file picker", async ({ page }) => {

@@ -1,13 +1,13 @@
 import type { Page } from "@playwright/test";
 import { boxOf, drag, openEmptyDesign } from "./support/canvas.ts";
-import { part } from "./support/editor.ts";
+import { componentNode } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 
 test.use({ contextOptions: { reducedMotion: "reduce" } });
 
 const drawings = (page: Page) => page.getByRole("group", { name: "Drawing", exact: true });
 
-async function stroke(page: Page, from: readonly [number, number], to: readonly [number, number]): Promise<void> {
+async function drawStroke(page: Page, from: readonly [number, number], to: readonly [number, number]): Promise<void> {
   await page.mouse.move(...from);
   await page.mouse.down();
   await page.mouse.move((from[0] + to[0]) / 2, from[1] + 40, { steps: 6 });
@@ -23,14 +23,14 @@ test("the pen draws, the wheel still pans, the eraser removes only ink, and each
   await page.keyboard.type("client");
   await page.keyboard.press("Enter");
   await page.keyboard.press("Escape");
-  const client = part(page, "Client");
+  const client = componentNode(page, "Client");
   await expect(client).toBeVisible();
   const { x, y, width, height } = await boxOf(client);
 
   await page.keyboard.press("p");
   await page.getByRole("radio", { name: "Violet" }).check();
   // Drawing across a component doesn't move or select it.
-  await stroke(page, [x - 60, y + height / 2], [x + width + 60, y + height / 2]);
+  await drawStroke(page, [x - 60, y + height / 2], [x + width + 60, y + height / 2]);
   await expect(drawings(page)).toHaveCount(1);
   expect(await boxOf(client)).toEqual({ x, y, width, height });
   await page.mouse.wheel(0, 50);
@@ -47,7 +47,7 @@ test("the pen draws, the wheel still pans, the eraser removes only ink, and each
   await expect(drawings(page)).toHaveCount(1);
 
   await page.keyboard.press("e");
-  await stroke(page, [x + width + 40, y - 40], [x + width + 40, y + height + 60]);
+  await drawStroke(page, [x + width + 40, y - 40], [x + width + 40, y + height + 60]);
   await expect(drawings(page)).toHaveCount(0);
   await expect(client).toBeVisible();
   await page.mouse.click(x + width / 2, y + height / 2);

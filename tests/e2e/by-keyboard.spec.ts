@@ -1,8 +1,8 @@
 import type { Page } from "@playwright/test";
-import { expectNoBarriers } from "./support/barriers.ts";
-import { cards, openEmptyDesign } from "./support/canvas.ts";
-import { part, savedSign } from "./support/editor.ts";
-import { expectRead, spokenEntry } from "./support/read-aloud.ts";
+import { expectAccessible } from "./support/barriers.ts";
+import { componentNodes, openEmptyDesign } from "./support/canvas.ts";
+import { componentNode, savedIndicator } from "./support/editor.ts";
+import { expectOutline, outlineEntry } from "./support/read-aloud.ts";
 import { expect, test } from "./support/test.ts";
 
 // Reduced motion makes viewport changes instant.
@@ -19,10 +19,10 @@ async function draw(page: Page, ...lines: readonly string[]): Promise<void> {
 }
 
 /** Activates an entry of the screen reader outline, which selects the item and scrolls it into view. */
-async function goTo(page: Page, beginning: string): Promise<void> {
-  await spokenEntry(page, beginning).focus();
+async function goTo(page: Page, prefix: string): Promise<void> {
+  await outlineEntry(page, prefix).focus();
   await page.keyboard.press("Enter");
-  await expect(page.getByRole("group", { name: new RegExp(`^${beginning}`) })).toBeFocused();
+  await expect(page.getByRole("group", { name: new RegExp(`^${prefix}`) })).toBeFocused();
 }
 
 const threeTiers = ["Web, client", "Web to API", "API, service", "API to PostgreSQL", "PostgreSQL, database"];
@@ -32,7 +32,7 @@ test("the screen reader list follows a three-tier design as it is typed, renamed
 }) => {
   await openEmptyDesign(page);
   await draw(page, "web->api->pg");
-  await expectRead(page, threeTiers);
+  await expectOutline(page, threeTiers);
 
   await test.step("label a connection and rename a component", async () => {
     await goTo(page, "API to PostgreSQL");
@@ -41,7 +41,7 @@ test("the screen reader list follows a three-tier design as it is typed, renamed
     await goTo(page, "PostgreSQL");
     await page.keyboard.type("Booking DB");
     await page.keyboard.press("Enter");
-    await expectRead(page, [
+    await expectOutline(page, [
       ...threeTiers.slice(0, 3),
       "API to Booking DB, synchronous, HTTPS",
       "Booking DB, database",
@@ -53,7 +53,7 @@ test("the screen reader list follows a three-tier design as it is typed, renamed
     await goTo(page, "Web, client");
     await page.keyboard.type("1k/s");
     await page.keyboard.press("Enter");
-    await expect(part(page, "Web")).toHaveAccessibleName(/1,000 per second/u);
+    await expect(componentNode(page, "Web")).toHaveAccessibleName(/1,000 per second/u);
   });
 
   await test.step("insert a worker into a connection", async () => {
@@ -64,10 +64,10 @@ test("the screen reader list follows a three-tier design as it is typed, renamed
     await page.keyboard.press("Enter");
     await expect(page.locator(".react-flow__node input")).toBeFocused();
     await page.keyboard.press("Enter");
-    await expect(spokenEntry(page, "Web to Worker")).toBeAttached();
-    await expect(spokenEntry(page, "Worker to API")).toBeAttached();
+    await expect(outlineEntry(page, "Web to Worker")).toBeAttached();
+    await expect(outlineEntry(page, "Worker to API")).toBeAttached();
     await page.keyboard.press("Control+z");
-    await expectRead(page, ["Web", "Web to API", "API", "API to Booking DB", "Booking DB"]);
+    await expectOutline(page, ["Web", "Web to API", "API", "API to Booking DB", "Booking DB"]);
   });
 
   await test.step("group three components in a region", async () => {
@@ -76,14 +76,14 @@ test("the screen reader list follows a three-tier design as it is typed, renamed
       // Tab follows the reading order, which includes the connection between the components.
       await page.keyboard.press("Tab");
       await page.keyboard.press("Tab");
-      await expect(part(page, name)).toBeFocused();
+      await expect(componentNode(page, name)).toBeFocused();
       await page.keyboard.press("Shift+Enter");
     }
     await page.keyboard.press("Control+g");
     await page.keyboard.press("r");
     await page.keyboard.type("EU");
     await page.keyboard.press("Enter");
-    await expectRead(page, [
+    await expectOutline(page, [
       "EU, region with 3 components",
       "Web, client, in EU",
       "Web to API",
@@ -100,16 +100,16 @@ test("a three-tier design can be built by keyboard from the suggested next compo
   await page.keyboard.press("Enter");
   await expect(page.locator(".react-flow__node input")).toBeFocused();
   await page.keyboard.press("Enter");
-  await expectRead(page, ["Client, client"]);
+  await expectOutline(page, ["Client, client"]);
   for (const count of [2, 3]) {
     await page.keyboard.press("Control+ArrowRight");
     await expect(page.getByRole("combobox", { name: /^Suggested after / })).toBeFocused();
     await page.keyboard.press("Enter");
-    await expect(cards(page)).toHaveCount(count);
+    await expect(componentNodes(page)).toHaveCount(count);
     await expect(page.locator(".react-flow__node input")).toBeFocused();
     await page.keyboard.press("Enter");
   }
-  await expectRead(page, [
+  await expectOutline(page, [
     "Client, client",
     "Client to Service",
     "Service, service",
@@ -126,21 +126,21 @@ test("the screen reader list includes text after a reload, and components added 
   await page.keyboard.press("Enter");
   await page.keyboard.type("No seat is sold twice");
   await page.keyboard.press("Escape");
-  await expectRead(page, ["Text: No seat is sold twice"]);
-  await expect(savedSign(page)).toBeVisible();
+  await expectOutline(page, ["Text: No seat is sold twice"]);
+  await expect(savedIndicator(page)).toBeVisible();
   await page.reload();
-  await expectRead(page, ["Text: No seat is sold twice"]);
+  await expectOutline(page, ["Text: No seat is sold twice"]);
   await page.keyboard.press("Control+z");
-  await expectRead(page, []);
-  for (const word of ["redis", "rabbit"]) {
+  await expectOutline(page, []);
+  for (const query of ["redis", "rabbit"]) {
     await page.keyboard.press("Control+k");
-    await page.keyboard.type(word);
+    await page.keyboard.type(query);
     await page.keyboard.press("Enter");
     await expect(page.locator(".react-flow__node input")).toBeFocused();
     await page.keyboard.press("Enter");
   }
-  await expect(spokenEntry(page, "Redis, cache")).toBeAttached();
-  await expect(spokenEntry(page, "RabbitMQ")).toBeAttached();
+  await expect(outlineEntry(page, "Redis, cache")).toBeAttached();
+  await expect(outlineEntry(page, "RabbitMQ")).toBeAttached();
 });
 
 const shop = [
@@ -154,16 +154,16 @@ test("the screen reader list names and navigates to every item, including offscr
   await page.keyboard.press("Control+a");
   // At maximum zoom, offscreen components are removed from the DOM.
   for (let count = 0; count < 12; count++) await page.keyboard.press("Control+=");
-  await expect.poll(() => cards(page).count()).toBeLessThan(11);
+  await expect.poll(() => componentNodes(page).count()).toBeLessThan(11);
   for (const name of ["Fans", "CDN", "Amazon SES", "Note on PostgreSQL: no seat is sold twice"]) {
-    await expect(spokenEntry(page, name).first()).toBeAttached();
+    await expect(outlineEntry(page, name).first()).toBeAttached();
   }
   await expect(page.getByRole("navigation", { name: "Canvas items" }).getByRole("link")).toHaveCount(22);
   for (const name of ["Amazon SES", "Fans"]) {
-    await spokenEntry(page, `${name}, `).focus();
+    await outlineEntry(page, `${name}, `).focus();
     await page.keyboard.press("Enter");
-    await expect(part(page, name)).toBeFocused();
-    await expect(part(page, name)).toBeInViewport();
+    await expect(componentNode(page, name)).toBeFocused();
+    await expect(componentNode(page, name)).toBeInViewport();
   }
 });
 
@@ -171,10 +171,10 @@ test("the canvas has no accessibility violations, with and without metrics", { t
   test.slow();
   await openEmptyDesign(page);
   await draw(page, ...shop);
-  await expect(cards(page)).toHaveCount(11);
-  await expect(spokenEntry(page, "Fans, ")).toBeAttached();
-  await expectNoBarriers(page, "without metrics");
+  await expect(componentNodes(page)).toHaveCount(11);
+  await expect(outlineEntry(page, "Fans, ")).toBeAttached();
+  await expectAccessible(page, "without metrics");
   await draw(page, "fans 1k/s");
-  await expect(part(page, "Fans")).toHaveAccessibleName(/per second/);
-  await expectNoBarriers(page, "with metrics");
+  await expect(componentNode(page, "Fans")).toHaveAccessibleName(/per second/);
+  await expectAccessible(page, "with metrics");
 });

@@ -1,15 +1,15 @@
 import type { Locator, Page } from "@playwright/test";
-import { addPart, boxOf, cards, drag, openEmptyDesign, pasteText } from "./support/canvas.ts";
-import { designName, downloaded, openTemplate, part, utilization } from "./support/editor.ts";
+import { addComponent, boxOf, componentNodes, drag, openEmptyDesign, pasteText } from "./support/canvas.ts";
+import { designName, captureDownload, openTemplate, componentNode, utilization } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 
 // Reduced motion makes viewport changes instant.
 test.use({ contextOptions: { reducedMotion: "reduce" } });
 
-async function expectInView(page: Page, thing: Locator): Promise<void> {
+async function expectInView(page: Page, locator: Locator): Promise<void> {
   const frame = await boxOf(page.getByRole("region", { name: "Canvas" }));
   await expect(async () => {
-    const box = await boxOf(thing);
+    const box = await boxOf(locator);
     expect(box.x).toBeGreaterThanOrEqual(frame.x);
     expect(box.y).toBeGreaterThanOrEqual(frame.y);
     expect(box.x + box.width).toBeLessThanOrEqual(frame.x + frame.width);
@@ -21,7 +21,7 @@ test("a pasted design fills an empty design, or adds its components to the visib
   page,
 }) => {
   await openTemplate(page);
-  const file = await downloaded(page, () => page.keyboard.press("Control+Shift+S"));
+  const file = await captureDownload(page, () => page.keyboard.press("Control+Shift+S"));
   const text = file.bytes.toString("utf8");
 
   await openEmptyDesign(page);
@@ -29,22 +29,22 @@ test("a pasted design fills an empty design, or adds its components to the visib
   await expect(designName(page)).toHaveValue("URL shortener");
   // The pasted design includes its traffic, so the components have metrics.
   await expect.poll(() => utilization(page, "Redirect API")).toBeGreaterThan(0);
-  const count = await cards(page).count();
-  await expectInView(page, part(page, "Browsers"));
+  const count = await componentNodes(page).count();
+  await expectInView(page, componentNode(page, "Browsers"));
 
   await openEmptyDesign(page);
-  await addPart(page, "cdn");
-  await expect(part(page, "CDN")).toBeFocused();
+  await addComponent(page, "cdn");
+  await expect(componentNode(page, "CDN")).toBeFocused();
   // Pan away from the original position of the copied components.
   await page.keyboard.down("Space");
-  await drag(page, part(page, "CDN"), { by: { x: -300, y: 200 } });
+  await drag(page, componentNode(page, "CDN"), { by: { x: -300, y: 200 } });
   await page.keyboard.up("Space");
   await pasteText(page, text);
   await expect(page.getByText(/^Pasted the components and traffic of URL shortener, but not its/)).toBeVisible();
-  await expectInView(page, part(page, "Browsers"));
+  await expectInView(page, componentNode(page, "Browsers"));
   await page.getByRole("button", { name: "Open as new design" }).click();
   await expect(designName(page)).toHaveValue("URL shortener");
-  await expect(cards(page)).toHaveCount(count);
+  await expect(componentNodes(page)).toHaveCount(count);
 });
 
 test("pasted plain text becomes a text item or a note at the pointer", async ({ page }) => {
@@ -72,13 +72,13 @@ test("pasted plain text becomes a text item or a note at the pointer", async ({ 
     await page.keyboard.press("Control+Shift+V");
     await pasteText(page, "web -> api -> pg");
     await expect(page.getByRole("group", { name: "Text: web -> api -> pg" })).toBeVisible();
-    await expect(cards(page)).toHaveCount(0);
+    await expect(componentNodes(page)).toHaveCount(0);
   });
 });
 
 test("the undo label for deleting a region counts its components", async ({ page }) => {
   await openEmptyDesign(page);
-  await addPart(page, "region");
+  await addComponent(page, "region");
   const region = page.getByRole("group", { name: /^Region, / });
   await expect(region).toBeVisible();
   const { x, y } = await boxOf(region);

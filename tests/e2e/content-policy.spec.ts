@@ -56,7 +56,7 @@ test.describe("injected errors", () => {
 
   test("assigning a string to innerHTML is blocked and reported", async ({ page, faults }) => {
     await page.goto("/");
-    const refusal = await page.evaluate(() => {
+    const errorText = await page.evaluate(() => {
       try {
         document.body.innerHTML = "<p>breached</p>";
         return "";
@@ -64,7 +64,7 @@ test.describe("injected errors", () => {
         return String(error);
       }
     });
-    expect(refusal).toContain("TypeError");
+    expect(errorText).toContain("TypeError");
     await expect.poll(() => faults).toContainEqual(expect.stringContaining("require-trusted-types-for"));
   });
 

@@ -1,8 +1,8 @@
-import { cards, connections, copiedSelection, openEmptyDesign, pasteText } from "./support/canvas.ts";
-import { part } from "./support/editor.ts";
+import { componentNodes, connections, copySelection, openEmptyDesign, pasteText } from "./support/canvas.ts";
+import { componentNode } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 
-const board = `Fans reads 940/s writes 60/s -> CDN, API gateway
+const designText = `Fans reads 940/s writes 60/s -> CDN, API gateway
 API gateway -> Search API: search, Booking API x2: book
 Search API -> Elasticsearch x3
 Booking API -> Redis: hold seat, PostgreSQL
@@ -13,20 +13,20 @@ CDN # Seat maps are images
 
 test("a diagram that is pasted as text copies back to the same text", async ({ page }) => {
   await openEmptyDesign(page);
-  await pasteText(page, board);
-  await expect(cards(page)).toHaveCount(11);
+  await pasteText(page, designText);
+  await expect(componentNodes(page)).toHaveCount(11);
   await expect(connections(page)).toHaveCount(10);
   await expect(page.getByText("Added 11 components.")).toBeVisible();
   await page.keyboard.press("Control+a");
-  const copied = await copiedSelection(page);
-  expect(copied.plain).toBe(board);
+  const copied = await copySelection(page);
+  expect(copied.plain).toBe(designText);
 
   // The HTML clipboard data contains the full components, so pasting adds duplicates instead of matching existing
   // names.
   await pasteText(page, copied.plain, copied.html);
-  await expect(cards(page)).toHaveCount(22);
+  await expect(componentNodes(page)).toHaveCount(22);
   await page.keyboard.press("Control+z");
-  await expect(cards(page)).toHaveCount(11);
+  await expect(componentNodes(page)).toHaveCount(11);
 });
 
 test("pasted text becomes a note or a diagram", { tag: "@quick" }, async ({ page }) => {
@@ -34,9 +34,9 @@ test("pasted text becomes a note or a diagram", { tag: "@quick" }, async ({ page
 
   await test.step("text syntax can be converted to a note", async () => {
     await pasteText(page, "web -> api\napi -> pg");
-    await expect(cards(page)).toHaveCount(3);
+    await expect(componentNodes(page)).toHaveCount(3);
     await page.getByRole("button", { name: "Keep as text" }).click();
-    await expect(cards(page)).toHaveCount(0);
+    await expect(componentNodes(page)).toHaveCount(0);
     await expect(page.getByRole("group", { name: /^Note: web -> api/ })).toBeVisible();
   });
 
@@ -56,9 +56,9 @@ flowchart LR
 \`\`\`
 `;
     await pasteText(page, chart);
-    await expect(cards(page)).toHaveCount(6);
+    await expect(componentNodes(page)).toHaveCount(6);
     await expect(connections(page)).toHaveCount(5);
-    await expect(part(page, "Bookings")).toBeVisible();
+    await expect(componentNode(page, "Bookings")).toBeVisible();
     await expect(page.getByText("Added 7 components. Ignored 2 lines with styling or click handlers.")).toBeVisible();
     await expect(page.getByRole("alert")).toHaveCount(0);
   });

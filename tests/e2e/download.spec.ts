@@ -1,8 +1,8 @@
-import { type Chunk, closureOf, pathsInPage, readChunks } from "./support/chunks.ts";
+import { type Chunk, closureOf, readEntryPaths, readChunks } from "./support/chunks.ts";
 import { expect, test } from "./support/test.ts";
 
 /** Features that must load lazily, each with a string that identifies its chunk. */
-const forLater = [
+const lazyFeatures = [
   { what: "the layout engine", words: "org.eclipse.elk" },
   { what: "the editor", words: "The layout is already up to date." },
   { what: "the chart", words: "u-over" },
@@ -20,15 +20,15 @@ const forLater = [
 
 test("the home page loads no code that only other screens need", async ({ page, request }) => {
   const chunks = await readChunks(request);
-  const inPage = new Set(await pathsInPage(request));
+  const entryPaths = new Set(await readEntryPaths(request));
   const application = [...chunks.values()].filter(({ path }) => /\/application-[^/]*\.js$/.test(path));
   expect(application).toHaveLength(1);
-  const first = closureOf(chunks, [...inPage, ...application.map(({ path }) => path)]);
-  for (const { what, words } of forLater) {
-    const holders = [...chunks.values()].filter(({ text }) => text.includes(words)).map(({ path }) => path);
-    expect(holders.length, `chunks that contain "${words}" (${what})`).toBeGreaterThan(0);
+  const initialPaths = closureOf(chunks, [...entryPaths, ...application.map(({ path }) => path)]);
+  for (const { what, words } of lazyFeatures) {
+    const matchingPaths = [...chunks.values()].filter(({ text }) => text.includes(words)).map(({ path }) => path);
+    expect(matchingPaths.length, `chunks that contain "${words}" (${what})`).toBeGreaterThan(0);
     expect(
-      holders.filter((path) => first.has(path)),
+      matchingPaths.filter((path) => initialPaths.has(path)),
       `${what} in the initial download`,
     ).toEqual([]);
   }
@@ -36,42 +36,42 @@ test("the home page loads no code that only other screens need", async ({ page, 
   // Confirm in the browser that no other script loads before the home page renders. Stubbing requestIdleCallback
   // disables prefetching.
   await page.addInitScript(() => Object.assign(window, { requestIdleCallback: () => 0 }));
-  const asked: string[] = [];
-  page.on("request", (asking) => asking.resourceType() === "script" && asked.push(new URL(asking.url()).pathname));
+  const requested: string[] = [];
+  page.on("request", (pageRequest) => pageRequest.resourceType() === "script" && requested.push(new URL(pageRequest.url()).pathname));
   await page.goto("/");
   await expect(page.getByRole("button", { name: "New design" })).toBeVisible();
   // The local backup worker must start before the first save. It's a separate script of a few kilobytes.
-  const early = asked.filter((path) => !/\.plimsoll-[^/]*\.js$|\/copy\.worker-[^/]*\.js$/.test(path));
-  expect(early.filter((path) => !first.has(path))).toEqual([]);
+  const startupPaths = requested.filter((path) => !/\.plimsoll-[^/]*\.js$|\/copy\.worker-[^/]*\.js$/.test(path));
+  expect(startupPaths.filter((path) => !initialPaths.has(path))).toEqual([]);
 });
 
 test("code that the page and the analysis worker share is in only one chunk", async ({ request }) => {
   const chunks = await readChunks(request);
-  const named = (name: string) => [...chunks.keys()].filter((path) => path.startsWith(`/assets/${name}-`));
-  const needed = closureOf(chunks, [...named("application"), ...named("analysis.worker")]);
-  expect(named("analysis.worker")).toHaveLength(1);
-  const ofCache = "Serves repeated reads from memory";
-  expect([...needed].filter((path) => chunks.get(path)?.text.includes(ofCache))).toHaveLength(1);
+  const chunksNamed = (name: string) => [...chunks.keys()].filter((path) => path.startsWith(`/assets/${name}-`));
+  const needed = closureOf(chunks, [...chunksNamed("application"), ...chunksNamed("analysis.worker")]);
+  expect(chunksNamed("analysis.worker")).toHaveLength(1);
+  const cacheDescription = "Serves repeated reads from memory";
+  expect([...needed].filter((path) => chunks.get(path)?.text.includes(cacheDescription))).toHaveLength(1);
 });
 
 test("the recovery page loads no application code", async ({ page, request }) => {
   const chunks = await readChunks(request);
-  const asked: Chunk[] = [];
+  const requested: Chunk[] = [];
   page.on("response", (response) => {
     const chunk = chunks.get(new URL(response.url()).pathname);
-    if (chunk !== undefined) asked.push(chunk);
+    if (chunk !== undefined) requested.push(chunk);
   });
   await page.goto("/#/recover");
   await expect(page.getByRole("heading", { name: "Recover designs" })).toBeVisible();
-  expect(asked.length).toBeGreaterThan(0);
-  expect(asked.filter(({ path }) => /application|editor|canvas|react/.test(path)).map(({ path }) => path)).toEqual([]);
+  expect(requested.length).toBeGreaterThan(0);
+  expect(requested.filter(({ path }) => /application|editor|canvas|react/.test(path)).map(({ path }) => path)).toEqual([]);
 });
 
 test("the idle home page starts the analysis worker, and detail pages load only when a design has components", async ({
   page,
 }) => {
-  const asked: string[] = [];
-  page.on("request", (asking) => asked.push(asking.url()));
+  const requested: string[] = [];
+  page.on("request", (pageRequest) => requested.push(pageRequest.url()));
   const analysis = page.waitForEvent("worker", (worker) => worker.url().includes("/analysis.worker-"));
   await page.goto("/");
   await analysis;
@@ -79,9 +79,9 @@ test("the idle home page starts the analysis worker, and detail pages load only 
   await expect(page.locator(".react-flow__pane")).toBeVisible();
   await page.evaluate(() => new Promise((resolve) => requestIdleCallback(resolve)));
   expect(page.workers().filter((worker) => worker.url().includes("/analysis.worker-"))).toHaveLength(1);
-  expect(asked.filter((url) => url.includes("/detail-page-content-"))).toEqual([]);
-  const pages = page.waitForRequest(/\/detail-page-content-[^/]*\.js$/);
+  expect(requested.filter((url) => url.includes("/detail-page-content-"))).toEqual([]);
+  const detailPagesRequest = page.waitForRequest(/\/detail-page-content-[^/]*\.js$/);
   await page.goto("/#/");
   await page.getByText("URL shortener").first().click();
-  await pages;
+  await detailPagesRequest;
 });

@@ -1,9 +1,9 @@
 import type { Page } from "@playwright/test";
-import { addPart, boxOf, cards, connections, drag, openEmptyDesign } from "./support/canvas.ts";
-import { part } from "./support/editor.ts";
+import { addComponent, boxOf, componentNodes, connections, drag, openEmptyDesign } from "./support/canvas.ts";
+import { componentNode } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 
-const fromPalette = (page: Page, title: string) =>
+const paletteButton = (page: Page, title: string) =>
   page.getByLabel("Component palette").getByRole("button", { name: title, exact: true });
 
 test("the pointer can place, connect, move, rename, copy, and delete components, with full undo and redo", {
@@ -11,53 +11,53 @@ test("the pointer can place, connect, move, rename, copy, and delete components,
 }, async ({ page }) => {
   await openEmptyDesign(page);
 
-  await fromPalette(page, "Client").click();
+  await paletteButton(page, "Client").click();
   await page.mouse.click(400, 300);
-  await expect(part(page, "Client")).toBeVisible();
-  await fromPalette(page, "Service").dragTo(page.locator(".react-flow__pane"), { targetPosition: { x: 480, y: 420 } });
-  await expect(part(page, "Service")).toBeVisible();
+  await expect(componentNode(page, "Client")).toBeVisible();
+  await paletteButton(page, "Service").dragTo(page.locator(".react-flow__pane"), { targetPosition: { x: 480, y: 420 } });
+  await expect(componentNode(page, "Service")).toBeVisible();
 
   // Drag from one component's handle to any point on the other component.
-  await part(page, "Client").hover();
-  await part(page, "Client").locator('[data-side="right"]').hover();
+  await componentNode(page, "Client").hover();
+  await componentNode(page, "Client").locator('[data-side="right"]').hover();
   await page.mouse.down();
-  const service = await boxOf(part(page, "Service"));
+  const service = await boxOf(componentNode(page, "Service"));
   await page.mouse.move(service.x + 20, service.y + 20, { steps: 6 });
   await page.mouse.move(service.x + 90, service.y + 60, { steps: 3 });
   await page.mouse.up();
   await expect(page.getByRole("group", { name: /^Client to Service/ })).toHaveCount(1);
 
   // Dropping a connection on empty canvas opens the component picker.
-  await part(page, "Service").hover();
-  await part(page, "Service").locator('[data-side="bottom"]').hover();
+  await componentNode(page, "Service").hover();
+  await componentNode(page, "Service").locator('[data-side="bottom"]').hover();
   await page.mouse.down();
   await page.mouse.move(500, 640, { steps: 6 });
   await page.mouse.up();
   await page.getByRole("option", { name: "Cache", exact: true }).click();
   await expect(page.getByRole("group", { name: /^Service to Cache/ })).toHaveCount(1);
 
-  const before = await boxOf(part(page, "Service"));
-  await drag(page, part(page, "Service"), { by: { x: 64, y: -96 } });
-  await expect.poll(async () => Math.abs((await boxOf(part(page, "Service"))).y - before.y + 96)).toBeLessThan(8);
+  const before = await boxOf(componentNode(page, "Service"));
+  await drag(page, componentNode(page, "Service"), { by: { x: 64, y: -96 } });
+  await expect.poll(async () => Math.abs((await boxOf(componentNode(page, "Service"))).y - before.y + 96)).toBeLessThan(8);
 
-  await part(page, "Service").dblclick({ position: { x: 100, y: 62 } });
+  await componentNode(page, "Service").dblclick({ position: { x: 100, y: 62 } });
   await page.keyboard.type("Redirect API");
   await page.keyboard.press("Enter");
-  await expect(part(page, "Redirect API")).toBeFocused();
+  await expect(componentNode(page, "Redirect API")).toBeFocused();
 
   await page.keyboard.press("ControlOrMeta+a");
   await page.evaluate(copyAndPaste);
-  await expect(cards(page)).toHaveCount(6);
+  await expect(componentNodes(page)).toHaveCount(6);
   await expect(connections(page)).toHaveCount(4);
   await page.keyboard.press("Delete");
-  await expect(cards(page)).toHaveCount(3);
+  await expect(componentNodes(page)).toHaveCount(3);
 
   await undoAll(page);
-  await expect(cards(page)).toHaveCount(0);
+  await expect(componentNodes(page)).toHaveCount(0);
   await redoAll(page);
-  await expect(cards(page)).toHaveCount(3);
+  await expect(componentNodes(page)).toHaveCount(3);
   await expect(connections(page)).toHaveCount(2);
-  await expect(part(page, "Redirect API")).toBeVisible();
+  await expect(componentNode(page, "Redirect API")).toBeVisible();
 });
 
 test("the keyboard can add, connect, move, duplicate, and delete components, with full undo and redo", {
@@ -65,8 +65,8 @@ test("the keyboard can add, connect, move, duplicate, and delete components, wit
 }, async ({ page }) => {
   await openEmptyDesign(page);
 
-  await addPart(page, "client");
-  await expect(part(page, "Client")).toBeFocused();
+  await addComponent(page, "client");
+  await expect(componentNode(page, "Client")).toBeFocused();
 
   // Ctrl+Arrow suggests the next component. Enter adds the first suggestion and starts renaming it.
   await page.keyboard.press("Control+ArrowRight");
@@ -74,14 +74,14 @@ test("the keyboard can add, connect, move, duplicate, and delete components, wit
   await expect(page.getByRole("group", { name: /^Client to Service/ })).toHaveCount(1);
   await page.keyboard.type("Redirect API");
   await page.keyboard.press("Enter");
-  await expect(part(page, "Redirect API")).toBeFocused();
+  await expect(componentNode(page, "Redirect API")).toBeFocused();
 
   await page.keyboard.press("Escape");
-  await addPart(page, "redis, one shard");
-  await expect(cards(page)).toHaveCount(3);
+  await addComponent(page, "redis, one shard");
+  await expect(componentNodes(page)).toHaveCount(3);
 
   // Connect the API to the new component by typing its name.
-  await part(page, "Redirect API").focus();
+  await componentNode(page, "Redirect API").focus();
   await page.keyboard.press("Enter");
   await page.keyboard.press("-");
   await page.keyboard.type("redis");
@@ -90,62 +90,62 @@ test("the keyboard can add, connect, move, duplicate, and delete components, wit
   await page.keyboard.press("Escape");
   await expect(page.getByRole("group", { name: /^Redirect API to Redis/ })).toHaveCount(1);
 
-  await part(page, "Redirect API").focus();
-  const before = await boxOf(part(page, "Redirect API"));
+  await componentNode(page, "Redirect API").focus();
+  const before = await boxOf(componentNode(page, "Redirect API"));
   await page.keyboard.press("Shift+ArrowDown");
   await page.keyboard.press("ArrowRight");
-  await expect.poll(async () => Math.round((await boxOf(part(page, "Redirect API"))).y - before.y)).toBe(8);
+  await expect.poll(async () => Math.round((await boxOf(componentNode(page, "Redirect API"))).y - before.y)).toBe(8);
   await page.keyboard.press("Alt+ArrowLeft");
-  await expect(part(page, "Client")).toBeFocused();
+  await expect(componentNode(page, "Client")).toBeFocused();
 
   // Zoom to fit, because offscreen components aren't in the DOM.
   await page.keyboard.press("Shift+1");
   await page.keyboard.press("Control+d");
-  await expect(cards(page)).toHaveCount(4);
+  await expect(componentNodes(page)).toHaveCount(4);
   await page.keyboard.press("Delete");
-  await expect(cards(page)).toHaveCount(3);
+  await expect(componentNodes(page)).toHaveCount(3);
 
   await undoAll(page);
-  await expect(cards(page)).toHaveCount(0);
+  await expect(componentNodes(page)).toHaveCount(0);
   await redoAll(page);
-  await expect(cards(page)).toHaveCount(3);
+  await expect(componentNodes(page)).toHaveCount(3);
   await expect(connections(page)).toHaveCount(2);
 });
 
 test("dragging a component into or out of a container is one undo step", async ({ page }) => {
   await openEmptyDesign(page);
   // While the analysis pane is open, the palette shows only icons until it's hovered.
-  await fromPalette(page, "Client").hover();
+  await paletteButton(page, "Client").hover();
   await page
     .getByLabel("Component palette")
     .getByRole("button", { name: /^Locations and boundaries/ })
     .click();
-  await fromPalette(page, "Region").click();
+  await paletteButton(page, "Region").click();
   await page.mouse.click(560, 480);
   const region = page.getByRole("group", { name: /^Region, / });
   await expect(region).toHaveAccessibleName("Region, region with 0 components");
-  await fromPalette(page, "Service").click();
+  await paletteButton(page, "Service").click();
   await page.mouse.click(420, 200);
-  await expect(part(page, "Service")).toBeVisible();
+  await expect(componentNode(page, "Service")).toBeVisible();
 
   const target = await boxOf(region);
-  const card = await boxOf(part(page, "Service"));
-  await drag(page, part(page, "Service"), { by: { x: target.x + 20 - card.x, y: target.y + 40 - card.y } });
+  const serviceBox = await boxOf(componentNode(page, "Service"));
+  await drag(page, componentNode(page, "Service"), { by: { x: target.x + 20 - serviceBox.x, y: target.y + 40 - serviceBox.y } });
   await expect(region).toHaveAccessibleName("Region, region with 1 component");
 
   // Moving a container moves its contents.
-  const inside = await boxOf(part(page, "Service"));
+  const inside = await boxOf(componentNode(page, "Service"));
   await page.mouse.move(target.x + 40, target.y + 14);
   await page.mouse.down();
   await page.mouse.move(target.x + 40, target.y - 50, { steps: 6 });
   await page.mouse.up();
-  await expect.poll(async () => (await boxOf(part(page, "Service"))).y).toBeLessThan(inside.y - 50);
+  await expect.poll(async () => (await boxOf(componentNode(page, "Service"))).y).toBeLessThan(inside.y - 50);
   await page.keyboard.press("ControlOrMeta+z");
   await page.keyboard.press("ControlOrMeta+z");
   await expect(region).toHaveAccessibleName("Region, region with 0 components");
 
   await page.keyboard.press("Escape");
-  await part(page, "Service").focus();
+  await componentNode(page, "Service").focus();
   await page.keyboard.press("Enter");
   await page.keyboard.press("Control+Shift+M");
   await page.keyboard.type("region");
@@ -155,7 +155,7 @@ test("dragging a component into or out of a container is one undo step", async (
 
 test("a note can be edited, moved, and deleted, and typing in it triggers no shortcuts", async ({ page }) => {
   await openEmptyDesign(page);
-  await fromPalette(page, "Service").click();
+  await paletteButton(page, "Service").click();
   await page.mouse.click(420, 200);
   await expect(page.locator(".react-flow__node input")).toBeFocused();
   await page.keyboard.press("Enter");
@@ -171,7 +171,7 @@ test("a note can be edited, moved, and deleted, and typing in it triggers no sho
   await expect.poll(async () => Math.abs((await boxOf(note)).x - before.x + 96)).toBeLessThan(10);
   await page.keyboard.press("Delete");
   await expect(note).toHaveCount(0);
-  await expect(cards(page)).toHaveCount(1);
+  await expect(componentNodes(page)).toHaveCount(1);
 });
 
 async function undoAll(page: Page): Promise<void> {

@@ -8,12 +8,12 @@ import {
   openTemplate,
   renameDesign,
   type StoredDesign,
-  savedSign,
+  savedIndicator,
   storedDesign,
   storedDesigns,
   storedSnapshots,
 } from "./support/editor.ts";
-import { type Life, pause, randomNumbers, startLife } from "./support/killed-browser.ts";
+import { type KillableBrowser, sleep, createRandom, launchKillableBrowser } from "./support/killed-browser.ts";
 import { expect, test } from "./support/test.ts";
 
 // A page gets no event when its browser is killed. `npm run prove` runs more kills. In rare cases, the browser treats a
@@ -21,7 +21,7 @@ import { expect, test } from "./support/test.ts";
 // deleting the database itself.
 const kills = bySize({ small: 6, full: 40 });
 const seed = 20_261_121;
-const longestWaitForSaveMs = 3_000;
+const maxSaveWaitMs = 3_000;
 
 // Intermittent data loss is still a bug, so don't retry.
 test.describe.configure({ retries: 0 });
@@ -29,77 +29,77 @@ test.describe.configure({ retries: 0 });
 test("edits shown as saved survive killing the browser at any time", async ({ launchOptions, baseURL, faults }) => {
   test.setTimeout(60_000 + kills * 12_000);
   const profile = mkdtempSync(join(tmpdir(), "plimsoll-profile-"));
-  const random = randomNumbers(seed);
-  const live = async (): Promise<Life> => startLife(profile, { ...launchOptions }, baseURL ?? "", faults);
-  let life = await live();
-  let killsInSaves = 0;
+  const random = createRandom(seed);
+  const launch = async (): Promise<KillableBrowser> => launchKillableBrowser(profile, { ...launchOptions }, baseURL ?? "", faults);
+  let instance = await launch();
+  let killsDuringSave = 0;
   try {
-    const others = await prepareOthers(life.page);
-    await openTemplate(life.page);
-    const address = life.page.url();
-    await renameDesign(life.page, "Edit 0");
-    await expect.poll(() => life.acknowledged()).toBe(0);
+    const otherDesigns = await createOtherDesigns(instance.page);
+    await openTemplate(instance.page);
+    const url = instance.page.url();
+    await renameDesign(instance.page, "Edit 0");
+    await expect.poll(() => instance.acknowledged()).toBe(0);
     let issued = 0;
     let acknowledged = 0;
 
     for (let kill = 1; kill <= kills; kill += 1) {
       const lifetimeMs = 40 + random() * 1_400;
       // Every second kill happens during a save, if one starts in time.
-      const [death] = await Promise.all([
-        killLater(life, lifetimeMs, kill % 2 === 0 ? random() * 12 : null),
-        editUntilDeath(life.page, issued, random).then((last) => {
+      const [killTiming] = await Promise.all([
+        killLater(instance, lifetimeMs, kill % 2 === 0 ? random() * 12 : null),
+        editUntilKilled(instance.page, issued, random).then((last) => {
           issued = last;
         }),
       ]);
-      if (death === "during a save") killsInSaves += 1;
-      acknowledged = Math.max(acknowledged, life.acknowledged());
-      const isLost = kill % 3 === 0;
-      if (isLost) rmSync(join(profile, "Default", "IndexedDB"), { recursive: true });
+      if (killTiming === "during a save") killsDuringSave += 1;
+      acknowledged = Math.max(acknowledged, instance.acknowledged());
+      const deletesDatabase = kill % 3 === 0;
+      if (deletesDatabase) rmSync(join(profile, "Default", "IndexedDB"), { recursive: true });
 
-      life = await live();
-      await life.page.goto(address);
-      await expect(designName(life.page)).toHaveValue(/^Edit \d+$/);
-      const kept = Number((await designName(life.page).inputValue()).replace("Edit ", ""));
+      instance = await launch();
+      await instance.page.goto(url);
+      await expect(designName(instance.page)).toHaveValue(/^Edit \d+$/);
+      const recoveredEdit = Number((await designName(instance.page).inputValue()).replace("Edit ", ""));
       expect(
-        kept,
-        `kill ${kill}${isLost ? " with the database deleted" : ""}, after ${Math.round(lifetimeMs)} ms: the recovered edit is older than the last saved edit`,
+        recoveredEdit,
+        `kill ${kill}${deletesDatabase ? " with the database deleted" : ""}, after ${Math.round(lifetimeMs)} ms: the recovered edit is older than the last saved edit`,
       ).toBeGreaterThanOrEqual(acknowledged);
-      expect(kept).toBeLessThanOrEqual(issued);
-      await expectWholeRecords(life.page);
-      const now = await storedDesigns(life.page);
-      expect(now.filter(({ name }) => !name.startsWith("Edit "))).toEqual(others);
+      expect(recoveredEdit).toBeLessThanOrEqual(issued);
+      await expectConsistentRecords(instance.page);
+      const designs = await storedDesigns(instance.page);
+      expect(designs.filter(({ name }) => !name.startsWith("Edit "))).toEqual(otherDesigns);
       // The recovered edit is the baseline for the next iteration.
-      acknowledged = kept;
-      issued = Math.max(issued, kept);
+      acknowledged = recoveredEdit;
+      issued = Math.max(issued, recoveredEdit);
     }
 
     expect(issued, "edits were made between the kills").toBeGreaterThan(kills);
-    expect(killsInSaves, "kills during a save").toBeGreaterThan(0);
-    await life.page.getByRole("button", { name: "All designs" }).click();
-    await expect(life.page.getByRole("link", { name: /^Open / })).toHaveCount(2);
-    await expect(life.page.getByRole("button", { name: "Trash 1" })).toBeVisible();
+    expect(killsDuringSave, "kills during a save").toBeGreaterThan(0);
+    await instance.page.getByRole("button", { name: "All designs" }).click();
+    await expect(instance.page.getByRole("link", { name: /^Open / })).toHaveCount(2);
+    await expect(instance.page.getByRole("button", { name: "Trash 1" })).toBeVisible();
   } finally {
-    await life.kill();
+    await instance.kill();
     rmSync(profile, { recursive: true, force: true, maxRetries: 5 });
   }
 });
 
 test("a delete or duplicate made just before the tab closes is saved", async ({ page, context }) => {
   await openTemplate(page);
-  const address = page.url();
-  const parts = nodesIn((await storedDesign(page, "URL shortener")).text);
+  const url = page.url();
+  const initialNodeCount = countNodes((await storedDesign(page, "URL shortener")).text);
   let current = page;
   for (const [key, expected] of [
-    ["Control+D", 2 * parts],
+    ["Control+D", 2 * initialNodeCount],
     ["Delete", 0],
   ] as const) {
     await current.keyboard.press("Control+A");
     await current.keyboard.press(key);
     await current.close({ runBeforeUnload: true });
     current = await context.newPage();
-    await current.goto(address);
-    await expect(savedSign(current)).toBeVisible();
-    expect(nodesIn((await storedDesign(current, "URL shortener")).text)).toBe(expected);
+    await current.goto(url);
+    await expect(savedIndicator(current)).toBeVisible();
+    expect(countNodes((await storedDesign(current, "URL shortener")).text)).toBe(expected);
   }
 });
 
@@ -108,16 +108,16 @@ test("a delete or duplicate made just before the tab closes is saved", async ({ 
  * starts.
  */
 async function killLater(
-  life: Life,
+  instance: KillableBrowser,
   delayMs: number,
   afterSaveMs: number | null,
 ): Promise<"during a save" | "at any time"> {
-  await pause(delayMs);
+  await sleep(delayMs);
   const isInSave =
     afterSaveMs !== null &&
-    (await Promise.race([life.nextSave().then(() => true), pause(longestWaitForSaveMs).then(() => false)]));
-  if (isInSave) await pause(afterSaveMs);
-  await life.kill();
+    (await Promise.race([instance.nextSave().then(() => true), sleep(maxSaveWaitMs).then(() => false)]));
+  if (isInSave) await sleep(afterSaveMs);
+  await instance.kill();
   return isInSave ? "during a save" : "at any time";
 }
 
@@ -125,7 +125,7 @@ async function killLater(
  * Renames the design in a loop, sometimes moving all components, until the browser dies. Returns the number of the last
  * rename that started.
  */
-async function editUntilDeath(page: Page, lastIssued: number, random: () => number): Promise<number> {
+async function editUntilKilled(page: Page, lastIssued: number, random: () => number): Promise<number> {
   let issued = lastIssued;
   try {
     for (;;) {
@@ -135,7 +135,7 @@ async function editUntilDeath(page: Page, lastIssued: number, random: () => numb
         await page.keyboard.press("Control+A");
         await page.keyboard.press("ArrowRight");
       }
-      if (random() < 0.5) await pause(random() * 500);
+      if (random() < 0.5) await sleep(random() * 500);
     }
   } catch (error) {
     if (!/closed|crashed|Target|Protocol error/i.test(String(error))) throw error;
@@ -147,7 +147,7 @@ async function editUntilDeath(page: Page, lastIssued: number, random: () => numb
  * Creates one active design and one trashed design, which must stay unchanged, and permanently deletes a third, which
  * must not reappear.
  */
-async function prepareOthers(page: Page): Promise<readonly StoredDesign[]> {
+async function createOtherDesigns(page: Page): Promise<readonly StoredDesign[]> {
   await openTemplate(page, "Primary with read replicas");
   for (const [count, title] of ["Notification system", "Chat application"].entries()) {
     await openTemplate(page, title);
@@ -161,24 +161,24 @@ async function prepareOthers(page: Page): Promise<readonly StoredDesign[]> {
   await page.getByRole("menuitem", { name: "Delete permanently" }).click();
   await page.getByRole("button", { name: "Delete permanently" }).click();
   await expect(page.getByRole("button", { name: "Trash 1" })).toBeVisible();
-  const others = await storedDesigns(page);
-  expect(others.map(({ trashedAtMs }) => trashedAtMs === null).sort()).toEqual([false, true]);
-  return others;
+  const otherDesigns = await storedDesigns(page);
+  expect(otherDesigns.map(({ trashedAtMs }) => trashedAtMs === null).sort()).toEqual([false, true]);
+  return otherDesigns;
 }
 
 /** Asserts that each record's metadata matches its text, and that its current revision has a snapshot. */
-async function expectWholeRecords(page: Page): Promise<void> {
+async function expectConsistentRecords(page: Page): Promise<void> {
   const snapshots = await storedSnapshots(page);
   for (const design of await storedDesigns(page)) {
     const file: unknown = JSON.parse(design.text);
     expect(file).toMatchObject({ format: "plimsoll", name: design.name });
-    expect(nodesIn(design.text)).toBe(design.nodeCount);
-    const same = snapshots.find(({ designId, revision }) => designId === design.id && revision === design.revision);
-    expect(same?.text, `the latest snapshot of ${design.name}`).toBe(design.text);
+    expect(countNodes(design.text)).toBe(design.nodeCount);
+    const snapshot = snapshots.find(({ designId, revision }) => designId === design.id && revision === design.revision);
+    expect(snapshot?.text, `the latest snapshot of ${design.name}`).toBe(design.text);
   }
 }
 
-function nodesIn(text: string): number {
+function countNodes(text: string): number {
   const file: { readonly nodes?: readonly unknown[] } = JSON.parse(text);
   return file.nodes?.length ?? 0;
 }

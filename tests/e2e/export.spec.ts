@@ -1,18 +1,18 @@
 import type { Page } from "@playwright/test";
-import { type Download, designName, downloaded, dropFile, openTemplate, part } from "./support/editor.ts";
+import { type Download, designName, captureDownload, dropFile, openTemplate, componentNode } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 
 const title = "Primary with read replicas";
 
-async function choose(page: Page, entry: string): Promise<void> {
+async function clickExportItem(page: Page, entry: string): Promise<void> {
   await page.getByRole("button", { name: "Export", exact: true }).click();
   await page.getByRole("menu").getByText(entry, { exact: true }).click();
 }
 
-const exported = (page: Page, entry: string): Promise<Download> => downloaded(page, () => choose(page, entry));
+const exportFile = (page: Page, entry: string): Promise<Download> => captureDownload(page, () => clickExportItem(page, entry));
 
 /** Decodes a PNG in the browser, and returns its size and the color of a corner pixel. */
-function lookAt(page: Page, base64: string) {
+function inspectPng(page: Page, base64: string) {
   return page.evaluate(async (text) => {
     const image = new Image();
     image.src = `data:image/png;base64,${text}`;
@@ -28,33 +28,33 @@ function lookAt(page: Page, base64: string) {
 }
 
 test("PNG export offers two sizes and two themes, and reopens as the design", { tag: "@quick" }, async ({ page }) => {
-  const writers: string[] = [];
+  const exporterRequests: string[] = [];
   page.on("request", (request) => {
-    if (request.url().includes("export-files")) writers.push(request.url());
+    if (request.url().includes("export-files")) exporterRequests.push(request.url());
   });
   await openTemplate(page, title);
-  expect(writers).toEqual([]);
-  const once = await exported(page, "Export as PNG");
-  expect(writers).toHaveLength(1);
-  const twice = await exported(page, "Export as PNG (2×)");
-  await choose(page, "Dark");
-  const dark = await exported(page, "Export as PNG");
-  const [small, large, night] = [
-    await lookAt(page, once.bytes.toString("base64")),
-    await lookAt(page, twice.bytes.toString("base64")),
-    await lookAt(page, dark.bytes.toString("base64")),
+  expect(exporterRequests).toEqual([]);
+  const png1x = await exportFile(page, "Export as PNG");
+  expect(exporterRequests).toHaveLength(1);
+  const png2x = await exportFile(page, "Export as PNG (2×)");
+  await clickExportItem(page, "Dark");
+  const dark = await exportFile(page, "Export as PNG");
+  const [small, large, darkImage] = [
+    await inspectPng(page, png1x.bytes.toString("base64")),
+    await inspectPng(page, png2x.bytes.toString("base64")),
+    await inspectPng(page, dark.bytes.toString("base64")),
   ];
   expect(large.width).toBe(2 * small.width);
   expect(large.height).toBe(2 * small.height);
   expect(small.corner).toEqual([0xf4, 0xf6, 0xf8]);
-  expect(night.corner).toEqual([0x0d, 0x13, 0x1a]);
-  expect(once.name).toBe(`${title}.png`);
-  expect(once.bytes.includes("plimsoll-design")).toBe(true);
+  expect(darkImage.corner).toEqual([0x0d, 0x13, 0x1a]);
+  expect(png1x.name).toBe(`${title}.png`);
+  expect(png1x.bytes.includes("plimsoll-design")).toBe(true);
 
   // The image embeds the design, so it reopens as one.
-  const address = page.url();
-  await dropFile(page, once.name, once.bytes);
-  await expect(page).not.toHaveURL(address);
+  const url = page.url();
+  await dropFile(page, png1x.name, png1x.bytes);
+  await expect(page).not.toHaveURL(url);
   await expect(designName(page)).toHaveValue(title);
 });
 
@@ -63,13 +63,13 @@ test("exported images can be copied and use the bundled font", async ({ page, co
 
   await test.step("a PNG and an SVG render text in the same font", async () => {
     // The two exports match only after the metrics are computed.
-    await expect(part(page, "Read balancer")).toHaveAccessibleName(/p99/);
-    const image = await exported(page, "Export as PNG");
-    const drawing = (await exported(page, "Export as SVG")).bytes.toString("utf8");
-    const without = drawing.replace(/@font-face\{[^}]*\}/g, "");
-    expect(without.length).toBeLessThan(drawing.length);
+    await expect(componentNode(page, "Read balancer")).toHaveAccessibleName(/p99/);
+    const image = await exportFile(page, "Export as PNG");
+    const svgText = (await exportFile(page, "Export as SVG")).bytes.toString("utf8");
+    const svgWithoutFont = svgText.replace(/@font-face\{[^}]*\}/g, "");
+    expect(svgWithoutFont.length).toBeLessThan(svgText.length);
     const differing = await page.evaluate(
-      async ([png, ...drawings]) => {
+      async ([png, ...svgTexts]) => {
         const pixelsOf = async (url: string) => {
           const image = new Image();
           image.src = url;
@@ -81,15 +81,15 @@ test("exported images can be copied and use the bundled font", async ({ page, co
           context?.drawImage(image, 0, 0);
           return context?.getImageData(0, 0, canvas.width, canvas.height).data ?? new Uint8ClampedArray();
         };
-        const own = await pixelsOf(`data:image/png;base64,${png}`);
-        const others = await Promise.all(
-          drawings.map((svg) => pixelsOf(`data:image/svg+xml;charset=utf-8,${encodeURIComponent(svg)}`)),
+        const pngPixels = await pixelsOf(`data:image/png;base64,${png}`);
+        const svgPixels = await Promise.all(
+          svgTexts.map((svg) => pixelsOf(`data:image/svg+xml;charset=utf-8,${encodeURIComponent(svg)}`)),
         );
-        return others.map((other) =>
-          own.reduce((count, value, index) => count + (Math.abs(value - (other[index] ?? 0)) > 40 ? 1 : 0), 0),
+        return svgPixels.map((other) =>
+          pngPixels.reduce((count, value, index) => count + (Math.abs(value - (other[index] ?? 0)) > 40 ? 1 : 0), 0),
         );
       },
-      [image.bytes.toString("base64"), drawing, without] as const,
+      [image.bytes.toString("base64"), svgText, svgWithoutFont] as const,
     );
     expect(differing[0]).toBeLessThan(100);
     expect(differing[1]).toBeGreaterThan(1000);
@@ -97,13 +97,13 @@ test("exported images can be copied and use the bundled font", async ({ page, co
 
   await test.step("a PNG and an SVG go to the clipboard", async () => {
     await context.grantPermissions(["clipboard-read", "clipboard-write"]);
-    await choose(page, "Copy as PNG");
+    await clickExportItem(page, "Copy as PNG");
     await expect(page.getByText("Copied the image.")).toBeVisible();
     const types = await page.evaluate(async () =>
       (await navigator.clipboard.read()).flatMap((item) => [...item.types]),
     );
     expect(types).toEqual(["image/png"]);
-    await choose(page, "Copy as SVG");
+    await clickExportItem(page, "Copy as SVG");
     await expect(page.getByText("Copied the diagram as SVG.")).toBeVisible();
     const copied = await page.evaluate(() => navigator.clipboard.readText());
     expect(copied).toMatch(/^<svg [\s\S]*Read balancer[\s\S]*<\/svg>\s*$/);

@@ -1,5 +1,5 @@
 import { readFileSync } from "node:fs";
-import { downloaded } from "./support/editor.ts";
+import { captureDownload } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 
 test("the model accuracy page lists each model's error, sorts by it, and downloads as Markdown", async ({ page }) => {
@@ -12,7 +12,7 @@ test("the model accuracy page lists each model's error, sorts by it, and downloa
   const errors = stations.getByRole("columnheader", { name: "Max error" });
   await errors.getByRole("button").click();
   await expect(errors).toHaveAttribute("aria-sort", /ascending|descending/);
-  const { name, bytes } = await downloaded(page, () =>
+  const { name, bytes } = await captureDownload(page, () =>
     page.getByRole("button", { name: "Download as Markdown" }).click(),
   );
   expect(name).toBe("plimsoll-fidelity.md");

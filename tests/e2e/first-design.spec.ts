@@ -2,9 +2,9 @@ import {
   designName,
   numberIn,
   openTemplate,
-  part,
+  componentNode,
   renameDesign,
-  savedSign,
+  savedIndicator,
   storedDesign,
   storedDesigns,
 } from "./support/editor.ts";
@@ -17,22 +17,22 @@ test("on a first visit, one click opens an analyzed design, which is unchanged a
   await expect(page.getByRole("heading", { name: "Draw a system and see how it scales" })).toBeVisible();
   await page.getByRole("button", { name: /^URL shortener/ }).click();
 
-  const answer = page.getByRole("heading", { name: /^Handles up to [\d.]+× peak load$/ });
-  await expect(answer).toBeVisible();
-  const carried = await numberIn(answer);
-  expect(carried).toBeGreaterThan(1);
+  const headline = page.getByRole("heading", { name: /^Handles up to [\d.]+× peak load$/ });
+  await expect(headline).toBeVisible();
+  const loadLimit = await numberIn(headline);
+  expect(loadLimit).toBeGreaterThan(1);
   const journeys = page.getByRole("table", { name: "Journeys" });
   await expect(journeys.getByRole("row", { name: /^Follow a link 34,700\b/u })).toBeVisible();
   await expect(journeys.getByRole("row", { name: /^Shorten a link 3,470\b/u })).toBeVisible();
-  await expect(part(page, "Redirect API")).toHaveAccessibleName(/utilization \d+%, 34,700 per second, p99 [\d.]+\sms/u);
-  await expect(savedSign(page)).toBeVisible();
+  await expect(componentNode(page, "Redirect API")).toHaveAccessibleName(/utilization \d+%, 34,700 per second, p99 [\d.]+\sms/u);
+  await expect(savedIndicator(page)).toBeVisible();
   await expect(page).toHaveTitle("URL shortener – Plimsoll");
 
   const stored = await storedDesign(page, "URL shortener");
   await page.reload();
-  await expect(answer).toBeVisible();
-  expect(await numberIn(answer)).toBe(carried);
-  await expect(savedSign(page)).toBeVisible();
+  await expect(headline).toBeVisible();
+  expect(await numberIn(headline)).toBe(loadLimit);
+  await expect(savedIndicator(page)).toBeVisible();
   expect(await storedDesigns(page)).toEqual([stored]);
 });
 

@@ -1,15 +1,15 @@
 import { readFileSync } from "node:fs";
 import type { Page } from "@playwright/test";
 import {
-  chooseInMenu,
+  clickMenuItem,
   designName,
   dropFile,
   openTemplate,
-  part,
-  savedSign,
+  componentNode,
+  savedIndicator,
   storedSnapshots,
 } from "./support/editor.ts";
-import { openPlace } from "./support/pages.ts";
+import { openTab } from "./support/pages.ts";
 import { expect, test } from "./support/test.ts";
 
 const hachyderm = readFileSync(new URL("../models/real-systems/hachyderm-2022.plimsoll.json", import.meta.url), "utf8");
@@ -27,12 +27,12 @@ test("the Summary and Failures tabs rank first the problems that Hachyderm's ope
   await openTemplate(page);
   await dropFile(page, "hachyderm.plimsoll.json", hachyderm);
   await expect(designName(page)).toHaveValue(/Hachyderm/);
-  await openPlace(page, "Summary");
+  await openTab(page, "Summary");
   // Solving a model with blocked threads takes several seconds.
   await expect(region(page, "Top risks").getByRole("listitem")).toHaveText(reported.slice(0, 2), {
     timeout: 40_000,
   });
-  await openPlace(page, "Failures");
+  await openTab(page, "Failures");
   await expect(region(page, /^(?:Top risks and error budget use|Potential risks)/).getByRole("listitem")).toHaveText(
     reported,
   );
@@ -40,12 +40,12 @@ test("the Summary and Failures tabs rank first the problems that Hachyderm's ope
 
 test("the version history lists new risks and the change that caused them", async ({ page }) => {
   await openTemplate(page);
-  await part(page, "Link cache").click();
+  await componentNode(page, "Link cache").click();
   await page.keyboard.press("Delete");
   await expect.poll(async () => (await storedSnapshots(page)).length).toBeGreaterThan(1);
-  await expect(savedSign(page)).toBeVisible();
-  await chooseInMenu(page, "Version history");
-  const lines = region(page, /^Version history$/).getByRole("listitem");
-  const came = lines.filter({ hasText: /^New.*Links 1 of 4 is overloaded \(and 3 similar\)/ });
-  await expect(came).toContainText("Removed: Link cache");
+  await expect(savedIndicator(page)).toBeVisible();
+  await clickMenuItem(page, "Version history");
+  const rows = region(page, /^Version history$/).getByRole("listitem");
+  const newRisk = rows.filter({ hasText: /^New.*Links 1 of 4 is overloaded \(and 3 similar\)/ });
+  await expect(newRisk).toContainText("Removed: Link cache");
 });

@@ -5,13 +5,13 @@ import { expect, test } from "./support/test.ts";
  * Dispatches a key event as soon as an element enters the DOM, before it's painted. No real keystroke can arrive
  * earlier.
  */
-async function pressOnSight(page: Page, selector: string, key: string): Promise<void> {
+async function pressOnRender(page: Page, selector: string, key: string): Promise<void> {
   await page.addInitScript(
-    ({ selector: wanted, key: pressed }) => {
+    ({ selector: targetSelector, key: pressedKey }) => {
       const observer = new MutationObserver(() => {
-        if (document.querySelector(wanted) === null) return;
+        if (document.querySelector(targetSelector) === null) return;
         observer.disconnect();
-        document.body.dispatchEvent(new KeyboardEvent("keydown", { key: pressed, bubbles: true, cancelable: true }));
+        document.body.dispatchEvent(new KeyboardEvent("keydown", { key: pressedKey, bubbles: true, cancelable: true }));
       });
       observer.observe(document, { childList: true, subtree: true });
     },
@@ -20,13 +20,13 @@ async function pressOnSight(page: Page, selector: string, key: string): Promise<
 }
 
 test("the template search shortcut works as soon as the field renders", async ({ page }) => {
-  await pressOnSight(page, "input[type=search]", "/");
+  await pressOnRender(page, "input[type=search]", "/");
   await page.goto("/");
   await expect(page.getByRole("searchbox", { name: "Search templates" })).toBeFocused();
 });
 
 test("canvas shortcuts work as soon as the editor renders", async ({ page }) => {
-  await pressOnSight(page, "[data-region=canvas]", "/");
+  await pressOnRender(page, "[data-region=canvas]", "/");
   await page.goto("/");
   await page.getByRole("button", { name: "New design" }).click();
   await expect(page.getByRole("textbox", { name: "Quick add" })).toBeFocused();

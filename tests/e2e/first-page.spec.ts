@@ -1,4 +1,4 @@
-import { designName, openTemplate, part, savedSign } from "./support/editor.ts";
+import { designName, openTemplate, componentNode, savedIndicator } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 
 test("the home page reopens the last design, shows its load limit, and starts a new design from quick add", async ({
@@ -15,9 +15,9 @@ test("the home page reopens the last design, shows its load limit, and starts a 
   await page.getByRole("button", { name: "All designs" }).click();
   await page.getByRole("textbox", { name: /^Type components/ }).fill("fans 1k/s -> api -> redis");
   await page.keyboard.press("Enter");
-  await expect(part(page, "Fans")).toBeVisible();
-  await expect(part(page, "Redis")).toBeVisible();
-  await expect(savedSign(page)).toBeVisible();
+  await expect(componentNode(page, "Fans")).toBeVisible();
+  await expect(componentNode(page, "Redis")).toBeVisible();
+  await expect(savedIndicator(page)).toBeVisible();
   await page.getByRole("button", { name: "All designs" }).click();
   await expect(page.getByRole("link", { name: /^Open / })).toHaveCount(2);
 });
@@ -26,12 +26,12 @@ test("the home page opens templates from the command palette, sorts designs, and
   page,
 }) => {
   const names = page.getByRole("link", { name: /^Open / });
-  const open = async (words: string, name: string) => {
+  const open = async (query: string, name: string) => {
     await page.keyboard.press("Control+k");
-    await page.keyboard.type(words);
+    await page.keyboard.type(query);
     await page.keyboard.press("Enter");
     await expect(designName(page)).toHaveValue(name);
-    await expect(savedSign(page)).toBeVisible();
+    await expect(savedIndicator(page)).toBeVisible();
     await page.getByRole("button", { name: "All designs" }).click();
     await expect(page.getByRole("heading", { level: 1, name: "Your designs" })).toBeAttached();
   };
@@ -40,11 +40,11 @@ test("the home page opens templates from the command palette, sorts designs, and
   await open("chat", "Chat application");
   await open("url short", "URL shortener");
   await open("notification", "Notification system");
-  const shown = () => names.evaluateAll((links) => links.map((link) => link.getAttribute("aria-label")?.slice(5)));
-  expect(await shown()).toEqual(["Notification system", "URL shortener", "Chat application"]);
+  const listedNames = () => names.evaluateAll((links) => links.map((link) => link.getAttribute("aria-label")?.slice(5)));
+  expect(await listedNames()).toEqual(["Notification system", "URL shortener", "Chat application"]);
   await page.getByRole("button", { name: "Sorted by: Last modified" }).click();
   await page.getByRole("menuitemcheckbox", { name: "Name" }).click();
-  expect(await shown()).toEqual(["Notification system", "Chat application", "URL shortener"]);
+  expect(await listedNames()).toEqual(["Notification system", "Chat application", "URL shortener"]);
 
   await page.getByRole("combobox", { name: "System" }).selectOption("Photo sharing sharded by user");
   await page.getByRole("region", { name: "Failure drill" }).getByRole("button", { name: "Start" }).click();

@@ -1,6 +1,6 @@
 import type { Page } from "@playwright/test";
-import { addPart, boxOf, cards, connections, drag, openEmptyDesign } from "./support/canvas.ts";
-import { findOrDo, part } from "./support/editor.ts";
+import { addComponent, boxOf, componentNodes, connections, drag, openEmptyDesign } from "./support/canvas.ts";
+import { runCommand, componentNode } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 
 // Reduced motion makes viewport changes instant.
@@ -9,16 +9,16 @@ test.use({ contextOptions: { reducedMotion: "reduce" } });
 /** Draws a client that calls a service, and leaves the service selected. */
 async function drawClientAndService(page: Page): Promise<void> {
   await openEmptyDesign(page);
-  await addPart(page, "client");
-  await expect(part(page, "Client")).toBeFocused();
+  await addComponent(page, "client");
+  await expect(componentNode(page, "Client")).toBeFocused();
   await page.keyboard.press("Control+ArrowRight");
   await page.keyboard.press("Enter");
   await page.keyboard.press("Enter");
-  await expect(part(page, "Service")).toBeFocused();
+  await expect(componentNode(page, "Service")).toBeFocused();
 }
 
 const positionOf = async (page: Page, name: string) => {
-  const { x, y } = await boxOf(part(page, name));
+  const { x, y } = await boxOf(componentNode(page, name));
   return { x: Math.round(x), y: Math.round(y) };
 };
 
@@ -42,19 +42,19 @@ test("modifier keys change what a drag does", async ({ page }) => {
     const service = await positionOf(page, "Service");
 
     await page.keyboard.down("Space");
-    await drag(page, part(page, "Service"), { by: { x: -40, y: 64 } });
+    await drag(page, componentNode(page, "Service"), { by: { x: -40, y: 64 } });
     await page.keyboard.up("Space");
     await expect.poll(() => positionOf(page, "Service")).toEqual({ x: service.x - 40, y: service.y + 64 });
     expect(await positionOf(page, "Client")).toEqual({ x: client.x - 40, y: client.y + 64 });
 
-    await drag(page, part(page, "Service"), { by: { x: 40, y: -64 }, button: "middle" });
+    await drag(page, componentNode(page, "Service"), { by: { x: 40, y: -64 }, button: "middle" });
     await expect.poll(() => positionOf(page, "Service")).toEqual(service);
     expect(await positionOf(page, "Client")).toEqual(client);
     expect(await undo.getAttribute("aria-label")).toBe(lastStep);
 
     // Without a drag, Space selects the focused component.
     await page.keyboard.press("Escape");
-    await part(page, "Client").focus();
+    await componentNode(page, "Client").focus();
     await page.keyboard.press("Space");
     await expect(page.getByRole("textbox", { name: "client", exact: true })).toHaveValue("Client");
   });
@@ -62,13 +62,13 @@ test("modifier keys change what a drag does", async ({ page }) => {
   await test.step("Alt drags a copy without its connections", async () => {
     const service = await positionOf(page, "Service");
     await page.keyboard.down("Alt");
-    await drag(page, part(page, "Service"), { by: { x: -96, y: 128 } });
+    await drag(page, componentNode(page, "Service"), { by: { x: -96, y: 128 } });
     await page.keyboard.up("Alt");
-    await expect(cards(page)).toHaveCount(3);
+    await expect(componentNodes(page)).toHaveCount(3);
     await page.keyboard.press("Enter");
     await page.keyboard.type("Copy");
     await page.keyboard.press("Enter");
-    await expect(part(page, "Copy")).toBeFocused();
+    await expect(componentNode(page, "Copy")).toBeFocused();
     expect(await positionOf(page, "Service")).toEqual(service);
     await expect(connections(page)).toHaveCount(1);
     await expect(page.getByRole("group", { name: /^Client to Service/ })).toHaveCount(1);
@@ -77,7 +77,7 @@ test("modifier keys change what a drag does", async ({ page }) => {
 
 test("a dragged component stays under the pointer", async ({ page }) => {
   await drawClientAndService(page);
-  await findOrDo(page, "snapping");
+  await runCommand(page, "snapping");
 
   await test.step("at any speed and zoom, until Escape cancels the drag", async () => {
     const zoom = page.getByRole("button", { name: /^Zoom \d+%/ });
@@ -89,7 +89,7 @@ test("a dragged component stays under the pointer", async ({ page }) => {
       await expect(zoom).toHaveText(percent);
       for (const steps of [1, 3]) {
         const { x, y } = await positionOf(page, "Service");
-        await drag(page, part(page, "Service"), { by: { x: -80, y: 60 }, steps });
+        await drag(page, componentNode(page, "Service"), { by: { x: -80, y: 60 }, steps });
         await expect.poll(() => isNear(page, "Service", { x: x - 80, y: y + 60 })).toBe(true);
         await page.keyboard.press("Control+z");
         await expect.poll(() => isNear(page, "Service", { x, y })).toBe(true);
@@ -99,7 +99,7 @@ test("a dragged component stays under the pointer", async ({ page }) => {
     // Both selected components move by the same offset.
     await page.keyboard.press("Control+a");
     const [client, service] = [await positionOf(page, "Client"), await positionOf(page, "Service")];
-    await drag(page, part(page, "Service"), { by: { x: 0, y: 90 }, steps: 1 });
+    await drag(page, componentNode(page, "Service"), { by: { x: 0, y: 90 }, steps: 1 });
     await expect.poll(() => isNear(page, "Service", { x: service.x, y: service.y + 90 })).toBe(true);
     expect(await isNear(page, "Client", { x: client.x, y: client.y + 90 })).toBe(true);
     await page.keyboard.press("Control+z");
@@ -125,16 +125,16 @@ test("a dragged component stays under the pointer", async ({ page }) => {
     await expect(page.getByRole("button", { name: /^Zoom \d+%/ })).toHaveText("100%");
     await page.locator(".react-flow__pane").click({ position: { x: 8, y: 8 } });
     await expect(page.locator(".react-flow__node.selected")).toHaveCount(0);
-    const drawing = await boxOf(page.locator(".react-flow"));
+    const canvasBox = await boxOf(page.locator(".react-flow"));
     const [client, service] = [await positionOf(page, "Client"), await positionOf(page, "Service")];
     const from = { x: service.x + 100, y: service.y + 60 };
-    const to = { x: Math.round(drawing.x + drawing.width) - 4, y: from.y + 80 };
+    const to = { x: Math.round(canvasBox.x + canvasBox.width) - 4, y: from.y + 80 };
     await page.mouse.move(from.x, from.y);
     await page.mouse.down();
     await page.mouse.move(to.x, to.y, { steps: 6 });
     await expect.poll(async () => (await positionOf(page, "Client")).x).toBeLessThan(client.x - 60);
-    const held = { x: service.x + to.x - from.x, y: service.y + to.y - from.y };
-    expect(await isNear(page, "Service", held)).toBe(true);
+    const draggedPosition = { x: service.x + to.x - from.x, y: service.y + to.y - from.y };
+    expect(await isNear(page, "Service", draggedPosition)).toBe(true);
     // Canceling the drag stops the panning.
     await page.keyboard.press("Escape");
     await expect(async () => {
@@ -162,7 +162,7 @@ test("the view moves with the wheel, but not when a what-if starts", async ({ pa
   await test.step("the wheel pans, and zooms with Ctrl or by preference", async () => {
     const zoom = page.getByRole("button", { name: /^Zoom \d+%/ });
     const service = await positionOf(page, "Service");
-    await part(page, "Service").hover();
+    await componentNode(page, "Service").hover();
     await page.mouse.wheel(0, 100);
     await expect.poll(() => positionOf(page, "Service")).toEqual({ x: service.x, y: service.y - 100 });
     await expect(zoom).toHaveText("100%");

@@ -1,5 +1,5 @@
 import { boxOf, drag, openEmptyDesign } from "./support/canvas.ts";
-import { findOrDo, part } from "./support/editor.ts";
+import { runCommand, componentNode } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 
 test.use({ contextOptions: { reducedMotion: "reduce" } });
@@ -33,33 +33,33 @@ test("Ctrl+G, R groups three components in a region, and ungrouping moves nothin
   await page.keyboard.press("Escape");
   const names = ["Web", "API", "PostgreSQL"];
   // Compare relative positions, because the viewport moves if the region doesn't fit.
-  const places = async () => {
-    const boxes = await Promise.all(names.map((name) => boxOf(part(page, name))));
+  const relativePositions = async () => {
+    const boxes = await Promise.all(names.map((name) => boxOf(componentNode(page, name))));
     return boxes.map(({ x, y }) => [Math.round(x - (boxes[0]?.x ?? 0)), Math.round(y - (boxes[0]?.y ?? 0))]);
   };
-  await expect(part(page, "PostgreSQL")).toBeVisible();
-  const before = await places();
-  await part(page, "Web").click();
-  for (const name of names.slice(1)) await part(page, name).click({ modifiers: ["Shift"] });
+  await expect(componentNode(page, "PostgreSQL")).toBeVisible();
+  const before = await relativePositions();
+  await componentNode(page, "Web").click();
+  for (const name of names.slice(1)) await componentNode(page, name).click({ modifiers: ["Shift"] });
   await page.keyboard.press("Control+g");
   await page.keyboard.press("r");
   await page.keyboard.type("EU");
   await page.keyboard.press("Enter");
   await expect(page.getByRole("group", { name: /^EU, region with 3 components/ })).toBeVisible();
-  expect(await places()).toEqual(before);
+  expect(await relativePositions()).toEqual(before);
 
   // Dragging a component out of the region removes it from the region.
-  await drag(page, part(page, "Web"), { by: { x: 0, y: -180 } });
+  await drag(page, componentNode(page, "Web"), { by: { x: 0, y: -180 } });
   await expect(page.getByRole("group", { name: /^EU, region with 2 components/ })).toBeVisible();
   await page.keyboard.press("Control+z");
   await page.getByRole("group", { name: /^EU, region with 3 components/ }).focus();
   await page.keyboard.press("Enter");
   await page.keyboard.press("Control+Shift+g");
   await expect(page.getByRole("group", { name: /^EU/ })).toHaveCount(0);
-  expect(await places()).toEqual(before);
+  expect(await relativePositions()).toEqual(before);
 
   // Drawing a box around components groups them, and the name determines the container type.
-  const [from, to] = [await boxOf(part(page, "API")), await boxOf(part(page, "PostgreSQL"))];
+  const [from, to] = [await boxOf(componentNode(page, "API")), await boxOf(componentNode(page, "PostgreSQL"))];
   await page.keyboard.press("Escape");
   await page.keyboard.press("r");
   await expect(page.locator('[data-tool="area"]')).toBeAttached();
@@ -70,19 +70,19 @@ test("Ctrl+G, R groups three components in a region, and ungrouping moves nothin
   await page.keyboard.type("eu-west");
   await page.keyboard.press("Enter");
   await expect(page.getByRole("group", { name: /^eu-west, region with 2 components/ })).toBeFocused();
-  expect(await places()).toEqual(before);
+  expect(await relativePositions()).toEqual(before);
 
   // Double-clicking the border resizes the container to fit its contents.
   const region = await boxOf(page.getByRole("group", { name: /^eu-west, region/ }));
   await page.mouse.dblclick(region.x + region.width / 3, region.y + region.height - 1);
   await expect(page.getByRole("button", { name: "Undo: Resize eu-west to fit" })).toBeVisible();
-  expect(await places()).toEqual(before);
+  expect(await relativePositions()).toEqual(before);
 
   // A highlight color can be copied from one component to another.
-  await part(page, "API").click();
-  await findOrDo(page, "highlight in violet");
+  await componentNode(page, "API").click();
+  await runCommand(page, "highlight in violet");
   await page.keyboard.press("Control+Alt+c");
-  await part(page, "Web").click();
+  await componentNode(page, "Web").click();
   await page.keyboard.press("Control+Alt+v");
   await expect(page.getByRole("button", { name: "Undo: Paste color to 1 component" })).toBeVisible();
 });

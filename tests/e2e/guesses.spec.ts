@@ -1,8 +1,8 @@
 import type { Locator, Page } from "@playwright/test";
-import { expectNoBarriers } from "./support/barriers.ts";
+import { expectAccessible } from "./support/barriers.ts";
 import { openEmptyDesign } from "./support/canvas.ts";
-import { part } from "./support/editor.ts";
-import { openPlace } from "./support/pages.ts";
+import { componentNode } from "./support/editor.ts";
+import { openTab } from "./support/pages.ts";
 import { expect, test } from "./support/test.ts";
 
 test.use({ contextOptions: { reducedMotion: "reduce" } });
@@ -16,7 +16,7 @@ async function dragOut(page: Page, source: Locator, x: number, y: number, title:
   await page.mouse.up();
   await page.keyboard.type(title);
   await page.getByRole("option", { name: title }).first().click();
-  await expect(part(page, title)).toBeVisible();
+  await expect(componentNode(page, title)).toBeVisible();
   await page.mouse.click(150, 120);
 }
 
@@ -32,18 +32,18 @@ test("only writes reach the payment provider of a web shop, and two clicks chang
     await openEmptyDesign(page);
     await page.getByLabel("Component palette").getByRole("button", { name: "Client", exact: true }).click();
     await page.mouse.click(230, 400);
-    await dragOut(page, part(page, "Client"), 400, 400, "Service");
-    await dragOut(page, part(page, "Service"), 760, 220, "Cache");
-    await dragOut(page, part(page, "Service"), 760, 400, "Relational database");
-    await dragOut(page, part(page, "Service"), 760, 580, "Payment provider");
-    await part(page, "Client").click({ position: { x: 170, y: 60 } });
+    await dragOut(page, componentNode(page, "Client"), 400, 400, "Service");
+    await dragOut(page, componentNode(page, "Service"), 760, 220, "Cache");
+    await dragOut(page, componentNode(page, "Service"), 760, 400, "Relational database");
+    await dragOut(page, componentNode(page, "Service"), 760, 580, "Payment provider");
+    await componentNode(page, "Client").click({ position: { x: 170, y: 60 } });
     await page.keyboard.type("100\n");
     await expect(payments).toHaveAccessibleName(/guessed: writes only, 10 per second/);
-    const rates = (await openPlace(page, "Traffic")).getByRole("textbox", { name: /^Rate of/ });
+    const rates = (await openTab(page, "Traffic")).getByRole("textbox", { name: /^Rate of/ });
     await rates.first().fill("400");
     await rates.last().fill("20");
     await page.mouse.click(150, 120);
-    await expect(part(page, "Service")).toHaveAccessibleName(/420 per second/);
+    await expect(componentNode(page, "Service")).toHaveAccessibleName(/420 per second/);
     await expect(payments).toHaveAccessibleName(/guessed: writes only, 20 per second/);
   });
 
@@ -51,7 +51,7 @@ test("only writes reach the payment provider of a web shop, and two clicks chang
     await chip.click();
     const everyRequest = menu.getByRole("button", { name: /^Every request/ });
     await expect(everyRequest).toContainText("420/s");
-    await expectNoBarriers(page, "a guess and its alternatives");
+    await expectAccessible(page, "a guess and its alternatives");
     await everyRequest.click();
     await expect(payments).toHaveAccessibleName(/always, 420 per second/);
     await expect(chip).toHaveCount(0);
@@ -79,13 +79,13 @@ test("only writes reach the payment provider of a web shop, and two clicks chang
 
   await test.step("confirm every guess and count in the Assumptions list", async () => {
     // At this rate, every request would overload the payment provider.
-    await (await openPlace(page, "Traffic"))
+    await (await openTab(page, "Traffic"))
       .getByRole("textbox", { name: /^Rate of/ })
       .first()
       .fill("12000");
-    const list = (await openPlace(page, "Assumptions")).getByRole("region", { name: "Guessed traffic" });
+    const list = (await openTab(page, "Assumptions")).getByRole("region", { name: "Guessed traffic" });
     await expect(list).toContainText(/Payment provider\s*Can change the verdict/);
-    await expectNoBarriers(page, "the Assumptions list");
+    await expectAccessible(page, "the Assumptions list");
     await list.getByRole("button", { name: "Confirm all" }).click();
     await expect(list).toContainText("No values are guessed.");
     await expect(canvas.getByRole("button", { name: /guess for/ })).toHaveCount(0);

@@ -1,51 +1,51 @@
 import type { Page } from "@playwright/test";
-import { expectNoBarriers } from "./support/barriers.ts";
-import { chooseInMenu, dropFile, part, utilization } from "./support/editor.ts";
+import { expectAccessible } from "./support/barriers.ts";
+import { clickMenuItem, dropFile, componentNode, utilization } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 import { ticketBooking } from "./support/ticket-booking.ts";
 
 test.use({ viewport: { width: 1440, height: 900 } });
 
-const guideOf = (page: Page) => page.getByRole("region", { name: "Guide", exact: true });
+const guidePane = (page: Page) => page.getByRole("region", { name: "Guide", exact: true });
 
 test.beforeEach(async ({ page }) => {
   await page.goto("/");
   await expect(page.getByRole("button", { name: "New design" })).toBeVisible();
   await dropFile(page, "tickets.plimsoll.json", ticketBooking(640));
-  await expect(part(page, "Elasticsearch")).toContainText("%");
+  await expect(componentNode(page, "Elasticsearch")).toContainText("%");
 });
 
 test("the guide evaluates a cache for the design, previews its position, and adds it", async ({ page }) => {
-  const guide = guideOf(page);
-  await chooseInMenu(page, "System design guide");
+  const guide = guidePane(page);
+  await clickMenuItem(page, "System design guide");
   await expect(guide.getByRole("searchbox")).toBeFocused();
   await page.keyboard.type("caching");
-  const trial = guide.getByRole("region", { name: "In this design" });
-  await expect(trial).toContainText("Adding a cache in front of Elasticsearch is recommended");
-  await expect(trial).toContainText(/cache hits: 16% utilization/);
+  const experiment = guide.getByRole("region", { name: "In this design" });
+  await expect(experiment).toContainText("Adding a cache in front of Elasticsearch is recommended");
+  await expect(experiment).toContainText(/cache hits: 16% utilization/);
   await guide.getByRole("button", { name: "2 sources" }).click();
   await expect(guide.getByRole("list", { name: "Sources" })).toContainText("Cache-Aside");
-  await expectNoBarriers(page, "the guide", "[data-region=pane]");
-  await trial.getByRole("button", { name: /^Add to design/ }).hover();
+  await expectAccessible(page, "the guide", "[data-region=pane]");
+  await experiment.getByRole("button", { name: /^Add to design/ }).hover();
   await expect(page.locator("[data-ghost]")).toHaveText("Cache");
-  await trial.getByRole("button", { name: /^Add to design/ }).click();
+  await experiment.getByRole("button", { name: /^Add to design/ }).click();
   await expect.poll(() => utilization(page, "Elasticsearch")).toBe(16);
   await expect(page.locator("[data-ghost]")).toHaveCount(0);
   await page.keyboard.press("Control+z");
-  await expect(trial).toContainText("Adding a cache in front of Elasticsearch is recommended");
+  await expect(experiment).toContainText("Adding a cache in front of Elasticsearch is recommended");
 
   await page.keyboard.press("=");
   await expect(guide).not.toContainText(/%|Elasticsearch|\/s/);
   await guide.getByRole("button", { name: "Add cache" }).click();
   await expect(page.locator(".react-flow__node-component")).toHaveCount(12);
   await guide.getByRole("button", { name: "Open example: URL shortener" }).click();
-  await expect(part(page, "Redirect API")).toBeVisible();
+  await expect(componentNode(page, "Redirect API")).toBeVisible();
 });
 
 test("the guide opens from the command palette and from a component's documentation, and closing it restores the analysis pane", async ({
   page,
 }) => {
-  const guide = guideOf(page);
+  const guide = guidePane(page);
   await page.keyboard.press("Control+k");
   await page.keyboard.type("celeb");
   await expect(page.getByRole("option", { name: /^Fan-out on write/ })).toBeVisible();
@@ -58,29 +58,29 @@ test("the guide opens from the command palette and from a component's documentat
   await guide.getByRole("button", { name: "Close" }).click();
   await expect(page.getByRole("tab", { name: "Summary" })).toBeFocused();
 
-  await part(page, "Kafka").click();
+  await componentNode(page, "Kafka").click();
   await page.getByRole("button", { name: "How it's modeled" }).click();
   await page.getByRole("button", { name: "Queue vs. stream vs. topic" }).click();
   await guide.getByRole("button", { name: "Compare all options" }).click();
   await expect(page.getByRole("dialog").getByRole("row", { name: /One of several workers/ })).toContainText(
     "very good",
   );
-  await expectNoBarriers(page, "the comparison table", "dialog[open]");
+  await expectAccessible(page, "the comparison table", "dialog[open]");
 });
 
 test("every guide page fits without scrolling", { tag: "@prove" }, async ({ page }) => {
   test.slow();
-  const guide = guideOf(page);
-  await chooseInMenu(page, "System design guide");
+  const guide = guidePane(page);
+  await clickMenuItem(page, "System design guide");
   await guide.getByRole("button", { name: "By problem" }).click();
   const next = guide.locator("footer span button");
   for (;;) {
     await expect(guide.locator("[aria-busy=true]")).toHaveCount(0);
-    const { title, over } = await guide.locator("article").evaluate((shown) => ({
-      title: shown.querySelector("h2")?.textContent ?? "",
-      over: Math.max(shown.scrollHeight - shown.clientHeight, shown.scrollWidth - shown.clientWidth),
+    const { title, over: overflow } = await guide.locator("article").evaluate((article) => ({
+      title: article.querySelector("h2")?.textContent ?? "",
+      over: Math.max(article.scrollHeight - article.clientHeight, article.scrollWidth - article.clientWidth),
     }));
-    expect.soft(over, title).toBe(0);
+    expect.soft(overflow, title).toBe(0);
     if ((await next.count()) === 0) break;
     await next.dispatchEvent("click");
   }

@@ -1,9 +1,9 @@
 import type { Locator, Page } from "@playwright/test";
 import { overlaps } from "#src/core/design/geometry/box.ts";
 import { sampleOf } from "../support/sample-size.ts";
-import { boxOf, cards, connections, openEmptyDesign, restingBoxOf } from "./support/canvas.ts";
-import { part } from "./support/editor.ts";
-import { type InterviewBoard, interviewBoards } from "./support/interview-designs.ts";
+import { boxOf, componentNodes, connections, openEmptyDesign, settledBoxOf } from "./support/canvas.ts";
+import { componentNode } from "./support/editor.ts";
+import { type InterviewDesign, interviewDesigns } from "./support/interview-designs.ts";
 import { expect, test } from "./support/test.ts";
 
 // Each test uses one input method, and saves light and dark screenshots with its results.
@@ -17,7 +17,7 @@ test.describe.configure({ timeout: 240_000 });
 
 /** At small size, each input method draws a different design. */
 const designsFrom = (first: number) =>
-  sampleOf([...interviewBoards.slice(first), ...interviewBoards.slice(0, first)], 3);
+  sampleOf([...interviewDesigns.slice(first), ...interviewDesigns.slice(0, first)], 3);
 
 for (const design of designsFrom(0)) {
   test(`draws ${design.name} by keyboard`, async ({ page }) => {
@@ -29,7 +29,7 @@ for (const design of designsFrom(0)) {
     }
     await page.keyboard.press("Escape");
     await page.keyboard.press("Shift+Digit1");
-    await expectWhole(page, design);
+    await expectCompleteDiagram(page, design);
   });
 }
 
@@ -44,8 +44,8 @@ for (const design of designsFrom(1)) {
       .click();
     await page.mouse.click(460, 400);
     await page.mouse.click(460, 800);
-    await drawByPresses(page, design, (target) => target.click());
-    await expectWhole(page, design);
+    await drawWithPointer(page, design, (target) => target.click());
+    await expectCompleteDiagram(page, design);
   });
 }
 
@@ -55,41 +55,41 @@ for (const design of designsFrom(2)) {
     test(`draws ${design.name} by touch`, async ({ page }) => {
       await openEmptyDesign(page);
       await page.getByRole("toolbar", { name: "Add a component" }).getByRole("button", { name: "Client" }).tap();
-      await drawByPresses(page, design, (target) => target.tap());
-      await expectWhole(page, design);
+      await drawWithPointer(page, design, (target) => target.tap());
+      await expectCompleteDiagram(page, design);
     });
   });
 }
 
-async function drawByPresses(page: Page, { calls }: InterviewBoard, press: (target: Locator) => Promise<void>) {
+async function drawWithPointer(page: Page, { calls }: InterviewDesign, activate: (target: Locator) => Promise<void>) {
   // Target the icon, because the name might be in edit mode.
-  const choose = (name: string) => press(part(page, name).locator("svg").first());
+  const select = (name: string) => activate(componentNode(page, name).locator("svg").first());
   for (const [from, kind] of calls) {
-    await choose(from);
-    await press(
+    await select(from);
+    await activate(
       page.getByRole("toolbar", { name: `Actions for ${from}` }).getByRole("button", { name: "Next", exact: true }),
     );
     const option = (name: string) => page.getByRole("option", { name, exact: true });
     await expect(option("All components")).toBeVisible();
-    if ((await option(kind).count()) === 0) await press(option("All components"));
-    await press(option(kind));
+    if ((await option(kind).count()) === 0) await activate(option("All components"));
+    await activate(option(kind));
   }
-  await choose("Client");
-  await press(page.getByRole("textbox", { name: "Requests per second" }));
-  await press(page.getByRole("button", { name: "1k/s" }));
+  await select("Client");
+  await activate(page.getByRole("textbox", { name: "Requests per second" }));
+  await activate(page.getByRole("button", { name: "1k/s" }));
   await expect(connections(page)).toHaveCount(calls.length);
 }
 
 /** Asserts that metrics are shown, all components are in view, and none overlap. */
-async function expectWhole(page: Page, { calls }: InterviewBoard): Promise<void> {
+async function expectCompleteDiagram(page: Page, { calls }: InterviewDesign): Promise<void> {
   await expect(page.getByText(/^(?:limit|max) [\d.]+×/)).toBeVisible();
-  await restingBoxOf(cards(page).first());
+  await settledBoxOf(componentNodes(page).first());
   for (const colorScheme of ["light", "dark"] as const) {
     await page.emulateMedia({ colorScheme });
     await page.screenshot({ path: test.info().outputPath(`${colorScheme}.png`), animations: "disabled" });
   }
-  await expect(cards(page)).toHaveCount(calls.length + 1);
-  for (const card of await cards(page).all()) await expect(card).toBeInViewport({ ratio: 0.99 });
-  const boxes = await Promise.all((await cards(page).all()).map(boxOf));
+  await expect(componentNodes(page)).toHaveCount(calls.length + 1);
+  for (const node of await componentNodes(page).all()) await expect(node).toBeInViewport({ ratio: 0.99 });
+  const boxes = await Promise.all((await componentNodes(page).all()).map(boxOf));
   expect(boxes.filter((box) => boxes.some((other) => other !== box && overlaps(box, other)))).toEqual([]);
 }

@@ -1,20 +1,20 @@
-import { expectNoBarriers } from "./support/barriers.ts";
-import { findOrDo, storedDesign, utilization } from "./support/editor.ts";
-import { beginInterview, button, drawLine, finish, goToPhase, press, region } from "./support/interview.ts";
-import { judged } from "./support/review.ts";
+import { expectAccessible } from "./support/barriers.ts";
+import { runCommand, storedDesign, utilization } from "./support/editor.ts";
+import { startInterview, button, quickAdd, finishInterview, goToPhase, pressButton, region } from "./support/interview.ts";
+import { waitForScores } from "./support/review.ts";
 import { expect, test } from "./support/test.ts";
 
 test("an idle candidate gets a question, and sees the solution only after answering", async ({ page }) => {
   await page.clock.install();
-  await beginInterview(page);
+  await startInterview(page);
   await goToPhase(page, "Design");
-  await drawLine(page, "Browsers -> api x1 -> postgres");
+  await quickAdd(page, "Browsers -> api x1 -> postgres");
   await goToPhase(page, "Deep dive");
   await page.clock.fastForward("00:10");
   const card = region(page, "Follow-up question");
   await expect(card).toContainText("which component saturates first?");
   await expect(card).not.toContainText("× peak load");
-  await expectNoBarriers(page, "a question");
+  await expectAccessible(page, "a question");
 
   await page.keyboard.press("Shift+Q");
   await expect(card.getByRole("radio", { name: "API" })).toBeFocused();
@@ -22,10 +22,10 @@ test("an idle candidate gets a question, and sees the solution only after answer
   await page.keyboard.press("Enter");
   await expect(card).toContainText(/Your answer: API\. Correct\..*API saturates at 0\.0\d+× peak load/);
   expect(await utilization(page, "API")).toBeNaN();
-  await press(card, "Explain");
-  await press(card, "Show on canvas");
+  await pressButton(card, "Explain");
+  await pressButton(card, "Show on canvas");
   await expect.poll(() => utilization(page, "API")).toBeGreaterThan(100);
-  await expectNoBarriers(page, "an answer");
+  await expectAccessible(page, "an answer");
 
   await page.keyboard.press("Shift+Q");
   await expect(card.getByLabel("Your estimate")).toBeFocused();
@@ -33,42 +33,42 @@ test("an idle candidate gets a question, and sees the solution only after answer
   await page.keyboard.insertText("40k");
   await page.keyboard.press("Enter");
   await expect(card).toContainText(/within 5%/);
-  await press(card, "Close question");
+  await pressButton(card, "Close question");
   await expect(page.locator(".react-flow__node:focus")).toBeVisible();
 });
 
 test("a curveball applies until it ends, and its new requirements remain", { tag: "@prove" }, async ({ page }) => {
   await page.clock.install();
-  await beginInterview(page);
+  await startInterview(page);
   await goToPhase(page, "Design");
-  await drawLine(page, "Browsers -> api x40 -> redis x20");
+  await quickAdd(page, "Browsers -> api x40 -> redis x20");
   await goToPhase(page, "Stress test");
   await page.clock.fastForward("00:10");
   const card = region(page, "Curveball");
   await expect(card).toContainText("A link appears on TV");
   expect(await utilization(page, "API")).toBeNaN();
-  await press(card, "I don't know");
+  await pressButton(card, "I don't know");
   await expect.poll(() => utilization(page, "API")).toBeGreaterThan(400);
   await expect(card).toContainText("What would you change?");
-  await expectNoBarriers(page, "a curve ball");
+  await expectAccessible(page, "a curve ball");
 
-  await drawLine(page, "api x80");
+  await quickAdd(page, "api x80");
   await page.keyboard.press("Control+z");
   await expect.poll(() => utilization(page, "API")).toBeGreaterThan(400);
   await page.clock.fastForward("03:00");
-  await drawLine(page, "api x400");
+  await quickAdd(page, "api x400");
   await expect(card).toContainText(/Recovered after [34] min/);
-  await press(card, "End curveball");
+  await pressButton(card, "End curveball");
   await page.keyboard.press("Shift+R");
   await expect.poll(() => utilization(page, "API")).toBeLessThan(10);
 
-  await findOrDo(page, "Get a curveball");
+  await runCommand(page, "Get a curveball");
   await expect(card).toContainText("the old URL must never be served again");
   await page.keyboard.press("Control+z");
   await expect.poll(() => utilization(page, "API")).toBeGreaterThan(40);
   await expect.poll(async () => (await storedDesign(page, "URL shortener")).text).toContain('"consistency": "strong"');
-  await finish(page);
-  await judged(page);
-  await press(page, /^Reliability/);
+  await finishInterview(page);
+  await waitForScores(page);
+  await pressButton(page, /^Reliability/);
   await expect(button(page, /on TV.*minute \d+, recovered after [34] min/)).toBeVisible();
 });

@@ -18,22 +18,22 @@ async function rename(page: Page, name: string): Promise<void> {
 }
 
 const rounds = bySize({ small: 2, full: 4 });
-const ways = ["reloaded", "navigated away from", "closed"] as const;
-for (const way of ways) {
-  test(`an edit persists if the page is ${way} immediately`, async ({ page, context }) => {
+const exitActions = ["reloaded", "navigated away from", "closed"] as const;
+for (const exitAction of exitActions) {
+  test(`an edit persists if the page is ${exitAction} immediately`, async ({ page, context }) => {
     await openTemplate(page);
-    const address = page.url();
+    const url = page.url();
     let current = page;
     for (let round = 1; round <= rounds; round += 1) {
       const name = `Round ${round}`;
       await rename(current, name);
-      if (way === "reloaded") await current.reload();
-      else if (way === "navigated away from") await current.goto("about:blank");
+      if (exitAction === "reloaded") await current.reload();
+      else if (exitAction === "navigated away from") await current.goto("about:blank");
       else {
         await current.close();
         current = await context.newPage();
       }
-      if (way !== "reloaded") await current.goto(address);
+      if (exitAction !== "reloaded") await current.goto(url);
       await expect(current.getByLabel("Design name")).toHaveValue(name);
       await expect(current.getByText(/^Saved \d/)).toBeVisible();
     }
@@ -74,21 +74,21 @@ test("the trash restores designs and deletes them only after confirmation", asyn
   });
 
   await test.step("restoring and deleting one design", async () => {
-    const more = page.getByRole("button", { name: "More actions for URL shortener" });
-    await more.click();
+    const moreButton = page.getByRole("button", { name: "More actions for URL shortener" });
+    await moreButton.click();
     await page.getByRole("menuitem", { name: "Move to trash" }).click();
     await page.getByRole("button", { name: "Trash 1" }).click();
-    await more.click();
+    await moreButton.click();
     await page.getByRole("menuitem", { name: "Restore" }).click();
     await expect(page.getByRole("link", { name: "Open URL shortener" })).toBeVisible();
-    await more.click();
+    await moreButton.click();
     await page.getByRole("menuitem", { name: "Move to trash" }).click();
     await page.getByRole("button", { name: "Trash 1" }).click();
-    await more.click();
+    await moreButton.click();
     await page.getByRole("menuitem", { name: "Delete permanently" }).click();
     await page.getByRole("button", { name: "Delete permanently" }).click();
     await expect(page.getByRole("heading", { name: "Draw a system and see how it scales" })).toBeVisible();
-    await expect(more).toHaveCount(0);
+    await expect(moreButton).toHaveCount(0);
   });
 });
 
@@ -118,9 +118,9 @@ test("stored designs can be recovered without the editor", async ({ page }) => {
     await page.goto("/#/recover");
     await expect(page.getByRole("heading", { name: "Recover designs" })).toBeVisible();
     expect(scripts.filter((script) => /application|[.]worker/.test(script))).toEqual([]);
-    const waiting = page.waitForEvent("download");
+    const pendingDownload = page.waitForEvent("download");
     await page.getByRole("button", { name: "Download", exact: true }).first().click();
-    expect((await waiting).suggestedFilename()).toBe("URL shortener.plimsoll.json");
+    expect((await pendingDownload).suggestedFilename()).toBe("URL shortener.plimsoll.json");
   });
 
   await test.step("a corrupt record can be downloaded or opened from an earlier version", async () => {
@@ -128,9 +128,9 @@ test("stored designs can be recovered without the editor", async ({ page }) => {
     await page.goto("about:blank");
     await page.goto(`/#/design/${id}`);
     await expect(page.getByRole("heading", { name: "Can't read this design" })).toBeVisible();
-    const waiting = page.waitForEvent("download");
+    const pendingDownload = page.waitForEvent("download");
     await page.getByRole("button", { name: "Download raw data" }).click();
-    await waiting;
+    await pendingDownload;
     await page.getByRole("button", { name: "Open as a new design" }).first().click();
     await expect(page.getByLabel("Design name")).toHaveValue(/^URL shortener \(saved /);
   });
@@ -139,14 +139,14 @@ test("stored designs can be recovered without the editor", async ({ page }) => {
 /** Corrupts a saved design, as a system crash might. Runs in the page. */
 function truncateRecord(id: string): Promise<void> {
   return new Promise((resolve, reject) => {
-    const opening = indexedDB.open("plimsoll");
-    opening.onerror = () => reject(opening.error);
-    opening.onsuccess = () => {
-      const database = opening.result;
+    const openRequest = indexedDB.open("plimsoll");
+    openRequest.onerror = () => reject(openRequest.error);
+    openRequest.onsuccess = () => {
+      const database = openRequest.result;
       const transaction = database.transaction("designs", "readwrite");
-      const store = transaction.objectStore("designs");
-      const reading = store.get(id);
-      reading.onsuccess = () => store.put({ ...reading.result, text: reading.result.text.slice(0, 100) });
+      const table = transaction.objectStore("designs");
+      const readRequest = table.get(id);
+      readRequest.onsuccess = () => table.put({ ...readRequest.result, text: readRequest.result.text.slice(0, 100) });
       transaction.oncomplete = () => {
         database.close();
         resolve();

@@ -1,19 +1,19 @@
 import type { Locator, Page } from "@playwright/test";
 import {
   designName,
-  loadDial,
+  loadSlider,
   numberIn,
   openTemplate,
-  part,
-  savedSign,
-  shownLoad,
+  componentNode,
+  savedIndicator,
+  currentLoad,
   utilization,
 } from "./support/editor.ts";
-import { placeTab, sheet } from "./support/pages.ts";
+import { analysisTab, inspectorPane } from "./support/pages.ts";
 import { expect, test } from "./support/test.ts";
 
 /** Exceeds the number of tab stops on the busiest screen. */
-const mostStops = 160;
+const maxTabStops = 160;
 
 test("a user can open a template, scale its bottleneck, and export it with only the keyboard", async ({ page }) => {
   await page.goto("/");
@@ -28,8 +28,8 @@ test("a user can open a template, scale its bottleneck, and export it with only 
     await page.keyboard.press("Control+K");
     await page.keyboard.type("Redirect API");
     await page.keyboard.press("Enter");
-    await expect(sheet(page)).toContainText("Redirect API");
-    await expect(part(page, "Redirect API")).toBeFocused();
+    await expect(inspectorPane(page)).toContainText("Redirect API");
+    await expect(componentNode(page, "Redirect API")).toBeFocused();
   });
 
   const capacity = page.getByRole("button", { name: /explain capacity of Redirect API/i });
@@ -45,17 +45,17 @@ test("a user can open a template, scale its bottleneck, and export it with only 
   });
 
   await test.step("increase and decrease the load", async () => {
-    await tabTo(page, loadDial(page), "Shift+Tab");
+    await tabTo(page, loadSlider(page), "Shift+Tab");
     await page.keyboard.press("ArrowRight");
-    expect(await shownLoad(page)).toBe(1.1);
+    expect(await currentLoad(page)).toBe(1.1);
     await page.keyboard.press("PageUp");
-    expect(await shownLoad(page)).toBe(2);
+    expect(await currentLoad(page)).toBe(2);
     await expect.poll(() => utilization(page, "Redirect API")).toBeGreaterThan(before * 0.9);
     await page.keyboard.press("End");
-    expect(await shownLoad(page)).toBe(100);
-    await expect(part(page, "Edge gateway")).toHaveAccessibleName(/overloaded/u);
+    expect(await currentLoad(page)).toBe(100);
+    await expect(componentNode(page, "Edge gateway")).toHaveAccessibleName(/overloaded/u);
     await page.keyboard.press("Home");
-    expect(await shownLoad(page)).toBe(0.1);
+    expect(await currentLoad(page)).toBe(0.1);
   });
 
   await test.step("undo and redo the instance change", async () => {
@@ -63,7 +63,7 @@ test("a user can open a template, scale its bottleneck, and export it with only 
     await expect.poll(() => numberIn(capacity)).toBe(ratePerSecond);
     await page.keyboard.press("Control+Shift+Z");
     await expect.poll(() => numberIn(capacity)).toBe(2 * ratePerSecond);
-    await expect(savedSign(page)).toBeVisible();
+    await expect(savedIndicator(page)).toBeVisible();
   });
 
   await test.step("open and close the shortcut list, then export the design", async () => {
@@ -75,9 +75,9 @@ test("a user can open a template, scale its bottleneck, and export it with only 
     await expect(page.getByRole("button", { name: "Export" })).toBeFocused();
     await page.keyboard.press("Enter");
     await expect(page.getByRole("menuitem").first()).toBeFocused();
-    const waiting = page.waitForEvent("download");
+    const pendingDownload = page.waitForEvent("download");
     await page.keyboard.press("Enter");
-    expect((await waiting).suggestedFilename()).toContain("URL shortener");
+    expect((await pendingDownload).suggestedFilename()).toContain("URL shortener");
   });
 });
 
@@ -89,16 +89,16 @@ test("Alt+arrow keys follow connections between components, and focus is visible
   await tabTo(page, page.getByRole("button", { name: /^Primary with read replicas/ }));
   await page.keyboard.press("Enter");
   await expect(designName(page)).toHaveValue("Primary with read replicas");
-  const parts = page.locator(".react-flow__node");
-  await expect(parts.first()).toBeVisible();
-  await tabTo(page, parts.first());
+  const components = page.locator(".react-flow__node");
+  await expect(components.first()).toBeVisible();
+  await tabTo(page, components.first());
   await expectVisibleFocus(page);
   // Tabbing through the collapsed component palette must not scroll it horizontally.
   expect(
     await page.getByRole("complementary", { name: "Component palette" }).evaluate(({ scrollLeft }) => scrollLeft),
   ).toBe(0);
   await page.keyboard.press("Enter");
-  await expect(sheet(page).getByRole("textbox").first()).toBeVisible();
+  await expect(inspectorPane(page).getByRole("textbox").first()).toBeVisible();
   const first = await focusedId(page);
   await page.keyboard.press("Alt+ArrowRight");
   await expect.poll(() => focusedId(page)).not.toBe(first);
@@ -114,36 +114,36 @@ test("regions and tooltips are reachable by keyboard", { tag: "@quick" }, async 
     await expect.poll(() => utilization(page, "Redirect API")).toBeGreaterThan(0);
     await search.focus();
     await page.keyboard.press("F6");
-    await expect(part(page, "Browsers")).toBeFocused();
+    await expect(componentNode(page, "Browsers")).toBeFocused();
     await page.keyboard.press("F6");
-    await expect(loadDial(page)).toBeFocused();
+    await expect(loadSlider(page)).toBeFocused();
     await page.keyboard.press("?");
     await expect(page.getByRole("dialog")).toContainText("Focus next pane");
     await page.keyboard.press("Escape");
-    await loadDial(page).focus();
+    await loadSlider(page).focus();
     await page.keyboard.press("F6");
-    await expect(placeTab(page, "Summary")).toBeFocused();
+    await expect(analysisTab(page, "Summary")).toBeFocused();
     await page.keyboard.press("F6");
     await expect(search).toBeFocused();
     await page.keyboard.press("Shift+F6");
-    await expect(placeTab(page, "Summary")).toBeFocused();
+    await expect(analysisTab(page, "Summary")).toBeFocused();
     await search.focus();
     await page.keyboard.press("Tab");
-    const parts = page.getByRole("complementary", { name: "Component palette" });
-    await expect(parts.getByRole("button", { name: "Client", exact: true })).toBeFocused();
+    const components = page.getByRole("complementary", { name: "Component palette" });
+    await expect(components.getByRole("button", { name: "Client", exact: true })).toBeFocused();
     await page.keyboard.press("ArrowDown");
-    await expect(parts.getByRole("button", { name: "DNS", exact: true })).toBeFocused();
+    await expect(components.getByRole("button", { name: "DNS", exact: true })).toBeFocused();
     await page.keyboard.press("Shift+Tab");
     await expect(search).toBeFocused();
   });
 
   await test.step("an icon shows its tooltip on hover and focus, until Escape", async () => {
     const tools = page.getByRole("toolbar", { name: "Tools" }).getByRole("button");
-    const tip = page.getByRole("tooltip");
+    const tooltip = page.getByRole("tooltip");
     await page.getByRole("button", { name: "Menu", exact: true }).hover();
-    await expect(tip).toHaveText("Menu");
+    await expect(tooltip).toHaveText("Menu");
     await page.getByRole("button", { name: "All designs" }).hover();
-    await expect(tip).toHaveCount(0);
+    await expect(tooltip).toHaveCount(0);
 
     await tools.first().focus();
     await page.keyboard.press("ArrowDown");
@@ -151,20 +151,20 @@ test("regions and tooltips are reachable by keyboard", { tag: "@quick" }, async 
     await expect(tools.nth(1)).toHaveAccessibleDescription(
       new RegExp(`^${await tools.nth(1).getAttribute("aria-label")}`),
     );
-    await expect(tip).toHaveCount(1);
+    await expect(tooltip).toHaveCount(1);
     await page.keyboard.press("Escape");
-    await expect(tip).toHaveCount(0);
+    await expect(tooltip).toHaveCount(0);
     await expect(tools.nth(1)).toBeFocused();
   });
 });
 
 /** Presses the key until the target has focus. Throws after `maxTabStops` presses. */
 async function tabTo(page: Page, target: Locator, key: "Tab" | "Shift+Tab" = "Tab"): Promise<void> {
-  for (let stop = 0; stop < mostStops; stop += 1) {
+  for (let stop = 0; stop < maxTabStops; stop += 1) {
     await page.keyboard.press(key);
     if (await target.evaluate((element) => element === document.activeElement)) return;
   }
-  throw new Error(`${target} didn't get focus after ${mostStops} presses of ${key}`);
+  throw new Error(`${target} didn't get focus after ${maxTabStops} presses of ${key}`);
 }
 
 function focusedId(page: Page): Promise<string | null> {
@@ -173,19 +173,19 @@ function focusedId(page: Page): Promise<string | null> {
 
 /** Asserts that the focused element's style changes when it loses focus. */
 async function expectVisibleFocus(page: Page): Promise<void> {
-  const looks = await page.evaluate(() => {
+  const styles = await page.evaluate(() => {
     const element = document.activeElement;
     if (!(element instanceof HTMLElement)) return [];
-    const look = () => {
-      const inside = [element, ...element.querySelectorAll("*")].map((one) => getComputedStyle(one));
+    const readStyle = () => {
+      const inside = [element, ...element.querySelectorAll("*")].map((child) => getComputedStyle(child));
       return inside.map(({ outline, boxShadow, borderColor }) => `${outline} ${boxShadow} ${borderColor}`).join("\n");
     };
-    const focused = look();
+    const focused = readStyle();
     element.blur();
-    const blurred = look();
+    const blurred = readStyle();
     element.focus({ focusVisible: true } as FocusOptions);
     return [focused, blurred];
   });
-  expect(looks).toHaveLength(2);
-  expect(looks[0]).not.toBe(looks[1]);
+  expect(styles).toHaveLength(2);
+  expect(styles[0]).not.toBe(styles[1]);
 }

@@ -3,16 +3,16 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Page } from "@playwright/test";
 import { bySize } from "../support/sample-size.ts";
-import { openTemplate, savedSign, storedDesign } from "./support/editor.ts";
-import { type Life, pause, randomNumbers, startLife } from "./support/killed-browser.ts";
+import { openTemplate, savedIndicator, storedDesign } from "./support/editor.ts";
+import { type KillableBrowser, sleep, createRandom, launchKillableBrowser } from "./support/killed-browser.ts";
 import { expect, test } from "./support/test.ts";
 
 // The slow test suite (`npm run prove`) kills the browser 10 times.
 const kills = bySize({ small: 1, full: 10 });
 const seed = 20_261_222;
 /** A crash can lose 500 ms of typing: the max save debounce (400 ms) plus a typical save (100 ms). */
-const longestPauseMs = 400;
-const usualSaveMs = 100;
+const maxDebounceMs = 400;
+const typicalSaveMs = 100;
 
 test.describe.configure({ retries: 0 });
 
@@ -23,72 +23,72 @@ test("killing the browser while a note is being typed loses at most the last 500
 }) => {
   test.setTimeout(60_000 + kills * 30_000);
   const profile = mkdtempSync(join(tmpdir(), "plimsoll-profile-"));
-  const random = randomNumbers(seed);
-  const live = async (): Promise<Life> => startLife(profile, { ...launchOptions }, baseURL ?? "", faults);
-  let life = await live();
+  const random = createRandom(seed);
+  const launch = async (): Promise<KillableBrowser> => launchKillableBrowser(profile, { ...launchOptions }, baseURL ?? "", faults);
+  let browser = await launch();
   try {
-    await openTemplate(life.page);
-    const address = life.page.url();
+    await openTemplate(browser.page);
+    const url = browser.page.url();
     for (let kill = 1; kill <= kills; kill += 1) {
-      await savedSign(life.page).waitFor();
-      await life.page.locator(".react-flow__pane").click({ position: { x: 5, y: 5 } });
-      await life.page.keyboard.press("n");
-      await life.page.keyboard.press("Enter");
-      await expect(life.page.getByLabel("Edit note")).toBeFocused();
+      await savedIndicator(browser.page).waitFor();
+      await browser.page.locator(".react-flow__pane").click({ position: { x: 5, y: 5 } });
+      await browser.page.keyboard.press("n");
+      await browser.page.keyboard.press("Enter");
+      await expect(browser.page.getByLabel("Edit note")).toBeFocused();
       // The first character identifies each note.
-      const mark = `${"0123456789"[kill - 1]}. `;
-      const written = writeUntilDeath(life.page, mark, random);
-      await pause(1_000 + random() * 2_000);
+      const prefix = `${"0123456789"[kill - 1]}. `;
+      const typing = typeUntilKilled(browser.page, prefix, random);
+      await sleep(1_000 + random() * 2_000);
       // Saves take longer on a busy machine, so the allowance scales with the slowest observed save.
-      const allowedMs = longestPauseMs + Math.max(usualSaveMs, 2 * life.longestSaveMs());
+      const allowedMs = maxDebounceMs + Math.max(typicalSaveMs, 2 * browser.longestSaveMs());
       const killedAtMs = Date.now();
-      await life.kill();
-      const letters = await written;
+      await browser.kill();
+      const keystrokes = await typing;
 
-      life = await live();
-      await life.page.goto(address);
-      await savedSign(life.page).waitFor();
-      const kept = (await notes(life.page)).find((note) => note.startsWith(mark.charAt(0))) ?? "";
-      const text = letters.map(({ letter }) => letter).join("");
-      expect(text.startsWith(kept), `kill ${kill}: "${kept}" isn't a prefix of "${text}"`).toBe(true);
-      const firstMissing = letters[kept.length];
+      browser = await launch();
+      await browser.page.goto(url);
+      await savedIndicator(browser.page).waitFor();
+      const savedText = (await readNotes(browser.page)).find((note) => note.startsWith(prefix.charAt(0))) ?? "";
+      const text = keystrokes.map(({ char }) => char).join("");
+      expect(text.startsWith(savedText), `kill ${kill}: "${savedText}" isn't a prefix of "${text}"`).toBe(true);
+      const firstMissing = keystrokes[savedText.length];
       const missingMs = firstMissing === undefined ? 0 : killedAtMs - firstMissing.atMs;
-      const missing = `${letters.length - kept.length} of ${letters.length} characters, ${Math.max(0, missingMs)} ms`;
+      const missing = `${keystrokes.length - savedText.length} of ${keystrokes.length} characters, ${Math.max(0, missingMs)} ms`;
       console.log(`kill ${kill}: lost ${missing} (limit: ${allowedMs} ms)`);
       expect(missingMs, `kill ${kill}: lost ${missingMs} ms of typing`).toBeLessThanOrEqual(allowedMs);
     }
   } finally {
-    await life.kill();
+    await browser.kill();
     rmSync(profile, { recursive: true, force: true, maxRetries: 5 });
   }
 });
 
-interface Letter {
-  readonly letter: string;
+interface Keystroke {
+  readonly char: string;
   /** Time when the page handled the keystroke, or Infinity if the browser was killed first. */
   atMs: number;
 }
 
 /** Types continuously at human speed until the browser is killed. */
-async function writeUntilDeath(page: Page, mark: string, random: () => number): Promise<readonly Letter[]> {
-  const letters: Letter[] = [];
+async function typeUntilKilled(page: Page, prefix: string, random: () => number): Promise<readonly Keystroke[]> {
+  const keystrokes: Keystroke[] = [];
   const alphabet = "abcdefghijklmnopqrstuvwxyz ";
   try {
     for (;;) {
-      const letter = mark[letters.length] ?? alphabet[Math.floor(random() * alphabet.length)] ?? "a";
-      const next: Letter = { letter, atMs: Number.POSITIVE_INFINITY };
-      letters.push(next);
-      await page.keyboard.type(letter);
+      const char = prefix[keystrokes.length] ?? alphabet[Math.floor(random() * alphabet.length)] ?? "a";
+      const next: Keystroke = { char, atMs: Number.POSITIVE_INFINITY };
+      keystrokes.push(next);
+      await page.keyboard.type(char);
       next.atMs = Date.now();
-      await pause(30 + random() * 90);
+      await sleep(30 + random() * 90);
     }
   } catch (error) {
     if (!/closed|crashed|Target|Protocol error/i.test(String(error))) throw error;
-    return letters;
+    return keystrokes;
   }
 }
 
-async function notes(page: Page): Promise<readonly string[]> {
+async function readNotes(page: Page): Promise<readonly string[]> {
   const { text } = await storedDesign(page, "URL shortener");
   const file: { readonly annotations?: readonly { readonly text?: string }[] } = JSON.parse(text);
   return (file.annotations ?? []).map((annotation) => annotation.text ?? "");

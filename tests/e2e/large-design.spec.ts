@@ -1,4 +1,4 @@
-import { neighbors } from "../bench/support/neighbors.ts";
+import { linkedSystemsFile } from "../bench/support/neighbors.ts";
 import { dropFile } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 
@@ -10,8 +10,8 @@ test("a design with 1,000 components shows utilization first and computes the lo
   // state is otherwise too brief to observe.
   await page.addInitScript(() => {
     window.Worker = class extends Worker {
-      constructor(address: string | URL, options?: WorkerOptions) {
-        super(address, options);
+      constructor(url: string | URL, options?: WorkerOptions) {
+        super(url, options);
         const released = new Promise((resolve) => window.addEventListener("release", resolve));
         this.addEventListener("message", (event) => {
           if (event.data.type === "loads") return;
@@ -23,14 +23,14 @@ test("a design with 1,000 components shows utilization first and computes the lo
   });
   await page.goto("/");
   await expect(page.getByRole("button", { name: "New design" })).toBeVisible();
-  await dropFile(page, "large.plimsoll.json", neighbors(1000));
-  const patient = expect.configure({ timeout: 60_000 });
-  const waiting = page.getByText("Computing latency, limits, cost, and risks.");
-  await patient(waiting).toBeVisible();
-  await patient(page.getByText(/^api-199 has the highest utilization: 16.9%/)).toBeVisible();
-  await patient(page.locator("#canvas-sentence-api-100")).toContainText("170 per second");
+  await dropFile(page, "large.plimsoll.json", linkedSystemsFile(1000));
+  const slowExpect = expect.configure({ timeout: 60_000 });
+  const progressText = page.getByText("Computing latency, limits, cost, and risks.");
+  await slowExpect(progressText).toBeVisible();
+  await slowExpect(page.getByText(/^api-199 has the highest utilization: 16.9%/)).toBeVisible();
+  await slowExpect(page.locator("#canvas-sentence-api-100")).toContainText("170 per second");
   await page.evaluate(() => window.dispatchEvent(new Event("release")));
-  await patient(waiting).toBeHidden();
+  await slowExpect(progressText).toBeHidden();
   await page.getByRole("tab", { name: "Load" }).click();
-  await patient(page.getByLabel("p99 latency by traffic").first()).toBeVisible();
+  await slowExpect(page.getByLabel("p99 latency by traffic").first()).toBeVisible();
 });

@@ -1,27 +1,27 @@
 import type { Page } from "@playwright/test";
 import { runCli } from "../support/run-cli.ts";
-import { cards, restingBoxOf } from "./support/canvas.ts";
-import { dropFile, findOrDo, part } from "./support/editor.ts";
+import { componentNodes, settledBoxOf } from "./support/canvas.ts";
+import { dropFile, runCommand, componentNode } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 import { ticketBooking } from "./support/ticket-booking.ts";
 
 /** Minimum on-screen font size in pixels, with 0.5% tolerance for rounding. */
-const leastSize = 11 * 0.995;
-const cardWidth = 194;
+const minFontSize = 11 * 0.995;
+const nodeWidth = 194;
 
-interface Words {
-  readonly card: string;
+interface TextMeasurement {
+  readonly nodeId: string;
   readonly text: string;
   /** Font size in screen pixels. */
   readonly size: number;
   /** Horizontal overflow as a fraction of the component's width. */
-  readonly outside: number;
+  readonly overflow: number;
 }
 
 /** Measures all visible text on components. */
-function wordsOnCards(page: Page): Promise<readonly Words[]> {
+function measureNodeText(page: Page): Promise<readonly TextMeasurement[]> {
   return page.evaluate((width) => {
-    const found: Words[] = [];
+    const found: TextMeasurement[] = [];
     for (const card of document.querySelectorAll(".react-flow__node-component")) {
       const frame = card.getBoundingClientRect();
       const walker = document.createTreeWalker(card, NodeFilter.SHOW_TEXT);
@@ -34,13 +34,13 @@ function wordsOnCards(page: Page): Promise<readonly Words[]> {
         const { fontSize, textOverflow } = getComputedStyle(node.parentElement);
         const size = (Number.parseFloat(fontSize) * frame.width) / width;
         // Captions can be truncated with an ellipsis, but names can't.
-        const isShortened = textOverflow === "ellipsis";
-        const outside = isShortened ? 0 : Math.max(frame.left - box.left, box.right - frame.right, 0) / frame.width;
-        found.push({ card: card.getAttribute("data-id") ?? "", text: node.textContent ?? "", size, outside });
+        const isTruncated = textOverflow === "ellipsis";
+        const overflow = isTruncated ? 0 : Math.max(frame.left - box.left, box.right - frame.right, 0) / frame.width;
+        found.push({ nodeId: card.getAttribute("data-id") ?? "", text: node.textContent ?? "", size, overflow });
       }
     }
     return found;
-  }, cardWidth);
+  }, nodeWidth);
 }
 
 interface Kind {
@@ -49,14 +49,14 @@ interface Kind {
   readonly container: boolean;
 }
 
-function kindsOfParts(): readonly Kind[] {
+function listComponentKinds(): readonly Kind[] {
   const { stdout } = runCli(["catalog", "--json"]);
   const { kinds }: { readonly kinds: readonly Kind[] } = JSON.parse(stdout);
   return kinds.filter(({ container }) => !container);
 }
 
 /** Builds a design with one component of each type, using default names. */
-function everyKind(kinds: readonly Kind[]): string {
+function buildAllKindsDesign(kinds: readonly Kind[]): string {
   const columns = 8;
   return JSON.stringify({
     format: "plimsoll",
@@ -76,7 +76,7 @@ async function open(page: Page, design: string): Promise<void> {
   await page.goto("/");
   await expect(page.getByRole("heading", { level: 1 })).toBeVisible();
   await dropFile(page, "design.plimsoll.json", design);
-  await expect(cards(page).first()).toBeVisible();
+  await expect(componentNodes(page).first()).toBeVisible();
 }
 
 const zoomOf = async (page: Page) => {
@@ -94,42 +94,42 @@ async function zoomBy(page: Page, key: string, before: number): Promise<number> 
 test("names and metrics are legible and not truncated at any zoom", async ({ page }) => {
   test.slow();
   await page.emulateMedia({ reducedMotion: "reduce" });
-  const kinds = kindsOfParts();
-  await open(page, everyKind(kinds));
-  await expect(part(page, "Client")).toHaveAccessibleName(/per second/);
-  let seen = 0;
-  for (const face of ["numbers", "sketch"]) {
-    if (face === "sketch") await page.keyboard.press("=");
+  const kinds = listComponentKinds();
+  await open(page, buildAllKindsDesign(kinds));
+  await expect(componentNode(page, "Client")).toHaveAccessibleName(/per second/);
+  let measuredCount = 0;
+  for (const mode of ["numbers", "sketch"]) {
+    if (mode === "sketch") await page.keyboard.press("=");
     let zoom = await zoomOf(page);
     while (zoom < 250) zoom = await zoomBy(page, "Control+=", zoom);
     for (; zoom > 8; zoom = await zoomBy(page, "Control+-", zoom)) {
-      const place = `${face} at ${zoom}%`;
-      const words = await wordsOnCards(page);
+      const label = `${mode} at ${zoom}%`;
+      const measurements = await measureNodeText(page);
       expect(
-        words.filter(({ size, outside }) => size < leastSize || outside > 0.005),
-        place,
+        measurements.filter(({ size, overflow }) => size < minFontSize || overflow > 0.005),
+        label,
       ).toEqual([]);
       if (zoom >= 44) {
-        const cut = kinds.filter(({ id, title }) => {
-          const text = words.flatMap(({ card, text }) => (card === id ? [text] : [])).join("");
+        const truncated = kinds.filter(({ id, title }) => {
+          const text = measurements.flatMap(({ nodeId, text }) => (nodeId === id ? [text] : [])).join("");
           return text !== "" && !text.includes(title);
         });
-        expect(cut, place).toEqual([]);
-        seen += words.length;
+        expect(truncated, label).toEqual([]);
+        measuredCount += measurements.length;
       }
     }
   }
-  expect(seen).toBeGreaterThan(500);
+  expect(measuredCount).toBeGreaterThan(500);
 });
 
 /** Returns the smallest font size among three component names, in pixels. */
-async function sizeOfNames(page: Page): Promise<number> {
+async function measureNameSize(page: Page): Promise<number> {
   // A closing dialog still captures keystrokes.
   await expect(page.getByRole("dialog")).toHaveCount(0);
   await page.keyboard.press("Shift+1");
-  await restingBoxOf(part(page, "Booking API"));
-  const words = await wordsOnCards(page);
-  const names = words.filter(({ text }) => ["Elasticsearch", "PostgreSQL", "Booking API"].includes(text));
+  await settledBoxOf(componentNode(page, "Booking API"));
+  const measurements = await measureNodeText(page);
+  const names = measurements.filter(({ text }) => ["Elasticsearch", "PostgreSQL", "Booking API"].includes(text));
   expect(names).toHaveLength(3);
   return Math.min(...names.map(({ size }) => size));
 }
@@ -140,18 +140,18 @@ test("an 11-component diagram is legible on a laptop, a tablet, and a projector"
   await page.emulateMedia({ reducedMotion: "reduce" });
   await page.setViewportSize({ width: 1440, height: 900 });
   await open(page, ticketBooking(1000));
-  await expect(part(page, "Fans")).toHaveAccessibleName(/per second/);
+  await expect(componentNode(page, "Fans")).toHaveAccessibleName(/per second/);
   await expect(page.getByRole("tablist", { name: "Analysis" })).toBeVisible();
-  expect(await sizeOfNames(page), "with metrics and the analysis pane").toBeGreaterThanOrEqual(12);
-  await findOrDo(page, "Analysis pane");
-  await findOrDo(page, "Component palette");
+  expect(await measureNameSize(page), "with metrics and the analysis pane").toBeGreaterThanOrEqual(12);
+  await runCommand(page, "Analysis pane");
+  await runCommand(page, "Component palette");
   await page.keyboard.press("=");
-  expect(await sizeOfNames(page), "without metrics").toBeGreaterThanOrEqual(18);
+  expect(await measureNameSize(page), "without metrics").toBeGreaterThanOrEqual(18);
   await page.setViewportSize({ width: 820, height: 1180 });
-  expect(await sizeOfNames(page), "on a tablet").toBeGreaterThanOrEqual(11);
+  expect(await measureNameSize(page), "on a tablet").toBeGreaterThanOrEqual(11);
   await page.keyboard.press("=");
   await page.setViewportSize({ width: 1920, height: 1080 });
   await page.keyboard.press("Alt+z");
   await expect(page.getByRole("region", { name: "Slide", exact: true })).toBeVisible();
-  expect(await sizeOfNames(page), "in presentation mode").toBeGreaterThanOrEqual(20);
+  expect(await measureNameSize(page), "in presentation mode").toBeGreaterThanOrEqual(20);
 });

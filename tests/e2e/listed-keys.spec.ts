@@ -1,10 +1,10 @@
 import { checkGeneratedSections, formatTable } from "../docs/pages.ts";
-import { openTemplate, part } from "./support/editor.ts";
+import { openTemplate, componentNode } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 
 test("docs/shortcuts.md lists the same shortcuts as the editor", async ({ page }) => {
   await openTemplate(page, "Primary with read replicas");
-  await expect(part(page, "Read balancer")).toHaveAccessibleName(/p99/);
+  await expect(componentNode(page, "Read balancer")).toHaveAccessibleName(/p99/);
   await page.keyboard.press("?");
   const help = page.getByRole("dialog", { name: "Keyboard shortcuts" });
   await expect(help).toContainText("Undo");

@@ -1,6 +1,6 @@
-import { expectNoBarriers } from "./support/barriers.ts";
-import { designName, findOrDo, openTemplate, part, renameDesign } from "./support/editor.ts";
-import { press } from "./support/interview.ts";
+import { expectAccessible } from "./support/barriers.ts";
+import { designName, runCommand, openTemplate, componentNode, renameDesign } from "./support/editor.ts";
+import { pressButton } from "./support/interview.ts";
 import { expect, test } from "./support/test.ts";
 
 test.use({ expectedFaults: /Failed to load resource/ });
@@ -11,18 +11,18 @@ test("keeps the editor usable if a file fails to load, and reloads without losin
 
   await test.step("doesn't reload while the server is unreachable", async () => {
     await context.route("**/*", (route) => route.abort());
-    await press(page, "Share");
+    await pressButton(page, "Share");
     await expect(notice).toContainText("Can't reach the Plimsoll server");
-    await expect(part(page, "Redirect API")).toBeVisible();
-    await expectNoBarriers(page, "the loading error", '[aria-label="Loading error"]');
-    await press(page, "Reload");
+    await expect(componentNode(page, "Redirect API")).toBeVisible();
+    await expectAccessible(page, "the loading error", '[aria-label="Loading error"]');
+    await pressButton(page, "Reload");
     await expect(notice).toContainText("the page wasn't reloaded");
   });
 
   await test.step("reports a worker that fails to load, and exits presentation mode if its code fails to load", async () => {
     for (const action of ["Auto layout", "Present"]) {
       await notice.getByRole("button", { name: "Dismiss" }).click();
-      await findOrDo(page, action);
+      await runCommand(page, action);
       await expect(notice).toBeVisible();
     }
     await expect(page.getByRole("toolbar", { name: "Tools" })).toBeVisible();
@@ -33,12 +33,12 @@ test("keeps the editor usable if a file fails to load, and reloads without losin
     await context.route("/", (route) => route.fulfill({ body: "<script src='./assets/next.js'></script>" }), {
       times: 1,
     });
-    await press(page, "Share");
+    await pressButton(page, "Share");
     await expect(notice).toContainText("Plimsoll was updated");
     await renameDesign(page, "Edited before the reload");
-    await Promise.all([page.waitForEvent("load"), press(page, "Reload")]);
+    await Promise.all([page.waitForEvent("load"), pressButton(page, "Reload")]);
     await expect(designName(page)).toHaveValue("Edited before the reload");
-    await press(page, "Share");
+    await pressButton(page, "Share");
     await expect(page.getByRole("dialog")).toBeVisible();
   });
 });

@@ -1,6 +1,6 @@
 import type { Page } from "@playwright/test";
-import { designName, openTemplate, renameDesign, savedSign, storedDesigns, storedSnapshots } from "./support/editor.ts";
-import { press, region } from "./support/interview.ts";
+import { designName, openTemplate, renameDesign, savedIndicator, storedDesigns, storedSnapshots } from "./support/editor.ts";
+import { pressButton, region } from "./support/interview.ts";
 import { openRecording } from "./support/review.ts";
 import { expect, test } from "./support/test.ts";
 
@@ -8,18 +8,18 @@ test("if the browser deletes the database, the last saved designs are restored w
   page,
 }) => {
   await openTemplate(page, "Primary with read replicas");
-  await deleteForGood(page, "Primary with read replicas");
+  await deletePermanently(page, "Primary with read replicas");
   await openTemplate(page, "Chat application");
   await page.getByRole("button", { name: "All designs" }).click();
-  await choose(page, "Chat application", "Move to trash");
+  await clickDesignAction(page, "Chat application", "Move to trash");
   await expect(page.getByRole("button", { name: "Trash 1" })).toBeVisible();
   await openTemplate(page);
   await renameDesign(page, "Links");
-  await expect(savedSign(page)).toBeVisible();
+  await expect(savedIndicator(page)).toBeVisible();
   const before = await storedDesigns(page);
   expect(before.map(({ name }) => name).sort()).toEqual(["Chat application", "Links"]);
 
-  await loseDatabase(page);
+  await deleteDatabase(page);
   await page.goto("/");
   const notice = page.getByRole("status").filter({ hasText: "Restored 2 lost designs" });
   await expect(notice).toContainText("Chat application");
@@ -37,11 +37,11 @@ test("if the browser deletes the database, the last saved designs are restored w
 
 test("a finished interview is restored from the local backup until it's deleted", async ({ page }) => {
   await openRecording(page);
-  await loseDatabase(page);
+  await deleteDatabase(page);
   await page.goto("/");
   await expect(region(page, "Your interviews").getByRole("link")).toContainText("Short links");
-  await press(page, "Delete recording");
-  await press(page, "Delete permanently");
+  await pressButton(page, "Delete recording");
+  await pressButton(page, "Delete permanently");
   await expect(region(page, "Your interviews")).toBeHidden();
   await page.goto("/#/interview/first");
   await expect(page.getByText("This interview isn't stored in this browser.")).toBeVisible();
@@ -50,16 +50,16 @@ test("a finished interview is restored from the local backup until it's deleted"
 test("a design's URL, editing, and undo still work after the database is deleted", async ({ page }) => {
   await openTemplate(page);
   await renameDesign(page, "Links");
-  await expect(savedSign(page)).toBeVisible();
-  const address = page.url();
-  await loseDatabase(page);
-  await page.goto(address);
+  await expect(savedIndicator(page)).toBeVisible();
+  const url = page.url();
+  await deleteDatabase(page);
+  await page.goto(url);
   await expect(designName(page)).toHaveValue("Links");
   await expect(page.getByText("Restored a lost design")).toBeVisible();
   await renameDesign(page, "Links again");
-  await expect(savedSign(page)).toBeVisible();
-  await loseDatabase(page);
-  await page.goto(address);
+  await expect(savedIndicator(page)).toBeVisible();
+  await deleteDatabase(page);
+  await page.goto(url);
   await expect(designName(page)).toHaveValue("Links again");
   await page.getByRole("button", { name: "Undo: Rename design" }).click();
   await expect(designName(page)).toHaveValue("Links");
@@ -70,56 +70,56 @@ test("a design's URL, editing, and undo still work after the database is deleted
 test("an open design keeps its ID if the database is deleted", async ({ page, context, baseURL }) => {
   await openTemplate(page);
   const [before] = await storedDesigns(page);
-  const address = page.url();
+  const url = page.url();
   const session = await context.newCDPSession(page);
   await session.send("Storage.clearDataForOrigin", { origin: new URL("/", baseURL).href, storageTypes: "indexeddb" });
   await renameDesign(page, "Still here");
   await expect(page.getByText("Restored a lost design")).toBeVisible();
-  await expect(savedSign(page)).toBeVisible();
-  expect(page.url()).toBe(address);
+  await expect(savedIndicator(page)).toBeVisible();
+  expect(page.url()).toBe(url);
   expect(await storedDesigns(page)).toMatchObject([{ id: before?.id, name: "Still here" }]);
 });
 
 test("the recovery page offers local backups of designs that are missing from the database", async ({ page }) => {
   await openTemplate(page);
   await renameDesign(page, "Links");
-  await expect(savedSign(page)).toBeVisible();
+  await expect(savedIndicator(page)).toBeVisible();
   await page.goto("about:blank");
   await page.goto("/#/recover");
   await expect(page.getByRole("heading", { name: "Recover designs" })).toBeVisible();
   await expect(page.getByText(/Local backups/)).toHaveCount(0);
-  await loseDatabase(page);
+  await deleteDatabase(page);
   await page.goto("/#/recover");
   await expect(page.getByText("Local backups of designs missing from the database: 1")).toBeVisible();
-  const waiting = page.waitForEvent("download");
+  const pendingDownload = page.waitForEvent("download");
   await page.getByRole("button", { name: "Download", exact: true }).click();
-  expect((await waiting).suggestedFilename()).toBe("Links.plimsoll.json");
+  expect((await pendingDownload).suggestedFilename()).toBe("Links.plimsoll.json");
 });
 
-async function choose(page: Page, design: string, entry: string): Promise<void> {
+async function clickDesignAction(page: Page, design: string, entry: string): Promise<void> {
   await page.getByRole("button", { name: `More actions for ${design}` }).click();
   await page.getByRole("menuitem", { name: entry }).click();
 }
 
-async function deleteForGood(page: Page, design: string): Promise<void> {
+async function deletePermanently(page: Page, design: string): Promise<void> {
   await page.getByRole("button", { name: "All designs" }).click();
-  await choose(page, design, "Move to trash");
+  await clickDesignAction(page, design, "Move to trash");
   await page.getByRole("button", { name: "Trash 1" }).click();
-  await choose(page, design, "Delete permanently");
+  await clickDesignAction(page, design, "Delete permanently");
   await page.getByRole("button", { name: "Delete permanently" }).click();
   await expect(page.getByRole("button", { name: `More actions for ${design}` })).toHaveCount(0);
 }
 
 /** Deletes the database from a same-origin page that doesn't run the app. */
-async function loseDatabase(page: Page): Promise<void> {
+async function deleteDatabase(page: Page): Promise<void> {
   await page.goto("about:blank");
   await page.goto("/plimsoll.svg");
   await page.evaluate(
     () =>
       new Promise<void>((resolve, reject) => {
-        const deleting = indexedDB.deleteDatabase("plimsoll");
-        deleting.onsuccess = () => resolve();
-        deleting.onerror = () => reject(deleting.error);
+        const deleteRequest = indexedDB.deleteDatabase("plimsoll");
+        deleteRequest.onsuccess = () => resolve();
+        deleteRequest.onerror = () => reject(deleteRequest.error);
       }),
   );
 }

@@ -1,4 +1,4 @@
-import { openTemplate, part } from "./support/editor.ts";
+import { openTemplate, componentNode } from "./support/editor.ts";
 import { openPage } from "./support/pages.ts";
 import { expect, test } from "./support/test.ts";
 
@@ -26,35 +26,35 @@ test("the selection guide ranks options and gives reasons with sources", async (
   await openTemplate(page);
   await openPage(page, "Estimates");
   await page.getByRole("button", { name: "Choosing a database" }).click();
-  const choice = page.getByRole("region", { name: "Selection guide" });
-  await choice.getByRole("checkbox", { name: "Leaderboards, counters, and sets" }).check();
-  await choice.getByLabel("What latency do you need?").selectOption("Under 1 ms");
-  const ranked = choice.getByRole("list", { name: "Options, best first" }).getByRole("listitem");
+  const guide = page.getByRole("region", { name: "Selection guide" });
+  await guide.getByRole("checkbox", { name: "Leaderboards, counters, and sets" }).check();
+  await guide.getByLabel("What latency do you need?").selectOption("Under 1 ms");
+  const ranked = guide.getByRole("list", { name: "Options, best first" }).getByRole("listitem");
   await expect(ranked.first()).toContainText("In-memory data structures");
   await expect(ranked.first()).toContainText("Sorted sets, counters, and sets update atomically. (Redis documentation");
   await page.getByRole("searchbox", { name: "Search the guide" }).fill("Queue vs. stream vs. topic");
-  await choice.getByLabel("Who receives each message?").selectOption("One of several workers");
+  await guide.getByLabel("Who receives each message?").selectOption("One of several workers");
   await expect(ranked.first()).toContainText("Message queue");
 });
 
 test("a recommended database is added after the selected component in one undo step", async ({ page }) => {
   await openTemplate(page);
-  await part(page, "Redirect API").click();
+  await componentNode(page, "Redirect API").click();
   await openPage(page, "Estimates");
   await page.getByRole("button", { name: "Choosing a database" }).click();
-  const choice = page.getByRole("region", { name: "Selection guide" });
-  await choice.getByLabel("What consistency do you need?").selectOption("Multi-record transactions");
-  await choice.getByLabel("Is data loss acceptable?").selectOption("No");
-  await choice.getByRole("button", { name: "Use option" }).first().click();
+  const guide = page.getByRole("region", { name: "Selection guide" });
+  await guide.getByLabel("What consistency do you need?").selectOption("Multi-record transactions");
+  await guide.getByLabel("Is data loss acceptable?").selectOption("No");
+  await guide.getByRole("button", { name: "Use option" }).first().click();
   await page.getByRole("menuitem", { name: "Add downstream of Redirect API" }).click();
-  const placed = part(page, "PostgreSQL");
-  await expect(placed).toBeInViewport();
+  const added = componentNode(page, "PostgreSQL");
+  await expect(added).toBeInViewport();
   await page.getByRole("button", { name: /^Undo/ }).click();
-  await expect(placed).toHaveCount(0);
+  await expect(added).toHaveCount(0);
 
   await page.getByRole("searchbox", { name: "Search the guide" }).fill("Caching strategies");
-  await choice.getByLabel("What is the workload?").selectOption("Written but rarely read");
-  await choice.getByRole("button", { name: "Use option" }).first().click();
+  await guide.getByLabel("What is the workload?").selectOption("Written but rarely read");
+  await guide.getByRole("button", { name: "Use option" }).first().click();
   await page.getByRole("menuitem", { name: /^Apply to / }).click();
   await expect(page.getByLabel("Strategy", { exact: true })).toHaveValue("write-around");
 });
@@ -74,21 +74,21 @@ test("requirements set the traffic until the user enters a rate", async ({ page 
   const traffic = page.getByRole("region", { name: "Traffic" });
   await expect(traffic.getByText("add a client and connect it to a component")).toBeVisible();
 
-  const find = page.getByRole("searchbox", { name: "Search components" });
+  const search = page.getByRole("searchbox", { name: "Search components" });
   for (const kind of ["client", "service"]) {
-    await find.fill(kind);
-    await find.press("Enter");
+    await search.fill(kind);
+    await search.press("Enter");
   }
-  await find.fill("");
-  await part(page, "Client").click();
+  await search.fill("");
+  await componentNode(page, "Client").click();
   await page.keyboard.press("-");
   await page.keyboard.type("service");
   await page.keyboard.press("Enter");
   await openPage(page, "Estimates");
   await traffic.getByRole("button", { name: "Start this traffic at Client" }).click();
-  await expect(part(page, "Service")).toHaveAccessibleName(/174 per second/);
+  await expect(componentNode(page, "Service")).toHaveAccessibleName(/174 per second/);
   await fill("Daily active users", "2000000");
-  await expect(part(page, "Service")).toHaveAccessibleName(/347 per second/);
+  await expect(componentNode(page, "Service")).toHaveAccessibleName(/347 per second/);
 
   await openPage(page, "Journeys");
   await page.getByRole("article", { name: "Reads" }).getByRole("button", { name: /Reads/ }).first().click();
@@ -96,5 +96,5 @@ test("requirements set the traffic until the user enters a rate", async ({ page 
   await openPage(page, "Estimates");
   await expect(traffic.getByText("set manually")).toBeVisible();
   await traffic.getByRole("button", { name: "Relink Reads to requirements" }).click();
-  await expect(part(page, "Service")).toHaveAccessibleName(/347 per second/);
+  await expect(componentNode(page, "Service")).toHaveAccessibleName(/347 per second/);
 });

@@ -1,6 +1,6 @@
 import { createServer } from "node:http";
 import { findFreePort } from "../support/free-port.mjs";
-import { part } from "./support/editor.ts";
+import { componentNode } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 
 test("the editor offers updates and works offline if it's served from a subpath on another origin", async ({
@@ -10,13 +10,13 @@ test("the editor offers updates and works offline if it's served from a subpath 
   // This test downloads the whole editor twice.
   test.slow();
   let version = "first";
-  const server = createServer((request, answer) => {
+  const server = createServer((request, response) => {
     void fetch(`${baseURL}${request.url?.slice("/tools/".length)}`).then(async (file) => {
       const body = Buffer.from(await file.arrayBuffer());
-      answer.writeHead(file.status, { "Content-Type": file.headers.get("Content-Type") ?? "" });
-      const isMarked = /\/(?:service-worker\.js)?$/.test(request.url ?? "");
-      answer.end(
-        isMarked
+      response.writeHead(file.status, { "Content-Type": file.headers.get("Content-Type") ?? "" });
+      const isVersioned = /\/(?:service-worker\.js)?$/.test(request.url ?? "");
+      response.end(
+        isVersioned
           ? body.toString().replace('"fingerprint":"', `$&${version}`).replace("<body", `$& data-version="${version}"`)
           : body,
       );
@@ -39,5 +39,5 @@ test("the editor offers updates and works offline if it's served from a subpath 
   }
   await page.reload();
   await page.getByRole("button", { name: /^Primary with read replicas/ }).click();
-  await expect(part(page, "Read balancer")).toHaveAccessibleName(/p99/);
+  await expect(componentNode(page, "Read balancer")).toHaveAccessibleName(/p99/);
 });

@@ -1,4 +1,4 @@
-import { part, storedDesign } from "./support/editor.ts";
+import { componentNode, storedDesign } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 
 const file = JSON.stringify({
@@ -48,10 +48,10 @@ test("a dropped file reports errors or import notes", { tag: "@quick" }, async (
 
   await test.step("a design in Markdown opens with notes on what was corrected", async () => {
     await expect(page.getByRole("button", { name: "Import file…" })).toBeVisible();
-    const answer = `Here is your design:\n\`\`\`json\n${file.replace('"kind":"service"', '"kind":"API", // ours\n"name":"Menu"')}\n\`\`\``;
-    await page.evaluate(drop, ["chat.md", answer] as const);
+    const markdown = `Here is your design:\n\`\`\`json\n${file.replace('"kind":"service"', '"kind":"API", // ours\n"name":"Menu"')}\n\`\`\``;
+    await page.evaluate(drop, ["chat.md", markdown] as const);
     await expect(page.getByLabel("Design name")).toHaveValue("From a file");
-    await expect(part(page, "Menu")).toBeVisible();
+    await expect(componentNode(page, "Menu")).toBeVisible();
     await page.getByRole("button", { name: "Show details" }).click();
     const dialog = page.getByRole("dialog", { name: 'Import notes for "chat.md"' });
     await expect(dialog).toContainText("Accepted nonstandard JSON: a code fence and comments.");
@@ -66,13 +66,13 @@ test("an exported PNG reopens as the same design", async ({ page }) => {
   await page.evaluate(drop, ["a.plimsoll.json", file] as const);
   await expect(page.getByLabel("Design name")).toHaveValue("From a file");
   await page.getByRole("button", { name: "Export" }).click();
-  const waiting = page.waitForEvent("download");
+  const pendingDownload = page.waitForEvent("download");
   await page.getByRole("menuitem", { name: "Export as PNG", exact: true }).click();
-  const picture = await waiting;
+  const image = await pendingDownload;
   await page.getByRole("button", { name: "All designs" }).click();
-  const choosing = page.waitForEvent("filechooser");
+  const pendingChooser = page.waitForEvent("filechooser");
   await page.getByRole("button", { name: "Import file…" }).click();
-  await (await choosing).setFiles(await picture.path());
+  await (await pendingChooser).setFiles(await image.path());
   await expect(page.getByLabel("Design name")).toHaveValue("From a file");
   await page.getByRole("button", { name: "All designs" }).click();
   await expect(page.getByRole("link", { name: "Open From a file" })).toHaveCount(2);
@@ -81,41 +81,41 @@ test("an exported PNG reopens as the same design", async ({ page }) => {
 test("a file without positions shows a loading message, then fits the whole diagram in view", async ({ page }) => {
   const wide = JSON.stringify({
     ...JSON.parse(file),
-    nodes: ["client", "api", ...Array.from({ length: 12 }, (_, place) => `part-${place}`)].map((id) => ({
+    nodes: ["client", "api", ...Array.from({ length: 12 }, (_, index) => `part-${index}`)].map((id) => ({
       id,
       kind: id === "client" ? "client" : "service",
     })),
-    edges: ["api", ...Array.from({ length: 12 }, (_, place) => `part-${place}`)].map((target, place) => ({
-      id: `e${place}`,
-      source: place === 0 ? "client" : place % 3 === 0 ? `part-${place - 2}` : "api",
+    edges: ["api", ...Array.from({ length: 12 }, (_, index) => `part-${index}`)].map((target, index) => ({
+      id: `e${index}`,
+      source: index === 0 ? "client" : index % 3 === 0 ? `part-${index - 2}` : "api",
       target,
     })),
   });
-  let letIn = () => {};
-  const held = new Promise<void>((resolve) => {
-    letIn = resolve;
+  let release = () => {};
+  const released = new Promise<void>((resolve) => {
+    release = resolve;
   });
   await page.route(/\/editor-screen-[\w-]+\.js$/, async (route) => {
-    await held;
+    await released;
     await route.continue();
   });
   await page.goto("/");
   await expect(page.getByRole("button", { name: "Import file…" })).toBeVisible();
   await page.evaluate(drop, ["chat.md", `\`\`\`json\n${wide}\n\`\`\``] as const);
   await expect(page.getByText("Loading design…")).toBeVisible();
-  letIn();
-  const cards = page.getByRole("group", { name: /^(client|api|part-\d+), / });
+  release();
+  const components = page.getByRole("group", { name: /^(client|api|part-\d+), / });
   for (const name of ["From a file", "Beside it"]) {
     await expect(page.getByLabel("Design name")).toHaveValue(name);
-    await expect(cards).toHaveCount(14);
+    await expect(components).toHaveCount(14);
     // Auto layout is done when every component has a saved position.
-    await expect.poll(async () => JSON.parse((await storedDesign(page, name)).text).nodes.every(isPlaced)).toBe(true);
-    for (const card of await cards.all()) await expect(card).toBeInViewport({ ratio: 0.99 });
+    await expect.poll(async () => JSON.parse((await storedDesign(page, name)).text).nodes.every(hasPosition)).toBe(true);
+    for (const component of await components.all()) await expect(component).toBeInViewport({ ratio: 0.99 });
     if (name === "From a file")
       await page.evaluate(drop, ["b.json", wide.replace("From a file", "Beside it")] as const);
   }
 });
 
-function isPlaced(node: { readonly position?: unknown }): boolean {
+function hasPosition(node: { readonly position?: unknown }): boolean {
   return node.position !== undefined;
 }

@@ -1,11 +1,11 @@
-import { loadDial, numberIn, openTemplate, part } from "./support/editor.ts";
-import { openPage, openPlace, pane, sheet } from "./support/pages.ts";
+import { loadSlider, numberIn, openTemplate, componentNode } from "./support/editor.ts";
+import { openPage, openTab, detailPage, inspectorPane } from "./support/pages.ts";
 import { expect, test } from "./support/test.ts";
 
 test("a capacity plan explains each instance count and applies in one undo step", async ({ page }) => {
   await openTemplate(page);
   // The design can't handle 3× peak load.
-  await loadDial(page).press("PageUp");
+  await loadSlider(page).press("PageUp");
   await openPage(page, "Capacity");
   await page.getByRole("button", { name: "Plan capacity" }).click();
   const dialog = page.getByRole("dialog", { name: "Plan capacity" });
@@ -17,35 +17,35 @@ test("a capacity plan explains each instance count and applies in one undo step"
     timeout: 30_000,
   });
   const redirect = dialog.getByRole("row", { name: /^Redirect API/ });
-  const wanted = Number(/to (\d+)/.exec((await redirect.getByRole("cell").nth(1).textContent()) ?? "")?.[1]);
-  expect(wanted).toBeGreaterThan(4);
+  const plannedCount = Number(/to (\d+)/.exec((await redirect.getByRole("cell").nth(1).textContent()) ?? "")?.[1]);
+  expect(plannedCount).toBeGreaterThan(4);
   await expect(redirect).toContainText(
-    new RegExp(`With only ${wanted - 1}, it would run at \\d+% utilization, above the 70% target`, "u"),
+    new RegExp(`With only ${plannedCount - 1}, it would run at \\d+% utilization, above the 70% target`, "u"),
   );
   await expect(dialog).toContainText(/Monthly cost\$[\d,]+ to \$/u);
 
   await dialog.getByRole("textbox", { name: "Headroom" }).fill("50");
   await dialog.getByRole("textbox", { name: "Headroom" }).press("Enter");
   await expect(redirect).toContainText(/above the 50% target/u, { timeout: 30_000 });
-  const more = Number(/to (\d+)/.exec((await redirect.getByRole("cell").nth(1).textContent()) ?? "")?.[1]);
-  expect(more).toBeGreaterThan(wanted);
+  const countWithHeadroom = Number(/to (\d+)/.exec((await redirect.getByRole("cell").nth(1).textContent()) ?? "")?.[1]);
+  expect(countWithHeadroom).toBeGreaterThan(plannedCount);
 
   await dialog.getByRole("button", { name: /^Apply \d+ changes$/ }).click();
   await expect(dialog).toHaveCount(0);
-  await expect(part(page, "Redirect API")).toHaveAccessibleName(new RegExp(`service, ${more} ×`));
-  await expect(part(page, "Create API")).not.toHaveAccessibleName(/service, 2 ×/);
+  await expect(componentNode(page, "Redirect API")).toHaveAccessibleName(new RegExp(`service, ${countWithHeadroom} ×`));
+  await expect(componentNode(page, "Create API")).not.toHaveAccessibleName(/service, 2 ×/);
   await page.getByRole("button", { name: "Undo: Apply capacity plan" }).click();
-  await expect(part(page, "Redirect API")).toHaveAccessibleName(/service, 4 ×/);
-  await expect(part(page, "Create API")).toHaveAccessibleName(/service, 2 ×/);
+  await expect(componentNode(page, "Redirect API")).toHaveAccessibleName(/service, 4 ×/);
+  await expect(componentNode(page, "Create API")).toHaveAccessibleName(/service, 2 ×/);
 });
 
 test("a range gives metrics an interval, and the top assumption links to its field", {
   tag: "@prove",
 }, async ({ page }) => {
   await openTemplate(page);
-  await part(page, "Redirect API").click();
-  const sign = page.getByRole("button", { name: "Add range for capacity per instance" });
-  await sign.focus();
+  await componentNode(page, "Redirect API").click();
+  const rangeButton = page.getByRole("button", { name: "Add range for capacity per instance" });
+  await rangeButton.focus();
   await page.keyboard.press("Enter");
   const editor = page.getByRole("dialog", { name: "Range for capacity per instance" });
   const low = editor.getByRole("textbox", { name: "Low" });
@@ -60,22 +60,22 @@ test("a range gives metrics an interval, and the top assumption links to its fie
   await page.keyboard.press("Escape");
   await expect(page.getByText(/^Range: 8,000 to 16,000 \/s$/u)).toBeVisible();
 
-  await openPlace(page, "Summary");
+  await openTab(page, "Summary");
   const interval = page.getByRole("button", { name: /^[\d.]+× to [\d.]+×$/ });
   await expect(interval).toBeVisible({ timeout: 30_000 });
   await interval.click();
-  await expect(pane(page, "Sensitivity")).toBeVisible();
+  await expect(detailPage(page, "Sensitivity")).toBeVisible();
   await expect(page.getByRole("heading", { name: /^Saturates at .* to 1\.8\d× peak load$/ })).toBeVisible();
-  const most = page.getByRole("list", { name: "Assumptions ranked by impact" }).getByRole("listitem").first();
-  await expect(most).toContainText(/8,000\/s to 16,000\/s/u);
-  expect(await numberIn(most.getByText(/× …/))).toBeLessThan(1);
-  await most.getByRole("button", { name: "Redirect API: capacity per instance" }).click();
-  await expect(sheet(page).getByRole("textbox", { name: "Instances", exact: true })).toBeInViewport();
+  const topAssumption = page.getByRole("list", { name: "Assumptions ranked by impact" }).getByRole("listitem").first();
+  await expect(topAssumption).toContainText(/8,000\/s to 16,000\/s/u);
+  expect(await numberIn(topAssumption.getByText(/× …/))).toBeLessThan(1);
+  await topAssumption.getByRole("button", { name: "Redirect API: capacity per instance" }).click();
+  await expect(inspectorPane(page).getByRole("textbox", { name: "Instances", exact: true })).toBeInViewport();
 
   await page.getByRole("button", { name: /^Range for capacity per instance: / }).click();
   await editor.getByRole("button", { name: "Remove range" }).click();
   await page.keyboard.press("Escape");
-  await openPlace(page, "Summary");
+  await openTab(page, "Summary");
   await expect(page.getByText(/max throughput \(90% interval\) is/)).toHaveCount(0);
   await page.getByRole("button", { name: /^Undo: Set capacity.* range of/ }).click();
   await expect(page.getByText(/max throughput \(90% interval\) is/)).toBeVisible({ timeout: 30_000 });
@@ -107,8 +107,8 @@ test("latency is traced to the components and settings that cause it", async ({ 
     await expect(dialog).toContainText(/even with no queueing, so more instances can't meet the 25\sms SLO/u, {
       timeout: 30_000,
     });
-    const blamed = dialog.getByRole("list", { name: "Latency breakdown" }).getByRole("listitem");
-    await expect(blamed.first()).toContainText("Edge gateway");
+    const contributors = dialog.getByRole("list", { name: "Latency breakdown" }).getByRole("listitem");
+    await expect(contributors.first()).toContainText("Edge gateway");
     await dialog
       .getByRole("button", { name: /^(Cancel|Close)$/ })
       .last()

@@ -4,10 +4,10 @@ import { provideBrowser } from "../support/browser.mjs";
 import { findFreePort } from "../support/free-port.mjs";
 
 // Each worker reloads this file and inherits the first load's choices through environment variables.
-process.env.PLIMSOLL_CHROMIUM = await chosenOnce("PLIMSOLL_CHROMIUM_PROVED", provideBrowser);
-const port = await chosenOnce("PLIMSOLL_E2E_PORT", async () => String(await findFreePort()));
+process.env.PLIMSOLL_CHROMIUM = await memoizeInEnv("PLIMSOLL_CHROMIUM_PROVED", provideBrowser);
+const port = await memoizeInEnv("PLIMSOLL_E2E_PORT", async () => String(await findFreePort()));
 
-async function chosenOnce(name: string, choose: () => Promise<string>): Promise<string> {
+async function memoizeInEnv(name: string, choose: () => Promise<string>): Promise<string> {
   const chosen = process.env[name] ?? (await choose());
   process.env[name] = chosen;
   return chosen;
@@ -15,10 +15,10 @@ async function chosenOnce(name: string, choose: () => Promise<string>): Promise<
 
 // `npm test` and CI pass in an existing build. Other runs build into separate folders, so they can run concurrently.
 const builtFolder = process.env.PLIMSOLL_E2E_FOLDER;
-const source = builtFolder
+const buildFlags = builtFolder
   ? `--skip-build --folder ${builtFolder}`
   : `--temporary --folder node_modules/.cache/plimsoll/e2e-${port}`;
-const address = `http://localhost:${port}/`;
+const baseUrl = `http://localhost:${port}/`;
 
 export default defineConfig({
   testDir: ".",
@@ -32,13 +32,13 @@ export default defineConfig({
   timeout: 60_000,
   expect: { timeout: 10_000 },
   use: {
-    baseURL: address,
+    baseURL: baseUrl,
     // Most tests read the analysis pane, so it starts open. Tests of the first visit override this.
     storageState: {
       cookies: [],
       origins: [
         {
-          origin: new URL(address).origin,
+          origin: new URL(baseUrl).origin,
           localStorage: [{ name: "plimsoll.panes", value: JSON.stringify({ isRightFolded: false }) }],
         },
       ],
@@ -53,10 +53,10 @@ export default defineConfig({
   },
   projects: [{ name: "desktop", use: { viewport: { width: 1280, height: 800 } } }],
   webServer: {
-    command: `node scripts/start.mjs --rooms --strict-port --port ${port} ${source}`,
+    command: `node scripts/start.mjs --rooms --strict-port --port ${port} ${buildFlags}`,
     cwd: root,
     env: { PLIMSOLL_REDIS: "" },
-    url: address,
+    url: baseUrl,
     reuseExistingServer: false,
     timeout: 180_000,
     gracefulShutdown: { signal: "SIGTERM", timeout: 5_000 },

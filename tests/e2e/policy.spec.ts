@@ -1,5 +1,5 @@
 import type { Page } from "@playwright/test";
-import { designName, downloaded, dropFile, openTemplate, part, storedDesigns } from "./support/editor.ts";
+import { designName, captureDownload, dropFile, openTemplate, componentNode, storedDesigns } from "./support/editor.ts";
 import { openPage, pageNames } from "./support/pages.ts";
 import { expect, test } from "./support/test.ts";
 
@@ -8,16 +8,16 @@ import { expect, test } from "./support/test.ts";
  * error.
  */
 test("no feature violates the Content Security Policy or calls another origin", async ({ page, context, baseURL }) => {
-  const foreign = new Set<string>();
+  const foreignOrigins = new Set<string>();
   context.on("request", (request) => {
     const { origin, protocol } = new URL(request.url());
-    if (protocol.startsWith("http") && origin !== new URL(baseURL ?? "").origin) foreign.add(origin);
+    if (protocol.startsWith("http") && origin !== new URL(baseURL ?? "").origin) foreignOrigins.add(origin);
   });
   const workers: string[] = [];
   page.on("worker", (worker) => workers.push(new URL(worker.url()).pathname));
 
   await openTemplate(page);
-  await expect(part(page, "Redirect API")).toHaveAccessibleName(/p99/);
+  await expect(componentNode(page, "Redirect API")).toHaveAccessibleName(/p99/);
   for (const name of pageNames) await expect(await openPage(page, name)).not.toBeEmpty();
   await openPage(page, "Load curve");
   await expect(page.getByRole("figure").first().locator("canvas")).toBeVisible();
@@ -28,14 +28,14 @@ test("no feature violates the Content Security Policy or calls another origin", 
     expect(workers).toContainEqual(expect.stringContaining(worker));
   }
 
-  await part(page, "Redirect API").click();
+  await componentNode(page, "Redirect API").click();
   await page.getByRole("button", { name: "How it's modeled" }).click();
   await expect(page.getByRole("dialog")).toContainText("Service");
   await page.keyboard.press("Escape");
 
-  for (const name of await exportNames(page)) {
+  for (const name of await listExportNames(page)) {
     await page.getByRole("button", { name: "Export" }).click();
-    const { bytes } = await downloaded(page, () => page.getByRole("menuitem").getByText(name, { exact: true }).click());
+    const { bytes } = await captureDownload(page, () => page.getByRole("menuitem").getByText(name, { exact: true }).click());
     expect(bytes.length, name).toBeGreaterThan(100);
   }
   await dropFile(page, "not-a-design.txt", "nothing");
@@ -46,7 +46,7 @@ test("no feature violates the Content Security Policy or calls another origin", 
     await page.goto(route);
     await expect(page.locator("#root").getByRole("heading").first()).toBeVisible();
   }
-  expect([...foreign]).toEqual([]);
+  expect([...foreignOrigins]).toEqual([]);
 });
 
 test("markup, styles, and scripts in a malicious file render as plain text", async ({ page }) => {
@@ -69,12 +69,12 @@ test("markup, styles, and scripts in a malicious file render as plain text", asy
   await expect(page.getByRole("heading", { name: /^Handles/ })).toBeVisible();
   for (const name of pageNames) await openPage(page, name);
   await page.getByRole("button", { name: "Export" }).click();
-  const { bytes } = await downloaded(page, () => page.getByRole("menuitem", { name: /SVG/ }).first().click());
-  const picture = await page.context().newPage();
-  await picture.setContent("<title>picture</title>");
-  const parsed = await picture.evaluate((text) => {
-    const drawing = new DOMParser().parseFromString(text, "image/svg+xml");
-    return [...drawing.querySelectorAll("parsererror, script, img, foreignObject")].map(({ tagName }) => tagName);
+  const { bytes } = await captureDownload(page, () => page.getByRole("menuitem", { name: /SVG/ }).first().click());
+  const svgPage = await page.context().newPage();
+  await svgPage.setContent("<title>picture</title>");
+  const parsed = await svgPage.evaluate((text) => {
+    const svg = new DOMParser().parseFromString(text, "image/svg+xml");
+    return [...svg.querySelectorAll("parsererror, script, img, foreignObject")].map(({ tagName }) => tagName);
   }, bytes.toString());
   expect(parsed).toEqual([]);
   await page.getByRole("button", { name: "All designs" }).click();
@@ -83,7 +83,7 @@ test("markup, styles, and scripts in a malicious file render as plain text", asy
   await expect(page).not.toHaveTitle("breached");
 });
 
-async function exportNames(page: Page): Promise<readonly string[]> {
+async function listExportNames(page: Page): Promise<readonly string[]> {
   await page.getByRole("button", { name: "Export" }).click();
   const entries = page.getByRole("menuitem").filter({ hasText: /^Export (design|as|report)/ });
   await expect(entries.first()).toBeVisible();

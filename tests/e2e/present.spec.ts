@@ -1,6 +1,6 @@
 import type { Locator } from "@playwright/test";
 import { boxOf, openEmptyDesign } from "./support/canvas.ts";
-import { findOrDo, openTemplate, part } from "./support/editor.ts";
+import { runCommand, openTemplate, componentNode } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 
 test.use({ contextOptions: { reducedMotion: "reduce" } });
@@ -27,7 +27,7 @@ test("frames become slides that can be reordered by mouse and keyboard", async (
   await page.keyboard.press("Enter");
   await page.keyboard.press("Escape");
   for (const name of ["Web", "API"]) {
-    const { x, y, width, height } = await boxOf(part(page, name));
+    const { x, y, width, height } = await boxOf(componentNode(page, name));
     await page.keyboard.press("Escape");
     await page.keyboard.press("f");
     await expect(page.locator('[data-tool="area"]')).toBeAttached();
@@ -39,24 +39,24 @@ test("frames become slides that can be reordered by mouse and keyboard", async (
     await page.keyboard.press("Control+Enter");
   }
   // Dragging a frame by its title moves its contents.
-  const [web, api] = [await boxOf(part(page, "Web")), await boxOf(part(page, "API"))];
+  const [web, api] = [await boxOf(componentNode(page, "Web")), await boxOf(componentNode(page, "API"))];
   const title = await boxOf(page.getByText("Only Web", { exact: true }));
   await page.mouse.move(title.x + 20, title.y + 12);
   await page.mouse.down();
   await page.mouse.move(title.x + 20, title.y + 12 + 80, { steps: 8 });
   await page.mouse.up();
-  const downBy = async (thing: Locator, before: number) => Math.round((await boxOf(thing)).y - before);
-  await expect.poll(() => downBy(part(page, "Web"), web.y)).toBeGreaterThan(50);
-  expect(await downBy(part(page, "Web"), web.y)).toBe(
-    await downBy(page.getByText("Only Web", { exact: true }), title.y),
+  const verticalShift = async (item: Locator, before: number) => Math.round((await boxOf(item)).y - before);
+  await expect.poll(() => verticalShift(componentNode(page, "Web"), web.y)).toBeGreaterThan(50);
+  expect(await verticalShift(componentNode(page, "Web"), web.y)).toBe(
+    await verticalShift(page.getByText("Only Web", { exact: true }), title.y),
   );
-  expect(await boxOf(part(page, "API"))).toEqual(api);
+  expect(await boxOf(componentNode(page, "API"))).toEqual(api);
   // The move is one undo step, named after the dragged frame.
   await expect(page.getByRole("button", { name: "Undo: Move the frame" })).toBeVisible();
   await page.keyboard.press("Control+z");
-  await expect.poll(() => boxOf(part(page, "Web"))).toEqual(web);
+  await expect.poll(() => boxOf(componentNode(page, "Web"))).toEqual(web);
 
-  await findOrDo(page, "Reorder slides");
+  await runCommand(page, "Reorder slides");
   const slides = page.getByRole("list", { name: "All slides" }).getByRole("listitem");
   await expect(slides).toHaveText([/Only Web/, /Only API/]);
   const [first, second] = [await boxOf(slides.first()), await boxOf(slides.last())];

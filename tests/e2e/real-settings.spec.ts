@@ -1,6 +1,6 @@
 import type { Page } from "@playwright/test";
-import { dropFile, openTemplate, part, storedDesign, utilization } from "./support/editor.ts";
-import { sheet } from "./support/pages.ts";
+import { dropFile, openTemplate, componentNode, storedDesign, utilization } from "./support/editor.ts";
+import { inspectorPane } from "./support/pages.ts";
 import { expect, test } from "./support/test.ts";
 
 const shop = {
@@ -24,8 +24,8 @@ const shop = {
   ],
 };
 
-async function write(page: Page, name: string, text: string): Promise<void> {
-  const field = sheet(page).getByRole("textbox", { name, exact: true });
+async function setField(page: Page, name: string, text: string): Promise<void> {
+  const field = inspectorPane(page).getByRole("textbox", { name, exact: true });
   await field.fill(text);
   await field.press("Enter");
 }
@@ -38,31 +38,31 @@ test("the inspector sets work per journey, optional dependencies, and shared CPU
   await expect.poll(() => utilization(page, "Shop")).toBe(10);
 
   await connection(page, "in").dispatchEvent("click");
-  await sheet(page).getByRole("button", { name: "Set work by journey" }).click();
-  await write(page, "Work for Pay", "11");
+  await inspectorPane(page).getByRole("button", { name: "Set work by journey" }).click();
+  await setField(page, "Work for Pay", "11");
   await expect.poll(() => utilization(page, "Shop")).toBe(20);
 
   await connection(page, "out").dispatchEvent("click");
-  await sheet(page).getByRole("switch", { name: "Optional dependency" }).click();
-  await expect(sheet(page).getByText("Failed (optional)", { exact: true })).toBeAttached();
+  await inspectorPane(page).getByRole("switch", { name: "Optional dependency" }).click();
+  await expect(inspectorPane(page).getByText("Failed (optional)", { exact: true })).toBeAttached();
 
-  await part(page, "Alice").dispatchEvent("click");
-  await write(page, "Shared CPU cores", "2");
+  await componentNode(page, "Alice").dispatchEvent("click");
+  await setField(page, "Shared CPU cores", "2");
   await expect(
-    sheet(page)
+    inspectorPane(page)
       .getByRole("button", { name: /^60%.*utilization of Alice/u })
       .first(),
   ).toBeAttached();
 
   await test.step("a rejected value is applied when another setting makes it valid", async () => {
-    await part(page, "Carts").dispatchEvent("click");
-    await sheet(page)
+    await componentNode(page, "Carts").dispatchEvent("click");
+    await inspectorPane(page)
       .getByRole("button", { name: /more: number of keys/ })
       .click();
-    await write(page, "Key skew", "1.2");
-    const error = sheet(page).getByText(/requires the number of keys/);
+    await setField(page, "Key skew", "1.2");
+    const error = inspectorPane(page).getByText(/requires the number of keys/);
     await expect(error).toBeVisible();
-    await write(page, "Number of keys", "1000");
+    await setField(page, "Number of keys", "1000");
     await expect(error).toBeHidden();
     const storedText = async () => (await storedDesign(page, shop.name)).text;
     await expect.poll(storedText).toContain('"keySkew": 1.2');

@@ -1,6 +1,6 @@
-import { neighbors } from "../bench/support/neighbors.ts";
-import { dropFile, part } from "./support/editor.ts";
-import { openPlace, placeTab } from "./support/pages.ts";
+import { linkedSystemsFile } from "../bench/support/neighbors.ts";
+import { dropFile, componentNode } from "./support/editor.ts";
+import { openTab, analysisTab } from "./support/pages.ts";
 import { expect, test } from "./support/test.ts";
 
 /** The cache absorbs all but 80 of 400 req/s, and the database can serve 100 req/s. */
@@ -28,23 +28,23 @@ test("an assumption can be set in the Assumptions tab, and the Failures tab show
   await dropFile(page, "shop.plimsoll.json", shop);
   await expect(page.getByRole("heading", { name: "Handles up to 1.24× peak load" })).toBeVisible({ timeout: 30_000 });
   await page.getByRole("button", { name: "View assumptions" }).click();
-  await expect(placeTab(page, "Assumptions")).toBeFocused();
+  await expect(analysisTab(page, "Assumptions")).toBeFocused();
   const row = page.getByRole("listitem").filter({ hasText: "Redis: hit ratio" });
   await expect(row).toContainText(/At 60%, the design saturates at 0\.625×, not 1\.25×/u, { timeout: 30_000 });
   await row.getByRole("button").press("Enter");
   await expect(row.getByRole("textbox", { name: "Hit ratio" })).toBeFocused();
   await page.keyboard.type("50");
-  await expect(part(page, "Orders")).toHaveAccessibleName(/overloaded/);
+  await expect(componentNode(page, "Orders")).toHaveAccessibleName(/overloaded/);
   await expect(row.getByRole("textbox")).toHaveValue("50");
 
-  const failures = await openPlace(page, "Failures");
-  const story = failures.getByRole("region", { name: "Effect of the last change" });
-  await expect(story).toContainText(
+  const failures = await openTab(page, "Failures");
+  const lastChange = failures.getByRole("region", { name: "Effect of the last change" });
+  await expect(lastChange).toContainText(
     /Redis: hit ratio 80% → 50%\. Traffic to Orders changed from 80\sreq\/s to 200\sreq\/s/u,
   );
   await page.getByRole("button", { name: "Undo: Change hit ratio" }).click();
   await expect(
-    story.getByRole("listitem").filter({ hasText: "Traffic to Orders changed from 200 req/s to 80 req/s" }).first(),
+    lastChange.getByRole("listitem").filter({ hasText: "Traffic to Orders changed from 200 req/s to 80 req/s" }).first(),
   ).toBeVisible();
 });
 
@@ -53,8 +53,8 @@ test("in a large design, assumptions are recomputed only on request and show the
 }) => {
   await page.goto("/");
   await expect(page.getByRole("button", { name: /^URL shortener/ })).toBeVisible();
-  await dropFile(page, "large.plimsoll.json", neighbors(60));
-  const values = (await openPlace(page, "Assumptions")).getByRole("region", { name: "Default values" });
+  await dropFile(page, "large.plimsoll.json", linkedSystemsFile(60));
+  const values = (await openTab(page, "Assumptions")).getByRole("region", { name: "Default values" });
   await expect(values.getByRole("listitem")).toHaveCount(3, { timeout: 60_000 });
   await page.getByRole("slider", { name: "Load" }).press("ArrowRight");
   await expect(values).toContainText("Analyzed at 1× peak load.");

@@ -1,5 +1,5 @@
-import { boxOf, cards, openEmptyDesign, pasteText } from "./support/canvas.ts";
-import { openTemplate, part } from "./support/editor.ts";
+import { boxOf, componentNodes, openEmptyDesign, pasteText } from "./support/canvas.ts";
+import { openTemplate, componentNode } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 
 // The selection toolbar appears only if the analysis pane is closed, which is the default.
@@ -7,21 +7,21 @@ test.use({ storageState: { cookies: [], origins: [] } });
 
 test("the selection toolbar offers common actions and covers no component", async ({ page }) => {
   await openTemplate(page);
-  const api = part(page, "Redirect API");
+  const api = componentNode(page, "Redirect API");
   await expect(api).toHaveAccessibleName(/p99/);
   await api.click();
   const bar = page.getByRole("toolbar", { name: "Actions for Redirect API" });
   await expect(bar).toBeVisible();
-  const own = await boxOf(bar);
-  for (const card of await cards(page).all()) {
-    const { x, y, width, height } = await boxOf(card);
-    const isApart = x >= own.x + own.width || own.x >= x + width || y >= own.y + own.height || own.y >= y + height;
-    expect(isApart).toBe(true);
+  const toolbarBox = await boxOf(bar);
+  for (const node of await componentNodes(page).all()) {
+    const { x, y, width, height } = await boxOf(node);
+    const isDisjoint = x >= toolbarBox.x + toolbarBox.width || toolbarBox.x >= x + width || y >= toolbarBox.y + toolbarBox.height || toolbarBox.y >= y + height;
+    expect(isDisjoint).toBe(true);
   }
 
   await bar.getByRole("button", { name: "Add instance to Redirect API" }).click();
   await expect(api).toHaveAccessibleName(/service, 5 × 16/);
-  expect(await boxOf(bar)).toEqual(own);
+  expect(await boxOf(bar)).toEqual(toolbarBox);
   await bar.getByRole("button", { name: /^Next/ }).click();
   await expect(page.getByRole("dialog", { name: "Add a component after Redirect API" })).toBeVisible();
   await expect(bar).toHaveCount(0);
@@ -36,15 +36,15 @@ test("the selection toolbar aligns components and groups them in a region", asyn
   await openEmptyDesign(page);
   await pasteText(page, "api -> redis, pg");
   await page.keyboard.press("Escape");
-  const [api, database] = [part(page, "API"), part(page, "PostgreSQL")];
+  const [api, database] = [componentNode(page, "API"), componentNode(page, "PostgreSQL")];
   await api.click();
   await database.click({ modifiers: ["Shift"] });
-  const apart = async () => Math.abs((await boxOf(api)).y - (await boxOf(database)).y);
-  expect(await apart()).toBeGreaterThan(20);
+  const verticalOffset = async () => Math.abs((await boxOf(api)).y - (await boxOf(database)).y);
+  expect(await verticalOffset()).toBeGreaterThan(20);
   const bar = page.getByRole("toolbar", { name: "Arrange 2 items" });
   await expect(bar.getByRole("button", { name: "Distribute horizontally" })).toBeDisabled();
   await bar.getByRole("button", { name: "Align bottom" }).click();
-  await expect.poll(apart).toBeLessThan(1);
+  await expect.poll(verticalOffset).toBeLessThan(1);
   await expect(bar).toBeVisible();
   await bar.getByRole("button", { name: /^Group/ }).click();
   const outlined = page.waitForFunction(() => document.querySelectorAll("[data-taken-in]").length === 2);
@@ -57,7 +57,7 @@ test("the inspector offers a type for a plain box, and can use its note as the r
   await openEmptyDesign(page);
   await pasteText(page, "fans, phones, sensors -> checkout # No seat is sold twice");
   await page.keyboard.press("Escape");
-  await part(page, "Checkout").click();
+  await componentNode(page, "Checkout").click();
   await page.getByRole("button", { name: "Analysis pane" }).click();
   await page.getByRole("button", { name: "Choose type" }).click();
   await expect(page.getByRole("menu")).toBeVisible();

@@ -1,13 +1,13 @@
 import { openEmptyDesign } from "./support/canvas.ts";
-import { part, utilization } from "./support/editor.ts";
-import { drawLine } from "./support/interview.ts";
+import { componentNode, utilization } from "./support/editor.ts";
+import { quickAdd } from "./support/interview.ts";
 import { openPage } from "./support/pages.ts";
 import { expect, test } from "./support/test.ts";
 
 test("shards and replicates a database in the inspector", async ({ page }) => {
   await openEmptyDesign(page);
-  await drawLine(page, "users reads 2k/s -> api x8 -> database");
-  await part(page, "Database").click();
+  await quickAdd(page, "users reads 2k/s -> api x8 -> database");
+  await componentNode(page, "Database").click();
   await page.getByRole("button", { name: /^Database \d+/ }).click();
   const set = async (label: string, value: string) => {
     const field = page.getByRole("textbox", { name: label, exact: true }).last();
@@ -26,7 +26,7 @@ test("shards and replicates a database in the inspector", async ({ page }) => {
   await set("Replicas per shard", "2");
   await page.getByLabel("Read routing", { exact: true }).selectOption("replicas");
   await expect.poll(() => utilization(page, "Database")).toBeCloseTo(12.5, -0.1);
-  await expect(part(page, "Database")).toContainText("4 shards + 8 replicas");
+  await expect(componentNode(page, "Database")).toContainText("4 shards + 8 replicas");
   await expect(page.getByRole("row", { name: /^2–4, each/ })).toContainText(/1\.8\s?%/);
   await expect(page.getByRole("heading", { name: "No single point of failure" })).toBeVisible();
 });

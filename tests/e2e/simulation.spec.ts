@@ -2,18 +2,18 @@ import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Locator, Page } from "@playwright/test";
 import { runCli } from "../support/run-cli.ts";
-import { expectNoBarriers } from "./support/barriers.ts";
-import { downloaded, findOrDo, loadDial, openTemplate, part, savedSign, storedDesign } from "./support/editor.ts";
-import { openPage, openPlace, pane } from "./support/pages.ts";
+import { expectAccessible } from "./support/barriers.ts";
+import { captureDownload, runCommand, loadSlider, openTemplate, componentNode, savedIndicator, storedDesign } from "./support/editor.ts";
+import { openPage, openTab, detailPage } from "./support/pages.ts";
 import { expect, test } from "./support/test.ts";
 
 /** At 2,000 req/s, this template simulates quickly. */
 const template = "Three-tier web application in two zones";
 /** Simulations compete for CPU with other tests. */
-const patience = { timeout: 45_000 };
+const longTimeout = { timeout: 45_000 };
 
 function panel(page: Page): Locator {
-  return pane(page, "Simulation");
+  return detailPage(page, "Simulation");
 }
 
 async function openSimulation(page: Page): Promise<void> {
@@ -34,13 +34,13 @@ async function run(page: Page): Promise<void> {
   await panel(page).getByRole("button", { name: "Run", exact: true }).click();
   await expect(
     panel(page).getByRole("heading", { name: /% of requests completed, p99 [\d.,]+ ± [\d.]+\s(ms|s)$/u }),
-  ).toBeVisible(patience);
+  ).toBeVisible(longTimeout);
 }
 
 async function watch(page: Page): Promise<void> {
   await panel(page).getByRole("button", { name: "Watch", exact: true }).click();
   await expect(page.getByRole("region", { name: "Simulation playback" })).toBeVisible();
-  await expect(panel(page).getByRole("heading", { name: /requests completed/ })).toBeVisible(patience);
+  await expect(panel(page).getByRole("heading", { name: /requests completed/ })).toBeVisible(longTimeout);
 }
 
 test("simulation results are compared with the analytic model and with an earlier run", async ({ page }) => {
@@ -61,8 +61,8 @@ test("simulation results are compared with the analytic model and with an earlie
     await expect(p99).toContainText(/[\d.]+\sms.*[\d.]+ ± [\d.]+\sms/u);
     const offered = table.getByRole("row", { name: /^Request rate / });
     await expect(offered).toContainText("matches");
-    const choice = panel(page).getByRole("combobox", { name: "Show metrics for" });
-    await choice.selectOption({ label: "Application A" });
+    const subjectPicker = panel(page).getByRole("combobox", { name: "Show metrics for" });
+    await subjectPicker.selectOption({ label: "Application A" });
     await expect(panel(page).getByRole("row", { name: /^Busy servers / })).toContainText(/\d%/u);
 
     const requests = panel(page).getByRole("grid").filter({ hasText: "Arrived at" });
@@ -78,14 +78,14 @@ test("simulation results are compared with the analytic model and with an earlie
   });
 
   await test.step("two runs appear side by side", async () => {
-    await loadDial(page).press("PageUp");
+    await loadSlider(page).press("PageUp");
     await panel(page).getByRole("button", { name: "Run", exact: true }).click();
-    await expect(panel(page)).toContainText(/at 2× peak load/u, patience);
-    await expect(panel(page).getByRole("heading", { name: /requests completed, p99/ })).toBeVisible(patience);
+    await expect(panel(page)).toContainText(/at 2× peak load/u, longTimeout);
+    await expect(panel(page).getByRole("heading", { name: /requests completed, p99/ })).toBeVisible(longTimeout);
     const region = panel(page).getByRole("region", { name: "Compare runs" });
     await region.getByRole("combobox", { name: "Earlier run" }).selectOption({ index: 1 });
-    const completed = region.getByRole("row", { name: /^throughput/ }).first();
-    await expect(completed).toContainText(/\+1.*\/s/u);
+    const throughput = region.getByRole("row", { name: /^throughput/ }).first();
+    await expect(throughput).toContainText(/\+1.*\/s/u);
     await expect(region).toContainText(/metrics differ significantly/);
     await expect(panel(page).getByRole("figure", { name: /^Offered load and throughput/ })).toBeVisible();
   });
@@ -98,8 +98,8 @@ test("the browser and the CLI produce identical simulation results", async ({ pa
   await fillIn(page, "Seed", "7");
   await panel(page).getByRole("button", { name: "Run", exact: true }).click();
   const save = panel(page).getByRole("button", { name: "Export results" });
-  await expect(save).toBeVisible(patience);
-  const { name, bytes } = await downloaded(page, () => save.click());
+  await expect(save).toBeVisible(longTimeout);
+  const { name, bytes } = await captureDownload(page, () => save.click());
   expect(name).toBe(`${template} simulation 1.json`);
 
   const file = join(outputDir, "design.plimsoll.json");
@@ -111,47 +111,47 @@ test("the browser and the CLI produce identical simulation results", async ({ pa
   const inBrowser: Readonly<Record<string, unknown>> = JSON.parse(bytes.toString());
   const inNode: Readonly<Record<string, unknown>> = JSON.parse(stdout);
   // The event rate depends on the wall clock, and the analytic comparison depends on the JavaScript engine's Math.log.
-  const { eventsPerSecond: _browser, comparison: _beside, ...found } = inBrowser;
-  const { eventsPerSecond: _node, comparison: _theory, ...expected } = inNode;
-  expect(found["events"]).toBeGreaterThan(100_000);
-  expect(found).toEqual(expected);
+  const { eventsPerSecond: _browser, comparison: _browserComparison, ...actual } = inBrowser;
+  const { eventsPerSecond: _node, comparison: _nodeComparison, ...expected } = inNode;
+  expect(actual["events"]).toBeGreaterThan(100_000);
+  expect(actual).toEqual(expected);
 });
 
 test("failing a component during a live simulation raises the error rate until it recovers", async ({ page }) => {
   await openSimulation(page);
   await watch(page);
-  await expect(part(page, "Database")).toHaveAccessibleName(/queued/);
-  await part(page, "Database").click();
+  await expect(componentNode(page, "Database")).toHaveAccessibleName(/queued/);
+  await componentNode(page, "Database").click();
   await expect(panel(page)).toBeVisible();
-  const broken = panel(page).getByRole("region", { name: "Inject a failure" });
-  await expect(broken.getByRole("combobox", { name: "Target" })).toHaveValue(/./);
-  await broken.getByRole("radio", { name: "Permanent" }).check();
-  await broken.getByRole("button", { name: "Take down" }).click();
-  await expect(panel(page).getByRole("list", { name: "Event log" })).toContainText("Database is down", patience);
-  await expect(part(page, "Database")).toHaveAccessibleName(/failed/, patience);
-  await expect(panel(page).getByRole("figure", { name: /^Errors of/ })).toBeVisible(patience);
-  await expect(panel(page).getByRole("heading", { level: 2 })).toHaveText(/^Failing: [1-8]?\d[.%]/u, patience);
+  const faultPanel = panel(page).getByRole("region", { name: "Inject a failure" });
+  await expect(faultPanel.getByRole("combobox", { name: "Target" })).toHaveValue(/./);
+  await faultPanel.getByRole("radio", { name: "Permanent" }).check();
+  await faultPanel.getByRole("button", { name: "Take down" }).click();
+  await expect(panel(page).getByRole("list", { name: "Event log" })).toContainText("Database is down", longTimeout);
+  await expect(componentNode(page, "Database")).toHaveAccessibleName(/failed/, longTimeout);
+  await expect(panel(page).getByRole("figure", { name: /^Errors of/ })).toBeVisible(longTimeout);
+  await expect(panel(page).getByRole("heading", { level: 2 })).toHaveText(/^Failing: [1-8]?\d[.%]/u, longTimeout);
 
-  await broken.getByRole("button", { name: "Recover" }).click();
-  await expect(panel(page).getByRole("list", { name: "Event log" })).toContainText("Database recovered", patience);
+  await faultPanel.getByRole("button", { name: "Recover" }).click();
+  await expect(panel(page).getByRole("list", { name: "Event log" })).toContainText("Database recovered", longTimeout);
 
-  const moment = page.getByRole("slider", { name: "Playback position" });
-  await moment.press("Home");
+  const playbackSlider = page.getByRole("slider", { name: "Playback position" });
+  await playbackSlider.press("Home");
   await expect(page.getByRole("button", { name: "Live" })).toHaveAttribute("aria-pressed", "false");
-  await expect(part(page, "Database")).not.toHaveAccessibleName(/failed/);
+  await expect(componentNode(page, "Database")).not.toHaveAccessibleName(/failed/);
   await page.getByRole("button", { name: "Live" }).click();
   await panel(page).getByRole("button", { name: "Finish and measure" }).click();
-  await expect(panel(page)).toContainText("the analytic model covers only steady states", patience);
+  await expect(panel(page)).toContainText("the analytic model covers only steady states", longTimeout);
   await page.getByRole("button", { name: "Close player" }).click();
-  await expect(loadDial(page)).toBeVisible();
+  await expect(loadSlider(page)).toBeVisible();
 
   await test.step("a run includes the active what-if, and closing the player ends the run", async () => {
     const outOfDate = panel(page).getByText("These results are out of date");
-    await part(page, "Database").press("x");
+    await componentNode(page, "Database").press("x");
     await expect(outOfDate).toBeVisible();
     await watch(page);
     await expect(outOfDate).toBeHidden();
-    await expect(panel(page).getByRole("heading", { level: 2 })).toHaveText(/^Failing: /, patience);
+    await expect(panel(page).getByRole("heading", { level: 2 })).toHaveText(/^Failing: /, longTimeout);
     await expect(panel(page)).toContainText("what-if “Database is down”");
     await page.getByRole("button", { name: "End simulation" }).click();
     await expect(panel(page).getByRole("button", { name: "Run", exact: true })).toBeVisible();
@@ -161,13 +161,13 @@ test("failing a component during a live simulation raises the error rate until i
 test("a run can be paused and stopped", async ({ page }) => {
   await openSimulation(page);
   await fillIn(page, "Simulated time", "600");
-  await findOrDo(page, "Run simulation");
+  await runCommand(page, "Run simulation");
   await expect(panel(page).getByRole("progressbar", { name: "Simulating" })).toHaveAttribute(
     "aria-valuenow",
     /./,
-    patience,
+    longTimeout,
   );
-  await expect(panel(page).getByRole("figure", { name: /^Offered load and throughput/ })).toBeVisible(patience);
+  await expect(panel(page).getByRole("figure", { name: /^Offered load and throughput/ })).toBeVisible(longTimeout);
   await panel(page).getByRole("button", { name: "Pause" }).click();
   await expect(panel(page).getByRole("heading", { name: "Paused" })).toBeVisible();
   await panel(page).getByRole("button", { name: "Resume" }).click();
@@ -178,33 +178,33 @@ test("a run can be paused and stopped", async ({ page }) => {
 
 test("a scenario can be edited on its timeline", async ({ page }) => {
   await openSimulation(page);
-  const wrong = panel(page).getByRole("region", { name: "Failure scenario" });
+  const scenarioPanel = panel(page).getByRole("region", { name: "Failure scenario" });
 
   await test.step("edits can be undone and survive a reload", async () => {
-    await wrong.getByRole("button", { name: "New scenario" }).click();
-    const name = wrong.getByRole("textbox", { name: "Scenario name" });
+    await scenarioPanel.getByRole("button", { name: "New scenario" }).click();
+    const name = scenarioPanel.getByRole("textbox", { name: "Scenario name" });
     await name.fill("Black Friday");
     await name.press("Enter");
-    await wrong.getByRole("combobox", { name: "Effect" }).selectOption("traffic");
-    await setField(wrong, "Load multiplier", "4");
-    await setField(wrong, "Start", "5");
-    await setField(wrong, "Duration", "20");
-    await wrong.getByRole("button", { name: "Add effect" }).click();
-    await wrong.getByRole("combobox", { name: "Effect" }).selectOption("zone-down");
-    await setField(wrong, "Start", "15");
-    await expect(wrong.getByRole("button", { name: /^Load 4×, at 5\ss, for 20\ss$/u })).toBeVisible();
-    const bar = wrong.getByRole("button", { name: /is down, at 15\ss/u });
+    await scenarioPanel.getByRole("combobox", { name: "Effect" }).selectOption("traffic");
+    await setField(scenarioPanel, "Load multiplier", "4");
+    await setField(scenarioPanel, "Start", "5");
+    await setField(scenarioPanel, "Duration", "20");
+    await scenarioPanel.getByRole("button", { name: "Add effect" }).click();
+    await scenarioPanel.getByRole("combobox", { name: "Effect" }).selectOption("zone-down");
+    await setField(scenarioPanel, "Start", "15");
+    await expect(scenarioPanel.getByRole("button", { name: /^Load 4×, at 5\ss, for 20\ss$/u })).toBeVisible();
+    const bar = scenarioPanel.getByRole("button", { name: /is down, at 15\ss/u });
     await bar.focus();
     await page.keyboard.press("ArrowRight");
-    await expect(wrong.getByRole("button", { name: /is down, at 16\ss/u })).toBeVisible();
+    await expect(scenarioPanel.getByRole("button", { name: /is down, at 16\ss/u })).toBeVisible();
     await page.getByRole("button", { name: /^Undo: Change Black Friday/ }).click();
-    await expect(wrong.getByRole("button", { name: /is down, at (?!16)\d+\ss/u })).toBeVisible();
-    await expect(savedSign(page)).toBeVisible();
+    await expect(scenarioPanel.getByRole("button", { name: /is down, at (?!16)\d+\ss/u })).toBeVisible();
+    await expect(savedIndicator(page)).toBeVisible();
 
     await page.reload();
     await openPage(page, "Simulation");
-    await wrong.getByRole("combobox", { name: "Scenario", exact: true }).selectOption({ label: "Black Friday" });
-    await expect(wrong.getByRole("list", { name: "Effects of Black Friday" }).getByRole("listitem")).toHaveCount(2);
+    await scenarioPanel.getByRole("combobox", { name: "Scenario", exact: true }).selectOption({ label: "Black Friday" });
+    await expect(scenarioPanel.getByRole("list", { name: "Effects of Black Friday" }).getByRole("listitem")).toHaveCount(2);
     const { text } = await storedDesign(page, template);
     expect(JSON.parse(text).scenarios).toContainEqual(
       expect.objectContaining({
@@ -212,28 +212,28 @@ test("a scenario can be edited on its timeline", async ({ page }) => {
         effects: [{ type: "traffic", amount: 4, atMs: 5000, forMs: 20000 }, expect.objectContaining({ type: "down" })],
       }),
     );
-    await wrong.getByRole("button", { name: "Remove Black Friday" }).click();
-    await expect(wrong.getByRole("combobox", { name: "Scenario", exact: true })).toHaveValue("");
+    await scenarioPanel.getByRole("button", { name: "Remove Black Friday" }).click();
+    await expect(scenarioPanel.getByRole("combobox", { name: "Scenario", exact: true })).toHaveValue("");
   });
 
   await test.step("dragging moves or resizes an effect", async () => {
-    await wrong.getByRole("button", { name: "New scenario" }).click();
-    await setField(wrong, "Start", "10");
-    await setField(wrong, "Duration", "10");
-    const bar = wrong.getByRole("button", { name: /is down, at/ });
+    await scenarioPanel.getByRole("button", { name: "New scenario" }).click();
+    await setField(scenarioPanel, "Start", "10");
+    await setField(scenarioPanel, "Duration", "10");
+    const bar = scenarioPanel.getByRole("button", { name: /is down, at/ });
     await expect(bar).toHaveAccessibleName(/at 10\ss, for 10\ss/u);
     await dragBy(page, bar, 0.5, 60);
     await expect(bar).toHaveAccessibleName(/at (?!10)\d+\ss, for 10\ss/u);
-    await expect(wrong.getByRole("group", { name: "Selected effect" })).toBeVisible();
+    await expect(scenarioPanel.getByRole("group", { name: "Selected effect" })).toBeVisible();
     await dragBy(page, bar, 0.98, -30);
     await expect(bar).toHaveAccessibleName(/for [1-9]\ss/u);
   });
 });
 
-async function dragBy(page: Page, handle: Locator, share: number, shift: number): Promise<void> {
+async function dragBy(page: Page, handle: Locator, fraction: number, shift: number): Promise<void> {
   const box = await handle.boundingBox();
   if (box === null) throw new Error("The drag handle isn't visible");
-  const at = { x: box.x + box.width * share, y: box.y + box.height / 2 };
+  const at = { x: box.x + box.width * fraction, y: box.y + box.height / 2 };
   await page.mouse.move(at.x, at.y);
   await page.mouse.down();
   await page.mouse.move(at.x + shift / 2, at.y, { steps: 4 });
@@ -252,28 +252,28 @@ test("a live simulation supports fault injection and replay by keyboard", { tag:
   await page.keyboard.press("Control+K");
   await page.keyboard.type("Watch simulation");
   await page.keyboard.press("Enter");
-  await expect(panel(page).getByRole("heading", { name: /requests completed/ })).toBeVisible(patience);
+  await expect(panel(page).getByRole("heading", { name: /requests completed/ })).toBeVisible(longTimeout);
   await page.keyboard.press("Control+K");
   await page.keyboard.type("Database");
   await page.keyboard.press("Enter");
-  await expect(part(page, "Database")).toBeFocused();
+  await expect(componentNode(page, "Database")).toBeFocused();
   await page.keyboard.press("Control+K");
   await page.keyboard.type("Fail 50% of requests");
   await page.keyboard.press("Enter");
   await expect(panel(page).getByRole("list", { name: "Event log" })).toContainText(
     /50% of requests to Database fail/u,
-    patience,
+    longTimeout,
   );
-  const moment = page.getByRole("slider", { name: "Playback position" });
-  await moment.focus();
+  const playbackSlider = page.getByRole("slider", { name: "Playback position" });
+  await playbackSlider.focus();
   await page.keyboard.press("Home");
-  await expect(moment).toHaveAttribute("aria-valuetext", /^0\sms of/u);
+  await expect(playbackSlider).toHaveAttribute("aria-valuetext", /^0\sms of/u);
   await page.keyboard.press("ArrowRight");
-  await expect(moment).toHaveAttribute("aria-valuetext", /^1\ss of/u);
+  await expect(playbackSlider).toHaveAttribute("aria-valuetext", /^1\ss of/u);
   await page.keyboard.press("Shift+Tab");
   await expect(page.getByRole("button", { name: "Play" })).toBeFocused();
   await page.keyboard.press("Enter");
-  await expect(moment).toHaveAttribute("aria-valuetext", /^[2-9][\d.]*\ss of/u, patience);
+  await expect(playbackSlider).toHaveAttribute("aria-valuetext", /^[2-9][\d.]*\ss of/u, longTimeout);
 });
 
 test.describe("with reduced motion", () => {
@@ -281,15 +281,15 @@ test.describe("with reduced motion", () => {
 
   test("requests are not animated, and metrics still update during an outage", async ({ page }) => {
     await openTemplate(page, template);
-    const load = await openPlace(page, "Load");
+    const load = await openTab(page, "Load");
     await load.getByRole("combobox", { name: "Scenario" }).selectOption("Web server A fails");
     await load.getByRole("button", { name: "Start live simulation" }).click();
-    await expect(part(page, "Database")).toHaveAccessibleName(/queued/, patience);
-    await expect(part(page, "Web server A")).toHaveAccessibleName(/failed/, patience);
-    const drawing = page.getByRole("region", { name: "Canvas" });
-    await expect(drawing.locator("canvas")).toHaveCount(0);
-    const moment = page.getByRole("slider", { name: "Playback position" });
-    await expect(moment).not.toHaveAttribute("aria-valuenow", "0", patience);
+    await expect(componentNode(page, "Database")).toHaveAccessibleName(/queued/, longTimeout);
+    await expect(componentNode(page, "Web server A")).toHaveAccessibleName(/failed/, longTimeout);
+    const canvas = page.getByRole("region", { name: "Canvas" });
+    await expect(canvas.locator("canvas")).toHaveCount(0);
+    const playbackSlider = page.getByRole("slider", { name: "Playback position" });
+    await expect(playbackSlider).not.toHaveAttribute("aria-valuenow", "0", longTimeout);
   });
 });
 
@@ -297,15 +297,15 @@ test("the simulation has no accessibility violations", { tag: "@prove" }, async 
   // This test runs two full-page scans, two panel scans, and a simulation, possibly on a busy machine.
   test.slow();
   await openSimulation(page);
-  await expectNoBarriers(page, "before");
+  await expectAccessible(page, "before");
   await panel(page).getByRole("button", { name: "New scenario" }).click();
-  await expectNoBarriers(page, "with a scenario", "[role=tabpanel]");
+  await expectAccessible(page, "with a scenario", "[role=tabpanel]");
   await panel(page).getByRole("combobox", { name: "Scenario", exact: true }).selectOption("");
   await run(page);
-  await expectNoBarriers(page, "measured", "[role=tabpanel]");
+  await expectAccessible(page, "measured", "[role=tabpanel]");
   await watch(page);
-  await part(page, "Database").click();
+  await componentNode(page, "Database").click();
   await panel(page).getByRole("button", { name: "Take down" }).click();
-  await expect(panel(page).getByRole("list", { name: "Event log" })).toContainText("Database is down", patience);
-  await expectNoBarriers(page, "watched");
+  await expect(panel(page).getByRole("list", { name: "Event log" })).toContainText("Database is down", longTimeout);
+  await expectAccessible(page, "watched");
 });

@@ -1,9 +1,9 @@
 import {
   designName,
-  downloaded,
+  captureDownload,
   openTemplate,
   renameDesign,
-  savedSign,
+  savedIndicator,
   storedDesign,
   storedDesigns,
 } from "./support/editor.ts";
@@ -32,12 +32,12 @@ test("if storage is full, the editor warns about unsaved edits, preserves saved 
     .toBe("Not saved");
   const banner = page.getByRole("alert").filter({ hasText: "Your latest edits aren't saved" });
   await expect(banner).toContainText("Browser storage is full");
-  const [before, ...more] = await storedDesigns(page);
-  expect(more).toEqual([]);
+  const [before, ...others] = await storedDesigns(page);
+  expect(others).toEqual([]);
   expect(JSON.parse(before?.text ?? "")).toMatchObject({ name: before?.name });
   expect(before?.name).not.toBe(`Edit ${edits}`);
 
-  const file = await downloaded(page, () => banner.getByRole("button", { name: "Export design file" }).click());
+  const file = await captureDownload(page, () => banner.getByRole("button", { name: "Export design file" }).click());
   expect(JSON.parse(file.bytes.toString())).toMatchObject({ name: `Edit ${edits}` });
 
   await test.step("the edits reopen as unsaved after a reload", async () => {
@@ -48,7 +48,7 @@ test("if storage is full, the editor warns about unsaved edits, preserves saved 
   });
 
   await session.send("Storage.overrideQuotaForOrigin", { origin });
-  await expect(savedSign(page)).toBeVisible();
+  await expect(savedIndicator(page)).toBeVisible();
   await expect(banner).toHaveCount(0);
   const after = await storedDesign(page, `Edit ${edits}`);
   expect(after.id).toBe(before?.id);
@@ -56,7 +56,7 @@ test("if storage is full, the editor warns about unsaved edits, preserves saved 
 
   await test.step("a later save survives the next reload", async () => {
     await renameDesign(page, "Bravo");
-    await expect(savedSign(page)).toBeVisible();
+    await expect(savedIndicator(page)).toBeVisible();
     await page.reload();
     await expect(designName(page)).toHaveValue("Bravo");
     expect(await storedDesigns(page)).toHaveLength(1);
@@ -73,10 +73,10 @@ test("if storage is cleared, the next edit saves the open design again and shows
   await session.send("Storage.clearDataForOrigin", { origin: new URL("/", baseURL).href, storageTypes: "all" });
   await renameDesign(page, "Still here");
   await expect(page.getByText(/has been saved again/)).toBeVisible();
-  await expect(savedSign(page)).toBeVisible();
+  await expect(savedIndicator(page)).toBeVisible();
   await page.reload();
   await expect(designName(page)).toHaveValue("Still here");
-  await expect(savedSign(page)).toBeVisible();
+  await expect(savedIndicator(page)).toBeVisible();
 });
 
 test("if site data is cleared, the open design is saved again without an edit", async ({ page, context, baseURL }) => {
@@ -84,7 +84,7 @@ test("if site data is cleared, the open design is saved again without an edit", 
   const session = await context.newCDPSession(page);
   await session.send("Storage.clearDataForOrigin", { origin: new URL("/", baseURL).href, storageTypes: "all" });
   await expect(page.getByText(/has been saved again/)).toBeVisible();
-  await expect(savedSign(page)).toBeVisible();
+  await expect(savedIndicator(page)).toBeVisible();
   await page.close();
   const next = await context.newPage();
   await next.goto("/");
@@ -108,7 +108,7 @@ test("if a newer app version upgrades the database, the last edit is saved and t
   context,
 }) => {
   await openTemplate(page);
-  const address = page.url();
+  const url = page.url();
   const newer = await context.newPage();
   await newer.goto("/#/recover");
   await expect(newer.getByRole("heading", { name: "Recover designs" })).toBeVisible();
@@ -121,7 +121,7 @@ test("if a newer app version upgrades the database, the last edit is saved and t
   const { text } = await storedDesign(newer, "Written just before");
 
   await page.goto("about:blank");
-  await page.goto(address);
+  await page.goto(url);
   await expect(designName(page)).toHaveValue("Written just before");
   await renameDesign(page, "Not from this version");
   await expect(page.getByRole("status").filter({ hasText: "Read-only" })).toBeVisible();
@@ -131,13 +131,13 @@ test("if a newer app version upgrades the database, the last edit is saved and t
 test("a record from a newer app version is left unchanged, and other designs still open", async ({ page }) => {
   await openTemplate(page, "Primary with read replicas");
   await openTemplate(page);
-  const address = page.url();
+  const url = page.url();
   const { id } = await storedDesign(page, "URL shortener");
   await page.goto("/#/recover");
   await expect(page.getByRole("heading", { name: "Recover designs" })).toBeVisible();
   await page.evaluate(markAsNewer, id);
   const before = await storedDesigns(page);
-  await page.goto(address);
+  await page.goto(url);
   await expect(page.getByRole("heading", { name: "This design requires a newer version of Plimsoll" })).toBeVisible();
   expect(await storedDesigns(page)).toEqual(before);
   await page.getByRole("button", { name: "All designs" }).click();
@@ -148,17 +148,17 @@ test("a record from a newer app version is left unchanged, and other designs sti
 /** Upgrades the schema, as a newer app version in another tab would. Runs in the page. */
 function upgradeDatabase(): Promise<void> {
   return new Promise((resolve, reject) => {
-    const inUse = indexedDB.open("plimsoll");
-    inUse.onerror = () => reject(inUse.error);
-    inUse.onsuccess = () => {
-      const { version } = inUse.result;
-      inUse.result.close();
+    const currentRequest = indexedDB.open("plimsoll");
+    currentRequest.onerror = () => reject(currentRequest.error);
+    currentRequest.onsuccess = () => {
+      const { version } = currentRequest.result;
+      currentRequest.result.close();
       // The app's IndexedDB library multiplies schema versions by 10.
-      const opening = indexedDB.open("plimsoll", version + 10);
-      opening.onerror = () => reject(opening.error);
-      opening.onupgradeneeded = () => opening.result.createObjectStore("later");
-      opening.onsuccess = () => {
-        opening.result.close();
+      const openRequest = indexedDB.open("plimsoll", version + 10);
+      openRequest.onerror = () => reject(openRequest.error);
+      openRequest.onupgradeneeded = () => openRequest.result.createObjectStore("later");
+      openRequest.onsuccess = () => {
+        openRequest.result.close();
         resolve();
       };
     };
@@ -167,14 +167,14 @@ function upgradeDatabase(): Promise<void> {
 
 function markAsNewer(id: string): Promise<void> {
   return new Promise((resolve, reject) => {
-    const opening = indexedDB.open("plimsoll");
-    opening.onerror = () => reject(opening.error);
-    opening.onsuccess = () => {
-      const database = opening.result;
+    const openRequest = indexedDB.open("plimsoll");
+    openRequest.onerror = () => reject(openRequest.error);
+    openRequest.onsuccess = () => {
+      const database = openRequest.result;
       const transaction = database.transaction("designs", "readwrite");
-      const store = transaction.objectStore("designs");
-      const reading = store.get(id);
-      reading.onsuccess = () => store.put({ ...reading.result, recordVersion: 99 });
+      const table = transaction.objectStore("designs");
+      const readRequest = table.get(id);
+      readRequest.onsuccess = () => table.put({ ...readRequest.result, recordVersion: 99 });
       transaction.oncomplete = () => {
         database.close();
         resolve();

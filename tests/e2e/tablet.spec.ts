@@ -1,6 +1,6 @@
 import type { Page } from "@playwright/test";
-import { boxOf, cards, connections, openEmptyDesign, restingBoxOf } from "./support/canvas.ts";
-import { openTemplate, part } from "./support/editor.ts";
+import { boxOf, componentNodes, connections, openEmptyDesign, settledBoxOf } from "./support/canvas.ts";
+import { openTemplate, componentNode } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 
 test.use({
@@ -10,17 +10,17 @@ test.use({
   viewport: { width: 820, height: 1180 },
 });
 
-const next = (page: Page, title: string) =>
+const nextButton = (page: Page, title: string) =>
   page.getByRole("toolbar", { name: /^Actions for/ }).getByRole("button", { name: `Add ${title} next` });
 
 test("a three-tier design takes three taps on a tablet", async ({ page }) => {
   await openEmptyDesign(page);
   await page.getByRole("toolbar", { name: "Add a component" }).getByRole("button", { name: "Client" }).tap();
-  await next(page, "Service").tap();
-  await next(page, "Relational database").tap();
-  await expect(cards(page)).toHaveCount(3);
+  await nextButton(page, "Service").tap();
+  await nextButton(page, "Relational database").tap();
+  await expect(componentNodes(page)).toHaveCount(3);
   await expect(connections(page)).toHaveCount(2);
-  await expect(part(page, "Client")).toBeVisible();
+  await expect(componentNode(page, "Client")).toBeVisible();
   await expect(page.getByRole("group", { name: /^Client to Service/ })).toHaveCount(1);
   await expect(page.getByRole("group", { name: /^Service to Relational database/ })).toHaveCount(1);
 });
@@ -29,8 +29,8 @@ test("the next component is placed below if the diagram already fills the tablet
   await openEmptyDesign(page);
   await page.getByRole("toolbar", { name: "Add a component" }).getByRole("button", { name: "Client" }).tap();
   const kinds = ["Load balancer", "Service", "Relational database", "Read replica"];
-  for (const kind of kinds) await next(page, kind).tap();
-  const [database, replica] = [await boxOf(part(page, "Relational database")), await boxOf(part(page, "Read replica"))];
+  for (const kind of kinds) await nextButton(page, kind).tap();
+  const [database, replica] = [await boxOf(componentNode(page, "Relational database")), await boxOf(componentNode(page, "Read replica"))];
   expect(replica.x).toBeCloseTo(database.x, 0);
   expect(replica.y).toBeGreaterThan(database.y + database.height);
 });
@@ -40,42 +40,42 @@ test("touch input can drag in a component, show its metrics, and open an analysi
   const service = page.getByRole("toolbar", { name: "Add a component" }).getByRole("button", { name: "Service" });
   const from = await boxOf(service);
   // Fixed timestamps make this a fast fling on any machine. The next tap must still register.
-  const finger = await fingersOn(page, { secondsApart: 0.016 });
+  const finger = await createTouchInput(page, { secondsApart: 0.016 });
   const start = { x: from.x + from.width / 2, y: from.y + from.height / 2 };
   await finger("touchStart", start);
-  for (const share of [0.2, 0.6, 1]) await finger("touchMove", { ...start, y: start.y + (130 - start.y) * share });
+  for (const fraction of [0.2, 0.6, 1]) await finger("touchMove", { ...start, y: start.y + (130 - start.y) * fraction });
   await finger("touchEnd");
-  const dropped = await boxOf(part(page, "Service"));
+  const dropped = await boxOf(componentNode(page, "Service"));
   expect(dropped.y).toBeLessThan(130);
   expect(dropped.y + dropped.height).toBeGreaterThan(130);
   await expect(page.getByRole("textbox", { name: "Name of Service" })).toBeFocused();
 
-  await part(page, "Redirect API").tap();
-  const sheet = page.getByRole("toolbar", { name: "Actions for Redirect API" });
-  await expect(sheet).toContainText(/Utilization54%/u);
+  await componentNode(page, "Redirect API").tap();
+  const toolbar = page.getByRole("toolbar", { name: "Actions for Redirect API" });
+  await expect(toolbar).toContainText(/Utilization54%/u);
   await page.getByRole("navigation", { name: "Analysis tabs" }).getByRole("button", { name: "Cost" }).tap();
   const cost = page.getByRole("tabpanel", { name: "Cost" });
   await expect(cost.getByRole("heading", { name: /\/month$/ })).toBeInViewport();
-  await expect(part(page, "Browsers")).toBeInViewport();
+  await expect(componentNode(page, "Browsers")).toBeInViewport();
   await page.getByRole("button", { name: "Close analysis pane" }).tap();
   await expect(cost).toHaveCount(0);
 });
 
 test("a second finger cancels a drag and starts a pinch zoom", async ({ page }) => {
   await openTemplate(page);
-  const card = part(page, "Redirect API");
-  const placeOf = () => card.evaluate(({ style }) => style.transform);
-  const [before, place] = [await restingBoxOf(card), await placeOf()];
-  const fingers = await fingersOn(page);
+  const node = componentNode(page, "Redirect API");
+  const readPosition = () => node.evaluate(({ style }) => style.transform);
+  const [before, position] = [await settledBoxOf(node), await readPosition()];
+  const fingers = await createTouchInput(page);
   const [x, y] = [before.x + before.width / 2, before.y + before.height / 2];
   await fingers("touchStart", { x, y });
   for (const down of [20, 40]) await fingers("touchMove", { x, y: y + down });
-  await expect.poll(placeOf).not.toBe(place);
+  await expect.poll(readPosition).not.toBe(position);
   await fingers("touchStart", { x, y: y + 40 }, { x, y: y - 160 });
-  for (const more of [25, 50]) await fingers("touchMove", { x, y: y + 40 + more }, { x, y: y - 160 - more });
+  for (const spread of [25, 50]) await fingers("touchMove", { x, y: y + 40 + spread }, { x, y: y - 160 - spread });
   await fingers("touchEnd");
-  await expect.poll(placeOf).toBe(place);
-  const zoomed = await restingBoxOf(card);
+  await expect.poll(readPosition).toBe(position);
+  const zoomed = await settledBoxOf(node);
   expect(zoomed.width / before.width).toBeCloseTo(1.5, 1);
 
   const middle = { x: zoomed.x + zoomed.width / 2, y: zoomed.y + zoomed.height / 2 };
@@ -84,7 +84,7 @@ test("a second finger cancels a drag and starts a pinch zoom", async ({ page }) 
   await fingers("touchEnd");
   await expect(page.getByRole("button", { name: /^Undo.*Move Redirect API/i })).toBeEnabled();
   // The component moves as far as the finger, apart from snapping.
-  expect(Math.abs(zoomed.y - 60 - (await boxOf(card)).y)).toBeLessThan(6);
+  expect(Math.abs(zoomed.y - 60 - (await boxOf(node)).y)).toBeLessThan(6);
 });
 
 test("a long press on a component opens its menu", async ({ page }) => {
@@ -93,8 +93,8 @@ test("a long press on a component opens its menu", async ({ page }) => {
   await page.evaluate(() =>
     window.addEventListener("contextmenu", (event) => event.isTrusted && event.stopImmediatePropagation(), true),
   );
-  const { x, y, width, height } = await restingBoxOf(part(page, "Redirect API"));
-  const finger = await fingersOn(page);
+  const { x, y, width, height } = await settledBoxOf(componentNode(page, "Redirect API"));
+  const finger = await createTouchInput(page);
   await finger("touchStart", { x: x + width / 2, y: y + height / 2 });
   const lock = page.getByRole("menuitem", { name: /^Lock/ });
   await expect(lock).toBeVisible();
@@ -103,7 +103,7 @@ test("a long press on a component opens its menu", async ({ page }) => {
   await expect(page.getByRole("button", { name: /^Undo.*Lock/i })).toBeEnabled();
 });
 
-async function fingersOn(page: Page, pace?: { readonly secondsApart: number }) {
+async function createTouchInput(page: Page, pace?: { readonly secondsApart: number }) {
   const touch = await page.context().newCDPSession(page);
   let timestamp = Date.now() / 1000;
   return (type: "touchStart" | "touchMove" | "touchEnd", ...touchPoints: { x: number; y: number }[]) => {

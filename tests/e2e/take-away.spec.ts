@@ -2,17 +2,17 @@ import type { Page } from "@playwright/test";
 import {
   type Download,
   designName,
-  downloaded,
+  captureDownload,
   dropFile,
   openTemplate,
   renameDesign,
-  savedSign,
+  savedIndicator,
   storedDesign,
   storedDesigns,
 } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 
-const forms = [
+const formats = [
   { form: "design file", entry: /design file|\(JSON\)/i, name: "Taken away.plimsoll.json" },
   { form: "SVG", entry: /SVG/, name: "Taken away.svg" },
   { form: "PNG", entry: /PNG/, name: "Taken away.png" },
@@ -22,17 +22,17 @@ const forms = [
 test("every export embeds the design and reopens as an identical new one", async ({ page }) => {
   await openEditedTemplate(page);
   const original = await storedDesign(page, "Taken away");
-  for (const [index, { form, entry, name }] of forms.entries()) {
-    await test.step(form, async () => {
-      const file = await exported(page, entry);
+  for (const [index, { form: format, entry: menuItem, name }] of formats.entries()) {
+    await test.step(format, async () => {
+      const file = await exportFile(page, menuItem);
       expect(file.name).toBe(name);
-      if (form === "design file") expect(file.bytes.toString()).toBe(original.text);
+      if (format === "design file") expect(file.bytes.toString()).toBe(original.text);
 
       const url = page.url();
       await dropFile(page, name, file.bytes);
       await expect(page).not.toHaveURL(url);
       await expect(designName(page)).toHaveValue("Taken away");
-      await expect(savedSign(page)).toBeVisible();
+      await expect(savedIndicator(page)).toBeVisible();
       const stored = await storedDesigns(page);
       expect(stored).toContainEqual(original);
       expect(stored.map(({ text }) => text)).toEqual(Array(index + 2).fill(original.text));
@@ -40,20 +40,20 @@ test("every export embeds the design and reopens as an identical new one", async
   }
 });
 
-const brokenFiles = [
+const invalidFiles = [
   {
     fault: "is truncated",
-    text: (whole: string) => whole.slice(0, 400),
+    text: (original: string) => original.slice(0, 400),
     says: [/Line \d+/],
   },
   {
     fault: "references a missing component",
-    text: (whole: string) => whole.replace('"target": "link-cache"', '"target": "nowhere"'),
+    text: (original: string) => original.replace('"target": "link-cache"', '"target": "nowhere"'),
     says: [/Line \d+, \$\.edges\[\d+\]\.target/, /nowhere/],
   },
   {
     fault: "has a string in a number field",
-    text: (whole: string) => whole.replace('"peakFactor": 3', '"peakFactor": "many"'),
+    text: (original: string) => original.replace('"peakFactor": 3', '"peakFactor": "many"'),
     says: [/Line \d+, \$\.requirements\.peakFactor/, /number/],
   },
 ] as const;
@@ -63,31 +63,31 @@ test("reports match the screen, and invalid files change nothing", async ({ page
 
   await test.step("an invalid file is rejected with its line and path", async () => {
     const before = await storedDesigns(page);
-    const address = page.url();
-    const whole = before[0]?.text ?? "";
-    for (const { fault, text, says } of brokenFiles) {
-      const broken = text(whole);
-      expect(broken, `the file that ${fault}`).not.toBe(whole);
-      await dropFile(page, "broken.plimsoll.json", broken);
+    const url = page.url();
+    const original = before[0]?.text ?? "";
+    for (const { fault: problem, text, says: messages } of invalidFiles) {
+      const invalid = text(original);
+      expect(invalid, `the file that ${problem}`).not.toBe(original);
+      await dropFile(page, "broken.plimsoll.json", invalid);
       const dialog = page.getByRole("dialog", { name: `Can't import "broken.plimsoll.json"` });
-      for (const words of says) await expect(dialog).toContainText(words);
+      for (const expected of messages) await expect(dialog).toContainText(expected);
       await dialog.getByRole("button", { name: "Close" }).first().click();
       await expect(dialog).toHaveCount(0);
     }
-    await expect(page).toHaveURL(address);
+    await expect(page).toHaveURL(url);
     expect(await storedDesigns(page)).toEqual(before);
     await renameDesign(page, "Still editable");
-    await expect(savedSign(page)).toBeVisible();
+    await expect(savedIndicator(page)).toBeVisible();
   });
 
   await test.step("the Markdown report has the metrics on the screen", async () => {
     await renameDesign(page, "URL shortener");
     const detail = await page.getByRole("button", { name: /explain load limit/ }).innerText();
-    const largest = /[\d.]+/.exec(detail)?.[0] ?? "no number";
-    const report = (await exported(page, /Markdown/)).bytes.toString();
+    const loadLimit = /[\d.]+/.exec(detail)?.[0] ?? "no number";
+    const report = (await exportFile(page, /Markdown/)).bytes.toString();
     expect(report).toMatch(/^# URL shortener$/m);
-    expect(report).toContain(largest);
-    for (const words of ["Follow a link", "Redirect API", "Link cache"]) expect(report).toContain(words);
+    expect(report).toContain(loadLimit);
+    for (const expected of ["Follow a link", "Redirect API", "Link cache"]) expect(report).toContain(expected);
     expect(report).not.toMatch(/undefined|NaN|\[object|null/);
     await page.context().grantPermissions(["clipboard-read", "clipboard-write"]);
     await page.getByRole("button", { name: "Export" }).click();
@@ -102,10 +102,10 @@ async function openEditedTemplate(page: Page): Promise<void> {
   await openTemplate(page);
   await renameDesign(page, "Taken away");
   await expect.poll(async () => (await storedDesigns(page)).map(({ name }) => name)).toEqual(["Taken away"]);
-  await expect(savedSign(page)).toBeVisible();
+  await expect(savedIndicator(page)).toBeVisible();
 }
 
-async function exported(page: Page, entry: RegExp): Promise<Download> {
+async function exportFile(page: Page, menuItem: RegExp): Promise<Download> {
   await page.getByRole("button", { name: "Export" }).click();
-  return downloaded(page, () => page.getByRole("menuitem", { name: entry }).first().click());
+  return captureDownload(page, () => page.getByRole("menuitem", { name: menuItem }).first().click());
 }

@@ -3,37 +3,37 @@ import { openTemplate } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 
 /** Finds text that's crossed by a connection, overlaps another element, or is truncated. Runs in the page. */
-function faultsOnScreen(): readonly string[] {
+function findLayoutProblems(): readonly string[] {
   const all = (selector: string) => [...document.querySelectorAll(selector)];
   const labels = all(".react-flow__edgelabel-renderer > div");
-  const marks = all(".react-flow__node-container span:not([hidden]), .react-flow__node [data-severity]");
-  const cards = all(".react-flow__node-component");
-  const lines = all(".react-flow__edge").map((edge) => {
+  const badges = all(".react-flow__node-container span:not([hidden]), .react-flow__node [data-severity]");
+  const components = all(".react-flow__node-component");
+  const edgePoints = all(".react-flow__edge").map((edge) => {
     const path = edge.querySelector("path");
     const matrix = path?.getScreenCTM();
     if (!path || !matrix) return [];
     const length = Math.floor(path.getTotalLength() / 4) - 1;
     return Array.from({ length }, (_, step) => path.getPointAtLength(4 * step + 4).matrixTransform(matrix));
   });
-  const faults = labels.length * lines.length === 0 ? ["nothing to measure"] : [];
-  const things = [...labels, ...marks, ...cards].map((thing) => ({ thing, box: thing.getBoundingClientRect() }));
-  for (const { thing, box } of things) {
-    const isLabel = labels.includes(thing);
-    const through = lines.filter((line) =>
-      line.some(({ x, y }) => x > box.left && x < box.right && y > box.top && y < box.bottom),
+  const problems = labels.length * edgePoints.length === 0 ? ["nothing to measure"] : [];
+  const items = [...labels, ...badges, ...components].map((element) => ({ thing: element, box: element.getBoundingClientRect() }));
+  for (const { thing: element, box } of items) {
+    const isLabel = labels.includes(element);
+    const crossingEdges = edgePoints.filter((points) =>
+      points.some(({ x, y }) => x > box.left && x < box.right && y > box.top && y < box.bottom),
     );
     // A label is expected to overlap its own connection.
-    if (through.length > (isLabel ? 1 : 0)) faults.push(`a connection crosses ${thing.textContent}`);
-    const met = things.filter(
+    if (crossingEdges.length > (isLabel ? 1 : 0)) problems.push(`a connection crosses ${element.textContent}`);
+    const overlapping = items.filter(
       ({ box: { left, right, top, bottom } }) =>
         left < box.right && right > box.left && top < box.bottom && bottom > box.top,
     );
-    if (isLabel && met.length > 1) faults.push(`${thing.textContent} overlaps another element`);
+    if (isLabel && overlapping.length > 1) problems.push(`${element.textContent} overlaps another element`);
   }
-  for (const words of all(".react-flow__node span"))
-    if (getComputedStyle(words).textOverflow === "ellipsis" && words.scrollWidth > words.clientWidth)
-      faults.push(`${words.textContent} is truncated`);
-  return faults;
+  for (const span of all(".react-flow__node span"))
+    if (getComputedStyle(span).textOverflow === "ellipsis" && span.scrollWidth > span.clientWidth)
+      problems.push(`${span.textContent} is truncated`);
+  return problems;
 }
 
 // Unit tests in src/io/templates check every template's geometry. This test checks that the densest ones render to
@@ -45,6 +45,6 @@ for (const title of sampleOf(titles, 3)) {
     await openTemplate(page, title);
     await expect(page.getByRole("heading", { name: "Cost", exact: true })).toBeVisible();
     await expect(page.locator('[data-size="whole"]')).toBeVisible();
-    await expect.poll(() => page.evaluate(faultsOnScreen)).toEqual([]);
+    await expect.poll(() => page.evaluate(findLayoutProblems)).toEqual([]);
   });
 }

@@ -1,16 +1,16 @@
 import type { Page } from "@playwright/test";
-import { designName, part, savedSign } from "./support/editor.ts";
+import { designName, componentNode, savedIndicator } from "./support/editor.ts";
 import { openPage } from "./support/pages.ts";
 import { expect, test } from "./support/test.ts";
 
-const why = "Why is this component needed? Cite a metric.";
+const rationaleLabel = "Why is this component needed? Cite a metric.";
 
 /** Opens a template and selects a component, which shows its settings in the inspector. */
 async function selectComponent(page: Page, name: string): Promise<void> {
   await page.goto("/");
   await page.getByRole("button", { name: /URL shortener/ }).click();
-  await expect(savedSign(page)).toBeVisible();
-  await part(page, name).click();
+  await expect(savedIndicator(page)).toBeVisible();
+  await componentNode(page, name).click();
 }
 
 test("a name that is still being typed survives a reload", async ({ page }) => {
@@ -21,9 +21,9 @@ test("a name that is still being typed survives a reload", async ({ page }) => {
     await page.keyboard.type("Link service");
     await page.keyboard.press("Control+s");
     await page.reload();
-    await expect(part(page, "Link service")).toBeVisible();
+    await expect(componentNode(page, "Link service")).toBeVisible();
     await page.keyboard.press("Control+z");
-    await expect(part(page, "Redirect API")).toBeVisible();
+    await expect(componentNode(page, "Redirect API")).toBeVisible();
   });
 
   await test.step("the design name, without leaving its field", async () => {
@@ -41,21 +41,21 @@ test("a rationale that's still being typed survives closing the tab and going to
   context,
 }) => {
   await selectComponent(page, "Redirect API");
-  const address = page.url();
-  await page.getByLabel(why).fill("Without it");
-  await page.getByLabel(why).press("End");
+  const url = page.url();
+  await page.getByLabel(rationaleLabel).fill("Without it");
+  await page.getByLabel(rationaleLabel).press("End");
   await page.keyboard.type(" nobody finds a link");
   await page.close();
   const next = await context.newPage();
-  await next.goto(address);
-  await part(next, "Redirect API").click();
-  await expect(next.getByLabel(why)).toHaveValue("Without it nobody finds a link");
-  await next.getByLabel(why).press("End");
+  await next.goto(url);
+  await componentNode(next, "Redirect API").click();
+  await expect(next.getByLabel(rationaleLabel)).toHaveValue("Without it nobody finds a link");
+  await next.getByLabel(rationaleLabel).press("End");
   await next.keyboard.type(" again");
   await next.goto("/");
-  await next.goto(address);
-  await part(next, "Redirect API").click();
-  await expect(next.getByLabel(why)).toHaveValue("Without it nobody finds a link again");
+  await next.goto(url);
+  await componentNode(next, "Redirect API").click();
+  await expect(next.getByLabel(rationaleLabel)).toHaveValue("Without it nobody finds a link again");
 });
 
 test("Escape discards an empty note and saves one that has text", async ({ page }) => {
@@ -111,24 +111,24 @@ test("renaming supports input methods and off-screen components", async ({ page,
 
   await test.step("an off-screen component scrolls into view", async () => {
     await page.mouse.wheel(0, 4000);
-    await expect(part(page, "Redirect API")).toBeHidden();
+    await expect(componentNode(page, "Redirect API")).toBeHidden();
     await page.keyboard.press("F2");
     await page.keyboard.type("Link service");
     await page.keyboard.press("Escape");
-    await expect(part(page, "Link service")).toBeFocused();
+    await expect(componentNode(page, "Link service")).toBeFocused();
   });
 
   await test.step("composed text applies when the composition ends", async () => {
     await page.keyboard.press("Control+z");
-    await expect(part(page, "Redirect API")).toBeFocused();
+    await expect(componentNode(page, "Redirect API")).toBeFocused();
     await page.keyboard.press("F2");
     const name = page.getByLabel("Name of Redirect API");
     const input = await context.newCDPSession(page);
     await input.send("Input.imeSetComposition", { text: "にほ", selectionStart: 2, selectionEnd: 2 });
     await expect(name).toHaveValue("にほ");
-    await expect(part(page, "Redirect API")).toBeVisible();
+    await expect(componentNode(page, "Redirect API")).toBeVisible();
     await input.send("Input.insertText", { text: "日本" });
-    await expect(part(page, "日本")).toBeVisible();
+    await expect(componentNode(page, "日本")).toBeVisible();
     // Safari sends the key that confirms a composition after compositionend. Only keyCode 229 identifies it.
     await name.dispatchEvent("keydown", { key: "Enter", keyCode: 229 });
     await expect(name).toBeFocused();

@@ -1,31 +1,31 @@
 import type { Page } from "@playwright/test";
-import { expectNoBarriers } from "./support/barriers.ts";
-import { designName, openTemplate, part, renameDesign, savedSign, storedDesigns } from "./support/editor.ts";
-import { beginInterview, button, chooseQuestion, drawLine, press } from "./support/interview.ts";
-import { collectFaults, expect, test } from "./support/test.ts";
+import { expectAccessible } from "./support/barriers.ts";
+import { designName, openTemplate, componentNode, renameDesign, savedIndicator, storedDesigns } from "./support/editor.ts";
+import { startInterview, button, chooseQuestion, quickAdd, pressButton } from "./support/interview.ts";
+import { collectPageErrors, expect, test } from "./support/test.ts";
 
 test.describe.configure({ timeout: 180_000 });
 // These tests drop the network connection on purpose.
 test.use({ expectedFaults: /Failed to load resource.*\/rooms\//, reducedMotion: "reduce" });
 
-const patient = { timeout: 40_000 };
-const people = (page: Page) => page.getByRole("dialog", { name: "Participants" });
+const longTimeout = { timeout: 40_000 };
+const participantsDialog = (page: Page) => page.getByRole("dialog", { name: "Participants" });
 
-async function allow(page: Page, name: string, right: string): Promise<void> {
-  await press(page, "Participants");
-  await people(page).getByLabel(`Access for ${name}`).selectOption(right);
+async function setAccess(page: Page, name: string, access: string): Promise<void> {
+  await pressButton(page, "Participants");
+  await participantsDialog(page).getByLabel(`Access for ${name}`).selectOption(access);
   await page.keyboard.press("Escape");
 }
 
-const viewOf = (page: Page) => page.locator(".react-flow__viewport").getAttribute("style");
+const readViewport = (page: Page) => page.locator(".react-flow__viewport").getAttribute("style");
 
 test("two users edit one design from separate browsers", async ({ page: firstTab, context, browser, faults }) => {
   let ada = firstTab;
   const other = await browser.newContext({ reducedMotion: "reduce" });
-  await collectFaults(other, faults);
+  await collectPageErrors(other, faults);
   const ben = await other.newPage();
   await openTemplate(ada);
-  await press(ada, "Share");
+  await pressButton(ada, "Share");
   await ada.getByRole("tab", { name: /^Collaborate/ }).click();
   await ada.getByLabel("Your name").fill("Ada");
   await button(ada, "Open room").click();
@@ -34,56 +34,56 @@ test("two users edit one design from separate browsers", async ({ page: firstTab
 
   await test.step("the link opens an invitation, and the key is removed from the URL", async () => {
     await ben.goto(link);
-    await expect(ben.getByRole("heading", { name: "Ada invited you to a design" })).toBeVisible(patient);
+    await expect(ben.getByRole("heading", { name: "Ada invited you to a design" })).toBeVisible(longTimeout);
     await expect(ben).toHaveURL(/#\/together\/[\w-]{22}$/);
-    await expectNoBarriers(ben, "the invitation");
+    await expectAccessible(ben, "the invitation");
     await ben.getByLabel("Your name").fill("Ben");
     await ben.keyboard.press("Enter");
-    await expect(designName(ben)).toHaveValue("URL shortener", patient);
+    await expect(designName(ben)).toHaveValue("URL shortener", longTimeout);
   });
 
   await test.step("participants see each other's pointer, selection, and viewport", async () => {
-    await part(ben, "Redirect API").click();
+    await componentNode(ben, "Redirect API").click();
     // A pointer move right after joining can be missed, and only the next move sends a position.
     await expect(async () => {
-      await part(ben, "Redirect API").hover();
+      await componentNode(ben, "Redirect API").hover();
       await expect(ada.locator("[data-pointer]")).toHaveText("Ben", { timeout: 2000 });
-    }).toPass(patient);
+    }).toPass(longTimeout);
     await expect(ada.locator("[data-outline]")).toHaveText("Ben");
     await ben.keyboard.press("Escape");
-    await press(ada, "Participants");
-    await expectNoBarriers(ada, "the participant list", '[role="dialog"]');
-    await press(ada, "Follow Ben");
+    await pressButton(ada, "Participants");
+    await expectAccessible(ada, "the participant list", '[role="dialog"]');
+    await pressButton(ada, "Follow Ben");
     await ada.keyboard.press("Escape");
-    const before = await viewOf(ada);
+    const before = await readViewport(ada);
     await ben.keyboard.press("Control+-");
-    await expect.poll(() => viewOf(ada)).not.toBe(before);
-    await press(ada, "Stop following Ben");
+    await expect.poll(() => readViewport(ada)).not.toBe(before);
+    await pressButton(ada, "Stop following Ben");
   });
 
   await test.step("both users edit, and undo reverts only the user's own change", async () => {
-    await drawLine(ben, "Thumbnails: service");
-    await expect(part(ada, "Thumbnails")).toBeAttached();
+    await quickAdd(ben, "Thumbnails: service");
+    await expect(componentNode(ada, "Thumbnails")).toBeAttached();
     await renameDesign(ada, "Short links");
     await expect(designName(ben)).toHaveValue("Short links");
     await ben.getByRole("button", { name: /^Undo/ }).first().click();
-    await expect(part(ada, "Thumbnails")).toHaveCount(0);
+    await expect(componentNode(ada, "Thumbnails")).toHaveCount(0);
     await expect(designName(ada)).toHaveValue("Short links");
   });
 
   await test.step("edits made while the host is offline sync when the host returns", async () => {
-    await expect(savedSign(ada)).toBeVisible();
-    const address = ada.url();
+    await expect(savedIndicator(ada)).toBeVisible();
+    const url = ada.url();
     await ada.close();
-    await expect(ben.getByText("Ada is offline.")).toBeVisible(patient);
+    await expect(ben.getByText("Ada is offline.")).toBeVisible(longTimeout);
     await renameDesign(ben, "Links of Ben");
     await expect(ben.getByText(/waiting to be sent/)).toBeVisible();
     await ben.evaluate(() => location.assign("#/"));
     await expect(ben.getByRole("alertdialog", { name: "Leave with 1 unsent change?" })).toBeVisible();
-    await press(ben, "Stay");
+    await pressButton(ben, "Stay");
     ada = await context.newPage();
-    await ada.goto(address);
-    await expect(designName(ada)).toHaveValue("Links of Ben", patient);
+    await ada.goto(url);
+    await expect(designName(ada)).toHaveValue("Links of Ben", longTimeout);
     await expect(ben.getByText("Ada is offline.")).toHaveCount(0);
   });
 
@@ -97,13 +97,13 @@ test("two users edit one design from separate browsers", async ({ page: firstTab
   });
 
   await test.step("revoking access applies immediately, and a guest can save a copy after the room closes", async () => {
-    await allow(ada, "Ben", "Can view");
+    await setAccess(ada, "Ben", "Can view");
     await expect(ben.getByRole("toolbar", { name: "Tools" })).toHaveCount(0);
-    await press(ada, "Participants");
-    await press(people(ada), "Manage room");
-    await press(ada, "Close room");
+    await pressButton(ada, "Participants");
+    await pressButton(participantsDialog(ada), "Manage room");
+    await pressButton(ada, "Close room");
     await expect(ben.getByText(/^The room is closed\. /)).toBeVisible();
-    await press(ben, "Save a copy");
+    await pressButton(ben, "Save a copy");
     await expect(button(ben, "Open")).toBeVisible();
     const texts = async (page: Page) => (await storedDesigns(page)).map(({ text }) => text);
     await expect(async () => expect(await texts(ben)).toEqual(await texts(ada))).toPass();
@@ -111,27 +111,27 @@ test("two users edit one design from separate browsers", async ({ page: firstTab
   await other.close();
 });
 
-async function inTwoWindows(page: Page): Promise<readonly [Page, Page]> {
-  await beginInterview(page);
-  await press(page, "Invite");
-  const opening = page.context().waitForEvent("page");
-  await press(page, "Open interviewer console");
-  const desk = await opening;
+async function startInTwoWindows(page: Page): Promise<readonly [Page, Page]> {
+  await startInterview(page);
+  await pressButton(page, "Invite");
+  const pendingPage = page.context().waitForEvent("page");
+  await pressButton(page, "Open interviewer console");
+  const interviewer = await pendingPage;
   await page.keyboard.press("Escape");
-  return [page, desk];
+  return [page, interviewer];
 }
 
-async function inARoom(desk: Page, page: Page): Promise<readonly [Page, Page]> {
-  await chooseQuestion(desk);
-  await press(desk, "Interview someone");
-  await button(desk, "Start and invite by link").click();
-  await desk.getByLabel("Your name").fill("Kim");
-  await button(desk, "Open room").click();
-  await page.goto(await desk.getByLabel("Candidate link").inputValue());
-  await desk.keyboard.press("Escape");
-  await page.getByLabel("Your name").fill("Noor", patient);
+async function startInRoom(interviewer: Page, page: Page): Promise<readonly [Page, Page]> {
+  await chooseQuestion(interviewer);
+  await pressButton(interviewer, "Interview someone");
+  await button(interviewer, "Start and invite by link").click();
+  await interviewer.getByLabel("Your name").fill("Kim");
+  await button(interviewer, "Open room").click();
+  await page.goto(await interviewer.getByLabel("Candidate link").inputValue());
+  await interviewer.keyboard.press("Escape");
+  await page.getByLabel("Your name").fill("Noor", longTimeout);
   await page.keyboard.press("Enter");
-  return [page, desk];
+  return [page, interviewer];
 }
 
 for (const [where, name] of [
@@ -144,25 +144,25 @@ for (const [where, name] of [
     faults,
   }) => {
     const other = await browser.newContext();
-    await collectFaults(other, faults);
-    const [page, desk] = await (name === "Kim" ? inARoom(first, await other.newPage()) : inTwoWindows(first));
-    await expect(button(page, "Participants")).toBeVisible(patient);
-    await drawLine(page, "Browsers -> api");
-    await part(desk, "API").click();
-    await desk.keyboard.press("Delete");
-    await expect(desk.getByText("This design is read-only.")).toBeVisible();
+    await collectPageErrors(other, faults);
+    const [page, interviewer] = await (name === "Kim" ? startInRoom(first, await other.newPage()) : startInTwoWindows(first));
+    await expect(button(page, "Participants")).toBeVisible(longTimeout);
+    await quickAdd(page, "Browsers -> api");
+    await componentNode(interviewer, "API").click();
+    await interviewer.keyboard.press("Delete");
+    await expect(interviewer.getByText("This design is read-only.")).toBeVisible();
     await expect(page.locator("[data-outline], [data-pointer]")).toHaveCount(0);
-    await press(desk, "Show my pointer and selection");
+    await pressButton(interviewer, "Show my pointer and selection");
     await expect(page.locator("[data-outline]")).toHaveText(name);
 
-    await allow(page, name, "Can edit");
-    await expect(desk.getByRole("toolbar", { name: "Tools" })).toBeVisible();
-    await drawLine(desk, "API -> Ledger");
+    await setAccess(page, name, "Can edit");
+    await expect(interviewer.getByRole("toolbar", { name: "Tools" })).toBeVisible();
+    await quickAdd(interviewer, "API -> Ledger");
     // The new component may be outside the candidate's viewport.
-    await expect(page.getByRole("link", { name: /^Ledger, / })).toBeAttached(patient);
-    await allow(page, name, "Can point");
-    await expect(desk.getByRole("toolbar", { name: "Tools" })).toHaveCount(0);
-    await expect(part(desk, "Ledger")).toBeAttached();
+    await expect(page.getByRole("link", { name: /^Ledger, / })).toBeAttached(longTimeout);
+    await setAccess(page, name, "Can point");
+    await expect(interviewer.getByRole("toolbar", { name: "Tools" })).toHaveCount(0);
+    await expect(componentNode(interviewer, "Ledger")).toBeAttached();
     await other.close();
   });
 }

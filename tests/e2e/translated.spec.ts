@@ -1,5 +1,5 @@
-import { loadDial, openTemplate, shownLoad } from "./support/editor.ts";
-import { placeNames, placeTab } from "./support/pages.ts";
+import { loadSlider, openTemplate, currentLoad } from "./support/editor.ts";
+import { tabNames, analysisTab } from "./support/pages.ts";
 import { expect, test } from "./support/test.ts";
 
 test("browser translation leaves metrics correct and breaks no pane", async ({ page }) => {
@@ -7,29 +7,29 @@ test("browser translation leaves metrics correct and breaks no pane", async ({ p
   await page.evaluate(translate);
   await expect(page.getByRole("heading", { name: /‹p99 latency/ })).toBeVisible();
 
-  await loadDial(page).focus();
+  await loadSlider(page).focus();
   for (const key of ["End", "Home", "ArrowRight", "PageUp", "PageDown", "End"]) await page.keyboard.press(key);
-  const load = await shownLoad(page);
+  const load = await currentLoad(page);
   expect(load).toBe(100);
-  const dial = page.locator("[data-region=dial]");
-  await expect(dial).toContainText(/3\.82M\sreq\/s/u);
+  const sliderRegion = page.locator("[data-region=dial]");
+  await expect(sliderRegion).toContainText(/3\.82M\sreq\/s/u);
   await expect(page.getByText(/set by the latency SLO/)).toHaveCount(1);
   await page.keyboard.press("Home");
-  await expect(dial).toContainText(/3,820\sreq\/s/u);
+  await expect(sliderRegion).toContainText(/3,820\sreq\/s/u);
   await expect(page.getByText("Redirect API", { exact: true }).first()).toBeVisible();
 
   const links = page.getByRole("tabpanel").locator("[data-page]");
-  for (const place of placeNames) {
-    await placeTab(page, place).click();
-    for (let at = 0; at < (await links.count()); at += 1) {
-      await links.nth(at).click();
-      await placeTab(page, place).click();
+  for (const tab of tabNames) {
+    await analysisTab(page, tab).click();
+    for (let index = 0; index < (await links.count()); index += 1) {
+      await links.nth(index).click();
+      await analysisTab(page, tab).click();
     }
   }
   await expect(page.getByText(/Can't display/)).toHaveCount(0);
 
   // The chart library inserts its own DOM nodes.
-  await placeTab(page, "Load").click();
+  await analysisTab(page, "Load").click();
   await links.filter({ hasText: "Load curve" }).click();
   await expect(page.locator("figure canvas").first()).toBeVisible();
 });
@@ -54,19 +54,19 @@ test.describe("a pane that throws while rendering", () => {
           document.documentElement.dataset["hadError"] = "true";
       }).observe(document.body, { childList: true, subtree: true });
     });
-    await placeTab(page, "Cost").click();
+    await analysisTab(page, "Cost").click();
     await expect(page.locator("html")).toHaveAttribute("data-had-error", "true");
-    await loadDial(page).press("ArrowRight");
+    await loadSlider(page).press("ArrowRight");
     await expect(page.getByText(/Can't display the analysis pane/)).toHaveCount(0);
-    await expect(placeTab(page, "Cost")).toBeVisible();
+    await expect(analysisTab(page, "Cost")).toBeVisible();
   });
 });
 
 /** Emulates browser translation: wraps every current and future text node in two font elements. */
 function translate(): void {
-  const translated = (text: Text): void => {
-    const isLeftOut = text.parentElement?.closest("font, script, style, svg, textarea, [translate=no]") !== null;
-    if (isLeftOut || text.data.trim() === "" || !text.isConnected) return;
+  const translateNode = (text: Text): void => {
+    const isExcluded = text.parentElement?.closest("font, script, style, svg, textarea, [translate=no]") !== null;
+    if (isExcluded || text.data.trim() === "" || !text.isConnected) return;
     const [outer, inner] = [document.createElement("font"), document.createElement("font")];
     inner.textContent = `‹${text.data}›`;
     outer.append(inner);
@@ -77,7 +77,7 @@ function translate(): void {
     const texts = root instanceof Text ? [root] : [];
     for (let node = walker.nextNode(); node !== null; node = walker.nextNode())
       if (node instanceof Text) texts.push(node);
-    for (const text of texts) translated(text);
+    for (const text of texts) translateNode(text);
   };
   translateIn(document.body);
   new MutationObserver((changes) => {

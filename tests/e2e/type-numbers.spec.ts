@@ -1,5 +1,5 @@
 import type { Page } from "@playwright/test";
-import { openTemplate, part } from "./support/editor.ts";
+import { openTemplate, componentNode } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 
 const field = (page: Page, name: string) => page.getByRole("textbox", { name, exact: true });
@@ -8,7 +8,7 @@ test("number fields accept units and local formats", async ({ page }) => {
   await openTemplate(page);
 
   await test.step("an empty field uses the unit of its placeholder", async () => {
-    await part(page, "Link cache").click();
+    await componentNode(page, "Link cache").click();
     const memory = field(page, "Cache memory");
     await expect(memory).toHaveValue("");
     await memory.fill("2 GiB");
@@ -17,7 +17,7 @@ test("number fields accept units and local formats", async ({ page }) => {
   });
 
   await test.step("an ambiguous number asks which value is meant", async () => {
-    await part(page, "Redirect API").click();
+    await componentNode(page, "Redirect API").click();
     const latency = field(page, "Base latency");
     await latency.fill("1,234");
     await expect(latency).toHaveAccessibleDescription(/Did you mean:/);
@@ -36,7 +36,7 @@ test("number fields accept units and local formats", async ({ page }) => {
   });
 
   await test.step("values are converted to the unit of the field", async () => {
-    await part(page, "Redirect API").click();
+    await componentNode(page, "Redirect API").click();
     const repair = field(page, "Mean time to repair");
     for (const [typed, minutes] of [
       ["90 minutes", "90"],
@@ -57,7 +57,7 @@ test("number fields accept units and local formats", async ({ page }) => {
     await latency.press("Enter");
     await expect(latency).toHaveValue("2.5");
 
-    await part(page, "Link cache").click();
+    await componentNode(page, "Link cache").click();
     const ratio = field(page, "Hit ratio");
     await ratio.fill("99,995");
     await ratio.press("Enter");

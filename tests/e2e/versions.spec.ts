@@ -1,18 +1,18 @@
 import type { Locator, Page } from "@playwright/test";
 import {
-  chooseInMenu,
+  clickMenuItem,
   designName,
   openTemplate,
-  part,
+  componentNode,
   renameDesign,
-  savedSign,
+  savedIndicator,
   storedSnapshots,
 } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 
 const pane = (page: Page): Locator => page.getByRole("region", { name: "Version history", exact: true });
 const version = (page: Page, name: string | RegExp): Locator => pane(page).getByRole("radio", { name });
-const side = (page: Page, name: string): Locator =>
+const sideOption = (page: Page, name: string): Locator =>
   page.getByRole("group", { name: "Version shown on canvas" }).getByLabel(name);
 
 async function deleteEverything(page: Page): Promise<void> {
@@ -20,23 +20,23 @@ async function deleteEverything(page: Page): Promise<void> {
   await page.keyboard.press("Delete");
   await expect(page.getByRole("group", { name: /, service, / })).toHaveCount(0);
   await expect.poll(async () => (await storedSnapshots(page)).length).toBeGreaterThan(1);
-  await expect(savedSign(page)).toBeVisible();
+  await expect(savedIndicator(page)).toBeVisible();
 }
 
 test("an emptied design can be restored from version history after a reload, with undo and redo", async ({ page }) => {
   await openTemplate(page);
   await deleteEverything(page);
   await page.reload();
-  await chooseInMenu(page, "Version history");
+  await clickMenuItem(page, "Version history");
   await expect(pane(page).getByRole("heading", { name: "All components removed" })).toBeVisible();
 
-  await side(page, "Before").click();
+  await sideOption(page, "Before").click();
   await expect(page.getByRole("status").filter({ hasText: /^This is the version from \d/ })).toHaveCount(1);
-  await expect(part(page, "Link cache")).toContainText("p99");
+  await expect(componentNode(page, "Link cache")).toContainText("p99");
   await expect(designName(page)).not.toBeEditable();
-  await part(page, "Link cache").click();
+  await componentNode(page, "Link cache").click();
   await page.keyboard.press("Delete");
-  await expect(part(page, "Link cache")).toBeVisible();
+  await expect(componentNode(page, "Link cache")).toBeVisible();
   const instances = pane(page).getByRole("textbox", { name: "Instances", exact: true });
   await instances.pressSequentially("9");
   await expect(instances).toHaveValue("3");
@@ -46,11 +46,11 @@ test("an emptied design can be restored from version history after a reload, wit
 
   await page.getByRole("button", { name: "Restore this version" }).click();
   await expect(pane(page)).toHaveCount(0);
-  await expect(part(page, "Link cache")).toBeVisible();
+  await expect(componentNode(page, "Link cache")).toBeVisible();
   await page.getByRole("button", { name: /^Undo: Restore / }).click();
-  await expect(part(page, "Link cache")).toHaveCount(0);
+  await expect(componentNode(page, "Link cache")).toHaveCount(0);
   await page.getByRole("button", { name: /^Redo: Restore / }).click();
-  await expect(part(page, "Link cache")).toBeVisible();
+  await expect(componentNode(page, "Link cache")).toBeVisible();
 });
 
 test("versions can be opened, browsed, compared, named, and restored by keyboard", async ({ page }) => {
@@ -76,26 +76,26 @@ test("versions can be opened, browsed, compared, named, and restored by keyboard
   await page.keyboard.press("Shift+H");
   await expect(version(page, /^Before the accident/)).toBeFocused();
   await page.keyboard.press("Shift+F6");
-  await expect(side(page, "Both")).toBeFocused();
+  await expect(sideOption(page, "Both")).toBeFocused();
   await page.keyboard.press("ArrowLeft");
-  await expect(part(page, "Link cache")).toBeVisible();
+  await expect(componentNode(page, "Link cache")).toBeVisible();
   await page.keyboard.press("Tab");
   await expect(page.getByRole("button", { name: "Restore “Before the accident”" })).toBeFocused();
   await page.keyboard.press("Enter");
   await expect(pane(page)).toHaveCount(0);
-  await expect(part(page, "Link cache")).toBeVisible();
+  await expect(componentNode(page, "Link cache")).toBeVisible();
   await page.keyboard.press("Control+z");
-  await expect(part(page, "Link cache")).toHaveCount(0);
+  await expect(componentNode(page, "Link cache")).toHaveCount(0);
 });
 
 test("an unreadable version shows an error, and the others still compare with explained metrics", async ({ page }) => {
   await openTemplate(page);
   await renameDesign(page, "Second");
   await expect.poll(async () => (await storedSnapshots(page)).length).toBe(2);
-  await part(page, "Link cache").click();
+  await componentNode(page, "Link cache").click();
   await page.keyboard.press("Delete");
   await expect.poll(async () => (await storedSnapshots(page)).length).toBe(3);
-  await damageSnapshot(page, 2);
+  await corruptSnapshot(page, 2);
   await page.keyboard.press("Shift+H");
   await expect(pane(page).getByText("Can't load this version")).toBeVisible();
   await version(page, /Oldest/).check();
@@ -105,7 +105,7 @@ test("an unreadable version shows an error, and the others still compare with ex
     .getByRole("button", { name: /explain Max throughput, before/ })
     .click();
   await expect(page.getByRole("region", { name: /^Explanation: / })).toContainText("1.84×");
-  await expect(part(page, "Link cache")).toBeVisible();
+  await expect(componentNode(page, "Link cache")).toBeVisible();
 });
 
 test("version history opens from the home page and shows an empty state for a new design", async ({ page }) => {
@@ -122,27 +122,27 @@ test("consecutive small saves appear as one expandable version, and each change 
   page,
 }) => {
   await openTemplate(page);
-  await part(page, "Link cache").click();
+  await componentNode(page, "Link cache").click();
   for (let step = 2; step <= 7; step += 1) {
     await page.keyboard.press("Shift+ArrowDown");
     await expect.poll(async () => (await storedSnapshots(page)).length).toBe(step);
   }
   await page.keyboard.press("Escape");
   await page.keyboard.press("Shift+H");
-  const each = pane(page).getByRole("button", { name: "Show all 4 versions" });
+  const expandButton = pane(page).getByRole("button", { name: "Show all 4 versions" });
   await expect(pane(page).getByRole("radio")).toHaveCount(4);
   await expect(version(page, /^1 component moved/)).toHaveCount(2);
-  await each.click();
+  await expandButton.click();
   await expect(pane(page).getByRole("radio")).toHaveCount(7);
-  await each.click();
+  await expandButton.click();
   await expect(pane(page).getByRole("radio")).toHaveCount(4);
 
   await page.keyboard.press("Escape");
-  await part(page, "Link cache").click();
+  await componentNode(page, "Link cache").click();
   await page.keyboard.press("Delete");
-  await expect(part(page, "Link cache")).toHaveCount(0);
+  await expect(componentNode(page, "Link cache")).toHaveCount(0);
   await page.keyboard.press("Shift+H");
-  await part(page, "Create API").hover();
+  await componentNode(page, "Create API").hover();
   await page.mouse.wheel(0, 3000);
   const ghost = page.locator("s").filter({ hasText: "Link cache" });
   await expect(ghost).not.toBeInViewport();
@@ -153,20 +153,20 @@ test("consecutive small saves appear as one expandable version, and each change 
 });
 
 /** Truncates the text of one saved version, bypassing the app. */
-async function damageSnapshot(page: Page, revision: number): Promise<void> {
+async function corruptSnapshot(page: Page, revision: number): Promise<void> {
   await page.evaluate(
-    (wanted) =>
+    (targetRevision) =>
       new Promise<void>((resolve, reject) => {
-        const opening = indexedDB.open("plimsoll");
-        opening.onerror = () => reject(opening.error);
-        opening.onsuccess = () => {
-          const database = opening.result;
+        const openRequest = indexedDB.open("plimsoll");
+        openRequest.onerror = () => reject(openRequest.error);
+        openRequest.onsuccess = () => {
+          const database = openRequest.result;
           const transaction = database.transaction("snapshots", "readwrite");
-          const store = transaction.objectStore("snapshots");
-          const reading = store.getAll();
-          reading.onsuccess = () => {
-            const found = reading.result.find((row) => row.revision === wanted);
-            store.put({ ...found, text: found.text.slice(0, 100) });
+          const table = transaction.objectStore("snapshots");
+          const readRequest = table.getAll();
+          readRequest.onsuccess = () => {
+            const found = readRequest.result.find((row) => row.revision === targetRevision);
+            table.put({ ...found, text: found.text.slice(0, 100) });
           };
           transaction.oncomplete = () => {
             database.close();

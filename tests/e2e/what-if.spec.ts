@@ -1,4 +1,4 @@
-import { openTemplate, part, utilization } from "./support/editor.ts";
+import { openTemplate, componentNode, utilization } from "./support/editor.ts";
 import { openPage } from "./support/pages.ts";
 import { expect, test } from "./support/test.ts";
 
@@ -19,7 +19,7 @@ test("a cache failure shows its impact in the table and on the canvas, and can b
   await page.getByRole("button", { name: "Close" }).click();
   await expect.poll(() => utilization(page, "Links 1 of 4")).toBeCloseTo(47, 0);
 
-  await part(page, "Link cache").click();
+  await componentNode(page, "Link cache").click();
   await page.keyboard.press("x");
   await expect(page.getByRole("status").filter({ hasText: "What if: Link cache is down" })).toBeVisible();
   await expect.poll(() => utilization(page, "Links 1 of 4")).toBeCloseTo(171, 0);
@@ -33,7 +33,7 @@ test("the failure drill shows the computed answer, accepts the user's own, and h
   page,
 }) => {
   await openTemplate(page);
-  await part(page, "Links 1 of 4").click();
+  await componentNode(page, "Links 1 of 4").click();
   await page.getByRole("button", { name: "Open failure drill" }).click();
   const drill = page.getByRole("dialog", { name: "Failure drill" });
   await expect(drill.getByRole("heading", { name: "1 instance of Links 1 of 4 fails" })).toBeVisible({

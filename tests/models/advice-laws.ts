@@ -13,7 +13,7 @@ import type { AnalysisReport, JourneyReport } from "#src/core/results/analysis-r
 import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
 
 /** Generates a design with SLOs on every journey, and a load relative to its saturation point. */
-export function judged(designs: fc.Arbitrary<{ readonly file: string }>) {
+export function designWithSlos(designs: fc.Arbitrary<{ readonly file: string }>) {
   return fc.record({
     design: designs,
     percentile: fc.constantFrom(50, 99, 99.9),
@@ -23,31 +23,31 @@ export function judged(designs: fc.Arbitrary<{ readonly file: string }>) {
   });
 }
 
-type Drawn = ReturnType<typeof judged> extends fc.Arbitrary<infer Value> ? Value : never;
+type AdviceCase = ReturnType<typeof designWithSlos> extends fc.Arbitrary<infer Value> ? Value : never;
 
 /** Counts the cases that exercised each invariant. */
 export interface Tally {
-  unanswered: number;
+  failing: number;
   unsteady: number;
   fixes: number;
-  refused: number;
-  culprits: number;
+  withheldFixes: number;
+  bottlenecks: number;
 }
 
 /** Describes each invariant that the advice violates. Checking fixes takes ten times as long as the rest. */
-export function wrongAdvice(drawn: Drawn, tally: Tally, withFixes: boolean): readonly string[] {
-  const state = stateOf(drawn, withFixes);
+export function findAdviceViolations(testCase: AdviceCase, tally: Tally, withFixes: boolean): readonly string[] {
+  const state = stateOf(testCase, withFixes);
   if (state === null) return [];
   return [
-    ...falselyMet(state, tally),
-    ...innocentCulprit(state, tally),
-    ...(withFixes ? harmfulFixes(state, tally) : []),
+    ...findFalsePasses(state, tally),
+    ...findWrongBottlenecks(state, tally),
+    ...(withFixes ? findHarmfulFixes(state, tally) : []),
   ];
 }
 
 function stateOf(
-  { design: { file }, percentile, ms, availabilityTarget, share }: Drawn,
-  isWhole: boolean,
+  { design: { file }, percentile, ms, availabilityTarget, share: loadFraction }: AdviceCase,
+  isComplete: boolean,
 ): SolvedState | null {
   const read = readDesignFile(file, kindDirectory);
   if (!read.ok) throw new Error(JSON.stringify(read.problem));
@@ -61,29 +61,29 @@ function stateOf(
   const prepared = prepareAnalysis(design, catalog);
   if (!prepared.ok) return null;
   const analysis = prepared.value;
-  const load = share * (analysis.breaksFirst[0]?.load || 1);
-  const growing = incrementalReportAt(analysis, catalog, load, quickly);
-  while (isWhole && !growing.step());
-  return { design, catalog, whatIfEffects: [], analysis, report: growing.report() };
+  const load = loadFraction * (analysis.breaksFirst[0]?.load || 1);
+  const incremental = incrementalReportAt(analysis, catalog, load, fastOptions);
+  while (isComplete && !incremental.step());
+  return { design, catalog, whatIfEffects: [], analysis, report: incremental.report() };
 }
 
-const quickly = { mayBePending: true, pathsOf: [] };
+const fastOptions = { mayBePending: true, pathsOf: [] };
 
 /** Solves the whole design as the UI does, instead of the subset that the advice uses. */
 function reportOn(design: Design, load: number): AnalysisReport | null {
   const prepared = prepareAnalysis(design, catalog);
-  return prepared.ok ? reportAt(prepared.value, load, quickly) : null;
+  return prepared.ok ? reportAt(prepared.value, load, fastOptions) : null;
 }
 
 /** Checks SLO verdicts against raw rates and component states, independently of the verdict's own metric. */
-function falselyMet({ design, report }: SolvedState, tally: Tally): readonly string[] {
-  const refuses = [...design.nodes.values()].some(({ kind }) =>
+function findFalsePasses({ design, report }: SolvedState, tally: Tally): readonly string[] {
+  const rejectsByDesign = [...design.nodes.values()].some(({ kind }) =>
     catalog
       .get(kind)
       ?.form.some(({ name, defaultValue }) => /^(?:unauthorized|blocked)Ratio$/.test(name) && defaultValue !== 0),
   );
-  const full = new Set(report.nodes.flatMap(({ id, saturatedBy }) => (saturatedBy?.resource === "servers" ? id : [])));
-  const isGivenUp = [...design.edges.values()].some(({ settings }) => settings?.["timeoutMs"] ?? settings?.["quorum"]);
+  const saturatedIds = new Set(report.nodes.flatMap(({ id, saturatedBy }) => (saturatedBy?.resource === "servers" ? id : [])));
+  const canStopWaiting = [...design.edges.values()].some(({ settings }) => settings?.["timeoutMs"] ?? settings?.["quorum"]);
   return report.journeys.flatMap((journey) => {
     const { id, offeredPerSecond, completedPerSecond, targets, breakdown } = journey;
     if (!(offeredPerSecond > 0)) return [];
@@ -91,53 +91,53 @@ function falselyMet({ design, report }: SolvedState, tally: Tally): readonly str
       1 - (design.journeys.get(id)?.availabilityTarget ?? 0),
       ...targets.map(({ percentile }) => 1 - percentile / 100),
     );
-    const losesTooMany = !refuses && 1 - (completedPerSecond ?? 0) / offeredPerSecond > allowed + 1e-9;
-    const waitsForEver = !isGivenUp && breakdown.some(({ node, visits }) => visits > 1e-9 && full.has(node));
-    const isUnsteady = report.isUnsolved === true || journey.saturated || waitsForEver;
-    tally.unanswered += Number(losesTooMany);
+    const failsTooMany = !rejectsByDesign && 1 - (completedPerSecond ?? 0) / offeredPerSecond > allowed + 1e-9;
+    const blocksForever = !canStopWaiting && breakdown.some(({ node, visits }) => visits > 1e-9 && saturatedIds.has(node));
+    const isUnsteady = report.isUnsolved === true || journey.saturated || blocksForever;
+    tally.failing += Number(failsTooMany);
     tally.unsteady += Number(isUnsteady);
     const isMet = journeySloVerdict(journey) === "met" || (journey.meetsTargets && !isStalled(journey));
-    if (!isMet || !(losesTooMany || isUnsteady)) return [];
+    if (!isMet || !(failsTooMany || isUnsteady)) return [];
     return [
       `${id} is reported as meeting its SLOs, but ${isUnsteady ? "has no steady state" : "fails too many requests"}`,
     ];
   });
 }
 
-function harmfulFixes(state: SolvedState, tally: Tally): readonly string[] {
+function findHarmfulFixes(state: SolvedState, tally: Tally): readonly string[] {
   const { design, report } = state;
   const offered = withOfferedFixes(report, offeredFixes(state)).risks.flatMap(({ rule, fix }) =>
     fix === null ? [] : { rule, fix },
   );
-  tally.refused += report.risks.filter(({ fix }) => fix !== null).length - offered.length;
+  tally.withheldFixes += report.risks.filter(({ fix }) => fix !== null).length - offered.length;
   return offered.flatMap(({ rule, fix }) => {
     tally.fixes += 1;
     const edited = applyEdit(design, { edit: fix.edit, kinds: kindDirectory });
     const after = edited.ok ? reportOn(edited.value, report.load) : null;
     if (after === null) return [`the fix for ${rule} produces an invalid design`];
-    return report.journeys.flatMap((now, place) => {
-      const then = after.journeys[place];
-      return then !== undefined && isWorse(now, then) ? [`the fix for ${rule} makes ${now.id} worse`] : [];
+    return report.journeys.flatMap((before, index) => {
+      const updated = after.journeys[index];
+      return updated !== undefined && isWorse(before, updated) ? [`the fix for ${rule} makes ${before.id} worse`] : [];
     });
   });
 }
 
-function isWorse(now: JourneyReport, then: JourneyReport): boolean {
+function isWorse(before: JourneyReport, updated: JourneyReport): boolean {
   return (
-    (now.meetsTargets && !then.meetsTargets) ||
-    (!now.saturated && now.answeredRatio > 0.001 && then.saturated) ||
-    then.answeredRatio < now.answeredRatio - 0.001
+    (before.meetsTargets && !updated.meetsTargets) ||
+    (!before.saturated && before.answeredRatio > 0.001 && updated.saturated) ||
+    updated.answeredRatio < before.answeredRatio - 0.001
   );
 }
 
 /** Checks that scaling helps for both the component in the first overload risk and the reported bottleneck. */
-function innocentCulprit(state: SolvedState, tally: Tally): readonly string[] {
+function findWrongBottlenecks(state: SolvedState, tally: Tally): readonly string[] {
   const { risks, breakingLoads } = state.report;
   const found = findingsByTier(risks).proven.find(({ rule }) => rule === "structure.saturated")?.nodes[0];
   const first = breakingLoads[0]?.resource === "servers" ? breakingLoads[0].node : undefined;
   return [...new Set([found, first])].flatMap((id) => {
-    const helps = id === undefined ? null : helpsToRepair(state, id);
-    tally.culprits += Number(helps !== null);
+    const helps = id === undefined ? null : helpsToScale(state, id);
+    tally.bottlenecks += Number(helps !== null);
     return helps === false ? [`${id} is reported as the bottleneck, but scaling it doesn't help`] : [];
   });
 }
@@ -146,29 +146,29 @@ function innocentCulprit(state: SolvedState, tally: Tally): readonly string[] {
  * Returns whether 100× the capacity for this component alone raises the max throughput of the design or the component.
  * It doesn't count if the component's threads only block longer on a callee. Returns null if this can't be tested.
  */
-export function helpsToRepair({ design, report }: SolvedState, id: string): boolean | null {
+export function helpsToScale({ design, report }: SolvedState, id: string): boolean | null {
   const node = design.nodes.get(id);
   const serving = catalog.get(node?.kind ?? "")?.serving(node?.settings ?? {});
   if (node === undefined || serving == null) return null;
-  const times = 100;
+  const factor = 100;
   // Raise the other limits too, including defaults, because one of them may be reached at the same load.
   const limits = Object.entries(catalog.get(node.kind)?.resolve(node.settings ?? {}) ?? {}).flatMap(([name, limit]) =>
     /^(?:rateLimitPerSecond|messagesPerConnectionPerSecond)$/.test(name) && typeof limit === "number"
-      ? [[name, limit * times]]
+      ? [[name, limit * factor]]
       : [],
   );
   const settings = {
     ...node.settings,
-    capacityPerSecond: serving.capacityPerSecond * times,
+    capacityPerSecond: serving.capacityPerSecond * factor,
     ...Object.fromEntries(limits),
     ...(serving.holdsWorkerWhileWaiting
-      ? { concurrency: serving.concurrency * times }
-      : { latencyMs: serving.latencyMs / times }),
+      ? { concurrency: serving.concurrency * factor }
+      : { latencyMs: serving.latencyMs / factor }),
   };
   const after = reportOn({ ...design, nodes: new Map(design.nodes).set(id, { ...node, settings }) }, report.load);
   if (after === null) return null;
-  const fullAt = ({ breakingLoads }: AnalysisReport, part = id) =>
-    breakingLoads.find((one) => one.node === part)?.load ?? Number.POSITIVE_INFINITY;
+  const saturationLoad = ({ breakingLoads }: AnalysisReport, nodeId = id) =>
+    breakingLoads.find((one) => one.node === nodeId)?.load ?? Number.POSITIVE_INFINITY;
   const gains = (before: number | null, later: number | null) =>
     (later ?? Number.POSITIVE_INFINITY) > 1.01 * (before ?? 0);
   if (gains(report.maxLoad, after.maxLoad)) return true;
@@ -178,6 +178,6 @@ export function helpsToRepair({ design, report }: SolvedState, id: string): bool
   for (const caller of serving.holdsWorkerWhileWaiting ? waitedFor : [])
     for (const { source, target } of calls) if (source === caller) waitedFor.add(target);
   waitedFor.delete(id);
-  const isHeldUp = [...waitedFor].some((part) => !gains(fullAt(report), fullAt(after, part)));
-  return !isHeldUp && gains(fullAt(report), fullAt(after));
+  const isBlocked = [...waitedFor].some((nodeId) => !gains(saturationLoad(report), saturationLoad(after, nodeId)));
+  return !isBlocked && gains(saturationLoad(report), saturationLoad(after));
 }

@@ -8,22 +8,22 @@ function designText(nodes: readonly NodeText[], edges: readonly EdgeText[], jour
     nodes: [["client", "client"], ...nodes],
     edges,
     ...(journeys !== undefined && {
-      journeys: journeys.map((journey, place) => ({ id: `j${place}`, ...rate, ...journey })),
+      journeys: journeys.map((journey, index) => ({ id: `j${index}`, ...rate, ...journey })),
     }),
   };
 }
 
 /** 1% unavailability. */
-const centum = { mtbfHours: 99, mttrMinutes: 60 };
+const twoNines = { mtbfHours: 99, mttrMinutes: 60 };
 /** 0.1% unavailability. */
-const mille = { mtbfHours: 999, mttrMinutes: 60 };
+const threeNines = { mtbfHours: 999, mttrMinutes: 60 };
 
 describe("design availability, compared with manual calculations", () => {
   it("multiplies the availability of required components in series, each of which is a single point of failure", () => {
     const text = designText(
       [
-        ["a", "service", centum],
-        ["b", "service", mille],
+        ["a", "service", twoNines],
+        ["b", "service", threeNines],
       ],
       [
         ["client", "a"],
@@ -54,8 +54,8 @@ describe("design availability, compared with manual calculations", () => {
     const text = (instances: number, other: number) =>
       designText(
         [
-          ["a", "service", { ...centum, instances }],
-          ["b", "service", { ...mille, instances: other }],
+          ["a", "service", { ...twoNines, instances }],
+          ["b", "service", { ...threeNines, instances: other }],
         ],
         [
           ["client", "a"],
@@ -74,37 +74,37 @@ describe("design availability, compared with manual calculations", () => {
   });
 
   it("accounts for load balancer failover, zone outages, and all journeys together", () => {
-    const parts: readonly NodeText[] = [
-      ["z1", "availability-zone", mille],
-      ["z2", "availability-zone", mille],
+    const nodes: readonly NodeText[] = [
+      ["z1", "availability-zone", threeNines],
+      ["z2", "availability-zone", threeNines],
       ["lb", "load-balancer", { mtbfHours: 1e9, mttrMinutes: 0 }],
-      ["a", "service", centum, "z1"],
-      ["b", "service", centum, "z2"],
-      ["c", "service", centum, "z1"],
+      ["a", "service", twoNines, "z1"],
+      ["b", "service", twoNines, "z2"],
+      ["c", "service", twoNines, "z1"],
     ];
-    const lines: readonly EdgeText[] = [
+    const edges: readonly EdgeText[] = [
       ["client", "lb"],
       ["lb", "a"],
       ["lb", "b"],
       ["client", "c", { calls: { j1: 1 } }],
     ];
-    const { report, journey } = reportOf(designText(parts, lines, [{}, {}]));
-    const place = 1 - 0.99 * 0.999;
-    expect(1 - journey("j0").availability).toBeCloseTo(place * place, 14);
+    const { report, journey } = reportOf(designText(nodes, edges, [{}, {}]));
+    const zoneUnavailability = 1 - 0.99 * 0.999;
+    expect(1 - journey("j0").availability).toBeCloseTo(zoneUnavailability * zoneUnavailability, 14);
     expect(journey("j0").cutSets.map(({ nodes }) => nodes.join())).toEqual(["a,b", "z2,a", "z1,b", "z1,z2"]);
     // Both journeys need zone 1, c, and either a or b in zone 2.
-    const both = 0.999 * 0.99 * (1 - 0.01 * place);
+    const both = 0.999 * 0.99 * (1 - 0.01 * zoneUnavailability);
     expect(report.outages.availability).toBeCloseTo(both, 13);
     expect(report.outages.singlePoints).toEqual(["z1", "c"]);
-    expect(report.outages.requestAvailability).toBeCloseTo((1 - place * place + both) / 2, 13);
+    expect(report.outages.requestAvailability).toBeCloseTo((1 - zoneUnavailability * zoneUnavailability + both) / 2, 13);
   });
 
   it("depends on a queue but not on its consumers", () => {
     const text = designText(
       [
         ["a", "service", { mttrMinutes: 0 }],
-        ["q", "queue", mille],
-        ["w", "worker", centum],
+        ["q", "queue", threeNines],
+        ["w", "worker", twoNines],
       ],
       [
         ["client", "a"],
@@ -118,12 +118,12 @@ describe("design availability, compared with manual calculations", () => {
   });
 
   it("depends on a read-through cache, but not on a cache-aside cache or a callee that has a fallback", () => {
-    const sure = { mttrMinutes: 0 };
+    const alwaysUp = { mttrMinutes: 0 };
     const aside = designText(
       [
-        ["a", "service", sure],
-        ["c", "cache", centum],
-        ["s", "relational-database", mille],
+        ["a", "service", alwaysUp],
+        ["c", "cache", twoNines],
+        ["s", "relational-database", threeNines],
       ],
       [
         ["client", "a"],
@@ -138,9 +138,9 @@ describe("design availability, compared with manual calculations", () => {
     ).toEqual(["s"]);
     const through = designText(
       [
-        ["a", "service", sure],
-        ["c", "cache", { ...centum, strategy: "read-through" }],
-        ["s", "relational-database", mille],
+        ["a", "service", alwaysUp],
+        ["c", "cache", { ...twoNines, strategy: "read-through" }],
+        ["s", "relational-database", threeNines],
       ],
       [
         ["client", "a"],
@@ -155,9 +155,9 @@ describe("design availability, compared with manual calculations", () => {
     ).toEqual(["c", "s"]);
     const fallback = designText(
       [
-        ["a", "service", sure],
-        ["b", "service", centum],
-        ["d", "service", mille],
+        ["a", "service", alwaysUp],
+        ["b", "service", twoNines],
+        ["d", "service", threeNines],
       ],
       [
         ["client", "a"],
@@ -169,15 +169,15 @@ describe("design availability, compared with manual calculations", () => {
   });
 
   it("survives a database outage for reads if the cache serves stale data", () => {
-    const stale = { ...centum, servesStaleOnFailure: true };
-    const text = (strategy: string, lines: readonly EdgeText[], operation: string) =>
+    const stale = { ...twoNines, servesStaleOnFailure: true };
+    const text = (strategy: string, edges: readonly EdgeText[], operation: string) =>
       designText(
         [
           ["a", "service", { mttrMinutes: 0 }],
           ["c", "cache", { ...stale, strategy }],
-          ["s", "relational-database", mille],
+          ["s", "relational-database", threeNines],
         ],
-        lines,
+        edges,
         [{ operation }],
       );
     const aside: readonly EdgeText[] = [
@@ -205,8 +205,8 @@ describe("design availability, compared with manual calculations", () => {
         [
           ["net", "network", settings],
           ["lb", "load-balancer", { mttrMinutes: 0 }],
-          ["a", "service", centum, "net"],
-          ["b", "service", centum, "net"],
+          ["a", "service", twoNines, "net"],
+          ["b", "service", twoNines, "net"],
         ],
         [
           ["client", "lb"],
@@ -215,16 +215,16 @@ describe("design availability, compared with manual calculations", () => {
         ],
       );
     expect(1 - reportOf(text({})).journey().availability).toBeCloseTo(1e-4, 14);
-    const { journey } = reportOf(text(mille));
+    const { journey } = reportOf(text(threeNines));
     expect(1 - journey().availability).toBeCloseTo(1 - 0.999 * (1 - 1e-4), 14);
     expect(journey().singlePoints).toEqual(["net"]);
   });
 
   it("makes any two failures a cut set for a 2-of-3 quorum", () => {
-    const together = { order: 1, quorum: 2 };
+    const quorumCall = { order: 1, quorum: 2 };
     const text = designText(
-      [["a", "service", { mttrMinutes: 0 }], ...["x", "y", "z"].map((id): NodeText => [id, "service", centum])],
-      [["client", "a"], ...["x", "y", "z"].map((id): EdgeText => ["a", id, together])],
+      [["a", "service", { mttrMinutes: 0 }], ...["x", "y", "z"].map((id): NodeText => [id, "service", twoNines])],
+      [["client", "a"], ...["x", "y", "z"].map((id): EdgeText => ["a", id, quorumCall])],
     );
     const { journey } = reportOf(text);
     expect(1 - journey().availability).toBeCloseTo(3 * 1e-4 * 0.99 + 1e-6, 14);
@@ -236,8 +236,8 @@ describe("design availability, compared with manual calculations", () => {
       designText(
         [
           ["r", router, { mttrMinutes: 0, policy: "hash" }],
-          ["x", kind, centum],
-          ["y", kind, centum],
+          ["x", kind, twoNines],
+          ["y", kind, twoNines],
         ],
         [
           ["client", "r"],
@@ -252,7 +252,7 @@ describe("design availability, compared with manual calculations", () => {
   it("adds the failover time for each failure of the primary", () => {
     const text = (standbys: number, promotionMs: number) =>
       designText(
-        [["s", "relational-database", { ...centum, standbys, failureDetectionMs: 0, promotionMs }]],
+        [["s", "relational-database", { ...twoNines, standbys, failureDetectionMs: 0, promotionMs }]],
         [["client", "s"]],
       );
     expect(reportOf(text(0, 60_000)).journey().availability).toBeCloseTo(0.99, 14);
@@ -268,10 +268,10 @@ describe("design availability, compared with manual calculations", () => {
     const text = (standbys: number, promotionMs: number) =>
       designText(
         [
-          ["z1", "availability-zone", mille],
-          ["z2", "availability-zone", mille],
-          ["s", "relational-database", { ...centum, standbys, failureDetectionMs: 0, promotionMs }, "z1"],
-          ["r", "read-replica", centum, "z2"],
+          ["z1", "availability-zone", threeNines],
+          ["z2", "availability-zone", threeNines],
+          ["s", "relational-database", { ...twoNines, standbys, failureDetectionMs: 0, promotionMs }, "z1"],
+          ["r", "read-replica", twoNines, "z2"],
         ],
         [
           ["client", "s"],
@@ -280,8 +280,8 @@ describe("design availability, compared with manual calculations", () => {
       );
     const { report, journey } = reportOf(text(0, 0));
     // With instant failover, an outage needs a failure in each zone, of the zone itself or its database.
-    const place = 1 - 0.99 * 0.999;
-    expect(1 - journey().availability).toBeCloseTo(place * place, 14);
+    const zoneUnavailability = 1 - 0.99 * 0.999;
+    expect(1 - journey().availability).toBeCloseTo(zoneUnavailability * zoneUnavailability, 14);
     expect(journey().singlePoints).toEqual([]);
     expect(report.outages.improvements.map(({ node }) => node)).toEqual(["s", "r"]);
     const gained = report.outages.downtimeMinutesPerYear - reportOf(text(1, 0)).report.outages.downtimeMinutesPerYear;
@@ -291,13 +291,13 @@ describe("design availability, compared with manual calculations", () => {
     expect(slow.cutSets[0]).toMatchObject({ nodes: ["s"], awaitingCopy: ["s"] });
     expect(slow.singlePoints).toEqual([]);
     // The primary fails 87.66 times/year and its zone 8.766 times/year. Each failure costs up to one minute.
-    const losses = 8766 * (0.01 * 0.999 + 0.001 * 0.99);
-    const minutes = slow.downtimeMinutesPerYear - place * place * 525_960;
-    expect(minutes).toBeGreaterThan(losses * (60 / 61) * 0.98);
-    expect(minutes).toBeLessThan(losses);
+    const failuresPerYear = 8766 * (0.01 * 0.999 + 0.001 * 0.99);
+    const minutes = slow.downtimeMinutesPerYear - zoneUnavailability * zoneUnavailability * 525_960;
+    expect(minutes).toBeGreaterThan(failuresPerYear * (60 / 61) * 0.98);
+    expect(minutes).toBeLessThan(failuresPerYear);
     // A local standby has the same failover time, and the replica accepts no writes in the meantime.
     const both = reportOf(text(1, 60_000)).journey();
-    expect(both.downtimeMinutesPerYear).toBeGreaterThan(losses * (60 / 61) * 0.98);
+    expect(both.downtimeMinutesPerYear).toBeGreaterThan(failuresPerYear * (60 / 61) * 0.98);
   });
 
   it("reports the source of each component's availability", () => {
@@ -313,7 +313,7 @@ describe("design availability, compared with manual calculations", () => {
     );
     const from = (id: string) => reportOf(text).report.nodes.find((node) => node.id === id)?.availabilityFrom;
     expect(["client", "lb", "a"].map(from)).toEqual(["definition", "service-level", "failures-and-repairs"]);
-    const stated = designText([["lb", "load-balancer", centum]], [["client", "lb"]]);
-    expect(reportOf(stated).report.nodes[1]?.availabilityFrom).toBe("failures-and-repairs");
+    const configured = designText([["lb", "load-balancer", twoNines]], [["client", "lb"]]);
+    expect(reportOf(configured).report.nodes[1]?.availabilityFrom).toBe("failures-and-repairs");
   });
 });

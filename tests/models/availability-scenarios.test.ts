@@ -20,39 +20,39 @@ function randomDesign(seed: number): { readonly nodes: readonly NodeText[]; read
   const nodes: NodeText[] = [["client", "client"]];
   const edges: EdgeText[] = [];
   const count = 5 + below(4);
-  const service = (place: number): string => `s${place}`;
+  const service = (index: number): string => `s${index}`;
   edges.push(["client", service(0)]);
-  for (let place = 0; place < count; place++) {
-    nodes.push([service(place), "service"]);
-    const left = count - place - 1;
-    if (left === 0) continue;
+  for (let index = 0; index < count; index++) {
+    nodes.push([service(index), "service"]);
+    const remaining = count - index - 1;
+    if (remaining === 0) continue;
     const targets = new Set<string>();
-    const wanted = Math.min(left, 1 + below(3));
-    while (targets.size < wanted) targets.add(service(place + 1 + below(left)));
+    const targetCount = Math.min(remaining, 1 + below(3));
+    while (targets.size < targetCount) targets.add(service(index + 1 + below(remaining)));
     const [first = "", ...others] = targets;
     const style = below(6);
     if (style === 1 || style === 2) {
       for (const target of targets)
         edges.push([
-          service(place),
+          service(index),
           target,
           { order: 1, ...(style === 2 && targets.size > 1 && { quorum: targets.size - 1 }) },
         ]);
     } else if (style === 3) {
-      nodes.push([`lb${place}`, "load-balancer"]);
-      edges.push([service(place), `lb${place}`]);
+      nodes.push([`lb${index}`, "load-balancer"]);
+      edges.push([service(index), `lb${index}`]);
       // Use dedicated targets: a load balancer skips a failed target, but not one whose dependency has failed.
       for (const side of ["a", "b"]) {
-        nodes.push([`w${place}${side}`, "service"]);
-        edges.push([`lb${place}`, `w${place}${side}`]);
+        nodes.push([`w${index}${side}`, "service"]);
+        edges.push([`lb${index}`, `w${index}${side}`]);
       }
     } else if (style === 4) {
-      nodes.push([`c${place}`, "cache"]);
-      edges.push([service(place), `c${place}`], [service(place), first, { condition: "miss", of: `c${place}` }]);
+      nodes.push([`c${index}`, "cache"]);
+      edges.push([service(index), `c${index}`], [service(index), first, { condition: "miss", of: `c${index}` }]);
     } else {
-      edges.push([service(place), first, { order: 1 }]);
+      edges.push([service(index), first, { order: 1 }]);
       for (const target of others)
-        edges.push([service(place), target, style === 5 ? { condition: "fallback", order: 1 } : {}]);
+        edges.push([service(index), target, style === 5 ? { condition: "fallback", order: 1 } : {}]);
     }
   }
   return { nodes, edges };
@@ -62,35 +62,35 @@ const designs = bySize({ small: 10, full: 60 });
 
 describe("a journey's availability structure", () => {
   it("is up exactly if the matching outage scenario has no errors, for every pair of failures in random designs", () => {
-    let answered = 0;
-    let lost = 0;
+    let upCount = 0;
+    let downCount = 0;
     for (let seed = 1; seed <= designs; seed++) {
       const design = designOf({ ...randomDesign(seed), ratePerSecond: 0.001 });
-      const whole = compileDesign(design, catalog);
-      if (!whole.ok) throw new Error(JSON.stringify(whole.problem));
-      const { resolved, model } = whole.value;
+      const baseline = compileDesign(design, catalog);
+      if (!baseline.ok) throw new Error(JSON.stringify(baseline.problem));
+      const { resolved, model } = baseline.value;
       const structure = journeyStructure(resolved, model, model.journeys[0]?.routine ?? 0, []);
       const ids = resolved.nodes.map(({ node }) => node.id).filter((id) => id !== "client");
-      for (const [place, first] of ids.entries()) {
-        for (const second of ids.slice(place)) {
+      for (const [index, first] of ids.entries()) {
+        for (const second of ids.slice(index)) {
           const down = new Set([first, second]);
-          const figures = resolved.nodes.map(({ node }) => ({
+          const reliability = resolved.nodes.map(({ node }) => ({
             unavailability: down.has(node.id) ? 1 : 0,
             failuresPerHour: 0,
           }));
-          const system = SystemFailures.of(structure, figures);
-          const disturbed = compileDesign(design, catalog, { ...baselineState(design), down });
-          if (!system.ok || !disturbed.ok) throw new Error("Failed to solve the design");
-          const prepared = prepareModel(disturbed.value.model);
+          const system = SystemFailures.of(structure, reliability);
+          const degraded = compileDesign(design, catalog, { ...baselineState(design), down });
+          if (!system.ok || !degraded.ok) throw new Error("Failed to solve the design");
+          const prepared = prepareModel(degraded.value.model);
           if (!prepared.ok) throw new Error("Unbounded call loop");
           const errorRate = solveModel(prepared.value, 1).journeys[0]?.errorRate ?? Number.NaN;
           const isUp = system.value.unavailability === 0;
           expect(errorRate < 1e-6, `seed ${seed}, down: ${[...down].join(", ")}, error rate ${errorRate}`).toBe(isUp);
-          if (isUp) answered += 1;
-          else lost += 1;
+          if (isUp) upCount += 1;
+          else downCount += 1;
         }
       }
     }
-    expect(Math.min(answered, lost)).toBeGreaterThan(50);
+    expect(Math.min(upCount, downCount)).toBeGreaterThan(50);
   });
 });

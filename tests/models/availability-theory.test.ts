@@ -1,22 +1,22 @@
 import { describe, expect, it } from "vitest";
 import type { StructureFunction } from "#src/core/engine/model/reliability.ts";
 import { SystemFailures } from "#src/core/engine/reliability/system-failures.ts";
-import { faultsOfRandomSystem } from "./random-systems.ts";
+import { findRandomSystemMismatches } from "./random-systems.ts";
 import tables from "./tables/availability.json" with { type: "json" };
 import { networks, reachesByFrontier, reachesByRounds } from "./two-terminal.ts";
 
-const part = (component: number): StructureFunction => ({ op: "component", component });
+const unit = (component: number): StructureFunction => ({ op: "component", component });
 const all = (...of: readonly StructureFunction[]): StructureFunction => ({ op: "all", of });
 const any = (...of: readonly StructureFunction[]): StructureFunction => ({ op: "any", of });
 
 function failuresOf(structure: StructureFunction, down: readonly number[]): SystemFailures {
-  const made = SystemFailures.of(
+  const result = SystemFailures.of(
     structure,
     down.map((unavailability) => ({ unavailability, failuresPerHour: 0 })),
     { order: [...down.keys()], maxNodes: 2 ** 18 },
   );
-  if (!made.ok) throw new Error(`More than ${made.problem.maxNodes} nodes`);
-  return made.value;
+  if (!result.ok) throw new Error(`More than ${result.problem.maxNodes} nodes`);
+  return result.value;
 }
 
 /** The most links for which the round-based structure fits in the decision diagram. */
@@ -24,7 +24,7 @@ const linksForRounds = 24;
 
 describe("system availability, compared with tables and enumeration", () => {
   it("matches the metrics, importance, and cut sets from state enumeration for random systems of 3 to 12 components", () => {
-    for (let seed = 1; seed <= 60; seed++) expect(faultsOfRandomSystem(seed, 3 + (seed % 10))).toEqual([]);
+    for (let seed = 1; seed <= 60; seed++) expect(findRandomSystemMismatches(seed, 3 + (seed % 10))).toEqual([]);
   });
 
   it.each(tables.twoTerminal)(
@@ -34,8 +34,8 @@ describe("system availability, compared with tables and enumeration", () => {
       if (network === undefined) throw new Error(`No network ${row.network}`);
       const { links, to } = network;
       const down = links.map(() => 1 - row.up);
-      const says = [reachesByFrontier, ...(links.length <= linksForRounds ? [reachesByRounds] : [])];
-      for (const reaches of says) {
+      const builders = [reachesByFrontier, ...(links.length <= linksForRounds ? [reachesByRounds] : [])];
+      for (const reaches of builders) {
         const { unavailability } = failuresOf(reaches(links, to), down);
         expect(Math.abs(unavailability / row.notReached - 1)).toBeLessThan(1e-12);
       }
@@ -46,33 +46,33 @@ describe("system availability, compared with tables and enumeration", () => {
     const names = [
       "dns",
       ...[1, 2, 3].map((zone) => `zone ${zone}`),
-      ...[1, 2].map((place) => `balancer ${place}`),
-      ...[1, 2, 3, 4].map((place) => `application ${place}`),
-      ...[1, 2].map((place) => `database ${place}`),
+      ...[1, 2].map((index) => `balancer ${index}`),
+      ...[1, 2, 3, 4].map((index) => `application ${index}`),
+      ...[1, 2].map((index) => `database ${index}`),
     ];
     const down = [1e-5, 1e-3, 1e-3, 1e-3, 1e-3, 1e-3, 1e-2, 1e-2, 1e-2, 1e-2, 5e-3, 5e-3];
     const system = failuresOf(
       all(
-        part(0),
-        any(all(part(4), part(1)), all(part(5), part(2))),
+        unit(0),
+        any(all(unit(4), unit(1)), all(unit(5), unit(2))),
         {
           op: "at-least",
           needed: 2,
-          of: [all(part(6), part(1)), all(part(7), part(1)), all(part(8), part(2)), all(part(9), part(3))],
+          of: [all(unit(6), unit(1)), all(unit(7), unit(1)), all(unit(8), unit(2)), all(unit(9), unit(3))],
         },
-        any(all(part(10), part(1)), all(part(11), part(2))),
+        any(all(unit(10), unit(1)), all(unit(11), unit(2))),
       ),
       down,
     );
-    const wanted = tables.threeZones;
-    expect(Math.abs(system.unavailability / wanted.unavailability - 1)).toBeLessThan(1e-12);
-    for (const [name, importance] of Object.entries(wanted.birnbaum))
+    const expected = tables.threeZones;
+    expect(Math.abs(system.unavailability / expected.unavailability - 1)).toBeLessThan(1e-12);
+    for (const [name, importance] of Object.entries(expected.birnbaum))
       expect(system.birnbaum(names.indexOf(name)) / importance, name).toBeCloseTo(1, 6);
     const cutSets = [...system.mostProbableCutSets()];
     const bySize = [0, 1, 2, 3].map((size) => cutSets.filter(({ components }) => components.length === size).length);
-    expect(bySize).toEqual(wanted.cutSetsBySize);
+    expect(bySize).toEqual(expected.cutSetsBySize);
     expect(cutSets).toHaveLength(23);
-    expect(cutSets.reduce((sum, { probability }) => sum + probability, 0)).toBeCloseTo(wanted.rareEvent, 9);
+    expect(cutSets.reduce((sum, { probability }) => sum + probability, 0)).toBeCloseTo(expected.rareEvent, 9);
     expect(system.singlePointsOfFailure()?.map((component) => names[component])).toEqual(["dns"]);
   });
 });

@@ -26,7 +26,7 @@ export function simulated(
 }
 
 /** Asserts a maximum relative error. Simulation tests allow about four standard errors for their run length. */
-export function expectNear(actual: number | null | undefined, expected: number | null | undefined, share = 1e-6): void {
+export function expectNear(actual: number | null | undefined, expected: number | null | undefined, tolerance = 1e-6): void {
   const error = Math.abs((actual ?? Number.NaN) / (expected ?? Number.NaN) - 1);
-  expect(error, `got ${actual}, expected ${expected}`).toBeLessThanOrEqual(share);
+  expect(error, `got ${actual}, expected ${expected}`).toBeLessThanOrEqual(tolerance);
 }

@@ -7,7 +7,7 @@ import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { templates } from "#src/io/templates/templates.ts";
 
 /** Removes the fields that a brief report omits. */
-function rest({ outages, nodes, journeys, ...others }: AnalysisReport) {
+function sharedFields({ outages, nodes, journeys, ...others }: AnalysisReport) {
   return {
     ...others,
     singlePoints: outages.singlePoints,
@@ -25,11 +25,11 @@ test.each(templates.map((template) => [template.id, template] as const))(
     const prepared = prepareAnalysis(read.value, catalog);
     if (!prepared.ok) throw new Error("The template can't be analyzed");
     const brief = fullReportAt(prepared.value, catalog, 1, { pathsOf: [], isBrief: true });
-    const whole = fullReportAt(prepared.value, catalog, 1, { pathsOf: [] });
-    expect(rest(brief)).toEqual(rest(whole));
+    const complete = fullReportAt(prepared.value, catalog, 1, { pathsOf: [] });
+    expect(sharedFields(brief)).toEqual(sharedFields(complete));
     const [low = Number.NaN, high = Number.NaN] = brief.outages.downtimeRangeMinutesPerYear ?? [];
     // Allow for rounding, because the two reports sum in a different order.
-    expect(whole.outages.downtimeMinutesPerYear).toBeGreaterThanOrEqual(low * (1 - 1e-9));
-    expect(whole.outages.downtimeMinutesPerYear).toBeLessThanOrEqual(high * (1 + 1e-9));
+    expect(complete.outages.downtimeMinutesPerYear).toBeGreaterThanOrEqual(low * (1 - 1e-9));
+    expect(complete.outages.downtimeMinutesPerYear).toBeLessThanOrEqual(high * (1 + 1e-9));
   },
 );

@@ -19,12 +19,12 @@ export interface SimulatedBatches {
  * Simulates M/G^[1,B]/c. An idle server starts a batch when `size` items are queued or the oldest has waited
  * `lingerMs`.
  */
-export function simulateBulkService(of: BulkServiceCase, items: number, seed: number): SimulatedBatches {
+export function simulateBulkService(config: BulkServiceCase, items: number, seed: number): SimulatedBatches {
   const random = seededRandom(seed);
   const waiting: number[] = [];
   let head = 0;
-  const freeAt = new Float64Array(of.servers);
-  let now = exponential(random, 1 / of.arrivalsPerMs);
+  const freeAt = new Float64Array(config.servers);
+  let now = exponential(random, 1 / config.arrivalsPerMs);
   const discarded = items / 10;
   let counted = 0;
   let waited = 0;
@@ -32,7 +32,7 @@ export function simulateBulkService(of: BulkServiceCase, items: number, seed: nu
   let served = 0;
   const earliestFree = (): number => {
     let best = 0;
-    for (let server = 1; server < of.servers; server++) {
+    for (let server = 1; server < config.servers; server++) {
       if ((freeAt[server] ?? 0) < (freeAt[best] ?? 0)) best = server;
     }
     return best;
@@ -40,22 +40,22 @@ export function simulateBulkService(of: BulkServiceCase, items: number, seed: nu
   while (served < items) {
     while (waiting.length - head < 1) {
       waiting.push(now);
-      now += exponential(random, 1 / of.arrivalsPerMs);
+      now += exponential(random, 1 / config.arrivalsPerMs);
     }
     const server = earliestFree();
     const free = freeAt[server] ?? 0;
-    const expiry = Math.max(free, (waiting[head] ?? 0) + of.lingerMs);
-    while (waiting.length - head < of.size && now <= expiry) {
+    const expiry = Math.max(free, (waiting[head] ?? 0) + config.lingerMs);
+    while (waiting.length - head < config.size && now <= expiry) {
       waiting.push(now);
-      now += exponential(random, 1 / of.arrivalsPerMs);
+      now += exponential(random, 1 / config.arrivalsPerMs);
     }
-    const taken = Math.min(of.size, waiting.length - head);
-    const full = taken === of.size;
-    const start = full ? Math.max(free, waiting[head + taken - 1] ?? 0) : expiry;
-    const ms = randomTime(random, of.fixedMs + taken * of.itemMs, of.variability);
+    const taken = Math.min(config.size, waiting.length - head);
+    const isFull = taken === config.size;
+    const start = isFull ? Math.max(free, waiting[head + taken - 1] ?? 0) : expiry;
+    const ms = randomTime(random, config.fixedMs + taken * config.itemMs, config.variability);
     freeAt[server] = start + ms;
-    for (let place = 0; place < taken; place++) {
-      const arrived = waiting[head + place] ?? 0;
+    for (let index = 0; index < taken; index++) {
+      const arrived = waiting[head + index] ?? 0;
       served += 1;
       if (served <= discarded || served > items) continue;
       waited += start - arrived;

@@ -38,8 +38,8 @@ interface Entry {
 class SimulatedCache {
   private readonly entries = new Map<number, Entry>();
   /** The cached keys, unordered, for random eviction. `keyIndexes` maps each key to its index. */
-  private readonly held: number[] = [];
-  private readonly places = new Map<number, number>();
+  private readonly cachedKeys: number[] = [];
+  private readonly keyIndexes = new Map<number, number>();
   private readonly rules: SimulatedRules;
   private readonly random: () => number;
   refreshes = 0;
@@ -50,7 +50,7 @@ class SimulatedCache {
   }
 
   /** Returns the time when the entry was stored, or null on a miss. */
-  ask(key: number, now: number): number | null {
+  read(key: number, now: number): number | null {
     const { expiry, eviction, refreshWindow = 0 } = this.rules;
     const entry = this.entries.get(key);
     if (entry !== undefined && entry.expiresAt > now) {
@@ -81,7 +81,7 @@ class SimulatedCache {
       if (this.entries.size >= capacity) this.drop(this.victim());
     }
     this.entries.set(key, { storedAt: now, expiresAt: now + (expiry?.time ?? Number.POSITIVE_INFINITY) });
-    this.places.set(key, this.held.push(key) - 1);
+    this.keyIndexes.set(key, this.cachedKeys.push(key) - 1);
   }
 
   /** @param inOrder Whether the entries are sorted by expiration time. */
@@ -94,19 +94,19 @@ class SimulatedCache {
 
   private drop(key: number): void {
     this.entries.delete(key);
-    const last = this.held.pop() ?? key;
+    const last = this.cachedKeys.pop() ?? key;
     if (last !== key) {
-      const place = this.places.get(key) ?? 0;
-      this.held[place] = last;
-      this.places.set(last, place);
+      const index = this.keyIndexes.get(key) ?? 0;
+      this.cachedKeys[index] = last;
+      this.keyIndexes.set(last, index);
     }
-    this.places.delete(key);
+    this.keyIndexes.delete(key);
   }
 
   private victim(): number {
     const oldest = this.entries.keys().next().value ?? -1;
     return this.rules.eviction === "random"
-      ? (this.held[Math.floor(this.random() * this.held.length)] ?? oldest)
+      ? (this.cachedKeys[Math.floor(this.random() * this.cachedKeys.length)] ?? oldest)
       : oldest;
   }
 }
@@ -114,7 +114,7 @@ class SimulatedCache {
 export interface SimulatedLevel {
   readonly hitRatio: number;
   readonly meanAge: number;
-  readonly staleShare: number;
+  readonly staleFraction: number;
   readonly refreshesPerHit: number;
 }
 
@@ -128,20 +128,20 @@ export function simulateCaches(
   { requests, seed, writeRate = 0 }: { readonly requests: number; readonly seed: number; readonly writeRate?: number },
 ): readonly SimulatedLevel[] {
   const random = seededRandom(seed);
-  const drawn = cumulative(popularity);
+  const sampleKey = keySampler(popularity);
   const caches = levels.map((rules) => new SimulatedCache(rules, random));
   const counts = levels.map(() => ({ asked: 0, hits: 0, age: 0, stale: 0, refreshesBefore: 0 }));
   let now = 0;
   const warmUp = Math.floor(requests / 5);
   for (let request = 0; request < requests; request++) {
     now += exponential(random, 1);
-    const key = drawn(random());
+    const key = sampleKey(random());
     if (request === warmUp)
       for (const [level, count] of counts.entries()) count.refreshesBefore = caches[level]?.refreshes ?? 0;
     for (const [level, cache] of caches.entries()) {
       const count = counts[level];
       if (count === undefined) throw new Error(`No level ${level}`);
-      const storedAt = cache.ask(key, now);
+      const storedAt = cache.read(key, now);
       if (request >= warmUp) {
         count.asked += 1;
         if (storedAt !== null) {
@@ -156,12 +156,12 @@ export function simulateCaches(
   return counts.map(({ asked, hits, age, stale, refreshesBefore }, level) => ({
     hitRatio: hits / asked,
     meanAge: age / hits,
-    staleShare: stale / asked,
+    staleFraction: stale / asked,
     refreshesPerHit: ((caches[level]?.refreshes ?? 0) - refreshesBefore) / hits,
   }));
 }
 
-function cumulative(popularity: readonly number[]): (at: number) => number {
+function keySampler(popularity: readonly number[]): (at: number) => number {
   const sums = new Float64Array(popularity.length);
   let sum = 0;
   popularity.forEach((p, key) => {

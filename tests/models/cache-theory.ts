@@ -23,24 +23,24 @@ export function exactLruHitRatio(popularity: readonly number[], capacity: number
 function integrand(popularity: readonly number[], capacity: number, t: number): number {
   const present = popularity.map((p) => -Math.expm1(-p * t));
   let sum = 0;
-  popularity.forEach((p, own) => {
+  popularity.forEach((p, targetKey) => {
     const density = p * p * Math.exp(-p * t);
-    if (density > 1e-18) sum += density * fewerThan(present, own, capacity);
+    if (density > 1e-18) sum += density * fewerThan(present, targetKey, capacity);
   });
   return sum;
 }
 
 /** Returns the probability that fewer than `capacity` other keys are cached. */
-function fewerThan(present: readonly number[], own: number, capacity: number): number {
+function fewerThan(present: readonly number[], targetKey: number, capacity: number): number {
   const counts = new Float64Array(capacity);
   counts[0] = 1;
   let seen = 0;
-  present.forEach((chance, key) => {
-    if (key === own) return;
+  present.forEach((probability, key) => {
+    if (key === targetKey) return;
     seen += 1;
     for (let count = Math.min(seen, capacity - 1); count > 0; count--)
-      counts[count] = (counts[count] ?? 0) * (1 - chance) + (counts[count - 1] ?? 0) * chance;
-    counts[0] = (counts[0] ?? 0) * (1 - chance);
+      counts[count] = (counts[count] ?? 0) * (1 - probability) + (counts[count - 1] ?? 0) * probability;
+    counts[0] = (counts[0] ?? 0) * (1 - probability);
   });
   return counts.reduce((sum, count) => sum + count, 0);
 }

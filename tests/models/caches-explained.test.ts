@@ -4,7 +4,7 @@ import { availableCacheMetrics, type CacheMetricName } from "#src/core/metrics/d
 import { explainMetric } from "#src/core/metrics/definitions/explain-metric.ts";
 import type { Explanation } from "#src/core/metrics/definitions/explanation.ts";
 import { formatMetric } from "#src/core/metrics/definitions/metric-definition.ts";
-import { type Answers, client, type DesignText, reportOf, serves } from "./design-reports.ts";
+import { type TestReport, client, type DesignText, reportOf, serves } from "./design-reports.ts";
 
 const content = { ...serves(0.01, 8), keys: 10_000, memoryBytes: 1000, objectBytes: 1, skew: 0.8 };
 
@@ -32,24 +32,24 @@ const design: DesignText = {
   ],
 };
 
-function explain({ report, analysis }: Answers, id: string, figure: CacheMetricName): Explanation | null {
+function explain({ report, analysis }: TestReport, id: string, figure: CacheMetricName): Explanation | null {
   return explainMetric({ design: analysis.compiled.resolved.design, report, catalog }, { of: "cache", id, figure });
 }
 
 describe("cache metric explanations", () => {
-  const answers = reportOf(design);
+  const result = reportOf(design);
   const caches = ["cdn", "redis", "buffer", "other"];
 
   it("match the displayed value of every metric and contain no missing values", () => {
-    const shown = caches.flatMap((id) => {
-      const { cache } = answers.node(id);
+    const displayed = caches.flatMap((id) => {
+      const { cache } = result.node(id);
       return cache === undefined
         ? []
         : availableCacheMetrics(cache).map(([figure, record]) => ({ id, figure, value: formatMetric(record, cache) }));
     });
-    expect(new Set(shown.map(({ figure }) => figure)).size).toBe(13);
-    for (const { id, figure, value } of shown) {
-      const explanation = explain(answers, id, figure);
+    expect(new Set(displayed.map(({ figure }) => figure)).size).toBe(13);
+    for (const { id, figure, value } of displayed) {
+      const explanation = explain(result, id, figure);
       expect(explanation?.value, `${id} ${figure}`).toBe(value);
       for (const text of [explanation?.title, explanation?.formula, explanation?.substituted, value])
         expect(text, `${id} ${figure}`).toMatch(/^(?!.*(NaN|undefined|Infinity|\[object|null)).+$/);
@@ -58,23 +58,23 @@ describe("cache metric explanations", () => {
   });
 
   it("name the inputs of a hit ratio: settings, upstream caches, independent caches, and the read rate", () => {
-    expect(explain(answers, "buffer", "hitRatio")?.formula).toBe("Configured value");
-    expect(explain(answers, "redis", "hitRatio")?.substituted).toContain("of the misses at cdn");
-    expect(explain(answers, "redis", "hitRatio")?.substituted).toContain("for every load");
-    expect(explain(answers, "other", "hitRatio")?.substituted).toContain(
+    expect(explain(result, "buffer", "hitRatio")?.formula).toBe("Configured value");
+    expect(explain(result, "redis", "hitRatio")?.substituted).toContain("of the misses at cdn");
+    expect(explain(result, "redis", "hitRatio")?.substituted).toContain("for every load");
+    expect(explain(result, "other", "hitRatio")?.substituted).toContain(
       "assumed independent of cdn and redis and buffer",
     );
-    expect(explain(answers, "redis", "hitRatio")?.exactness.model).toContain("behind another cache");
+    expect(explain(result, "redis", "hitRatio")?.exactness.model).toContain("behind another cache");
   });
 
   it("list the settings that a metric depends on", () => {
-    const settings = explain(answers, "cdn", "stampedeCalls")?.assumptions ?? [];
+    const settings = explain(result, "cdn", "stampedeCalls")?.assumptions ?? [];
     expect(settings.find(({ setting }) => setting.includes("fill time"))).toMatchObject({ isDefault: false });
   });
 
   it("are null for a deleted component or one that isn't a cache", () => {
-    expect(explain(answers, "s", "hitRatio")).toBeNull();
-    expect(explain(answers, "gone", "hitRatio")).toBeNull();
-    expect(answers.node("s").cache).toBeUndefined();
+    expect(explain(result, "s", "hitRatio")).toBeNull();
+    expect(explain(result, "gone", "hitRatio")).toBeNull();
+    expect(result.node("s").cache).toBeUndefined();
   });
 });

@@ -1,13 +1,13 @@
 import { describe, expect, it } from "vitest";
-import { type Answers, client, type DesignText, type EdgeText, present, reportOf, serves } from "./design-reports.ts";
+import { type TestReport, client, type DesignText, type EdgeText, present, reportOf, serves } from "./design-reports.ts";
 
 const fast = serves(0.001, 64);
 const reads = 100;
 const writes = 30;
 
 /** A service with a cache (80% hit ratio) and a database, at 100 reads/s and 30 writes/s. */
-function design(cache: object, isOwn: boolean, storeEdge: object = {}): DesignText {
-  const asked: readonly EdgeText[] = [
+function design(cache: object, cacheCallsStore: boolean, storeEdge: object = {}): DesignText {
+  const cacheEdges: readonly EdgeText[] = [
     ["client", "s"],
     ["s", "cache"],
   ];
@@ -18,7 +18,7 @@ function design(cache: object, isOwn: boolean, storeEdge: object = {}): DesignTe
       ["cache", "cache", { ...fast, hitRatio: 0.8, ...cache }],
       ["db", "relational-database", fast],
     ],
-    edges: [...asked, isOwn ? ["cache", "db", storeEdge] : ["s", "db", storeEdge]],
+    edges: [...cacheEdges, cacheCallsStore ? ["cache", "db", storeEdge] : ["s", "db", storeEdge]],
     journeys: [
       { id: "read", source: "client", ratePerSecond: reads },
       { id: "write", source: "client", operation: "write", ratePerSecond: writes },
@@ -26,7 +26,7 @@ function design(cache: object, isOwn: boolean, storeEdge: object = {}): DesignTe
   };
 }
 
-function loads({ node }: Answers): { readonly cache: number; readonly store: number } {
+function loads({ node }: TestReport): { readonly cache: number; readonly store: number } {
   const rounded = (id: string): number => Number(node(id).arrivalsPerSecond.toPrecision(10));
   return { cache: rounded("cache"), store: rounded("db") };
 }
@@ -42,8 +42,8 @@ describe("cache and database load by strategy, at 100 reads/s, an 80% hit ratio,
     { strategy: "refresh-ahead", isOwn: true, cache: 130, store: 20 + 4 + 30 },
   ])(
     "$strategy sends $cache req/s to the cache and $store req/s to the database",
-    ({ strategy, isOwn, cache, store }) => {
-      expect(loads(reportOf(design({ strategy }, isOwn)))).toEqual({ cache, store });
+    ({ strategy, isOwn: cacheCallsStore, cache, store }) => {
+      expect(loads(reportOf(design({ strategy }, cacheCallsStore)))).toEqual({ cache, store });
     },
   );
 
@@ -54,13 +54,13 @@ describe("cache and database load by strategy, at 100 reads/s, an 80% hit ratio,
 });
 
 describe("database latency by cache strategy", () => {
-  const latency = (strategy: string, isOwn: boolean) => {
-    const { journey } = reportOf(design({ strategy }, isOwn, { networkMs: 40 }));
+  const latency = (strategy: string, cacheCallsStore: boolean) => {
+    const { journey } = reportOf(design({ strategy }, cacheCallsStore, { networkMs: 40 }));
     return { read: present(journey("read").latencyMs.mean), write: present(journey("write").latencyMs.mean) };
   };
 
   it("affects read misses with every strategy: 20% of 40 ms", () => {
-    for (const [strategy, isOwn] of [
+    for (const [strategy, cacheCallsStore] of [
       ["cache-aside", false],
       ["read-through", true],
       ["write-through", true],
@@ -68,18 +68,18 @@ describe("database latency by cache strategy", () => {
       ["write-around", false],
       ["refresh-ahead", true],
     ] as const)
-      expect(Math.abs(latency(strategy, isOwn).read - 8), strategy).toBeLessThan(0.05);
+      expect(Math.abs(latency(strategy, cacheCallsStore).read - 8), strategy).toBeLessThan(0.05);
   });
 
   it("affects writes with every strategy except write-behind", () => {
-    for (const [strategy, isOwn] of [
+    for (const [strategy, cacheCallsStore] of [
       ["cache-aside", false],
       ["read-through", true],
       ["write-through", true],
       ["write-around", false],
       ["refresh-ahead", true],
     ] as const)
-      expect(Math.abs(latency(strategy, isOwn).write - 40), strategy).toBeLessThan(0.05);
+      expect(Math.abs(latency(strategy, cacheCallsStore).write - 40), strategy).toBeLessThan(0.05);
     expect(latency("write-behind", true).write).toBeLessThan(0.05);
   });
 });
@@ -92,9 +92,9 @@ describe("refresh-ahead with a computed hit ratio", () => {
   const fetches = 10 / (0.75 + 0.1);
 
   it("fetches each key once per D − w + 1/λ, as either a miss or a refresh", () => {
-    const answers = reportOf(design(refreshing, true));
-    expect(loads(answers).store).toBeCloseTo(fetches + writes, 6);
-    const { cache } = answers.node("cache");
+    const result = reportOf(design(refreshing, true));
+    expect(loads(result).store).toBeCloseTo(fetches + writes, 6);
+    const { cache } = result.node("cache");
     expect(cache?.missPerSecond).toBeCloseTo(fetches * Math.exp(-2.5), 6);
     expect(cache?.refreshesPerSecond).toBeCloseTo(fetches * -Math.expm1(-2.5), 6);
   });
@@ -108,9 +108,9 @@ describe("refresh-ahead with a computed hit ratio", () => {
   });
 
   it("uses the configured fraction of refreshed hits if no refresh window is set", () => {
-    const answers = reportOf(design({ ...content, strategy: "refresh-ahead", refreshedHits: 0.1 }, true));
+    const result = reportOf(design({ ...content, strategy: "refresh-ahead", refreshedHits: 0.1 }, true));
     const hits = (reads * 10) / 11;
-    expect(loads(answers).store).toBeCloseTo(reads - hits + 0.1 * hits + writes, 6);
-    expect(answers.node("cache").cache?.refreshesPerSecond).toBeNull();
+    expect(loads(result).store).toBeCloseTo(reads - hits + 0.1 * hits + writes, 6);
+    expect(result.node("cache").cache?.refreshesPerSecond).toBeNull();
   });
 });

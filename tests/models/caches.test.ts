@@ -8,18 +8,18 @@ import table from "./tables/zipf-caches.json" with { type: "json" };
 const fast = serves(0.001, 64);
 
 /** Returns settings for a cache of 1-byte objects. */
-function holds(keys: number, skew: number, capacity: number, more: object = {}): object {
+function cacheSettings(keys: number, skew: number, capacity: number, more: object = {}): object {
   return { ...fast, keys, skew, memoryBytes: capacity, objectBytes: 1, ...more };
 }
 
 /** Builds a client, a chain of read-through caches, and a data store. */
 function chain(caches: readonly object[], more: Partial<DesignText> = {}): DesignText {
-  const ids = caches.map((_, place) => `cache-${place + 1}`);
-  const nodes: NodeText[] = ids.map((id, place) => [id, "cache", { strategy: "read-through", ...caches[place] }]);
-  const line = ["client", ...ids, "db"];
+  const ids = caches.map((_, index) => `cache-${index + 1}`);
+  const nodes: NodeText[] = ids.map((id, index) => [id, "cache", { strategy: "read-through", ...caches[index] }]);
+  const path = ["client", ...ids, "db"];
   return {
     nodes: [client, ...nodes, ["db", "key-value-store", fast]],
-    edges: line.slice(1).map((id, place) => [line[place] ?? "", id] as const),
+    edges: path.slice(1).map((id, index) => [path[index] ?? "", id] as const),
     ratePerSecond: 1000,
     ...more,
   };
@@ -32,14 +32,14 @@ function cacheOf(text: DesignText, id = "cache-1", load = 1): CacheReport {
 }
 
 describe("cache hit ratio", () => {
-  const printed = table.rows.flatMap(({ keys, skew, capacity, che, lfu, fifo }) => [
+  const tableCases = table.rows.flatMap(({ keys, skew, capacity, che, lfu, fifo }) => [
     { eviction: "lru", keys, skew, capacity, ratio: che },
     { eviction: "lfu", keys, skew, capacity, ratio: lfu },
     ...(fifo === null ? [] : ["fifo", "random"].map((eviction) => ({ eviction, keys, skew, capacity, ratio: fifo }))),
   ]);
 
-  it.each(printed)("is $ratio for $eviction with $keys keys, skew $skew, and capacity $capacity", (row) => {
-    const text = chain([holds(row.keys, row.skew, row.capacity, { eviction: row.eviction })]);
+  it.each(tableCases)("is $ratio for $eviction with $keys keys, skew $skew, and capacity $capacity", (row) => {
+    const text = chain([cacheSettings(row.keys, row.skew, row.capacity, { eviction: row.eviction })]);
     expect(Math.abs(cacheOf(text).hitRatio - row.ratio)).toBeLessThan(6e-7);
     const { node } = reportOf(text);
     expect(node("db").arrivalsPerSecond).toBeCloseTo(1000 * (1 - cacheOf(text).hitRatio), 8);
@@ -51,25 +51,25 @@ describe("cache hit ratio", () => {
     const { keys, skew, capacity, exact } = row;
     const ratio = exactLruHitRatio(zipfProbabilities(keys, skew), capacity);
     expect(Math.abs(ratio - present(exact))).toBeLessThan(6e-7);
-    const { hitRatio } = cacheOf(chain([holds(keys, skew, capacity)]));
+    const { hitRatio } = cacheOf(chain([cacheSettings(keys, skew, capacity)]));
     expect(Math.abs(hitRatio / ratio - 1)).toBeLessThan(capacity >= 10 ? 0.005 : 0.035);
   });
 
   it("rounds the capacity down to whole objects", () => {
     const fits = (memoryBytes: number) =>
-      cacheOf(chain([{ ...holds(100, 0.8, 0), objectBytes: 1000, memoryBytes }])).hitRatio;
+      cacheOf(chain([{ ...cacheSettings(100, 0.8, 0), objectBytes: 1000, memoryBytes }])).hitRatio;
     expect(fits(10_999)).toBe(fits(10_000));
     expect(fits(11_000)).toBeGreaterThan(fits(10_000));
   });
 });
 
 describe("hit ratio with a TTL", () => {
-  const content = holds(1000, 0.9, 1000, { ttlMs: 500 });
+  const content = cacheSettings(1000, 0.9, 1000, { ttlMs: 500 });
 
   it("uses the read rate at peak load", () => {
     const solved = cacheOf(chain([content]));
-    const stated = cacheOf(chain([{ ...content, readsPerSecond: 1000 }]));
-    expect(solved.hitRatio).toBe(stated.hitRatio);
+    const configured = cacheOf(chain([{ ...content, readsPerSecond: 1000 }]));
+    expect(solved.hitRatio).toBe(configured.hitRatio);
     expect(solved.weighedReadsPerSecond).toBeCloseTo(1000, 9);
     // Σ p·λD / (1 + λD), with 500 reads in total per TTL.
     const weights = Array.from({ length: 1000 }, (_, rank) => (rank + 1) ** -0.9);
@@ -88,7 +88,7 @@ describe("hit ratio with a TTL", () => {
   });
 
   it("uses the upstream cache's miss rate for a second-level cache", () => {
-    const text = chain([holds(1000, 0.9, 100), holds(1000, 0.9, 1000, { ttlMs: 500 })]);
+    const text = chain([cacheSettings(1000, 0.9, 100), cacheSettings(1000, 0.9, 1000, { ttlMs: 500 })]);
     const second = cacheOf(text, "cache-2");
     expect(second.weighedReadsPerSecond).toBeCloseTo(1000 * (1 - cacheOf(text).hitRatio), 6);
     expect(second.hitRatio).toBeLessThan(cacheOf(chain([content])).hitRatio);
@@ -100,20 +100,20 @@ describe("hit ratio with a TTL", () => {
 });
 
 describe("chained caches", () => {
-  const near = holds(10_000, 0.8, 100);
+  const near = cacheSettings(10_000, 0.8, 100);
 
   it("send the first cache's misses to the second, whose report names the first", () => {
-    const text = chain([near, holds(10_000, 0.8, 1000)]);
+    const text = chain([near, cacheSettings(10_000, 0.8, 1000)]);
     const [first, second] = [cacheOf(text), cacheOf(text, "cache-2")];
     expect(second.behind).toEqual(["cache-1"]);
     expect(second.readsPerSecond).toBeCloseTo(first.missPerSecond, 8);
     // Alone, the second cache would hit 43.666% of requests. Together, they can't beat one cache of their combined
     // size.
     expect(second.hitRatio).toBeLessThan(0.37);
-    const together = 1 - (1 - first.hitRatio) * (1 - second.hitRatio);
-    expect(together).toBeLessThan(cacheOf(chain([holds(10_000, 0.8, 1100)])).hitRatio);
-    expect(together).toBeGreaterThan(0.42);
-    expect(reportOf(text).node("db").arrivalsPerSecond).toBeCloseTo(1000 * (1 - together), 8);
+    const combined = 1 - (1 - first.hitRatio) * (1 - second.hitRatio);
+    expect(combined).toBeLessThan(cacheOf(chain([cacheSettings(10_000, 0.8, 1100)])).hitRatio);
+    expect(combined).toBeGreaterThan(0.42);
+    expect(reportOf(text).node("db").arrivalsPerSecond).toBeCloseTo(1000 * (1 - combined), 8);
   });
 
   it("gain almost nothing from an identical second cache", () => {
@@ -121,9 +121,9 @@ describe("chained caches", () => {
   });
 
   it("are independent if their keys differ, and the report names the upstream cache", () => {
-    const text = chain([near, holds(20_000, 0.8, 1000)]);
+    const text = chain([near, cacheSettings(20_000, 0.8, 1000)]);
     const second = cacheOf(text, "cache-2");
-    expect(second.hitRatio).toBe(cacheOf(chain([holds(20_000, 0.8, 1000)])).hitRatio);
+    expect(second.hitRatio).toBe(cacheOf(chain([cacheSettings(20_000, 0.8, 1000)])).hitRatio);
     expect(second).toMatchObject({ behind: [], independentOf: ["cache-1"] });
   });
 
@@ -134,7 +134,7 @@ describe("chained caches", () => {
         ["cdn", "cdn", near],
         ["lb", "load-balancer", fast],
         ["s", "service", fast],
-        ["redis", "cache", holds(10_000, 0.8, 1000)],
+        ["redis", "cache", cacheSettings(10_000, 0.8, 1000)],
         ["db", "relational-database", fast],
       ],
       edges: [
@@ -146,29 +146,29 @@ describe("chained caches", () => {
       ],
       ratePerSecond: 1000,
     };
-    const direct = chain([near, holds(10_000, 0.8, 1000)]);
+    const direct = chain([near, cacheSettings(10_000, 0.8, 1000)]);
     expect(cacheOf(text, "redis").hitRatio).toBe(cacheOf(direct, "cache-2").hitRatio);
     expect(reportOf(text).node("db").arrivalsPerSecond).toBeCloseTo(reportOf(direct).node("db").arrivalsPerSecond, 8);
     // A path that bypasses the CDN adds requests that the CDN hasn't filtered.
-    const past: DesignText = { ...text, edges: [...text.edges, ["client", "lb"]] };
-    expect(cacheOf(past, "redis").behind).toEqual([]);
-    expect(cacheOf(past, "redis").hitRatio).toBeCloseTo(0.43666, 5);
+    const bypassed: DesignText = { ...text, edges: [...text.edges, ["client", "lb"]] };
+    expect(cacheOf(bypassed, "redis").behind).toEqual([]);
+    expect(cacheOf(bypassed, "redis").hitRatio).toBeCloseTo(0.43666, 5);
   });
 
   it("pass each level's misses to the next in a chain of three", () => {
-    const text = chain([holds(1000, 1, 10), holds(1000, 1, 50), holds(1000, 1, 200)]);
+    const text = chain([cacheSettings(1000, 1, 10), cacheSettings(1000, 1, 50), cacheSettings(1000, 1, 200)]);
     expect(cacheOf(text, "cache-3").behind).toEqual(["cache-1", "cache-2"]);
-    const alone = cacheOf(chain([holds(1000, 1, 200)])).hitRatio;
+    const alone = cacheOf(chain([cacheSettings(1000, 1, 200)])).hitRatio;
     expect(cacheOf(text, "cache-3").hitRatio).toBeLessThan(alone);
   });
 });
 
 describe("cold caches and stampedes", () => {
   it("a cold cache multiplies database load by 1 / (1 − h) and warms up within the characteristic time", () => {
-    const cache = cacheOf(chain([holds(10_000, 0.8, 1000)]));
+    const cache = cacheOf(chain([cacheSettings(10_000, 0.8, 1000)]));
     expect(cache.coldMissFactor).toBeCloseTo(1 / (1 - 0.43666), 4);
     expect(present(cache.warmUpMs)).toBeLessThan(present(cache.characteristicTimeMs));
-    const twice = cacheOf(chain([holds(10_000, 0.8, 1000)]), "cache-1", 2);
+    const twice = cacheOf(chain([cacheSettings(10_000, 0.8, 1000)]), "cache-1", 2);
     expect(present(twice.warmUpMs)).toBeCloseTo(present(cache.warmUpMs) / 2, 6);
     expect(cacheOf(chain([{ ...fast, hitRatio: 0.75 }])).coldMissFactor).toBe(4);
     expect(cacheOf(chain([{ ...fast, hitRatio: 1 }])).coldMissFactor).toBeNull();
@@ -176,20 +176,20 @@ describe("cold caches and stampedes", () => {
 
   it("a cold-cache scenario has no hits", () => {
     const text: DesignText = {
-      ...chain([holds(10_000, 0.8, 1000)]),
+      ...chain([cacheSettings(10_000, 0.8, 1000)]),
       scenarios: [{ id: "cold", effects: [{ type: "cold", target: "cache-1" }] }],
     };
     expect(reportOf(text, { scenario: "cold" }).node("db").arrivalsPerSecond).toBeCloseTo(1000, 9);
   });
 
   it("an evicted key with 10 reads/s and a 3 s fill time is fetched 31 times", () => {
-    const text = chain([holds(1, 0, 0, { recomputeMs: 3000 })], { ratePerSecond: 10 });
+    const text = chain([cacheSettings(1, 0, 0, { recomputeMs: 3000 })], { ratePerSecond: 10 });
     expect(cacheOf(text)).toMatchObject({ stampedeCalls: 31, hottestKeyShare: 1 });
   });
 
   it("the hottest key gets 1 / H of the reads", () => {
     const harmonic = Array.from({ length: 1000 }, (_, rank) => 1 / (rank + 1)).reduce((sum, term) => sum + term, 0);
-    expect(cacheOf(chain([holds(1000, 1, 100)])).hottestKeyShare).toBeCloseTo(1 / harmonic, 10);
+    expect(cacheOf(chain([cacheSettings(1000, 1, 100)])).hottestKeyShare).toBeCloseTo(1 / harmonic, 10);
   });
 });
 
@@ -210,12 +210,12 @@ describe("a cache's read rate", () => {
 });
 
 describe("cache staleness", () => {
-  const one = { ...holds(1, 0, 1, { ttlMs: 2000 }) };
-  const around = (more: object, write: object = {}): DesignText => ({
+  const singleKey = { ...cacheSettings(1, 0, 1, { ttlMs: 2000 }) };
+  const writeAround = (more: object, write: object = {}): DesignText => ({
     nodes: [
       client,
       ["s", "service", fast],
-      ["cache-1", "cache", { ...one, strategy: "write-around", ...more }],
+      ["cache-1", "cache", { ...singleKey, strategy: "write-around", ...more }],
       ["db", "key-value-store", fast],
     ],
     edges: [
@@ -230,32 +230,32 @@ describe("cache staleness", () => {
   });
 
   it("with write-around, entries average half the TTL in age, and 1 − (1 − e^(−ωD)) / (ωD) of the hits are stale", () => {
-    const cache = cacheOf(around({}));
+    const cache = cacheOf(writeAround({}));
     const hits = 200 / 201;
     expect(cache.hitRatio).toBeCloseTo(hits, 12);
     expect(cache.maxAgeMs).toBe(2000);
     expect(cache.meanAgeMs).toBeCloseTo(1000, 9);
     expect(cache.staleReadShare).toBeCloseTo(hits * (1 - -Math.expm1(-1)), 9);
-    expect(cacheOf(around({ writesPerSecond: 0 })).staleReadShare).toBe(0);
-    expect(cacheOf(around({ writesPerSecond: 1 })).staleReadShare).toBeCloseTo(hits * (1 - -Math.expm1(-2) / 2), 9);
+    expect(cacheOf(writeAround({ writesPerSecond: 0 })).staleReadShare).toBe(0);
+    expect(cacheOf(writeAround({ writesPerSecond: 1 })).staleReadShare).toBeCloseTo(hits * (1 - -Math.expm1(-2) / 2), 9);
   });
 
   it("is unbounded with a sliding TTL or no TTL", () => {
-    expect(cacheOf(around({ ttlRenewedByHits: true }))).toMatchObject({ maxAgeMs: null, meanAgeMs: null });
-    expect(cacheOf(around({ ttlMs: null }))).toMatchObject({ maxAgeMs: null, meanAgeMs: null });
-    expect(present(cacheOf(around({ ttlMs: null })).staleReadShare)).toBeCloseTo(1, 9);
+    expect(cacheOf(writeAround({ ttlRenewedByHits: true }))).toMatchObject({ maxAgeMs: null, meanAgeMs: null });
+    expect(cacheOf(writeAround({ ttlMs: null }))).toMatchObject({ maxAgeMs: null, meanAgeMs: null });
+    expect(present(cacheOf(writeAround({ ttlMs: null })).staleReadShare)).toBeCloseTo(1, 9);
   });
 
   it.each(["cache-aside", "read-through", "write-through", "write-behind", "refresh-ahead"])(
     "is zero with %s, because writes update the cache",
     (strategy) => {
-      expect(cacheOf(chain([{ ...one, strategy }]))).toMatchObject({ staleReadShare: 0, maxAgeMs: 0 });
+      expect(cacheOf(chain([{ ...singleKey, strategy }]))).toMatchObject({ staleReadShare: 0, maxAgeMs: 0 });
     },
   );
 
   it("depends on the design's write rate for a CDN, which forwards writes without invalidating", () => {
     const text: DesignText = {
-      nodes: [client, ["cdn", "cdn", one], ["db", "object-storage", fast]],
+      nodes: [client, ["cdn", "cdn", singleKey], ["db", "object-storage", fast]],
       edges: [
         ["client", "cdn"],
         ["cdn", "db"],
@@ -271,7 +271,7 @@ describe("cache staleness", () => {
   });
 
   it("with write-behind, the database lags, and a crash loses unflushed writes", () => {
-    const text = chain([{ ...one, strategy: "write-behind", flushMs: 400 }], { operation: "write", ratePerSecond: 50 });
+    const text = chain([{ ...singleKey, strategy: "write-behind", flushMs: 400 }], { operation: "write", ratePerSecond: 50 });
     expect(cacheOf(text)).toMatchObject({ storeLagMs: 400, unstoredWrites: 20 });
   });
 });

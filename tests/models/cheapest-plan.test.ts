@@ -4,10 +4,10 @@ import { computeInstancePlan } from "#src/core/planning/instances/plan-instances
 import { client, designOf, serves } from "./design-reports.ts";
 
 /** Returns the plan's changes for two services in series that differ only in CPUs per instance. */
-function planned(first: number, second: number): readonly (readonly [node: string, to: number])[] {
-  const part = (cpusPerInstance: number) => serves(10, 1, { cpusPerInstance, dispatch: "shared-queue" });
+function plannedChanges(first: number, second: number): readonly (readonly [node: string, to: number])[] {
+  const service = (cpusPerInstance: number) => serves(10, 1, { cpusPerInstance, dispatch: "shared-queue" });
   const design = designOf({
-    nodes: [client, ["first", "service", part(first)], ["second", "service", part(second)]],
+    nodes: [client, ["first", "service", service(first)], ["second", "service", service(second)]],
     edges: [
       ["client", "first"],
       ["first", "second"],
@@ -22,6 +22,6 @@ function planned(first: number, second: number): readonly (readonly [node: strin
 }
 
 it("the instance plan scales the cheaper of two services if scaling either one meets the SLO", () => {
-  expect(planned(16, 1)).toEqual([["second", 2]]);
-  expect(planned(1, 16)).toEqual([["first", 2]]);
+  expect(plannedChanges(16, 1)).toEqual([["second", 2]]);
+  expect(plannedChanges(1, 16)).toEqual([["first", 2]]);
 });

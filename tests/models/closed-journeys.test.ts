@@ -34,10 +34,10 @@ function twoTiers(journey: object, more: object = {}): DesignText {
 describe("a closed journey in a design file", () => {
   it("has its max load at N* = (D + Z)/D_max, and no component saturates above it", () => {
     const text = twoTiers({ users: 20, thinkTimeMs: 500 });
-    const at = reportOf(text).report;
-    expect(at.maxLoad).toBeCloseTo(27.5 / 20, 6);
-    expect(at.breaksFirst[0]).toBe("db");
-    const [journey] = at.journeys;
+    const peak = reportOf(text).report;
+    expect(peak.maxLoad).toBeCloseTo(27.5 / 20, 6);
+    expect(peak.breaksFirst[0]).toBe("db");
+    const [journey] = peak.journeys;
     expect(journey?.closed).toMatchObject({ users: 20, thinkTimeMs: 500 });
     expect(journey?.closed?.bounds?.saturationUsers).toBeCloseTo(27.5, 6);
     expect(journey?.closed?.bounds?.asymptotic.throughputPerSecond.most).toBeCloseTo(20 / 0.55, 6);
@@ -61,9 +61,9 @@ describe("a closed journey in a design file", () => {
     const text = twoTiers({ users: 20, thinkTimeMs: 500 });
     const { report, analysis } = reportOf(text);
     const { design } = analysis.compiled.resolved;
-    const told = explainMetric({ design, report, catalog }, { of: "journey", id: "j", figure: "offeredPerSecond" });
-    expect(told?.formula).toContain("X = N / (Z + R)");
-    expect(told?.values.find(({ symbol }) => symbol === "N*")?.value).toBe("27.5");
+    const explanation = explainMetric({ design, report, catalog }, { of: "journey", id: "j", figure: "offeredPerSecond" });
+    expect(explanation?.formula).toContain("X = N / (Z + R)");
+    expect(explanation?.values.find(({ symbol }) => symbol === "N*")?.value).toBe("27.5");
   });
 });
 
@@ -73,9 +73,9 @@ describe("a closed journey that shares servers with other journeys", () => {
     const station = builder.station("server", { serviceMs: 20 });
     builder.closedJourney(1, 100, builder.routine("user", work(station, 20)));
     builder.journey(25, builder.routine("stream", work(station, 20), 1));
-    const ready = prepareModel(builder.build());
-    if (!ready.ok) throw new Error("unbounded");
-    const [user, stream] = solveModel(ready.value, 1).journeys;
+    const prepared = prepareModel(builder.build());
+    if (!prepared.ok) throw new Error("unbounded");
+    const [user, stream] = solveModel(prepared.value, 1).journeys;
     const exact = exactMeanValues([{ users: 1, thinkTimeMs: 100, demandMs: [20] }], [0.5]);
     expect(user?.distribution?.meanMs).toBeCloseTo(40, 9);
     expect(user?.offeredPerSecond).toBeCloseTo((exact.cyclesPerMs[0] ?? Number.NaN) * 1000, 9);
@@ -89,9 +89,9 @@ describe("a closed journey that shares servers with other journeys", () => {
     const visit = (index: number) => work(stations[index] ?? 0, services[index] ?? 0);
     builder.closedJourney(4, 50, builder.routine("a", sequence(visit(0), visit(1), visit(0))));
     builder.closedJourney(3, 80, builder.routine("b", sequence(visit(1), visit(2)), 1));
-    const ready = prepareModel(builder.build());
-    if (!ready.ok) throw new Error("unbounded");
-    const { journeys } = solveModel(ready.value, 1);
+    const prepared = prepareModel(builder.build());
+    if (!prepared.ok) throw new Error("unbounded");
+    const { journeys } = solveModel(prepared.value, 1);
     const { cyclesPerMs } = exactMeanValues([
       { users: 4, thinkTimeMs: 50, demandMs: [20, 20, 0] },
       { users: 3, thinkTimeMs: 80, demandMs: [0, 20, 30] },
@@ -102,7 +102,7 @@ describe("a closed journey that shares servers with other journeys", () => {
   });
 });
 
-const stationOf = fc.record({
+const stationArbitrary = fc.record({
   serviceMs: fc.integer({ min: 1, max: 60 }),
   servers: fc.constantFrom(1, 1, 2, 6),
   queues: fc.constantFrom(1, 1, 3),
@@ -111,7 +111,7 @@ const stationOf = fc.record({
   share: fc.constantFrom(1, 0.4),
 });
 const networks = fc.record({
-  stations: fc.array(stationOf, { minLength: 1, maxLength: 4 }),
+  stations: fc.array(stationArbitrary, { minLength: 1, maxLength: 4 }),
   thinkTimeMs: fc.constantFrom(0, 30, 1000),
   users: fc.integer({ min: 1, max: 60 }),
 });
@@ -122,25 +122,25 @@ describe("a random closed network", () => {
       fc.property(networks, ({ stations, thinkTimeMs, users }) => {
         const builder = new ModelBuilder();
         const steps = stations.map(({ variability, isHeld, share, ...settings }, index) => {
-          const place: StationSettings = { ...settings, dispatch: settings.queues > 1 ? "random" : "shared-queue" };
-          const station = builder.station(`s${index}`, place);
+          const stationSettings: StationSettings = { ...settings, dispatch: settings.queues > 1 ? "random" : "shared-queue" };
+          const station = builder.station(`s${index}`, stationSettings);
           const time = settings.serviceMs;
           const visit = isHeld ? hold(station, delay(time, variability)) : work(station, time, variability);
           return share === 1 ? visit : choice([share, visit], [1 - share, sequence()]);
         });
         builder.closedJourney(users, thinkTimeMs, builder.routine("user", sequence(...steps)));
-        const ready = prepareModel(builder.build());
-        if (!ready.ok) throw new Error("unbounded");
-        let before = 0;
+        const prepared = prepareModel(builder.build());
+        if (!prepared.ok) throw new Error("unbounded");
+        let previousRate = 0;
         for (const load of [0.5, 1, 1.3, 3]) {
-          const solution = solveModel(ready.value, load, { details: false });
+          const solution = solveModel(prepared.value, load, { details: false });
           const [journey] = solution.journeys;
           if (journey === undefined || journey.distribution === null)
             throw new Error("A closed journey must always have a latency distribution");
           const rate = journey.offeredPerSecond;
-          const most = closedJourneyBounds(ready.value, 0, load)?.asymptotic.throughputPerSecond.most ?? Number.NaN;
-          expect(rate).toBeLessThanOrEqual(most * (1 + 1e-6));
-          expect(rate).toBeGreaterThanOrEqual(before * (1 - 1e-6));
+          const upperBound = closedJourneyBounds(prepared.value, 0, load)?.asymptotic.throughputPerSecond.most ?? Number.NaN;
+          expect(rate).toBeLessThanOrEqual(upperBound * (1 + 1e-6));
+          expect(rate).toBeGreaterThanOrEqual(previousRate * (1 - 1e-6));
           // A request with no think time and no service time still takes the minimum cycle time.
           const [first] = journey.distribution.pieces;
           const pauseMs = thinkTimeMs > 0 || first?.shiftMs !== 0 ? thinkTimeMs : MIN_CYCLE_MS * first.atom;
@@ -149,7 +149,7 @@ describe("a random closed network", () => {
             expect(saturated).toBe(false);
             expect(utilization).toBeLessThanOrEqual(1);
           }
-          before = rate;
+          previousRate = rate;
         }
       }),
       { numRuns: 60, seed: 20261122 },
@@ -158,7 +158,7 @@ describe("a random closed network", () => {
 });
 
 describe("closed journey edge cases", () => {
-  const beside = (users: object, open: number, settings: object): DesignText => ({
+  const mixedDesign = (users: object, open: number, settings: object): DesignText => ({
     nodes: [client, ["api", "api-gateway", settings]],
     edges: [["client", "api", { condition: "read" }]],
     journeys: [
@@ -169,7 +169,7 @@ describe("closed journey edge cases", () => {
   });
 
   it("all metrics are finite if a user has no think time and makes no calls", () => {
-    const { report, journey } = reportOf(beside({ users: 5 }, 5, serves(0.2)));
+    const { report, journey } = reportOf(mixedDesign({ users: 5 }, 5, serves(0.2)));
     for (const { completedPerSecond, latencyMs } of report.journeys) {
       expect(Number.isFinite(completedPerSecond)).toBe(true);
       expect(Number.isFinite(latencyMs.mean ?? 0)).toBe(true);
@@ -178,7 +178,7 @@ describe("closed journey edge cases", () => {
   });
 
   it("a fractional user alongside open traffic has no negative delay and satisfies Little's law", () => {
-    const { journey } = reportOf(beside({ users: 5, thinkTimeMs: 1000 }, 60, serves(20, 1, { variability: 0 })), {
+    const { journey } = reportOf(mixedDesign({ users: 5, thinkTimeMs: 1000 }, 60, serves(20, 1, { variability: 0 })), {
       load: 0.08,
     });
     const { completedPerSecond, latencyMs } = journey("busy");

@@ -7,11 +7,11 @@ import { findKindsWithSetting } from "#src/editor/shell/find-kinds-with-setting.
 import { synonymTables } from "#src/editor/shell/synonym-tables.ts";
 import { rankCommands } from "#src/editor/widgets/rank-commands.ts";
 import { findStrongGuideMatches } from "#src/features/guide/model/search-guide.ts";
-import { typed } from "#tests/support/editor/typed-design.ts";
+import { applyQuickAdd } from "#tests/support/editor/typed-design.ts";
 
 const onRun = () => undefined;
 
-function offers(parts: readonly string[] = [], isSelected = true): CommandSources {
+function commandSources(nodeLabels: readonly string[] = [], isSelected = true): CommandSources {
   const action = (label: string, keywords: readonly string[] = [], disabledReason?: string) => ({
     id: label,
     group: "edit" as const,
@@ -30,15 +30,15 @@ function offers(parts: readonly string[] = [], isSelected = true): CommandSource
       action("Cut the selection", [], "No component is selected."),
     ],
     synonyms: { formerLabels: { "Auto layout": ["Arrange automatically"] }, terms: { Undo: ["history", "revert"] } },
-    settings: (words) =>
-      findKindsWithSetting(catalog.values(), words).map(({ kind }) => ({
+    settings: (query) =>
+      findKindsWithSetting(catalog.values(), query).map(({ kind }) => ({
         id: `setting ${kind.id}`,
         label: kind.title,
         onRun,
       })),
-    nodes: parts.map((label) => ({ id: `part ${label}`, label, onRun })),
-    addable: (words) =>
-      searchAllSuggestions(words).map(({ kind, title, named = null }) => ({
+    nodes: nodeLabels.map((label) => ({ id: `part ${label}`, label, onRun })),
+    addable: (query) =>
+      searchAllSuggestions(query).map(({ kind, title, named = null }) => ({
         id: `add ${kind}`,
         label: `Add ${title}`,
         title,
@@ -46,20 +46,20 @@ function offers(parts: readonly string[] = [], isSelected = true): CommandSource
         onRun,
       })),
     next: [{ id: "add next", label: "Add Cache after API", onRun }],
-    pages: (words) =>
-      findStrongGuideMatches(words).map(({ page, match }) => ({
+    pages: (query) =>
+      findStrongGuideMatches(query).map(({ page, match }) => ({
         id: `guide ${page.id}`,
         label: page.title,
         isNamed: match === "named",
         onRun,
       })),
-    plain: (words) => ({ id: `add “${words}”`, label: `Add “${words}”`, onRun }),
+    plain: (query) => ({ id: `add “${query}”`, label: `Add “${query}”`, onRun }),
   };
 }
 
-const hits = (words: string, parts?: readonly string[]) =>
-  commandGroups(offers(parts), words).flatMap(({ commands }) => commands.map(({ id }) => id));
-const first = (words: string, parts?: readonly string[]) => hits(words, parts)[0];
+const hits = (query: string, nodeLabels?: readonly string[]) =>
+  commandGroups(commandSources(nodeLabels), query).flatMap(({ commands }) => commands.map(({ id }) => id));
+const first = (query: string, nodeLabels?: readonly string[]) => hits(query, nodeLabels)[0];
 
 describe("commandGroups", () => {
   it("ranks an exactly named action first, and adds a component by its product name", () => {
@@ -89,8 +89,8 @@ describe("commandGroups", () => {
   });
 
   it("ranks a disabled action that starts with the query above weaker matches", () => {
-    const unselected = (words: string, parts?: readonly string[]) =>
-      commandGroups(offers(parts, false), words).flatMap(({ commands }) => commands.map(({ id }) => id));
+    const unselected = (query: string, nodeLabels?: readonly string[]) =>
+      commandGroups(commandSources(nodeLabels, false), query).flatMap(({ commands }) => commands.map(({ id }) => id));
     expect(unselected("connect")[0]).toBe("Connect to component");
     expect(unselected("connect").length).toBeGreaterThan(1);
     expect(unselected("connect", ["Connect proxy"]).slice(0, 2)).toEqual([
@@ -154,8 +154,8 @@ describe("commandGroups", () => {
   });
 
   it("lists each command once", () => {
-    for (const words of ["undo", "connect", "cut", "search", "redis", "show"]) {
-      const run = hits(words, ["Undo", "Redis"]).filter((id) => !id.startsWith("add "));
+    for (const query of ["undo", "connect", "cut", "search", "redis", "show"]) {
+      const run = hits(query, ["Undo", "Redis"]).filter((id) => !id.startsWith("add "));
       expect(run).toEqual([...new Set(run)]);
     }
   });
@@ -163,7 +163,7 @@ describe("commandGroups", () => {
 
 const { formerLabels, terms } = synonymTables;
 const tableSources: CommandSources = {
-  ...offers(),
+  ...commandSources(),
   synonyms: synonymTables,
   actions: Object.keys({ ...formerLabels, ...terms }).map((id) => ({ id, group: "edit", label: "Action", onRun })),
   pages: () => [],
@@ -197,7 +197,7 @@ it("rankCommands matches inflections after literal matches", () => {
 });
 
 /** Common search terms for each component type. */
-const everydayWords: Readonly<Record<string, readonly string[]>> = {
+const commonTerms: Readonly<Record<string, readonly string[]>> = {
   client: ["client", "user", "web", "app", "browser", "mobile"],
   "load-balancer": ["lb", "load balancer"],
   service: ["api", "service"],
@@ -230,11 +230,11 @@ const everydayWords: Readonly<Record<string, readonly string[]>> = {
 const activities = new Set(["search", "payment"]);
 
 it("the command palette and quick add map 42 common words to the same component types", () => {
-  const words = Object.entries(everydayWords).flatMap(([kind, all]) => all.map((word) => [word, kind] as const));
-  expect(words).toHaveLength(42);
-  for (const [word, kind] of words) {
+  const query = Object.entries(commonTerms).flatMap(([kind, all]) => all.map((word) => [word, kind] as const));
+  expect(query).toHaveLength(42);
+  for (const [word, kind] of query) {
     expect(firstId(word), word).toBe(`add ${kind}`);
-    const [drawn] = typed(word).design.nodes.values();
-    expect(drawn?.kind, word).toBe(activities.has(word) ? "undecided" : kind);
+    const [node] = applyQuickAdd(word).design.nodes.values();
+    expect(node?.kind, word).toBe(activities.has(word) ? "undecided" : kind);
   }
 });

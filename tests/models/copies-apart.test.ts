@@ -8,9 +8,9 @@ import { client, type DesignText, designOf, type NodeText, reportOf } from "./de
 /** 0.1% unavailability, a tenth of which is shared with its replicas. */
 const machine = { mtbfHours: 999, mttrMinutes: 60, commonCauseShare: 0.1 };
 /** For a data store, 99.9% would be interpreted as an SLA. */
-const weak = { ...machine, mtbfHours: 99 };
-const together = 1 / (9990 + 1);
-const alone = (0.001 - together) / (1 - together);
+const unreliable = { ...machine, mtbfHours: 99 };
+const commonCause = 1 / (9990 + 1);
+const independent = (0.001 - commonCause) / (1 - commonCause);
 
 function balanced(targets: readonly NodeText[], balancer: object = {}): DesignText {
   return {
@@ -24,7 +24,7 @@ const two = (a: object, b = a, kind = "service"): readonly NodeText[] => [
   ["a", "service", a],
   ["b", kind, b],
 ];
-const down = (text: DesignText) => reportOf(text).journey().downtimeMinutesPerYear / 525_960;
+const unavailability = (text: DesignText) => reportOf(text).journey().downtimeMinutesPerYear / 525_960;
 
 describe("two separate replicas behind a load balancer", () => {
   const text = balanced(two(machine));
@@ -32,7 +32,7 @@ describe("two separate replicas behind a load balancer", () => {
   it("have the same downtime and outage rate as two instances of one component, and keep their own availability", () => {
     const { journey, node } = reportOf(text);
     const one = reportOf(balanced([["a", "service", { ...machine, instances: 2 }]])).journey();
-    expectNear(down(text), together + (1 - together) * alone ** 2);
+    expectNear(unavailability(text), commonCause + (1 - commonCause) * independent ** 2);
     expectNear(journey().downtimeMinutesPerYear, one.downtimeMinutesPerYear, 1e-5);
     expectNear(journey().outagesPerYear, one.outagesPerYear, 1e-4);
     expectNear(node("a").availability, 0.999);
@@ -45,8 +45,8 @@ describe("two separate replicas behind a load balancer", () => {
       "a and b (common cause)",
       "a + b",
     ]);
-    expectNear(cutSets[0]?.probability, together);
-    expectNear(cutSets[1]?.probability, alone ** 2);
+    expectNear(cutSets[0]?.probability, commonCause);
+    expectNear(cutSets[1]?.probability, independent ** 2);
     expect(singlePoints).toEqual([]);
   });
 
@@ -66,9 +66,9 @@ describe("two separate replicas behind a load balancer", () => {
   it("each account for all downtime, and one more instance saves the predicted downtime", () => {
     const { node, report } = reportOf(text);
     expectNear(node("b").importance?.criticality, 1);
-    const saved = down(text) - down(balanced(two({ ...machine, instances: 2 }, machine)));
-    const said = report.outages.improvements.find((improvement) => improvement.node === "a");
-    expectNear(said?.downtimeSavedMinutesPerYear, saved * 525_960);
+    const saved = unavailability(text) - unavailability(balanced(two({ ...machine, instances: 2 }, machine)));
+    const predicted = report.outages.improvements.find((improvement) => improvement.node === "a");
+    expectNear(predicted?.downtimeSavedMinutesPerYear, saved * 525_960);
   });
 
   it("have the availability of one replica if a scenario takes down the other", () => {
@@ -76,8 +76,8 @@ describe("two separate replicas behind a load balancer", () => {
   });
 
   it("share the common-cause unavailability of the more reliable one", () => {
-    const own = (0.01 - together) / (1 - together);
-    expectNear(down(balanced(two(machine, weak))), together + (1 - together) * alone * own);
+    const own = (0.01 - commonCause) / (1 - commonCause);
+    expectNear(unavailability(balanced(two(machine, unreliable))), commonCause + (1 - commonCause) * independent * own);
   });
 });
 
@@ -86,22 +86,22 @@ it.each([
   ["components of different types", two(machine, machine, "web-server")],
   ["components with an SLA", two({ promisedAvailability: 0.999, commonCauseShare: 0.1 })],
 ])("%s fail independently", (_, targets) => {
-  expectNear(down(balanced(targets)), 1e-6);
+  expectNear(unavailability(balanced(targets)), 1e-6);
 });
 
 it("two services with default settings have at least the common-cause fraction of one service's downtime", () => {
-  const one = down(balanced([["a", "service"]]));
-  expect(down(balanced(two({})))).toBeGreaterThanOrEqual(0.1 * one);
+  const one = unavailability(balanced([["a", "service"]]));
+  expect(unavailability(balanced(two({})))).toBeGreaterThanOrEqual(0.1 * one);
 });
 
 it("shards don't count as replicas of each other", () => {
-  const shards = ["a", "b"].map((id): NodeText => [id, "shard", weak]);
-  expectNear(down(balanced(shards, { policy: "hash" })), 1 - 0.99 ** 2);
+  const shards = ["a", "b"].map((id): NodeText => [id, "shard", unreliable]);
+  expectNear(unavailability(balanced(shards, { policy: "hash" })), 1 - 0.99 ** 2);
 });
 
 it("a failover replica shares common causes with its primary", () => {
   const text: DesignText = {
-    nodes: [client, ["db", "relational-database", weak], ["copy", "read-replica", weak]],
+    nodes: [client, ["db", "relational-database", unreliable], ["copy", "read-replica", unreliable]],
     edges: [
       ["client", "db"],
       ["db", "copy", { mode: "replication" }],

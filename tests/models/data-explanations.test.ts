@@ -39,32 +39,32 @@ const design: DesignText = {
   requirements: { recordsPerDay: 1_000_000, recordBytes: 1000 },
 };
 
-const answers = reportOf(design);
-const { report } = answers;
+const result = reportOf(design);
+const { report } = result;
 
 function explain(figure: MetricReference): Explanation {
-  const resolved = answers.analysis.compiled.resolved.design;
+  const resolved = result.analysis.compiled.resolved.design;
   const explanation = explainMetric({ design: resolved, report, catalog }, figure);
   if (explanation === null) throw new Error(`No explanation for ${JSON.stringify(figure)}`);
   return explanation;
 }
 
-const [copy] = report.data.replicas;
+const [replica] = report.data.replicas;
 const [quorum] = report.data.quorums;
 const [scaling] = report.data.autoscaling;
 const { volume } = report.data;
-const { backlog } = answers.node("worker");
-if (copy === undefined || quorum === undefined || scaling === undefined || volume === null || backlog === null) {
+const { backlog } = result.node("worker");
+if (replica === undefined || quorum === undefined || scaling === undefined || volume === null || backlog === null) {
   throw new Error("The report is missing a data section");
 }
 
 describe("data metric explanations", () => {
   const cases: readonly (readonly [MetricReference, string])[] = [
-    [{ of: "copy", id: copy.edge, figure: "lag.mean" }, formatDurationMs(copy.lagMs.mean)],
-    [{ of: "copy", id: copy.edge, figure: "lag.p99" }, formatDurationMs(copy.lagMs.p99)],
-    [{ of: "copy", id: copy.edge, figure: "lag.p999" }, formatDurationMs(copy.lagMs.p999)],
-    [{ of: "copy", id: copy.edge, figure: "appliesPerSecond" }, formatRate(30)],
-    ...[copy, quorum].flatMap((source) =>
+    [{ of: "copy", id: replica.edge, figure: "lag.mean" }, formatDurationMs(replica.lagMs.mean)],
+    [{ of: "copy", id: replica.edge, figure: "lag.p99" }, formatDurationMs(replica.lagMs.p99)],
+    [{ of: "copy", id: replica.edge, figure: "lag.p999" }, formatDurationMs(replica.lagMs.p999)],
+    [{ of: "copy", id: replica.edge, figure: "appliesPerSecond" }, formatRate(30)],
+    ...[replica, quorum].flatMap((source) =>
       (source.staleAfter ?? []).map(({ afterMs, probability }): [MetricReference, string] => [
         { of: "stale-read", id: "edge" in source ? source.edge : source.node, figure: "probability", afterMs },
         formatPercent(probability),
@@ -101,7 +101,7 @@ describe("data metric explanations", () => {
   });
 
   it("are null for a metric that doesn't exist", () => {
-    const resolved = answers.analysis.compiled.resolved.design;
+    const resolved = result.analysis.compiled.resolved.design;
     const context = { design: resolved, report, catalog };
     expect(explainMetric(context, { of: "copy", id: "none", figure: "lag.p99" })).toBeNull();
     expect(explainMetric(context, { of: "stale-read", id: "db", figure: "probability", afterMs: 1 })).toBeNull();

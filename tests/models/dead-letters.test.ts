@@ -5,7 +5,7 @@ import { planDesignRun, reportDesignRun } from "#src/core/metrics/simulation/sim
 import { client, type DesignText, designOf, reportOf, serves } from "./design-reports.ts";
 
 /** A queue with a dead-letter queue, in front of a firewall that rejects a fraction of the messages. */
-function refused(ratePerSecond: number, blockedRatio: number, maxReceives: number | null): DesignText {
+function deadLetterDesign(ratePerSecond: number, blockedRatio: number, maxReceives: number | null): DesignText {
   return {
     nodes: [
       client,
@@ -29,7 +29,7 @@ function refused(ratePerSecond: number, blockedRatio: number, maxReceives: numbe
 
 describe("a dead-letter queue", () => {
   it("gets 1 of 1,000 messages/s, and passes it to its consumer, if each of 3 attempts fails 10% of the time", () => {
-    const { node } = reportOf(refused(1000, 0.1, 3));
+    const { node } = reportOf(deadLetterDesign(1000, 0.1, 3));
     expect(node("gate").arrivalsPerSecond).toBeCloseTo(1110, 6);
     expect(node("w").arrivalsPerSecond).toBeCloseTo(999, 6);
     expect(node("dead").arrivalsPerSecond).toBeCloseTo(1, 9);
@@ -38,14 +38,14 @@ describe("a dead-letter queue", () => {
   });
 
   it("gets nothing if redelivery is unlimited or nothing fails", () => {
-    expect(reportOf(refused(1000, 0.1, null)).node("dead").arrivalsPerSecond).toBe(0);
-    expect(reportOf(refused(1000, 0, 3)).node("dead").arrivalsPerSecond).toBe(0);
+    expect(reportOf(deadLetterDesign(1000, 0.1, null)).node("dead").arrivalsPerSecond).toBe(0);
+    expect(reportOf(deadLetterDesign(1000, 0, 3)).node("dead").arrivalsPerSecond).toBe(0);
   });
 
   it("gets the expected rate in a simulation", () => {
     const seconds = 200;
     const options = { load: 1, seed: 5, seconds, warmUpSeconds: 2, scenario: null };
-    const planned = planDesignRun(designOf(refused(100, 0.5, 3)), catalog, options);
+    const planned = planDesignRun(designOf(deadLetterDesign(100, 0.5, 3)), catalog, options);
     if (!planned.ok) throw new Error(JSON.stringify(planned.problem));
     const run = new SimulationRun(planned.value.plan, 1);
     while (!run.advance(100_000));

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { brokenLaws } from "./design-laws.ts";
+import { findInvariantViolations } from "./design-laws.ts";
 
 it("metrics stay finite if a fallback's probability underflows at near-zero load", () => {
   const small = { capacityPerSecond: 5000, latencyMs: 0.2, concurrency: 1 };
@@ -26,7 +26,7 @@ it("metrics stay finite if a fallback's probability underflows at near-zero load
     { id: "ask", source: "client", ratePerSecond: 5 },
     { id: "tell", source: "client", operation: "write", ratePerSecond: 0 },
   ];
-  expect(brokenLaws(JSON.stringify({ format: "plimsoll", version: 1, journeys, nodes, edges }))).toEqual([]);
+  expect(findInvariantViolations(JSON.stringify({ format: "plimsoll", version: 1, journeys, nodes, edges }))).toEqual([]);
 });
 
 it("a service time that's exponential up to rounding counts as exponential in every time unit", () => {
@@ -45,14 +45,14 @@ it("a service time that's exponential up to rounding counts as exponential in ev
       { calls: { read: 2, write: 1, other: 1 } },
       { condition: "write" },
       {},
-    ].map((settings, place) => ({ id: `e${place}`, source: "store", target: "gateway", settings })),
+    ].map((settings, index) => ({ id: `e${index}`, source: "store", target: "gateway", settings })),
   ];
   const journeys = [
     { id: "read", source: "client", ratePerSecond: 1 },
     { id: "write", source: "client", operation: "write", ratePerSecond: 0 },
     { id: "other", source: "client", ratePerSecond: 5 },
   ];
-  expect(brokenLaws(JSON.stringify({ format: "plimsoll", version: 1, journeys, nodes, edges }))).toEqual([]);
+  expect(findInvariantViolations(JSON.stringify({ format: "plimsoll", version: 1, journeys, nodes, edges }))).toEqual([]);
 });
 
 it("a join that one branch dominates gives the same result in every time unit", () => {
@@ -83,5 +83,5 @@ it("a join that one branch dominates gives the same result in every time unit", 
     { id: "write", source: "client", operation: "write", ratePerSecond: 10 },
     { id: "other", source: "client", ratePerSecond: 5 },
   ];
-  expect(brokenLaws(JSON.stringify({ format: "plimsoll", version: 1, journeys, nodes, edges }))).toEqual([]);
+  expect(findInvariantViolations(JSON.stringify({ format: "plimsoll", version: 1, journeys, nodes, edges }))).toEqual([]);
 });

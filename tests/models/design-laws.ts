@@ -10,9 +10,9 @@ import { solveModel } from "#src/core/engine/solve/solve-model.ts";
 /** Not a power of two, so that rounding errors don't cancel. */
 const timeFactor = 3.7;
 /** Fixed-point iterations stop at a relative change of 1e-9. */
-const relativeSlack = 1e-5;
+const relativeTolerance = 1e-5;
 /** Queueing delays below this fraction of the service time are negligible, so approximations may disagree on them. */
-const leastWait = 1e-6;
+const negligibleWait = 1e-6;
 
 /**
  * Describes each violated invariant, or returns null if the design has no solution. The invariants are:
@@ -20,7 +20,7 @@ const leastWait = 1e-6;
  * - Adding a server never increases a component's queueing delay.
  * - There's no queueing at near-zero load.
  */
-export function brokenLaws(file: string): readonly string[] | null {
+export function findInvariantViolations(file: string): readonly string[] | null {
   const read = readDesignFile(file, kindDirectory);
   if (!read.ok) return [`unreadable: ${JSON.stringify(read.problem)}`];
   const compiled = compileDesign(read.value, catalog);
@@ -39,7 +39,7 @@ export function brokenLaws(file: string): readonly string[] | null {
     )
   )
     return [];
-  const faults = [...scaleFaults(model, solution), ...idleFaults(model, limit * 1e-9)];
+  const violations = [...timeUnitViolations(model, solution), ...idleViolations(model, limit * 1e-9)];
   // Compare only unconstrained flows: if more traffic gets through, downstream and blocked upstream components can
   // queue longer. The listed component types have a built-in limit, circuit breaker, or blocking I/O.
   if (
@@ -47,8 +47,8 @@ export function brokenLaws(file: string): readonly string[] | null {
       file,
     )
   )
-    faults.push(...serverFaults(model, solution));
-  return faults;
+    violations.push(...extraServerViolations(model, solution));
+  return violations;
 }
 
 function solve(model: AnalysisModel, load: number): Solution {
@@ -58,7 +58,7 @@ function solve(model: AnalysisModel, load: number): Solution {
 }
 
 /** Converts a model to another time unit, using the unit suffixes of its field names. */
-function inOtherUnit(model: AnalysisModel): AnalysisModel {
+function rescaleTime(model: AnalysisModel): AnalysisModel {
   return JSON.parse(JSON.stringify(model), (key: string, value: unknown) => {
     if (typeof value !== "number") return value;
     if (key.endsWith("Ms") || key === "ms") return value / timeFactor;
@@ -66,20 +66,20 @@ function inOtherUnit(model: AnalysisModel): AnalysisModel {
   });
 }
 
-function scaleFaults(model: AnalysisModel, before: Solution): readonly string[] {
-  const after = solve(inOtherUnit(model), before.load);
+function timeUnitViolations(model: AnalysisModel, before: Solution): readonly string[] {
+  const after = solve(rescaleTime(model), before.load);
   return [
     ...before.stations.flatMap((station, index) => {
       const other = after.stations[index];
       const name = model.nodeIds[model.stations[index]?.node ?? -1];
       return [
         ...unless(
-          alike(station.utilization, other?.utilization ?? Number.NaN, 1),
+          isClose(station.utilization, other?.utilization ?? Number.NaN, 1),
           `${name}: utilization changes with the time unit`,
         ),
         ...unless(
           (station.meanWaitMs === null) === ((other?.meanWaitMs ?? null) === null) &&
-            alike(station.meanWaitMs ?? 0, (other?.meanWaitMs ?? 0) * timeFactor, station.meanServiceMs),
+            isClose(station.meanWaitMs ?? 0, (other?.meanWaitMs ?? 0) * timeFactor, station.meanServiceMs),
           `${name}: the queueing delay of ${station.meanWaitMs} ms is ${(other?.meanWaitMs ?? Number.NaN) * timeFactor} ms in another time unit`,
         ),
       ];
@@ -88,7 +88,7 @@ function scaleFaults(model: AnalysisModel, before: Solution): readonly string[] 
       const other = after.journeys[index];
       return [
         ...unless(
-          alike(
+          isClose(
             journey.completedPerSecond * timeFactor,
             other?.completedPerSecond ?? Number.NaN,
             journey.offeredPerSecond,
@@ -96,7 +96,7 @@ function scaleFaults(model: AnalysisModel, before: Solution): readonly string[] 
           `${model.journeyIds[index]}: throughput changes with the time unit`,
         ),
         ...unless(
-          alike(journey.distribution?.meanMs ?? 0, (other?.distribution?.meanMs ?? 0) * timeFactor, 0),
+          isClose(journey.distribution?.meanMs ?? 0, (other?.distribution?.meanMs ?? 0) * timeFactor, 0),
           `${model.journeyIds[index]}: the mean of ${journey.distribution?.meanMs} ms is ${(other?.distribution?.meanMs ?? 0) * timeFactor} in another unit`,
         ),
       ];
@@ -104,7 +104,7 @@ function scaleFaults(model: AnalysisModel, before: Solution): readonly string[] 
   ];
 }
 
-function idleFaults(model: AnalysisModel, load: number): readonly string[] {
+function idleViolations(model: AnalysisModel, load: number): readonly string[] {
   return solve(model, load).stations.flatMap((station, index) => {
     const { servers = 1, queues = 1, node = -1, dispatch, batch } = model.stations[index] ?? {};
     // At near-zero load, the probability of queueing is about the load itself. The exceptions are batches, which wait
@@ -112,44 +112,44 @@ function idleFaults(model: AnalysisModel, load: number): readonly string[] {
     const isAlone = dispatch !== "hash" && batch === undefined && !station.accuracy.model.includes("batch arrivals");
     const isFree = station.offeredUtilization * servers * queues < 1e-6 && isAlone;
     return unless(
-      !isFree || (station.meanWaitMs ?? 0) <= 1e-4 * station.meanServiceMs + leastWait,
+      !isFree || (station.meanWaitMs ?? 0) <= 1e-4 * station.meanServiceMs + negligibleWait,
       `${model.nodeIds[node]}: queueing delay of ${station.meanWaitMs} ms at near-zero load`,
     );
   });
 }
 
-function serverFaults(model: AnalysisModel, before: Solution): readonly string[] {
-  const withMoreAt = (isMeant: (index: number) => boolean): Solution =>
+function extraServerViolations(model: AnalysisModel, before: Solution): readonly string[] {
+  const solveWithExtraServer = (isSelected: (index: number) => boolean): Solution =>
     solve(
       {
         ...model,
         stations: model.stations.map((station, index) =>
-          isMeant(index) ? { ...station, servers: station.servers + 1 } : station,
+          isSelected(index) ? { ...station, servers: station.servers + 1 } : station,
         ),
       },
       before.load,
     );
-  const after = withMoreAt(() => true);
+  const after = solveWithExtraServer(() => true);
   return before.stations.flatMap((station, index) => {
-    const most = (station.meanWaitMs ?? 0) * (1 + relativeSlack) + leastWait * station.meanServiceMs;
+    const maxWait = (station.meanWaitMs ?? 0) * (1 + relativeTolerance) + negligibleWait * station.meanServiceMs;
     const waitIn = ({ stations }: Solution) => stations[index]?.meanWaitMs ?? Number.NaN;
-    if (station.saturated || waitIn(after) <= most) return [];
+    if (station.saturated || waitIn(after) <= maxWait) return [];
     // More upstream servers smooth arrivals less, which can add queueing here. Adding a server only here must help.
-    const wait = waitIn(withMoreAt((other) => other === index));
+    const wait = waitIn(solveWithExtraServer((other) => other === index));
     const name = model.nodeIds[model.stations[index]?.node ?? -1];
     return unless(
-      wait <= most,
+      wait <= maxWait,
       `${name}: queueing delay is ${station.meanWaitMs} ms, but ${wait} ms with one more server per queue`,
     );
   });
 }
 
-function alike(first: number, second: number, scale: number): boolean {
+function isClose(first: number, second: number, scale: number): boolean {
   return (
-    Math.abs(first - second) <= relativeSlack * Math.max(Math.abs(first), Math.abs(second), leastWait * scale, 1e-300)
+    Math.abs(first - second) <= relativeTolerance * Math.max(Math.abs(first), Math.abs(second), negligibleWait * scale, 1e-300)
   );
 }
 
-function unless(holds: boolean, fault: string): readonly string[] {
-  return holds ? [] : [fault];
+function unless(condition: boolean, violation: string): readonly string[] {
+  return condition ? [] : [violation];
 }

@@ -81,7 +81,7 @@ function analysisOf(text: DesignText, scenario?: string): PreparedAnalysis {
 }
 
 /** A report with lookups that throw for an unknown ID, so that a test can't pass on a missing entry. */
-export interface Answers {
+export interface TestReport {
   readonly report: AnalysisReport;
   readonly analysis: PreparedAnalysis;
   node(id: string): NodeReport;
@@ -89,7 +89,7 @@ export interface Answers {
   journey(id?: string): JourneyReport;
 }
 
-function answersOf(analysis: PreparedAnalysis, load = 1): Answers {
+function testReportOf(analysis: PreparedAnalysis, load = 1): TestReport {
   const report = fullReportAt(analysis, catalog, load);
   return {
     report,
@@ -100,8 +100,8 @@ function answersOf(analysis: PreparedAnalysis, load = 1): Answers {
   };
 }
 
-export function reportOf(text: DesignText, { load = 1, scenario }: { load?: number; scenario?: string } = {}): Answers {
-  return answersOf(analysisOf(text, scenario), load);
+export function reportOf(text: DesignText, { load = 1, scenario }: { load?: number; scenario?: string } = {}): TestReport {
+  return testReportOf(analysisOf(text, scenario), load);
 }
 
 /** Returns the report of the design after an edit. */

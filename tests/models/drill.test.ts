@@ -28,7 +28,7 @@ const shop: DesignText = {
   ],
 };
 
-function studied(text: DesignText) {
+function analyzeOutages(text: DesignText) {
   const { analysis, report } = reportOf(text);
   const context = { design: analysis.compiled.resolved.design, catalog, report };
   return { context, found: whatIf(analysis, catalog, { load: 1 }) };
@@ -38,8 +38,8 @@ function studied(text: DesignText) {
 const plain = (text: string) => text.replace(/[\u00a0\u202f]/gu, " ");
 
 function answersTo(scope: string, target: string): Drill["answers"] {
-  const { context, found } = studied(shop);
-  const consequence = found.consequences.find(({ loss }) => loss.scope === scope && loss.target === target);
+  const { context, found: results } = analyzeOutages(shop);
+  const consequence = results.consequences.find(({ loss }) => loss.scope === scope && loss.target === target);
   const drill = consequence === undefined ? null : buildDrill(context, consequence);
   if (drill === null) throw new Error(`No drill for ${scope} ${target}`);
   return Object.fromEntries(failureSteps.map((step) => [step, plain(drill.answers[step])])) as Drill["answers"];
@@ -84,8 +84,8 @@ test("the drill for all instances reports 270,000 failed requests in 30 minutes 
 });
 
 test("outages are ranked by failed requests", () => {
-  const { context, found } = studied(shop);
-  const order = rankOutages(context.design, found).map(({ consequence: { loss } }) => `${loss.scope} ${loss.target}`);
+  const { context, found: results } = analyzeOutages(shop);
+  const order = rankOutages(context.design, results).map(({ consequence: { loss } }) => `${loss.scope} ${loss.target}`);
   // Full outages of 1 hour, 30 minutes, and 15 s come before the one that users don't notice.
   expect(order.indexOf("part db")).toBeLessThan(order.indexOf("part api"));
   expect(order.indexOf("part api")).toBeLessThan(order.indexOf("instance db"));
@@ -93,9 +93,9 @@ test("outages are ranked by failed requests", () => {
 });
 
 test("the checklist distinguishes known, assumed, and open answers", () => {
-  const { context, found } = studied(shop);
+  const { context, found: results } = analyzeOutages(shop);
   const item = (id: string, question: string) => {
-    const answer = checklistOf(context, found, id)?.find((candidate) => candidate.question === question);
+    const answer = checklistOf(context, results, id)?.find((candidate) => candidate.question === question);
     return [answer?.state, plain(answer?.text ?? "")];
   };
   expect(item("api", "timeToDetect")).toEqual(["known", "Within 10 s."]);
@@ -110,17 +110,17 @@ test("the checklist distinguishes known, assumed, and open answers", () => {
   // 300 req/s of capacity ÷ 150 req/s of load.
   expect(item("api", "limits")).toEqual(["known", "Yes, at 2× its current load. It now runs at 50% utilization."]);
   expect(item("api", "runbook")[0]).toBe("open");
-  expect(checklistOf(context, found, "client")).toBeNull();
+  expect(checklistOf(context, results, "client")).toBeNull();
 });
 
 test("the checklist shows the user's own answer and retains the computed one", () => {
-  const { context, found } = studied(shop);
+  const { context, found: results } = analyzeOutages(shop);
   const nodes = new Map(context.design.nodes);
   const api = nodes.get("api");
   if (api === undefined) throw new Error("No component named api");
   nodes.set("api", { ...api, failureAnswers: { checklist: { runbook: "In the wiki.", tested: " " } } });
-  const items = checklistOf({ ...context, design: { ...context.design, nodes } }, found, "api") ?? [];
-  const of = (question: string) => items.find((item) => item.question === question);
-  expect(of("runbook")).toMatchObject({ state: "own", text: "In the wiki.", worked: { state: "open" } });
-  expect(of("tested")?.state).toBe("open");
+  const items = checklistOf({ ...context, design: { ...context.design, nodes } }, results, "api") ?? [];
+  const findItem = (question: string) => items.find((item) => item.question === question);
+  expect(findItem("runbook")).toMatchObject({ state: "own", text: "In the wiki.", worked: { state: "open" } });
+  expect(findItem("tested")?.state).toBe("open");
 });

@@ -6,7 +6,7 @@ const noTime = serves(1e-6);
 const unlimited = (serviceMs: number, more: object = {}): object => serves(serviceMs, 10_000, more);
 
 /** An instant caller and a callee with no queueing, which isolates the connection's behavior. */
-function over(edge: object, ratePerSecond: number, caller: object = {}, callee = unlimited(10)): DesignText {
+function singleEdge(edge: object, ratePerSecond: number, caller: object = {}, callee = unlimited(10)): DesignText {
   return {
     nodes: [client, ["s", "service", { ...noTime, ...caller }], ["a", "service", callee]],
     edges: [
@@ -19,7 +19,7 @@ function over(edge: object, ratePerSecond: number, caller: object = {}, callee =
 
 describe("connections", () => {
   it("a pool of five connections with exponential 10 ms calls is M/M/5: Wq = 0.554113 S at ρ = 0.8", () => {
-    const { edge, journey, node } = reportOf(over({ connectionPool: 5 }, 400));
+    const { edge, journey, node } = reportOf(singleEdge({ connectionPool: 5 }, 400));
     const { connections } = edge("s-a");
     expect(connections).toMatchObject({ size: 5, saturated: false, backlogGrowthPerSecond: 0 });
     expect(connections?.utilization).toBeCloseTo(0.8, 9);
@@ -39,7 +39,7 @@ describe("connections", () => {
 
   it("each caller instance has its own pool, and a connection stays busy during the network round trip", () => {
     // Two pools of 5 get half of the calls each. A call takes 15 ms of network plus exactly 10 ms: M/D/5 at ρ = 0.5.
-    const text = over({ connectionPool: 5, networkMs: 15 }, 200, { instances: 2 }, unlimited(10, { variability: 0 }));
+    const text = singleEdge({ connectionPool: 5, networkMs: 15 }, 200, { instances: 2 }, unlimited(10, { variability: 0 }));
     const { connections } = reportOf(text).edge("s-a");
     expect(connections?.size).toBe(10);
     expect(connections?.utilization).toBeCloseTo(0.5, 9);
@@ -47,7 +47,7 @@ describe("connections", () => {
   });
 
   it("a pool as large as the callee's server count adds no latency, and the callee stays the bottleneck", () => {
-    const text = (edge: object): DesignText => over(edge, 280, {}, serves(10, 4));
+    const text = (edge: object): DesignText => singleEdge(edge, 280, {}, serves(10, 4));
     const without = reportOf(text({}));
     const { report, journey, edge } = reportOf(text({ connectionPool: 4 }));
     expect(journey().latencyMs.mean).toBeCloseTo(present(without.journey().latencyMs.mean), 6);
@@ -60,7 +60,7 @@ describe("connections", () => {
   });
 
   it("an undersized pool saturates its caller, is reported as the bottleneck, and limits the load", () => {
-    const text = over({ connectionPool: 5 }, 400);
+    const text = singleEdge({ connectionPool: 5 }, 400);
     const { report, node, edge, journey } = reportOf(text, { load: 1.5 });
     expect(report.maxLoad).toBeCloseTo(1.25, 9);
     expect(report.breakingLoads[0]).toMatchObject({ node: "s", resource: "connections", edge: "s-a" });
@@ -73,22 +73,22 @@ describe("connections", () => {
   });
 
   it("a timeout includes the time spent waiting for a connection", () => {
-    const sure = { variability: 0 };
+    const constantTime = { variability: 0 };
     // M/D/1 at ρ = 0.5: P(no wait) = 1/2. The timeout barely exceeds the 10 ms service time, so any queued call fails.
-    const { journey } = reportOf(over({ connectionPool: 1, timeoutMs: 10.0000001 }, 50, {}, unlimited(10, sure)));
+    const { journey } = reportOf(singleEdge({ connectionPool: 1, timeoutMs: 10.0000001 }, 50, {}, unlimited(10, constantTime)));
     expect(journey().errorRate).toBeCloseTo(0.5, 5);
   });
 
   it("an async call occupies a connection until it completes, but doesn't delay the caller", () => {
-    const { journey, edge } = reportOf(over({ connectionPool: 5, mode: "asynchronous" }, 400));
+    const { journey, edge } = reportOf(singleEdge({ connectionPool: 5, mode: "asynchronous" }, 400));
     expect(edge("s-a").connections?.waitMs.mean).toBeCloseTo(5.54113, 5);
     expect(present(journey().latencyMs.mean)).toBeLessThan(1e-3);
   });
 
   it("a pool as large as the caller's blocking thread count never queues", () => {
-    const holding = { concurrency: 8, capacityPerSecond: 8e6, latencyMs: 1e-3, holdsWorkerWhileWaiting: true };
-    const without = reportOf(over({}, 400, holding)).journey().latencyMs;
-    const { edge, journey } = reportOf(over({ connectionPool: 8 }, 400, holding));
+    const blocking = { concurrency: 8, capacityPerSecond: 8e6, latencyMs: 1e-3, holdsWorkerWhileWaiting: true };
+    const without = reportOf(singleEdge({}, 400, blocking)).journey().latencyMs;
+    const { edge, journey } = reportOf(singleEdge({ connectionPool: 8 }, 400, blocking));
     expect(journey().latencyMs).toEqual(without);
     expect(edge("s-a").connections).toMatchObject({ size: 8, waitMs: { mean: 0, p99: 0 } });
     expect(edge("s-a").connections?.utilization).toBeCloseTo(0.5, 9);
@@ -99,7 +99,7 @@ describe("bandwidth", () => {
   it("constant payloads over a link are M/D/1: Wq = ρS / 2(1 − ρ)", () => {
     // 1,000 bytes at 125,000 bytes/s take 8 ms. At 100 calls/s, ρ = 0.8 and Wq = 16 ms.
     const link = { payloadBytes: 1000, bandwidthBytesPerSecond: 125_000, networkMs: 2 };
-    const { edge, journey, report } = reportOf(over(link, 100, {}, unlimited(10, { variability: 0 })));
+    const { edge, journey, report } = reportOf(singleEdge(link, 100, {}, unlimited(10, { variability: 0 })));
     expect(edge("s-a").link).toMatchObject({ transmissionMs: 8, saturated: false });
     expect(edge("s-a").link?.utilization).toBeCloseTo(0.8, 9);
     expect(edge("s-a").link?.waitMs.mean).toBeCloseTo(16, 6);
@@ -107,27 +107,27 @@ describe("bandwidth", () => {
     expect(journey().latencyMs.mean).toBeCloseTo(16 + 8 + 2 + 10, 4);
     expect(report.maxLoad).toBeCloseTo(1.25, 9);
     expect(report.breakingLoads[0]).toMatchObject({ node: "s", resource: "link", edge: "s-a" });
-    const parts = journey().breakdown.reduce(
+    const breakdownSum = journey().breakdown.reduce(
       (sum, row) => sum + row.serviceMs + present(row.waitMs) + row.networkMs,
       0,
     );
-    expect(parts).toBeCloseTo(present(journey().latencyMs.mean), 4);
+    expect(breakdownSum).toBeCloseTo(present(journey().latencyMs.mean), 4);
   });
 
   it("a link has no effect if bandwidth is unlimited or there's no payload", () => {
-    const plain = reportOf(over({ payloadBytes: 1000 }, 100)).report;
-    const { report } = reportOf(over({ payloadBytes: 1000, bandwidthBytesPerSecond: 1e15 }, 100));
+    const plain = reportOf(singleEdge({ payloadBytes: 1000 }, 100)).report;
+    const { report } = reportOf(singleEdge({ payloadBytes: 1000, bandwidthBytesPerSecond: 1e15 }, 100));
     expect(report.journeys[0]?.latencyMs.mean).toBeCloseTo(present(plain.journeys[0]?.latencyMs.mean ?? null), 6);
-    const empty = reportOf(over({ bandwidthBytesPerSecond: 1 }, 100));
+    const empty = reportOf(singleEdge({ bandwidthBytesPerSecond: 1 }, 100));
     expect(empty.edge("s-a").link).toBeNull();
-    expect(empty.report.journeys).toEqual(reportOf(over({}, 100)).report.journeys);
+    expect(empty.report.journeys).toEqual(reportOf(singleEdge({}, 100)).report.journeys);
   });
 
   it("time on the link counts toward the time that a pooled connection is busy", () => {
     const both = { payloadBytes: 1000, bandwidthBytesPerSecond: 1e6, connectionPool: 3 };
-    const { edge } = reportOf(over(both, 100, {}, unlimited(10, { variability: 0 })));
+    const { edge } = reportOf(singleEdge(both, 100, {}, unlimited(10, { variability: 0 })));
     const { link, connections } = edge("s-a");
-    const heldMs = present(link?.waitMs.mean ?? null) + 1 + 10;
-    expect(connections?.utilization).toBeCloseTo((100 * heldMs) / 3000, 9);
+    const busyMs = present(link?.waitMs.mean ?? null) + 1 + 10;
+    expect(connections?.utilization).toBeCloseTo((100 * busyMs) / 3000, 9);
   });
 });

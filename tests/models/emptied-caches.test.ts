@@ -13,7 +13,7 @@ const intervalMs = 2000;
 const readsPerSecond = 1000;
 
 /** Simulates a 2,000-object cache with a 75% hit ratio at 1,000 reads/s. Returns the hit ratio per 2 s interval. */
-function simulated(effect: object): { readonly ratios: readonly number[]; readonly keys: number } {
+function simulateCache(effect: object): { readonly ratios: readonly number[]; readonly keys: number } {
   const text = JSON.stringify({
     format: "plimsoll",
     version: 1,
@@ -45,7 +45,7 @@ function simulated(effect: object): { readonly ratios: readonly number[]; readon
 }
 
 /** Returns the expected hit ratio in the first 2 s after a flush: ∫ Σ p(1 − e^(−λt)). */
-function expectedAtFirst(keys: number): number {
+function expectedColdHitRatio(keys: number): number {
   const requests = (readsPerSecond * intervalMs) / 1000;
   return sumOverKeys(
     zipfDemand(keys, 0.8),
@@ -60,14 +60,14 @@ describe("a cache with a configured hit ratio", () => {
     ["flushed", { type: "cold" }],
     ["restarted empty after a 2 s outage", { type: "down", forMs: 2000 }],
   ])("warms up to its previous hit ratio if it's %s", (_, effect) => {
-    const { ratios, keys } = simulated(effect);
+    const { ratios, keys } = simulateCache(effect);
     const emptied = emptiedAtMs / intervalMs;
-    const back = emptied + ("forMs" in effect ? 1 : 0);
+    const firstColdInterval = emptied + ("forMs" in effect ? 1 : 0);
     // Three standard deviations are 0.01 for the 20,000 reads before and after (more if misses cluster), and 0.034 for
     // the first 2,000.
     expect(Math.abs(mean(ratios.slice(0, emptied)) - 0.75)).toBeLessThan(0.012);
-    expect(Math.abs((ratios[back] ?? 0) - expectedAtFirst(keys))).toBeLessThan(0.034);
-    expect(expectedAtFirst(keys)).toBeLessThan(0.5);
+    expect(Math.abs((ratios[firstColdInterval] ?? 0) - expectedColdHitRatio(keys))).toBeLessThan(0.034);
+    expect(expectedColdHitRatio(keys)).toBeLessThan(0.5);
     expect(Math.abs(mean(ratios.slice(-10)) - 0.75)).toBeLessThan(0.015);
   });
 });

@@ -14,10 +14,10 @@ export function erlangQuantile(servers: number, utilization: number, serviceMs: 
   const waiting = erlangC(servers, utilization * servers);
   const drain = servers * rate * (1 - utilization);
   const tail = (ms: number): number => {
-    const own = (1 - waiting) * Math.exp(-rate * ms);
+    const unqueued = (1 - waiting) * Math.exp(-rate * ms);
     return Math.abs(drain - rate) < 1e-12 * rate
-      ? own + waiting * (1 + rate * ms) * Math.exp(-rate * ms)
-      : own + (waiting * (drain * Math.exp(-rate * ms) - rate * Math.exp(-drain * ms))) / (drain - rate);
+      ? unqueued + waiting * (1 + rate * ms) * Math.exp(-rate * ms)
+      : unqueued + (waiting * (drain * Math.exp(-rate * ms) - rate * Math.exp(-drain * ms))) / (drain - rate);
   };
   let low = 0;
   let high = serviceMs;

@@ -15,7 +15,7 @@ import {
   formatRateOf,
 } from "#src/core/util/format.ts";
 import { formatLimit, formatMaxRate } from "#src/core/util/format-limit.ts";
-import { type Answers, client, type DesignText, present, reportOf, serves } from "./design-reports.ts";
+import { type TestReport, client, type DesignText, present, reportOf, serves } from "./design-reports.ts";
 
 const design: DesignText = {
   nodes: [
@@ -37,15 +37,15 @@ const design: DesignText = {
   ],
 };
 
-function explain(answers: Answers, figure: MetricReference): Explanation {
-  const { report, analysis } = answers;
-  const explanation = explainMetric({ design: analysis.compiled.resolved.design, report, catalog }, figure);
-  if (explanation === null) throw new Error(`No explanation for ${JSON.stringify(figure)}`);
+function explain(result: TestReport, reference: MetricReference): Explanation {
+  const { report, analysis } = result;
+  const explanation = explainMetric({ design: analysis.compiled.resolved.design, report, catalog }, reference);
+  if (explanation === null) throw new Error(`No explanation for ${JSON.stringify(reference)}`);
   return explanation;
 }
 
 /** Returns each node metric with its formatted value. */
-function nodeFigures(
+function nodeMetricValues(
   node: NodeReport,
 ): readonly (readonly [Extract<MetricReference, { of: "node" }>["figure"], string])[] {
   return [
@@ -84,21 +84,21 @@ function numbersIn(text: string): readonly number[] {
 
 describe("explanations", () => {
   it.each([0.5, 1, 2.5])("show the report's value for every metric at load %d", (load) => {
-    const answers = reportOf(design, { load });
+    const result = reportOf(design, { load });
     let explained = 0;
     const check = (figure: MetricReference, shown: string): void => {
-      const explanation = explain(answers, figure);
+      const explanation = explain(result, figure);
       expect(explanation.value, JSON.stringify(figure)).toBe(shown);
-      for (const words of [explanation.title, explanation.formula, explanation.substituted]) {
-        expect(words.length, JSON.stringify(figure)).toBeGreaterThan(0);
-        expect(words).not.toMatch(/NaN|undefined|Infinity|\[object/);
+      for (const text of [explanation.title, explanation.formula, explanation.substituted]) {
+        expect(text.length, JSON.stringify(figure)).toBeGreaterThan(0);
+        expect(text).not.toMatch(/NaN|undefined|Infinity|\[object/);
       }
       expect(explanation.exactness.model.length).toBeGreaterThan(0);
       explained += 1;
     };
-    for (const node of answers.report.nodes)
-      for (const [figure, shown] of nodeFigures(node)) check({ of: "node", id: node.id, figure }, shown);
-    for (const journey of answers.report.journeys) {
+    for (const node of result.report.nodes)
+      for (const [figure, shown] of nodeMetricValues(node)) check({ of: "node", id: node.id, figure }, shown);
+    for (const journey of result.report.journeys) {
       const { id, latencyMs } = journey;
       check({ of: "journey", id, figure: "offeredPerSecond" }, formatRate(journey.offeredPerSecond));
       check({ of: "journey", id, figure: "completedPerSecond" }, formatRate(journey.completedPerSecond));
@@ -108,22 +108,22 @@ describe("explanations", () => {
       for (const figure of ["mean", "p50", "p90", "p95", "p99", "p999"] as const)
         check({ of: "journey", id, figure }, formatDurationMs(latencyMs[figure]));
     }
-    for (const { id, callsPerSecond, bytesPerSecond } of answers.report.edges) {
+    for (const { id, callsPerSecond, bytesPerSecond } of result.report.edges) {
       check({ of: "edge", id, figure: "callsPerSecond" }, formatRate(callsPerSecond));
       check({ of: "edge", id, figure: "bytesPerSecond" }, `${formatBytes(bytesPerSecond)}/s`);
     }
-    check({ of: "design", figure: "maxLoad" }, formatLimit(answers.report.maxLoad));
-    check({ of: "design", figure: "maxLoadWithinTargets" }, formatLimit(answers.report.maxLoadWithinTargets));
+    check({ of: "design", figure: "maxLoad" }, formatLimit(result.report.maxLoad));
+    check({ of: "design", figure: "maxLoadWithinTargets" }, formatLimit(result.report.maxLoadWithinTargets));
     check(
       { of: "design", figure: "breaksFirst" },
-      answers.report.breaksFirst
-        .map((id) => answers.analysis.compiled.resolved.design.nodes.get(id)?.name ?? id)
+      result.report.breaksFirst
+        .map((id) => result.analysis.compiled.resolved.design.nodes.get(id)?.name ?? id)
         .join(", then "),
     );
     let hops = 0;
     let paths = 0;
-    for (const { id: journey, paths: ways, breakdown } of answers.report.journeys) {
-      for (const [path, { share, latencyMs }] of ways.entries()) {
+    for (const { id: journey, paths: journeyPaths, breakdown } of result.report.journeys) {
+      for (const [path, { share, latencyMs }] of journeyPaths.entries()) {
         check({ of: "path", journey, path, figure: "share" }, formatPercent(share));
         for (const figure of ["mean", "p50", "p90", "p95", "p99", "p999"] as const)
           check({ of: "path", journey, path, figure }, formatDurationMs(latencyMs[figure]));
@@ -143,11 +143,11 @@ describe("explanations", () => {
   });
 
   it.each([0.5, 1, 2.5])("show correct arithmetic for utilization, capacity, and queue length at load %d", (load) => {
-    const answers = reportOf(design, { load });
+    const result = reportOf(design, { load });
     for (const id of ["api", "cache", "db", "log"]) {
-      const node = answers.node(id);
+      const node = result.node(id);
       const shown = (figure: "utilization" | "capacityPerSecond" | "queueLength") =>
-        numbersIn(explain(answers, { of: "node", id, figure }).substituted);
+        numbersIn(explain(result, { of: "node", id, figure }).substituted);
       const [utilization = 0, rate = 0, seconds = 0, servers = 0] = shown("utilization");
       // Each number has three significant digits.
       expect(Math.abs((rate * seconds) / servers / utilization - 1), `${id} utilization`).toBeLessThan(0.02);
@@ -161,26 +161,26 @@ describe("explanations", () => {
   });
 
   it("break the mean latency into terms that add up to it", () => {
-    const answers = reportOf(design);
-    const { mean } = answers.journey("get").latencyMs;
-    const parts = numbersIn(
-      explain(answers, { of: "journey", id: "get", figure: "mean" })
+    const result = reportOf(design);
+    const { mean } = result.journey("get").latencyMs;
+    const terms = numbersIn(
+      explain(result, { of: "journey", id: "get", figure: "mean" })
         .values.map(({ value }) => value)
         .join(" + "),
     );
-    expect(parts.length).toBeGreaterThan(2);
-    expect(Math.abs(parts.reduce((sum, part) => sum + part, 0) * 1000 - present(mean))).toBeLessThan(
+    expect(terms.length).toBeGreaterThan(2);
+    expect(Math.abs(terms.reduce((sum, term) => sum + term, 0) * 1000 - present(mean))).toBeLessThan(
       0.02 * present(mean),
     );
   });
 
   it("distinguish configured settings from defaults, and give each default's source", () => {
-    const answers = reportOf({ nodes: [client, ["a", "service", { concurrency: 4 }]], edges: [["client", "a"]] });
-    const { assumptions } = explain(answers, { of: "node", id: "a", figure: "utilization" });
-    const about = (name: string) => assumptions.find(({ setting }) => setting.includes(name));
-    expect(about("concurrency")).toMatchObject({ value: "4", isDefault: false, source: "set in this design" });
-    expect(about("capacity")?.isDefault).toBe(true);
-    expect(about("capacity")?.source).toMatch(/^default/);
+    const result = reportOf({ nodes: [client, ["a", "service", { concurrency: 4 }]], edges: [["client", "a"]] });
+    const { assumptions } = explain(result, { of: "node", id: "a", figure: "utilization" });
+    const findAssumption = (name: string) => assumptions.find(({ setting }) => setting.includes(name));
+    expect(findAssumption("concurrency")).toMatchObject({ value: "4", isDefault: false, source: "set in this design" });
+    expect(findAssumption("capacity")?.isDefault).toBe(true);
+    expect(findAssumption("capacity")?.source).toMatch(/^default/);
   });
 
   it("are null for a deleted component, journey, or connection", () => {

@@ -41,126 +41,126 @@ import { shardingMetrics } from "#src/core/metrics/definitions/sharding-metrics.
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 
 /** A metric definition, the report row that it reads, and the reference that requests its explanation. */
-export interface RecordedFigure {
+export interface BoundMetric {
   readonly reference: MetricReference;
-  readonly figure: DisplayMetric<never>;
+  readonly metric: DisplayMetric<never>;
   readonly row: never;
 }
 
-type Figures = Readonly<Record<string, DisplayMetric<never>>>;
+type MetricDefinitions = Readonly<Record<string, DisplayMetric<never>>>;
 
 /** Binds every metric of one family to one row. `rest` contains the reference fields that identify the row. */
-const recorded = (of: MetricReference["of"], figures: Figures, row: object | null, rest: object): RecordedFigure[] =>
+const bindMetrics = (of: MetricReference["of"], definitions: MetricDefinitions, row: object | null, rest: object): BoundMetric[] =>
   row === null
     ? []
-    : Object.entries(figures).map(([name, figure]) => ({
+    : Object.entries(definitions).map(([name, figure]) => ({
         reference: { of, ...rest, figure: name } as unknown as MetricReference,
-        figure,
+        metric: figure,
         row: row as never,
       }));
 
-const { size: _ofConnections, ...linkFigures } = edgeResourceMetrics;
-const { transmissionMs: _ofLinks, ...connectionFigures } = edgeResourceMetrics;
+const { size: _ofConnections, ...linkMetrics } = edgeResourceMetrics;
+const { transmissionMs: _ofLinks, ...connectionMetrics } = edgeResourceMetrics;
 
 /**
  * Lists every metric of every family in a report. New metrics are included automatically, but a new family must be
  * added here.
  */
-export function recordedFigures(report: AnalysisReport): readonly RecordedFigure[] {
+export function listReportMetrics(report: AnalysisReport): readonly BoundMetric[] {
   const { breakingLoads, journeys, nodes, edges, outages, cost, data } = report;
   return [
-    ...recorded("design", designMetrics, report, {}),
+    ...bindMetrics("design", designMetrics, report, {}),
     ...breakingLoads.flatMap((first) =>
-      recorded("breaking-load", { load: saturationLoadMetric }, first, { id: first.node }),
+      bindMetrics("breaking-load", { load: saturationLoadMetric }, first, { id: first.node }),
     ),
-    ...[{ ...report, id: null }, ...nodes].flatMap((place) =>
-      recorded("retries", retryMetrics, place, { id: place.id }),
+    ...[{ ...report, id: null }, ...nodes].flatMap((subject) =>
+      bindMetrics("retries", retryMetrics, subject, { id: subject.id }),
     ),
-    ...recorded("outages", { requestAvailability: requestAvailabilityMetric }, outages, { id: null }),
+    ...bindMetrics("outages", { requestAvailability: requestAvailabilityMetric }, outages, { id: null }),
     ...[{ ...outages, id: null }, ...journeys].flatMap((system) => [
-      ...recorded("outages", outageMetrics, system, { id: system.id }),
-      ...system.cutSets.flatMap((set, cutSet) => recorded("cut-set", cutSetMetrics, set, { id: system.id, cutSet })),
+      ...bindMetrics("outages", outageMetrics, system, { id: system.id }),
+      ...system.cutSets.flatMap((set, cutSet) => bindMetrics("cut-set", cutSetMetrics, set, { id: system.id, cutSet })),
     ]),
-    ...outages.improvements.flatMap((row) => recorded("improvement", improvementMetrics, row, { id: row.node })),
-    ...journeys.flatMap(ofJourney),
-    ...nodes.flatMap(ofNode),
+    ...outages.improvements.flatMap((row) => bindMetrics("improvement", improvementMetrics, row, { id: row.node })),
+    ...journeys.flatMap(bindJourneyMetrics),
+    ...nodes.flatMap(bindNodeMetrics),
     ...nodes.flatMap(({ id, priorities = [], quotas = [] }) => [
-      ...priorities.flatMap((row) => recorded("priority", priorityMetrics, row, { id, priority: row.priority })),
-      ...quotas.flatMap((row) => recorded("quota", quotaMetrics, row, { id, journey: row.journey })),
+      ...priorities.flatMap((row) => bindMetrics("priority", priorityMetrics, row, { id, priority: row.priority })),
+      ...quotas.flatMap((row) => bindMetrics("quota", quotaMetrics, row, { id, journey: row.journey })),
     ]),
-    ...edges.flatMap(ofEdge),
-    ...recorded("cost", costMetrics, cost, {}),
+    ...edges.flatMap(bindEdgeMetrics),
+    ...bindMetrics("cost", costMetrics, cost, {}),
     ...cost.lines.flatMap((line) =>
-      recorded("cost-line", costLineMetrics, line, { id: line.id, resource: line.resource }),
+      bindMetrics("cost-line", costLineMetrics, line, { id: line.id, resource: line.resource }),
     ),
-    ...ofData(data),
+    ...bindDataMetrics(data),
   ];
 }
 
-function ofJourney(journey: AnalysisReport["journeys"][number]): readonly RecordedFigure[] {
+function bindJourneyMetrics(journey: AnalysisReport["journeys"][number]): readonly BoundMetric[] {
   const { id, paths, breakdown, targets, closed } = journey;
   return [
-    ...recorded("journey", journeyMetrics, journey, { id }),
-    ...recorded("journey-cost", journeyCostMetrics, journey, { id }),
-    ...recorded("closed", closedJourneyMetrics, closed === null ? null : journey, { id }),
-    ...paths.flatMap((row, path) => recorded("path", pathMetrics, row, { journey: id, path })),
-    ...breakdown.flatMap((hop) => recorded("hop", hopMetrics, hop, { journey: id, node: hop.node })),
-    ...targets.flatMap((row, target) => recorded("target", { actualMs: latencyTargetMetric }, row, { id, target })),
+    ...bindMetrics("journey", journeyMetrics, journey, { id }),
+    ...bindMetrics("journey-cost", journeyCostMetrics, journey, { id }),
+    ...bindMetrics("closed", closedJourneyMetrics, closed === null ? null : journey, { id }),
+    ...paths.flatMap((row, path) => bindMetrics("path", pathMetrics, row, { journey: id, path })),
+    ...breakdown.flatMap((hop) => bindMetrics("hop", hopMetrics, hop, { journey: id, node: hop.node })),
+    ...targets.flatMap((row, target) => bindMetrics("target", { actualMs: latencyTargetMetric }, row, { id, target })),
   ];
 }
 
-function ofNode(node: AnalysisReport["nodes"][number]): readonly RecordedFigure[] {
+function bindNodeMetrics(node: AnalysisReport["nodes"][number]): readonly BoundMetric[] {
   const { id, imbalance, rateLimit, cache, backlog, importance } = node;
   return [
-    ...recorded("node", nodeMetrics, node, { id }),
-    ...recorded("work", workloadMetrics, node, { id }),
-    ...recorded("imbalance", imbalanceMetrics, imbalance === null ? null : node, { id }),
-    ...recorded("rate-limit", rateLimitMetrics, rateLimit, { id }),
-    ...recorded("cache", cacheMetrics, cache ?? null, { id }),
-    ...recorded("backlog", backlogMetrics, backlog, { id }),
-    ...recorded("importance", importanceMetrics, importance, { id }),
+    ...bindMetrics("node", nodeMetrics, node, { id }),
+    ...bindMetrics("work", workloadMetrics, node, { id }),
+    ...bindMetrics("imbalance", imbalanceMetrics, imbalance === null ? null : node, { id }),
+    ...bindMetrics("rate-limit", rateLimitMetrics, rateLimit, { id }),
+    ...bindMetrics("cache", cacheMetrics, cache ?? null, { id }),
+    ...bindMetrics("backlog", backlogMetrics, backlog, { id }),
+    ...bindMetrics("importance", importanceMetrics, importance, { id }),
   ];
 }
 
-function ofEdge(edge: AnalysisReport["edges"][number]): readonly RecordedFigure[] {
+function bindEdgeMetrics(edge: AnalysisReport["edges"][number]): readonly BoundMetric[] {
   const { id, circuitBreaker } = edge;
   return [
-    ...recorded("edge", edgeMetrics, edge, { id }),
-    ...recorded("edge-cost", { monthlyCost: elementCostMetric }, edge, { id }),
-    ...recorded("connections", connectionFigures, edgeResourceUsage(edge, "connections"), { id }),
-    ...recorded("link", linkFigures, edgeResourceUsage(edge, "link"), { id }),
-    ...recorded("circuit-breaker", circuitBreakerMetrics, circuitBreaker, { id }),
+    ...bindMetrics("edge", edgeMetrics, edge, { id }),
+    ...bindMetrics("edge-cost", { monthlyCost: elementCostMetric }, edge, { id }),
+    ...bindMetrics("connections", connectionMetrics, edgeResourceUsage(edge, "connections"), { id }),
+    ...bindMetrics("link", linkMetrics, edgeResourceUsage(edge, "link"), { id }),
+    ...bindMetrics("circuit-breaker", circuitBreakerMetrics, circuitBreaker, { id }),
   ];
 }
 
-function ofData(data: AnalysisReport["data"]): readonly RecordedFigure[] {
+function bindDataMetrics(data: AnalysisReport["data"]): readonly BoundMetric[] {
   const stale = (id: string, row: { readonly staleAfter: readonly { readonly afterMs: number }[] | null }) =>
     (row.staleAfter ?? []).flatMap(({ afterMs }) =>
-      recorded("stale-read", { probability: staleReadMetric(afterMs) }, row, { id, afterMs }),
+      bindMetrics("stale-read", { probability: staleReadMetric(afterMs) }, row, { id, afterMs }),
     );
   return [
-    ...data.replicas.flatMap((copy) => [
-      ...recorded("copy", replicaMetrics, copy, { id: copy.edge }),
-      ...stale(copy.edge, copy),
+    ...data.replicas.flatMap((replica) => [
+      ...bindMetrics("copy", replicaMetrics, replica, { id: replica.edge }),
+      ...stale(replica.edge, replica),
     ]),
     ...data.quorums.flatMap((store) => [
-      ...recorded("quorum", { missProbability: quorumMissMetric }, store, { id: store.node }),
+      ...bindMetrics("quorum", { missProbability: quorumMissMetric }, store, { id: store.node }),
       ...stale(store.node, store),
     ]),
     ...data.journeys.flatMap(({ id, sources }) =>
-      sources.flatMap((source) => recorded("read-source", readSourceMetrics, source, { id, node: source.node })),
+      sources.flatMap((source) => bindMetrics("read-source", readSourceMetrics, source, { id, node: source.node })),
     ),
-    ...data.autoscaling.flatMap((row) => recorded("autoscaling", autoscalingMetrics, row, { id: row.node })),
-    ...data.stores.flatMap((row) => recorded("store", dataStoreMetrics, row, { id: row.node })),
-    ...data.sharding.flatMap((row) => recorded("sharding", shardingMetrics, row, { id: row.node })),
+    ...data.autoscaling.flatMap((row) => bindMetrics("autoscaling", autoscalingMetrics, row, { id: row.node })),
+    ...data.stores.flatMap((row) => bindMetrics("store", dataStoreMetrics, row, { id: row.node })),
+    ...data.sharding.flatMap((row) => bindMetrics("sharding", shardingMetrics, row, { id: row.node })),
     ...data.sharding
       .flatMap(({ perShard }) => perShard)
-      .flatMap((row) => recorded("shard", shardMetrics, row, { id: row.node, index: row.index })),
-    ...data.recovery.flatMap((row) => recorded("recovery", recoveryMetrics, row, { id: row.region })),
-    ...data.growth.stores.flatMap((row) => recorded("growth", growthMetrics, row, { id: row.node })),
+      .flatMap((row) => bindMetrics("shard", shardMetrics, row, { id: row.node, index: row.index })),
+    ...data.recovery.flatMap((row) => bindMetrics("recovery", recoveryMetrics, row, { id: row.region })),
+    ...data.growth.stores.flatMap((row) => bindMetrics("growth", growthMetrics, row, { id: row.node })),
     ...data.growth.limits.flatMap((row) =>
-      recorded("limit", growthLimitMetrics, row, { id: row.node, resource: row.resource }),
+      bindMetrics("limit", growthLimitMetrics, row, { id: row.node, resource: row.resource }),
     ),
-    ...recorded("volume", volumeMetrics, data.volume, {}),
+    ...bindMetrics("volume", volumeMetrics, data.volume, {}),
   ];
 }

@@ -17,19 +17,19 @@ const queue = (whenFull: string, maxMessages: number, ratePerSecond: number, wor
 });
 
 /** The blocking probability of M/M/1/5 at ρ = 0.8. */
-const turnedAway = (0.2 * 0.8 ** 5) / (1 - 0.8 ** 6);
+const blockingProbability = (0.2 * 0.8 ** 5) / (1 - 0.8 ** 6);
 
 describe("a full queue", () => {
   it.each([
-    ["refuse", turnedAway],
+    ["refuse", blockingProbability],
     ["drop", 0],
   ])("with the %s policy, overflows as in M/M/1/K and gives producers an error rate of %f", (whenFull, failing) => {
     const text = queue(whenFull, 5, 80);
     const { node, journey } = reportOf(text);
-    expectNear(node("worker").rejectedPerSecond, 80 * turnedAway);
+    expectNear(node("worker").rejectedPerSecond, 80 * blockingProbability);
     expect(journey().errorRate).toBeCloseTo(failing, 8);
     const run = simulated(text, 300);
-    expectNear(run.node("worker").rejectedPerSecond, 80 * turnedAway, 0.12);
+    expectNear(run.node("worker").rejectedPerSecond, 80 * blockingProbability, 0.12);
     expect(Math.abs(run.journey().errorRate - failing)).toBeLessThanOrEqual(0.12 * failing);
   });
 
@@ -44,9 +44,9 @@ describe("a full queue", () => {
   it.each([
     [1, 3, 0.7],
     [4, 6, 0.42865],
-  ])("with %i workers, blocks producers for C·ρ^(K − c) / (cμ − λ) on average", (workers, most, waiting) => {
-    const text = queue("wait", most, 70, workers);
-    const meanMs = (1000 * waiting * 0.7 ** (most - workers)) / 30;
+  ])("with %i workers, blocks producers for C·ρ^(K − c) / (cμ − λ) on average", (workers, maxLength, waitProbability) => {
+    const text = queue("wait", maxLength, 70, workers);
+    const meanMs = (1000 * waitProbability * 0.7 ** (maxLength - workers)) / 30;
     const { journey, node } = reportOf(text);
     expectNear(journey().latencyMs.mean, meanMs + 0.001, 1e-3);
     expectNear(node("worker").arrivalsPerSecond, 70);

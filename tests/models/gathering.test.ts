@@ -3,7 +3,7 @@ import { expectNear, simulated } from "./both-solvers.ts";
 import { client, type DesignText, reportOf, serves } from "./design-reports.ts";
 
 const targets = ["a", "b", "c"];
-const gathering = (passesTo: string): DesignText => ({
+const gatewayDesign = (passesTo: string): DesignText => ({
   nodes: [
     client,
     ["gateway", "api-gateway", serves(1e-6, 1, { passesTo })],
@@ -17,14 +17,14 @@ describe.each([
   ["one", 10, 0],
   ["all", 10 * (1 + 1 / 2 + 1 / 3), 1],
   ["in-order", 30, 1],
-])("a gateway with passesTo set to %s", (passesTo, meanMs, failing) => {
+])("a gateway with passesTo set to %s", (passesTo, meanMs, errorRate) => {
   it("has the latency of one target, the slowest target, or all targets combined", () => {
-    expectNear(reportOf(gathering(passesTo)).journey().latencyMs.mean, meanMs, 1e-3);
-    expectNear(simulated(gathering(passesTo), 60).journey().latencyMs.mean.value, meanMs, 0.05);
+    expectNear(reportOf(gatewayDesign(passesTo)).journey().latencyMs.mean, meanMs, 1e-3);
+    expectNear(simulated(gatewayDesign(passesTo), 60).journey().latencyMs.mean.value, meanMs, 0.05);
   });
 
   it("calls an authentication service first", () => {
-    const { nodes, edges } = gathering(passesTo);
+    const { nodes, edges } = gatewayDesign(passesTo);
     const { journey } = reportOf({
       nodes: [...nodes, ["auth", "authentication-service", serves(5, 100)]],
       edges: [...edges, ["gateway", "auth"]],
@@ -33,7 +33,7 @@ describe.each([
   });
 
   it("tolerates a failed target only if it needs just one", () => {
-    expect(reportOf(gathering(passesTo), { scenario: "lost" }).journey().errorRate).toBe(failing);
-    expect(simulated(gathering(passesTo), 2, { scenario: "lost" }).journey().errorRate).toBe(failing);
+    expect(reportOf(gatewayDesign(passesTo), { scenario: "lost" }).journey().errorRate).toBe(errorRate);
+    expect(simulated(gatewayDesign(passesTo), 2, { scenario: "lost" }).journey().errorRate).toBe(errorRate);
   });
 });

@@ -6,7 +6,7 @@ import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 type Settings = Readonly<Record<string, unknown>>;
 
 /** Returns the report for a component's outgoing connection, on which most calls time out. */
-function edgeBehind(kind: string, settings: Settings, edge: Settings = {}) {
+function outgoingEdge(kind: string, settings: Settings, edge: Settings = {}) {
   const file = JSON.stringify({
     format: "plimsoll",
     version: 1,
@@ -33,21 +33,21 @@ function edgeBehind(kind: string, settings: Settings, edge: Settings = {}) {
 describe("a component's built-in circuit breaker", () => {
   it("rejects the same calls as an identical breaker on the connection", () => {
     const settings = { failureRatio: 0.3, openMs: 1000 };
-    const ofKind = edgeBehind("circuit-breaker", settings).circuitBreaker;
-    const ofEdge = edgeBehind("circuit-breaker", {}, { circuitBreaker: settings }).circuitBreaker;
+    const ofKind = outgoingEdge("circuit-breaker", settings).circuitBreaker;
+    const ofEdge = outgoingEdge("circuit-breaker", {}, { circuitBreaker: settings }).circuitBreaker;
     expect(ofKind?.refusedShare).toBeGreaterThan(0.2);
     expect(ofKind).toEqual(ofEdge);
   });
 
   it("is overridden by the connection's setting", () => {
-    expect(edgeBehind("circuit-breaker", {}, { circuitBreaker: false }).circuitBreaker).toBeNull();
+    expect(outgoingEdge("circuit-breaker", {}, { circuitBreaker: false }).circuitBreaker).toBeNull();
   });
 
   it("is opt-in for a service mesh proxy, and absent from other components", () => {
-    expect(edgeBehind("service-mesh-proxy", {}).circuitBreaker).toBeNull();
-    expect(edgeBehind("service-mesh-proxy", { breaksCircuits: true }).circuitBreaker?.refusedShare).toBeGreaterThan(
+    expect(outgoingEdge("service-mesh-proxy", {}).circuitBreaker).toBeNull();
+    expect(outgoingEdge("service-mesh-proxy", { breaksCircuits: true }).circuitBreaker?.refusedShare).toBeGreaterThan(
       0.2,
     );
-    expect(edgeBehind("service", {}).circuitBreaker).toBeNull();
+    expect(outgoingEdge("service", {}).circuitBreaker).toBeNull();
   });
 });

@@ -3,7 +3,7 @@ import { catalog, kindDirectory } from "#library/catalog.ts";
 import { loadsAt, prepareAnalysis } from "#src/core/compile/analyze.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
-import type { ExperimentOptions, RemedyExperiment } from "#src/core/what-if/remedy-experiment.ts";
+import type { ExperimentOptions, OptimizationExperiment } from "#src/core/what-if/remedy-experiment.ts";
 import { applyExperiment } from "#src/features/guide/model/experiments/apply-experiment.ts";
 import {
   explainExperiment,
@@ -12,18 +12,18 @@ import {
 import { runExperiments } from "#src/features/guide/model/experiments/run-experiments.ts";
 import { templates } from "#src/io/templates/templates.ts";
 
-function taken<Value>(outcome: { ok: true; value: Value } | { ok: false }): Value {
+function unwrap<Value>(outcome: { ok: true; value: Value } | { ok: false }): Value {
   return outcome.ok ? outcome.value : expect.unreachable(JSON.stringify(outcome));
 }
 
-function tried(design: Design, remedy: ExperimentOptions["remedy"], load = 1): readonly RemedyExperiment[] {
+function runAll(design: Design, remedy: ExperimentOptions["remedy"], load = 1): readonly OptimizationExperiment[] {
   const run = runExperiments(design, catalog, { remedy, load });
-  for (let step = run.next(); ; step = run.next()) if (step.done) return taken(step.value);
+  for (let step = run.next(); ; step = run.next()) if (step.done) return unwrap(step.value);
 }
 
-const best = (...asked: Parameters<typeof tried>) => tried(...asked)[0] ?? expect.unreachable("no experiment ran");
+const best = (...args: Parameters<typeof runAll>) => runAll(...args)[0] ?? expect.unreachable("no experiment ran");
 const loadsOf = (design: Design) =>
-  new Map(loadsAt(taken(prepareAnalysis(design, catalog)), 1).parts.map((part) => [part.id, part]));
+  new Map(loadsAt(unwrap(prepareAnalysis(design, catalog)), 1).parts.map((node) => [node.id, node]));
 
 /** A database with a capacity of 1,000 req/s behind a web server with a capacity of 2,000 req/s. */
 function shop(reads: number, writes: number, { consistency = "eventual", store = {}, call = {} } = {}): Design {
@@ -59,7 +59,7 @@ function shop(reads: number, writes: number, { consistency = "eventual", store =
       { id: "write", source: "users", ratePerSecond: writes, operation: "write" },
     ],
   };
-  return taken(readDesignFile(JSON.stringify(file), kindDirectory));
+  return unwrap(readDesignFile(JSON.stringify(file), kindDirectory));
 }
 
 test.each([
@@ -103,25 +103,25 @@ test("caches and replicas aren't recommended for strongly consistent reads", () 
 test.each(templates.filter(({ id }) => ["image-upload", "queue-backlog"].includes(id)))(
   "in $id, each applied experiment gives the predicted utilization and takes no traffic from other components",
   async (template) => {
-    const design = taken(readDesignFile(await template.load(), kindDirectory));
+    const design = unwrap(readDesignFile(await template.load(), kindDirectory));
     const before = loadsOf(design);
-    const trials = tried(design, "all");
-    expect(trials.length).toBeGreaterThan(0);
-    for (const trial of trials) {
-      const after = loadsOf(taken(applyExperiment(design, trial)));
+    const experiments = runAll(design, "all");
+    expect(experiments.length).toBeGreaterThan(0);
+    for (const experiment of experiments) {
+      const after = loadsOf(unwrap(applyExperiment(design, experiment)));
       const sharing = [
-        trial.node,
-        ...trial.drawn.nodes.filter(({ kind }) => kind === "read-replica").map(({ id }) => id),
+        experiment.node,
+        ...experiment.additions.nodes.filter(({ kind }) => kind === "read-replica").map(({ id }) => id),
       ];
       expect(Math.max(...sharing.map((id) => after.get(id)?.offeredUtilization ?? 0))).toBeCloseTo(
-        trial.after.utilization,
+        experiment.after.utilization,
         9,
       );
       for (const { id, arrivalsPerSecond } of before.values()) {
         // The retry rate varies with latency.
-        if (id !== trial.node)
+        if (id !== experiment.node)
           expect
-            .soft(after.get(id)?.arrivalsPerSecond, `${trial.remedy} ${id}`)
+            .soft(after.get(id)?.arrivalsPerSecond, `${experiment.optimization} ${id}`)
             .toBeGreaterThanOrEqual(0.99 * arrivalsPerSecond);
       }
     }

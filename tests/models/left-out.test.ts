@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { type Answers, client, type DesignText, reportOf, serves } from "./design-reports.ts";
+import { type TestReport, client, type DesignText, reportOf, serves } from "./design-reports.ts";
 
 /** Client -> service -> database. The service and the database each have one exponential server. */
 function chain({ api = {}, store = {}, edge = {} }: { api?: object; store?: object; edge?: object } = {}): DesignText {
@@ -12,12 +12,12 @@ function chain({ api = {}, store = {}, edge = {} }: { api?: object; store?: obje
   };
 }
 
-const figures = ({ report }: Answers) => ({
-  nodes: report.nodes.map(({ exactness: _, ...figuresOfNode }) => figuresOfNode),
-  journeys: report.journeys.map(({ exactness: _, ...figuresOfJourney }) => figuresOfJourney),
+const metricsOf = ({ report }: TestReport) => ({
+  nodes: report.nodes.map(({ exactness: _, ...nodeMetrics }) => nodeMetrics),
+  journeys: report.journeys.map(({ exactness: _, ...journeyMetrics }) => journeyMetrics),
 });
 
-const kinds = (answers: Answers) => [
+const exactnessKinds = (answers: TestReport) => [
   answers.journey().exactness.kind,
   ...["api", "store"].map((id) => answers.node(id).exactness.kind),
 ];
@@ -27,7 +27,7 @@ const plain = reportOf(chain());
 describe("warnings about time-dependent behavior that the analysis ignores", () => {
   it("doesn't warn if no setting is ignored", () => {
     expect(plain.report.warnings).toEqual([]);
-    expect(kinds(plain)).toEqual(["exact", "exact", "exact"]);
+    expect(exactnessKinds(plain)).toEqual(["exact", "exact", "exact"]);
     const unused = reportOf(
       chain({
         api: { discipline: "processor-sharing", shedAfterMs: 5 },
@@ -39,28 +39,28 @@ describe("warnings about time-dependent behavior that the analysis ignores", () 
 
   it("uses FIFO metrics for a LIFO queue and warns about the percentiles", () => {
     const answers = reportOf(chain({ store: { discipline: "last-come" } }));
-    expect(figures(answers)).toEqual(figures(plain));
+    expect(metricsOf(answers)).toEqual(metricsOf(plain));
     expect(answers.report.warnings).toEqual([
       "store serves the newest request first (LIFO). Its mean queueing delay is correct, but the percentiles assume FIFO.",
     ]);
-    expect(kinds(answers)).toEqual(["approximation", "exact", "approximation"]);
+    expect(exactnessKinds(answers)).toEqual(["approximation", "exact", "approximation"]);
     expect(answers.journey().exactness.typicalErrorPercent).toBeNull();
   });
 
   it("ignores load shedding and marks downstream metrics as approximate", () => {
     const answers = reportOf(chain({ api: { shedAfterMs: 20 } }));
-    expect(figures(answers)).toEqual(figures(plain));
+    expect(metricsOf(answers)).toEqual(metricsOf(plain));
     expect(answers.report.warnings).toEqual([
       "The analysis ignores load shedding: api drops requests that wait 20 ms, but the metrics include no drops.",
     ]);
-    expect(kinds(answers)).toEqual(["approximation", "approximation", "approximation"]);
+    expect(exactnessKinds(answers)).toEqual(["approximation", "approximation", "approximation"]);
   });
 
   it("ignores cancellation and retry budgets and marks the callee's metrics as approximate", () => {
     const call = { timeoutMs: 100, retries: 2 };
     const without = reportOf(chain({ edge: call }));
     const answers = reportOf(chain({ edge: { ...call, cancelOnTimeout: true, retryBudget: 0.2 } }));
-    expect(figures(answers)).toEqual(figures(without));
+    expect(metricsOf(answers)).toEqual(metricsOf(without));
     const added = answers.report.warnings.filter((warning) => !without.report.warnings.includes(warning));
     expect(added).toEqual([
       "The analysis ignores cancellation on timeout for calls from api to store. The metrics include the abandoned work.",
@@ -69,8 +69,8 @@ describe("warnings about time-dependent behavior that the analysis ignores", () 
     expect(answers.node("store").exactness.kind).toBe("approximation");
     expect(answers.node("api").exactness).toEqual(without.node("api").exactness);
     // A budget that covers every retry has no effect.
-    const wide = reportOf(chain({ edge: { ...call, retryBudget: 2 } }));
-    expect(wide.report.warnings).toEqual(without.report.warnings);
+    const generousBudget = reportOf(chain({ edge: { ...call, retryBudget: 2 } }));
+    expect(generousBudget.report.warnings).toEqual(without.report.warnings);
   });
 
   it("applies request coalescing only to the size of a cache stampede", () => {
@@ -89,12 +89,12 @@ describe("warnings about time-dependent behavior that the analysis ignores", () 
         ["cache", "store"],
       ],
     });
-    const apart = reportOf(cached({}));
-    const joined = reportOf(cached({ coalesceMisses: true }));
-    expect(joined.node("store").arrivalsPerSecond).toBe(apart.node("store").arrivalsPerSecond);
-    expect(apart.node("cache").cache?.stampedeCalls).toBeGreaterThan(1.2);
-    expect(joined.node("cache").cache?.stampedeCalls).toBe(1);
-    expect(joined.report.warnings).toEqual([
+    const uncoalesced = reportOf(cached({}));
+    const coalesced = reportOf(cached({ coalesceMisses: true }));
+    expect(coalesced.node("store").arrivalsPerSecond).toBe(uncoalesced.node("store").arrivalsPerSecond);
+    expect(uncoalesced.node("cache").cache?.stampedeCalls).toBeGreaterThan(1.2);
+    expect(coalesced.node("cache").cache?.stampedeCalls).toBe(1);
+    expect(coalesced.report.warnings).toEqual([
       "Rates and latencies ignore request coalescing at cache. Every cache miss counts as a fetch.",
     ]);
   });
@@ -102,11 +102,11 @@ describe("warnings about time-dependent behavior that the analysis ignores", () 
   it("marks the whole journey as approximate if arrivals aren't Poisson", () => {
     const journeys = (arrivals: object) => [{ id: "j", source: "client", ratePerSecond: 100, arrivals }];
     const even = reportOf({ ...chain(), journeys: journeys({ pattern: "deterministic" }) });
-    expect(figures(even)).toEqual(figures(plain));
+    expect(metricsOf(even)).toEqual(metricsOf(plain));
     expect(even.report.warnings).toEqual([
       "The analysis assumes random arrivals for j. Simulate to see the effect of evenly spaced arrivals.",
     ]);
-    expect(kinds(even)).toEqual(["approximation", "approximation", "approximation"]);
+    expect(exactnessKinds(even)).toEqual(["approximation", "approximation", "approximation"]);
     const poisson = reportOf({ ...chain(), journeys: journeys({ pattern: "poisson" }) });
     expect(poisson.report).toEqual(plain.report);
   });
@@ -115,6 +115,6 @@ describe("warnings about time-dependent behavior that the analysis ignores", () 
     const arrivals = { pattern: "trace", timesMs: [1, 2, 2, 35], periodMs: 40 };
     const answers = reportOf({ ...chain(), journeys: [{ id: "j", source: "client", arrivals }] });
     expect(answers.journey().offeredPerSecond).toBeCloseTo(100, 12);
-    expect(figures(answers)).toEqual(figures(plain));
+    expect(metricsOf(answers)).toEqual(metricsOf(plain));
   });
 });

@@ -5,8 +5,8 @@ import type { Annotation, Design, DesignEdge, DesignNode, Journey } from "#src/c
 import { emptyDesign } from "#src/core/design/empty-design.ts";
 import { normalizeForSearch } from "#src/core/util/search-match.ts";
 import { writeTextSyntax } from "#src/io/text-syntax/write-text-syntax.ts";
-import { contentOf, drawnLines } from "#tests/support/io/text-syntax.ts";
-import { typedLines, typedSketches } from "./typed-lines.ts";
+import { contentOf, applyTextSyntax } from "#tests/support/io/text-syntax.ts";
+import { randomQuickAddInput, randomSketchText } from "./typed-lines.ts";
 
 /** Realistic names, names that resemble syntax, and random strings. */
 const name = fc
@@ -65,24 +65,24 @@ const choices = fc.record({
 type Choices = typeof choices extends fc.Arbitrary<infer Value> ? Value : never;
 
 /** Designs that the text syntax can fully express. */
-const sayable: fc.Arbitrary<Design> = fc
+const expressibleDesign: fc.Arbitrary<Design> = fc
   .tuple(
     fc.uniqueArray(name, { selector: normalizeForSearch, minLength: 1, maxLength: 12 }),
     fc.array(choices, { minLength: 12, maxLength: 12 }),
   )
-  .map(([names, drawn]) => {
+  .map(([names, generated]) => {
     const nodes = new Map<string, DesignNode>();
     const edges = new Map<string, DesignEdge>();
     const journeys = new Map<string, Journey>();
     const annotations = new Map<string, Annotation>();
     for (const [index, title] of names.entries()) {
-      const choice = drawn[index];
+      const choice = generated[index];
       if (choice === undefined) continue;
       const id = `n${index}`;
       const before = [...nodes.values()];
-      const holders = before.filter(({ kind }) => kindDirectory.isContainer(kind));
-      const holder = choice.parent === undefined ? undefined : holders[Math.floor(choice.parent * holders.length)];
-      nodes.set(id, { ...nodeOf(id, title, choice), ...(holder === undefined ? {} : { parent: holder.id }) });
+      const containers = before.filter(({ kind }) => kindDirectory.isContainer(kind));
+      const container = choice.parent === undefined ? undefined : containers[Math.floor(choice.parent * containers.length)];
+      nodes.set(id, { ...nodeOf(id, title, choice), ...(container === undefined ? {} : { parent: container.id }) });
       if (choice.note !== undefined)
         annotations.set(`t${index}`, { id: `t${index}`, type: "note", text: choice.note, pinnedTo: id });
       if (kindDirectory.isContainer(choice.kind)) continue;
@@ -104,23 +104,23 @@ function nodeOf(id: string, title: string, { kind, instances }: Choices): Design
   return { id, kind, name: title, ...(fits ? { settings } : {}) };
 }
 
-function edgeOf(id: string, source: string, target: string, { sign, label, flow }: Choices): DesignEdge {
-  const settings = { ...flow, ...(sign === "fallback" ? { condition: sign } : sign === "calls" ? {} : { mode: sign }) };
+function edgeOf(id: string, source: string, target: string, { sign: connectionType, label, flow }: Choices): DesignEdge {
+  const settings = { ...flow, ...(connectionType === "fallback" ? { condition: connectionType } : connectionType === "calls" ? {} : { mode: connectionType }) };
   return {
     id,
     source,
     target,
     ...(label === undefined ? {} : { name: label }),
-    ...(sign === "shown" ? { drawnOnly: true } : { settings }),
+    ...(connectionType === "shown" ? { drawnOnly: true } : { settings }),
   };
 }
 
 /** Checks that exporting, parsing, and exporting again gives the same text for any input. */
 export function checkTypedLines(options: fc.Parameters<[string]>): void {
   fc.assert(
-    fc.property(typedLines, (typed) => {
-      const once = writeTextSyntax(drawnLines(typed).design);
-      expect(writeTextSyntax(drawnLines(once).design)).toBe(once);
+    fc.property(randomQuickAddInput, (typed) => {
+      const once = writeTextSyntax(applyTextSyntax(typed).design);
+      expect(writeTextSyntax(applyTextSyntax(once).design)).toBe(once);
     }),
     options,
   );
@@ -129,9 +129,9 @@ export function checkTypedLines(options: fc.Parameters<[string]>): void {
 /** Checks that an expressible design and its text both survive an export and import. */
 export function checkWrittenDesigns(options: fc.Parameters<[Design]>): void {
   fc.assert(
-    fc.property(sayable, (design) => {
+    fc.property(expressibleDesign, (design) => {
       const text = writeTextSyntax(design);
-      const again = drawnLines(text).design;
+      const again = applyTextSyntax(text).design;
       expect(contentOf(again)).toEqual(contentOf(design));
       expect(writeTextSyntax(again)).toBe(text);
     }),
@@ -148,9 +148,9 @@ export function checkTypedSketches(options: fc.Parameters<[string]>): void {
       .map(({ source, target, name, literalName }) => `${source} ${target} ${name} ${literalName}`)
       .sort();
   fc.assert(
-    fc.property(typedSketches, (typed) => {
-      const { design } = drawnLines(typed);
-      const again = drawnLines(writeTextSyntax(design)).design;
+    fc.property(randomSketchText, (typed) => {
+      const { design } = applyTextSyntax(typed);
+      const again = applyTextSyntax(writeTextSyntax(design)).design;
       expect([contentOf(again), labeled(again)]).toEqual([contentOf(design), labeled(design)]);
     }),
     options,

@@ -12,14 +12,14 @@ export function simulateLoadStep(
   const random = seededRandom(seed);
   let waiting = 0;
   for (let run = 0; run < runs; run++) {
-    let present = 0;
+    let inSystem = 0;
     for (let now = 0; ; ) {
-      const serving = Math.min(present, instances) * capacityPerSecond;
+      const serving = Math.min(inSystem, instances) * capacityPerSecond;
       now += exponential(random, 1 / (ratePerSecond + serving));
       if (now > seconds) break;
-      present += random() * (ratePerSecond + serving) < ratePerSecond ? 1 : -1;
+      inSystem += random() * (ratePerSecond + serving) < ratePerSecond ? 1 : -1;
     }
-    waiting += Math.max(0, present - instances);
+    waiting += Math.max(0, inSystem - instances);
   }
   return waiting / runs;
 }

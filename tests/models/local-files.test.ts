@@ -7,9 +7,9 @@ function balanced(balancer: object, ...servers: readonly object[]): DesignText {
     nodes: [
       client,
       ["lb", "load-balancer", balancer],
-      ...servers.map((more, at) => [`s${at}`, "web-server", serves(1, 4, { localFileRatio: 1, ...more })] as const),
+      ...servers.map((overrides, index) => [`s${index}`, "web-server", serves(1, 4, { localFileRatio: 1, ...overrides })] as const),
     ],
-    edges: [["client", "lb"], ...servers.map((_, at) => ["lb", `s${at}`] as const)],
+    edges: [["client", "lb"], ...servers.map((_, index) => ["lb", `s${index}`] as const)],
     journeys: [{ id: "j", source: "client", ratePerSecond: 100, availabilityTarget: 0.99 }],
   };
 }
@@ -32,12 +32,12 @@ it.each([
     },
     1,
   ],
-] as const)("reads of local files succeed only if they reach the right instance: %s", (_, text, found) => {
+] as const)("reads of local files succeed only if they reach the right instance: %s", (_, text, successRate) => {
   const { journey, report } = reportOf(text);
-  expectNear(journey().completedPerSecond, 100 * found);
-  expectNear(1 - simulated(text, 50).journey().errorRate, found, 0.08);
-  expect(journey().meetsTargets).toBe(found === 1);
+  expectNear(journey().completedPerSecond, 100 * successRate);
+  expectNear(1 - simulated(text, 50).journey().errorRate, successRate, 0.08);
+  expect(journey().meetsTargets).toBe(successRate === 1);
   const rules = report.risks.map(({ rule }) => rule);
-  expect(rules.includes("structure.local-files")).toBe(found < 1);
+  expect(rules.includes("structure.local-files")).toBe(successRate < 1);
   expect(rules).not.toContain("node.rejects");
 });

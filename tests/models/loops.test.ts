@@ -6,7 +6,7 @@ import { formatHeadline } from "#src/core/metrics/format-verdict.ts";
 import { pickIncident } from "#src/features/interview/model/on-call/pick-incident.ts";
 import { expectNear } from "./both-solvers.ts";
 import {
-  type Answers,
+  type TestReport,
   client,
   type DesignText,
   designOf,
@@ -32,7 +32,7 @@ function writes(nodes: readonly NodeText[], edges: readonly EdgeText[]): DesignT
   return { operation: "write", nodes: [client, ...nodes], edges: [["client", nodes[0]?.[0] ?? ""], ...edges] };
 }
 
-function expectArrivals(text: DesignText, expected: Readonly<Record<string, number>>): Answers {
+function expectArrivals(text: DesignText, expected: Readonly<Record<string, number>>): TestReport {
   const result = reportOf(text);
   for (const [id, rate] of Object.entries(expected)) expectNear(result.node(id).arrivalsPerSecond, rate);
   expectSolversAgree(text);

@@ -3,7 +3,7 @@ import fc from "fast-check";
 /**
  * A value and its lenient JSON text, which may have comments, trailing commas, unquoted keys, and nonstandard quotes.
  */
-export interface LooseJson {
+export interface LenientJson {
   readonly value: unknown;
   readonly text: string;
 }
@@ -11,15 +11,15 @@ export interface LooseJson {
 const gaps = ["", " ", "\n", "\u00a0", "\ufeff", '// it\'s "one" {\n', "# [two\n", "/* 'three', } */", "\t"] as const;
 const key = fc.stringMatching(/^[a-z][a-zA-Z]{0,8}$/).filter((name) => !["true", "false", "null"].includes(name));
 // Strings exclude a quote before a comma, which would end the string, and line breaks, which need escaping.
-const words = fc.stringMatching(/^[a-zäß\u4e2d][a-z "\\/{}]*[a-z]$/);
+const stringValue = fc.stringMatching(/^[a-zäß\u4e2d][a-z "\\/{}]*[a-z]$/);
 
 /** Generates a nested object and serializes it with random syntax variations at each token. */
-export const looseJson: fc.Arbitrary<LooseJson> = fc
+export const lenientJson: fc.Arbitrary<LenientJson> = fc
   .tuple(
     fc.letrec((tie) => ({
       value: fc.oneof(
         { depthSize: "small" },
-        words,
+        stringValue,
         fc.integer(),
         fc.boolean(),
         fc.constant(null),
@@ -31,9 +31,9 @@ export const looseJson: fc.Arbitrary<LooseJson> = fc
     })).record,
     fc.infiniteStream(fc.nat(997)),
   )
-  .map(([value, choices]) => ({ value, text: written(value, (most) => (choices.next().value ?? 0) % most) }));
+  .map(([value, choices]) => ({ value, text: serialize(value, (bound) => (choices.next().value ?? 0) % bound) }));
 
-function written(value: unknown, choose: (most: number) => number): string {
+function serialize(value: unknown, choose: (bound: number) => number): string {
   const gap = () => gaps[choose(gaps.length)] ?? "";
   const list = (items: readonly string[]) => items.join(",") + (items.length > 0 && choose(2) === 0 ? "," : "") + gap();
   const quoted = (text: string) => {
@@ -42,12 +42,12 @@ function written(value: unknown, choose: (most: number) => number): string {
     const [open, close] = choose(2) === 0 ? ["'", "'"] : ["“", "”"];
     return `${open}${plain.slice(1, -1)}${close}`;
   };
-  const item = (one: unknown): string => `${gap()}${written(one, choose)}${gap()}`;
+  const item = (element: unknown): string => `${gap()}${serialize(element, choose)}${gap()}`;
   if (typeof value === "string") return quoted(value);
   if (Array.isArray(value)) return `[${list(value.map(item))}]`;
   if (typeof value !== "object" || value === null) return JSON.stringify(value);
   const entries = Object.entries(value).map(
-    ([name, one]) => `${gap()}${choose(2) === 0 ? name : quoted(name)}${gap()}:${item(one)}`,
+    ([name, element]) => `${gap()}${choose(2) === 0 ? name : quoted(name)}${gap()}:${item(element)}`,
   );
   return `{${list(entries)}}`;
 }

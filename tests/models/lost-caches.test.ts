@@ -31,8 +31,8 @@ describe("outage of a cache with several lookups per request", () => {
   ])("sends every lookup to the database, with %i calls per lookup", (calls, settings) => {
     const text = lookups(settings);
     expect(reportOf(text).node("db").arrivalsPerSecond).toBeCloseTo(calls * (1000 * 10 * 0.05 + 100), 6);
-    const lost = reportOf(text, { scenario: "lost", load: 0.1 });
-    expect(lost.node("db").arrivalsPerSecond).toBeCloseTo(0.1 * calls * (1000 * 10 + 100), 6);
+    const outage = reportOf(text, { scenario: "lost", load: 0.1 });
+    expect(outage.node("db").arrivalsPerSecond).toBeCloseTo(0.1 * calls * (1000 * 10 + 100), 6);
   });
 
   it("reports a hit ratio of 0 on the miss connection during the outage", () => {

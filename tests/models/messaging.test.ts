@@ -10,7 +10,7 @@ import { client, type DesignText, type EdgeText, present, reportOf, serves } fro
 const noTime = serves(1e-6);
 
 /** Builds a design with a zero-latency broker in front of the consumers. */
-function consumed(
+function brokerDesign(
   broker: readonly [kind: string, settings: object],
   consumers: readonly object[],
   ratePerSecond: number,
@@ -33,25 +33,25 @@ describe("partitions", () => {
   it("distributes messages by Zipf's law and assigns partitions round robin", () => {
     expect(partitionFractions(4, 0)).toEqual([0.25, 0.25, 0.25, 0.25]);
     const skewed = partitionFractions(4, 1);
-    expect(skewed.map((share) => share * 25)).toEqual([12, 6, 4, 3].map((share) => expect.closeTo(share, 12)));
+    expect(skewed.map((fraction) => fraction * 25)).toEqual([12, 6, 4, 3].map((fraction) => expect.closeTo(fraction, 12)));
     expect(consumerFractions(skewed, 2)[0]).toBeCloseTo(16 / 25, 12);
     expect(consumerFractions(skewed, 9)).toEqual(skewed);
   });
 
   it("leaves one consumer idle if 5 consumers share 4 partitions", () => {
-    const { node } = reportOf(consumed(["stream", { partitions: 4 }], [serves(10, 1, { instances: 5 })], 300));
+    const { node } = reportOf(brokerDesign(["stream", { partitions: 4 }], [serves(10, 1, { instances: 5 })], 300));
     expect(node("w0")).toMatchObject({ instances: 4, capacityPerSecond: 400, backlog: { idleInstances: 1 } });
     expect(node("w0").utilization).toBeCloseTo(0.75, 12);
   });
 
   it("solves each partition as M/M/1 with skewed load if it has a dedicated consumer", () => {
     const { node, report } = reportOf(
-      consumed(["stream", { partitions: 4, partitionSkew: 1 }], [serves(10, 1, { instances: 4 })], 180),
+      brokerDesign(["stream", { partitions: 4, partitionSkew: 1 }], [serves(10, 1, { instances: 4 })], 180),
     );
     // Averages W = ρS/(1 − ρ) over all messages.
-    const wait = partitionFractions(4, 1).reduce((sum, share) => {
-      const rho = 1.8 * share;
-      return sum + (share * 10 * rho) / (1 - rho);
+    const wait = partitionFractions(4, 1).reduce((sum, fraction) => {
+      const rho = 1.8 * fraction;
+      return sum + (fraction * 10 * rho) / (1 - rho);
     }, 0);
     expect(node("w0").waitMs.mean).toBeCloseTo(wait, 9);
     // The hottest consumer gets 48% of the messages and has a capacity of 100/s, so it saturates at 208.33/s in total.
@@ -59,9 +59,9 @@ describe("partitions", () => {
   });
 
   it("splits 12 partitions over 5 instances as 3, 3, 2, 2, and 2, and solves a single instance as M/M/c", () => {
-    const uneven = reportOf(consumed(["stream", {}], [serves(10, 1, { instances: 5 })], 300));
+    const uneven = reportOf(brokerDesign(["stream", {}], [serves(10, 1, { instances: 5 })], 300));
     expect(uneven.report.maxLoad).toBeCloseTo(400 / 300, 9);
-    const one = reportOf(consumed(["stream", {}], [serves(10, 4)], 300));
+    const one = reportOf(brokerDesign(["stream", {}], [serves(10, 4)], 300));
     const alone = reportOf({
       nodes: [client, ["a", "service", serves(10, 4)]],
       edges: [["client", "a"]],
@@ -72,11 +72,11 @@ describe("partitions", () => {
 
   it("doesn't cap the instances of a consumer that has other callers, and respects an explicit dispatch setting", () => {
     const settings = serves(10, 1, { instances: 6 });
-    const text = consumed(["stream", { partitions: 2 }], [settings], 100);
+    const text = brokerDesign(["stream", { partitions: 2 }], [settings], 100);
     const both = reportOf({ ...text, edges: [...text.edges, ["client", "w0"]] });
     expect(both.node("w0").instances).toBe(6);
     const shared = reportOf(
-      consumed(["stream", { partitions: 2 }], [serves(10, 1, { instances: 6, dispatch: "shared-queue" })], 100),
+      brokerDesign(["stream", { partitions: 2 }], [serves(10, 1, { instances: 6, dispatch: "shared-queue" })], 100),
     );
     expect(shared.node("w0").waitMs.mean).toBeCloseTo((10 * 0.25) / 0.75, 9);
   });
@@ -88,7 +88,7 @@ describe("partitions", () => {
       ["pub-sub", 90],
       ["queue", 30],
     ] as const) {
-      const { node } = reportOf(consumed([kind, {}], consumers, 90));
+      const { node } = reportOf(brokerDesign([kind, {}], consumers, 90));
       expect(consumers.map((_, index) => node(`w${index}`).arrivalsPerSecond)).toEqual([each, each, each]);
     }
   });
@@ -109,14 +109,14 @@ describe("batches", () => {
 
   it("have a capacity of B / (fixed + B·S)", () => {
     const settings = serves(10, 1, { batchSize: 20, batchFixedMs: 50 });
-    const { node, report } = reportOf(consumed(["queue", {}], [settings], 160));
+    const { node, report } = reportOf(brokerDesign(["queue", {}], [settings], 160));
     expect(report.maxLoad).toBeCloseTo((20 / 0.25 / 160) * 1, 9);
     expect(node("w0")).toMatchObject({ capacityPerSecond: 80, saturated: true, backlog: { growthPerSecond: 80 } });
   });
 
   it("contain one message at light load, which takes the linger time plus one service time", () => {
     const settings = serves(10, 1, { batchSize: 20, batchFixedMs: 50, lingerMs: 30 });
-    const { node } = reportOf(consumed(["queue", {}], [settings], 1e-6));
+    const { node } = reportOf(brokerDesign(["queue", {}], [settings], 1e-6));
     expect(node("w0").waitMs.mean).toBeCloseTo(30, 4);
     expect(node("w0").residenceMs.mean).toBeCloseTo(90, 4);
   });
@@ -134,7 +134,7 @@ describe("batches", () => {
   });
 
   it("have ordered percentiles and a queueing delay that grows with load", () => {
-    let before = 0;
+    let previousWaitMs = 0;
     for (const rate of [10, 50, 100, 150, 190]) {
       const solved = solveBatchStation(
         { ...load, arrivalRatePerSecond: rate, serviceTimeMs: 5 },
@@ -143,14 +143,14 @@ describe("batches", () => {
       if (solved.sojournDistribution === null) throw new Error("Expected a sojourn time distribution");
       const found = quantiles(solved.sojournDistribution, [0.5, 0.9, 0.99, 0.999]);
       expect([...found].sort((a, b) => a - b)).toEqual(found);
-      expect(present(solved.meanWaitMs)).toBeGreaterThan(before);
-      before = present(solved.meanWaitMs);
+      expect(present(solved.meanWaitMs)).toBeGreaterThan(previousWaitMs);
+      previousWaitMs = present(solved.meanWaitMs);
     }
   });
 
   it("are rejected in combination with blocking I/O or a bounded queue", () => {
     for (const other of [{ holdsWorkerWhileWaiting: true }, { queueLimit: 3 }]) {
-      expect(() => reportOf(consumed(["queue", {}], [{ batchSize: 5, ...other }], 1))).toThrow(/batchSize/);
+      expect(() => reportOf(brokerDesign(["queue", {}], [{ batchSize: 5, ...other }], 1))).toThrow(/batchSize/);
     }
   });
 });
@@ -158,7 +158,7 @@ describe("batches", () => {
 describe("backlogs", () => {
   it("grow, drain, and drop messages according to flow balance", () => {
     const { node } = reportOf(
-      consumed(
+      brokerDesign(
         ["queue", { maxMessages: 3600, whenFull: "drop", retentionHours: 1 }],
         [serves(10, 1), serves(5, 1)],
         240,
@@ -179,7 +179,7 @@ describe("backlogs", () => {
 
   it("account for a stream's retention, rebalance pause, and hottest partition", () => {
     const { node } = reportOf(
-      consumed(
+      brokerDesign(
         ["stream", { retentionHours: 1, partitions: 2, partitionSkew: 1 }],
         [serves(10, 1, { instances: 2 })],
         120,
@@ -190,15 +190,15 @@ describe("backlogs", () => {
     expect(backlog?.rebalance).toMatchObject({ pauseMs: 3000, backlog: expect.closeTo(360, 9) });
     expect(backlog?.rebalance?.drainMs).toBeCloseTo(12_000, 6);
     expect(backlog?.losesAfterOutageMs).toBeCloseTo(3_600_000, 3);
-    const over = reportOf(consumed(["stream", { retentionHours: 1, partitions: 1 }], [serves(10, 1)], 125)).node(
+    const overloaded = reportOf(brokerDesign(["stream", { retentionHours: 1, partitions: 1 }], [serves(10, 1)], 125)).node(
       "w0",
     ).backlog;
-    expect(over?.losesAfterMs).toBeCloseTo(3_600_000 / (1 - 100 / 125), 3);
+    expect(overloaded?.losesAfterMs).toBeCloseTo(3_600_000 / (1 - 100 / 125), 3);
   });
 
   it("dead-letter the λ·f^(r + 1) messages that fail every attempt", () => {
     expect(deadLettersPerSecond(100, 1, 3)).toBe(25);
-    const text = consumed(["queue", {}], [serves(1e-3)], 100, { retries: 2 });
+    const text = brokerDesign(["queue", {}], [serves(1e-3)], 100, { retries: 2 });
     const scenario = { id: "bad", effects: [{ type: "errors", target: "w0", amount: 0.5 }] };
     const { node } = reportOf({ ...text, scenarios: [scenario] }, { scenario: "bad" });
     expect(node("w0").backlog?.deadLettersPerSecond).toBeCloseTo(100 / 8, 6);
@@ -207,8 +207,8 @@ describe("backlogs", () => {
 });
 
 describe("autoscaling", () => {
-  const scaled = (ratePerSecond: number, more: object = {}): DesignText => ({
-    nodes: [client, ["a", "service", serves(10, 1, { maxInstances: 8, dispatch: "shared-queue", ...more })]],
+  const scaled = (ratePerSecond: number, overrides: object = {}): DesignText => ({
+    nodes: [client, ["a", "service", serves(10, 1, { maxInstances: 8, dispatch: "shared-queue", ...overrides })]],
     edges: [["client", "a"]],
     ratePerSecond,
   });
@@ -261,11 +261,11 @@ describe("autoscaling", () => {
   });
 
   it("divides a stream's partitions among the running instances", () => {
-    const { node } = reportOf(consumed(["stream", { partitions: 4 }], [serves(10, 1, { maxInstances: 9 })], 180));
+    const { node } = reportOf(brokerDesign(["stream", { partitions: 4 }], [serves(10, 1, { maxInstances: 9 })], 180));
     // With 1.8 busy servers, a 70% target requires 3 of at most 4 instances. They get 2, 1, and 1 partitions.
-    const wait = [0.5, 0.25, 0.25].reduce((sum, share) => {
-      const rho = 1.8 * share;
-      return sum + (share * 10 * rho) / (1 - rho);
+    const wait = [0.5, 0.25, 0.25].reduce((sum, fraction) => {
+      const rho = 1.8 * fraction;
+      return sum + (fraction * 10 * rho) / (1 - rho);
     }, 0);
     expect(node("w0")).toMatchObject({ instances: 3, backlog: { idleInstances: 5 } });
     expect(node("w0").waitMs.mean).toBeCloseTo(wait, 9);

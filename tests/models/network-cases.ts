@@ -8,7 +8,7 @@ export interface NetworkCase {
   readonly model: AnalysisModel;
 }
 
-const laws = [
+const distributions = [
   ["constant", 0],
   ["Erlang-4", 0.5],
   ["exponential", 1],
@@ -17,13 +17,13 @@ const laws = [
 
 /** Returns tandem, load-balanced, and blocking networks, and closed networks at light, medium, and heavy load. */
 export function networkCases(): readonly NetworkCase[] {
-  return [...lines(), ...behindRouters(), ...held(), ...closed()];
+  return [...tandemCases(), ...loadBalancedCases(), ...blockingCases(), ...closedCases()];
 }
 
 /** Tandem stations with 4, 8, and 2 servers. */
-function lines(): readonly NetworkCase[] {
+function tandemCases(): readonly NetworkCase[] {
   const servers = [4, 8, 2];
-  return laws.flatMap(([law, variability]) =>
+  return distributions.flatMap(([distribution, variability]) =>
     [0.6, 0.8, 0.9].map((utilization): NetworkCase => {
       const builder = new ModelBuilder();
       const stations = servers.map((count, index) =>
@@ -32,7 +32,7 @@ function lines(): readonly NetworkCase[] {
       const visit = sequence(...stations.map((station, index) => work(station, servers[index] ?? 1, variability)));
       builder.journey(utilization * 1000, builder.routine("client", visit));
       return {
-        name: `4/8/2 servers, ${law}, ρ = ${utilization}`,
+        name: `4/8/2 servers, ${distribution}, ρ = ${utilization}`,
         group: variability === 1 ? "exponential" : "line",
         model: builder.build(),
       };
@@ -41,11 +41,11 @@ function lines(): readonly NetworkCase[] {
 }
 
 /** A router in front of four services that share one database. */
-function behindRouters(): readonly NetworkCase[] {
+function loadBalancedCases(): readonly NetworkCase[] {
   const policies: readonly RoutingPolicy[] = ["round-robin", "random"];
-  return laws
+  return distributions
     .filter(([, variability]) => variability !== 1)
-    .flatMap(([law, variability]) =>
+    .flatMap(([distribution, variability]) =>
       policies.flatMap((policy) =>
         [0.6, 0.85].map((utilization): NetworkCase => {
           const builder = new ModelBuilder();
@@ -56,7 +56,7 @@ function behindRouters(): readonly NetworkCase[] {
           });
           builder.journey(utilization * 500, builder.routine("router", { op: "route", policy, options }));
           return {
-            name: `${policy} over 4 services (${law}), one database, ρ = ${utilization}`,
+            name: `${policy} over 4 services (${distribution}), one database, ρ = ${utilization}`,
             group: "balanced",
             model: builder.build(),
           };
@@ -66,21 +66,21 @@ function behindRouters(): readonly NetworkCase[] {
 }
 
 /** A service that blocks its thread during a call, followed by a call to another database. */
-function held(): readonly NetworkCase[] {
-  return laws
+function blockingCases(): readonly NetworkCase[] {
+  return distributions
     .filter(([, variability]) => variability !== 1)
-    .map(([law, variability]): NetworkCase => {
+    .map(([distribution, variability]): NetworkCase => {
       const builder = new ModelBuilder();
       const inner = builder.server("inner", { serviceMs: 1, variability });
       const pool = builder.station("service", { serviceMs: 4, servers: 16 });
       const service = builder.routine("service", hold(pool, delay(4, variability), builder.call(inner)));
       const after = builder.server("after", { serviceMs: 1, variability });
       builder.journey(700, builder.routine("client", sequence(builder.call(service), builder.call(after))));
-      return { name: `blocking workers that call a database (${law})`, group: "held", model: builder.build() };
+      return { name: `blocking workers that call a database (${distribution})`, group: "held", model: builder.build() };
     });
 }
 
-function closed(): readonly NetworkCase[] {
+function closedCases(): readonly NetworkCase[] {
   const twoTiers = (users: number, variability: number, group: NetworkCase["group"]): NetworkCase => {
     const builder = new ModelBuilder();
     const store = builder.server("store", { serviceMs: 20, variability });
@@ -107,26 +107,26 @@ function closed(): readonly NetworkCase[] {
     ...[5, 20].map(repair),
     ...[10, 25, 40].flatMap((users) => [0, 0.5, 2].map((v) => twoTiers(users, v, "closed general"))),
     ...[10, 25, 40].map(pooled),
-    ...mixed(),
+    ...mixedCases(),
   ];
 }
 
 /** Networks with a closed and an open journey, or with two closed journeys. */
-function mixed(): readonly NetworkCase[] {
-  const beside = [5, 15, 30].map((ratePerSecond): NetworkCase => {
+function mixedCases(): readonly NetworkCase[] {
+  const withOpenJourney = [5, 15, 30].map((ratePerSecond): NetworkCase => {
     const builder = new ModelBuilder();
     const [service, store] = [builder.station("service", { serviceMs: 30, servers: 4 }), builder.station("store")];
     builder.closedJourney(20, 500, builder.routine("users", sequence(work(service, 30), work(store, 20))));
     builder.journey(ratePerSecond, builder.routine("stream", work(store, 20), 1));
     return { name: `20 users plus ${ratePerSecond} req/s`, group: "closed mixed", model: builder.build() };
   });
-  const kinds = [2, 8].map((many): NetworkCase => {
+  const twoClasses = [2, 8].map((userCount): NetworkCase => {
     const builder = new ModelBuilder();
     const [service, store] = [builder.station("service", { serviceMs: 30, servers: 4 }), builder.station("store")];
     builder.closedJourney(20, 500, builder.routine("slow", sequence(work(service, 30), work(store, 20))));
     const twice = sequence(work(service, 30), work(store, 20), work(store, 20));
-    builder.closedJourney(many, 100, builder.routine("quick", twice, 1));
-    return { name: `20 users plus ${many} faster users`, group: "closed mixed", model: builder.build() };
+    builder.closedJourney(userCount, 100, builder.routine("quick", twice, 1));
+    return { name: `20 users plus ${userCount} faster users`, group: "closed mixed", model: builder.build() };
   });
-  return [...beside, ...kinds];
+  return [...withOpenJourney, ...twoClasses];
 }

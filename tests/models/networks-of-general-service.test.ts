@@ -11,14 +11,14 @@ describe("networks with general service times", () => {
     for (const { name, group, model } of networkCases()) {
       if (group !== "line" && group !== "balanced" && group !== "held") continue;
       const ready = prepareModel(model);
-      const truth = simulated.rows.find((row) => row.name === name)?.journeys[0]?.meanMs ?? Number.NaN;
+      const simulatedMs = simulated.rows.find((row) => row.name === name)?.journeys[0]?.meanMs ?? Number.NaN;
       if (!ready.ok) throw new Error(name);
-      const off = (prepared: typeof ready.value): number =>
+      const relativeError = (prepared: typeof ready.value): number =>
         Math.abs(
-          (solveModel(prepared, 1, { details: false }).journeys[0]?.distribution?.meanMs ?? Number.NaN) / truth - 1,
+          (solveModel(prepared, 1, { details: false }).journeys[0]?.distribution?.meanMs ?? Number.NaN) / simulatedMs - 1,
         );
-      errors.shaped.push(off(ready.value));
-      errors.poisson.push(off({ ...ready.value, changesVariability: false }));
+      errors.shaped.push(relativeError(ready.value));
+      errors.poisson.push(relativeError({ ...ready.value, changesVariability: false }));
     }
     const mean = (values: readonly number[]): number => values.reduce((sum, value) => sum + value, 0) / values.length;
     expect(mean(errors.shaped)).toBeLessThan(0.6 * mean(errors.poisson));
@@ -31,8 +31,8 @@ describe("networks with general service times", () => {
       "20 users, 4 workers, one database, c² = 1",
       "random over 4 services (constant), one database, ρ = 0.6",
     ]) {
-      const found = networkCases().find((one) => one.name === name);
-      const row = simulated.rows.find((one) => one.name === name);
+      const found = networkCases().find((candidate) => candidate.name === name);
+      const row = simulated.rows.find((candidate) => candidate.name === name);
       if (found === undefined || row === undefined) throw new Error(`Missing network case: ${name}`);
       const run = simulateModel(found.model, { seed: 7, requests: 40_000, warmup: 4000 });
       const [measured] = run.journeys;

@@ -5,14 +5,14 @@ import { prepareModel } from "#src/core/engine/solve/prepare-model.ts";
 import { solveModel } from "#src/core/engine/solve/solve-model.ts";
 import { choice, delay, ModelBuilder, repeated, sequence, work } from "#tests/support/engine/build-model.ts";
 
-function solved(model: AnalysisModel, load = 1): Solution {
+function solve(model: AnalysisModel, load = 1): Solution {
   const ready = prepareModel(model);
   if (!ready.ok) throw new Error("The model has an unbounded call loop");
   return solveModel(ready.value, load);
 }
 
 /** Returns per-station metrics. Valid for processor-sharing or exponential servers. */
-function figuresOf({ stations }: Solution) {
+function stationMetrics({ stations }: Solution) {
   return stations.map((station) => {
     const sojournMs = station.sojournDistribution?.meanMs ?? Number.NaN;
     return {
@@ -25,15 +25,15 @@ function figuresOf({ stations }: Solution) {
 }
 
 /** Asserts that each value is within one unit of the last published digit. */
-function close(found: readonly number[], printed: readonly number[], digits: number): void {
-  expect(found.length).toBe(printed.length);
-  found.forEach((value, index) => {
-    expect(Math.abs(value - (printed[index] ?? Number.NaN))).toBeLessThanOrEqual(10 ** -digits);
+function expectPublished(actual: readonly number[], published: readonly number[], digits: number): void {
+  expect(actual.length).toBe(published.length);
+  actual.forEach((value, index) => {
+    expect(Math.abs(value - (published[index] ?? Number.NaN))).toBeLessThanOrEqual(10 ** -digits);
   });
 }
 
 /** Builds one journey that visits each single-server station the given number of times. */
-function visited(
+function buildVisitModel(
   visits: readonly number[],
   serviceMs: readonly number[],
   start: (b: ModelBuilder, routine: number) => void,
@@ -49,29 +49,29 @@ function visited(
 
 describe("published open networks", () => {
   it("matches Jain 1991, 34.1: λ = 3/s, with 16, 7, and 8 visits of 10, 20, and 30 ms", () => {
-    const solution = solved(visited([16, 7, 8], [10, 20, 30], (builder, routine) => builder.journey(3, routine)));
-    const figures = figuresOf(solution);
-    close(
-      figures.map(({ busy }) => busy),
+    const solution = solve(buildVisitModel([16, 7, 8], [10, 20, 30], (builder, routine) => builder.journey(3, routine)));
+    const metrics = stationMetrics(solution);
+    expectPublished(
+      metrics.map(({ busy }) => busy),
       [0.48, 0.42, 0.72],
       9,
     );
-    close(
-      figures.map(({ sojournMs }) => sojournMs),
+    expectPublished(
+      metrics.map(({ sojournMs }) => sojournMs),
       [10 / 0.52, 20 / 0.58, 30 / 0.28],
       6,
     );
     expect(solution.journeys[0]?.distribution?.meanMs).toBeCloseTo(1406.21448, 4);
-    expect(figures.reduce((sum, { number }) => sum + number, 0)).toBeCloseTo(4.21864, 5);
+    expect(metrics.reduce((sum, { number }) => sum + number, 0)).toBeCloseTo(4.21864, 5);
   });
 
   it("matches Lazowska et al. 1984, p. 113: λ = 0.3/s, with 121, 70, and 50 visits", () => {
-    const figures = figuresOf(
-      solved(visited([121, 70, 50], [5, 30, 27], (builder, routine) => builder.journey(0.3, routine))),
+    const metrics = stationMetrics(
+      solve(buildVisitModel([121, 70, 50], [5, 30, 27], (builder, routine) => builder.journey(0.3, routine))),
     );
-    expect(figures[0]?.busy).toBeCloseTo(0.1815, 9);
-    expect(figures[0]?.rate).toBeCloseTo(36.3, 9);
-    expect(figures[0]?.number).toBeCloseTo(0.1815 / 0.8185, 9);
+    expect(metrics[0]?.busy).toBeCloseTo(0.1815, 9);
+    expect(metrics[0]?.rate).toBeCloseTo(36.3, 9);
+    expect(metrics[0]?.number).toBeCloseTo(0.1815 / 0.8185, 9);
   });
 
   it("matches Bolch et al. 2006, 7.4: a CPU and two devices with feedback", () => {
@@ -87,24 +87,24 @@ describe("published open networks", () => {
     );
     builder.define(entry, sequence(work(one, 40), choice([0.5, atTwo], [0.5, atThree])));
     builder.journey(4, builder.routine("node-3", sequence(work(four, 50), back)));
-    const figures = figuresOf(solved(builder.build()));
-    close(
-      figures.map(({ rate }) => rate),
+    const metrics = stationMetrics(solve(builder.build()));
+    expectPublished(
+      metrics.map(({ rate }) => rate),
       [20, 10, 10, 4],
       6,
     );
-    close(
-      figures.map(({ busy }) => busy),
+    expectPublished(
+      metrics.map(({ busy }) => busy),
       [0.8, 0.3, 0.6, 0.2],
       6,
     );
-    close(
-      figures.map(({ sojournMs }) => sojournMs),
+    expectPublished(
+      metrics.map(({ sojournMs }) => sojournMs),
       [200, 30 / 0.7, 150, 62.5],
       4,
     );
-    close(
-      figures.map(({ number }) => number),
+    expectPublished(
+      metrics.map(({ number }) => number),
       [4, 0.3 / 0.7, 1.5, 0.25],
       6,
     );
@@ -120,9 +120,9 @@ describe("published open networks", () => {
     const atThree = builder.call(builder.routine("node-2", sequence(work(three, 1500), back)));
     builder.define(entry, sequence(work(one, 1000), choice([0.3, atTwo], [0.5, atThree], [0.2, sequence()])));
     builder.journey(0.15, entry);
-    const solution = solved(builder.build());
-    close(
-      figuresOf(solution).map(({ rate }) => rate / 0.15),
+    const solution = solve(builder.build());
+    expectPublished(
+      stationMetrics(solution).map(({ rate }) => rate / 0.15),
       [5, 1.5, 2.5],
       9,
     );
@@ -150,7 +150,7 @@ describe("published open networks", () => {
       builder.journey(rate, builder.routine("client", visit, journey));
       return atCpu;
     });
-    const solution = solved(builder.build());
+    const solution = solve(builder.build());
     const residence = solution.routines[routines[0] ?? -1]?.distribution?.meanMs ?? Number.NaN;
     expect(residence).toBeCloseTo(100 / (1 - 7 / 19), 6);
     expect((residence / 1000) * (30 / 19)).toBeCloseTo(0.25, 9);
@@ -180,38 +180,38 @@ describe("published open networks", () => {
       ],
     ];
     const routines = routes.map((route, journey) => {
-      const own = stations.map((_, index) => builder.routine(`node-${index}`, sequence(), journey));
-      own.forEach((routine, index) => {
-        const options = (route[index] ?? []).map((share, to): readonly [number, Program] => [
-          share,
-          builder.call(own[to] ?? 0),
+      const classRoutines = stations.map((_, index) => builder.routine(`node-${index}`, sequence(), journey));
+      classRoutines.forEach((routine, index) => {
+        const options = (route[index] ?? []).map((probability, to): readonly [number, Program] => [
+          probability,
+          builder.call(classRoutines[to] ?? 0),
         ]);
-        const left = 1 - options.reduce((sum, [share]) => sum + share, 0);
-        const going = options.filter(([share]) => share > 0);
-        const next = left > 1e-9 ? [...going, [left, sequence()] as const] : going;
+        const exitProbability = 1 - options.reduce((sum, [probability]) => sum + probability, 0);
+        const nonzeroOptions = options.filter(([probability]) => probability > 0);
+        const next = exitProbability > 1e-9 ? [...nonzeroOptions, [exitProbability, sequence()] as const] : nonzeroOptions;
         builder.define(routine, sequence(work(stations[index] ?? 0, services[journey]?.[index] ?? 0), choice(...next)));
       });
-      builder.journey(1, own[0] ?? 0);
-      return own;
+      builder.journey(1, classRoutines[0] ?? 0);
+      return classRoutines;
     });
-    const solution = solved(builder.build());
-    close(
+    const solution = solve(builder.build());
+    expectPublished(
       solution.stations.map(({ utilization }) => utilization),
       [0.833, 0.442, 0.354],
       3,
     );
     const busy = solution.stations.map(({ utilization }) => utilization);
-    const numbers = routines.map((own, journey) =>
-      own.map((routine, index) => {
+    const numbers = routines.map((classRoutines, journey) =>
+      classRoutines.map((routine, index) => {
         const rate = solution.routines[routine]?.visitsPerSecond ?? Number.NaN;
         const time = (services[journey]?.[index] ?? 0) / (1 - (busy[index] ?? 0));
         return (rate * time) / 1000;
       }),
     );
-    close(numbers[0] ?? [], [2.5, 0.342, 0.186], 3);
-    close(numbers[1] ?? [], [2.5, 0.451, 0.362], 3);
+    expectPublished(numbers[0] ?? [], [2.5, 0.342, 0.186], 3);
+    expectPublished(numbers[1] ?? [], [2.5, 0.451, 0.362], 3);
     // Each station's own sojourn distribution must give the sum of both class populations.
-    figuresOf(solution).forEach(({ number }, index) => {
+    stationMetrics(solution).forEach(({ number }, index) => {
       expect(number).toBeCloseTo((numbers[0]?.[index] ?? 0) + (numbers[1]?.[index] ?? 0), 6);
     });
   });
@@ -219,17 +219,17 @@ describe("published open networks", () => {
 
 describe("published closed networks, end to end", () => {
   it("matches Jain 1991, 34.2: 20 users, 4 s think time, R = 56.015632 s, X = 0.33324651/s", () => {
-    const solution = solved(
-      visited([16, 10, 5], [125, 300, 200], (builder, routine) => builder.closedJourney(20, 4000, routine)),
+    const solution = solve(
+      buildVisitModel([16, 10, 5], [125, 300, 200], (builder, routine) => builder.closedJourney(20, 4000, routine)),
     );
-    const figures = figuresOf(solution);
-    close(
-      figures.map(({ sojournMs }) => sojournMs / 1000),
+    const metrics = stationMetrics(solution);
+    expectPublished(
+      metrics.map(({ sojournMs }) => sojournMs / 1000),
       [0.373, 4.854, 0.3],
       3,
     );
-    close(
-      figures.map(({ number }) => number),
+    expectPublished(
+      metrics.map(({ number }) => number),
       [1.991, 16.177, 0.5],
       3,
     );
@@ -238,27 +238,27 @@ describe("published closed networks, end to end", () => {
   });
 
   it("matches Bolch et al. 2006, 8.3: 6 jobs with no think time", () => {
-    const solution = solved(
-      visited([1, 0.4, 0.2, 0.1], [20, 200, 400, 600], (builder, routine) => builder.closedJourney(6, 0, routine)),
+    const solution = solve(
+      buildVisitModel([1, 0.4, 0.2, 0.1], [20, 200, 400, 600], (builder, routine) => builder.closedJourney(6, 0, routine)),
     );
-    const figures = figuresOf(solution);
-    close(
-      figures.map(({ busy }) => busy),
+    const metrics = stationMetrics(solution);
+    expectPublished(
+      metrics.map(({ busy }) => busy),
       [0.198, 0.794, 0.794, 0.595],
       3,
     );
-    close(
-      figures.map(({ rate }) => rate),
+    expectPublished(
+      metrics.map(({ rate }) => rate),
       [9.92, 3.968, 1.984, 0.992],
       3,
     );
-    close(
-      figures.map(({ sojournMs }) => sojournMs / 1000),
+    expectPublished(
+      metrics.map(({ sojournMs }) => sojournMs / 1000),
       [0.025, 0.57, 1.14, 1.244],
       3,
     );
-    close(
-      figures.map(({ number }) => number),
+    expectPublished(
+      metrics.map(({ number }) => number),
       [0.244, 2.261, 2.261, 1.234],
       3,
     );
@@ -275,15 +275,15 @@ describe("published closed networks, end to end", () => {
       delay(1000, 1),
     );
     builder.closedJourney(3, 0, builder.routine("terminal", cycle));
-    const solution = solved(builder.build());
-    const figures = figuresOf(solution);
-    close(
-      figures.map(({ rate }) => rate),
+    const solution = solve(builder.build());
+    const metrics = stationMetrics(solution);
+    expectPublished(
+      metrics.map(({ rate }) => rate),
       [1.218, 0.609, 0.609],
       3,
     );
-    close(
-      figures.map(({ number }) => number),
+    expectPublished(
+      metrics.map(({ number }) => number),
       [0.624, 0.473, 0.686],
       3,
     );
@@ -291,9 +291,9 @@ describe("published closed networks, end to end", () => {
   });
 
   it("satisfies Little's law, N = X(Z + R), including for fractional user counts", () => {
-    const model = visited([3, 2], [20, 50], (builder, routine) => builder.closedJourney(10, 700, routine));
+    const model = buildVisitModel([3, 2], [20, 50], (builder, routine) => builder.closedJourney(10, 700, routine));
     for (const load of [0.04, 0.33, 1, 1.7, 12.5]) {
-      const { offeredPerSecond = 0, distribution } = solved(model, load).journeys[0] ?? {};
+      const { offeredPerSecond = 0, distribution } = solve(model, load).journeys[0] ?? {};
       expect(offeredPerSecond * (0.7 + (distribution?.meanMs ?? Number.NaN) / 1000)).toBeCloseTo(10 * load, 6);
     }
   });

@@ -23,19 +23,19 @@ const page = (...edges: EdgeText[]): DesignText => ({
   scenarios: [down("ads", "ads"), down("both", "ads", "spare")],
 });
 
-const late = Math.exp(-1);
-const hurried = { optional: true, timeoutMs: 10 };
+const timeoutProbability = Math.exp(-1);
+const shortTimeout = { optional: true, timeoutMs: 10 };
 
 describe("an optional call", () => {
-  const text = page(["page", "ads", hurried], ["page", "prices"]);
+  const text = page(["page", "ads", shortTimeout], ["page", "prices"]);
 
   it("waits up to its timeout without failing the request or skipping later calls", () => {
     const { journey, edge, node } = reportOf(text);
     // E min(T, 10) = 10 (1 − 1/e).
-    const meanMs = 1 + 10 * (1 - late) + 10;
+    const meanMs = 1 + 10 * (1 - timeoutProbability) + 10;
     expect(journey().errorRate).toBe(0);
     expectNear(journey().latencyMs.mean, meanMs, 1e-4);
-    expectNear(edge("page-ads").unansweredPerSecond, 100 * late, 1e-4);
+    expectNear(edge("page-ads").unansweredPerSecond, 100 * timeoutProbability, 1e-4);
     expect(edge("page-prices")).not.toHaveProperty("unansweredPerSecond");
     expectNear(node("prices").arrivalsPerSecond, 100);
     const run = simulated(text, 100);
@@ -52,13 +52,13 @@ describe("an optional call", () => {
   it("reports an outage of its target as a degraded response", () => {
     const { analysis } = reportOf(text);
     const { consequences } = whatIf(analysis, catalog, { load: 1 });
-    const lossOf = (id: string) => consequences.find(({ loss }) => loss.target === id && loss.scope !== "scenario");
-    const ads = lossOf("ads");
+    const outageOf = (id: string) => consequences.find(({ loss }) => loss.target === id && loss.scope !== "scenario");
+    const ads = outageOf("ads");
     expect(ads).toMatchObject({ verdict: "degraded", failedPerSecond: 0, journeys: [] });
     expect(ads && describeFallbacks(analysis.compiled.resolved.design, ads)).toEqual([
       "Callers continue without a response from ads (63.2\u00a0req/s).",
     ]);
-    expect(lossOf("prices")?.verdict).toBe("lost");
+    expect(outageOf("prices")?.verdict).toBe("lost");
   });
 
   it("is repeated the configured number of times even if the first call fails", () => {
@@ -68,28 +68,28 @@ describe("an optional call", () => {
   });
 
   it("tries its fallback and doesn't fail the request if the fallback also fails", () => {
-    const backed = page(["page", "ads", { optional: true }], ["page", "spare", { condition: "fallback" }]);
-    expectNear(reportOf(backed, { scenario: "ads" }).node("spare").arrivalsPerSecond, 100);
-    expect(reportOf(backed, { scenario: "both" }).journey().errorRate).toBe(0);
+    const withFallback = page(["page", "ads", { optional: true }], ["page", "spare", { condition: "fallback" }]);
+    expectNear(reportOf(withFallback, { scenario: "ads" }).node("spare").arrivalsPerSecond, 100);
+    expect(reportOf(withFallback, { scenario: "both" }).journey().errorRate).toBe(0);
   });
 
   it("doesn't count toward a quorum if it fails", () => {
-    const two = (optional: boolean) =>
+    const quorumOfTwo = (optional: boolean) =>
       page(
         ["page", "ads", { order: 0, quorum: 1, optional: true }],
         ["page", "spare", { order: 0, quorum: 1, optional }],
       );
-    expectNear(reportOf(two(true), { scenario: "ads" }).journey().latencyMs.mean, 11, 1e-3);
-    expect(reportOf(two(true), { scenario: "both" }).journey().errorRate).toBe(0);
-    expect(reportOf(two(false), { scenario: "both" }).journey().errorRate).toBe(1);
+    expectNear(reportOf(quorumOfTwo(true), { scenario: "ads" }).journey().latencyMs.mean, 11, 1e-3);
+    expect(reportOf(quorumOfTwo(true), { scenario: "both" }).journey().errorRate).toBe(0);
+    expect(reportOf(quorumOfTwo(false), { scenario: "both" }).journey().errorRate).toBe(1);
   });
 
   it("counts as a miss if it targets a cache and fails", () => {
-    const cached = page(["page", "cache", hurried], ["page", "db"]);
-    const asked = 100 * (0.2 + 0.8 * late);
+    const cached = page(["page", "cache", shortTimeout], ["page", "db"]);
+    const dbRate = 100 * (0.2 + 0.8 * timeoutProbability);
     const { node, journey } = reportOf(cached);
-    expectNear(node("db").arrivalsPerSecond, asked, 1e-4);
+    expectNear(node("db").arrivalsPerSecond, dbRate, 1e-4);
     expect(journey().errorRate).toBe(0);
-    expectNear(simulated(cached, 100).node("db").arrivalsPerSecond, asked, 0.06);
+    expectNear(simulated(cached, 100).node("db").arrivalsPerSecond, dbRate, 0.06);
   });
 });

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 
 /** A component with a random call count per upstream request and a random capacity. */
-const part = fc.record({
+const component = fc.record({
   kind: fc.constantFrom("service", "cache", "relational-database", "block-storage"),
   calls: fc.constantFrom(0.3, 1, 1, 2, 5, 12.5, 28),
   /** Capacity as a multiple of the arrival rate at load 1. */
@@ -16,7 +16,7 @@ const part = fc.record({
 });
 
 const shape = fc.record({
-  parts: fc.array(part, { minLength: 1, maxLength: 5 }),
+  parts: fc.array(component, { minLength: 1, maxLength: 5 }),
   ratePerSecond: fc.constantFrom(50, 400),
   /** A second journey with a separate entry component. */
   other: fc.option(fc.record({ entry: fc.nat(4), ratePerSecond: fc.constantFrom(20, 200) }), { freq: 2 }),
@@ -31,12 +31,12 @@ export const overloadedDesign: fc.Arbitrary<string> = shape.map(({ parts, ratePe
   const edges: object[] = [];
   for (const [
     index,
-    { kind, calls, room, concurrency, holds, timeoutMs, retries, queueLimit, back },
+    { kind, calls, room: capacityFactor, concurrency, holds: blocking, timeoutMs, retries, queueLimit, back: callerOffset },
   ] of parts.entries()) {
-    const caller = index === 0 ? -1 : Math.max(0, index - 1 - back);
+    const caller = index === 0 ? -1 : Math.max(0, index - 1 - callerOffset);
     const rate = caller < 0 ? ratePerSecond : (rates[caller] ?? 0) * calls;
     rates[index] = rate;
-    const capacityPerSecond = rate * room;
+    const capacityPerSecond = rate * capacityFactor;
     nodes.push({
       id: `n${index}`,
       kind,
@@ -44,7 +44,7 @@ export const overloadedDesign: fc.Arbitrary<string> = shape.map(({ parts, ratePe
         concurrency,
         capacityPerSecond,
         latencyMs: (concurrency * 1000) / capacityPerSecond,
-        ...(kind === "service" && { holdsWorkerWhileWaiting: holds }),
+        ...(kind === "service" && { holdsWorkerWhileWaiting: blocking }),
         ...(queueLimit !== null && { queueLimit }),
       },
     });

@@ -26,19 +26,19 @@ function underPartition(call: object, seconds: number) {
   const simulation = new SimulationRun(run.value.plan, 4);
   while (!simulation.advance(1e6));
   const { rows } = reportDesignRun(run.value, simulation.result, null).comparison;
-  return (figure: string) => {
-    const row = rows.find((one) => one.part.id === "j" && one.figure === figure);
+  return (metric: string) => {
+    const row = rows.find((candidate) => candidate.part.id === "j" && candidate.figure === metric);
     return [row?.theory ?? Number.NaN, row?.measured.value ?? Number.NaN] as const;
   };
 }
 
 it("abandons a call across a partition at its timeout in both solvers", () => {
-  const figure = underPartition({ timeoutMs: 300, retries: 1, backoffMs: 0 }, 50);
-  for (const mean of figure("mean")) expect(Math.abs(mean - 603)).toBeLessThan(3);
-  expect(figure("errorRate")).toEqual([0, 0]);
+  const metric = underPartition({ timeoutMs: 300, retries: 1, backoffMs: 0 }, 50);
+  for (const mean of metric("mean")) expect(Math.abs(mean - 603)).toBeLessThan(3);
+  expect(metric("errorRate")).toEqual([0, 0]);
 });
 
 it("abandons a call with no timeout after the 127 s system timeout in both solvers", () => {
-  const figure = underPartition({}, 50);
-  for (const mean of figure("mean")) expect(Math.abs(mean - 127_003)).toBeLessThan(3);
+  const metric = underPartition({}, 50);
+  for (const mean of metric("mean")) expect(Math.abs(mean - 127_003)).toBeLessThan(3);
 });

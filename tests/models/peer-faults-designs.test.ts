@@ -22,12 +22,12 @@ const cached: DesignText = {
 
 describe("common simulator bugs: design file to report", () => {
   it("computes an M/M/1 p99 of 153.5, 230.3, 460.5, and 921 ms for 10 ms of service at ρ = 0.7, 0.8, 0.9, and 0.95", () => {
-    const shown = [70, 80, 90, 95].map((rate) => present(reportOf(service(serves(10), rate)).journey().latencyMs.p99));
-    const truth = [0.7, 0.8, 0.9, 0.95].map((utilization) => (Math.log(100) * 10) / (1 - utilization));
-    shown.forEach((p99, index) => {
-      expect(Math.abs(p99 / (truth[index] ?? 0) - 1)).toBeLessThan(1e-6);
+    const actual = [70, 80, 90, 95].map((rate) => present(reportOf(service(serves(10), rate)).journey().latencyMs.p99));
+    const expected = [0.7, 0.8, 0.9, 0.95].map((utilization) => (Math.log(100) * 10) / (1 - utilization));
+    actual.forEach((p99, index) => {
+      expect(Math.abs(p99 / (expected[index] ?? 0) - 1)).toBeLessThan(1e-6);
     });
-    expect(shown.map(Math.round)).toEqual([154, 230, 461, 921]);
+    expect(actual.map(Math.round)).toEqual([154, 230, 461, 921]);
   });
 
   it("computes a mean latency of 59 ms, not 100 ms, for a coefficient of variation of 0.3 at ρ = 0.9", () => {
@@ -85,15 +85,15 @@ describe("common simulator bugs: design file to report", () => {
   });
 
   it("doubles capacity and cuts queueing delay as M/M/c predicts if the instances double", () => {
-    const of = (instances: number) =>
+    const withInstances = (instances: number) =>
       reportOf(service(serves(10, 1, { instances, dispatch: "shared-queue" }), 80)).node("a");
-    expect(of(1).capacityPerSecond).toBeCloseTo(100, 9);
-    expect(of(2).capacityPerSecond).toBeCloseTo(200, 9);
-    expect(of(1).utilization).toBeCloseTo(0.8, 12);
-    expect(of(2).utilization).toBeCloseTo(0.4, 12);
-    expect(present(of(1).waitMs.mean)).toBeCloseTo(40, 9);
+    expect(withInstances(1).capacityPerSecond).toBeCloseTo(100, 9);
+    expect(withInstances(2).capacityPerSecond).toBeCloseTo(200, 9);
+    expect(withInstances(1).utilization).toBeCloseTo(0.8, 12);
+    expect(withInstances(2).utilization).toBeCloseTo(0.4, 12);
+    expect(present(withInstances(1).waitMs.mean)).toBeCloseTo(40, 9);
     // M/M/2: Wq = S ρ² / (1 − ρ²).
-    expect(present(of(2).waitMs.mean)).toBeCloseTo((10 * 0.16) / 0.84, 9);
+    expect(present(withInstances(2).waitMs.mean)).toBeCloseTo((10 * 0.16) / 0.84, 9);
     expect(present(reportOf(service(serves(10, 1, { instances: 2 }), 80)).report.maxLoad)).toBeCloseTo(2.5, 9);
   });
 
@@ -125,9 +125,9 @@ describe("common simulator bugs: design file to report", () => {
       ratePerSecond: 0.8,
     });
     const { p50, p95, p99, p999 } = journey().latencyMs;
-    const truth = [20.786, 45.495, 59.729, 78.964];
+    const expected = [20.786, 45.495, 59.729, 78.964];
     [p50, p95, p99, p999].forEach((value, index) => {
-      expect(Math.abs(present(value) / 1000 / (truth[index] ?? 0) - 1)).toBeLessThan(0.005);
+      expect(Math.abs(present(value) / 1000 / (expected[index] ?? 0) - 1)).toBeLessThan(0.005);
     });
   });
 
@@ -156,8 +156,8 @@ describe("common simulator bugs: design file to report", () => {
 
   it("reports per-component mean latencies that sum to the journey's mean", () => {
     const { journey } = reportOf(cached, { load: 40 });
-    const parts = journey().breakdown.reduce((sum, part) => sum + part.serviceMs + present(part.waitMs), 0);
-    expect(parts).toBeCloseTo(present(journey().latencyMs.mean), 9);
+    const totalMs = journey().breakdown.reduce((sum, entry) => sum + entry.serviceMs + present(entry.waitMs), 0);
+    expect(totalMs).toBeCloseTo(present(journey().latencyMs.mean), 9);
     expect(present(reportOf(service(serves(10, 1), 1e-9)).journey().latencyMs.mean)).toBeCloseTo(10, 6);
   });
 });

@@ -7,13 +7,13 @@ import { findMaxLoad } from "#src/core/engine/solve/saturation-loads.ts";
 import { solveModel } from "#src/core/engine/solve/solve-model.ts";
 import { delay, ModelBuilder, parallel, sequence, work } from "#tests/support/engine/build-model.ts";
 
-function prepared(model: AnalysisModel): PreparedModel {
+function prepare(model: AnalysisModel): PreparedModel {
   const result = prepareModel(model);
   if (!result.ok) throw new Error(`Unbounded call loop: ${result.problem.nodeIds.join(" ")}`);
   return result.value;
 }
 
-const ps = [0.5, 0.9, 0.95, 0.99, 0.999];
+const probabilities = [0.5, 0.9, 0.95, 0.99, 0.999];
 
 /** Builds a client and a service that checks a cache and calls its database on a miss. */
 function cacheAside(ratePerSecond: number, hitRatio: number, storePerSecond: number): AnalysisModel {
@@ -40,14 +40,14 @@ describe("common simulator bugs: flow model", () => {
     const targets = ["cache", "store", "payments"].map((node) => builder.server(node, { serviceMs: 1 }));
     const api = builder.routine("api", sequence(...targets.map((target) => builder.call(target))));
     builder.journey(200, api);
-    const solution = solveModel(prepared(builder.build()), 1);
+    const solution = solveModel(prepare(builder.build()), 1);
     expect(solution.stations.map(({ arrivalsPerSecond }) => arrivalsPerSecond)).toEqual([200, 200, 200]);
     expect(solution.journeys[0]?.distribution?.meanMs).toBeCloseTo(3 / 0.8, 9);
   });
 
   it("never completes more than the offered load, and conserves flow at every node", () => {
     for (const load of [0.5, 0.99, 1.01, 2, 10]) {
-      const solution = solveModel(prepared(cacheAside(8500, 0.2, 5000)), load);
+      const solution = solveModel(prepare(cacheAside(8500, 0.2, 5000)), load);
       const [journey] = solution.journeys;
       expect(journey?.completedPerSecond).toBeLessThanOrEqual((journey?.offeredPerSecond ?? 0) * (1 + 1e-12));
       for (const station of solution.stations) {
@@ -58,10 +58,10 @@ describe("common simulator bugs: flow model", () => {
   });
 
   it("reports increasing percentiles, and no steady state for a saturated node", () => {
-    const ready = prepared(cacheAside(1000, 0.5, 600));
-    const law = solveModel(ready, 1).journeys[0]?.distribution;
-    if (law === null || law === undefined) throw new Error("Expected a latency distribution");
-    const values = quantiles(law, ps);
+    const ready = prepare(cacheAside(1000, 0.5, 600));
+    const latency = solveModel(ready, 1).journeys[0]?.distribution;
+    if (latency === null || latency === undefined) throw new Error("Expected a latency distribution");
+    const values = quantiles(latency, probabilities);
     for (let index = 1; index < values.length; index++) {
       expect(values[index]).toBeGreaterThan(values[index - 1] ?? Number.NaN);
     }
@@ -73,12 +73,12 @@ describe("common simulator bugs: flow model", () => {
   });
 
   it("allows 50,000 req/s with a 10,000 req/s database and an 80% hit ratio", () => {
-    const ready = prepared(cacheAside(1000, 0.8, 10_000));
+    const ready = prepare(cacheAside(1000, 0.8, 10_000));
     expect((findMaxLoad(ready) ?? 0) * 1000).toBeCloseTo(50_000, 6);
   });
 
   it("sends misses to the database, but no hits", () => {
-    const solution = solveModel(prepared(cacheAside(1000, 0.8, 10_000)), 1);
+    const solution = solveModel(prepare(cacheAside(1000, 0.8, 10_000)), 1);
     expect(solution.stations[0]?.arrivalsPerSecond).toBeCloseTo(200, 9);
     expect(solution.stations[1]?.arrivalsPerSecond).toBeCloseTo(1000, 9);
   });
@@ -87,13 +87,13 @@ describe("common simulator bugs: flow model", () => {
     const builder = new ModelBuilder();
     const api = builder.server("api", { serviceMs: 10 });
     builder.journey(100, builder.routine("client", builder.call(api, { networkMs: 3 })));
-    const ready = prepared(builder.build());
+    const ready = prepare(builder.build());
     for (const load of [0.2, 0.5, 0.9]) {
-      const law = solveModel(ready, load).journeys[0]?.distribution;
-      if (law === null || law === undefined) throw new Error("Expected a latency distribution");
-      quantiles(law, ps).forEach((value, index) => {
-        const truth = 3 - (Math.log(1 - (ps[index] ?? 0)) * 10) / (1 - load);
-        expect(Math.abs(value / truth - 1)).toBeLessThan(1e-6);
+      const latency = solveModel(ready, load).journeys[0]?.distribution;
+      if (latency === null || latency === undefined) throw new Error("Expected a latency distribution");
+      quantiles(latency, probabilities).forEach((value, index) => {
+        const expected = 3 - (Math.log(1 - (probabilities[index] ?? 0)) * 10) / (1 - load);
+        expect(Math.abs(value / expected - 1)).toBeLessThan(1e-6);
       });
     }
   });
@@ -110,11 +110,11 @@ describe("common simulator bugs: flow model", () => {
       sequence(builder.send(message), parallel(null, builder.call(left), builder.call(right))),
     );
     builder.journey(10, builder.routine("client", builder.call(api, { networkMs: 1 })));
-    const solution = solveModel(prepared(builder.build()), 1);
+    const solution = solveModel(prepare(builder.build()), 1);
     expect(solution.journeys[0]?.distribution?.meanMs).toBeCloseTo(31, 6);
-    const law = solution.journeys[0]?.distribution;
-    if (law === null || law === undefined) throw new Error("Expected a latency distribution");
-    for (const value of quantiles(law, ps)) expect(value).toBeCloseTo(31, 6);
+    const latency = solution.journeys[0]?.distribution;
+    if (latency === null || latency === undefined) throw new Error("Expected a latency distribution");
+    for (const value of quantiles(latency, probabilities)) expect(value).toBeCloseTo(31, 6);
     expect(solution.stations[0]?.arrivalsPerSecond).toBe(0);
     const visited = solution.journeys[0]?.breakdown.map(({ node }) => node) ?? [];
     expect(visited.length).toBe(4);

@@ -11,12 +11,12 @@ test.each([
   [0.8, 230.3],
   [0.9, 460.5],
   [0.95, 921],
-])("M/M/1 has the p99 of an exponential sojourn time for 10 ms of service at ρ = %d", (rho, shown) => {
+])("M/M/1 has the p99 of an exponential sojourn time for 10 ms of service at ρ = %d", (rho, rounded) => {
   const { sojournDistribution } = solveUnitStation({ serviceTimeMs: 10, arrivalRatePerSecond: 100 * rho });
   if (sojournDistribution === null) throw new Error("Expected a sojourn time distribution");
   const [p99 = Number.NaN] = quantiles(sojournDistribution, [0.99]);
   expect(relativeError(p99, (-Math.log(0.01) * 10) / (1 - rho))).toBeLessThan(1e-9);
-  expect(Math.abs(p99 - shown)).toBeLessThan(0.1);
+  expect(Math.abs(p99 - rounded)).toBeLessThan(0.1);
 });
 
 test("queueing delay depends on the service time variance (Pollaczek–Khinchine)", () => {
@@ -55,8 +55,8 @@ test("Erlang C is exact and numerically stable up to 10,000 servers", () => {
       let blocking = 1;
       for (let k = 1; k <= servers; k += 1) blocking = (offered * blocking) / (k + offered * blocking);
       const expected = blocking / (1 - rho + rho * blocking);
-      const found = erlangC(servers, offered);
-      expect(Math.abs(found - expected)).toBeLessThanOrEqual(1e-9 * expected);
+      const actual = erlangC(servers, offered);
+      expect(Math.abs(actual - expected)).toBeLessThanOrEqual(1e-9 * expected);
     }
   }
   expect(erlangC(10, 6)).toBeCloseTo(0.1012992, 7);

@@ -1,11 +1,11 @@
 import { describe, expect, it } from "vitest";
 import { client, type DesignText, present, reportOf, serves } from "./design-reports.ts";
 
-const year = { mtbfHours: 999, mttrMinutes: 60 };
+const threeNines = { mtbfHours: 999, mttrMinutes: 60 };
 
 describe("common simulator bugs: topology and queue lengths", () => {
   it("exhausts the caller's threads and grows its queue if a dependency is slow", () => {
-    const behind = (dependencyMs: number): DesignText => ({
+    const withDependencyMs = (dependencyMs: number): DesignText => ({
       nodes: [
         client,
         ["api", "service", serves(5, 8, { holdsWorkerWhileWaiting: true })],
@@ -17,15 +17,15 @@ describe("common simulator bugs: topology and queue lengths", () => {
       ],
       ratePerSecond: 100,
     });
-    const quick = reportOf(behind(5));
-    const slow = reportOf(behind(70));
+    const quick = reportOf(withDependencyMs(5));
+    const slow = reportOf(withDependencyMs(70));
     // By Little's law, 100 req/s occupy the eight threads for 5 + 5 ms or 5 + 70 ms each.
     expect(quick.node("api").utilization).toBeCloseTo((100 * 0.01) / 8, 4);
     expect(slow.node("api").utilization).toBeCloseTo((100 * 0.075) / 8, 4);
     expect(present(slow.node("api").queueLength)).toBeGreaterThan(100 * present(quick.node("api").queueLength));
     expect(slow.node("db").utilization).toBeLessThan(0.12);
     // With a slightly slower database, the caller saturates while the database is nearly idle.
-    const slower = reportOf(behind(80));
+    const slower = reportOf(withDependencyMs(80));
     expect(slower.node("api").saturated).toBe(true);
     expect(slower.node("db").saturated).toBe(false);
   });
@@ -56,11 +56,11 @@ describe("common simulator bugs: topology and queue lengths", () => {
       reportOf({
         nodes: [
           client,
-          ["zone-1", "availability-zone", year],
-          ["zone-2", "availability-zone", year],
+          ["zone-1", "availability-zone", threeNines],
+          ["zone-2", "availability-zone", threeNines],
           ["lb", "load-balancer", { mtbfHours: 1e9, mttrMinutes: 0 }],
-          ["a", "service", year, "zone-1"],
-          ["b", "service", year, second],
+          ["a", "service", threeNines, "zone-1"],
+          ["b", "service", threeNines, second],
         ],
         edges: [
           ["client", "lb"],
@@ -91,8 +91,8 @@ describe("common simulator bugs: topology and queue lengths", () => {
       ],
       ratePerSecond: 50,
     });
-    const found = reportOf(text(true)).report.risks.filter(({ rule }) => rule === "structure.unneeded-part");
-    expect(found).toMatchObject([{ severity: "low", nodes: ["cache"] }]);
+    const risks = reportOf(text(true)).report.risks.filter(({ rule }) => rule === "structure.unneeded-part");
+    expect(risks).toMatchObject([{ severity: "low", nodes: ["cache"] }]);
     expect(reportOf(text(true)).journey()).toEqual(reportOf(text(false)).journey());
     const connected = { ...text(true), edges: [...text(true).edges, ["api", "cache"] as const] };
     expect(reportOf(connected).report.risks.filter(({ rule }) => rule === "structure.unneeded-part")).toEqual([]);

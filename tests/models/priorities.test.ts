@@ -8,7 +8,7 @@ const journeys = (high: number, low: number) => [
   { id: "high", source: "client", ratePerSecond: high, priority: "critical" },
 ];
 
-function ranked(high: number, low: number, settings: object = {}): DesignText {
+function priorityDesign(high: number, low: number, settings: object = {}): DesignText {
   return {
     nodes: [client, ["db", "relational-database", serves(10, 1, { ...byPriority, ...settings })]],
     edges: [["client", "db"]],
@@ -18,7 +18,7 @@ function ranked(high: number, low: number, settings: object = {}): DesignText {
 
 describe("request priorities", () => {
   it("match Cobham's formula for M/G/1", () => {
-    const { journey, node } = reportOf(ranked(20, 20, { variability: 0, writeWork: 3 }));
+    const { journey, node } = reportOf(priorityDesign(20, 20, { variability: 0, writeWork: 3 }));
     const residualMs = (0.02 * 100 + 0.02 * 900) / 2;
     expectNear(journey("high").latencyMs.mean, 10 + residualMs / 0.8);
     expectNear(journey("low").latencyMs.mean, 30 + residualMs / (0.8 * 0.2));
@@ -26,7 +26,7 @@ describe("request priorities", () => {
   });
 
   it("keep high-priority requests stable under overload and give the remaining capacity to low priority", () => {
-    const text = ranked(40, 50, { writeWork: 3 });
+    const text = priorityDesign(40, 50, { writeWork: 3 });
     const { journey, node } = reportOf(text);
     const meanMs = 10 + (0.4 * 10 + 0.6 * 30) / 0.6;
     expectNear(journey("high").latencyMs.mean, meanMs);
@@ -39,7 +39,7 @@ describe("request priorities", () => {
   it("drop the lowest priority first", () => {
     // M/M/1/3 at ρ = 2 is busy 14/15 of the time and rejects 8/15 of requests. High-priority requests fill both queue
     // slots for (1/4) / (1 + 1/2 + 1/4) of the busy time.
-    const text = ranked(50, 150, { queueLimit: 2 });
+    const text = priorityDesign(50, 150, { queueLimit: 2 });
     for (const [{ journey }, tolerance] of [
       [reportOf(text), 1e-6],
       [simulated(text, 400), 0.1],
@@ -52,30 +52,30 @@ describe("request priorities", () => {
   // For exact cases, the tolerance covers simulation noise. The others had errors of up to 7%, and 16% for the lowest
   // priority in a short, overloaded queue.
   it.each([
-    ["M/M/4", ranked(140, 140, serves(10, 4)), 0.08],
-    ["M/D/1", ranked(35, 35, { variability: 0 }), 0.08],
-    ["M/H/4", ranked(120, 120, serves(10, 4, { variability: 2 })), 0.15],
-    ["round robin", ranked(140, 140, { instances: 4, dispatch: "round-robin" }), 0.15],
-    ["least connections", ranked(160, 160, { instances: 4, dispatch: "least-connections" }), 0.15],
-    ["a short queue", ranked(40, 70, { queueLimit: 10 }), 0.2],
-    ["patience", ranked(40, 50, { patienceMs: 200 }), 0.15],
-    ["blocking I/O", ranked(35, 35, { holdsWorkerWhileWaiting: true }), 0.1],
+    ["M/M/4", priorityDesign(140, 140, serves(10, 4)), 0.08],
+    ["M/D/1", priorityDesign(35, 35, { variability: 0 }), 0.08],
+    ["M/H/4", priorityDesign(120, 120, serves(10, 4, { variability: 2 })), 0.15],
+    ["round robin", priorityDesign(140, 140, { instances: 4, dispatch: "round-robin" }), 0.15],
+    ["least connections", priorityDesign(160, 160, { instances: 4, dispatch: "least-connections" }), 0.15],
+    ["a short queue", priorityDesign(40, 70, { queueLimit: 10 }), 0.2],
+    ["patience", priorityDesign(40, 50, { patienceMs: 200 }), 0.15],
+    ["blocking I/O", priorityDesign(35, 35, { holdsWorkerWhileWaiting: true }), 0.1],
   ])("match simulated latencies: %s", (_, text, tolerance) => {
     const solved = reportOf(text);
     const run = simulated(text, 200_000 / solved.node("db").arrivalsPerSecond);
     for (const id of ["high", "low"]) {
-      for (const figure of ["mean", "p95"] as const) {
-        expectNear(solved.journey(id).latencyMs[figure], run.journey(id).latencyMs[figure].value, tolerance);
+      for (const metric of ["mean", "p95"] as const) {
+        expectNear(solved.journey(id).latencyMs[metric], run.journey(id).latencyMs[metric].value, tolerance);
       }
     }
   });
 
   it("warn if they have no effect or the analysis ignores them", () => {
-    expect(reportOf(ranked(1, 1, { discipline: "first-come" })).report.warnings.join()).toContain(
+    expect(reportOf(priorityDesign(1, 1, { discipline: "first-come" })).report.warnings.join()).toContain(
       "Journey priorities have no effect",
     );
     const users = { id: "users", source: "client", users: 3, thinkTimeMs: 100 };
-    const { report } = reportOf({ ...ranked(1, 1), journeys: [...journeys(1, 1), users] });
+    const { report } = reportOf({ ...priorityDesign(1, 1), journeys: [...journeys(1, 1), users] });
     expect(report.warnings.join()).toContain("The analysis ignores priorities at db");
   });
 });

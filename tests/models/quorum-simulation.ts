@@ -16,14 +16,14 @@ export function simulateStaleness(
   const random = seededRandom(seed);
   let stale = 0;
   for (let draw = 0; draw < draws; draw++) {
-    const copies = Array.from({ length: replicas }, () => {
+    const timings = Array.from({ length: replicas }, () => {
       const write = exponential(random, writeMs);
-      const confirmed = write + exponential(random, otherMs);
+      const acknowledgedAt = write + exponential(random, otherMs);
       const read = exponential(random, otherMs);
-      return { write, confirmed, read, answered: read + exponential(random, otherMs) };
+      return { write, confirmed: acknowledgedAt, read, answered: read + exponential(random, otherMs) };
     });
-    const commit = copies.map(({ confirmed }) => confirmed).sort((a, b) => a - b)[writeQuorum - 1] ?? 0;
-    const fastest = [...copies].sort((a, b) => a.answered - b.answered).slice(0, readQuorum);
+    const commit = timings.map(({ confirmed: acknowledgedAt }) => acknowledgedAt).sort((a, b) => a - b)[writeQuorum - 1] ?? 0;
+    const fastest = [...timings].sort((a, b) => a.answered - b.answered).slice(0, readQuorum);
     if (fastest.every(({ write, read }) => write > commit + afterMs + read)) stale += 1;
   }
   return stale / draws;

@@ -49,8 +49,8 @@ describe("per-user quotas", () => {
     expect(rules).toContain("node.near-rate-limit");
   });
 
-  it.each([{ load: 3 }, { scenario: "rush" }])("treat higher load as more users: %j", (more) => {
-    expectNear(reportOf(tiers(), more).journey("free").completedPerSecond, 3 * allowed);
+  it.each([{ load: 3 }, { scenario: "rush" }])("treat higher load as more users: %j", (options) => {
+    expectNear(reportOf(tiers(), options).journey("free").completedPerSecond, 3 * allowed);
   });
 
   it("reject as many requests as per-user counters do if usage is skewed", () => {
@@ -58,15 +58,15 @@ describe("per-user quotas", () => {
     const weights = Array.from({ length: 1000 }, (_, rank) => (rank + 1) ** -0.8);
     const total = weights.reduce((sum, weight) => sum + weight, 0);
     const windows = 200;
-    let refused = 0;
+    let rejected = 0;
     for (const weight of weights) {
       const counts = new Int32Array(windows);
       const gap = (): number => (-Math.log(1 - random()) * total) / (50 * 60 * weight);
       for (let at = gap(); at < windows; at += gap()) counts[Math.floor(at)] = (counts[Math.floor(at)] ?? 0) + 1;
-      refused += counts.reduce((sum, count) => sum + Math.max(0, count - 5), 0);
+      rejected += counts.reduce((sum, count) => sum + Math.max(0, count - 5), 0);
     }
     const text = tiers({ requests: 5, windowMs: 60_000, skew: 0.8 }, { limiterPolicy: "fixed-window" });
-    expectNear(reportOf(text).journey("free").errorRate, refused / (50 * 60 * windows), 0.012);
+    expectNear(reportOf(text).journey("free").errorRate, rejected / (50 * 60 * windows), 0.012);
   });
 
   it("warn if no component enforces them", () => {

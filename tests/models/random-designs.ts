@@ -81,7 +81,7 @@ const keyedSettings = fc.record(
 const limitSettings = new Set(["limiterPolicy", "burst", "windowMs"]);
 
 /** Messaging, replication, and autoscaling settings. Only the "flowing" style uses them. */
-const flowingSettings = new Set([
+const messagingSettings = new Set([
   "partitions",
   "partitionSkew",
   "retentionHours",
@@ -130,7 +130,7 @@ const protection = fc.record(
   { requiredKeys: ["timeoutMs"] },
 );
 /** Connection pool and bandwidth settings, which make calls queue on the connection. */
-const passage = fc.record(
+const connectionLimits = fc.record(
   {
     connectionPool: fc.constantFrom(1, 3, 20, 200),
     bandwidthBytesPerSecond: fc.constantFrom(1e5, 1e7),
@@ -152,7 +152,7 @@ const circuitBreaker = fc.oneof(
   ),
 );
 const edgeSettings = fc.record({
-  passage: fc.option(passage, { freq: 3 }),
+  passage: fc.option(connectionLimits, { freq: 3 }),
   circuitBreaker: fc.option(circuitBreaker, { freq: 3 }),
   call: callSettings,
   protection: fc.option(protection, { freq: 3 }),
@@ -192,7 +192,7 @@ const edge = fc.record({
 });
 
 /** A closed workload, with a fixed number of users on one or two journeys. */
-const crowd = fc.record({
+const closedWorkload = fc.record({
   users: fc.constantFrom(1, 3, 40, 400),
   thinkTimeMs: fc.constantFrom(0, 10, 1000),
   others: fc.constantFrom(null, null, 5),
@@ -204,7 +204,7 @@ const shapeOf = (kinds: readonly ComponentKind[]) =>
     edges: fc.array(edge, { minLength: 6, maxLength: 10 }),
     rates: fc.tuple(fc.constantFrom(0, 1, 10, 100), fc.constantFrom(0, 1, 10, 50), fc.constantFrom(0, 5)),
     quorum: fc.constantFrom(null, null, 1, 2),
-    crowd,
+    crowd: closedWorkload,
     style,
   });
 type Shape = ReturnType<typeof shapeOf> extends fc.Arbitrary<infer Drawn> ? Drawn : never;
@@ -219,7 +219,7 @@ export interface RandomDesign {
  * Generates valid designs from the given component types. Adding other types to the catalog doesn't change the output.
  */
 export function randomDesignOf(kinds: readonly ComponentKind[]): fc.Arbitrary<RandomDesign> {
-  return shapeOf(kinds).map((drawn) => written(drawn, kinds));
+  return shapeOf(kinds).map((generated) => serializeShape(generated, kinds));
 }
 
 /** Generates valid designs from every component type except containers and traffic sources. */
@@ -228,79 +228,79 @@ export const randomDesign = randomDesignOf(
 );
 
 /** Serializes a generated shape as a design file. */
-function written(drawn: Shape, kinds: readonly ComponentKind[]): RandomDesign {
+function serializeShape(generated: Shape, kinds: readonly ComponentKind[]): RandomDesign {
   const constructs = new Set<string>();
-  const used = (construct: string): void => {
+  const recordConstruct = (construct: string): void => {
     constructs.add(construct);
   };
-  const nodes = drawn.nodes.map((spec, index) => {
+  const nodes = generated.nodes.map((spec, index) => {
     const kind = kinds[spec.kind];
     if (kind === undefined) throw new Error(`No component type at index ${spec.kind}`);
-    used(`kind:${kind.id}`);
-    const least = new Map(kind.form.map((field) => [field.name, field.minimum ?? Number.NEGATIVE_INFINITY]));
+    recordConstruct(`kind:${kind.id}`);
+    const minimums = new Map(kind.form.map((field) => [field.name, field.minimum ?? Number.NEGATIVE_INFINITY]));
     const { serviceMs: serviceTime, extraMs = 0, ...others } = spec.settings;
-    const { hitRatio, ...unstated } = others;
-    const isKeyed = drawn.style === "keyed";
+    const { hitRatio, ...withoutHitRatio } = others;
+    const isKeyed = generated.style === "keyed";
     // Omit the hit ratio so that the engine computes it from the key settings.
-    const rest = isKeyed ? { ...unstated, objectBytes: 1, ...spec.keyed } : others;
-    const stated = {
+    const rest = isKeyed ? { ...withoutHitRatio, objectBytes: 1, ...spec.keyed } : others;
+    const candidates = {
       capacityPerSecond: (spec.settings.concurrency * 1000) / serviceTime,
       latencyMs: serviceTime + extraMs,
       ...rest,
     };
-    const kept = Object.entries(stated).filter(
+    const applicable = Object.entries(candidates).filter(
       ([name, value]) =>
-        least.has(name) &&
+        minimums.has(name) &&
         // Only some component types accept 0.
-        !(typeof value === "number" && value < (least.get(name) ?? 0)) &&
-        (name !== "holdsWorkerWhileWaiting" || drawn.style === "holding") &&
-        (!waitingSettings.has(name) || drawn.style === "waiting") &&
-        (!limitSettings.has(name) || drawn.style === "limited") &&
-        (!flowingSettings.has(name) || drawn.style === "flowing") &&
+        !(typeof value === "number" && value < (minimums.get(name) ?? 0)) &&
+        (name !== "holdsWorkerWhileWaiting" || generated.style === "holding") &&
+        (!waitingSettings.has(name) || generated.style === "waiting") &&
+        (!limitSettings.has(name) || generated.style === "limited") &&
+        (!messagingSettings.has(name) || generated.style === "flowing") &&
         // The engine doesn't support batching with a bounded queue.
-        (name !== "queueLimit" || drawn.style !== "flowing" || (spec.settings.batchSize ?? 1) === 1),
+        (name !== "queueLimit" || generated.style !== "flowing" || (spec.settings.batchSize ?? 1) === 1),
     );
-    for (const [name, value] of kept) used(value === true || typeof value === "string" ? `${name}:${value}` : name);
+    for (const [name, value] of applicable) recordConstruct(value === true || typeof value === "string" ? `${name}:${value}` : name);
     const parent = containers[spec.zone];
-    if (parent !== undefined) used("zone");
-    return { id: `n${index}`, kind: kind.id, settings: Object.fromEntries(kept), ...(parent && { parent }) };
+    if (parent !== undefined) recordConstruct("zone");
+    return { id: `n${index}`, kind: kind.id, settings: Object.fromEntries(applicable), ...(parent && { parent }) };
   });
-  const edges = drawn.edges.flatMap((spec, index) => {
+  const edges = generated.edges.flatMap((spec, index) => {
     const last = nodes.length - 1;
     // The first edges form a spanning tree. Later edges may point backward, with a 10% call probability.
     const isTree = index < last;
-    const isBack = spec.back && !isTree && drawn.style === "looping";
+    const isBack = spec.back && !isTree && generated.style === "looping";
     const from = spec.from % (isTree ? index + 1 : nodes.length);
     if (isBack ? from === 0 : from === last) return [];
     const to = isTree ? index + 1 : isBack ? spec.to % from : from + 1 + (spec.to % (last - from));
     const { order, ...call } = spec.settings.call;
-    const joined = drawn.style === "joined" && order !== undefined;
+    const isParallel = generated.style === "joined" && order !== undefined;
     const settingsOfEdge = {
       ...call,
       ...(isBack && { calls: 0.1 }),
-      ...(joined && { order }),
-      ...(joined && order === 1 && drawn.quorum !== null && { quorum: drawn.quorum }),
-      ...(drawn.style === "pooled" && spec.settings.passage),
-      ...(drawn.style === "guarded" && {
+      ...(isParallel && { order }),
+      ...(isParallel && order === 1 && generated.quorum !== null && { quorum: generated.quorum }),
+      ...(generated.style === "pooled" && spec.settings.passage),
+      ...(generated.style === "guarded" && {
         ...spec.settings.protection,
         circuitBreaker: spec.settings.circuitBreaker ?? false,
       }),
-      ...(drawn.style === "protected" && spec.settings.protection),
-      ...(drawn.style === "protected" && spec.settings.hedged === 0 && { hedgeAfterMs: 20 }),
+      ...(generated.style === "protected" && spec.settings.protection),
+      ...(generated.style === "protected" && spec.settings.hedged === 0 && { hedgeAfterMs: 20 }),
     };
-    if (isBack) used("loop");
+    if (isBack) recordConstruct("loop");
     for (const [name, value] of Object.entries(settingsOfEdge)) {
       if (name === "circuitBreaker") {
-        if (value !== false) used(name);
+        if (value !== false) recordConstruct(name);
         continue;
       }
-      used(typeof value === "string" ? `${name}:${value}` : typeof value === "object" ? "calls:by-journey" : name);
+      recordConstruct(typeof value === "string" ? `${name}:${value}` : typeof value === "object" ? "calls:by-journey" : name);
     }
     return [{ id: `e${index}`, source: `n${from}`, target: `n${to}`, settings: settingsOfEdge }];
   });
-  used(`style:${drawn.style}`);
-  const [read, write, other] = drawn.rates;
-  const crowded = drawn.style === "crowded" ? drawn.crowd : null;
+  recordConstruct(`style:${generated.style}`);
+  const [read, write, other] = generated.rates;
+  const closed = generated.style === "crowded" ? generated.crowd : null;
   const file = JSON.stringify({
     format: "plimsoll",
     version: 1,
@@ -308,15 +308,15 @@ function written(drawn: Shape, kinds: readonly ComponentKind[]): RandomDesign {
       {
         id: "read",
         source: "client",
-        ...(crowded === null ? { ratePerSecond: read } : { users: crowded.users, thinkTimeMs: crowded.thinkTimeMs }),
+        ...(closed === null ? { ratePerSecond: read } : { users: closed.users, thinkTimeMs: closed.thinkTimeMs }),
         // A latency SLO requires many solves, so only a style that solves quickly gets one.
-        latencyTargets: drawn.style === "holding" ? [{ percentile: 99, ms: 200 }] : [],
+        latencyTargets: generated.style === "holding" ? [{ percentile: 99, ms: 200 }] : [],
       },
       {
         id: "write",
         source: "client",
         operation: "write",
-        ...(typeof crowded?.others === "number" ? { users: crowded.others } : { ratePerSecond: write }),
+        ...(typeof closed?.others === "number" ? { users: closed.others } : { ratePerSecond: write }),
         availabilityTarget: 0.999,
       },
       { id: "other", source: "client", ratePerSecond: other },

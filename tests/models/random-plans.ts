@@ -11,7 +11,7 @@ const journey = v.looseObject({ ratePerSecond: v.optional(v.number()) });
 const tables = v.looseObject({ nodes: v.array(item), edges: v.array(item), journeys: v.array(journey) });
 
 /** Settings that affect the simulation but not the analysis. */
-const overTime = fc.record({
+const simulationOnlySettings = fc.record({
   nodes: fc.record(
     {
       discipline: fc.constantFrom("last-come", "priority"),
@@ -37,15 +37,15 @@ const overTime = fc.record({
   ),
 });
 
-interface DrawnEffect {
+interface GeneratedEffect {
   readonly type: TimedEffect["type"];
-  readonly place: number;
+  readonly index: number;
   readonly amount: number;
   readonly startMs: number;
   readonly lengthMs: number;
 }
 
-const effects: fc.Arbitrary<readonly DrawnEffect[]> = fc.array(
+const effects: fc.Arbitrary<readonly GeneratedEffect[]> = fc.array(
   fc.record({
     type: fc.constantFrom<TimedEffect["type"][]>(
       "down",
@@ -58,7 +58,7 @@ const effects: fc.Arbitrary<readonly DrawnEffect[]> = fc.array(
       "release",
       "scale",
     ),
-    place: fc.nat(30),
+    index: fc.nat(30),
     amount: fc.constantFrom(0.3, 1, 2),
     startMs: fc.constantFrom(0, 100, 101.5, 400, 700, 1000),
     lengthMs: fc.constantFrom(1, 50, 300, 700),
@@ -66,9 +66,9 @@ const effects: fc.Arbitrary<readonly DrawnEffect[]> = fc.array(
   { maxLength: 8 },
 );
 
-function timed({ type, place, amount, startMs, lengthMs }: DrawnEffect, plan: SimulationPlan): TimedEffect {
+function toTimedEffect({ type, index, amount, startMs, lengthMs }: GeneratedEffect, plan: SimulationPlan): TimedEffect {
   const time = { startMs, endMs: startMs + lengthMs };
-  const node = place % plan.model.nodeIds.length;
+  const node = index % plan.model.nodeIds.length;
   switch (type) {
     case "down":
       return { ...time, type, node, instances: amount < 1 ? null : amount };
@@ -80,21 +80,21 @@ function timed({ type, place, amount, startMs, lengthMs }: DrawnEffect, plan: Si
       return { ...time, type, node };
     case "release":
     case "scale": {
-      const station = plan.model.stations.find((own) => own.node === node && own.edge === null);
+      const station = plan.model.stations.find((candidate) => candidate.node === node && candidate.edge === null);
       const fits = (type === "release" ? station : station?.autoscaling) !== undefined;
       return fits ? { ...time, type, node, instances: Math.ceil(amount * amount) } : { ...time, type: "cold", node };
     }
     case "traffic":
       return { ...time, type, journey: null, factor: amount < 1 ? 0 : amount };
     case "partition":
-      return { ...time, type, edges: [place % plan.model.edgeIds.length] };
+      return { ...time, type, edges: [index % plan.model.edgeIds.length] };
   }
 }
 
 function planFor(
   file: string,
   extra: { readonly nodes: object; readonly edges: object },
-  drawn: readonly DrawnEffect[],
+  generated: readonly GeneratedEffect[],
 ) {
   const design = v.parse(tables, JSON.parse(file));
   for (const node of design.nodes) {
@@ -105,19 +105,19 @@ function planFor(
   const guarded = design.edges.at(-1);
   if (guarded !== undefined) guarded.settings = { ...guarded.settings, ...extra.edges };
   for (const journey of design.journeys) if ((journey.ratePerSecond ?? 0) > 200) journey.ratePerSecond = 200;
-  for (const [place, journey] of design.journeys.entries()) journey["priority"] = ["low", "high", "normal"][place];
+  for (const [index, journey] of design.journeys.entries()) journey["priority"] = ["low", "high", "normal"][index];
   const read = readDesignFile(JSON.stringify(design), kindDirectory);
   if (!read.ok) return null;
   const options = { load: 1, seed: 7, durationMs: 1000, warmUpMs: 0, scenario: null, mayEmptyCaches: true };
   const planned = planSimulation(read.value, catalog, { ...options, intervalMs: 100_000 });
   if (!planned.ok) return null;
   const { plan } = planned.value;
-  return { ...plan, tracedRequests: 20, timeline: drawn.map((effect) => timed(effect, plan)) };
+  return { ...plan, tracedRequests: 20, timeline: generated.map((effect) => toTimedEffect(effect, plan)) };
 }
 
 /**
  * Generates a simulation plan for a random design with random timed effects, or null if the design can't be simulated.
  */
 export const randomPlan: fc.Arbitrary<SimulationPlan | null> = fc
-  .tuple(randomDesign, overTime, effects)
-  .map(([{ file }, extra, drawn]) => planFor(file, extra, drawn));
+  .tuple(randomDesign, simulationOnlySettings, effects)
+  .map(([{ file }, extra, generated]) => planFor(file, extra, generated));

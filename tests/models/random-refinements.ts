@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { catalog } from "#library/catalog.ts";
 
-const ofCall = fc.constantFrom(
+const callSettings = fc.constantFrom(
   {},
   {},
   { optional: true, timeoutMs: 200 },
@@ -12,7 +12,7 @@ const ofCall = fc.constantFrom(
   { calls: 10, callsPerTrip: 10 },
 );
 
-const ofPart = fc.record({
+const nodeSettings = fc.record({
   cpuLimit: fc.constantFrom(null, null, 0.2, 1),
   sharesCores: fc.boolean(),
   whenFull: fc.constantFrom("refuse", "drop", "wait"),
@@ -24,42 +24,42 @@ interface Item {
   readonly settings?: object;
 }
 
-const has = ({ kind = "" }: Item, setting: string): boolean =>
+const hasSetting = ({ kind = "" }: Item, setting: string): boolean =>
   catalog.get(kind)?.form.some(({ name }) => name === setting) === true;
 
 /**
  * Adds advanced settings to generated designs: optional calls, per-journey work, batched lookups, fractional CPU
  * limits, shared cores, and full-queue policies.
  */
-export function refined(designs: fc.Arbitrary<{ readonly file: string }>) {
+export function withAdvancedSettings(designs: fc.Arbitrary<{ readonly file: string }>) {
   return fc
     .record({
       design: designs,
-      calls: fc.array(ofCall, { minLength: 11, maxLength: 11 }),
-      parts: fc.array(ofPart, { minLength: 10, maxLength: 10 }),
+      calls: fc.array(callSettings, { minLength: 11, maxLength: 11 }),
+      parts: fc.array(nodeSettings, { minLength: 10, maxLength: 10 }),
       cores: fc.constantFrom(null, 2, 16),
     })
-    .map(({ design, calls, parts, cores }) => {
-      const drawn: { readonly nodes: readonly Item[]; readonly edges: readonly Item[] } = JSON.parse(design.file);
-      const nodes = drawn.nodes.map((node, place) => {
-        const { cpuLimit = null, sharesCores = false, whenFull } = parts[place] ?? {};
+    .map(({ design, calls, parts: components, cores }) => {
+      const parsed: { readonly nodes: readonly Item[]; readonly edges: readonly Item[] } = JSON.parse(design.file);
+      const nodes = parsed.nodes.map((node, index) => {
+        const { cpuLimit = null, sharesCores = false, whenFull } = components[index] ?? {};
         const settings = {
           ...node.settings,
-          ...(cpuLimit !== null && has(node, "cpuLimit") && { cpuLimit }),
-          ...(has(node, "whenFull") && { whenFull, maxMessages: 100 }),
+          ...(cpuLimit !== null && hasSetting(node, "cpuLimit") && { cpuLimit }),
+          ...(hasSetting(node, "whenFull") && { whenFull, maxMessages: 100 }),
         };
         return {
           ...node,
           settings,
-          ...(cores !== null && sharesCores && has(node, "cpuLimit") && { parent: "machine" }),
+          ...(cores !== null && sharesCores && hasSetting(node, "cpuLimit") && { parent: "machine" }),
         };
       });
       // Skip the first edge, which connects the client.
-      const edges = drawn.edges.map((edge, place) => ({
+      const edges = parsed.edges.map((edge, index) => ({
         ...edge,
-        settings: { ...edge.settings, ...(place > 0 && calls[place]) },
+        settings: { ...edge.settings, ...(index > 0 && calls[index]) },
       }));
       const machine = cores === null ? [] : [{ id: "machine", kind: "boundary", settings: { cores } }];
-      return { file: JSON.stringify({ ...drawn, nodes: [...nodes, ...machine], edges }) };
+      return { file: JSON.stringify({ ...parsed, nodes: [...nodes, ...machine], edges }) };
     });
 }

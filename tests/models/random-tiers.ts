@@ -25,7 +25,7 @@ const call = fc.oneof(
   ),
 );
 
-const end = fc.record({
+const dataStore = fc.record({
   kind: fc.constantFrom("relational-database", "key-value-store", "search-index", "object-storage", "external-api"),
   settings: fc.constantFrom(
     {},
@@ -44,27 +44,27 @@ const end = fc.record({
 export const randomTiers = fc
   .record({
     tiers: fc.array(fc.tuple(tier, call), { minLength: 1, maxLength: 3 }),
-    ends: fc.array(end, { minLength: 1, maxLength: 2 }),
+    ends: fc.array(dataStore, { minLength: 1, maxLength: 2 }),
     hasCache: fc.boolean(),
     hasQueue: fc.boolean(),
   })
-  .map(({ tiers, ends, hasCache, hasQueue }) => {
+  .map(({ tiers, ends: dataStores, hasCache, hasQueue }) => {
     const last = `t${tiers.length - 1}`;
     const nodes = [
       { id: "client", kind: "client" },
-      ...tiers.map(([{ kind, settings }], place) => ({ id: `t${place}`, kind, settings })),
-      ...ends.map(({ kind, settings }, place) => ({ id: `s${place}`, kind, settings })),
+      ...tiers.map(([{ kind, settings }], index) => ({ id: `t${index}`, kind, settings })),
+      ...dataStores.map(({ kind, settings }, index) => ({ id: `s${index}`, kind, settings })),
       ...(hasCache ? [{ id: "cache", kind: "cache" }] : []),
       ...(hasQueue ? ["queue", "worker"].map((kind) => ({ id: kind, kind })) : []),
     ];
     const edges = [
-      ...tiers.map(([, settings], place) =>
-        place === 0 ? { source: "client", target: "t0" } : { source: `t${place - 1}`, target: `t${place}`, settings },
+      ...tiers.map(([, settings], index) =>
+        index === 0 ? { source: "client", target: "t0" } : { source: `t${index - 1}`, target: `t${index}`, settings },
       ),
       ...(hasCache ? [{ source: last, target: "cache" }] : []),
-      ...ends.map(({ from, call: settings }, place) => ({
-        source: place === 0 ? last : `t${from % tiers.length}`,
-        target: `s${place}`,
+      ...dataStores.map(({ from, call: settings }, index) => ({
+        source: index === 0 ? last : `t${from % tiers.length}`,
+        target: `s${index}`,
         settings,
       })),
       ...(hasQueue

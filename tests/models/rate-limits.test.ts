@@ -4,13 +4,13 @@ import { fixedWindowRejectionRate } from "#src/core/engine/rate-limiting/fixed-w
 import { slidingCounterRejectionRate } from "#src/core/engine/rate-limiting/sliding-counter.ts";
 import { slidingLogRejectionRate } from "#src/core/engine/rate-limiting/sliding-log.ts";
 import { explainMetric } from "#src/core/metrics/definitions/explain-metric.ts";
-import { simulatedSlidingCounter } from "./call-simulation.ts";
+import { simulateSlidingCounter } from "./call-simulation.ts";
 import { client, type DesignText, present, reportOf, serves } from "./design-reports.ts";
 
 const noTime = serves(1e-6);
 
 /** Builds a rate-limiting gateway in front of one service. */
-function behind(limits: object, ratePerSecond: number, entry: object = {}): DesignText {
+function gatewayDesign(limits: object, ratePerSecond: number, entry: object = {}): DesignText {
   return {
     nodes: [client, ["g", "api-gateway", { ...noTime, ...limits }], ["a", "service", serves(1)]],
     edges: [
@@ -24,7 +24,7 @@ function behind(limits: object, ratePerSecond: number, entry: object = {}): Desi
 describe("rate limits", () => {
   it("rejects the Berger–Whitt fraction at a token bucket and forwards the rest", () => {
     // At ϱ = 0.9 and a bucket depth of 5, the rejection rate is 0.064362.
-    const { node, journey, report } = reportOf(behind({ rateLimitPerSecond: 100, burst: 5 }, 90));
+    const { node, journey, report } = reportOf(gatewayDesign({ rateLimitPerSecond: 100, burst: 5 }, 90));
     const limiter = node("g");
     expect(limiter.arrivalsPerSecond).toBeCloseTo(90, 9);
     expect(limiter.rejectedPerSecond / 90).toBeCloseTo(0.064362, 6);
@@ -47,15 +47,15 @@ describe("rate limits", () => {
     ["fixed-window", fixedWindowRejectionRate(18, 20), 40],
     ["sliding-log", slidingLogRejectionRate(18, 20), 20],
     ["sliding-counter", slidingCounterRejectionRate(18, 20), 39],
-  ] as const)("limits a %s to 20 requests per 2 s window", (limiterPolicy, loss, requests) => {
-    const { node } = reportOf(behind({ rateLimitPerSecond: 10, windowMs: 2000, limiterPolicy }, 9));
-    expect(node("g").rejectedPerSecond / 9).toBeCloseTo(loss, 12);
+  ] as const)("limits a %s to 20 requests per 2 s window", (limiterPolicy, rejectionRate, requests) => {
+    const { node } = reportOf(gatewayDesign({ rateLimitPerSecond: 10, windowMs: 2000, limiterPolicy }, 9));
+    expect(node("g").rejectedPerSecond / 9).toBeCloseTo(rejectionRate, 12);
     expect(node("g").rateLimit?.mostAtOnce).toEqual({ windowMs: 2000, requests });
   });
 
   it("delays requests at a leaky bucket like M/D/1 with a queue of the burst size", () => {
     const shaped = { rateLimitPerSecond: 100, burst: 1000, limiterPolicy: "leaky-bucket" };
-    const { node, journey, report } = reportOf(behind(shaped, 80));
+    const { node, journey, report } = reportOf(gatewayDesign(shaped, 80));
     // Wq = ρS / 2(1 − ρ) = 20 ms. A request leaves 10 ms after it reaches the front, and then takes 1 ms in M/M/1 at ρ
     // = 0.08.
     expect(node("g").waitMs.mean).toBeCloseTo(20, 4);
@@ -65,18 +65,18 @@ describe("rate limits", () => {
     expect(present(journey().latencyMs.mean)).toBeGreaterThan(31);
     expect(present(journey().latencyMs.mean)).toBeLessThan(30 + 1 / 0.92 + 1e-3);
     expect(report.breakingLoads[0]).toMatchObject({ node: "g", resource: "rate-limit" });
-    expect(reportOf(behind({ ...shaped, burst: 5 }, 90)).node("g").rejectedPerSecond / 90).toBeCloseTo(0.064362, 6);
+    expect(reportOf(gatewayDesign({ ...shaped, burst: 5 }, 90)).node("g").rejectedPerSecond / 90).toBeCloseTo(0.064362, 6);
   });
 
   it("retries rejected requests and counts every attempt against the limit", () => {
     const limits = { rateLimitPerSecond: 100, limiterPolicy: "sliding-log", windowMs: 50 };
-    const { node, edge, journey } = reportOf(behind(limits, 90, { retries: 2 }));
-    const asked = node("g").arrivalsPerSecond;
-    const loss = slidingLogRejectionRate((asked * 50) / 1000, 5);
-    expect(node("g").rejectedPerSecond / asked).toBeCloseTo(loss, 7);
-    expect(asked).toBeCloseTo(90 * (1 + loss + loss ** 2), 5);
-    expect(edge("client-g").callsPerSecond).toBeCloseTo(asked, 9);
-    expect(journey().errorRate).toBeCloseTo(loss ** 3, 7);
+    const { node, edge, journey } = reportOf(gatewayDesign(limits, 90, { retries: 2 }));
+    const attempts = node("g").arrivalsPerSecond;
+    const rejectionRate = slidingLogRejectionRate((attempts * 50) / 1000, 5);
+    expect(node("g").rejectedPerSecond / attempts).toBeCloseTo(rejectionRate, 7);
+    expect(attempts).toBeCloseTo(90 * (1 + rejectionRate + rejectionRate ** 2), 5);
+    expect(edge("client-g").callsPerSecond).toBeCloseTo(attempts, 9);
+    expect(journey().errorRate).toBeCloseTo(rejectionRate ** 3, 7);
   });
 
   it("applies a third-party API's quota as a token bucket, without delaying accepted requests", () => {
@@ -92,20 +92,20 @@ describe("rate limits", () => {
   });
 
   it("explains a rate-limited component's metrics in terms of the limit", () => {
-    const { report, analysis } = reportOf(behind({ rateLimitPerSecond: 100, burst: 5 }, 90));
+    const { report, analysis } = reportOf(gatewayDesign({ rateLimitPerSecond: 100, burst: 5 }, 90));
     const context = { design: analysis.compiled.resolved.design, catalog, report };
-    const explained = (figure: "capacityPerSecond" | "rejectedPerSecond" | "headroom") =>
-      explainMetric(context, { of: "node", id: "g", figure });
-    expect(explained("capacityPerSecond")?.substituted).toContain("100\u00a0req/s");
-    expect(explained("rejectedPerSecond")?.formula).toContain("token bucket");
-    expect(explained("rejectedPerSecond")?.exactness.source).toContain("Berger");
-    expect(explained("headroom")?.substituted).toContain("90/s");
+    const explain = (metric: "capacityPerSecond" | "rejectedPerSecond" | "headroom") =>
+      explainMetric(context, { of: "node", id: "g", figure: metric });
+    expect(explain("capacityPerSecond")?.substituted).toContain("100\u00a0req/s");
+    expect(explain("rejectedPerSecond")?.formula).toContain("token bucket");
+    expect(explain("rejectedPerSecond")?.exactness.source).toContain("Berger");
+    expect(explain("headroom")?.substituted).toContain("90/s");
   });
 
   it("ignores limiter settings if no rate limit is set", () => {
-    const { node, report } = reportOf(behind({ burst: 1, limiterPolicy: "fixed-window" }, 90));
+    const { node, report } = reportOf(gatewayDesign({ burst: 1, limiterPolicy: "fixed-window" }, 90));
     expect(node("g").rateLimit).toBeNull();
-    expect(report.journeys).toEqual(reportOf(behind({}, 90)).report.journeys);
+    expect(report.journeys).toEqual(reportOf(gatewayDesign({}, 90)).report.journeys);
   });
 });
 
@@ -124,7 +124,7 @@ describe("sliding counter", () => {
   ])("with a mean of %s and a limit of %s is within %s of the simulation", (meanArrivals, limit, tolerance) => {
     expect(
       Math.abs(
-        slidingCounterRejectionRate(meanArrivals, limit) / simulatedSlidingCounter(meanArrivals, limit, 400_000, 11) -
+        slidingCounterRejectionRate(meanArrivals, limit) / simulateSlidingCounter(meanArrivals, limit, 400_000, 11) -
           1,
       ),
     ).toBeLessThan(tolerance);

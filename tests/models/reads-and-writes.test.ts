@@ -1,19 +1,19 @@
 import { describe, expect, it } from "vitest";
 import { client, type DesignText, type EdgeText, type NodeText, reportOf, serves } from "./design-reports.ts";
-import { measuredDesign } from "./simulation/measured-design.ts";
+import { measureDesign } from "./simulation/measured-design.ts";
 
 const read = { operation: "read" };
 const write = { operation: "write" };
 const store = (id: string): NodeText => [id, "relational-database", serves(1, 4, { writeWork: 3 })];
 const cache: NodeText = ["cache", "cache", { hitRatio: 0.8 }];
 
-function calling(operation: "read" | "write", nodes: readonly NodeText[], edges: readonly EdgeText[]): DesignText {
+function apiDesign(operation: "read" | "write", nodes: readonly NodeText[], edges: readonly EdgeText[]): DesignText {
   return { operation, nodes: [client, ["api", "service"], ...nodes], edges: [["client", "api"], ...edges] };
 }
 
 describe("a journey with both reads and writes", () => {
   const notifying = (operation: "read" | "write") =>
-    calling(
+    apiDesign(
       operation,
       [cache, store("wishes"), store("status"), ["copy", "read-replica"]],
       [
@@ -44,16 +44,16 @@ describe("a journey with both reads and writes", () => {
 
   it("gives the same rates in the simulation", () => {
     const run = { durationMs: 100_000, warmUpMs: 0, replications: 1, seed: 1 };
-    const { records, node } = measuredDesign(notifying("write"), run);
-    const share = (id: string) => records.map((record) => node(id)(record).arrivals / node("api")(record).arrivals)[0];
+    const { records, node } = measureDesign(notifying("write"), run);
+    const fractionOf = (id: string) => records.map((record) => node(id)(record).arrivals / node("api")(record).arrivals)[0];
     // With 10,000 samples, the standard error is 0.004.
-    expect(Math.abs((share("wishes") ?? 0) - 0.2)).toBeLessThan(0.016);
-    expect(share("copy")).toBeCloseTo(1, 2);
+    expect(Math.abs((fractionOf("wishes") ?? 0) - 0.2)).toBeLessThan(0.016);
+    expect(fractionOf("copy")).toBeCloseTo(1, 2);
   });
 
   it("lets a write journey read a replica and reports eventual consistency", () => {
     const { edge, report } = reportOf(
-      calling(
+      apiDesign(
         "write",
         [store("db"), ["copy", "read-replica"]],
         [
@@ -69,7 +69,7 @@ describe("a journey with both reads and writes", () => {
 
   it("applies a call's operation to everything downstream", () => {
     const { node } = reportOf(
-      calling(
+      apiDesign(
         "write",
         [["users", "service"], cache, store("db")],
         [
@@ -84,7 +84,7 @@ describe("a journey with both reads and writes", () => {
 
   it("writes on a miss if the connection has that condition", () => {
     const { node } = reportOf(
-      calling(
+      apiDesign(
         "read",
         [cache, store("db")],
         [
@@ -100,7 +100,7 @@ describe("a journey with both reads and writes", () => {
 
   it("always reads the database if its cache only gets writes", () => {
     const { node } = reportOf(
-      calling(
+      apiDesign(
         "write",
         [cache, store("db")],
         [

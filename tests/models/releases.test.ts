@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { expectNear, simulated } from "./both-solvers.ts";
 import { client, type DesignText, reportOf, serves } from "./design-reports.ts";
 
-function under(effect: object, api: object): DesignText {
+function withEffect(effect: object, api: object): DesignText {
   return {
     nodes: [
       client,
@@ -17,12 +17,12 @@ function under(effect: object, api: object): DesignText {
   };
 }
 const scenario = "s";
-const scalings = ({ report }: ReturnType<typeof simulated>) =>
+const scalingEvents = ({ report }: ReturnType<typeof simulated>) =>
   report.happenings.filter(({ type }) => type === "scaled").map(({ atSeconds, amount }) => [atSeconds, amount]);
 
 describe("a rolling deployment", () => {
   it("leaves 75% of the instances serving, each as an M/M/1 queue", () => {
-    const text = under({ type: "release" }, { instances: 8 });
+    const text = withEffect({ type: "release" }, { instances: 8 });
     expectNear(reportOf(text, { scenario }).journey().latencyMs.mean, 30);
     expectNear(simulated(text, 200, { scenario }).journey().latencyMs.mean.value, 30, 0.06);
   });
@@ -31,27 +31,27 @@ describe("a rolling deployment", () => {
     "fails no requests, unlike an outage, with %s dispatch",
     (dispatch) => {
       const run = (type: string) =>
-        simulated(under({ type, amount: 2, atMs: 5000, forMs: 10_000 }, { instances: 3, dispatch }), 20, { scenario });
-      const released = run("release");
-      expect(released.journey().errorRate).toBe(0);
-      expect(scalings(released)).toEqual([
+        simulated(withEffect({ type, amount: 2, atMs: 5000, forMs: 10_000 }, { instances: 3, dispatch }), 20, { scenario });
+      const deployed = run("release");
+      expect(deployed.journey().errorRate).toBe(0);
+      expect(scalingEvents(deployed)).toEqual([
         [5, 1],
         [15, 3],
       ]);
       // For 10 s, the load was twice the capacity of the remaining instance.
-      expect(released.journey().latencyMs.mean.value).toBeGreaterThan(500);
+      expect(deployed.journey().latencyMs.mean.value).toBeGreaterThan(500);
       if (dispatch !== "shared-queue") expect(run("down").journey().errorRate).toBeGreaterThan(0.1);
     },
   );
 
   it("causes an outage if there's only one instance", () => {
-    const text = under({ type: "release" }, {});
+    const text = withEffect({ type: "release" }, {});
     expect(reportOf(text, { scenario }).journey().errorRate).toBe(1);
     expect(simulated(text, 2, { scenario }).journey().errorRate).toBe(1);
   });
 
   it("subtracts from the autoscaled instance count", () => {
-    const text = under({ type: "release", amount: 1 }, { instances: 4, maxInstances: 9, targetUtilization: 0.3 });
+    const text = withEffect({ type: "release", amount: 1 }, { instances: 4, maxInstances: 9, targetUtilization: 0.3 });
     const { node, report } = reportOf(text, { scenario });
     expect(node("api").instances).toBe(6);
     expectNear(report.maxLoad, 4);
@@ -61,12 +61,12 @@ describe("a rolling deployment", () => {
 
 it("scheduled scaling adds instances ahead of the load and removes them afterward", () => {
   const text = {
-    ...under({ type: "scale", amount: 8, atMs: 10_000, forMs: 40_000 }, { instances: 2, maxInstances: 9 }),
+    ...withEffect({ type: "scale", amount: 8, atMs: 10_000, forMs: 40_000 }, { instances: 2, maxInstances: 9 }),
     ratePerSecond: 5,
   };
   expect(reportOf(text, { scenario }).node("api").instances).toBe(8);
   // Instances take 30 s to start. They run for five minutes after the last evaluation that required them.
-  expect(scalings(simulated(text, 400, { scenario }))).toEqual([
+  expect(scalingEvents(simulated(text, 400, { scenario }))).toEqual([
     [40, 8],
     [360, 2],
   ]);

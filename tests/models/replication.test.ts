@@ -9,12 +9,12 @@ import {
   retainedBytes,
 } from "#src/core/engine/sizing/data-volume.ts";
 import type { ReplicaReport } from "#src/core/results/data-report.ts";
-import { type Answers, client, type DesignText, reportOf, serves } from "./design-reports.ts";
+import { type TestReport, client, type DesignText, reportOf, serves } from "./design-reports.ts";
 import { simulateStaleness } from "./quorum-simulation.ts";
 
 describe("replication lag", () => {
   /** Writes go to the primary, and reads go to a replica with a capacity of 100 req/s. */
-  const copied = (
+  const replicatedDesign = (
     writes: number,
     reads: number,
     { primary = {}, networkMs = 0 }: { primary?: object; networkMs?: number } = {},
@@ -36,16 +36,16 @@ describe("replication lag", () => {
       { id: "q", source: "client", operation: "read", ratePerSecond: reads, consistency: "read-your-writes" },
     ],
   });
-  const copy = ({ report }: Answers, node: string): ReplicaReport => {
+  const replicaReport = ({ report }: TestReport, node: string): ReplicaReport => {
     const found = report.data.replicas.find((candidate) => candidate.node === node);
     if (found === undefined) throw new Error(`No replica report for ${node}`);
     return found;
   };
 
   it("is half the round trip plus the M/M/1 sojourn time with reads and writes", () => {
-    const answers = reportOf(copied(20, 40, { networkMs: 6 }));
+    const answers = reportOf(replicatedDesign(20, 40, { networkMs: 6 }));
     // μ − λ = 100 − 60 per second.
-    const { lagMs, staleAfter, appliesPerSecond } = copy(answers, "r");
+    const { lagMs, staleAfter, appliesPerSecond } = replicaReport(answers, "r");
     expect(appliesPerSecond).toBeCloseTo(20, 9);
     expect(lagMs.mean).toBeCloseTo(3 + 25, 9);
     expect(lagMs.p99).toBeCloseTo(3 + 25 * Math.log(100), 4);
@@ -55,26 +55,26 @@ describe("replication lag", () => {
   });
 
   it("accumulates across cascading replicas", () => {
-    const answers = reportOf(copied(20, 40));
+    const answers = reportOf(replicatedDesign(20, 40));
     // The second replica only applies writes, so μ − λ = 200 − 20 per second.
-    expect(copy(answers, "rr").lagMs.mean).toBeCloseTo(25 + 1000 / 180, 9);
+    expect(replicaReport(answers, "rr").lagMs.mean).toBeCloseTo(25 + 1000 / 180, 9);
   });
 
   it("is unbounded at an overloaded replica and at its downstream replicas", () => {
-    const answers = reportOf(copied(60, 60));
+    const answers = reportOf(replicatedDesign(60, 60));
     for (const node of ["r", "rr"]) {
-      expect(copy(answers, node)).toMatchObject({ fallsBehind: true, lagMs: { mean: null, p99: null } });
-      expect(copy(answers, node).staleAfter.every(({ probability }) => probability === 1)).toBe(true);
+      expect(replicaReport(answers, node)).toMatchObject({ fallsBehind: true, lagMs: { mean: null, p99: null } });
+      expect(replicaReport(answers, node).staleAfter.every(({ probability }) => probability === 1)).toBe(true);
     }
   });
 
   it("is zero with sync replication, which makes writes slower", () => {
-    const waited = reportOf(copied(20, 40, { primary: { replication: "synchronous" } }));
-    const sent = reportOf(copied(20, 40));
-    expect(copy(waited, "r")).toMatchObject({ mode: "synchronous", lagMs: { mean: 0, p999: 0 }, fallsBehind: false });
-    expect(waited.journey("w").latencyMs.mean).toBeGreaterThan((sent.journey("w").latencyMs.mean ?? 0) + 24);
-    expect(waited.report.data.journeys).toMatchObject([{ id: "q", sources: [], keepsConsistency: true }]);
-    expect(sent.report.data.journeys).toMatchObject([
+    const withSync = reportOf(replicatedDesign(20, 40, { primary: { replication: "synchronous" } }));
+    const withAsync = reportOf(replicatedDesign(20, 40));
+    expect(replicaReport(withSync, "r")).toMatchObject({ mode: "synchronous", lagMs: { mean: 0, p999: 0 }, fallsBehind: false });
+    expect(withSync.journey("w").latencyMs.mean).toBeGreaterThan((withAsync.journey("w").latencyMs.mean ?? 0) + 24);
+    expect(withSync.report.data.journeys).toMatchObject([{ id: "q", sources: [], keepsConsistency: true }]);
+    expect(withAsync.report.data.journeys).toMatchObject([
       { id: "q", sources: [{ node: "r", through: "replica", share: 1 }], keepsConsistency: false },
     ]);
   });
@@ -106,12 +106,12 @@ describe("quorums", () => {
     [0.1, 65, 0.999, 0.0005],
   ])(
     "with a write delay rate of %d/ms are consistent after %d ms with probability %d",
-    (rate, afterMs, published, within) => {
+    (rate, afterMs, published, tolerance) => {
       const one = exponentialDistribution(1);
       const quorum = { replicas: 3, writeQuorum: 1, readQuorum: 1 };
       const messages = { write: exponentialDistribution(1 / rate), ack: one, read: one, response: one };
       const [stale = 1] = staleProbabilities(quorum, messages, [afterMs]);
-      expect(Math.abs(1 - stale - published)).toBeLessThan(within);
+      expect(Math.abs(1 - stale - published)).toBeLessThan(tolerance);
       const simulated = simulateStaleness(quorum, 1 / rate, 1, afterMs, 40_000, 7);
       expect(Math.abs(stale - simulated)).toBeLessThan(4 * Math.sqrt((simulated * (1 - simulated)) / 40_000) + 5e-4);
     },
@@ -134,14 +134,14 @@ describe("quorums", () => {
     expect([0, 1, 10, 100, 1000].map((ms) => at(busy, ms))).toEqual(
       [0, 1, 10, 100, 1000].map((ms) => at(busy, ms)).sort((a, b) => b - a),
     );
-    const full = reportOf(store("key-value-store", serves(10, 1, { replicas: 3 }), 120)).report.data.quorums[0];
-    expect(full?.staleAfter).toBeNull();
+    const overloaded = reportOf(store("key-value-store", serves(10, 1, { replicas: 3 }), 120)).report.data.quorums[0];
+    expect(overloaded?.staleAfter).toBeNull();
   });
 
   it("are never stale if they overlap, as in every consensus store", () => {
-    const kept = reportOf(store("key-value-store", { replicas: 3, writeQuorum: 2, readQuorum: 2 })).report.data;
-    expect(kept.quorums[0]).toMatchObject({ overlaps: true, missProbability: 0 });
-    expect(kept.journeys[0]?.sources).toEqual([]);
+    const overlapping = reportOf(store("key-value-store", { replicas: 3, writeQuorum: 2, readQuorum: 2 })).report.data;
+    expect(overlapping.quorums[0]).toMatchObject({ overlaps: true, missProbability: 0 });
+    expect(overlapping.journeys[0]?.sources).toEqual([]);
     const consensus = reportOf(store("consensus-store", { members: 5 })).report.data.quorums[0];
     expect(consensus).toMatchObject({ replicas: 5, writeQuorum: 3, readQuorum: 3, overlaps: true });
     expect(reportOf(store("key-value-store", {})).report.data.quorums).toEqual([]);
@@ -165,8 +165,8 @@ describe("volume", () => {
       bytesKept: 273.75e12,
       ingestBitsPerSecond: expect.closeTo((50e9 * 8) / 86_400, 3),
     });
-    const forEver = { recordsPerDay: 10, recordBytes: 100 };
-    expect(reportOf({ ...text, requirements: forEver }).report.data.volume).toMatchObject({
+    const noRetention = { recordsPerDay: 10, recordBytes: 100 };
+    expect(reportOf({ ...text, requirements: noRetention }).report.data.volume).toMatchObject({
       bytesKept: null,
       copies: 1,
       bytesAfterYear: 365_000,

@@ -14,7 +14,7 @@ type NumbersIn<Value, Path extends string> = Value extends number
       : never;
 
 /** Path of any numeric report field. Excludes risks, whose evidence has its own names. */
-export type FigurePath = NumbersIn<Omit<AnalysisReport, "risks">, "">;
+export type MetricPath = NumbersIn<Omit<AnalysisReport, "risks">, "">;
 
 /** A number or null in a report. */
 interface Leaf {
@@ -35,21 +35,21 @@ export function leavesOf(report: object): readonly Leaf[] {
 }
 
 /** Returns the path of every non-null value in a report, including objects and arrays. */
-export function placesWithValue(report: object): readonly string[] {
-  const places: string[] = [];
+export function nonNullPaths(report: object): readonly string[] {
+  const paths: string[] = [];
   const walk = (value: unknown, path: string): void => {
     if (value === null) return;
-    places.push(path);
+    paths.push(path);
     if (Array.isArray(value)) for (const item of value) walk(item, `${path}[]`);
     else if (typeof value === "object")
       for (const [key, inner] of Object.entries(value)) walk(inner, path === "" ? key : `${path}.${key}`);
   };
   walk(report, "");
-  return places;
+  return paths;
 }
 
 /** Replaces each number in a report with a unique one, so that a test can identify the field that a value came from. */
-export function numbered<Report extends object>(report: Report) {
+export function withUniqueNumbers<Report extends object>(report: Report) {
   const pathOf = new Map<number, string>();
   const copyOf = (value: unknown, path: string): unknown => {
     if (typeof value === "number") {

@@ -47,7 +47,7 @@ describe("retries", () => {
     ["don't cause a storm if calls are canceled on timeout", { cancelOnTimeout: true }, 3, false],
     ["don't cause a storm if a 10% retry budget fits in the headroom", { retryBudget: 0.1 }, 3, false],
     ["can cause a storm if a 300% retry budget exceeds the headroom", { retryBudget: 3 }, 3, true],
-  ])("%s", (_, guard, load, canPileUp) => {
+  ])("%s", (_, guard, load, canStorm) => {
     const { report } = reportOf(
       {
         ...retried,
@@ -58,7 +58,7 @@ describe("retries", () => {
       },
       { load },
     );
-    expect(report.risks.some(({ rule }) => rule === "structure.retry-storm")).toBe(canPileUp);
+    expect(report.risks.some(({ rule }) => rule === "structure.retry-storm")).toBe(canStorm);
   });
 
   it.each([

@@ -11,9 +11,9 @@ import { whatIf } from "#src/core/what-if/what-if.ts";
 import { type DesignText, designOf, present, reportOf } from "./design-reports.ts";
 import { behindBreaker, behindQueue } from "./rules/late-return-designs.ts";
 
-const BEGIN_MS = 15_000;
+const OUTAGE_START_MS = 15_000;
 
-function lossOf(text: DesignText, scope: string, target: string): Consequence {
+function consequenceOf(text: DesignText, scope: string, target: string): Consequence {
   const [found] = whatIf(reportOf(text).analysis, catalog, {
     load: 1,
     among: (loss) => loss.scope === scope && loss.target === target,
@@ -24,7 +24,7 @@ function lossOf(text: DesignText, scope: string, target: string): Consequence {
 
 const withOutage = (text: DesignText, target: string, forMs: number): DesignText => ({
   ...text,
-  scenarios: [{ id: "outage", name: "Outage", effects: [{ type: "down", target, atMs: BEGIN_MS, forMs }] }],
+  scenarios: [{ id: "outage", name: "Outage", effects: [{ type: "down", target, atMs: OUTAGE_START_MS, forMs }] }],
 });
 
 /** Returns the simulated time from the start of the outage until the database serves requests again. */
@@ -40,18 +40,18 @@ function simulatedMs(text: DesignText, outageMs: number, seconds: number): numbe
   const simulation = new SimulationRun(run.value.plan, 1);
   while (!simulation.advance(1e6));
   const { series } = reportDesignRun(run.value, simulation.result, null, true).report;
-  const calm = series.find(
+  const recovered = series.find(
     ({ second, nodes }) =>
-      second > (BEGIN_MS + outageMs) / 1000 && nodes.some(({ id, utilization }) => id === "stock" && utilization > 0),
+      second > (OUTAGE_START_MS + outageMs) / 1000 && nodes.some(({ id, utilization }) => id === "stock" && utilization > 0),
   );
-  return 1000 * present(calm?.second ?? null) - BEGIN_MS;
+  return 1000 * present(recovered?.second ?? null) - OUTAGE_START_MS;
 }
 
 describe("a circuit breaker", () => {
   it("rejects calls for at most the reported time, and nearly that long if its last probe just failed", () => {
     const spareMs = [22, 26, 30, 34, 38].map((seconds) => {
       const text = withOutage(behindBreaker(20_000), "stock", 1000 * seconds);
-      const { recoveryMs, aftermath } = lossOf(text, "scenario", "outage");
+      const { recoveryMs, aftermath } = consequenceOf(text, "scenario", "outage");
       expect(aftermath).toEqual({ node: "stock", by: "breaker", lastsMs: 20_000 });
       return present(recoveryMs) - simulatedMs(text, 1000 * seconds, 80);
     });
@@ -62,20 +62,20 @@ describe("a circuit breaker", () => {
 
   it("adds no recovery time if too few calls fail to open it", () => {
     const rare = { ...behindBreaker(45_000), ratePerSecond: 0.1 };
-    expect(lossOf(rare, "instance", "stock")).toMatchObject({ aftermath: null, recoveryMs: 30_000 });
+    expect(consequenceOf(rare, "instance", "stock")).toMatchObject({ aftermath: null, recoveryMs: 30_000 });
   });
 });
 
 describe("a message backlog", () => {
   it("drains in λT / (μ − λ): 30 s of 60 messages/s at a net 40 messages/s", () => {
     const text = withOutage(behindQueue(60), "worker", 30_000);
-    const { recoveryMs, meetsRecoveryTime } = lossOf(text, "scenario", "outage");
+    const { recoveryMs, meetsRecoveryTime } = consequenceOf(text, "scenario", "outage");
     expect(recoveryMs).toBeCloseTo(30_000 + 45_000, 3);
     expect(meetsRecoveryTime).toBe(false);
   });
 
   it("keeps growing while an open circuit breaker blocks the worker's database calls", () => {
-    const { recoveryMs } = lossOf(behindQueue(80, { circuitBreaker: { openMs: 10_000 } }), "instance", "stock");
+    const { recoveryMs } = consequenceOf(behindQueue(80, { circuitBreaker: { openMs: 10_000 } }), "instance", "stock");
     expect(recoveryMs).toBeCloseTo(40_000 + (40_000 * 80) / 20, 3);
   });
 });
@@ -83,8 +83,8 @@ describe("a message backlog", () => {
 describe.each([
   ["a circuit breaker", behindBreaker(45_000), 75_000, /(Full recovery takes|fully recovered after) 1\.25\smin/],
   ["a queue", behindQueue(80), 150_000, /(Full recovery takes|fully recovered after) 2\.5\smin/],
-])("a 30 s failover behind %s", (_, text, expectedMs, words) => {
-  const consequence = lossOf(text, "instance", "stock");
+])("a 30 s failover behind %s", (_, text, expectedMs, pattern) => {
+  const consequence = consequenceOf(text, "instance", "stock");
   const { report } = reportOf(text);
   const design = designOf(text);
 
@@ -102,13 +102,13 @@ describe.each([
   it("is described with the same recovery time in all three and in the failure drill", () => {
     const facts = outageFacts({ design, catalog, report }, consequence);
     const { summary, details } = dataHeadline(design, report.data);
-    for (const said of [
+    for (const description of [
       describeConsequence(design, consequence).join(" "),
       facts === null ? "" : describeRecovery(facts),
       report.risks.find(({ rule }) => rule === "structure.late-return")?.impact,
       [summary, ...details].join(" "),
     ])
-      expect(said).toMatch(words);
+      expect(description).toMatch(pattern);
   });
 });
 

@@ -5,7 +5,7 @@ const content = { ...serves(0.01, 8), keys: 10_000, memoryBytes: 1000, objectByt
 /**
  * Together with `retriedDesign`, uses every feature that has its own metric, so their reports cover all numeric fields.
  */
-export const richDesign: DesignText = {
+export const allFeaturesDesign: DesignText = {
   nodes: [
     client,
     ["users", "client"],

@@ -2,8 +2,8 @@ import { describe, expect, it } from "vitest";
 import type { Risk } from "#src/core/results/analysis-report.ts";
 import { client, type DesignText, reportOf, serves } from "./design-reports.ts";
 
-const steady = { mtbfHours: 1e9, mttrMinutes: 0 };
-const twice = { instances: 2, dispatch: "shared-queue", ...steady };
+const neverFails = { mtbfHours: 1e9, mttrMinutes: 0 };
+const redundant = { instances: 2, dispatch: "shared-queue", ...neverFails };
 
 function risks(text: DesignText, rule: string, load = 1, scenario?: string): readonly Risk[] {
   return reportOf(text, { load, ...(scenario === undefined ? {} : { scenario }) }).report.risks.filter(
@@ -31,7 +31,7 @@ describe("risks", () => {
   });
 
   it("structure.saturated reports saturation, not overload, if an upstream bottleneck limits the load to exactly the capacity", () => {
-    const equals: DesignText = {
+    const equalCapacity: DesignText = {
       nodes: [client, ["a", "service", serves(10)], ["b", "worker", serves(10)]],
       edges: [
         ["client", "a"],
@@ -39,7 +39,7 @@ describe("risks", () => {
       ],
       ratePerSecond: 120,
     };
-    const [first, second] = risks(equals, "structure.saturated");
+    const [first, second] = risks(equalCapacity, "structure.saturated");
     expect(first).toMatchObject({ severity: "critical", nodes: ["a"], title: "a is overloaded" });
     expect(second).toMatchObject({ severity: "critical", nodes: ["b"], title: "b is saturated" });
     expect(second?.evidence["backlogGrowthPerSecond"]).toBeCloseTo(0, 6);
@@ -93,9 +93,9 @@ describe("risks", () => {
     );
     expect(alone.map(({ nodes }) => nodes)).toEqual([["a"]]);
     expect(alone[0]?.evidence["availability"]).toBeCloseTo(0.99, 12);
-    expect(risks(service(serves(10, 1, twice), 1), "structure.single-point-of-failure")).toEqual([]);
+    expect(risks(service(serves(10, 1, redundant), 1), "structure.single-point-of-failure")).toEqual([]);
     const routed: DesignText = {
-      nodes: [client, ["lb", "load-balancer", twice], ["a", "service"], ["b", "service"], ["db", "key-value-store"]],
+      nodes: [client, ["lb", "load-balancer", redundant], ["a", "service"], ["b", "service"], ["db", "key-value-store"]],
       edges: [
         ["client", "lb"],
         ["lb", "a"],
@@ -113,7 +113,7 @@ describe("risks", () => {
         client,
         ["z1", "availability-zone"],
         ["z2", "availability-zone"],
-        ["lb", "load-balancer", twice],
+        ["lb", "load-balancer", redundant],
         ["a", "service", {}, "z1"],
         ["b", "service", {}, second],
       ],
@@ -129,7 +129,7 @@ describe("risks", () => {
 
   it("structure.single-point-of-failure fires for a 3-of-3 quorum, but not for 2 of 3", () => {
     const quorum = (needed: number): DesignText => ({
-      nodes: [client, ["s", "service", twice], ["a", "service"], ["b", "service"], ["d", "service"]],
+      nodes: [client, ["s", "service", redundant], ["a", "service"], ["b", "service"], ["d", "service"]],
       edges: [["client", "s"], ...["a", "b", "d"].map((id) => ["s", id, { order: 1, quorum: needed }] as const)],
     });
     expect(risks(quorum(2), "structure.single-point-of-failure")).toEqual([]);
@@ -194,17 +194,17 @@ describe("risks", () => {
       { id: "gone", effects: [{ type: "down", target: "cache" }] },
       { id: "dead", effects: [{ type: "down", target: "api" }] },
     ];
-    const calm = { ...cached, ratePerSecond: 250, scenarios };
-    expect(risks(calm, "cache.down")).toEqual([]);
-    expect(risks(calm, "cache.down", 1, "busy")).toHaveLength(1);
-    expect(risks(calm, "cache.down", 2, "gone")).toEqual([]);
+    const normal = { ...cached, ratePerSecond: 250, scenarios };
+    expect(risks(normal, "cache.down")).toEqual([]);
+    expect(risks(normal, "cache.down", 1, "busy")).toHaveLength(1);
+    expect(risks(normal, "cache.down", 2, "gone")).toEqual([]);
     // No traffic passes a failed component, so downstream failures have no effect.
-    expect(risks(calm, "cache.down", 2, "dead")).toEqual([]);
-    expect(risks(calm, "structure.single-point-of-failure", 1, "dead")).toEqual([]);
+    expect(risks(normal, "cache.down", 2, "dead")).toEqual([]);
+    expect(risks(normal, "structure.single-point-of-failure", 1, "dead")).toEqual([]);
   });
 
   it("target.budget-missed raises its severity as the overspend grows", () => {
-    const machines = { instances: 1, cpusPerInstance: 1, ...steady };
+    const machines = { instances: 1, cpusPerInstance: 1, ...neverFails };
     const costing = (monthlyBudget: number): DesignText => ({
       ...service(machines, 1),
       requirements: { monthlyBudget },
@@ -230,24 +230,24 @@ describe("risks", () => {
   });
 
   it("structure.saturated suggests shards instead of instances for an overloaded primary", () => {
-    const full: DesignText = {
+    const overloaded: DesignText = {
       nodes: [client, ["db", "relational-database", serves(1)]],
       edges: [["client", "db"]],
       journeys: [{ id: "j", source: "client", operation: "write", ratePerSecond: 1500 }],
     };
-    const [risk] = risks(full, "structure.saturated");
+    const [risk] = risks(overloaded, "structure.saturated");
     expect(risk?.response).not.toContain("instances");
     expect(risk?.prevention).toContain("shards for writes");
     expect(risk?.fix).toBeNull();
   });
 
   it("structure.single-point-of-failure counts only 10% of the downtime that an SLA allows", () => {
-    const shares = [
+    const budgetFractions = [
       { mtbfHours: 999, mttrMinutes: 60 },
       { mtbfHours: 499, mttrMinutes: 60 },
     ].map((failures) => {
       const stored: DesignText = {
-        nodes: [client, ["api", "service", twice], ["files", "object-storage", failures]],
+        nodes: [client, ["api", "service", redundant], ["files", "object-storage", failures]],
         edges: [
           ["client", "api"],
           ["api", "files"],
@@ -256,14 +256,14 @@ describe("risks", () => {
       return risks(stored, "structure.single-point-of-failure")[0]?.budgetShare;
     });
     // 99.9% is both the provider's SLA and the SLO. 99.8% counts as a measured value.
-    expect(shares[0]).toBeCloseTo(0.1, 9);
-    expect(shares[1]).toBeCloseTo(2, 9);
+    expect(budgetFractions[0]).toBeCloseTo(0.1, 9);
+    expect(budgetFractions[1]).toBeCloseTo(2, 9);
   });
 
   it("structure.single-point-of-failure weights its impact by the requests that reach the component", () => {
     const [all = 0, some] = [1, 0.01].map((calls) => {
       const stored: DesignText = {
-        nodes: [client, ["api", "service", twice], ["files", "object-storage"]],
+        nodes: [client, ["api", "service", redundant], ["files", "object-storage"]],
         edges: [
           ["client", "api"],
           ["api", "files", { calls }],
@@ -276,9 +276,9 @@ describe("risks", () => {
   });
 
   it("queue.poison reports only crashes if the consumer has a dead-letter queue, and nothing if the consumer is a queue", () => {
-    const consumed = (to: string, ...aside: readonly (readonly [string, string, object])[]): DesignText => ({
+    const consumed = (to: string, ...extraEdges: readonly (readonly [string, string, object])[]): DesignText => ({
       nodes: [client, ["topic", "pub-sub"], ["next", to], ["dead", "dead-letter-queue"]],
-      edges: [["client", "topic"], ["topic", "next"], ...aside],
+      edges: [["client", "topic"], ["topic", "next"], ...extraEdges],
     });
     const titles = [consumed("worker"), consumed("worker", ["next", "dead", { condition: "fallback" }])].map((design) =>
       risks(design, "queue.poison").map(({ title }) => title),

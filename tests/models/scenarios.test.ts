@@ -29,21 +29,21 @@ function system(...effects: readonly object[]): DesignText {
   };
 }
 
-function under(...effects: readonly object[]) {
+function reportWithEffects(...effects: readonly object[]) {
   return reportOf(system(...effects), { scenario: "s" });
 }
 
-function arrivals(answers: ReturnType<typeof under>): readonly number[] {
+function arrivals(answers: ReturnType<typeof reportWithEffects>): readonly number[] {
   return ["a", "b", "cache", "db"].map((id) => Number(answers.node(id).arrivalsPerSecond.toPrecision(9)));
 }
 
 describe("scenarios", () => {
   it("changes nothing if there are no effects", () => {
-    expect(arrivals(under())).toEqual([50, 50, 100, 25]);
+    expect(arrivals(reportWithEffects())).toEqual([50, 50, 100, 25]);
   });
 
   it("down: routes all traffic to the remaining targets", () => {
-    const answers = under({ type: "down", target: "b" });
+    const answers = reportWithEffects({ type: "down", target: "b" });
     expect(arrivals(answers)).toEqual([100, 0, 100, 25]);
     expect(answers.journey().errorRate).toBe(0);
     expect(answers.node("b").availability).toBe(0);
@@ -83,23 +83,23 @@ describe("scenarios", () => {
   });
 
   it("down: fails every component in a zone and bypasses its cache", () => {
-    expect(arrivals(under({ type: "down", target: "z1" }))).toEqual([0, 100, 0, 100]);
+    expect(arrivals(reportWithEffects({ type: "down", target: "z1" }))).toEqual([0, 100, 0, 100]);
   });
 
   it("down: bypasses a cache-aside cache and sends every read to the database", () => {
-    const answers = under({ type: "down", target: "cache" });
+    const answers = reportWithEffects({ type: "down", target: "cache" });
     expect(arrivals(answers)).toEqual([50, 50, 0, 100]);
     expect(answers.journey().completedPerSecond).toBeCloseTo(100, 9);
   });
 
   it("down: keeps serving on the remaining instances", () => {
-    const { node } = under({ type: "down", target: "a", amount: 3 });
+    const { node } = reportWithEffects({ type: "down", target: "a", amount: 3 });
     expect(node("a").capacityPerSecond).toBeCloseTo(100_000, 6);
     expect(node("a").arrivalsPerSecond).toBeCloseTo(50, 9);
   });
 
   it("down: fails all requests without building a backlog if they all need the component", () => {
-    const { journey, node } = under({ type: "down", target: "lb" });
+    const { journey, node } = reportWithEffects({ type: "down", target: "lb" });
     expect(journey()).toMatchObject({ completedPerSecond: 0, errorRate: 1, availability: 0, saturated: false });
     expect(journey().latencyMs.mean).toBeNull();
     expect(node("lb")).toMatchObject({ arrivalsPerSecond: 100, rejectedPerSecond: 100, completedPerSecond: 0 });
@@ -107,23 +107,23 @@ describe("scenarios", () => {
   });
 
   it("down: fails a router's requests if all its targets are down", () => {
-    const { journey } = under({ type: "down", target: "a" }, { type: "down", target: "b" });
+    const { journey } = reportWithEffects({ type: "down", target: "a" }, { type: "down", target: "b" });
     expect(journey().errorRate).toBeCloseTo(1, 9);
   });
 
   it("slow: multiplies the service time and divides the capacity by the amount", () => {
-    const { node } = under({ type: "slow", target: "db", amount: 20 });
+    const { node } = reportWithEffects({ type: "slow", target: "db", amount: 20 });
     expect(node("db").capacityPerSecond).toBeCloseTo(5000, 6);
     expect(node("db").utilization).toBeCloseTo(25 / 5000, 9);
     expect(present(node("db").residenceMs.mean)).toBeCloseTo(2, 4);
   });
 
   it("traffic: multiplies all rates by the amount", () => {
-    expect(arrivals(under({ type: "traffic", amount: 3 }))).toEqual([150, 150, 300, 75]);
+    expect(arrivals(reportWithEffects({ type: "traffic", amount: 3 }))).toEqual([150, 150, 300, 75]);
   });
 
   it("errors: fails the given fraction of requests before service and counts them as arrivals", () => {
-    const { node, journey } = under({ type: "errors", target: "b", amount: 0.2 });
+    const { node, journey } = reportWithEffects({ type: "errors", target: "b", amount: 0.2 });
     expect(node("b").arrivalsPerSecond).toBeCloseTo(50, 9);
     expect(node("b").rejectedPerSecond).toBeCloseTo(10, 9);
     expect(node("b").completedPerSecond).toBeCloseTo(40, 9);
@@ -132,26 +132,26 @@ describe("scenarios", () => {
   });
 
   it("cold: turns every cache lookup into a miss", () => {
-    expect(arrivals(under({ type: "cold", target: "cache" }))).toEqual([50, 50, 100, 100]);
+    expect(arrivals(reportWithEffects({ type: "cold", target: "cache" }))).toEqual([50, 50, 100, 100]);
   });
 
   it("partition: blocks all calls on a connection, and routers avoid it", () => {
-    const answers = under({ type: "partition", target: "lb-b" });
+    const answers = reportWithEffects({ type: "partition", target: "lb-b" });
     expect(arrivals(answers)).toEqual([100, 0, 100, 25]);
-    const cut = under({ type: "partition", target: "b-db" });
+    const partitioned = reportWithEffects({ type: "partition", target: "b-db" });
     // Only b's cache misses fail: 50 req/s × 0.25.
-    expect(cut.journey().errorRate).toBeCloseTo(0.125, 9);
-    expect(cut.node("db").arrivalsPerSecond).toBeCloseTo(12.5, 9);
+    expect(partitioned.journey().errorRate).toBeCloseTo(0.125, 9);
+    expect(partitioned.node("db").arrivalsPerSecond).toBeCloseTo(12.5, 9);
   });
 
   it("partition: blocks all calls that cross a zone boundary", () => {
-    const answers = under({ type: "partition", target: "z1" });
+    const answers = reportWithEffects({ type: "partition", target: "z1" });
     // The load balancer routes to b, which can't reach the cache and calls the database instead.
     expect(arrivals(answers)).toEqual([0, 100, 0, 100]);
   });
 
   it("combines multiple effects", () => {
-    expect(arrivals(under({ type: "traffic", amount: 2 }, { type: "down", target: "cache" }))).toEqual([
+    expect(arrivals(reportWithEffects({ type: "traffic", amount: 2 }, { type: "down", target: "cache" }))).toEqual([
       100, 100, 0, 200,
     ]);
   });

@@ -12,13 +12,13 @@ import { client, type DesignText, designOf, type EdgeText, reportOf, serves } fr
 const independent = { ...serves(1, 4), mtbfHours: 1500, mttrMinutes: 120, commonCauseShare: 0 };
 const up = 1500 / 1502;
 
-function design(kind: string, settings: object, more: Partial<DesignText> = {}, down = 1): DesignText {
+function design(kind: string, settings: object, overrides: Partial<DesignText> = {}, down = 1): DesignText {
   return {
     nodes: [client, ["db", kind, { ...independent, ...settings }]],
     edges: [["client", "db"]],
     ratePerSecond: 1000,
     scenarios: [{ id: "outage", effects: [{ type: "down", target: "db", amount: down }] }],
-    ...more,
+    ...overrides,
   };
 }
 

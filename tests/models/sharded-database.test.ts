@@ -131,7 +131,7 @@ describe("replicas per shard", () => {
 });
 
 describe("advice for a sharded database", () => {
-  const drawn: DesignText = {
+  const explicit: DesignText = {
     nodes: [client, ["router", "shard-router"], ...range(4).map((shard): NodeText => [`s${shard}`, "shard", machine])],
     edges: [
       ["client", "router"],
@@ -143,7 +143,7 @@ describe("advice for a sharded database", () => {
   it.each([
     ["settings", database({ shards: 8, hotShardShare: 0.4 }, 2700, 300)],
     ["instances", database({ instances: 8, instanceWeights: "20,1" }, 2700, 300, "shard")],
-    ["separate shard components", drawn],
+    ["separate shard components", explicit],
   ])("never adds instances to a hot shard given by %s", (_, text) => {
     const { risks } = reportOf(text).report;
     expect(risks.map(({ rule }) => rule)).toEqual(
@@ -192,7 +192,7 @@ it("gives the same results for settings as for the same topology drawn component
   });
   fc.assert(
     fc.property(topology, ({ reads, writes, concurrency, commonCauseShare, ...settings }) => {
-      const { shards, replicasPerShard, hotShardShare, ...ofPrimary } = settings;
+      const { shards, replicasPerShard, hotShardShare, ...primarySettings } = settings;
       const size = { ...serves(concurrency, concurrency), commonCauseShare };
       // The router has no latency and never fails, like the routing inside a database.
       const router: NodeText = ["router", "shard-router", { ...serves(1e-6), mttrMinutes: 0, cpusPerInstance: 1 }];
@@ -208,13 +208,13 @@ it("gives the same results for settings as for the same topology drawn component
       const weight = (shard: number) =>
         hotShardShare === null || shards === 1 ? 1 : shard === 0 ? hotShardShare : (1 - hotShardShare) / (shards - 1);
       const replicaIds = (shard: number) => range(replicasPerShard).map((replica) => `s${shard}r${replica}`);
-      const drawn = reportOf({
+      const explicit = reportOf({
         ...common,
         nodes: [
           client,
           router,
           ...range(shards).flatMap((shard): readonly NodeText[] => [
-            [`s${shard}`, "shard", { ...size, ...ofPrimary }],
+            [`s${shard}`, "shard", { ...size, ...primarySettings }],
             ...replicaIds(shard).map((id): NodeText => [id, "read-replica", size]),
           ]),
         ],
@@ -227,10 +227,10 @@ it("gives the same results for settings as for the same topology drawn component
         ],
       });
 
-      expectNear(bySettings.report.maxLoad, drawn.report.maxLoad);
-      expectNear(bySettings.report.cost.monthlyTotal, drawn.report.cost.monthlyTotal);
+      expectNear(bySettings.report.maxLoad, explicit.report.maxLoad);
+      expectNear(bySettings.report.cost.monthlyTotal, explicit.report.cost.monthlyTotal);
       for (const id of ["read", "write"]) {
-        const [actual, expected] = [bySettings.journey(id), drawn.journey(id)];
+        const [actual, expected] = [bySettings.journey(id), explicit.journey(id)];
         // A synchronous write waits for the slowest replica of its own shard; one station mixes the replicas of all shards.
         const isMixed = id === "write" && settings.replication === "synchronous";
         expectNear(actual.latencyMs.mean, expected.latencyMs.mean, isMixed ? 0.05 : 1e-4);
@@ -239,9 +239,9 @@ it("gives the same results for settings as for the same topology drawn component
         // unavailability.
         expectNear(actual.downtimeMinutesPerYear, expected.downtimeMinutesPerYear, 0.005);
       }
-      const perShard = ({ report }: typeof drawn) =>
+      const perShard = ({ report }: typeof explicit) =>
         (report.data.sharding[0]?.perShard ?? []).flatMap((shard) => range(shard.count).map(() => shard));
-      const expectedShards = perShard(drawn);
+      const expectedShards = perShard(explicit);
       expect(perShard(bySettings)).toHaveLength(shards === 1 ? 0 : shards);
       for (const [index, actual] of perShard(bySettings).entries()) {
         const expected = expectedShards[index];

@@ -6,13 +6,13 @@ const fast = serves(0.001, 64);
 
 /** Builds a router with one node per shard. Each shard has a capacity of 1,000 req/s. */
 function sharded(router: object, shards = 5, kind = "shard-router", weights: readonly number[] = []): DesignText {
-  const ids = Array.from({ length: shards }, (_, place) => `shard-${place + 1}`);
+  const ids = Array.from({ length: shards }, (_, index) => `shard-${index + 1}`);
   return {
     nodes: [client, ["router", kind, { ...fast, ...router }], ...ids.map((id) => [id, "shard", serves(1)] as const)],
     edges: [
       ["client", "router"],
       ...ids.map(
-        (id, place): EdgeText => ["router", id, weights[place] === undefined ? {} : { weight: weights[place] }],
+        (id, index): EdgeText => ["router", id, weights[index] === undefined ? {} : { weight: weights[index] }],
       ),
     ],
     ratePerSecond: 1000,
@@ -21,7 +21,7 @@ function sharded(router: object, shards = 5, kind = "shard-router", weights: rea
 
 function rates(text: DesignText, shards = 5): readonly number[] {
   const { node } = reportOf(text);
-  return Array.from({ length: shards }, (_, place) => node(`shard-${place + 1}`).arrivalsPerSecond);
+  return Array.from({ length: shards }, (_, index) => node(`shard-${index + 1}`).arrivalsPerSecond);
 }
 
 function zipf(keys: number, skew: number): number {
@@ -51,15 +51,15 @@ describe("sharding with skewed key popularity", () => {
   });
 
   it("never exceeds 1/p₁ times the capacity of one shard, however many shards there are", () => {
-    const carried = [2, 8, 32].map((shards) => present(reportOf(sharded(skewed, shards)).report.maxLoad));
-    expect(carried).toEqual([...carried].sort((first, second) => first - second));
-    expect(carried[2]).toBeLessThan(1 / hottest);
+    const maxLoads = [2, 8, 32].map((shards) => present(reportOf(sharded(skewed, shards)).report.maxLoad));
+    expect(maxLoads).toEqual([...maxLoads].sort((first, second) => first - second));
+    expect(maxLoads[2]).toBeLessThan(1 / hottest);
     expect(present(reportOf(sharded({}, 32)).report.maxLoad)).toBeCloseTo(32, 7);
   });
 
   it("uses explicit weights regardless of the skew", () => {
-    const stated = rates(sharded(skewed, 4, "shard-router", [1, 1, 2, 4]), 4);
-    expect(stated.map((rate) => Math.round(rate))).toEqual([125, 125, 250, 500]);
+    const weighted = rates(sharded(skewed, 4, "shard-router", [1, 1, 2, 4]), 4);
+    expect(weighted.map((rate) => Math.round(rate))).toEqual([125, 125, 250, 500]);
     // If one weight is set, the others default to 1.
     expect(rates(sharded(skewed, 2, "shard-router", [3]), 2)[0]).toBeCloseTo(750, 9);
   });
@@ -82,8 +82,8 @@ describe("sharding with skewed key popularity", () => {
 
 describe("shards as instances of one component", () => {
   it("saturates the hottest partition of a key-value store first", () => {
-    const store = (more: object): DesignText => ({
-      nodes: [client, ["db", "key-value-store", serves(1, 1, { instances: 8, ...more })]],
+    const store = (overrides: object): DesignText => ({
+      nodes: [client, ["db", "key-value-store", serves(1, 1, { instances: 8, ...overrides })]],
       edges: [["client", "db"]],
       ratePerSecond: 1000,
     });
@@ -94,7 +94,7 @@ describe("shards as instances of one component", () => {
   });
 
   it("combines uneven ring ranges with the hottest key behind a hashing router", () => {
-    const behind = (router: object): DesignText => ({
+    const behindRouter = (router: object): DesignText => ({
       nodes: [
         client,
         ["router", "shard-router", { ...fast, ...router }],
@@ -108,10 +108,10 @@ describe("shards as instances of one component", () => {
     });
     const largest = Math.max(...hashRingFractions("db", 6, 100));
     const hottest = zipf(500, 1);
-    expect(present(reportOf(behind({})).report.maxLoad)).toBeCloseTo(6, 8);
-    expect(present(reportOf(behind({ virtualNodes: 100 })).report.maxLoad)).toBeCloseTo(1 / largest, 8);
+    expect(present(reportOf(behindRouter({})).report.maxLoad)).toBeCloseTo(6, 8);
+    expect(present(reportOf(behindRouter({ virtualNodes: 100 })).report.maxLoad)).toBeCloseTo(1 / largest, 8);
     const hot = hottest + (1 - hottest) * largest;
-    expect(present(reportOf(behind({ virtualNodes: 100, keys: 500, keySkew: 1 })).report.maxLoad)).toBeCloseTo(
+    expect(present(reportOf(behindRouter({ virtualNodes: 100, keys: 500, keySkew: 1 })).report.maxLoad)).toBeCloseTo(
       1 / hot,
       8,
     );
@@ -132,9 +132,9 @@ describe("hash ring balance", () => {
     let squares = 0;
     const rings = 600;
     for (let ring = 0; ring < rings; ring++) {
-      const shares = hashRingFractions(`ring ${ring}`, nodes, points);
-      largest += Math.max(...shares) * nodes;
-      squares += shares.reduce((sum, share) => sum + (share * nodes - 1) ** 2, 0) / nodes;
+      const fractions = hashRingFractions(`ring ${ring}`, nodes, points);
+      largest += Math.max(...fractions) * nodes;
+      squares += fractions.reduce((sum, fraction) => sum + (fraction * nodes - 1) ** 2, 0) / nodes;
     }
     expect(Math.abs(largest / rings / expected - 1)).toBeLessThan(0.03);
     const spread = Math.sqrt((nodes - 1) / (nodes * points + 1));

@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { ShardingReport } from "#src/core/results/data-store-report.ts";
 import { client, type DesignText, reportOf, serves } from "./design-reports.ts";
-import { faultsOfFile } from "./prove-designs.ts";
+import { findDesignViolations } from "./prove-designs.ts";
 
 describe("sharding report", () => {
   const shards = ["s1", "s2", "s3", "s4"];
@@ -11,8 +11,8 @@ describe("sharding report", () => {
       nodes: [client, ["router", "shard-router", router], ...shards.map((id) => [id, "shard", serves(4)] as const)],
       edges: [
         ["client", "router"],
-        ...shards.map((id, place) => {
-          const weight = weights[place];
+        ...shards.map((id, index) => {
+          const weight = weights[index];
           return ["router", id, weight === undefined ? {} : { weight }] as const;
         }),
       ],
@@ -59,7 +59,7 @@ describe("sharding report", () => {
       edges: [["client", "kv"]],
     }).report.data;
     expect(sharding).toMatchObject([{ node: "kv", shards: 9, hottest: null, placement: "slots", movedBySlots: 0.1 }]);
-    const copies = reportOf({
+    const replicas = reportOf({
       nodes: [client, ["lb", "load-balancer"], ["r1", "read-replica"], ["r2", "read-replica"]],
       edges: [
         ["client", "lb"],
@@ -67,7 +67,7 @@ describe("sharding report", () => {
         ["lb", "r2"],
       ],
     });
-    expect(copies.report.data.sharding).toEqual([]);
+    expect(replicas.report.data.sharding).toEqual([]);
   });
 });
 
@@ -88,9 +88,9 @@ describe("growth limits", () => {
 
   it("fills a 1 TB disk in 231.5 days at a peak of 100 writes/s, a peak factor of 2, and 1,000 bytes per record", () => {
     const text = growing({ diskBytes: 1e12 });
-    const [store, copy] = growthOf(text).stores;
+    const [store, replica] = growthOf(text).stores;
     expect(store).toMatchObject({ node: "db", recordsPerDay: 4_320_000, bytesPerDay: 4.32e9, missing: [] });
-    expect(copy).toMatchObject({ node: "copy", bytesPerDay: 4.32e9 });
+    expect(replica).toMatchObject({ node: "copy", bytesPerDay: 4.32e9 });
     expect(limitOf(text, "disk")?.fullAfterDays).toBeCloseTo(1e12 / 4.32e9, 6);
     expect(limitOf(text, "disk")?.warnAfterDays).toBeCloseTo(0.8e12 / 4.32e9, 6);
     expect(limitOf(text, "disk", "copy")?.fullAfterDays).toBeCloseTo(2e12 / 4.32e9, 6);
@@ -147,14 +147,14 @@ describe("growth limits", () => {
 });
 
 describe("region outage recovery", () => {
-  const regions = (more: object, elsewhere: DesignText["nodes"] = [], edges: DesignText["edges"] = []): DesignText => ({
+  const regions = (settings: object, extraNodes: DesignText["nodes"] = [], edges: DesignText["edges"] = []): DesignText => ({
     nodes: [
       client,
-      ["a", "region", more],
+      ["a", "region", settings],
       ["b", "region"],
       ["api", "service", {}, "a"],
       ["db", "relational-database", { backupEveryHours: 6 }, "a"],
-      ...elsewhere,
+      ...extraNodes,
     ],
     edges: [["client", "api"], ["api", "db"], ...edges],
     operation: "write",
@@ -162,8 +162,8 @@ describe("region outage recovery", () => {
     requirements: { recoveryTimeObjectiveMs: 1_800_000, recoveryPointObjectiveMs: 60_000 },
   });
   const recoveryOf = (text: DesignText) => reportOf(text).report.data.recovery[0];
-  const copy = ["copy", "read-replica", serves(4), "b"] as const;
-  const toCopy = ["db", "copy", { networkMs: 60 }] as const;
+  const replica = ["copy", "read-replica", serves(4), "b"] as const;
+  const toReplica = ["db", "copy", { networkMs: 60 }] as const;
 
   it("infers backup and restore, pilot light, or warm standby from the components in the other region", () => {
     expect(recoveryOf(regions({}))).toMatchObject({
@@ -176,11 +176,11 @@ describe("region outage recovery", () => {
       // The RTO is 30 minutes, and the RPO is 1 minute.
       cheapestEnough: "warm-standby",
     });
-    const pilot = recoveryOf(regions({}, [copy], [toCopy]));
+    const pilot = recoveryOf(regions({}, [replica], [toReplica]));
     expect(pilot).toMatchObject({ strategy: "pilot-light", lossFrom: "copies", meetsTime: null, meetsLoss: true });
     // Half the round trip, plus the p99 of an M/M/1 queue that applies 50 writes/s.
     expect((pilot?.lossMs?.most ?? 0) / (30 + (1000 * Math.log(100)) / 200)).toBeCloseTo(1, 5);
-    const standby = regions({}, [copy, ["spare", "service", {}, "b"]], [toCopy, ["spare", "copy"]]);
+    const standby = regions({}, [replica, ["spare", "service", {}, "b"]], [toReplica, ["spare", "copy"]]);
     expect(recoveryOf(standby)).toMatchObject({ strategy: "warm-standby", costClass: 3, meetsTime: true });
   });
 
@@ -207,7 +207,7 @@ describe("region outage recovery", () => {
 
 it("every metric is finite for any storage settings", () => {
   const size = fc.option(fc.double({ min: 1, max: 1e15, noNaN: true }));
-  const stated = fc.record({
+  const storageSettings = fc.record({
     diskBytes: size,
     memoryBytes: size,
     storedBytes: fc.option(fc.double({ min: 0, max: 1e18, noNaN: true })),
@@ -233,7 +233,7 @@ it("every metric is finite for any storage settings", () => {
     { requiredKeys: [] },
   );
   fc.assert(
-    fc.property(stated, required, fc.constantFrom(0, 1e-9, 100, 1e9), (settings, requirements, ratePerSecond) => {
+    fc.property(storageSettings, required, fc.constantFrom(0, 1e-9, 100, 1e9), (settings, requirements, ratePerSecond) => {
       const file = JSON.stringify({
         format: "plimsoll",
         version: 1,
@@ -252,7 +252,7 @@ it("every metric is finite for any storage settings", () => {
           { id: "put", source: "client", ratePerSecond, operation: "write" },
         ],
       });
-      expect(faultsOfFile(file) ?? []).toEqual([]);
+      expect(findDesignViolations(file) ?? []).toEqual([]);
     }),
     { seed: 20261218, numRuns: 60 },
   );

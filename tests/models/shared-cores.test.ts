@@ -38,12 +38,12 @@ describe("components that share a machine's cores", () => {
    * Has enough threads that requests queue only for cores. The API uses a core for all of its 2 ms, and the database
    * for half of its 6 ms.
    */
-  const machine = (cores: number, ratePerSecond: number, more: object = {}, workers = 200): DesignText => ({
+  const machine = (cores: number, ratePerSecond: number, overrides: object = {}, workers = 200): DesignText => ({
     nodes: [
       client,
       ["box", "boundary", { cores }],
       ["team", "boundary", {}, "box"],
-      ["api", "service", serves(2, workers, { cpusPerInstance: workers, ...more }), "box"],
+      ["api", "service", serves(2, workers, { cpusPerInstance: workers, ...overrides }), "box"],
       ["db", "relational-database", serves(6, workers, { cpusPerInstance: workers / 2 }), "team"],
     ],
     edges: [
@@ -81,8 +81,8 @@ describe("components that share a machine's cores", () => {
     const { report, journey } = reportOf(machine(4, 400));
     expectNear(report.maxLoad, 2, 0.02);
     expect(journey().bottleneck).toBe("box");
-    const full = reportOf(machine(4, 1000, {}, 16));
-    const risk = full.report.risks.find(({ rule, nodes }) => rule === "structure.saturated" && nodes[0] === "box");
+    const overloaded = reportOf(machine(4, 1000, {}, 16));
+    const risk = overloaded.report.risks.find(({ rule, nodes }) => rule === "structure.saturated" && nodes[0] === "box");
     expect(risk?.prevention).toContain("the cores");
     const { consequences } = whatIf(reportOf(machine(4, 400)).analysis, catalog, { load: 1, withSpared: true });
     expect(consequences.find(({ loss }) => loss.target === "db")?.verdict).toBe("lost");
@@ -99,7 +99,7 @@ describe("components that share a machine's cores", () => {
   it("explain the machine's utilization in terms of its cores", () => {
     const { analysis, report } = reportOf(machine(4, 400));
     const context = { design: analysis.compiled.resolved.design, report, catalog };
-    const told = explainMetric(context, { of: "node", id: "box", figure: "utilization" });
-    expect(told?.substituted).toMatch(/800\/s × 2\.5\sms \/ 4$/u);
+    const explanation = explainMetric(context, { of: "node", id: "box", figure: "utilization" });
+    expect(explanation?.substituted).toMatch(/800\/s × 2\.5\sms \/ 4$/u);
   });
 });

@@ -6,8 +6,8 @@ function serviceSampler(variability: number, uniform: () => number): () => numbe
   const exponential = (): number => -Math.log(1 - uniform());
   if (scv === 0) return () => 1;
   if (scv > 1) {
-    const often = (1 + Math.sqrt((scv - 1) / (scv + 1))) / 2;
-    return () => exponential() * (uniform() < often ? 0.5 / often : 0.5 / (1 - often));
+    const firstPhaseProbability = (1 + Math.sqrt((scv - 1) / (scv + 1))) / 2;
+    return () => exponential() * (uniform() < firstPhaseProbability ? 0.5 / firstPhaseProbability : 0.5 / (1 - firstPhaseProbability));
   }
   const phases = Math.round(1 / scv);
   return () => {
@@ -32,21 +32,21 @@ export function simulateProcessorSharing(queue: {
   // Combines two 32-bit samples so that the tail isn't truncated.
   const uniform = (): number =>
     (Math.floor(random.next() * 2 ** 26) * 2 ** 26 + Math.floor(random.next() * 2 ** 26)) / 2 ** 52;
-  const draw = serviceSampler(queue.variability, uniform);
+  const sample = serviceSampler(queue.variability, uniform);
   const sojourns = new Float64Array(queue.requests);
   /** Virtual time: cumulative service per request. A request finishes when this reaches its `doneAt`. */
   let work = 0;
   let now = 0;
   let nextArrival = -Math.log(1 - uniform()) / queue.offeredLoad;
-  const there: { readonly doneAt: number; readonly arrived: number }[] = [];
+  const inSystem: { readonly doneAt: number; readonly arrived: number }[] = [];
   for (let finished = 0; finished < queue.requests; ) {
-    const first = there.at(-1);
-    const speed = Math.min(1, queue.servers / Math.max(1, there.length));
+    const first = inSystem.at(-1);
+    const speed = Math.min(1, queue.servers / Math.max(1, inSystem.length));
     const nextEnd = first === undefined ? Number.POSITIVE_INFINITY : now + (first.doneAt - work) / speed;
     if (nextEnd <= nextArrival && first !== undefined) {
       work = first.doneAt;
       now = nextEnd;
-      there.pop();
+      inSystem.pop();
       sojourns[finished] = now - first.arrived;
       finished += 1;
       continue;
@@ -54,10 +54,10 @@ export function simulateProcessorSharing(queue: {
     work += (nextArrival - now) * speed;
     now = nextArrival;
     nextArrival -= Math.log(1 - uniform()) / queue.offeredLoad;
-    const doneAt = work + draw();
-    let place = there.length;
-    while (place > 0 && (there[place - 1]?.doneAt ?? 0) < doneAt) place -= 1;
-    there.splice(place, 0, { doneAt, arrived: now });
+    const doneAt = work + sample();
+    let index = inSystem.length;
+    while (index > 0 && (inSystem[index - 1]?.doneAt ?? 0) < doneAt) index -= 1;
+    inSystem.splice(index, 0, { doneAt, arrived: now });
   }
   return sojourns;
 }

@@ -4,7 +4,7 @@ import { isDerivedId } from "#src/core/design/replica-set-id.ts";
 import { SimulationRun } from "#src/core/engine/simulation/results/simulation-run.ts";
 import { planDesignRun, reportDesignRun } from "#src/core/metrics/simulation/simulate-design.ts";
 import { type DesignText, designOf } from "./design-reports.ts";
-import { retriedDesign, richDesign } from "./rich-design.ts";
+import { retriedDesign, allFeaturesDesign } from "./rich-design.ts";
 
 function simulated(text: DesignText, load: number) {
   const options = { load, seed: 1, seconds: 5, warmUpSeconds: 1, scenario: null };
@@ -18,16 +18,16 @@ function simulated(text: DesignText, load: number) {
 
 /** Simulates every model feature, both below and far above capacity. */
 test.each([
-  ["rich", 0.5, richDesign],
-  ["rich", 4, richDesign],
+  ["rich", 0.5, allFeaturesDesign],
+  ["rich", 4, allFeaturesDesign],
   ["retried", 0.5, retriedDesign],
   ["retried", 4, retriedDesign],
 ] as const)("requests are conserved in the %s design at load %d", (_, load, text) => {
   const { report, comparison, traces } = simulated(text, load);
   expect(report.events).toBeGreaterThan(1000);
   for (const journey of report.journeys) {
-    const lost = journey.errorRate * (journey.offeredPerSecond - journey.backlogGrowthPerSecond);
-    expect(journey.completedPerSecond + lost).toBeCloseTo(journey.offeredPerSecond - journey.backlogGrowthPerSecond, 6);
+    const failed = journey.errorRate * (journey.offeredPerSecond - journey.backlogGrowthPerSecond);
+    expect(journey.completedPerSecond + failed).toBeCloseTo(journey.offeredPerSecond - journey.backlogGrowthPerSecond, 6);
     const causes = Object.values(journey.errorRateByCause).reduce((sum, ratio) => sum + ratio, 0);
     expect(causes).toBeCloseTo(journey.errorRate, 9);
     const { mean, p50, p90, p95 } = journey.latencyMs;
@@ -47,6 +47,6 @@ test.each([
   expect(comparison.rows.length).toBeGreaterThan(20);
   expect(traces.length).toBeGreaterThan(0);
   for (const { spans } of traces) {
-    for (const [place, span] of spans.entries()) expect(span.parent).toBeLessThan(place);
+    for (const [index, span] of spans.entries()) expect(span.parent).toBeLessThan(index);
   }
 });

@@ -34,7 +34,7 @@ interface Queue {
 }
 
 /** A station's queueing delay and busy time after the warm-up. */
-interface Tally {
+interface StationTotals {
   waits: number;
   waitMs: number;
   busyMs: number;
@@ -57,7 +57,7 @@ class Simulation {
   private readonly queues: readonly (readonly Queue[])[];
   private readonly turn: number[];
   private readonly routeTurns = new Map<Program, number>();
-  private readonly tallies: readonly Tally[];
+  private readonly tallies: readonly StationTotals[];
   private readonly times: number[][];
   private now = 0;
   private done = 0;
@@ -89,7 +89,7 @@ class Simulation {
       const event = this.events.next();
       if (event === null) break;
       this.now = event.at;
-      event.act();
+      event.action();
     }
     const spanMs = this.now - this.measuredFrom;
     return {
@@ -104,8 +104,8 @@ class Simulation {
       }),
       journeys: this.times.map((times) => {
         const sorted = Float64Array.from(times).sort();
-        const at = (share: number): number =>
-          sorted[Math.min(sorted.length - 1, Math.floor(share * sorted.length))] ?? 0;
+        const at = (fraction: number): number =>
+          sorted[Math.min(sorted.length - 1, Math.floor(fraction * sorted.length))] ?? 0;
         return {
           completedPerSecond: (times.length * 1000) / spanMs,
           meanMs: times.reduce((sum, time) => sum + time, 0) / Math.max(1, times.length),
@@ -153,7 +153,7 @@ class Simulation {
         return;
       case "work":
         this.serve(program.station, (release) => {
-          const time = this.draw(program.demand);
+          const time = this.sample(program.demand);
           this.events.add(this.now + time, () => {
             release();
             then();
@@ -169,7 +169,7 @@ class Simulation {
         });
         return;
       case "delay":
-        this.events.add(this.now + this.draw(program.time), then);
+        this.events.add(this.now + this.sample(program.time), then);
         return;
       case "call":
         this.call(program.call, then);
@@ -195,7 +195,7 @@ class Simulation {
         const options = program.options.map(({ fraction, step }) => [fraction, step] as const);
         const turn = this.routeTurns.get(program) ?? 0;
         this.routeTurns.set(program, (turn + 1) % options.length);
-        this.start(program.policy === "round-robin" ? (options[turn]?.[1] ?? nothing) : this.pick(options), then);
+        this.start(program.policy === "round-robin" ? (options[turn]?.[1] ?? emptyProgram) : this.pick(options), then);
         return;
       }
       case "repeat": {
@@ -209,10 +209,10 @@ class Simulation {
     }
   }
 
-  private sequence(steps: readonly Program[], place: number, then: () => void): void {
-    const step = steps[place];
+  private sequence(steps: readonly Program[], position: number, then: () => void): void {
+    const step = steps[position];
     if (step === undefined) then();
-    else this.start(step, () => this.sequence(steps, place + 1, then));
+    else this.start(step, () => this.sequence(steps, position + 1, then));
   }
 
   private call(index: number, then: () => void): void {
@@ -263,14 +263,14 @@ class Simulation {
       left -= weight;
       if (left < 0) return step;
     }
-    return options.at(-1)?.[1] ?? nothing;
+    return options.at(-1)?.[1] ?? emptyProgram;
   }
 
   private exponential(meanMs: number): number {
     return meanMs === 0 ? 0 : -meanMs * Math.log(1 - this.random.next());
   }
 
-  private draw({ meanMs, variability }: TimeDistribution): number {
+  private sample({ meanMs, variability }: TimeDistribution): number {
     if (variability === 0 || meanMs === 0) return meanMs;
     const scv = variability * variability;
     if (scv > 1) {
@@ -285,12 +285,12 @@ class Simulation {
   }
 }
 
-const nothing: Program = { op: "sequence", steps: [] };
+const emptyProgram: Program = { op: "sequence", steps: [] };
 
 interface TimedEvent {
   readonly at: number;
   readonly order: number;
-  readonly act: () => void;
+  readonly action: () => void;
 }
 
 /** A binary min-heap ordered by time, with ties broken by insertion order. */
@@ -298,18 +298,18 @@ class EventQueue {
   private readonly heap: TimedEvent[] = [];
   private count = 0;
 
-  add(at: number, act: () => void): void {
-    const event = { at, order: this.count++, act };
-    let place = this.heap.length;
+  add(at: number, action: () => void): void {
+    const event = { at, order: this.count++, action };
+    let position = this.heap.length;
     this.heap.push(event);
-    while (place > 0) {
-      const parent = (place - 1) >> 1;
+    while (position > 0) {
+      const parent = (position - 1) >> 1;
       const above = this.heap[parent];
       if (above === undefined || !isBefore(event, above)) break;
-      this.heap[place] = above;
-      place = parent;
+      this.heap[position] = above;
+      position = parent;
     }
-    this.heap[place] = event;
+    this.heap[position] = event;
   }
 
   next(): TimedEvent | null {
@@ -317,19 +317,19 @@ class EventQueue {
     const last = this.heap.pop();
     if (first === undefined || last === undefined) return null;
     if (this.heap.length === 0) return first;
-    let place = 0;
+    let position = 0;
     for (;;) {
-      let child = 2 * place + 1;
+      let child = 2 * position + 1;
       const left = this.heap[child];
       if (left === undefined) break;
       const right = this.heap[child + 1];
       const smaller = right !== undefined && isBefore(right, left) ? right : left;
       if (smaller === right) child++;
       if (!isBefore(smaller, last)) break;
-      this.heap[place] = smaller;
-      place = child;
+      this.heap[position] = smaller;
+      position = child;
     }
-    this.heap[place] = last;
+    this.heap[position] = last;
     return first;
   }
 }

@@ -8,7 +8,7 @@ import { assertConserved } from "#src/core/engine/simulation/results/conservatio
 const seconds = 20;
 
 /** Simulates 200 evenly spaced req/s against a gateway with a 100 req/s limit. */
-function passed(settings: object) {
+function simulateLimiter(settings: object) {
   const read = readDesignFile(
     JSON.stringify({
       format: "plimsoll",
@@ -39,7 +39,7 @@ function passed(settings: object) {
 
 describe("simulated rate limiters", () => {
   it("allow the rate plus the burst with a token bucket", () => {
-    const [journey] = passed({ limiterPolicy: "token-bucket", burst: 50 }).journeys;
+    const [journey] = simulateLimiter({ limiterPolicy: "token-bucket", burst: 50 }).journeys;
     // The bucket starts with 50 tokens and refills at 100/s.
     expect(Math.abs((journey?.completed ?? 0) - (50 + 100 * seconds))).toBeLessThanOrEqual(2);
     expect(journey?.failedByCause[1]).toBe(journey?.failed);
@@ -47,18 +47,18 @@ describe("simulated rate limiters", () => {
 
   it("allow the limit in each window with window-based policies", () => {
     for (const limiterPolicy of ["fixed-window", "sliding-log"]) {
-      const record = passed({ limiterPolicy, windowMs: 1000 });
+      const record = simulateLimiter({ limiterPolicy, windowMs: 1000 });
       expect(Math.abs((record.journeys[0]?.completed ?? 0) - 100 * seconds)).toBeLessThanOrEqual(101);
       expect(record.limiters[0]?.asked).toBe(record.journeys[0]?.offered);
     }
     // The first window accepts its 100 requests in half its duration, and then the weighted count converges to the
     // rate.
-    const counter = passed({ limiterPolicy: "sliding-counter", windowMs: 1000 });
+    const counter = simulateLimiter({ limiterPolicy: "sliding-counter", windowMs: 1000 });
     expect(Math.abs((counter.journeys[0]?.completed ?? 0) / (100 * seconds) - 1)).toBeLessThan(0.06);
   });
 
   it("release one queued request every 10 ms with a leaky bucket", () => {
-    const record = passed({ limiterPolicy: "leaky-bucket", burst: 5 });
+    const record = simulateLimiter({ limiterPolicy: "leaky-bucket", burst: 5 });
     const [journey] = record.journeys;
     expect(Math.abs((journey?.completed ?? 0) - 100 * seconds)).toBeLessThanOrEqual(3);
     // Requests are rejected if the queue is full. The rest wait up to 10 ms per queue position.

@@ -12,7 +12,7 @@ export interface StationPlan {
   /** Coefficient of variation of the service times. */
   readonly variability: number;
   /** Max queue length, or null if the queue is unbounded. */
-  readonly places: number | null;
+  readonly queueLimit: number | null;
   readonly arrivals: number;
   readonly seed: number;
   readonly replication: number;
@@ -25,7 +25,7 @@ export interface StationRun {
   readonly waits: Float64Array;
   readonly sojourns: Float64Array;
   /** Number of initial arrivals that have been rejected or have started service. */
-  readonly judged: number;
+  readonly resolvedCount: number;
   /** Server utilization over the whole run. */
   readonly utilization: number;
   /**
@@ -44,7 +44,7 @@ const DEPARTURE = 1;
  * directly.
  */
 export function simulateStation(plan: StationPlan): StationRun {
-  const { servers, places, arrivals } = plan;
+  const { servers, queueLimit, arrivals } = plan;
   const streamFor = (purpose: string) => randomStream({ ...plan, owner: "station", purpose });
   const [arrivalStream, serviceStream] = [streamFor("arrivals"), streamFor("service times")];
   const gap = samplerOf({ meanMs: 1 / plan.offeredLoad, variability: 1 });
@@ -54,10 +54,10 @@ export function simulateStation(plan: StationPlan): StationRun {
   const arrivedAt = new Float64Array(arrivals);
   const waits = new Float64Array(arrivals).fill(Number.NaN);
   const sojourns = new Float64Array(arrivals).fill(Number.NaN);
-  const line = new Int32Array(arrivals);
-  const present = new TimeAverage(0, 0);
+  const waiting = new Int32Array(arrivals);
+  const inSystem = new TimeAverage(0, 0);
   const busy = new TimeAverage(0, 0);
-  let [arrived, accepted, completed, lineStart, lineEnd, events] = [0, 0, 0, 0, 0, 0];
+  let [arrived, accepted, completed, waitingStart, waitingEnd, events] = [0, 0, 0, 0, 0, 0];
 
   const start = (visit: number): void => {
     waits[visit] = queue.time - (arrivedAt[visit] ?? 0);
@@ -74,15 +74,15 @@ export function simulateStation(plan: StationPlan): StationRun {
       if (busy.value < servers) {
         busy.change(time, busy.value + 1);
         start(visit);
-      } else if (places === null || lineEnd - lineStart < places) line[lineEnd++] = visit;
+      } else if (queueLimit === null || waitingEnd - waitingStart < queueLimit) waiting[waitingEnd++] = visit;
       else continue;
       accepted++;
-      present.change(time, present.value + 1);
+      inSystem.change(time, inSystem.value + 1);
     } else {
       completed++;
       sojourns[queue.first] = time - (arrivedAt[queue.first] ?? 0);
-      present.change(time, present.value - 1);
-      if (lineStart < lineEnd) start(line[lineStart++] ?? 0);
+      inSystem.change(time, inSystem.value - 1);
+      if (waitingStart < waitingEnd) start(waiting[waitingStart++] ?? 0);
       else busy.change(time, busy.value - 1);
     }
   }
@@ -90,32 +90,32 @@ export function simulateStation(plan: StationPlan): StationRun {
   const end = queue.time;
   let timeInStation = 0;
   for (let visit = 0; visit < arrived; visit++) {
-    const isWaiting = Number.isNaN(waits[visit]) && line.subarray(lineStart, lineEnd).includes(visit);
+    const isWaiting = Number.isNaN(waits[visit]) && waiting.subarray(waitingStart, waitingEnd).includes(visit);
     const isServed = !Number.isNaN(waits[visit]) && Number.isNaN(sojourns[visit]);
     timeInStation += isWaiting || isServed ? end - (arrivedAt[visit] ?? 0) : sojourns[visit] || 0;
   }
-  const inStation = lineEnd - lineStart + busy.value;
+  const inStation = waitingEnd - waitingStart + busy.value;
   return {
     events,
     waits,
     sojourns,
-    judged: lineStart < lineEnd ? (line[lineStart] ?? 0) : arrivals,
+    resolvedCount: waitingStart < waitingEnd ? (waiting[waitingStart] ?? 0) : arrivals,
     utilization: busy.meanUntil(end) / servers,
-    littlesLawGap: littlesLawGap(present.meanUntil(end), accepted / end, timeInStation / accepted),
+    littlesLawGap: littlesLawGap(inSystem.meanUntil(end), accepted / end, timeInStation / accepted),
     lost: accepted - completed - inStation,
   };
 }
 
 /** Per-replication metrics after a common warm-up. */
-export interface StationFigures {
+export interface StationMetrics {
   readonly meanWaits: readonly number[];
-  readonly refusedFractions: readonly number[];
+  readonly rejectedFractions: readonly number[];
   readonly sojourns: readonly QuantileSketch[];
 }
 
 /** Computes each replication's metrics, starting at arrival index `first`. */
-export function figuresFrom(first: number, runs: readonly StationRun[]): StationFigures {
-  const judgedWaits = runs.map(({ waits, judged }) => waits.subarray(first, judged));
+export function computeStationMetrics(first: number, runs: readonly StationRun[]): StationMetrics {
+  const resolvedWaits = runs.map(({ waits, resolvedCount }) => waits.subarray(first, resolvedCount));
   const sketches = (series: readonly Float64Array[]): QuantileSketch[] =>
     series.map((values) => {
       const sketch = new QuantileSketch();
@@ -123,8 +123,8 @@ export function figuresFrom(first: number, runs: readonly StationRun[]): Station
       return sketch;
     });
   return {
-    meanWaits: sketches(judgedWaits).map(({ mean }) => mean),
-    refusedFractions: judgedWaits.map((waits) => waits.filter((wait) => Number.isNaN(wait)).length / waits.length),
+    meanWaits: sketches(resolvedWaits).map(({ mean }) => mean),
+    rejectedFractions: resolvedWaits.map((waits) => waits.filter((wait) => Number.isNaN(wait)).length / waits.length),
     sojourns: sketches(runs.map(({ sojourns }) => sojourns.subarray(first))),
   };
 }

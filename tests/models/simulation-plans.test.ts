@@ -7,12 +7,12 @@ import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import { forEachStep } from "#src/core/engine/flow/program-walk.ts";
 import { randomDesign } from "./random-designs.ts";
 
-const usual = { load: 1, seed: 1, durationMs: 60_000, warmUpMs: "found" } as const;
+const defaultOptions = { load: 1, seed: 1, durationMs: 60_000, warmUpMs: "found" } as const;
 
-function plannedFrom(file: string, scenario: string | null) {
+function planFromFile(file: string, scenario: string | null) {
   const read = readDesignFile(file, kindDirectory);
   if (!read.ok) throw new Error(JSON.stringify(read.problem));
-  const planned = planSimulation(read.value, catalog, { ...usual, scenario });
+  const planned = planSimulation(read.value, catalog, { ...defaultOptions, scenario });
   if (!planned.ok) throw new Error(JSON.stringify(planned.problem));
   return planned.value;
 }
@@ -27,7 +27,7 @@ const arrivals = [
 ];
 
 /** Settings and effects that apply only to the simulation. */
-const overTime = fc.record({
+const simulationOnlySettings = fc.record({
   arrivals: fc.array(fc.constantFrom(undefined, ...arrivals), { minLength: 3, maxLength: 3 }),
   nodes: fc.record(
     {
@@ -60,7 +60,7 @@ describe("simulation plan", () => {
   it("exists for any valid design, with tables that match the model and cache choices that match the hit ratios", () => {
     fc.assert(
       fc.property(randomDesign, ({ file }) => {
-        const { plan, compiled } = plannedFrom(file, null);
+        const { plan, compiled } = planFromFile(file, null);
         const { model, behavior, timeline } = plan;
         expect(behavior.nodes.length).toBe(model.nodeIds.length);
         expect(behavior.edges.length).toBe(model.edgeIds.length);
@@ -84,38 +84,38 @@ describe("simulation plan", () => {
 
   it("accepts simulation-only settings without changing the analytic model", () => {
     fc.assert(
-      fc.property(randomDesign, overTime, ({ file }, more) => {
+      fc.property(randomDesign, simulationOnlySettings, ({ file }, extra) => {
         const text = v.parse(tables, JSON.parse(file));
         const ids = [...text.nodes, ...text.edges].map(({ id }) => id);
         const design = {
           ...text,
           journeys: text.journeys.map((journey, index) =>
-            "users" in journey || more.arrivals[index] === undefined
+            "users" in journey || extra.arrivals[index] === undefined
               ? journey
-              : { ...journey, arrivals: more.arrivals[index] },
+              : { ...journey, arrivals: extra.arrivals[index] },
           ),
           nodes: text.nodes.map((node) => {
             const known = new Set(catalog.get(node.kind ?? "")?.form.map(({ name }) => name));
             // Batching always uses its own FIFO queue.
-            const fitting = Object.entries(more.nodes).filter(
+            const fitting = Object.entries(extra.nodes).filter(
               ([name]) => known.has(name) && !(name === "discipline" && known.has("batchSize")),
             );
             return { ...node, settings: { ...Object.fromEntries(fitting), ...node.settings } };
           }),
-          edges: text.edges.map((edge) => ({ ...edge, settings: { ...edge.settings, ...more.edges } })),
+          edges: text.edges.map((edge) => ({ ...edge, settings: { ...edge.settings, ...extra.edges } })),
           scenarios: [
             {
               id: "s",
-              effects: more.effects.map(({ target, type, ...effect }) => {
+              effects: extra.effects.map(({ target, type, ...effect }) => {
                 if (type === "traffic") return { ...effect, type };
                 // Only a partition can target an edge.
-                const among = type === "partition" ? ids : ids.slice(0, text.nodes.length);
-                return { ...effect, type, target: among[target % among.length] };
+                const candidates = type === "partition" ? ids : ids.slice(0, text.nodes.length);
+                return { ...effect, type, target: candidates[target % candidates.length] };
               }),
             },
           ],
         };
-        const { plan } = plannedFrom(JSON.stringify(design), "s");
+        const { plan } = planFromFile(JSON.stringify(design), "s");
         const { model, behavior, timeline } = plan;
         const starts = timeline.map(({ startMs }) => startMs);
         expect(starts).toEqual([...starts].sort((first, second) => first - second));
@@ -129,7 +129,7 @@ describe("simulation plan", () => {
             if (cache != null) expect(cache.content.keys).toBeGreaterThan(0);
           }
         }
-        expect(model).toEqual(plannedFrom(file, null).plan.model);
+        expect(model).toEqual(planFromFile(file, null).plan.model);
       }),
       { seed: 20261122, numRuns: 100 },
     );

@@ -3,9 +3,9 @@ import { formatLoadCaveat } from "#src/core/metrics/availability-text.ts";
 import { costHeadline, formatCostExclusions } from "#src/core/metrics/cost-text.ts";
 import { client, type DesignText, designOf, type NodeText, present, reportAfter, reportOf } from "./design-reports.ts";
 
-function chain(nodes: readonly NodeText[], more: Partial<DesignText> = {}): DesignText {
+function chain(nodes: readonly NodeText[], overrides: Partial<DesignText> = {}): DesignText {
   const all = [client, ...nodes];
-  return { nodes: all, edges: nodes.map(([id], index) => [all[index]?.[0] ?? "", id]), ...more };
+  return { nodes: all, edges: nodes.map(([id], index) => [all[index]?.[0] ?? "", id]), ...overrides };
 }
 
 const risksOf = (text: DesignText, rule: string) => reportOf(text).report.risks.filter((risk) => risk.rule === rule);

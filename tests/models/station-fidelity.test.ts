@@ -1,9 +1,9 @@
 import { describe, expect, test } from "vitest";
-import { stationFidelity } from "./accuracy/stations.ts";
+import { measureStationAccuracy } from "./accuracy/stations.ts";
 import ggcTable from "./tables/ggc-simulated.json" with { type: "json" };
 import mgcTable from "./tables/mgc.json" with { type: "json" };
 
-const rows = stationFidelity();
+const rows = measureStationAccuracy();
 
 describe("station models are within their tolerances", () => {
   test.each(rows)("$model, $figure, against $against", ({ cases, worstErrorPercent, tolerancePercent, worstCase }) => {
@@ -12,9 +12,9 @@ describe("station models are within their tolerances", () => {
   });
 
   test("covers every row of the reference tables", () => {
-    const countOf = (pattern: RegExp, figure: RegExp): number =>
+    const countOf = (pattern: RegExp, metricPattern: RegExp): number =>
       rows
-        .filter((row) => pattern.test(row.against) && figure.test(row.figure))
+        .filter((row) => pattern.test(row.against) && metricPattern.test(row.figure))
         .reduce((sum, row) => sum + row.cases, 0);
     const exponentialBeyond = mgcTable.rows.filter(({ c, cs2 }) => c > 16 && cs2 === 1).length;
     expect(exponentialBeyond).toBeGreaterThan(0);

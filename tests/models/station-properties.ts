@@ -66,19 +66,19 @@ function loadOf({ station }: RandomStation, rho: number): StationLoad {
 const SLACK = 1e-6;
 
 /** Returns a message for each invariant that the station's solution violates. */
-export function stationFaults(random: RandomStation): readonly string[] {
+export function findStationViolations(random: RandomStation): readonly string[] {
   const load = loadOf(random, random.rho);
   const solution = solveStation(load);
   return [
-    ...soundness(load, solution),
-    ...scaleFaults(load, solution),
-    ...loadFaults(random, solution),
-    ...limitFaults(random),
+    ...checkSoundness(load, solution),
+    ...checkTimeScaling(load, solution),
+    ...checkMonotonicity(random, solution),
+    ...checkIdleLimit(random),
   ];
 }
 
-function unless(holds: boolean, fault: string): readonly string[] {
-  return holds ? [] : [fault];
+function unless(condition: boolean, message: string): readonly string[] {
+  return condition ? [] : [message];
 }
 
 function isClose(value: number, expected: number, slack = SLACK): boolean {
@@ -86,7 +86,7 @@ function isClose(value: number, expected: number, slack = SLACK): boolean {
 }
 
 /** Checks value ranges, flow conservation, Little's law, and the means of the distributions. */
-function soundness(load: StationLoad, solution: StationSolution): readonly string[] {
+function checkSoundness(load: StationLoad, solution: StationSolution): readonly string[] {
   const { arrivalRatePerSecond: arrivals, serviceTimeMs } = load;
   const { completedPerSecond, backlogGrowthPerSecond, rejectedFraction, abandonedFraction } = solution;
   const lost = arrivals * (rejectedFraction + abandonedFraction);
@@ -121,43 +121,43 @@ function soundness(load: StationLoad, solution: StationSolution): readonly strin
         isClose(arrivals * abandonedFraction, ((solution.meanQueueLength ?? 0) * 1000) / load.patienceMs, 0.02),
       `abandonment rate ${arrivals * abandonedFraction} doesn't match queue length ${solution.meanQueueLength}`,
     ),
-    ...lawFaults(solution.waitDistribution, "waiting", serviceTimeMs, solution.meanWaitMs),
-    ...lawFaults(solution.sojournDistribution, "sojourn", serviceTimeMs, null),
+    ...checkDistribution(solution.waitDistribution, "waiting", serviceTimeMs, solution.meanWaitMs),
+    ...checkDistribution(solution.sojournDistribution, "sojourn", serviceTimeMs, null),
     ...unless(
       solution.sojournDistribution === null || solution.sojournDistribution.meanMs >= serviceTimeMs * (1 - SLACK),
       `mean sojourn time ${solution.sojournDistribution?.meanMs} is below the service time ${serviceTimeMs}`,
     ),
     ...(solution.abandonedWaitDistribution === null
       ? []
-      : lawFaults(solution.abandonedWaitDistribution, "abandoned", serviceTimeMs, null)),
+      : checkDistribution(solution.abandonedWaitDistribution, "abandoned", serviceTimeMs, null)),
   ];
 }
 
 /** @param unitMs time scale. A mean that's negligible by comparison isn't checked. */
-function lawFaults(
-  law: LatencyDistribution | null,
+function checkDistribution(
+  distribution: LatencyDistribution | null,
   name: string,
   unitMs: number,
   meanMs: number | null,
 ): readonly string[] {
-  if (law === null) return [];
-  const found = quantiles(law, [0.5, 0.9, 0.99, 0.999]);
+  if (distribution === null) return [];
+  const percentiles = quantiles(distribution, [0.5, 0.9, 0.99, 0.999]);
   return [
-    ...unless(law.meanMs >= 0 && law.meanMs < Number.POSITIVE_INFINITY, `${name}: mean ${law.meanMs}`),
-    ...unless(law.varianceMs2 >= 0, `${name}: variance ${law.varianceMs2}`),
+    ...unless(distribution.meanMs >= 0 && distribution.meanMs < Number.POSITIVE_INFINITY, `${name}: mean ${distribution.meanMs}`),
+    ...unless(distribution.varianceMs2 >= 0, `${name}: variance ${distribution.varianceMs2}`),
     ...unless(
-      found.every((value, k) => value >= (found[k - 1] ?? 0) && value < Number.POSITIVE_INFINITY),
-      `${name}: percentiles ${found.join(", ")}`,
+      percentiles.every((value, k) => value >= (percentiles[k - 1] ?? 0) && value < Number.POSITIVE_INFINITY),
+      `${name}: percentiles ${percentiles.join(", ")}`,
     ),
     ...unless(
-      meanMs === null || isClose(law.meanMs, meanMs, 1e-4) || meanMs < 1e-9 * unitMs,
-      `${name}: distribution mean is ${law.meanMs}, expected ${meanMs}`,
+      meanMs === null || isClose(distribution.meanMs, meanMs, 1e-4) || meanMs < 1e-9 * unitMs,
+      `${name}: distribution mean is ${distribution.meanMs}, expected ${meanMs}`,
     ),
   ];
 }
 
 /** Checks that results don't depend on the time unit. */
-function scaleFaults(load: StationLoad, solution: StationSolution): readonly string[] {
+function checkTimeScaling(load: StationLoad, solution: StationSolution): readonly string[] {
   const factor = 1024;
   const scaled = solveStation({
     ...load,
@@ -185,8 +185,8 @@ function scaleFaults(load: StationLoad, solution: StationSolution): readonly str
 /**
  * Checks that more load never lowers utilization, and that adding an instance at the same load never raises the wait.
  */
-function loadFaults(random: RandomStation, solution: StationSolution): readonly string[] {
-  const more = solveStation(loadOf(random, random.rho * 1.05));
+function checkMonotonicity(random: RandomStation, solution: StationSolution): readonly string[] {
+  const heavier = solveStation(loadOf(random, random.rho * 1.05));
   const { station } = random;
   const isPlain = station.serviceVariability === 1 && station.arrivalScv === 1 && station.scalability === null;
   const instances = { ...loadOf(random, random.rho), queues: station.queues + 1 };
@@ -194,8 +194,8 @@ function loadFaults(random: RandomStation, solution: StationSolution): readonly 
   const wider = station.dispatch === "round-robin" || "shares" in station ? null : solveStation(another);
   return [
     ...unless(
-      more.utilization >= solution.utilization * (1 - SLACK) || station.scalability !== null,
-      `utilization falls from ${solution.utilization} to ${more.utilization}`,
+      heavier.utilization >= solution.utilization * (1 - SLACK) || station.scalability !== null,
+      `utilization falls from ${solution.utilization} to ${heavier.utilization}`,
     ),
     ...unless(
       wider === null ||
@@ -209,7 +209,7 @@ function loadFaults(random: RandomStation, solution: StationSolution): readonly 
 }
 
 /** Checks that a nearly idle station has no queueing, rejections, or slowdown. */
-function limitFaults(random: RandomStation): readonly string[] {
+function checkIdleLimit(random: RandomStation): readonly string[] {
   const { station } = random;
   const idle = solveStation(loadOf(random, 1e-8));
   const stretch = idle.serviceStretch;

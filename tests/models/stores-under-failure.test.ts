@@ -9,13 +9,13 @@ function storeOf(text: DesignText, id = "db"): StoreReport {
 }
 
 /** Builds a design that sends 50 writes/s to one data store. */
-function written(kind: string, settings: object, more: Partial<DesignText> = {}): DesignText {
+function writeDesign(kind: string, settings: object, extra: Partial<DesignText> = {}): DesignText {
   return {
-    nodes: [client, ["db", kind, settings], ...(more.nodes ?? [])],
-    edges: [["client", "db"], ...(more.edges ?? [])],
+    nodes: [client, ["db", kind, settings], ...(extra.nodes ?? [])],
+    edges: [["client", "db"], ...(extra.edges ?? [])],
     operation: "write",
     ratePerSecond: 50,
-    ...(more.requirements && { requirements: more.requirements }),
+    ...(extra.requirements && { requirements: extra.requirements }),
   };
 }
 
@@ -32,11 +32,11 @@ describe("a data store with quorums", () => {
     [5, 3, 3, "consistent", 2, 2, null],
   ] as const)(
     "with N = %i, W = %i, and R = %i is %s under a partition",
-    (replicas, writeQuorum, readQuorum, stance, writes, reads, splitBrain) => {
-      const store = storeOf(written("key-value-store", { replicas, writeQuorum, readQuorum }));
+    (replicas, writeQuorum, readQuorum, partitionBehavior, writes, reads, splitBrain) => {
+      const store = storeOf(writeDesign("key-value-store", { replicas, writeQuorum, readQuorum }));
       expect(store).toMatchObject({
         copies: replicas,
-        underPartition: stance,
+        underPartition: partitionBehavior,
         tolerates: { writes, reads },
         splitBrain,
       });
@@ -47,16 +47,16 @@ describe("a data store with quorums", () => {
     [3, 1, null],
     [4, 1, "even-members"],
     [5, 2, null],
-  ] as const)("with %i consensus members tolerates %i failures", (members, lost, splitBrain) => {
-    const store = storeOf(written("consensus-store", { members }));
-    expect(store).toMatchObject({ tolerates: { writes: lost, reads: lost }, splitBrain, allLost: null });
+  ] as const)("with %i consensus members tolerates %i failures", (members, failures, splitBrain) => {
+    const store = storeOf(writeDesign("consensus-store", { members }));
+    expect(store).toMatchObject({ tolerates: { writes: failures, reads: failures }, splitBrain, allLost: null });
     expect(store.oneLost).toMatchObject({ remedy: "failover", downMs: 1500, lossMs: 0 });
   });
 });
 
 describe("primary failure", () => {
   it("recovers by restart with no data loss if there's no replica", () => {
-    const { oneLost, partitionReason } = storeOf(written("relational-database", { mttrMinutes: 45 }));
+    const { oneLost, partitionReason } = storeOf(writeDesign("relational-database", { mttrMinutes: 45 }));
     expect(partitionReason).toBe("one-copy");
     expect(oneLost).toMatchObject({ remedy: "restart", downMs: 2_700_000, lossMs: 0, lostWrites: 0 });
   });
@@ -64,18 +64,18 @@ describe("primary failure", () => {
   it("fails over after detection and promotion, with no data loss if the standby is synchronous", () => {
     const settings = { standbys: 1, failureDetectionMs: 10_000, promotionMs: 20_000 };
     const { oneLost, underPartition } = storeOf(
-      written("relational-database", { ...settings, replication: "synchronous" }),
+      writeDesign("relational-database", { ...settings, replication: "synchronous" }),
     );
     expect(oneLost).toMatchObject({ remedy: "failover", downMs: 30_000, lossMs: 0, lostWrites: 0 });
     expect(underPartition).toBe("consistent");
   });
 
   it("loses the write rate times the p99 lag, ln 100 / (μ − λ), with an async M/M/1 replica", () => {
-    const copied = written("relational-database", serves(2, 4), {
+    const replicated = writeDesign("relational-database", serves(2, 4), {
       nodes: [["copy", "read-replica", serves(4)]],
       edges: [["db", "copy"]],
     });
-    const { oneLost, underPartition, partitionReason } = storeOf(copied);
+    const { oneLost, underPartition, partitionReason } = storeOf(replicated);
     const lossMs = (1000 * Math.log(100)) / (250 - 50);
     expect((oneLost.lossMs ?? 0) / lossMs).toBeCloseTo(1, 6);
     expect((oneLost.lostWrites ?? 0) / ((50 * lossMs) / 1000)).toBeCloseTo(1, 6);
@@ -83,16 +83,16 @@ describe("primary failure", () => {
   });
 
   it("has unbounded data loss if the replica is overloaded", () => {
-    const swamped = written("relational-database", serves(2, 4), {
+    const overloaded = writeDesign("relational-database", serves(2, 4), {
       nodes: [["copy", "read-replica", serves(40)]],
       edges: [["db", "copy"]],
     });
-    expect(storeOf(swamped).oneLost).toMatchObject({ lossMs: null, lostWrites: null, meetsLoss: null });
+    expect(storeOf(overloaded).oneLost).toMatchObject({ lossMs: null, lostWrites: null, meetsLoss: null });
   });
 
   it("is checked against the RTO and RPO", () => {
     const { oneLost, allLost } = storeOf(
-      written(
+      writeDesign(
         "relational-database",
         { standbys: 1, replication: "synchronous", backupEveryHours: 24, archiveEveryMinutes: 5 },
         { requirements: { recoveryTimeObjectiveMs: 120_000, recoveryPointObjectiveMs: 60_000 } },
@@ -107,19 +107,19 @@ describe("split brain", () => {
   const galera = { instances: 3, multiPrimary: true };
 
   it("is possible with multiple primaries and no fencing", () => {
-    expect(storeOf(written("relational-database", galera))).toMatchObject({
+    expect(storeOf(writeDesign("relational-database", galera))).toMatchObject({
       underPartition: "available",
       splitBrain: "several-primaries",
       tolerates: { writes: 2, reads: 2 },
     });
-    expect(storeOf(written("relational-database", { ...galera, fencing: "fenced" }))).toMatchObject({
+    expect(storeOf(writeDesign("relational-database", { ...galera, fencing: "fenced" }))).toMatchObject({
       underPartition: "consistent",
       splitBrain: null,
     });
   });
 
   it("is possible after a failover only if fencing is explicitly disabled", () => {
-    const splitBrain = (settings: object) => storeOf(written("relational-database", settings)).splitBrain;
+    const splitBrain = (settings: object) => storeOf(writeDesign("relational-database", settings)).splitBrain;
     expect(splitBrain({ standbys: 1, fencing: "none" })).toBe("unfenced-failover");
     expect(splitBrain({ standbys: 1 })).toBeNull();
     expect(splitBrain({ fencing: "none" })).toBeNull();
@@ -127,12 +127,12 @@ describe("split brain", () => {
 });
 
 describe("read consistency", () => {
-  const reading = (consistency: string, copy: object = {}, networkMs = 0): DesignText => ({
+  const reading = (consistency: string, replica: object = {}, networkMs = 0): DesignText => ({
     nodes: [
       client,
       ["api", "service"],
       ["db", "relational-database"],
-      ["copy", "read-replica", { ...serves(4), ...copy }],
+      ["copy", "read-replica", { ...serves(4), ...replica }],
     ],
     edges: [
       ["client", "api"],
@@ -145,39 +145,39 @@ describe("read consistency", () => {
       { id: "put", source: "client", ratePerSecond: 50, operation: "write" },
     ],
   });
-  const answer = (text: DesignText) => {
+  const journeyReport = (text: DesignText) => {
     const [journey] = reportOf(text).report.data.journeys;
     if (journey === undefined) throw new Error("Expected a journey report");
     return journey;
   };
 
   it("is eventual with a lagging replica, which satisfies only journeys that require eventual consistency", () => {
-    for (const [consistency, isKept] of [
+    for (const [consistency, isSatisfied] of [
       ["eventual", true],
       ["read-your-writes", false],
       ["strong", false],
     ] as const) {
-      expect(answer(reading(consistency))).toMatchObject({ offered: "eventual", keepsConsistency: isKept });
+      expect(journeyReport(reading(consistency))).toMatchObject({ offered: "eventual", keepsConsistency: isSatisfied });
     }
   });
 
   it("is read-your-writes but not strong if a session sees its own writes", () => {
     const own = { ownWritesVisible: true };
-    expect(answer(reading("read-your-writes", own))).toMatchObject({
+    expect(journeyReport(reading("read-your-writes", own))).toMatchObject({
       offered: "read-your-writes",
       keepsConsistency: true,
     });
-    expect(answer(reading("strong", own)).keepsConsistency).toBe(false);
+    expect(journeyReport(reading("strong", own)).keepsConsistency).toBe(false);
   });
 
   it("has a stale-read probability of e^−(μ − λ)t at time t after a write, for an M/M/1 replica", () => {
-    const [source] = answer(reading("eventual")).sources;
+    const [source] = journeyReport(reading("eventual")).sources;
     expect((source?.staleReadsPerSecond ?? 0) / (50 * Math.exp(-(250 - 100) * 0.01))).toBeCloseTo(1, 6);
   });
 
   it("has more stale reads as the network latency to the replica grows", () => {
     const stale = [0, 2, 8, 16, 40].map(
-      (networkMs) => answer(reading("eventual", {}, networkMs)).sources[0]?.staleReadsPerSecond ?? -1,
+      (networkMs) => journeyReport(reading("eventual", {}, networkMs)).sources[0]?.staleReadsPerSecond ?? -1,
     );
     expect(stale).toEqual([...stale].sort((first, second) => first - second));
     expect(stale.at(-1)).toBeCloseTo(50, 9);

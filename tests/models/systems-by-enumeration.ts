@@ -15,34 +15,34 @@ interface EnumeratedSystem {
  * Sums over all 2ⁿ states of n components, in ascending state order. `trueProbabilities` gives the probability that
  * each component is true.
  */
-export function enumerate(structure: StructureFunction, trueOf: readonly number[]): EnumeratedSystem {
-  const count = trueOf.length;
+export function enumerateSystemStates(structure: StructureFunction, trueProbabilities: readonly number[]): EnumeratedSystem {
+  const count = trueProbabilities.length;
   const states = 2 ** count;
-  const holds = truthTable(structure, states);
-  const chance = new Float64Array(states).fill(1);
-  trueOf.forEach((probability, component) => {
+  const isTrue = truthTable(structure, states);
+  const stateProbability = new Float64Array(states).fill(1);
+  trueProbabilities.forEach((probability, component) => {
     for (let state = 0; state < states; state++)
-      chance[state] = (chance[state] ?? 1) * ((state >> component) & 1 ? probability : 1 - probability);
+      stateProbability[state] = (stateProbability[state] ?? 1) * ((state >> component) & 1 ? probability : 1 - probability);
   });
   let probability = 0;
   const minimalSets: number[] = [];
   for (let state = 0; state < states; state++) {
-    if (holds[state] !== 1) continue;
-    probability += chance[state] ?? 0;
+    if (isTrue[state] !== 1) continue;
+    probability += stateProbability[state] ?? 0;
     let isMinimal = true;
     for (let component = 0; component < count && isMinimal; component++) {
       const bit = 1 << component;
-      if ((state & bit) !== 0 && holds[state & ~bit] === 1) isMinimal = false;
+      if ((state & bit) !== 0 && isTrue[state & ~bit] === 1) isMinimal = false;
     }
     if (isMinimal) minimalSets.push(state);
   }
-  const birnbaum = trueOf.map((own, component) => {
+  const birnbaum = trueProbabilities.map((ownProbability, component) => {
     const bit = 1 << component;
     let decisive = 0;
     for (let state = 0; state < states; state++) {
-      if ((state & bit) !== 0 || holds[state | bit] === holds[state]) continue;
+      if ((state & bit) !== 0 || isTrue[state | bit] === isTrue[state]) continue;
       // Adds the probability of the other components' state, regardless of this component.
-      decisive += own < 1 ? (chance[state] ?? 0) / (1 - own) : (chance[state | bit] ?? 0) / own;
+      decisive += ownProbability < 1 ? (stateProbability[state] ?? 0) / (1 - ownProbability) : (stateProbability[state | bit] ?? 0) / ownProbability;
     }
     return decisive;
   });
@@ -51,15 +51,15 @@ export function enumerate(structure: StructureFunction, trueOf: readonly number[
 
 function truthTable(structure: StructureFunction, states: number): Uint8Array {
   const tables = new Map<StructureFunction, Uint8Array>();
-  for (const part of structurePostOrder(structure)) {
+  for (const gate of structurePostOrder(structure)) {
     const table = new Uint8Array(states);
-    tables.set(part, table);
-    if (part.op === "component") {
-      for (let state = 0; state < states; state++) table[state] = (state >> part.component) & 1;
+    tables.set(gate, table);
+    if (gate.op === "component") {
+      for (let state = 0; state < states; state++) table[state] = (state >> gate.component) & 1;
       continue;
     }
-    const needed = part.op === "all" ? part.of.length : part.op === "any" ? 1 : part.needed;
-    for (const inner of part.of) {
+    const needed = gate.op === "all" ? gate.of.length : gate.op === "any" ? 1 : gate.needed;
+    for (const inner of gate.of) {
       const of = tables.get(inner);
       for (let state = 0; state < states; state++) table[state] = (table[state] ?? 0) + (of?.[state] ?? 0);
     }

@@ -14,7 +14,7 @@ const within = (percent: number, breaksWhere: string): Tolerance => ({ percent, 
 const heavyTails = "percentiles above p99, because two moments don't determine the tail";
 const irregularArrivals = "constant interarrival times combined with low-variance service on multiple servers";
 const variedService = "FIFO service times that vary much more than exponential ones";
-const fewPlaces = "a max queue length of one or two, below saturation";
+const shortQueues = "a max queue length of one or two, below saturation";
 
 /** Tolerances by model and metric. Used by the tests and the Model accuracy page. */
 export const stationTolerances = {
@@ -47,7 +47,7 @@ export const stationTolerances = {
     servers: within(2, variedService),
   },
   "power of two choices": { mean: within(1, variedService), servers: within(3, variedService) },
-  "M/G/c/K": { loss: within(17, fewPlaces), mean: within(12.5, fewPlaces) },
+  "M/G/c/K": { loss: within(17, shortQueues), mean: within(12.5, shortQueues) },
   "Erlang-A": { published: toTable(1), mean: exact, percentile: exactPercentile },
   "M/G/c+M": {
     abandoned: within(18, "c² = 4 with multiple servers below saturation"),

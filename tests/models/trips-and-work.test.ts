@@ -6,13 +6,13 @@ import { client, type DesignText, designOf, type NodeText, reportOf, serves } fr
 const api: NodeText = ["api", "service", serves(1, 100)];
 
 describe("calls batched in one round trip", () => {
-  const asking = (settings: object): DesignText => ({
+  const batchedDesign = (settings: object): DesignText => ({
     nodes: [client, ["db", "relational-database", serves(0.5)]],
     edges: [["client", "db", { networkMs: 2, payloadBytes: 100, ...settings }]],
   });
 
   it("solve 10 calls as one M/E10/1 visit with their combined work and payload", () => {
-    const text = asking({ calls: 10, callsPerTrip: 10 });
+    const text = batchedDesign({ calls: 10, callsPerTrip: 10 });
     const { journey, node, edge } = reportOf(text);
     // By Pollaczek–Khinchine, W = ρ S (1 + 1/10) / 2 (1 − ρ).
     const meanMs = 2 + 5 + 2.75;
@@ -28,7 +28,7 @@ describe("calls batched in one round trip", () => {
     [4.5, 4, 1.5],
     [0.5, 4, 0.5],
   ])("send %f calls in batches of %i as %f round trips", (calls, callsPerTrip, trips) => {
-    const { node } = reportOf(asking({ calls, callsPerTrip }));
+    const { node } = reportOf(batchedDesign({ calls, callsPerTrip }));
     expectNear(node("db").arrivalsPerSecond, 100 * trips);
     expectNear(node("db").utilization, 0.05 * calls);
   });
@@ -123,8 +123,8 @@ describe("per-journey work factors", () => {
     ],
   });
 
-  it.each([false, true])("form a two-class M/G/1 queue (blocking I/O: %s)", (isHeld) => {
-    const text = shop({ pay: 5 }, isHeld);
+  it.each([false, true])("form a two-class M/G/1 queue (blocking I/O: %s)", (isBlocking) => {
+    const text = shop({ pay: 5 }, isBlocking);
     // By Pollaczek–Khinchine, W = Σ λ E S² / 2 (1 − ρ), with E S² = 2 S².
     const waitMs = (0.15 * 4 + 0.02 * 100) / 0.5;
     const { node, journey, report } = reportOf(text);

@@ -4,7 +4,7 @@ export type Links = readonly (readonly [number, number])[];
 
 const always: StructureFunction = { op: "all", of: [] };
 const never: StructureFunction = { op: "any", of: [] };
-const part = (component: number): StructureFunction => ({ op: "component", component });
+const linkUp = (component: number): StructureFunction => ({ op: "component", component });
 
 /**
  * Builds the structure function for "vertex 0 reaches `to` over working links." Each round extends reachability by one
@@ -12,20 +12,20 @@ const part = (component: number): StructureFunction => ({ op: "component", compo
  */
 export function reachesByRounds(links: Links, to: number): StructureFunction {
   const count = Math.max(...links.flat()) + 1;
-  let reached: readonly StructureFunction[] = Array.from({ length: count }, (_, place) =>
-    place === 0 ? always : never,
+  let reached: readonly StructureFunction[] = Array.from({ length: count }, (_, vertex) =>
+    vertex === 0 ? always : never,
   );
   for (let round = 1; round < count; round++) {
     const before = reached;
-    reached = before.map((known, place) =>
-      place === 0
+    reached = before.map((known, vertex) =>
+      vertex === 0
         ? known
         : {
             op: "any",
             of: links.flatMap(([first, second], link) => {
-              const next = first === place ? second : second === place ? first : null;
-              const way = next === null ? never : (before[next] ?? never);
-              return way === never ? [] : [{ op: "all", of: [part(link), way] }];
+              const next = first === vertex ? second : second === vertex ? first : null;
+              const path = next === null ? never : (before[next] ?? never);
+              return path === never ? [] : [{ op: "all", of: [linkUp(link), path] }];
             }),
           },
     );
@@ -52,23 +52,23 @@ export function reachesByFrontier(links: Links, to: number): StructureFunction {
     const earlier = known.get(key);
     if (earlier !== undefined) return earlier;
     const [first, second] = ends.map((end) => groups.get(end) ?? end);
-    const joined = new Map(groups);
-    for (const end of [...ends, 0, to]) if (!joined.has(end)) joined.set(end, end);
-    const apart = new Map(joined);
-    for (const [place, group] of joined) if (group === second) joined.set(place, first ?? group);
+    const merged = new Map(groups);
+    for (const end of [...ends, 0, to]) if (!merged.has(end)) merged.set(end, end);
+    const unmerged = new Map(merged);
+    for (const [vertex, group] of merged) if (group === second) merged.set(vertex, first ?? group);
     const structure: StructureFunction = {
       op: "any",
-      of: [{ op: "all", of: [part(link), from(link + 1, named(joined, link))] }, from(link + 1, named(apart, link))],
+      of: [{ op: "all", of: [linkUp(link), from(link + 1, canonicalize(merged, link))] }, from(link + 1, canonicalize(unmerged, link))],
     };
     known.set(key, structure);
     return structure;
   };
   /** Drops vertices that no later link touches, and names each group after its lowest vertex. */
-  const named = (groups: ReadonlyMap<number, number>, link: number): ReadonlyMap<number, number> => {
-    const kept = [...groups].filter(([place]) => place === 0 || place === to || (lastUse.get(place) ?? -1) > link);
-    const leastOf = new Map<number, number>();
-    for (const [place, group] of kept) leastOf.set(group, Math.min(place, leastOf.get(group) ?? place));
-    return new Map(kept.map(([place, group]) => [place, leastOf.get(group) ?? place]));
+  const canonicalize = (groups: ReadonlyMap<number, number>, link: number): ReadonlyMap<number, number> => {
+    const frontier = [...groups].filter(([vertex]) => vertex === 0 || vertex === to || (lastUse.get(vertex) ?? -1) > link);
+    const lowestVertex = new Map<number, number>();
+    for (const [vertex, group] of frontier) lowestVertex.set(group, Math.min(vertex, lowestVertex.get(group) ?? vertex));
+    return new Map(frontier.map(([vertex, group]) => [vertex, lowestVertex.get(group) ?? vertex]));
   };
   return from(0, new Map());
 }
@@ -79,9 +79,9 @@ const complete = (size: number): Links =>
   );
 
 const grid = (size: number): Links =>
-  Array.from({ length: size * size }, (_, place) => place).flatMap((place) => [
-    ...((place + 1) % size === 0 ? [] : [[place, place + 1] as const]),
-    ...(place + size < size * size ? [[place, place + size] as const] : []),
+  Array.from({ length: size * size }, (_, vertex) => vertex).flatMap((vertex) => [
+    ...((vertex + 1) % size === 0 ? [] : [[vertex, vertex + 1] as const]),
+    ...(vertex + size < size * size ? [[vertex, vertex + size] as const] : []),
   ]);
 
 const bridge: Links = [
@@ -94,10 +94,10 @@ const bridge: Links = [
 
 /** Builds the generalized Petersen graph (n, 2): an outer ring, spokes, and an inner ring with a step of two. */
 const petersen = (size: number): Links =>
-  Array.from({ length: size }, (_, place) => place).flatMap((place) => [
-    [place, (place + 1) % size] as const,
-    [place, place + size] as const,
-    [place + size, ((place + 2) % size) + size] as const,
+  Array.from({ length: size }, (_, vertex) => vertex).flatMap((vertex) => [
+    [vertex, (vertex + 1) % size] as const,
+    [vertex, vertex + size] as const,
+    [vertex + size, ((vertex + 2) % size) + size] as const,
   ]);
 
 /** Test graphs. `to` is the target from vertex 0: the opposite corner, the farthest vertex, or a nonadjacent one. */

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 
-const signs = '-> --> -- ~> => ..> <- <-> → || { } ( ) , ; # : " “ ” + ⏎ [ ] \\'.split(" ");
+const symbols = '-> --> -- ~> => ..> <- <-> → || { } ( ) , ; # : " “ ” + ⏎ [ ] \\'.split(" ");
 const amounts = [
   "x4",
   "3x",
@@ -35,7 +35,7 @@ const blanks = [" ", "\n", "\r\n", "\t", " # ", ": ", "; "];
 
 const piece = fc.oneof(
   { weight: 6, arbitrary: fc.constantFrom(...names) },
-  { weight: 4, arbitrary: fc.constantFrom(...signs) },
+  { weight: 4, arbitrary: fc.constantFrom(...symbols) },
   { weight: 3, arbitrary: fc.constantFrom(...amounts) },
   { weight: 3, arbitrary: fc.constantFrom(...phrases) },
   { weight: 2, arbitrary: fc.constantFrom(...blanks) },
@@ -44,7 +44,7 @@ const piece = fc.oneof(
 );
 
 /** Generates arbitrary quick add input, such as typos, incomplete phrases, and pasted text. */
-export const typedLines: fc.Arbitrary<string> = fc
+export const randomQuickAddInput: fc.Arbitrary<string> = fc
   .tuple(fc.array(piece, { maxLength: 30 }), fc.constantFrom(" ", " ", ""))
   .map(([pieces, between]) => pieces.join(between));
 
@@ -62,7 +62,7 @@ const component = fc
       " (dynamodb)",
     ),
   )
-  .map((words) => words.join(""));
+  .map((tokens) => tokens.join(""));
 const label = fc.constantFrom(
   ...Array<string>(6).fill(""),
   ...[": on write", ": on read x3", ": 10%", ": always", ": async batch 50", ": timeout 2s", ": not a reply"],
@@ -71,6 +71,6 @@ const label = fc.constantFrom(
 const arrow = fc.constantFrom("->", "->", "->", "~>", "=>", "..>", "publishes to", "reads from");
 
 /** Generates well-formed sketches with both explicit and inferred values. */
-export const typedSketches: fc.Arbitrary<string> = fc
+export const randomSketchText: fc.Arbitrary<string> = fc
   .array(fc.tuple(component, arrow, component, label), { minLength: 1, maxLength: 10 })
   .map((rows) => rows.map(([source, operator, target, text]) => `${source} ${operator} ${target}${text}`).join("\n"));

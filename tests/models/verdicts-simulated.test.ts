@@ -12,7 +12,7 @@ import { overloadedDesign } from "./overloaded-designs.ts";
 
 /** Long enough to reveal growing queues: a component that's 5% overloaded ends with 1 s of backlog. */
 const SECONDS = 20;
-const MOST_EVENTS = 400_000;
+const MAX_EVENTS = 400_000;
 
 const HEALTHY = 0.9;
 
@@ -20,8 +20,8 @@ const HEALTHY = 0.9;
  * Allows four standard errors at half the sample size, because rejections from a full queue are correlated. Adds 2% for
  * the analysis's independence assumptions.
  */
-function tolerance(share: number, requests: number): number {
-  return 0.02 + 4 * Math.sqrt((2 * share * (1 - share)) / requests);
+function tolerance(successRate: number, requests: number): number {
+  return 0.02 + 4 * Math.sqrt((2 * successRate * (1 - successRate)) / requests);
 }
 
 /** Returns simulated journeys by ID, or null if the run exceeds the event budget. */
@@ -32,30 +32,30 @@ function simulated(design: Design): ReadonlyMap<string, SimulatedJourney> | null
   if (!planned.ok) throw new Error(JSON.stringify(planned.problem));
   const run = new InteractiveRun(planned.value.plan);
   while (!run.isAtEnd) {
-    if (run.progress.events > MOST_EVENTS) return null;
-    run.advance(Number.POSITIVE_INFINITY, MOST_EVENTS / 10);
+    if (run.progress.events > MAX_EVENTS) return null;
+    run.advance(Number.POSITIVE_INFINITY, MAX_EVENTS / 10);
   }
   const { report } = reportDesignRun(planned.value, run.result, null, true);
   return new Map(report.journeys.map((journey) => [journey.id, journey]));
 }
 
 /** Returns the journeys whose success rate or latency is worse in the simulation than the analysis claims. */
-function flattered(journeys: readonly JourneyReport[], measured: ReadonlyMap<string, SimulatedJourney>) {
+function findOptimisticJourneys(journeys: readonly JourneyReport[], measured: ReadonlyMap<string, SimulatedJourney>) {
   return journeys.flatMap(({ id, answeredRatio, availability, targets }) => {
     const found = measured.get(id);
     if (answeredRatio === 0 || found === undefined) return [];
     const claimed = answeredRatio / availability;
-    const share = found.completedPerSecond / found.offeredPerSecond;
+    const successRate = found.completedPerSecond / found.offeredPerSecond;
     // If the analysis already reports an unhealthy journey, its exact success rate doesn't matter.
-    const isAnswered = claimed < HEALTHY || share >= claimed - tolerance(claimed, found.offeredPerSecond * SECONDS);
+    const isSuccessful = claimed < HEALTHY || successRate >= claimed - tolerance(claimed, found.offeredPerSecond * SECONDS);
     // If a p99 SLO is reported as met, a simulated p90 above it can't be noise.
     const isInTime = targets.every(({ met, ms }) => !met || (found.latencyMs.p90.value ?? 0) <= ms);
-    return isAnswered && isInTime ? [] : [{ id, claimed, share, p90: found.latencyMs.p90.value }];
+    return isSuccessful && isInTime ? [] : [{ id, claimed, share: successRate, p90: found.latencyMs.p90.value }];
   });
 }
 
 it("never reports a journey as healthy or an SLO as met if the simulation disagrees", () => {
-  let judged = 0;
+  let healthyCount = 0;
   fc.assert(
     fc.property(overloadedDesign, (file) => {
       const read = readDesignFile(file, kindDirectory);
@@ -65,10 +65,10 @@ it("never reports a journey as healthy or an SLO as met if the simulation disagr
       const measured = simulated(read.value);
       if (measured === null) return;
       const { journeys } = reportAt(analysis.value, 1, { mayBePending: true });
-      judged += journeys.filter(({ answeredRatio }) => answeredRatio > HEALTHY).length;
-      expect(flattered(journeys, measured)).toEqual([]);
+      healthyCount += journeys.filter(({ answeredRatio }) => answeredRatio > HEALTHY).length;
+      expect(findOptimisticJourneys(journeys, measured)).toEqual([]);
     }),
     { seed: 20261222, numRuns: 60 },
   );
-  expect(judged).toBeGreaterThan(5);
+  expect(healthyCount).toBeGreaterThan(5);
 }, 120_000);

@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { journeySloVerdict } from "#src/core/metrics/journey-slo-verdict.ts";
 import { type DesignText, reportOf, serves } from "./design-reports.ts";
 
-function asked(ratePerSecond: number, settings: object, journey: object = {}): DesignText {
+function singleService(ratePerSecond: number, settings: object, journey: object = {}): DesignText {
   return {
     nodes: [
       ["client", "client"],
@@ -14,14 +14,14 @@ function asked(ratePerSecond: number, settings: object, journey: object = {}): D
 }
 
 describe("SLO verdicts count only successful requests", () => {
-  const full = serves(10, 1, { queueLimit: 10 });
+  const boundedQueue = serves(10, 1, { queueLimit: 10 });
 
   it("counts queue rejections against the availability SLO", () => {
     // M/M/1/11 at twice its capacity rejects half of its requests (Gross et al. 2008, 2.5).
-    const { journey } = reportOf(asked(200, full, { availabilityTarget: 0.99 }));
+    const { journey } = reportOf(singleService(200, boundedQueue, { availabilityTarget: 0.99 }));
     expect(journey().answeredRatio).toBeLessThan(0.51);
     expect(journey()).toMatchObject({ meetsAvailabilityTarget: false, meetsTargets: false });
-    expect(reportOf(asked(20, full, { availabilityTarget: 0.99 })).journey().meetsTargets).toBe(true);
+    expect(reportOf(singleService(20, boundedQueue, { availabilityTarget: 0.99 })).journey().meetsTargets).toBe(true);
   });
 
   it("counts rejected requests as missing every latency SLO", () => {
@@ -29,7 +29,7 @@ describe("SLO verdicts count only successful requests", () => {
       { percentile: 40, ms: 1000 },
       { percentile: 60, ms: 1000 },
     ];
-    const { journey } = reportOf(asked(200, full, { latencyTargets }));
+    const { journey } = reportOf(singleService(200, boundedQueue, { latencyTargets }));
     expect(journey().targets.map(({ met }) => met)).toEqual([true, false]);
     expect(journey().targets[1]?.actualMs).toBeNull();
     // A successful request takes at most 11 service times of 10 ms on average.
@@ -37,7 +37,7 @@ describe("SLO verdicts count only successful requests", () => {
   });
 
   it("meets no SLO if the backlog grows without bound", () => {
-    const { journey } = reportOf(asked(200, serves(10), { availabilityTarget: 0.1 }));
+    const { journey } = reportOf(singleService(200, serves(10), { availabilityTarget: 0.1 }));
     expect(journey()).toMatchObject({ answeredRatio: 0, meetsTargets: false });
   });
 
@@ -46,7 +46,7 @@ describe("SLO verdicts count only successful requests", () => {
       nodes: [
         ["client", "client"],
         ["wall", "firewall", { blockedRatio }],
-        ["api", "service", full],
+        ["api", "service", boundedQueue],
       ],
       edges: [
         ["client", "wall"],
@@ -66,19 +66,19 @@ describe("SLO verdicts count only successful requests", () => {
   });
 
   it("gives no SLO verdict if none is set, but still fails the check if the design is overloaded", () => {
-    const calm = reportOf(asked(50, serves(10)));
-    expect(calm.journey().meetsTargets).toBe(true);
-    expect(journeySloVerdict(calm.journey())).toBe("none");
-    expect(calm.report.verdict.passed).toBe(true);
-    const drowned = reportOf(asked(200, serves(10)));
-    expect(drowned.journey().meetsTargets).toBe(true);
-    expect(drowned.report.verdict.passed).toBe(false);
+    const healthy = reportOf(singleService(50, serves(10)));
+    expect(healthy.journey().meetsTargets).toBe(true);
+    expect(journeySloVerdict(healthy.journey())).toBe("none");
+    expect(healthy.report.verdict.passed).toBe(true);
+    const overloaded = reportOf(singleService(200, serves(10)));
+    expect(overloaded.journey().meetsTargets).toBe(true);
+    expect(overloaded.report.verdict.passed).toBe(false);
   });
 });
 
 describe("bottleneck attribution with blocking I/O", () => {
   /** Two services block their threads on a disk that gets 4/3 of its capacity. */
-  const waiting: DesignText = {
+  const blockingDesign: DesignText = {
     nodes: [
       ["client", "client"],
       [
@@ -103,7 +103,7 @@ describe("bottleneck attribution with blocking I/O", () => {
   };
 
   it("reports the disk as the bottleneck and the only component that needs more instances", () => {
-    const { report, node, journey } = reportOf(waiting);
+    const { report, node, journey } = reportOf(blockingDesign);
     expect(node("web").saturated).toBe(true);
     expect(report.breaksFirst[0]).toBe("disk");
     expect(journey().bottleneck).toBe("disk");
@@ -115,7 +115,7 @@ describe("bottleneck attribution with blocking I/O", () => {
   });
 
   it("reports one critical risk at the disk, and low-severity risks for its blocked callers", () => {
-    const risks = reportOf(waiting).report.risks.filter(({ rule }) => rule === "structure.saturated");
+    const risks = reportOf(blockingDesign).report.risks.filter(({ rule }) => rule === "structure.saturated");
     expect(risks.filter(({ severity }) => severity === "critical").map(({ nodes }) => nodes[0])).toEqual(["disk"]);
     expect(risks.find(({ nodes }) => nodes[0] === "web")).toMatchObject({
       severity: "low",
@@ -125,9 +125,9 @@ describe("bottleneck attribution with blocking I/O", () => {
 
   it("reports the caller as the bottleneck if it has too few threads", () => {
     const { report, node } = reportOf({
-      ...waiting,
-      nodes: waiting.nodes.map((one) =>
-        one[0] === "web" ? ["web", "service", { concurrency: 1, latencyMs: 20, holdsWorkerWhileWaiting: true }] : one,
+      ...blockingDesign,
+      nodes: blockingDesign.nodes.map((entry) =>
+        entry[0] === "web" ? ["web", "service", { concurrency: 1, latencyMs: 20, holdsWorkerWhileWaiting: true }] : entry,
       ),
       ratePerSecond: 60,
     });

@@ -7,12 +7,12 @@ import { describeConsequence } from "#src/core/what-if/format-what-if.ts";
 import { whatIf } from "#src/core/what-if/what-if.ts";
 import { client, type DesignText, designOf, present, reportOf, serves } from "./design-reports.ts";
 
-const BEGIN_MS = 10_000;
-const cut = { type: "partition", target: "shop-stock", forMs: 15_000 };
+const OUTAGE_START_MS = 10_000;
+const partition = { type: "partition", target: "shop-stock", forMs: 15_000 };
 const retried = { timeoutMs: 700, retries: 3, backoffMs: 0, jitter: false };
 
 /** By default, sends 120 req/s to a stock service with a capacity of 167 req/s. */
-function shop(call: object, effect: object = cut, ratePerSecond = 120, stock: object = {}): DesignText {
+function shop(call: object, effect: object = partition, ratePerSecond = 120, stock: object = {}): DesignText {
   return {
     ratePerSecond,
     requirements: { recoveryTimeObjectiveMs: 30_000 },
@@ -21,7 +21,7 @@ function shop(call: object, effect: object = cut, ratePerSecond = 120, stock: ob
       ["client", "shop"],
       ["shop", "stock", call],
     ],
-    scenarios: [{ id: "outage", name: "Outage", effects: [{ ...effect, atMs: BEGIN_MS }] }],
+    scenarios: [{ id: "outage", name: "Outage", effects: [{ ...effect, atMs: OUTAGE_START_MS }] }],
   };
 }
 
@@ -43,11 +43,11 @@ function simulatedMs(text: DesignText, outageMs: number, seconds: number): numbe
   const simulation = new SimulationRun(run.value.plan, 1);
   while (!simulation.advance(1e6));
   const { series } = reportDesignRun(run.value, simulation.result, null, true).report;
-  const calm = series.find(({ second, nodes }) => {
+  const recovered = series.find(({ second, nodes }) => {
     const waiting = nodes.find(({ id }) => id === "stock")?.queueLength ?? 0;
-    return second > (BEGIN_MS + outageMs) / 1000 && waiting < 20;
+    return second > (OUTAGE_START_MS + outageMs) / 1000 && waiting < 20;
   });
-  return calm === undefined ? null : 1000 * calm.second - BEGIN_MS;
+  return recovered === undefined ? null : 1000 * recovered.second - OUTAGE_START_MS;
 }
 
 describe("a 15 s network partition", () => {
@@ -66,9 +66,9 @@ describe("a 15 s network partition", () => {
   });
 
   it.each([
-    ["the callee has headroom for all attempts", shop(retried, cut, 35)],
+    ["the callee has headroom for all attempts", shop(retried, partition, 35)],
     ["a retry budget limits retries to 10%", shop({ ...retried, retryBudget: 0.1 })],
-    ["the callee's queue is short", shop(retried, cut, 120, { queueLimit: 15 })],
+    ["the callee's queue is short", shop(retried, partition, 120, { queueLimit: 15 })],
     ["there are no retries", shop({ timeoutMs: 700 })],
   ])("recovers if %s", (_, text) => {
     const { recoveryMs, meetsRecoveryTime } = consequenceOf(text);
@@ -108,7 +108,7 @@ describe("a callee that is 4× slower for 20 s", () => {
 it("a callee that is down fails fast and builds no backlog unless its callers have a long backoff", () => {
   const down = { type: "down", target: "stock", forMs: 15_000 };
   expect(consequenceOf(shop(retried, down))).toMatchObject({ aftermath: null, recoveryMs: 15_000 });
-  const pausing = shop({ ...retried, backoffMs: 1000 }, down);
-  expect(consequenceOf(pausing).aftermath).toEqual({ node: "stock", lastsMs: null });
-  expect(simulatedMs(pausing, 15_000, 70)).toBeNull();
+  const longBackoff = shop({ ...retried, backoffMs: 1000 }, down);
+  expect(consequenceOf(longBackoff).aftermath).toEqual({ node: "stock", lastsMs: null });
+  expect(simulatedMs(longBackoff, 15_000, 70)).toBeNull();
 });

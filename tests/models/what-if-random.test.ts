@@ -42,14 +42,14 @@ it("a design pruned for an effect has the same flows as the full design, and flo
       const applied = applyEffects(baselineState(design), effects, catalog);
       if (!applied.ok) throw new Error(applied.problem.message);
       const whole = prepareAnalysis(applied.value.design, catalog, applied.value);
-      const part = prunedAnalysisWithEffects(analysis, catalog, effects);
-      if (!whole.ok || part === null) throw new Error("The analysis failed");
+      const pruned = prunedAnalysisWithEffects(analysis, catalog, effects);
+      if (!whole.ok || pruned === null) throw new Error("The analysis failed");
       const before = flowsOf(analysis);
-      const cut = flowsOf(part);
-      for (const [place, value] of flowsOf(whole.value)) {
+      const prunedFlows = flowsOf(pruned);
+      for (const [id, value] of flowsOf(whole.value)) {
         // Nodes at the edge of the pruned design exist only for inference and get no traffic in it.
-        const found = cut.get(place) ?? 0;
-        expect(found > 0 || value === 0 ? found : before.get(place), place).toBeCloseTo(value, 6);
+        const found = prunedFlows.get(id) ?? 0;
+        expect(found > 0 || value === 0 ? found : before.get(id), id).toBeCloseTo(value, 6);
       }
     }),
     { seed: 20261218, numRuns: 60 },
@@ -57,10 +57,10 @@ it("a design pruned for an effect has the same flows as the full design, and flo
 });
 
 /** Returns the paths of numbers that are negative or not finite. */
-function faultyNumbers(value: unknown, path = "$"): readonly string[] {
+function findInvalidNumbers(value: unknown, path = "$"): readonly string[] {
   if (typeof value === "number") return Number.isFinite(value) && value >= 0 ? [] : [`${path}: ${value}`];
   if (typeof value !== "object" || value === null) return [];
-  return Object.entries(value).flatMap(([key, inner]) => faultyNumbers(inner, `${path}.${key}`));
+  return Object.entries(value).flatMap(([key, inner]) => findInvalidNumbers(inner, `${path}.${key}`));
 }
 
 it("every failure in any valid design has finite metrics and fails no more requests than are offered", () => {
@@ -68,7 +68,7 @@ it("every failure in any valid design has finite metrics and fails no more reque
     fc.property(randomDesign, ({ file }) => {
       const { analysis } = analysisOf(file);
       const found = whatIf(analysis, catalog, { load: 1, withSpared: true });
-      expect(faultyNumbers(found)).toEqual([]);
+      expect(findInvalidNumbers(found)).toEqual([]);
       for (const { journeys } of found.consequences) {
         for (const { failedPerSecond, offeredPerSecond } of journeys)
           expect(failedPerSecond).toBeLessThanOrEqual(offeredPerSecond * (1 + 1e-9));

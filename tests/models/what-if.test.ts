@@ -8,7 +8,7 @@ import { client, type DesignText, present, reportOf, serves } from "./design-rep
 const fast = serves(0.1, 10);
 
 /** Returns the consequence of one failure. */
-function losing(text: DesignText, scope: OutageScope, target: string): Consequence {
+function consequenceOf(text: DesignText, scope: OutageScope, target: string): Consequence {
   const { analysis } = reportOf(text);
   const { consequences } = whatIf(analysis, catalog, { load: 1 });
   const found = consequences.find(({ loss }) => loss.scope === scope && loss.target === target);
@@ -26,17 +26,17 @@ function instances(ratePerSecond: number): DesignText {
 }
 
 it("one of three instances failing leaves 90% utilization at 180 req/s and causes an overload at 210 req/s", () => {
-  const bearable = losing(instances(180), "instance", "api");
-  expect(bearable).toMatchObject({ verdict: "fine", failedPerSecond: 0, saturated: [] });
-  expect(bearable.fullestNext?.utilization).toBeCloseTo(0.9, 9);
-  expect(bearable.moreLoaded).toMatchObject([{ node: "api", arrivalsBefore: 180 }]);
-  expect(bearable.moreLoaded[0]?.utilizationBefore).toBeCloseTo(0.6, 9);
+  const survivable = consequenceOf(instances(180), "instance", "api");
+  expect(survivable).toMatchObject({ verdict: "fine", failedPerSecond: 0, saturated: [] });
+  expect(survivable.fullestNext?.utilization).toBeCloseTo(0.9, 9);
+  expect(survivable.moreLoaded).toMatchObject([{ node: "api", arrivalsBefore: 180 }]);
+  expect(survivable.moreLoaded[0]?.utilizationBefore).toBeCloseTo(0.6, 9);
 
-  const toomuch = losing(instances(210), "instance", "api");
-  expect(toomuch.verdict).toBe("lost");
-  expect(toomuch.failedPerSecond).toBeCloseTo(210, 9);
-  expect(toomuch.saturated).toMatchObject([{ node: "api", round: 1, isDropped: false }]);
-  expect(toomuch.saturated[0]?.utilization).toBeCloseTo(1.05, 9);
+  const overloaded = consequenceOf(instances(210), "instance", "api");
+  expect(overloaded.verdict).toBe("lost");
+  expect(overloaded.failedPerSecond).toBeCloseTo(210, 9);
+  expect(overloaded.saturated).toMatchObject([{ node: "api", round: 1, isDropped: false }]);
+  expect(overloaded.saturated[0]?.utilization).toBeCloseTo(1.05, 9);
 });
 
 /** Two zones behind a load balancer, each with one 1,000 req/s service. */
@@ -61,16 +61,16 @@ function zones(ratePerSecond: number): DesignText {
 }
 
 it("a zone outage doubles the other zone's load, which is fine at 800 req/s but fails all requests at 1,200 req/s", () => {
-  const bearable = losing(zones(800), "zone", "za");
-  expect(bearable).toMatchObject({
+  const survivable = consequenceOf(zones(800), "zone", "za");
+  expect(survivable).toMatchObject({
     verdict: "fine",
     recoveryMs: null,
     moreLoaded: [{ node: "b", arrivalsBefore: 400, arrivalsAfter: 800 }],
   });
-  expect(bearable.fullestNext?.utilization).toBeCloseTo(0.8, 9);
+  expect(survivable.fullestNext?.utilization).toBeCloseTo(0.8, 9);
   // M/M/1: p99 is ln 100 / (μ − λ).
-  expect(present(bearable.slowest?.afterMs ?? null)).toBeCloseTo(Math.log(100) / 0.2, 0);
-  expect(losing(zones(1200), "zone", "za")).toMatchObject({
+  expect(present(survivable.slowest?.afterMs ?? null)).toBeCloseTo(Math.log(100) / 0.2, 0);
+  expect(consequenceOf(zones(1200), "zone", "za")).toMatchObject({
     verdict: "lost",
     failedPerSecond: 1200,
     saturated: [{ node: "b", utilization: 1.2 }],
@@ -96,8 +96,8 @@ it("an outage of a cache with a 90% hit ratio multiplies the database load by 10
       ["api", "db"],
     ],
   });
-  expect(losing(design(900), "part", "cache").moreLoaded).toMatchObject([{ node: "db", arrivalsAfter: 900 }]);
-  expect(losing(design(2000), "part", "cache")).toMatchObject({
+  expect(consequenceOf(design(900), "part", "cache").moreLoaded).toMatchObject([{ node: "db", arrivalsAfter: 900 }]);
+  expect(consequenceOf(design(2000), "part", "cache")).toMatchObject({
     verdict: "lost",
     saturated: [{ node: "db", utilization: 2 }],
   });
@@ -120,16 +120,16 @@ it("retries triple the load after a failure and exhaust the threads of upstream 
     ],
   });
   // The remaining instance has a capacity of 125 req/s, which is enough for 100 req/s.
-  expect(losing(chain(500), "instance", "store").verdict).toBe("fine");
+  expect(consequenceOf(chain(500), "instance", "store").verdict).toBe("fine");
   const slow: DesignText = { ...chain(500), ratePerSecond: 130 };
   // At 130 req/s, every attempt hits the 1 s timeout. Three attempts per request block 130/s × 3 s = 390 of 500
   // threads.
-  const enough = losing(slow, "instance", "store");
+  const enough = consequenceOf(slow, "instance", "store");
   expect(enough.saturated.map(({ node }) => node)).toEqual(["store"]);
   expect(enough.saturated[0]?.utilization).toBeCloseTo((3 * 130) / 125, 6);
   expect(enough.failedPerSecond).toBeCloseTo(130, 6);
   // With only 300 threads, the front service also saturates.
-  const few = losing({ ...chain(300), ratePerSecond: 130 }, "instance", "store");
+  const few = consequenceOf({ ...chain(300), ratePerSecond: 130 }, "instance", "store");
   expect(few.saturated.map(({ node }) => node).sort()).toEqual(["front", "store"]);
 });
 
@@ -145,7 +145,7 @@ it("a one-hour consumer outage at 100 messages/s leaves a backlog of 360,000, wh
       ["queue", "worker"],
     ],
   };
-  const { verdict, journeys, backlogs } = losing(design, "part", "worker");
+  const { verdict, journeys, backlogs } = consequenceOf(design, "part", "worker");
   expect([verdict, journeys]).toEqual(["degraded", []]);
   expect(backlogs).toHaveLength(1);
   expect(backlogs[0]).toMatchObject({ node: "worker", lostMessages: 0 });
@@ -171,7 +171,7 @@ it("a router ejects an overloaded target, whose traffic then overloads the next 
     ],
   });
   // b and c each get 600 req/s. b serves only 500 req/s and is ejected, so c gets 1,200 req/s with a capacity of 1,000.
-  expect(losing(design(1), "part", "a")).toMatchObject({
+  expect(consequenceOf(design(1), "part", "a")).toMatchObject({
     verdict: "lost",
     failedPerSecond: 1200,
     saturated: [
@@ -180,11 +180,11 @@ it("a router ejects an overloaded target, whose traffic then overloads the next 
     ],
   });
   // With a capacity of 2,000 req/s, c handles the load.
-  expect(losing(design(2), "part", "a")).toMatchObject({ verdict: "fine", failedPerSecond: 0 });
+  expect(consequenceOf(design(2), "part", "a")).toMatchObject({ verdict: "fine", failedPerSecond: 0 });
 });
 
 it("a primary failure with an async replica causes downtime until failover and loses unreplicated writes", () => {
-  const found = losing(
+  const found = consequenceOf(
     {
       operation: "write",
       requirements: { recoveryTimeObjectiveMs: 60_000, recoveryPointObjectiveMs: 0 },
@@ -210,9 +210,9 @@ it("a primary failure with an async replica causes downtime until failover and l
     dataLosses: [{ node: "db", through: "asynchronous-copy", meetsRecoveryPoint: false }],
   });
   // The loss window is half the round trip plus the M/M/1 p99 at μ = 1,000/s and λ = 100/s, which is ln 100 / 0.9 ms.
-  const [lost] = found.dataLosses;
-  expect(present(lost?.windowMs ?? null)).toBeCloseTo(20 + Math.log(100) / 0.9, 2);
-  expect(present(lost?.writes ?? null)).toBeCloseTo(2.51, 2);
+  const [dataLoss] = found.dataLosses;
+  expect(present(dataLoss?.windowMs ?? null)).toBeCloseTo(20 + Math.log(100) / 0.9, 2);
+  expect(present(dataLoss?.writes ?? null)).toBeCloseTo(2.51, 2);
 });
 
 it("solves symmetric subsystems and equivalent router targets only once", () => {
@@ -241,7 +241,7 @@ it("solves symmetric subsystems and equivalent router targets only once", () => 
 });
 
 it("component removal: a cache is removable only if the database can handle the misses", () => {
-  const answer = (ratePerSecond: number, id: string) => {
+  const removalOf = (ratePerSecond: number, id: string) => {
     const { analysis } = reportOf({
       ratePerSecond,
       nodes: [
@@ -261,10 +261,10 @@ it("component removal: a cache is removable only if the database can handle the 
     const { spared } = whatIf(analysis, catalog, { load: 1, withSpared: true });
     return spared.find(({ node }) => node === id);
   };
-  expect(answer(1000, "cache")).toMatchObject({ isSpared: true, bypass: "misses" });
-  expect(answer(4000, "cache")).toMatchObject({ isSpared: false, overloaded: [{ node: "db" }] });
-  expect(answer(1000, "cdn")).toMatchObject({ isSpared: true, bypass: "asks-behind" });
-  expect(answer(1000, "db")).toMatchObject({ isSpared: true, bypass: "goes-without" });
+  expect(removalOf(1000, "cache")).toMatchObject({ isSpared: true, bypass: "misses" });
+  expect(removalOf(4000, "cache")).toMatchObject({ isSpared: false, overloaded: [{ node: "db" }] });
+  expect(removalOf(1000, "cdn")).toMatchObject({ isSpared: true, bypass: "asks-behind" });
+  expect(removalOf(1000, "db")).toMatchObject({ isSpared: true, bypass: "goes-without" });
 });
 
 /** A gateway that routes each journey to a dedicated service, or both journeys to either service. */
@@ -324,7 +324,7 @@ it("component removal: skips components where journeys start, regardless of type
 });
 
 it("3× traffic on two 100 req/s services in series fails 150 req/s, and the second gets only what the first completes", () => {
-  const found = losing(
+  const found = consequenceOf(
     {
       ratePerSecond: 50,
       nodes: [client, ["a", "service", serves(10)], ["b", "service", serves(10)]],

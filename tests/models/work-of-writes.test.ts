@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { client, type DesignText, reportOf, serves } from "./design-reports.ts";
-import { type SolverFigure, solveTwice } from "./two-solvers/solve-twice.ts";
+import { type SolverMetric, compareRandomDesign } from "./two-solvers/solve-twice.ts";
 
 function store(kind: string, settings: object, readsPerSecond: number, writesPerSecond: number): string {
   return JSON.stringify({
@@ -18,7 +18,7 @@ function store(kind: string, settings: object, readsPerSecond: number, writesPer
   });
 }
 
-function written(kind: string, settings: object, ratePerSecond: number): DesignText {
+function writeDesign(kind: string, settings: object, ratePerSecond: number): DesignText {
   return {
     nodes: [client, ["s", kind, settings]],
     edges: [["client", "s"]],
@@ -29,7 +29,7 @@ function written(kind: string, settings: object, ratePerSecond: number): DesignT
 
 describe("write work", () => {
   it("uses 50% of a server for 20 writes/s that each cost 2.5× a 10 ms read", () => {
-    const { node, report } = reportOf(written("document-store", { ...serves(10), writeWork: 2.5 }, 20));
+    const { node, report } = reportOf(writeDesign("document-store", { ...serves(10), writeWork: 2.5 }, 20));
     expect(node("s").utilization).toBeCloseTo(0.5, 12);
     expect(report.maxLoad).toBeCloseTo(2, 9);
     // For M/M/1 with S = 25 ms, W = ρS / (1 − ρ).
@@ -38,13 +38,13 @@ describe("write work", () => {
 
   it("loads 3 of 6 nodes per write with a replication factor of 3", () => {
     const settings = { ...serves(10, 1, { instances: 6 }), replicas: 3, writeQuorum: 2, readQuorum: 2 };
-    const { node } = reportOf(written("wide-column-store", settings, 100));
+    const { node } = reportOf(writeDesign("wide-column-store", settings, 100));
     expect(node("s").arrivalsPerSecond).toBeCloseTo(300, 9);
     expect(node("s").utilization).toBeCloseTo(0.5, 9);
   });
 });
 
-const inParts = new Set(["wide-column-store", "relational-database", "data-warehouse"]);
+const fanOutKinds = new Set(["wide-column-store", "relational-database", "data-warehouse"]);
 
 const cases: readonly (readonly [string, string, object, number, number])[] = [
   ["reads and writes with different costs", "document-store", { ...serves(4), variability: 1, writeWork: 3 }, 40, 20],
@@ -66,7 +66,7 @@ const cases: readonly (readonly [string, string, object, number, number])[] = [
  * simulation counts the whole request and assigns subrequests to instances at random. Utilization still matches, and
  * journey latency matches within the error of the fork-join models.
  */
-const countedInParts = new Set([
+const perSubrequestMetrics = new Set([
   "arrivalsPerSecond",
   "waitMean",
   "waitP99",
@@ -77,16 +77,16 @@ const countedInParts = new Set([
 
 describe("both solvers agree on", () => {
   it.each(cases)("%s", (_, kind, settings, reads, writes) => {
-    const { notCompared, figures } = solveTwice(
+    const { skipReason, metrics } = compareRandomDesign(
       { file: store(kind, settings, reads, writes), constructs: [] },
       1,
       60_000,
     );
-    expect(notCompared).toBeNull();
-    expect(figures.length).toBeGreaterThan(5);
-    const isCompared = ({ part, figure }: SolverFigure) =>
-      !(inParts.has(kind) && part === "node store" && countedInParts.has(figure));
-    const compared = figures.filter(isCompared);
+    expect(skipReason).toBeNull();
+    expect(metrics.length).toBeGreaterThan(5);
+    const isCompared = ({ subject, metric }: SolverMetric) =>
+      !(fanOutKinds.has(kind) && subject === "node store" && perSubrequestMetrics.has(metric));
+    const compared = metrics.filter(isCompared);
     expect(compared.length).toBeGreaterThan(3);
     expect(compared.filter(({ isAllowed }) => !isAllowed)).toEqual([]);
   });

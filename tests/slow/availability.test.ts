@@ -3,7 +3,7 @@ import { fileURLToPath } from "node:url";
 import { describe, expect, it } from "vitest";
 import { dualOf } from "#src/core/engine/reliability/dual-structure-function.ts";
 import { SystemFailures } from "#src/core/engine/reliability/system-failures.ts";
-import { faultsOfRandomSystem } from "../models/random-systems.ts";
+import { findRandomSystemMismatches } from "../models/random-systems.ts";
 import tables from "../models/tables/availability.json" with { type: "json" };
 import { bySize, sampleOf } from "../support/sample-size.ts";
 import { readFaultTree } from "./fault-tree-file.ts";
@@ -14,15 +14,15 @@ const checkout = fileURLToPath(new URL("../..", import.meta.url));
  * The fault trees aren't in this repository. Uses the folder in PLIMSOLL_FAULT_TREES, or else `reference/fault-trees`
  * in any sibling folder of the checkout.
  */
-function folderOfTrees(): string | null {
-  const named = process.env["PLIMSOLL_FAULT_TREES"];
-  if (named !== undefined) return named;
-  const beside = `${checkout}..`;
-  const places = readdirSync(beside).map((folder) => `${beside}/${folder}/reference/fault-trees`);
-  return places.find((place) => existsSync(place)) ?? null;
+function findTreeFolder(): string | null {
+  const configured = process.env["PLIMSOLL_FAULT_TREES"];
+  if (configured !== undefined) return configured;
+  const parentFolder = `${checkout}..`;
+  const candidates = readdirSync(parentFolder).map((folder) => `${parentFolder}/${folder}/reference/fault-trees`);
+  return candidates.find((candidate) => existsSync(candidate)) ?? null;
 }
 
-const folder = folderOfTrees();
+const folder = findTreeFolder();
 if (folder === null)
   console.warn("Skipped the fault tree tests. Set PLIMSOLL_FAULT_TREES to the folder that contains the Aralia files.");
 else checkFaultTrees(folder);
@@ -32,11 +32,11 @@ function checkFaultTrees(treeFolder: string): void {
     it.each(sampleOf(tables.faultTrees, 4))("$tree: P(top) = $top, $minimalCutSets minimal cut sets", (row) => {
       const tree = readFaultTree(readFileSync(`${treeFolder}/${row.tree}.xml`, "utf8"));
       expect([tree.gates, tree.eventNames.length]).toEqual([row.gates, row.events]);
-      const figures = tree.probability.map((unavailability) => ({ unavailability, failuresPerHour: 0 }));
+      const componentRates = tree.probability.map((unavailability) => ({ unavailability, failuresPerHour: 0 }));
       // The system is up if the top event hasn't occurred.
-      const made = SystemFailures.of(dualOf(tree.top), figures, { maxNodes: 2 ** 20 });
-      if (!made.ok) throw new Error(`More than ${made.problem.maxNodes} nodes`);
-      const system = made.value;
+      const result = SystemFailures.of(dualOf(tree.top), componentRates, { maxNodes: 2 ** 20 });
+      if (!result.ok) throw new Error(`More than ${result.problem.maxNodes} nodes`);
+      const system = result.value;
       expect(Number(system.unavailability.toPrecision(6))).toBe(row.top);
       expect(system.cutSetCount()).toBe(row.minimalCutSets);
       const first = [];
@@ -52,9 +52,9 @@ function checkFaultTrees(treeFolder: string): void {
 
 describe("availability matches the sum over all states", () => {
   const mediumSystems = bySize({ small: 15, full: 300 });
-  it.each([13, 14, 15, 16])(`${mediumSystems} random systems of up to %d components`, (most) => {
+  it.each([13, 14, 15, 16])(`${mediumSystems} random systems of up to %d components`, (maxComponents) => {
     for (let seed = 0; seed < mediumSystems; seed++)
-      expect(faultsOfRandomSystem(1000 * most + seed, 2 + (seed % (most - 1)))).toEqual([]);
+      expect(findRandomSystemMismatches(1000 * maxComponents + seed, 2 + (seed % (maxComponents - 1)))).toEqual([]);
   });
 
   const { sizes, systems } = bySize({
@@ -62,6 +62,6 @@ describe("availability matches the sum over all states", () => {
     full: { sizes: [17, 18, 19, 20], systems: 20 },
   });
   it.each(sizes)(`${systems} random systems of %d components`, (count) => {
-    for (let seed = 0; seed < systems; seed++) expect(faultsOfRandomSystem(100_000 * count + seed, count)).toEqual([]);
+    for (let seed = 0; seed < systems; seed++) expect(findRandomSystemMismatches(100_000 * count + seed, count)).toEqual([]);
   });
 });

@@ -1,8 +1,8 @@
 import { afterAll, describe, expect, it } from "vitest";
 import { studentTFactor } from "#src/core/engine/simulation/student-t.ts";
 import { layeredAccuracy } from "#src/core/engine/solve/bounded-waits.ts";
-import { heldDesign } from "../models/blocking-workers/designs.ts";
-import { REPLICATIONS, solveHeld } from "../models/blocking-workers/solve-held.ts";
+import { blockingDesign } from "../models/blocking-workers/designs.ts";
+import { REPLICATIONS, solveBlockingDesign } from "../models/blocking-workers/solve-held.ts";
 import { bySize, range } from "../support/sample-size.ts";
 import { expectMeanWithin } from "../support/sampling-error.ts";
 
@@ -14,9 +14,9 @@ const BATCH_SIZE = 50;
  * check.
  */
 const REQUESTS = 5000;
-const STATED_PERCENT = layeredAccuracy.typicalErrorPercent ?? 0;
+const TYPICAL_ERROR_PERCENT = layeredAccuracy.typicalErrorPercent ?? 0;
 /** Max throughput has half the error of latency, and errors stay below three times their mean. */
-const LIMIT_PERCENT = (3 * STATED_PERCENT) / 2;
+const LIMIT_PERCENT = (3 * TYPICAL_ERROR_PERCENT) / 2;
 /** Widens one 95% interval to the interval that holds for all designs with 99.9% confidence. */
 const JOINT = studentTFactor(1 - 0.001 / designs, REPLICATIONS - 1) / studentTFactor(0.95, REPLICATIONS - 1);
 
@@ -26,16 +26,16 @@ const meanErrors: number[] = [];
 describe("the analytic model and the simulation on random designs with blocking workers", () => {
   it.each(range(designs / BATCH_SIZE))("agree (batch %i)", (batch) => {
     for (let index = batch * BATCH_SIZE; index < (batch + 1) * BATCH_SIZE; index++) {
-      const { file } = heldDesign(index);
-      const { figures, limit } = solveHeld(index, REQUESTS);
-      const beyond = figures.filter(({ isAllowed }) => !isAllowed);
-      expect(beyond, file).toEqual([]);
+      const { file } = blockingDesign(index);
+      const { metrics, limit } = solveBlockingDesign(index, REQUESTS);
+      const outOfTolerance = metrics.filter(({ isAllowed }) => !isAllowed);
+      expect(outOfTolerance, file).toEqual([]);
       const limitError = 100 * (limit.theory / limit.measured - 1);
       const unexplained = Math.abs(limitError) - (100 * JOINT * limit.halfWidth) / limit.measured;
       expect(unexplained, file).toBeLessThanOrEqual(LIMIT_PERCENT);
       limitErrors.push(limitError);
-      for (const { figure, theory, measured } of figures)
-        if (figure === "mean") meanErrors.push(100 * (theory / measured - 1));
+      for (const { metric, theory, measured } of metrics)
+        if (metric === "mean") meanErrors.push(100 * (theory / measured - 1));
     }
   });
 
@@ -45,6 +45,6 @@ describe("the analytic model and the simulation on random designs with blocking 
     // Simulation noise adds about 1.5% to the absolute error, and nothing to the signed error.
     expectMeanWithin(limitErrors.map(Math.abs), 2.5, fraction);
     expectMeanWithin(limitErrors, 1, fraction);
-    expectMeanWithin(meanErrors, STATED_PERCENT / 2, fraction);
+    expectMeanWithin(meanErrors, TYPICAL_ERROR_PERCENT / 2, fraction);
   });
 });

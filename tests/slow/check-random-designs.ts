@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { afterAll, expect, it } from "vitest";
 import { catalog } from "#library/catalog.ts";
-import { faultsOfFile } from "../models/prove-designs.ts";
+import { findDesignViolations } from "../models/prove-designs.ts";
 import { randomDesign } from "../models/random-designs.ts";
 import { bySize, isFullSize, range } from "../support/sample-size.ts";
 
@@ -9,7 +9,7 @@ const { batches, batchSize } = bySize({ small: { batches: 1, batchSize: 80 }, fu
 /**
  * Four reports with their searches take at most 2 s on an idle machine. A much longer time indicates a scaling problem.
  */
-const mostSecondsPerDesign = 60;
+const maxSecondsPerDesign = 60;
 
 /** Checks that the results of random designs are balanced, finite, and repeatable. Each batch has its own seed. */
 export function checkRandomDesigns({ firstBatch }: { readonly firstBatch: number }): void {
@@ -21,11 +21,11 @@ export function checkRandomDesigns({ firstBatch }: { readonly firstBatch: number
       fc.assert(
         fc.property(randomDesign, ({ file, constructs }) => {
           const start = performance.now();
-          const faults = faultsOfFile(file);
-          expect(faults ?? []).toEqual([]);
+          const errors = findDesignViolations(file);
+          expect(errors ?? []).toEqual([]);
           const seconds = (performance.now() - start) / 1000;
-          if (seconds > mostSecondsPerDesign) throw new Error(`A design took ${seconds.toFixed(1)} s: ${file}`);
-          if (faults === null) return;
+          if (seconds > maxSecondsPerDesign) throw new Error(`A design took ${seconds.toFixed(1)} s: ${file}`);
+          if (errors === null) return;
           for (const construct of ["designs", ...constructs]) solved.set(construct, (solved.get(construct) ?? 0) + 1);
         }),
         // Shrinking a failing design would take hundreds of further runs.

@@ -1,10 +1,10 @@
 import { afterAll, describe, expect, it } from "vitest";
-import { type JudgedCell, judgeCell } from "../models/simulation/judge-cells.ts";
+import { type CellResult, evaluateCell } from "../models/simulation/judge-cells.ts";
 import type { TableCell } from "../models/simulation/table-cells.ts";
 import { sampleOf } from "../support/sample-size.ts";
 import { coverageRange, meanOf } from "../support/sampling-error.ts";
 
-const countValues = (cells: readonly TableCell[]): number => cells.reduce((sum, { truths }) => sum + truths.length, 0);
+const countValues = (cells: readonly TableCell[]): number => cells.reduce((sum, { references }) => sum + references.length, 0);
 
 /** Checks each cell against its reference values, and all cells together for coverage and bias. */
 export function checkTables(title: string, allCells: readonly TableCell[]): void {
@@ -16,14 +16,14 @@ export function checkTables(title: string, allCells: readonly TableCell[]): void
     ),
   );
   const valueCount = countValues(cells);
-  const results: JudgedCell[] = [];
+  const results: CellResult[] = [];
 
   describe(title, () => {
     it.each(cells.map((cell) => [`${cell.table}: ${cell.name}`, cell] as const))("%s", (_, cell) => {
-      for (const result of judgeCell(cell, valueCount, 7000 + allCells.indexOf(cell))) {
+      for (const result of evaluateCell(cell, valueCount, 7000 + allCells.indexOf(cell))) {
         results.push(result);
-        const { figure, truth, measured, allowed } = result;
-        expect(Math.abs(measured - truth), `${figure}: ${measured}, not ${truth}`).toBeLessThanOrEqual(allowed);
+        const { metric, reference, measured, allowed } = result;
+        expect(Math.abs(measured - reference), `${metric}: ${measured}, not ${reference}`).toBeLessThanOrEqual(allowed);
       }
     });
 

@@ -1,16 +1,16 @@
 import { describe, expect, it } from "vitest";
 import { circuitBreakerCycle } from "#src/core/engine/rate-limiting/circuit-breaker.ts";
-import { simulatedBreaker } from "../models/call-simulation.ts";
+import { simulateBreaker } from "../models/call-simulation.ts";
 import { client, type DesignText, type EdgeText, present, reportOf, serves } from "../models/design-reports.ts";
 import { sampleOf } from "../support/sample-size.ts";
 
-const noTime = serves(1e-6);
+const instantService = serves(1e-6);
 
 /** Service s calls service a, an M/M/1 queue with a 10 ms service time. */
-function pair(edge: object, ratePerSecond: number, more: readonly EdgeText[] = [], caller: object = {}): DesignText {
+function pair(edge: object, ratePerSecond: number, extraEdges: readonly EdgeText[] = [], caller: object = {}): DesignText {
   return {
-    nodes: [client, ["s", "service", { ...noTime, ...caller }], ["a", "service", serves(10)], ["b", "service", noTime]],
-    edges: [["client", "s"], ["s", "a", edge], ...more],
+    nodes: [client, ["s", "service", { ...instantService, ...caller }], ["a", "service", serves(10)], ["b", "service", instantService]],
+    edges: [["client", "s"], ["s", "a", edge], ...extraEdges],
     ratePerSecond,
     scenarios: [
       { id: "out", effects: [{ type: "errors", target: "a", amount: 1 }] },
@@ -28,9 +28,9 @@ describe("circuit breakers", () => {
       expect(edge("s-a").circuitBreaker).toMatchObject({ refusedShare: 0, rejectedPerSecond: 0, meanClosedMs: null });
       expect(report.journeys).toEqual(without.journeys);
       // The retry metrics are excluded because a breaker also prevents retry storms.
-      const figures = (nodes: typeof report.nodes) =>
+      const withoutRetryMetrics = (nodes: typeof report.nodes) =>
         nodes.map(({ retryZone: _zone, retrySafeUpToLoad: _safe, retryStableUpToLoad: _stable, ...rest }) => rest);
-      expect(figures(report.nodes)).toEqual(figures(without.nodes));
+      expect(withoutRetryMetrics(report.nodes)).toEqual(withoutRetryMetrics(without.nodes));
       expect(report.warnings).toEqual([]);
     }
   });
@@ -63,53 +63,53 @@ describe("circuit breakers", () => {
 
   it("protect an overloaded callee from calls that time out", () => {
     const calls = { timeoutMs: 100, retries: 2 };
-    const drowned = reportOf(pair(calls, 150));
-    expect(drowned.node("a").saturated).toBe(true);
+    const unprotected = reportOf(pair(calls, 150));
+    expect(unprotected.node("a").saturated).toBe(true);
     const { node, edge, journey, report } = reportOf(pair({ ...calls, circuitBreaker: true }, 150));
-    const refused = present(edge("s-a").circuitBreaker?.refusedShare ?? null);
+    const rejectedFraction = present(edge("s-a").circuitBreaker?.refusedShare ?? null);
     expect(node("a").saturated).toBe(false);
-    expect(refused).toBeGreaterThan(0.3);
-    expect(refused).toBeLessThan(1);
-    expect(journey().errorRate).toBeGreaterThan(refused - 1e-9);
-    expect(journey().completedPerSecond).toBeGreaterThan(present(drowned.journey().completedPerSecond));
+    expect(rejectedFraction).toBeGreaterThan(0.3);
+    expect(rejectedFraction).toBeLessThan(1);
+    expect(journey().errorRate).toBeGreaterThan(rejectedFraction - 1e-9);
+    expect(journey().completedPerSecond).toBeGreaterThan(present(unprotected.journey().completedPerSecond));
     expect(report.warnings.filter((warning) => warning.includes("converge"))).toEqual([]);
     expect(journey().exactness.kind).toBe("approximation");
   });
 });
 
-const usual = { instances: 1, failureRatio: 0.5, minimumCalls: 20, windowMs: 10_000, openMs: 5000, halfOpenCalls: 1 };
-const strict = { instances: 1, failureRatio: 0.2, minimumCalls: 50, windowMs: 1000, openMs: 1000, halfOpenCalls: 5 };
+const defaultBreaker = { instances: 1, failureRatio: 0.5, minimumCalls: 20, windowMs: 10_000, openMs: 5000, halfOpenCalls: 1 };
+const strictBreaker = { instances: 1, failureRatio: 0.2, minimumCalls: 50, windowMs: 1000, openMs: 1000, halfOpenCalls: 5 };
 
 describe("the circuit breaker cycle", () => {
   const cases = [
-    [usual, 10, 0.3, 10, 0.005],
-    [usual, 10, 0.35, 10, 0.02],
-    [usual, 10, 0.4, 10, 0.05],
-    [usual, 10, 0.45, 10, 0.12],
-    [usual, 10, 0.5, 10, 0.08],
-    [usual, 10, 0.6, 10, 0.05],
-    [usual, 10, 0.8, 10, 0.05],
-    [usual, 10, 0.95, 10, 0.08],
-    [usual, 10, 1, 10, 0.02],
-    [usual, 100, 0.4, 10, 0.005],
-    [usual, 100, 0.5, 10, 0.12],
-    [usual, 100, 0.7, 10, 0.1],
-    [usual, 2, 0.4, 10, 0.1],
-    [usual, 2, 0.5, 10, 0.05],
-    [usual, 2, 0.7, 10, 0.12],
-    [usual, 2, 1, 10, 0.02],
+    [defaultBreaker, 10, 0.3, 10, 0.005],
+    [defaultBreaker, 10, 0.35, 10, 0.02],
+    [defaultBreaker, 10, 0.4, 10, 0.05],
+    [defaultBreaker, 10, 0.45, 10, 0.12],
+    [defaultBreaker, 10, 0.5, 10, 0.08],
+    [defaultBreaker, 10, 0.6, 10, 0.05],
+    [defaultBreaker, 10, 0.8, 10, 0.05],
+    [defaultBreaker, 10, 0.95, 10, 0.08],
+    [defaultBreaker, 10, 1, 10, 0.02],
+    [defaultBreaker, 100, 0.4, 10, 0.005],
+    [defaultBreaker, 100, 0.5, 10, 0.12],
+    [defaultBreaker, 100, 0.7, 10, 0.1],
+    [defaultBreaker, 2, 0.4, 10, 0.1],
+    [defaultBreaker, 2, 0.5, 10, 0.05],
+    [defaultBreaker, 2, 0.7, 10, 0.12],
+    [defaultBreaker, 2, 1, 10, 0.02],
     // On average, a window has fewer calls than the minimum.
-    [usual, 1.5, 0.7, 10, 0.16],
-    [usual, 1.5, 1, 10, 0.02],
-    [strict, 100, 0.05, 10, 0.005],
-    [strict, 100, 0.1, 10, 0.02],
-    [strict, 100, 0.15, 10, 0.12],
-    [strict, 100, 0.2, 10, 0.1],
-    [strict, 100, 0.3, 10, 0.1],
-    [strict, 100, 0.6, 10, 0.1],
-    [strict, 50, 0.1, 100, 0.06],
-    [strict, 50, 0.3, 100, 0.12],
-    [usual, 100, 1, 1000, 0.08],
+    [defaultBreaker, 1.5, 0.7, 10, 0.16],
+    [defaultBreaker, 1.5, 1, 10, 0.02],
+    [strictBreaker, 100, 0.05, 10, 0.005],
+    [strictBreaker, 100, 0.1, 10, 0.02],
+    [strictBreaker, 100, 0.15, 10, 0.12],
+    [strictBreaker, 100, 0.2, 10, 0.1],
+    [strictBreaker, 100, 0.3, 10, 0.1],
+    [strictBreaker, 100, 0.6, 10, 0.1],
+    [strictBreaker, 50, 0.1, 100, 0.06],
+    [strictBreaker, 50, 0.3, 100, 0.12],
+    [defaultBreaker, 100, 1, 1000, 0.08],
   ] as const;
 
   it.each(sampleOf(cases, 3))(
@@ -119,7 +119,7 @@ describe("the circuit breaker cycle", () => {
       const load = { ratePerSecond, failureRatio, meanResultMs };
       const { admittedFraction } = circuitBreakerCycle(breaker, load);
       expect(
-        Math.abs(admittedFraction / simulatedBreaker(breaker, load, 20_000 * Math.min(100, 20 * ratePerSecond), 5) - 1),
+        Math.abs(admittedFraction / simulateBreaker(breaker, load, 20_000 * Math.min(100, 20 * ratePerSecond), 5) - 1),
       ).toBeLessThan(tolerance);
     },
   );

@@ -12,58 +12,58 @@ import { randomPlan } from "../models/random-plans.ts";
 import { bySize } from "../support/sample-size.ts";
 
 const designs = bySize({ small: 20, full: 1500 });
-const mostEvents = bySize({ small: 4000, full: 30_000 });
+const maxEvents = bySize({ small: 4000, full: 30_000 });
 
 const checkedKernel = new WebAssembly.Module(await compileKernel({ isChecked: true }));
 /** Runs the assertion-enabled build, with runs sharing as few WebAssembly memories as possible. */
 const checked = createWasmRunFactory(checkedKernel);
 
 /** Returns all outputs of a run, captured before and after an injected slowdown. */
-function told(run: KernelRun): readonly unknown[] {
-  run.advance(700, mostEvents);
+function collectOutputs(run: KernelRun): readonly unknown[] {
+  run.advance(700, maxEvents);
   const early = [run.timeSeries(), run.timeMs, run.events, run.inFlight, run.visits];
   run.startMeasuring();
   const slow = { type: "slow", node: 0, factor: 2, startMs: 0, endMs: null } as const;
   run.disturb(serializeEffect(slow));
-  run.advance(1000, mostEvents);
+  run.advance(1000, maxEvents);
   run.recover(serializeEffect(slow));
-  run.advance(1500, mostEvents);
+  run.advance(1500, maxEvents);
   return [...early, run.record()];
 }
 
 describe("the WebAssembly simulator kernel", () => {
   it("is the default if WebAssembly is available", () => {
-    expect(createKernelRunFactory()(writePlan(plan(), 0))).toBeInstanceOf(CompiledRun);
+    expect(createKernelRunFactory()(writePlan(samplePlan(), 0))).toBeInstanceOf(CompiledRun);
   });
 
   it("matches the JavaScript kernel bit for bit and passes its bounds checks", () => {
-    let ran = 0;
+    let runCount = 0;
     fc.assert(
-      fc.property(randomPlan, (drawn) => {
-        if (drawn === null) return;
-        ran++;
-        const numbers = writePlan(drawn, ran);
-        const byScript = told(new ScriptRun(numbers));
-        expect(told(createKernelRunFactory()(numbers))).toEqual(byScript);
-        expect(told(checked(numbers))).toEqual(byScript);
+      fc.property(randomPlan, (generated) => {
+        if (generated === null) return;
+        runCount++;
+        const serialized = writePlan(generated, runCount);
+        const expected = collectOutputs(new ScriptRun(serialized));
+        expect(collectOutputs(createKernelRunFactory()(serialized))).toEqual(expected);
+        expect(collectOutputs(checked(serialized))).toEqual(expected);
       }),
       { numRuns: designs, seed: Number(process.env.PLIMSOLL_SEED ?? 20_261_222), endOnFailure: true },
     );
-    expect(ran).toBeGreaterThan(0.5 * designs);
+    expect(runCount).toBeGreaterThan(0.5 * designs);
   });
 
   it("isolates runs that share a memory", () => {
     const start = createKernelRunFactory();
-    const numbers = Array.from({ length: 40 }, (_, replication) => writePlan(plan(), replication));
-    const runs = numbers.map(start);
-    for (let timeMs = 100; timeMs <= 700; timeMs += 100) for (const run of runs) run.advance(timeMs, mostEvents);
-    const alone = numbers.map((row) => {
+    const serialized = Array.from({ length: 40 }, (_, replication) => writePlan(samplePlan(), replication));
+    const runs = serialized.map(start);
+    for (let timeMs = 100; timeMs <= 700; timeMs += 100) for (const run of runs) run.advance(timeMs, maxEvents);
+    const expectedRecords = serialized.map((row) => {
       const run = new ScriptRun(row);
-      for (let timeMs = 100; timeMs <= 700; timeMs += 100) run.advance(timeMs, mostEvents);
+      for (let timeMs = 100; timeMs <= 700; timeMs += 100) run.advance(timeMs, maxEvents);
       return run.record();
     });
-    expect(runs.map((run) => run.record())).toEqual(alone);
-    expect(alone[1]).not.toEqual(alone[0]);
+    expect(runs.map((run) => run.record())).toEqual(expectedRecords);
+    expect(expectedRecords[1]).not.toEqual(expectedRecords[0]);
   });
 
   it.each([
@@ -72,29 +72,29 @@ describe("the WebAssembly simulator kernel", () => {
     // Firefox throws a plain string.
     "out of memory",
   ])("falls back to JavaScript if memory allocation fails: %s", (thrown) => {
-    class Full {
+    class OutOfMemoryInstance {
       constructor() {
         throw thrown;
       }
     }
-    vi.stubGlobal("WebAssembly", { Module: WebAssembly.Module, Instance: Full });
-    expect(createKernelRunFactory()(writePlan(plan(), 0))).toBeInstanceOf(ScriptRun);
+    vi.stubGlobal("WebAssembly", { Module: WebAssembly.Module, Instance: OutOfMemoryInstance });
+    expect(createKernelRunFactory()(writePlan(samplePlan(), 0))).toBeInstanceOf(ScriptRun);
     vi.unstubAllGlobals();
   });
 
   it("throws the kernel's original error message", () => {
-    const numbers = writePlan(plan(), 0);
-    expect(() => checked(numbers.slice(0, 100))).toThrow("Read index out of bounds");
+    const serialized = writePlan(samplePlan(), 0);
+    expect(() => checked(serialized.slice(0, 100))).toThrow("Read index out of bounds");
     // A negative rate schedules the next request in the past.
-    expect(() => createKernelRunFactory()(writePlan({ ...plan(), load: -1 }, 0))).toThrow("not in the past");
+    expect(() => createKernelRunFactory()(writePlan({ ...samplePlan(), load: -1 }, 0))).toThrow("not in the past");
   });
 });
 
-function plan() {
-  const [drawn] = fc.sample(
-    randomPlan.filter((some) => some !== null && some.timeline.length === 0),
+function samplePlan() {
+  const [generated] = fc.sample(
+    randomPlan.filter((candidate) => candidate !== null && candidate.timeline.length === 0),
     { seed: 1, numRuns: 1 },
   );
-  if (drawn === undefined || drawn === null) throw new Error("Failed to generate a plan");
-  return drawn;
+  if (generated === undefined || generated === null) throw new Error("Failed to generate a plan");
+  return generated;
 }

@@ -70,9 +70,9 @@ describe("monthly cost matches a manual calculation", () => {
       ["table-storage", "internet-traffic"],
     );
     // The function's cost is split by request count. The table's cost is attributed by operation.
-    const ofWork = present(node("work").monthlyCost);
-    expect(journey("get").monthlyCost).toBeCloseTo((ofWork * 100) / 110 + 32.85, 6);
-    expect(journey("put").monthlyCost).toBeCloseTo((ofWork * 10) / 110 + 16.425, 6);
+    const functionCost = present(node("work").monthlyCost);
+    expect(journey("get").monthlyCost).toBeCloseTo((functionCost * 100) / 110 + 32.85, 6);
+    expect(journey("put").monthlyCost).toBeCloseTo((functionCost * 10) / 110 + 16.425, 6);
   });
 
   it("for two zones and a standby on Google Cloud, with a custom price", () => {
@@ -149,18 +149,18 @@ function totalOf(design: Design, load: number): number {
   return present(reportAt(prepared.value, load, { mayBePending: true }).cost.monthlyTotal);
 }
 
-const mostChanged = 4;
+const maxVariants = 4;
 
 /**
  * Yields the design with one extra instance of one component, starting from the last, where the data stores usually
  * are.
  */
-function* withOneMore(design: Design): Generator<Design> {
+function* withExtraInstance(design: Design): Generator<Design> {
   let changed = 0;
   for (const node of [...design.nodes.values()].reverse()) {
     const instances = kindDirectory.numberOf(node.kind, node.settings ?? {}, "instances");
     if (typeof instances !== "number") continue;
-    if (changed++ === mostChanged) return;
+    if (changed++ === maxVariants) return;
     const more = { ...node, settings: { ...node.settings, instances: instances + 1 } };
     yield { ...design, nodes: new Map(design.nodes).set(node.id, more) };
   }
@@ -173,6 +173,6 @@ describe("monthly cost never decreases", () => {
     const totals = [0.2, 1, 4].map((times) => totalOf(read.value, times));
     expect(totals).toEqual([...totals].sort((first, second) => first - second));
     const now = (totals[1] ?? 0) * (1 - 1e-9);
-    for (const more of withOneMore(read.value)) expect(totalOf(more, 1)).toBeGreaterThanOrEqual(now);
+    for (const more of withExtraInstance(read.value)) expect(totalOf(more, 1)).toBeGreaterThanOrEqual(now);
   });
 });

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { afterAll, expect, it } from "vitest";
-import { brokenLaws } from "../models/design-laws.ts";
+import { findInvariantViolations } from "../models/design-laws.ts";
 import { randomDesign } from "../models/random-designs.ts";
 import { bySize, range } from "../support/sample-size.ts";
 
@@ -10,9 +10,9 @@ let solved = 0;
 it.each(range(batches))(`${batchSize} random designs meet the invariants between solutions (batch %i)`, (batch) => {
   fc.assert(
     fc.property(randomDesign, ({ file }) => {
-      const faults = brokenLaws(file);
-      if (faults !== null) solved += 1;
-      expect(faults ?? []).toEqual([]);
+      const violations = findInvariantViolations(file);
+      if (violations !== null) solved += 1;
+      expect(violations ?? []).toEqual([]);
     }),
     { seed: 3000 + batch, numRuns: batchSize },
   );

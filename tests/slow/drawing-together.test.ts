@@ -10,7 +10,7 @@ const seconds = Math.min(1800, Number(process.env["PLIMSOLL_SOAK_SECONDS"] ?? by
 test.concurrent("two users edit through a relay and converge despite dropped connections", async () => {
   const relay = await startRelay();
   try {
-    console.log(`One relay, ${await soak({ address: () => relay.baseUrl, seconds, seed: 1 })}`);
+    console.log(`One relay, ${await soak({ relayUrl: () => relay.baseUrl, seconds, seed: 1 })}`);
   } finally {
     await relay.kill();
   }
@@ -28,8 +28,8 @@ if (hasRedis())
       hostRelay = second;
     }
     try {
-      const address = (person: number) => (person === 0 ? hostRelay : second).baseUrl;
-      console.log(`Two relays, ${await soak({ address, seconds, seed: 2, midway })}`);
+      const address = (user: number) => (user === 0 ? hostRelay : second).baseUrl;
+      console.log(`Two relays, ${await soak({ relayUrl: address, seconds, seed: 2, midway })}`);
     } finally {
       await Promise.all([first.kill(), second.kill()]);
       await redis.stop();

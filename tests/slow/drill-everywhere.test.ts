@@ -12,7 +12,7 @@ import { templates } from "#src/io/templates/templates.ts";
 import { sampleOf } from "../support/sample-size.ts";
 
 /** Matches the signs of a missing or uncomputed value in a sentence. */
-const broken = /NaN|undefined|null|Infinity|\[object|–|\.\.|\s{2}|\s[.,]/u;
+const malformedText = /NaN|undefined|null|Infinity|\[object|–|\.\.|\s{2}|\s[.,]/u;
 
 /** Returns every drill and checklist answer for every component. Throws if any is missing. */
 function allAnswers(file: string): readonly string[] {
@@ -21,32 +21,32 @@ function allAnswers(file: string): readonly string[] {
   const prepared = prepareAnalysis(read.value, catalog);
   if (!prepared.ok) throw new Error(JSON.stringify(prepared.problem));
   const context = { design: read.value, catalog, report: fullReportAt(prepared.value, catalog, 1) };
-  const found = whatIf(prepared.value, catalog, { load: 1, withSpared: true });
-  expect(found.consequences).toHaveLength(listOutages(prepared.value).length);
+  const result = whatIf(prepared.value, catalog, { load: 1, withSpared: true });
+  expect(result.consequences).toHaveLength(listOutages(prepared.value).length);
   // The source of a journey is never reported as removable.
   const sources = new Set([...read.value.journeys.values()].map(({ source }) => source));
-  expect(found.spared.filter(({ node, isSpared }) => isSpared && sources.has(node))).toEqual([]);
-  const drills = found.consequences.flatMap((consequence) => {
+  expect(result.spared.filter(({ node, isSpared }) => isSpared && sources.has(node))).toEqual([]);
+  const drills = result.consequences.flatMap((consequence) => {
     const drill = buildDrill(context, consequence);
     return drill === null ? [] : failureSteps.map((step) => drill.answers[step]);
   });
-  const parts = found.consequences.filter(({ loss }) => loss.scope === "part");
-  const checklists = parts.flatMap(({ loss }) => checklistOf(context, found, loss.target) ?? []);
-  expect(parts.length).toBeGreaterThan(0);
-  expect(drills.length).toBeGreaterThanOrEqual(parts.length * failureSteps.length);
-  expect(checklists).toHaveLength(parts.length * checklistQuestions.length);
+  const componentOutages = result.consequences.filter(({ loss }) => loss.scope === "part");
+  const checklists = componentOutages.flatMap(({ loss }) => checklistOf(context, result, loss.target) ?? []);
+  expect(componentOutages.length).toBeGreaterThan(0);
+  expect(drills.length).toBeGreaterThanOrEqual(componentOutages.length * failureSteps.length);
+  expect(checklists).toHaveLength(componentOutages.length * checklistQuestions.length);
   return [...drills, ...checklists.map(({ text }) => text)];
 }
 
-function expectSound(answers: readonly string[]): void {
-  expect(answers.filter((answer) => !/^[\p{L}\d].*[.]$/u.test(answer) || broken.test(answer))).toEqual([]);
+function expectWellFormed(answers: readonly string[]): void {
+  expect(answers.filter((answer) => !/^[\p{L}\d].*[.]$/u.test(answer) || malformedText.test(answer))).toEqual([]);
 }
 
 describe("every component has six complete drill answers and a checklist", () => {
   test.each(sampleOf(templates, 3).map((template) => [template.id, template] as const))(
     "in %s",
     async (_id, template) => {
-      expectSound(allAnswers(await template.load()));
+      expectWellFormed(allAnswers(await template.load()));
     },
     60_000,
   );
@@ -64,6 +64,6 @@ describe("every component has six complete drill answers and a checklist", () =>
       { id: "out", source: "part", target: "behind" },
     ];
     const journeys = [{ id: "j", source: "users", ratePerSecond: 10 }];
-    expectSound(allAnswers(JSON.stringify({ format: "plimsoll", version: 1, journeys, nodes, edges })));
+    expectWellFormed(allAnswers(JSON.stringify({ format: "plimsoll", version: 1, journeys, nodes, edges })));
   });
 });

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
-import { solveTwice } from "../models/two-solvers/solve-twice.ts";
+import { compareRandomDesign } from "../models/two-solvers/solve-twice.ts";
 
 const EVENTS = 60_000;
 
@@ -30,15 +30,15 @@ function designAround(kind: string, settings: Readonly<Record<string, unknown>> 
 }
 
 /** These types change too slowly (long cold starts, instance scaling) for a simulation of a few seconds. */
-const slow = new Set(["auto-scaling-group"]);
+const slowKinds = new Set(["auto-scaling-group"]);
 
 describe("every component type with default settings", () => {
   test.each(kinds.map(({ id }) => id))("%s: both solvers agree", (kind) => {
-    const { notCompared, figures } = solveTwice({ file: designAround(kind), constructs: [] }, 1, EVENTS);
-    expect(notCompared).toBe(slow.has(kind) ? "too-slow" : null);
-    if (notCompared !== null) return;
-    expect(figures.length).toBeGreaterThan(4);
-    expect(figures.filter(({ isAllowed }) => !isAllowed)).toEqual([]);
+    const { skipReason, metrics } = compareRandomDesign({ file: designAround(kind), constructs: [] }, 1, EVENTS);
+    expect(skipReason).toBe(slowKinds.has(kind) ? "too-slow" : null);
+    if (skipReason !== null) return;
+    expect(metrics.length).toBeGreaterThan(4);
+    expect(metrics.filter(({ isAllowed }) => !isAllowed)).toEqual([]);
   });
 });
 
@@ -60,8 +60,8 @@ describe("component types with optional features enabled", () => {
     ["relational-database", { scanRatio: 0.05, scanWork: 20 }],
     ["payment-provider", { challengedRatio: 0.3, challengeMs: 200 }],
   ])("%s with %j: both solvers agree", (kind, settings) => {
-    const { notCompared, figures } = solveTwice({ file: designAround(kind, settings), constructs: [] }, 1, EVENTS);
-    expect(notCompared).toBeNull();
-    expect(figures.filter(({ isAllowed }) => !isAllowed)).toEqual([]);
+    const { skipReason, metrics } = compareRandomDesign({ file: designAround(kind, settings), constructs: [] }, 1, EVENTS);
+    expect(skipReason).toBeNull();
+    expect(metrics.filter(({ isAllowed }) => !isAllowed)).toEqual([]);
   });
 });

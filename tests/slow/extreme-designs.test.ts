@@ -127,12 +127,12 @@ describe("past the work budget", () => {
 
   test("computes a cheap result after an expensive one has drained the budget", () => {
     const budget = new ReportBudget(prepare(chain(2)).prepared, "distributions");
-    const costing = (steps: number) => (): object => {
+    const withCost = (steps: number) => (): object => {
       spend(steps);
       return { steps };
     };
-    expect(budget.forJourney("paths", 0, costing(1e9))).toBeUndefined();
-    expect(budget.forJourney("paths", 0, costing(1000))).toEqual({ steps: 1000 });
+    expect(budget.forJourney("paths", 0, withCost(1e9))).toBeUndefined();
+    expect(budget.forJourney("paths", 0, withCost(1000))).toEqual({ steps: 1000 });
     expect(budget.omitted).toEqual([{ what: "paths", journey: "main" }]);
   });
 });

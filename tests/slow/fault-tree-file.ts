@@ -9,11 +9,11 @@ export interface FaultTree {
   readonly probability: readonly number[];
 }
 
-type Part = { readonly gate: string } | { readonly event: string };
+type GateInput = { readonly gate: string } | { readonly event: string };
 interface Gate {
   readonly op: "and" | "or" | "atleast";
   readonly needed: number;
-  readonly parts: readonly Part[];
+  readonly inputs: readonly GateInput[];
 }
 
 /**
@@ -26,7 +26,7 @@ export function readFaultTree(text: string): FaultTree {
   const probabilities = new Map<string, number>();
   const tags = [...text.matchAll(/<(\/?)([a-z-]+)((?:\s+[a-z]+="[^"]*")*)\s*(\/?)>/g)];
   let name = "";
-  let gate: (Gate & { readonly parts: Part[] }) | null = null;
+  let gate: (Gate & { readonly inputs: GateInput[] }) | null = null;
   for (const [whole, closing, tag = "", attributes = ""] of tags) {
     const attribute = (key: string): string => new RegExp(`\\b${key}="([^"]*)"`).exec(attributes)?.[1] ?? "";
     if (closing === "/") {
@@ -47,13 +47,13 @@ export function readFaultTree(text: string): FaultTree {
       case "or":
       case "atleast":
         if (gate !== null) throw new Error(`Nested gate in gate ${name}`);
-        gate = { op: tag, needed: tag === "atleast" ? Number(attribute("min")) : 0, parts: [] };
+        gate = { op: tag, needed: tag === "atleast" ? Number(attribute("min")) : 0, inputs: [] };
         break;
       case "gate":
       case "basic-event":
         // A gate can be an alias for a single input.
-        gate ??= { op: "or", needed: 0, parts: [] };
-        gate.parts.push(tag === "gate" ? { gate: attribute("name") } : { event: attribute("name") });
+        gate ??= { op: "or", needed: 0, inputs: [] };
+        gate.inputs.push(tag === "gate" ? { gate: attribute("name") } : { event: attribute("name") });
         break;
       case "float":
         probabilities.set(name, Number(attribute("value")));
@@ -62,27 +62,27 @@ export function readFaultTree(text: string): FaultTree {
         throw new Error(`Unsupported element: ${whole}`);
     }
   }
-  return linked(gates, probabilities);
+  return linkGates(gates, probabilities);
 }
 
-function linked(gates: ReadonlyMap<string, Gate>, probabilities: ReadonlyMap<string, number>): FaultTree {
+function linkGates(gates: ReadonlyMap<string, Gate>, probabilities: ReadonlyMap<string, number>): FaultTree {
   const eventNames = [...probabilities.keys()];
   const events = new Map(
     eventNames.map((name, component): [string, StructureFunction] => [name, { op: "component", component }]),
   );
   const used = new Set<string>();
-  for (const { parts } of gates.values()) for (const part of parts) if ("gate" in part) used.add(part.gate);
+  for (const { inputs } of gates.values()) for (const input of inputs) if ("gate" in input) used.add(input.gate);
   const tops = [...gates.keys()].filter((name) => !used.has(name));
   const [top] = tops;
   if (top === undefined || tops.length !== 1) throw new Error(`Expected one top gate, found: ${tops.join(", ")}`);
   const built = new Map<string, StructureFunction>();
   const build = (name: string): StructureFunction => {
-    const earlier = built.get(name);
-    if (earlier !== undefined) return earlier;
+    const cached = built.get(name);
+    if (cached !== undefined) return cached;
     const gate = gates.get(name);
     if (gate === undefined) throw new Error(`Gate ${name} not found`);
-    const of = gate.parts.map((part) => {
-      const inner = "gate" in part ? build(part.gate) : events.get(part.event);
+    const of = gate.inputs.map((input) => {
+      const inner = "gate" in input ? build(input.gate) : events.get(input.event);
       if (inner === undefined) throw new Error(`Unknown event in gate ${name}`);
       return inner;
     });

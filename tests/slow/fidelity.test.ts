@@ -3,11 +3,11 @@ import { expect, test } from "vitest";
 import { modelAccuracyTable } from "#src/core/metrics/accuracy/model-accuracy-table.ts";
 import { solverDifferences } from "#src/core/metrics/accuracy/solver-differences.ts";
 import { renderModelAccuracyMarkdown } from "#src/io/model-accuracy-markdown.ts";
-import { measureFidelity, roundErrors } from "../models/accuracy/sections.ts";
+import { measureAccuracy, roundErrors } from "../models/accuracy/sections.ts";
 
 const tableFile = new URL("../../src/core/metrics/accuracy/fidelity-table.json", import.meta.url);
 const pageFile = new URL("../../public/fidelity.md", import.meta.url);
-const measured = measureFidelity();
+const measured = measureAccuracy();
 const sections = roundErrors(measured);
 const rows = sections.flatMap((section) => section.rows);
 
@@ -34,15 +34,15 @@ test.each(
 test("the model accuracy page matches the measurements (to update it, run `npm run fidelity`)", () => {
   const committed = process.env.PLIMSOLL_FIDELITY === "write" ? sections : modelAccuracyTable;
   expect(committed.map(({ subject }) => subject)).toEqual(sections.map(({ subject }) => subject));
-  const shown = committed.flatMap((section) => section.rows);
-  expect(shown.length).toBe(rows.length);
+  const publishedRows = committed.flatMap((section) => section.rows);
+  expect(publishedRows.length).toBe(rows.length);
   for (const [index, row] of rows.entries()) {
-    const { meanErrorPercent, worstErrorPercent, worstCase, ...words } = row;
-    expect(shown[index]).toMatchObject(words);
+    const { meanErrorPercent, worstErrorPercent, worstCase, ...textFields } = row;
+    expect(publishedRows[index]).toMatchObject(textFields);
     // Rounding errors differ between CPUs, but model errors don't.
     if (worstErrorPercent > 1e-4) {
-      expect(shown[index]?.worstErrorPercent).toBeCloseTo(worstErrorPercent, 1);
-      expect(shown[index]?.meanErrorPercent).toBeCloseTo(meanErrorPercent, 1);
+      expect(publishedRows[index]?.worstErrorPercent).toBeCloseTo(worstErrorPercent, 1);
+      expect(publishedRows[index]?.meanErrorPercent).toBeCloseTo(meanErrorPercent, 1);
     }
   }
   expect(readFileSync(pageFile, "utf8")).toBe(renderModelAccuracyMarkdown(committed, solverDifferences));

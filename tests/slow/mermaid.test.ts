@@ -3,9 +3,9 @@ import { chromium } from "playwright";
 import { expect, onTestFinished, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
 import { writeMermaid } from "#src/io/formats/mermaid/write.ts";
-import { designsToHandOver } from "#tests/support/io/sample-designs.ts";
+import { exportTestDesigns } from "#tests/support/io/sample-designs.ts";
 import { provideBrowser } from "../support/browser.mjs";
-import { squeezed } from "./read-pdf.ts";
+import { stripWhitespace } from "./read-pdf.ts";
 
 const require = createRequire(import.meta.url);
 
@@ -19,17 +19,17 @@ test("Mermaid parses every exported flowchart and renders unusual names unchange
   onTestFinished(() => browser.close());
   const page = await browser.newPage({ offline: true });
   await page.addScriptTag({ path: require.resolve("@mermaid-js/tiny/dist/mermaid.tiny.js") });
-  for (const design of await designsToHandOver()) {
+  for (const design of await exportTestDesigns()) {
     const flowchart = writeMermaid(design, catalog) ?? "";
     await page.evaluate((text) => mermaid.parse(text), flowchart);
     if (design.nodes.size > 4) continue;
     const labels = await page.evaluate(async (text) => {
-      const drawn = new DOMParser().parseFromString((await mermaid.render("drawn", text)).svg, "text/html");
-      return [...drawn.querySelectorAll(".node")].map(({ textContent }) => textContent);
+      const rendered = new DOMParser().parseFromString((await mermaid.render("drawn", text)).svg, "text/html");
+      return [...rendered.querySelectorAll(".node")].map(({ textContent }) => textContent);
     }, flowchart);
     const names = [...design.nodes.values()].flatMap(({ kind, name = "" }) =>
       catalog.get(kind)?.isContainer ? [] : name,
     );
-    expect.soft(labels.map(squeezed)).toEqual(names.map(squeezed));
+    expect.soft(labels.map(stripWhitespace)).toEqual(names.map(stripWhitespace));
   }
 });

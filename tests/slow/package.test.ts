@@ -71,9 +71,9 @@ test("the installed CLI checks designs, and needs the optional packages only for
   expect(plimsoll(pdf)).toMatchObject({ status: 2, stderr: expect.stringContaining("npm install @myriaddreamin/") });
   expect(plimsoll(png)).toMatchObject({ status: 2, stderr: expect.stringContaining("npm install @resvg/") });
   for (const name of Object.keys(manifest.optionalDependencies)) {
-    const place = join(folder, "node_modules", name);
-    mkdirSync(dirname(place), { recursive: true });
-    symlinkSync(join(root, "node_modules", name), place);
+    const linkPath = join(folder, "node_modules", name);
+    mkdirSync(dirname(linkPath), { recursive: true });
+    symlinkSync(join(root, "node_modules", name), linkPath);
   }
   expect([plimsoll(pdf).status, plimsoll(png).status]).toEqual([0, 0]);
   expect([read("r.pdf").slice(1, 4), read("d.png").slice(1, 4)]).toEqual(["PDF", "PNG"]);
@@ -123,11 +123,11 @@ test("the MCP server responds over standard input and output", async () => {
 
 test("npx plimsoll serves a working editor that makes no external requests, and stops with npx", async () => {
   const port = String(await findFreePort());
-  const address = `http://localhost:${port}/`;
+  const url = `http://localhost:${port}/`;
   const npx = spawn("npx", ["--offline", "plimsoll"], { cwd: folder, env: { ...env, PORT: port }, stdio: "ignore" });
   onTestFinished(() => void npx.kill());
   const isServed = () =>
-    fetch(address).then(
+    fetch(url).then(
       ({ ok }) => ok,
       () => false,
     );
@@ -135,16 +135,16 @@ test("npx plimsoll serves a working editor that makes no external requests, and 
   const browser = await chromium.launch({ executablePath: await provideBrowser() });
   onTestFinished(() => browser.close());
   const page = await browser.newPage();
-  const faults: string[] = [];
+  const errors: string[] = [];
   page.on(
     "request",
-    (request) => /^http/.test(request.url()) && !request.url().startsWith(address) && faults.push(request.url()),
+    (request) => /^http/.test(request.url()) && !request.url().startsWith(url) && errors.push(request.url()),
   );
-  page.on("console", (message) => message.type() === "error" && faults.push(message.text()));
-  await page.goto(address);
+  page.on("console", (message) => message.type() === "error" && errors.push(message.text()));
+  await page.goto(url);
   await page.getByRole("button", { name: /^URL shortener/ }).click();
   await page.getByRole("group", { name: /^Redirect API, .*p99/ }).waitFor();
-  expect(faults).toEqual([]);
+  expect(errors).toEqual([]);
   npx.kill();
   await expect.poll(isServed, { timeout: 20_000 }).toBe(false);
 });

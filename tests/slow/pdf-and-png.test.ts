@@ -13,10 +13,10 @@ import { heading, list, type ReportDocument, table } from "#src/io/report/docume
 import { writeHtml } from "#src/io/report/write-html.ts";
 import { writeMarkdown } from "#src/io/report/write-markdown.ts";
 import { svgText } from "#src/io/svg/svg-text.ts";
-import { contextOf, contextWithLosses } from "#tests/support/io/report.ts";
-import { designsToHandOver, manyScriptsDesign, templateDesign } from "#tests/support/io/sample-designs.ts";
+import { contextOf, contextWithOutages } from "#tests/support/io/report.ts";
+import { exportTestDesigns, manyScriptsDesign, templateDesign } from "#tests/support/io/sample-designs.ts";
 import { sampleOf } from "../support/sample-size.ts";
-import { readPdf, squeezed } from "./read-pdf.ts";
+import { readPdf, stripWhitespace } from "./read-pdf.ts";
 
 beforeEach(() => void vi.spyOn(process.stderr, "write").mockReturnValue(true));
 afterEach(() => vi.restoreAllMocks());
@@ -24,52 +24,52 @@ afterEach(() => vi.restoreAllMocks());
 /** Returns the visible text of report blocks. */
 function textsOf(value: unknown): readonly string[] {
   if (typeof value === "string") return [value];
-  const unread = ["type", "id", "as", "kind", "severity", "svg", "flowchart", "alt", "name", "overview", "anchors"];
+  const hiddenKeys = ["type", "id", "as", "kind", "severity", "svg", "flowchart", "alt", "name", "overview", "anchors"];
   // Formulas appear only in the appendix. Prevention advice appears only if no single change fixes the risk.
-  unread.push("formula", "prevention");
-  return Object.entries(value ?? {}).flatMap(([key, inner]) => (unread.includes(key) ? [] : textsOf(inner)));
+  hiddenKeys.push("formula", "prevention");
+  return Object.entries(value ?? {}).flatMap(([key, inner]) => (hiddenKeys.includes(key) ? [] : textsOf(inner)));
 }
 
-const letters = (text: string) => squeezed(text).replace(/[^\p{L}\p{N}]/gu, "");
+const alphanumerics = (text: string) => stripWhitespace(text).replace(/[^\p{L}\p{N}]/gu, "");
 
 /** Returns the document text that is missing from each output format. */
-async function leftOut(document: ReportDocument, pages: readonly string[]) {
-  const forms = {
+async function findMissingText(document: ReportDocument, pages: readonly string[]) {
+  const outputs = {
     // Removes the footer, because a sentence can continue on the next page.
     pdf: pages
       .map((page) =>
-        squeezed(page)
+        stripWhitespace(page)
           .replace(/Page\d+of\d+$/, "")
-          .slice(0, -squeezed(document.title).length),
+          .slice(0, -stripWhitespace(document.title).length),
       )
       .join(""),
     html: (await writeHtml(document)).replace(/<[^>]*>|&#?\w+;/g, ""),
     markdown: writeMarkdown(document),
   };
   const texts = textsOf(document.blocks);
-  return Object.entries(forms).flatMap(([form, text]) => {
-    const all = letters(text);
+  return Object.entries(outputs).flatMap(([format, text]) => {
+    const all = alphanumerics(text);
     // Skips non-European scripts, because PDF.js returns right-to-left text in visual order and Japanese fonts vary by
     // machine.
-    const pieces = form === "pdf" ? texts.flatMap((words) => words.split(/[^\0-\u058f\u2000-\u2bff]+/u)) : texts;
-    return pieces.filter((words) => !all.includes(letters(words))).map((words) => `${form}: ${words}`);
+    const pieces = format === "pdf" ? texts.flatMap((fragment) => fragment.split(/[^\0-\u058f\u2000-\u2bff]+/u)) : texts;
+    return pieces.filter((fragment) => !all.includes(alphanumerics(fragment))).map((fragment) => `${format}: ${fragment}`);
   });
 }
 
 test("the summary fits on one PDF page for every design, and PDF, HTML, and Markdown have the same body text", async () => {
-  for (const design of sampleOf(await designsToHandOver(), 8)) {
+  for (const design of sampleOf(await exportTestDesigns(), 8)) {
     const state = solvedStateOf(design, {});
-    const whole = buildReport(contextOf(design, { report: state.report, keyAssumptions: findKeyAssumptions(state) }));
-    const document = { ...whole, blocks: whole.blocks.filter(({ type }) => type !== "appendix") };
+    const fullReport = buildReport(contextOf(design, { report: state.report, keyAssumptions: findKeyAssumptions(state) }));
+    const document = { ...fullReport, blocks: fullReport.blocks.filter(({ type }) => type !== "appendix") };
     const { pages } = await readPdf(await writePdf(document));
     expect.soft(pages[1], design.name).toMatch(/^1\. Context/);
-    expect.soft(await leftOut(document, pages), design.name).toEqual([]);
+    expect.soft(await findMissingText(document, pages), design.name).toEqual([]);
   }
 });
 
 test("the PDF has tags, an outline, page numbers, and links, and the same text as HTML and Markdown", async () => {
   const design = await templateDesign("url-shortener");
-  const document = buildReport(contextWithLosses(design));
+  const document = buildReport(contextWithOutages(design));
   const { pdf, pages } = await readPdf(await writePdf(document));
   expect(await (await pdf.getPage(1)).getStructTree()).toMatchObject({
     role: "Root",
@@ -89,9 +89,9 @@ test("the PDF has tags, an outline, page numbers, and links, and the same text a
   expect(new TextDecoder().decode((await pdf.getAttachments())["design.plimsoll.json"].content)).toBe(
     printDesignFile(design),
   );
-  for (const { name = "" } of design.nodes.values()) expect(squeezed(pages[0] ?? "")).toContain(squeezed(name));
+  for (const { name = "" } of design.nodes.values()) expect(stripWhitespace(pages[0] ?? "")).toContain(stripWhitespace(name));
   expect(pages[appendix - 1]).toMatch(/^Diagram under stress\s+At load limit.*Failure of Link cache.*down/s);
-  expect(await leftOut(document, pages)).toEqual([]);
+  expect(await findMissingText(document, pages)).toEqual([]);
 });
 
 test("a PDF table repeats its header on every page", async () => {
@@ -121,7 +121,7 @@ test("PDF output escapes Typst markup and is deterministic", async () => {
   const document = { title: texts.join(""), writtenOn: "2026-12-22", blocks: list(texts) };
   const bytes = await writePdf(document);
   const [listed = ""] = (await readPdf(await writePdf({ ...document, title: "" }))).pages;
-  for (const text of texts) expect(squeezed(listed)).toContain(squeezed(text));
+  for (const text of texts) expect(stripWhitespace(listed)).toContain(stripWhitespace(text));
   expect(Buffer.compare(await writePdf(document), bytes)).toBe(0);
 });
 

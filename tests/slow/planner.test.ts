@@ -49,7 +49,7 @@ function withInstances(design: Design, counts: Readonly<Record<string, number>>)
   return { ...design, nodes };
 }
 
-function applied(design: Design, plan: InstancePlan): Design {
+function applyPlan(design: Design, plan: InstancePlan): Design {
   return withInstances(design, Object.fromEntries(plan.changes.map(({ node, to }) => [node, to])));
 }
 
@@ -59,14 +59,14 @@ function reportOf(design: Design, load: number): AnalysisReport {
   return reportAt(prepared.value, load);
 }
 
-function keeps(report: AnalysisReport, headroom: number): boolean {
+function meetsGoals(report: AnalysisReport, headroom: number): boolean {
   return (
     report.nodes.every((node) => node.unclippedUtilization <= (1 - headroom) * (1 + 1e-9)) &&
     report.journeys.every(({ targets }) => targets.every(({ met }) => met))
   );
 }
 
-const journey = (more: object = {}) => ({ id: "j", source: "client", ratePerSecond: 250, ...more });
+const journey = (overrides: object = {}) => ({ id: "j", source: "client", ratePerSecond: 250, ...overrides });
 const client = ["client", "client"] as const;
 const from = (percentile: number, ms: number) => ({ latencyTargets: [{ percentile, ms }] });
 
@@ -129,9 +129,9 @@ describe("planning for capacity", () => {
       journeys: [journey()],
     });
     const plan = planOf(design);
-    expect(keeps(reportOf(applied(design, plan), 1), 0.3)).toBe(true);
+    expect(meetsGoals(reportOf(applyPlan(design, plan), 1), 0.3)).toBe(true);
     for (const { node, to } of plan.changes) {
-      expect(keeps(reportOf(withInstances(applied(design, plan), { [node]: to - 1 }), 1), 0.3)).toBe(false);
+      expect(meetsGoals(reportOf(withInstances(applyPlan(design, plan), { [node]: to - 1 }), 1), 0.3)).toBe(false);
     }
     expect(plan.changes.map(({ node }) => node)).toEqual(["api", "store"]);
   });
@@ -186,19 +186,19 @@ describe("latency SLOs", () => {
   /**
    * Tries every instance count from 1 to `maxInstances` per component. Returns the smallest total that meets all goals.
    */
-  function leastTotal(design: Design, parts: readonly string[], most: number, headroom: number): number {
-    let least = Number.POSITIVE_INFINITY;
-    const counts = parts.map(() => 1);
+  function minTotalInstances(design: Design, nodeIds: readonly string[], maxInstances: number, headroom: number): number {
+    let minTotal = Number.POSITIVE_INFINITY;
+    const counts = nodeIds.map(() => 1);
     for (;;) {
       const total = counts.reduce((sum, count) => sum + count, 0);
-      if (total < least) {
-        const tried = withInstances(design, Object.fromEntries(parts.map((id, index) => [id, counts[index] ?? 1])));
-        if (keeps(reportOf(tried, 1), headroom)) least = total;
+      if (total < minTotal) {
+        const tried = withInstances(design, Object.fromEntries(nodeIds.map((id, index) => [id, counts[index] ?? 1])));
+        if (meetsGoals(reportOf(tried, 1), headroom)) minTotal = total;
       }
-      let place = 0;
-      while (place < parts.length && counts[place] === most) counts[place++] = 1;
-      if (place === parts.length) return least;
-      counts[place] = (counts[place] ?? 0) + 1;
+      let position = 0;
+      while (position < nodeIds.length && counts[position] === maxInstances) counts[position++] = 1;
+      if (position === nodeIds.length) return minTotal;
+      counts[position] = (counts[position] ?? 0) + 1;
     }
   }
 
@@ -272,12 +272,12 @@ describe("latency SLOs", () => {
     ],
   ];
 
-  it.each(cases)("are met with the smallest possible instance total: %s", (_, text, parts) => {
+  it.each(cases)("are met with the smallest possible instance total: %s", (_, text, nodeIds) => {
     const design = designFrom(text);
     const plan = planOf(design);
     expect(plan.targets.map(({ outcome }) => outcome)).toEqual(plan.targets.map(() => "met"));
-    expect(keeps(reportOf(applied(design, plan), 1), 0.3)).toBe(true);
-    expect(plan.after.instances).toBe(leastTotal(design, parts, parts.length === 2 ? 14 : 7, 0.3));
+    expect(meetsGoals(reportOf(applyPlan(design, plan), 1), 0.3)).toBe(true);
+    expect(plan.after.instances).toBe(minTotalInstances(design, nodeIds, nodeIds.length === 2 ? 14 : 7, 0.3));
     expect(plan.changes.some(({ because }) => because?.of === "latency")).toBe(true);
   });
 
@@ -295,17 +295,17 @@ describe("latency SLOs", () => {
     expect(target).toMatchObject({ outcome: "impossible", beforeMs: null });
     // Finds the median of two exponentials (10 ms and 40 ms) by bisecting the closed-form CDF. Delay adds 2 ms, and the
     // network adds 3 ms.
-    const share = (t: number) => 1 - (40 * Math.exp(-t / 40) - 10 * Math.exp(-t / 10)) / 30;
+    const cdf = (t: number) => 1 - (40 * Math.exp(-t / 40) - 10 * Math.exp(-t / 10)) / 30;
     let [low, high] = [0, 200];
     for (let step = 0; step < 60; step++)
-      [low, high] = share((low + high) / 2) < 0.5 ? [(low + high) / 2, high] : [low, (low + high) / 2];
+      [low, high] = cdf((low + high) / 2) < 0.5 ? [(low + high) / 2, high] : [low, (low + high) / 2];
     expect(target?.floorMs).toBeCloseTo(low + 5, 4);
     expect(target?.contributors.map(({ node }) => node)).toEqual(["b", "a"]);
     expect(target?.contributors[0]?.serviceMs).toBeCloseTo(40, 9);
     expect(target?.contributors[1]).toMatchObject({ networkMs: 3 });
     expect(target?.contributors[1]?.serviceMs).toBeCloseTo(12, 9);
     // The planner still keeps every component below the utilization target.
-    for (const node of reportOf(applied(design, plan), 1).nodes)
+    for (const node of reportOf(applyPlan(design, plan), 1).nodes)
       expect(node.unclippedUtilization).toBeLessThanOrEqual(0.7);
   });
 
@@ -366,7 +366,7 @@ describe("a plan for a random design", () => {
         const outcome = computeInstancePlan(design, catalog, { load, mayReduce });
         if (!outcome.ok) return;
         const plan = outcome.value;
-        const changed = applied(design, plan);
+        const changed = applyPlan(design, plan);
         const report = reportOf(changed, load);
         const stuck = new Set(plan.stuck.map(({ node }) => node));
         for (const node of report.nodes) {

@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import type { TimedEffect } from "#src/core/engine/simulation/plan.ts";
 import { Replication } from "#src/core/engine/simulation/replication.ts";
 import { assertConserved } from "#src/core/engine/simulation/results/conservation.ts";
-import { heldBy, scriptOf } from "#tests/support/engine/simulation-plans.ts";
+import { resourcesInUse, createScriptReplication } from "#tests/support/engine/simulation-plans.ts";
 import { randomPlan } from "../models/random-plans.ts";
 import { bySize } from "../support/sample-size.ts";
 
@@ -12,20 +12,20 @@ const activeMs = 1500;
 /** This is long after all effects and arrivals, so every request has finished. */
 const drainedMs = 3e7;
 /** Designs with more events are skipped, because they test nothing that smaller designs don't. */
-const mostEvents = 60_000;
+const maxEvents = 60_000;
 
-function figuresIn(value: unknown, path = "record"): string[] {
+function findInvalidNumbers(value: unknown, path = "record"): string[] {
   if (typeof value === "number") return Number.isNaN(value) || value < -1e-9 ? [`${path} is ${value}`] : [];
   if (value === null || typeof value !== "object") return [];
   return Object.entries(value).flatMap(([name, inner]) =>
     // An interval with no samples has no mean, and a span can lack a parent, an edge, or a node.
     name === "series" || name === "traces" || name === "happenings" || name === "minimum" || name === "maximum"
       ? []
-      : figuresIn(inner, `${path}.${name}`),
+      : findInvalidNumbers(inner, `${path}.${name}`),
   );
 }
 
-const silence: TimedEffect = { type: "traffic", journey: null, factor: 0, startMs: activeMs, endMs: null };
+const stopTraffic: TimedEffect = { type: "traffic", journey: null, factor: 0, startMs: activeMs, endMs: null };
 
 describe("the simulation of a random design with random disruptions", () => {
   it("conserves requests and work, releases all resources, and is deterministic", () => {
@@ -34,23 +34,23 @@ describe("the simulation of a random design with random disruptions", () => {
     fc.assert(
       fc.property(randomPlan, (plan) => {
         if (plan === null) return;
-        const run = scriptOf({ ...plan, timeline: [...plan.timeline, silence] });
-        if (!run.advance(700, mostEvents)) return;
+        const run = createScriptReplication({ ...plan, timeline: [...plan.timeline, stopTraffic] });
+        if (!run.advance(700, maxEvents)) return;
         run.startMeasuring();
-        if (!run.advance(activeMs, mostEvents)) return;
+        if (!run.advance(activeMs, maxEvents)) return;
         ran++;
         const record = run.record();
         assertConserved(record);
-        expect(figuresIn(record)).toEqual([]);
-        const again = new Replication({ ...plan, timeline: [...plan.timeline, silence] }, 0);
+        expect(findInvalidNumbers(record)).toEqual([]);
+        const again = new Replication({ ...plan, timeline: [...plan.timeline, stopTraffic] }, 0);
         again.advance(700);
         again.startMeasuring();
         again.advance(activeMs);
         expect(again.record()).toEqual(record);
-        if (!run.advance(drainedMs, 10 * mostEvents)) return;
+        if (!run.advance(drainedMs, 10 * maxEvents)) return;
         drained++;
         assertConserved(run.record());
-        expect({ ...heldBy(run), inFlight: run.inFlight }).toEqual({
+        expect({ ...resourcesInUse(run), inFlight: run.inFlight }).toEqual({
           frames: 0,
           running: 0,
           records: 0,

@@ -7,4 +7,4 @@ export async function readPdf(bytes: Uint8Array) {
 }
 
 /** Removes whitespace and control characters, so that comparisons ignore line breaks. */
-export const squeezed = (text: string): string => text.normalize("NFKC").replace(/[\s\p{C}]/gu, "");
+export const stripWhitespace = (text: string): string => text.normalize("NFKC").replace(/[\s\p{C}]/gu, "");

@@ -1,14 +1,14 @@
 import { describe, expect, it, onTestFinished } from "vitest";
 import { hasRelay } from "#src/features/collaboration/transport/relay-room.ts";
 import { createRelay } from "#src/server/rooms/relay.mjs";
-import { relayHere } from "../models/collaboration/by-hand.ts";
-import { relayRules } from "../models/collaboration/relay-rules.ts";
+import { startLocalRelay } from "../models/collaboration/by-hand.ts";
+import { defineRelayTests } from "../models/collaboration/relay-rules.ts";
 import { findFreePort } from "../support/free-port.mjs";
 import { startRelay } from "../support/relays.ts";
 
 describe("one relay", () => {
-  relayRules(async (setting) => {
-    const port = await relayHere(setting);
+  defineRelayTests(async (setting) => {
+    const port = await startLocalRelay(setting);
     return [port, port];
   });
 });
@@ -22,8 +22,8 @@ describe("server startup", () => {
   });
 
   it("doesn't mistake an HTML page for a relay", async () => {
-    const anyAddress = async () => new Response("<!doctype html>");
-    expect(await hasRelay({ baseUrl: "http://127.0.0.1/", fetch: anyAddress })).toBe(false);
+    const catchAllFetch = async () => new Response("<!doctype html>");
+    expect(await hasRelay({ baseUrl: "http://127.0.0.1/", fetch: catchAllFetch })).toBe(false);
   });
 
   it("reports invalid settings without revealing the password", async () => {
@@ -32,9 +32,9 @@ describe("server startup", () => {
       expect(await createRelay({ origin, log })).toMatch(/^--origin .* such as https:/);
     expect(await createRelay({ redis: "localhost:6379", log })).toMatch(/expected redis:\/\/HOST:PORT/);
     const host = `127.0.0.1:${await findFreePort()}`;
-    const whyNot = await createRelay({ redis: `redis://:swordfish@${host}`, log });
-    expect(whyNot).toContain(`Can't connect to Redis at ${host}`);
-    expect(whyNot).not.toContain("swordfish");
+    const error = await createRelay({ redis: `redis://:swordfish@${host}`, log });
+    expect(error).toContain(`Can't connect to Redis at ${host}`);
+    expect(error).not.toContain("swordfish");
     await expect(startRelay({ flags: ["--origin", "https://plimsoll.example"] })).rejects.toThrow(/only with --rooms/);
   });
 });

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { studentTFactor } from "#src/core/engine/simulation/student-t.ts";
-import { sharedDesign } from "../models/blocking-workers/shared-designs.ts";
-import { REPLICATIONS, solveShared } from "../models/blocking-workers/solve-held.ts";
+import { sharedBackendDesign } from "../models/blocking-workers/shared-designs.ts";
+import { REPLICATIONS, solveSharedBackendDesign } from "../models/blocking-workers/solve-held.ts";
 import { bySize } from "../support/sample-size.ts";
 import { expectMeanWithin } from "../support/sampling-error.ts";
 
@@ -15,11 +15,11 @@ it("both solvers agree on random designs in which blocking workers share a backe
   const limitErrors: number[] = [];
   const meanErrors: number[] = [];
   for (let index = 0; index < designs; index++) {
-    const { file } = sharedDesign(index);
-    const { figures, limits } = solveShared(index, REQUESTS);
-    const beyond = figures.filter(({ isAllowed }) => !isAllowed);
-    expect(beyond, file).toEqual([]);
-    const means = figures.filter(({ figure }) => figure === "mean");
+    const { file } = sharedBackendDesign(index);
+    const { metrics, limits } = solveSharedBackendDesign(index, REQUESTS);
+    const outOfTolerance = metrics.filter(({ isAllowed }) => !isAllowed);
+    expect(outOfTolerance, file).toEqual([]);
+    const means = metrics.filter(({ metric }) => metric === "mean");
     // Max throughput has half the error of latency, and errors stay below three times their mean.
     const allowedPercent = (3 * Math.max(...means.map(({ typicalPercent }) => typicalPercent))) / 2;
     expect(limits.length, file).toBeGreaterThan(0);

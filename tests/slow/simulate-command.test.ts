@@ -54,7 +54,7 @@ function simulate(...args: readonly string[]) {
   return runCli(["simulate", ...args], { cwd: folder });
 }
 
-const short = ["shop.plimsoll.json", "--seconds", "40", "--warmup", "2", "--json"];
+const shortRunArgs = ["shop.plimsoll.json", "--seconds", "40", "--warmup", "2", "--json"];
 const number = v.number();
 const measured = v.object({
   value: v.nullable(number),
@@ -64,7 +64,7 @@ const measured = v.object({
 const meanAndP99 = v.object({ mean: measured, p99: measured });
 
 /** The documented schema of `simulate --json`. */
-const simulation = v.object({
+const simulationSchema = v.object({
   format: v.literal("plimsoll-simulation"),
   version: v.literal(1),
   load: number,
@@ -129,9 +129,9 @@ function withoutClock(text: string): string {
 
 describe("simulate", () => {
   test("prints measurements with confidence intervals and a comparison with the analytic model", () => {
-    const { status, stdout, stderr } = simulate(...short);
+    const { status, stdout, stderr } = simulate(...shortRunArgs);
     expect([status, stderr]).toEqual([0, ""]);
-    const report = v.parse(simulation, JSON.parse(stdout));
+    const report = v.parse(simulationSchema, JSON.parse(stdout));
     expect(report).toMatchObject({ load: 1, seed: 1, seconds: 40, replications: 8, scenario: null });
     expect(report.warmUp).toMatchObject({ seconds: 2, how: "stated" });
     const [journey] = report.journeys;
@@ -154,16 +154,16 @@ describe("simulate", () => {
   });
 
   test("prints identical output for the same seed, and different output for another seed", () => {
-    const once = withoutClock(simulate(...short).stdout);
-    expect(withoutClock(simulate(...short).stdout)).toBe(once);
-    const other = withoutClock(simulate(...short, "--seed", "2").stdout);
+    const once = withoutClock(simulate(...shortRunArgs).stdout);
+    expect(withoutClock(simulate(...shortRunArgs).stdout)).toBe(once);
+    const other = withoutClock(simulate(...shortRunArgs, "--seed", "2").stdout);
     expect(other).not.toBe(once);
     expect(JSON.parse(other).journeys[0].offeredPerSecond).not.toBe(JSON.parse(once).journeys[0].offeredPerSecond);
   });
 
   test("applies a scenario's effects at their scheduled times", () => {
     const args = ["--scenario", "outage", "--seconds", "20", "--replications", "2", "--json"];
-    const report = v.parse(simulation, JSON.parse(simulate("shop.plimsoll.json", ...args).stdout));
+    const report = v.parse(simulationSchema, JSON.parse(simulate("shop.plimsoll.json", ...args).stdout));
     expect(report.warmUp).toMatchObject({ seconds: 0, how: "none" });
     expect(report.happenings.map(({ atSeconds, type }) => `${type} ${atSeconds}`)).toEqual(
       expect.arrayContaining(["down 5", "up 10"]),

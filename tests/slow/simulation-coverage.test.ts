@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { coverageCases, coveredRuns } from "../models/simulation/coverage.ts";
+import { coverageCases, countCoveringRuns } from "../models/simulation/coverage.ts";
 import { bySize } from "../support/sample-size.ts";
 import { coverageRange } from "../support/sampling-error.ts";
 
@@ -9,7 +9,7 @@ const { min, max } = coverageRange(runs / FULL_RUNS);
 
 describe(`95% confidence intervals contain the exact value in about 95% of ${runs} runs`, () => {
   it.each(coverageCases.map((station) => [station.name, station] as const))("%s", (_, station) => {
-    for (const [metric, covered] of Object.entries(coveredRuns(station, runs, 40_000))) {
+    for (const [metric, covered] of Object.entries(countCoveringRuns(station, runs, 40_000))) {
       expect(covered / runs, metric).toBeGreaterThanOrEqual(min);
       expect(covered / runs, metric).toBeLessThanOrEqual(max);
     }

@@ -3,9 +3,9 @@ import { erlangC, meanWaitMMc } from "#src/core/engine/queueing/erlang-c.ts";
 import { solveMMcK } from "#src/core/engine/queueing/mmck.ts";
 import { type Estimate, meanInterval, quantileInterval } from "#src/core/engine/simulation/confidence-interval.ts";
 import { findCommonWarmUp } from "#src/core/engine/simulation/warm-up.ts";
-import { figuresFrom, type StationPlan, type StationRun, simulateStation } from "../models/simulated-station.ts";
+import { computeStationMetrics, type StationPlan, type StationRun, simulateStation } from "../models/simulated-station.ts";
 
-type Question = Omit<StationPlan, "seed" | "replication">;
+type StationCase = Omit<StationPlan, "seed" | "replication">;
 
 const REPLICATIONS = 10;
 const SEEDS = 40;
@@ -13,40 +13,40 @@ const SEEDS = 40;
  * Minimum number of the 40 intervals at 95% confidence that must cover the exact value. By chance, 1 set in 500 has
  * fewer.
  */
-const FEWEST_COVERING = 34;
+const MIN_COVERING = 34;
 
-const mm3: Question = { servers: 3, offeredLoad: 2.1, variability: 1, places: null, arrivals: 6000 };
-const mm15: Question = { servers: 1, offeredLoad: 0.9, variability: 1, places: 4, arrivals: 6000 };
+const mm3: StationCase = { servers: 3, offeredLoad: 2.1, variability: 1, queueLimit: null, arrivals: 6000 };
+const mm15: StationCase = { servers: 1, offeredLoad: 0.9, variability: 1, queueLimit: 4, arrivals: 6000 };
 
-function replications(question: Question, seed: number): StationRun[] {
-  return Array.from({ length: REPLICATIONS }, (_, replication) => simulateStation({ ...question, seed, replication }));
+function replications(stationCase: StationCase, seed: number): StationRun[] {
+  return Array.from({ length: REPLICATIONS }, (_, replication) => simulateStation({ ...stationCase, seed, replication }));
 }
 
 interface Estimates {
   readonly meanWait: Estimate;
-  readonly refusedFraction: Estimate;
+  readonly rejectedFraction: Estimate;
   readonly utilization: Estimate;
   readonly p95: Estimate;
 }
 
 function estimate(runs: readonly StationRun[], confidence = 0.95): Estimates {
-  const served = runs.map(({ waits, judged }) => waits.subarray(0, judged).filter((wait) => !Number.isNaN(wait)));
+  const served = runs.map(({ waits, resolvedCount }) => waits.subarray(0, resolvedCount).filter((wait) => !Number.isNaN(wait)));
   const warmUp = findCommonWarmUp(served);
   if (warmUp.kind === "too-short") throw new Error("The replications didn't reach a steady state");
-  const figures = figuresFrom(warmUp.discardedObservations, runs);
+  const metrics = computeStationMetrics(warmUp.discardedObservations, runs);
   return {
-    meanWait: meanInterval(figures.meanWaits, confidence),
-    refusedFraction: meanInterval(figures.refusedFractions, confidence),
+    meanWait: meanInterval(metrics.meanWaits, confidence),
+    rejectedFraction: meanInterval(metrics.rejectedFractions, confidence),
     utilization: meanInterval(
       runs.map(({ utilization }) => utilization),
       confidence,
     ),
-    p95: quantileInterval(figures.sojourns, 0.95, confidence),
+    p95: quantileInterval(metrics.sojourns, 0.95, confidence),
   };
 }
 
-const covers = (found: Estimate, truth: number): boolean =>
-  found.kind === "interval" && Math.abs(found.value - truth) <= found.halfWidth;
+const covers = (found: Estimate, exact: number): boolean =>
+  found.kind === "interval" && Math.abs(found.value - exact) <= found.halfWidth;
 
 const relativeHalfWidth = (found: Estimate): number =>
   found.kind === "interval" ? found.halfWidth / found.value : Number.POSITIVE_INFINITY;
@@ -56,9 +56,9 @@ const relativeHalfWidth = (found: Estimate): number =>
  * 1975).
  */
 function sojournQuantile(servers: number, offeredLoad: number, probability: number): number {
-  const free = servers - offeredLoad;
+  const spareCapacity = servers - offeredLoad;
   const tail = (t: number) =>
-    Math.exp(-t) + (erlangC(servers, offeredLoad) * (Math.exp(-t) - Math.exp(-free * t))) / (free - 1);
+    Math.exp(-t) + (erlangC(servers, offeredLoad) * (Math.exp(-t) - Math.exp(-spareCapacity * t))) / (spareCapacity - 1);
   let [low, high] = [0, 1000];
   for (let step = 0; step < 60; step++) {
     const middle = (low + high) / 2;
@@ -68,8 +68,8 @@ function sojournQuantile(servers: number, offeredLoad: number, probability: numb
   return low;
 }
 
-const finite = solveMMcK(mm15.servers, mm15.offeredLoad, mm15.places ?? 0);
-const truths = {
+const finite = solveMMcK(mm15.servers, mm15.offeredLoad, mm15.queueLimit ?? 0);
+const exactValues = {
   mm3: { meanWait: meanWaitMMc(3, 2.1), utilization: 0.7, p95: sojournQuantile(3, 2.1, 0.95) },
   mm15: {
     meanWait: finite.waitProbability * finite.conditionalMeanWait,
@@ -107,34 +107,34 @@ describe("a station built on the simulation kernel", () => {
 
   it("gives narrow intervals that contain the exact values for M/M/3 and M/M/1/5", () => {
     // Use 99.9% confidence. At 95%, one seed in four would miss at least one of the five metrics.
-    const long = (question: Question) => estimate(replications({ ...question, arrivals: 60_000 }, 5), 0.999);
+    const long = (stationCase: StationCase) => estimate(replications({ ...stationCase, arrivals: 60_000 }, 5), 0.999);
     const found = { mm3: long(mm3), mm15: long(mm15) };
-    expect(covers(found.mm3.meanWait, truths.mm3.meanWait)).toBe(true);
-    expect(covers(found.mm3.utilization, truths.mm3.utilization)).toBe(true);
-    expect(covers(found.mm3.p95, truths.mm3.p95)).toBe(true);
+    expect(covers(found.mm3.meanWait, exactValues.mm3.meanWait)).toBe(true);
+    expect(covers(found.mm3.utilization, exactValues.mm3.utilization)).toBe(true);
+    expect(covers(found.mm3.p95, exactValues.mm3.p95)).toBe(true);
     expect(relativeHalfWidth(found.mm3.meanWait)).toBeLessThan(0.06);
     expect(relativeHalfWidth(found.mm3.p95)).toBeLessThan(0.06);
-    expect(covers(found.mm15.refusedFraction, truths.mm15.refusedFraction)).toBe(true);
-    expect(covers(found.mm15.meanWait, truths.mm15.meanWait)).toBe(true);
-    expect(relativeHalfWidth(found.mm15.refusedFraction)).toBeLessThan(0.05);
+    expect(covers(found.mm15.rejectedFraction, exactValues.mm15.refusedFraction)).toBe(true);
+    expect(covers(found.mm15.meanWait, exactValues.mm15.meanWait)).toBe(true);
+    expect(relativeHalfWidth(found.mm15.rejectedFraction)).toBeLessThan(0.05);
   });
 
   it("has confidence intervals with the nominal coverage", () => {
     const covering = new Map<string, number>();
-    const count = (name: string, found: Estimate, truth: number): void => {
-      covering.set(name, (covering.get(name) ?? 0) + (covers(found, truth) ? 1 : 0));
+    const count = (name: string, found: Estimate, exact: number): void => {
+      covering.set(name, (covering.get(name) ?? 0) + (covers(found, exact) ? 1 : 0));
     };
     for (let seed = 100; seed < 100 + SEEDS; seed++) {
       const open = estimate(replications(mm3, seed));
-      count("M/M/3 mean wait", open.meanWait, truths.mm3.meanWait);
-      count("M/M/3 utilization", open.utilization, truths.mm3.utilization);
-      count("M/M/3 p95", open.p95, truths.mm3.p95);
+      count("M/M/3 mean wait", open.meanWait, exactValues.mm3.meanWait);
+      count("M/M/3 utilization", open.utilization, exactValues.mm3.utilization);
+      count("M/M/3 p95", open.p95, exactValues.mm3.p95);
       const limited = estimate(replications(mm15, seed));
-      count("M/M/1/5 mean wait", limited.meanWait, truths.mm15.meanWait);
-      count("M/M/1/5 rejection rate", limited.refusedFraction, truths.mm15.refusedFraction);
-      count("M/M/1/5 utilization", limited.utilization, truths.mm15.utilization);
+      count("M/M/1/5 mean wait", limited.meanWait, exactValues.mm15.meanWait);
+      count("M/M/1/5 rejection rate", limited.rejectedFraction, exactValues.mm15.refusedFraction);
+      count("M/M/1/5 utilization", limited.utilization, exactValues.mm15.utilization);
     }
     expect(covering.size).toBe(6);
-    for (const [name, of] of covering) expect(of, name).toBeGreaterThanOrEqual(FEWEST_COVERING);
+    for (const [name, coveredCount] of covering) expect(coveredCount, name).toBeGreaterThanOrEqual(MIN_COVERING);
   });
 });

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, it } from "vitest";
-import { randomStation, stationFaults } from "../models/station-properties.ts";
+import { randomStation, findStationViolations } from "../models/station-properties.ts";
 import { bySize, range } from "../support/sample-size.ts";
 
 const batches = bySize({ small: 1, full: 20 });
@@ -9,7 +9,7 @@ const BATCH_SIZE = 500;
 it.each(range(batches))(`${BATCH_SIZE} random stations meet every invariant (batch %i)`, (batch) => {
   fc.assert(
     fc.property(randomStation, (station) => {
-      expect(stationFaults(station)).toEqual([]);
+      expect(findStationViolations(station)).toEqual([]);
     }),
     { seed: 2000 + batch, numRuns: BATCH_SIZE },
   );

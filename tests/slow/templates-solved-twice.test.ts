@@ -12,9 +12,9 @@ describe("templates other than lessons, which have their own tests", () => {
   test.each(sampleOf(systems, 3).map((template) => [template.id, template] as const))(
     "%s: both solvers agree",
     async (_id, template) => {
-      const figures = solveTemplate(await template.load(), EVENTS);
-      expect(figures.length).toBeGreaterThan(15);
-      expect(figures.filter(({ isAllowed }) => !isAllowed)).toEqual([]);
+      const comparisons = solveTemplate(await template.load(), EVENTS);
+      expect(comparisons.length).toBeGreaterThan(15);
+      expect(comparisons.filter(({ isAllowed }) => !isAllowed)).toEqual([]);
     },
     TIMEOUT_MS,
   );

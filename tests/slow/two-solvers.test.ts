@@ -1,14 +1,14 @@
 import { writeFileSync } from "node:fs";
 import { afterAll, describe, expect, it } from "vitest";
 import { type SolverDifferences, solverDifferences } from "#src/core/metrics/accuracy/solver-differences.ts";
-import { comparedDesigns, type PlacedDesign } from "../models/two-solvers/designs.ts";
-import { distributionOf, type NamedSolution } from "../models/two-solvers/distribution.ts";
-import { leftOutOf } from "../models/two-solvers/left-out.ts";
-import { solveTwice } from "../models/two-solvers/solve-twice.ts";
+import { comparedDesigns, type IndexedDesign } from "../models/two-solvers/designs.ts";
+import { summarizeSolverDifferences, type NamedSolution } from "../models/two-solvers/distribution.ts";
+import { describeUnmodeledBehavior } from "../models/two-solvers/left-out.ts";
+import { compareRandomDesign } from "../models/two-solvers/solve-twice.ts";
 import { isFullSize, range, sampleOf } from "../support/sample-size.ts";
 
 const EVENTS = 300_000;
-const FEWEST_DESIGNS = 200;
+const MIN_DESIGNS = 200;
 const BATCH = 25;
 const file = new URL("../../src/core/metrics/accuracy/solver-differences.json", import.meta.url);
 const hint = "run npm run fidelity";
@@ -20,30 +20,30 @@ const solutions: NamedSolution[] = [];
 describe("the analytic model and the simulation on random designs", () => {
   it.each(batches)("agree within the documented error (batch %i)", (batch) => {
     for (const { index, design } of designs.slice(batch * BATCH, (batch + 1) * BATCH)) {
-      const solved = solveTwice(design, index, EVENTS);
-      const leftOut = leftOutOf(design.file);
-      solutions.push({ name: `design ${index}`, solved, leftOut });
-      const beyond = solved.figures.filter(({ isAllowed }) => !isAllowed);
-      expect(beyond, design.file).toEqual([]);
+      const solved = compareRandomDesign(design, index, EVENTS);
+      const leftOut = describeUnmodeledBehavior(design.file);
+      solutions.push({ name: `design ${index}`, solved, unmodeled: leftOut });
+      const outOfTolerance = solved.metrics.filter(({ isAllowed }) => !isAllowed);
+      expect(outOfTolerance, design.file).toEqual([]);
     }
   });
 
   afterAll(() => {
-    const found = distributionOf(solutions);
+    const found = summarizeSolverDifferences(solutions);
     expect(found.designs).toBeGreaterThan(designs.length / 2);
     // The published error table describes the full set of designs.
     if (!isFullSize) return;
     if (isWriting) writeFileSync(file, `${JSON.stringify(found, null, 2)}\n`);
-    else expectAlike(found, solverDifferences);
-    expect(found.designs).toBeGreaterThanOrEqual(FEWEST_DESIGNS);
+    else expectMatchesPublished(found, solverDifferences);
+    expect(found.designs).toBeGreaterThanOrEqual(MIN_DESIGNS);
     // The compared designs must cover every style, not only trivial designs.
     expect(found.byStyle.length).toBe(12);
   });
 });
 
 /** Samples each style separately, so that the small size includes all of them. */
-function sampleByStyle(all: readonly PlacedDesign[]): readonly PlacedDesign[] {
-  const styleOf = ({ design }: PlacedDesign) => design.constructs.find((construct) => construct.startsWith("style:"));
+function sampleByStyle(all: readonly IndexedDesign[]): readonly IndexedDesign[] {
+  const styleOf = ({ design }: IndexedDesign) => design.constructs.find((construct) => construct.startsWith("style:"));
   const styles = [...new Set(all.map(styleOf))];
   return styles
     .flatMap((style) =>
@@ -56,13 +56,13 @@ function sampleByStyle(all: readonly PlacedDesign[]): readonly PlacedDesign[] {
 }
 
 /** Checks that each published row matches the measured row with the same name. */
-function expectAlike(found: SolverDifferences, shown: SolverDifferences): void {
-  expect(Math.abs(shown.designs - found.designs), `designs: ${hint}`).toBeLessThanOrEqual(5);
-  for (const [measured, written] of [
-    [found.byFigure, shown.byFigure],
-    [found.byStyle, shown.byStyle],
+function expectMatchesPublished(found: SolverDifferences, published: SolverDifferences): void {
+  expect(Math.abs(published.designs - found.designs), `designs: ${hint}`).toBeLessThanOrEqual(5);
+  for (const [measured, publishedRows] of [
+    [found.byFigure, published.byFigure],
+    [found.byStyle, published.byStyle],
   ] as const) {
-    const rows = new Map(written.map((row) => [row.name, row]));
+    const rows = new Map(publishedRows.map((row) => [row.name, row]));
     for (const { name, medianPercent, p90Percent } of measured) {
       const row = rows.get(name);
       if (row === undefined) throw new Error(`${name} isn't in the published table: ${hint}`);

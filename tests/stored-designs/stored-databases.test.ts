@@ -7,20 +7,20 @@ import { databaseVersion } from "#src/editor/storage/database.ts";
 import { lastDesign } from "#src/features/interview/model/recording/replay.ts";
 import { createInterviewStorage } from "#src/features/interview/storage/interview-storage.ts";
 import { findRunningInterviewId } from "#src/features/interview/storage/running-interview.ts";
-import { testPhoto, testPicture } from "#tests/support/design/sample-images.ts";
+import { testJpeg, testPng } from "#tests/support/design/sample-images.ts";
 import { expectStored, openTestStorage } from "#tests/support/editor/storage.ts";
-import { type KeptDatabase, readKeptDatabase, restoreKeptDatabase } from "./kept-database.ts";
+import { type DatabaseDump, dumpDatabase, restoreDatabaseDump } from "./kept-database.ts";
 
 const names = readdirSync(new URL(".", import.meta.url)).filter((name) => /^database-\d+\.json$/.test(name));
-const keptAs = (name: string): KeptDatabase => JSON.parse(readFileSync(new URL(name, import.meta.url), "utf8"));
+const readDump = (name: string): DatabaseDump => JSON.parse(readFileSync(new URL(name, import.meta.url), "utf8"));
 
 async function browserWith(name: string) {
   const factory = new IDBFactory();
-  await restoreKeptDatabase(factory, keptAs(name));
+  await restoreDatabaseDump(factory, readDump(name));
   return { factory, ...openTestStorage(kindDirectory, factory, IDBKeyRange) };
 }
 
-const shapeOf = ({ version, stores }: KeptDatabase) => ({
+const schemaOf = ({ version, stores }: DatabaseDump) => ({
   version,
   stores: Object.fromEntries(
     Object.entries(stores).map(([name, { keyPath, indexes }]) => [name, { keyPath, indexes }]),
@@ -57,8 +57,8 @@ describe("frozen database dumps from every schema version", () => {
         "First",
       ]);
       connection.close();
-      const newest = keptAs(`database-${databaseVersion}.json`);
-      expect(shapeOf(await readKeptDatabase(factory))).toEqual(shapeOf(newest));
+      const newest = readDump(`database-${databaseVersion}.json`);
+      expect(schemaOf(await dumpDatabase(factory))).toEqual(schemaOf(newest));
     },
   );
 
@@ -71,7 +71,7 @@ describe("frozen database dumps from every schema version", () => {
     expect(recording.events.map(({ type }) => type)).toEqual(["topic", "phase", "design"]);
     expectStored(await interviews.remove("first"));
     connection.close();
-    const { stores } = await readKeptDatabase(factory);
+    const { stores } = await dumpDatabase(factory);
     expect([stores["interviews"]?.records, stores["interviewEvents"]?.records]).toEqual([[], []]);
   });
 
@@ -80,12 +80,12 @@ describe("frozen database dumps from every schema version", () => {
     const [open] = expectStored(await storage.list()).filter((design) => design.trashedAtMs === null);
     if (open === undefined) throw new Error("The dump has no design outside the trash");
     const { design } = expectStored(await storage.load(open.id));
-    expect([...design.images.values()]).toEqual([testPhoto("img1")]);
+    expect([...design.images.values()]).toEqual([testJpeg("img1")]);
     expect(design.annotations.get("i1")).toMatchObject({ image: "img1", text: "Where links are followed" });
     expect(expectStored(await storage.loadSnapshot(open.id, 2)).images).toEqual(design.images);
     const { steps } = parseEditingState(expectStored(await storage.loadEditingState(open.id)));
     expect(steps.done.map(({ change }) => change.images?.records)).toEqual([
-      [{ id: "img2", before: testPicture("img2") }],
+      [{ id: "img2", before: testPng("img2") }],
     ]);
     connection.close();
   });

@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { chromium } from "playwright";
 import { isMainModule, root, run, runNode } from "../../scripts/lib/processes.mjs";
 
-const instruction = `Couldn't launch Chromium. Do one of the following:
+const setupInstructions = `Couldn't launch Chromium. Do one of the following:
   - Set PLIMSOLL_CHROMIUM to the path of Chromium or Chrome.
   - Run "npx playwright install chromium".
   - Install the system package, for example with "apt-get install chromium" on Debian.`;
@@ -18,12 +18,12 @@ const instruction = `Couldn't launch Chromium. Do one of the following:
  * @returns {Promise<string>} the executable's path. Throws with setup instructions and the errors if none launches.
  */
 export async function provideBrowser() {
-  const named = process.env.PLIMSOLL_CHROMIUM;
-  const sources = named
-    ? [{ name: "PLIMSOLL_CHROMIUM", find: async () => named }]
+  const configuredPath = process.env.PLIMSOLL_CHROMIUM;
+  const sources = configuredPath
+    ? [{ name: "PLIMSOLL_CHROMIUM", find: async () => configuredPath }]
     : [
         { name: "pinned package", find: unpackPinned },
-        { name: "Playwright browser", find: async () => existing(chromium.executablePath()) },
+        { name: "Playwright browser", find: async () => pathIfExists(chromium.executablePath()) },
         { name: "system browser", find: async () => findOnSystem() },
         { name: "Debian package", find: installFromDebian },
       ];
@@ -38,7 +38,7 @@ export async function provideBrowser() {
       reasons.push(`${name}: ${error instanceof Error ? error.message.split("\n", 3).join(" ") : error}`);
     }
   }
-  throw new Error([instruction, ...reasons].join("\n"));
+  throw new Error([setupInstructions, ...reasons].join("\n"));
 }
 
 /** @param {string} executablePath */
@@ -64,8 +64,8 @@ async function unpackPinned() {
   const { version } = JSON.parse(readFileSync(manifest, "utf8"));
   const cache = join(root, "node_modules", ".cache", "plimsoll");
   const folder = join(cache, `chromium-${version}`);
-  const program = join(folder, "chromium");
-  if (existsSync(program)) return program;
+  const executable = join(folder, "chromium");
+  if (existsSync(executable)) return executable;
 
   mkdirSync(cache, { recursive: true });
   const staging = mkdtempSync(join(cache, "unpacking-"));
@@ -77,19 +77,19 @@ async function unpackPinned() {
     if (unpacked.code !== 0) throw new Error(`Unpacking failed: ${unpacked.output.trim()}`);
     renameSync(staging, folder);
   } catch (error) {
-    if (!existsSync(program)) throw error;
+    if (!existsSync(executable)) throw error;
   } finally {
     rmSync(staging, { recursive: true, force: true });
   }
-  return program;
+  return executable;
 }
 
 function findOnSystem() {
   const names = ["chromium", "chromium-browser", "google-chrome", "google-chrome-stable", "chromium-headless-shell"];
   const folders = (process.env.PATH ?? "").split(process.platform === "win32" ? ";" : ":");
   const paths = names.flatMap((name) => folders.map((folder) => join(folder, name)));
-  const macintosh = "/Applications/Google Chrome.app/Contents/MacOS/Google Chrome";
-  return [...paths, macintosh].find((path) => existsSync(path)) ?? null;
+  const macPath = "/Applications/Google Chrome.app/Contents/MacOS/Google Chrome";
+  return [...paths, macPath].find((path) => existsSync(path)) ?? null;
 }
 
 async function installFromDebian() {
@@ -112,7 +112,7 @@ function hasCommand(command) {
 }
 
 /** @param {string} path */
-function existing(path) {
+function pathIfExists(path) {
   return existsSync(path) ? path : null;
 }
 

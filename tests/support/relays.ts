@@ -7,7 +7,7 @@ import { hasRedis } from "../../scripts/lib/has-redis.mjs";
 import { root } from "../../scripts/lib/processes.mjs";
 import { findFreePort } from "./free-port.mjs";
 
-interface Started {
+interface RunningProcess {
   readonly pid: number;
   /** Returns the process's stdout and stderr so far. */
   log(): string;
@@ -15,7 +15,7 @@ interface Started {
   kill(): Promise<void>;
 }
 
-async function started(child: ChildProcess, isReady: RegExp, folder: string): Promise<Started> {
+async function waitUntilReady(child: ChildProcess, readyPattern: RegExp, folder: string): Promise<RunningProcess> {
   let log = "";
   const kill = () => child.kill("SIGKILL");
   process.once("exit", kill);
@@ -27,7 +27,7 @@ async function started(child: ChildProcess, isReady: RegExp, folder: string): Pr
     for (const stream of [child.stdout, child.stderr])
       stream?.on("data", (text) => {
         log += text;
-        if (isReady.test(log)) resolve();
+        if (readyPattern.test(log)) resolve();
       });
     ended.then(() => reject(new Error(`The process exited before it was ready: ${log}`)), reject);
   });
@@ -55,13 +55,13 @@ export async function startRelay({ redis = "", port, folder, flags = ["--rooms"]
   const empty = mkdtempSync(join(tmpdir(), "plimsoll-relay-"));
   writeFileSync(join(empty, "index.html"), "<!doctype html>");
   const at = port ?? (await findFreePort());
-  const served = ["--strict-port", "--port", String(at), "--skip-build", "--folder", folder ?? empty];
-  const child = spawn(process.execPath, [...nodeFlags, "scripts/start.mjs", ...served, ...flags], {
+  const serverArgs = ["--strict-port", "--port", String(at), "--skip-build", "--folder", folder ?? empty];
+  const child = spawn(process.execPath, [...nodeFlags, "scripts/start.mjs", ...serverArgs, ...flags], {
     cwd: root,
     env: { ...process.env, PLIMSOLL_REDIS: redis },
   });
   const lastLine = flags.includes("--rooms") ? /Rooms are open.*\n/ : /is open at/;
-  return { ...(await started(child, lastLine, empty)), port: at, baseUrl: `http://127.0.0.1:${at}/` };
+  return { ...(await waitUntilReady(child, lastLine, empty)), port: at, baseUrl: `http://127.0.0.1:${at}/` };
 }
 
 /** Starts a local Redis server with persistence disabled. Returns null if Redis isn't installed. */
@@ -70,6 +70,6 @@ export async function startRedis(port?: number) {
   const folder = mkdtempSync(join(tmpdir(), "plimsoll-redis-"));
   const at = port ?? (await findFreePort());
   const child = spawn("redis-server", ["--bind", "127.0.0.1", "--port", String(at), "--save", "", "--dir", folder]);
-  const redis = await started(child, /Ready to accept/, folder);
+  const redis = await waitUntilReady(child, /Ready to accept/, folder);
   return { ...redis, port: at, url: `redis://127.0.0.1:${at}`, stop: redis.kill };
 }

@@ -46,11 +46,11 @@ async function evaluateInterviews(
   if (reason !== null) throw new Error(reason);
   const all: ComparedInterview[] = [];
   for (const stored of loaded) {
-    const study = await engine.ask("study", stored.recording, ({ progress }) =>
+    const recordingAnalysis = await engine.call("study", stored.recording, ({ progress }) =>
       onProgress((all.length + progress) / ids.length),
     );
-    if (!study.ok) throw new Error(`Couldn't evaluate a design: ${study.problem}.`);
-    all.push({ ...stored, analysis: study.value, href: hashOf({ screen: "interview", id: stored.recording.id }) });
+    if (!recordingAnalysis.ok) throw new Error(`Couldn't evaluate a design: ${recordingAnalysis.problem}.`);
+    all.push({ ...stored, analysis: recordingAnalysis.value, href: hashOf({ screen: "interview", id: stored.recording.id }) });
   }
   return all;
 }

@@ -20,7 +20,7 @@ export const importedQuestions = new Map<string, Question>();
  */
 export async function importInterviewFile(bytes: Uint8Array): Promise<readonly Problem[]> {
   const engine = createInterviewEngine();
-  const response = await engine.ask("open", bytes);
+  const response = await engine.call("open", bytes);
   engine.dispose();
   if (!response.ok)
     return [

@@ -90,7 +90,7 @@ async function joinInterview(
 
 async function parseRecording(file: string): Promise<Recording | null> {
   const engine = createInterviewEngine();
-  const response = await engine.ask("open", new TextEncoder().encode(file));
+  const response = await engine.call("open", new TextEncoder().encode(file));
   engine.dispose();
   return response.ok && response.value.ok && "recording" in response.value.value
     ? response.value.value.recording

@@ -22,9 +22,9 @@ const loop = createAnalysisLoop({
 });
 
 self.onmessage = (event: MessageEvent) => {
-  const study = parseBackgroundAnalysisMessage(event.data);
-  if (study !== null) {
-    runBackgroundAnalysis(study, {
+  const backgroundRequest = parseBackgroundAnalysisMessage(event.data);
+  if (backgroundRequest !== null) {
+    runBackgroundAnalysis(backgroundRequest, {
       catalog,
       runTrials: runExperiments,
       post: (response) => self.postMessage(response),

@@ -12,25 +12,25 @@ import { diffFindings, type EvaluatedState, type FindingChange, summarizeFinding
  * Evaluates two independent systems, A and B. Each gets 400 req/s, and its cache passes 80 req/s to a database with a
  * capacity of 100 req/s.
  */
-function judged(
+function evaluate(
   settings: Readonly<Record<string, object>> = {},
-  supposed: readonly ScenarioEffect[] = [],
+  effects: readonly ScenarioEffect[] = [],
   links = ["client api", "api cache", "api db"],
 ): EvaluatedState {
   const kinds = { client: "client", api: "service", cache: "cache", db: "relational-database" };
-  const usual: Readonly<Record<string, object>> = { db: { capacityPerSecond: 100 } };
-  const each = <Item>(make: (system: string) => readonly Item[]) => ["A", "B"].flatMap(make);
+  const baseSettings: Readonly<Record<string, object>> = { db: { capacityPerSecond: 100 } };
+  const forBothSystems = <Item>(make: (system: string) => readonly Item[]) => ["A", "B"].flatMap(make);
   const file = {
     ...{ format: "plimsoll", version: 1 },
-    journeys: each((s) => [{ id: `j${s}`, source: `client${s}`, ratePerSecond: 400 }]),
-    nodes: each((s) =>
+    journeys: forBothSystems((s) => [{ id: `j${s}`, source: `client${s}`, ratePerSecond: 400 }]),
+    nodes: forBothSystems((s) =>
       Object.entries(kinds).map(([id, kind]) => ({
         id: id + s,
         kind,
-        settings: { ...usual[id], ...settings[id + s] },
+        settings: { ...baseSettings[id], ...settings[id + s] },
       })),
     ),
-    edges: each((s) =>
+    edges: forBothSystems((s) =>
       links.map((ends) => {
         const [source, target] = ends.split(" ").map((id) => id + s);
         return { id: `${source}-${target}`, source, target };
@@ -38,74 +38,74 @@ function judged(
     ),
   };
   const read = readDesignFile(JSON.stringify(file), kindDirectory);
-  const prepared = read.ok ? analysisWithEffects(read.value, catalog, supposed) : read;
+  const prepared = read.ok ? analysisWithEffects(read.value, catalog, effects) : read;
   if (!read.ok || !prepared.ok) throw new Error(JSON.stringify(prepared));
-  return { design: read.value, whatIfEffects: supposed, report: fullReportAt(prepared.value, catalog, 1) };
+  return { design: read.value, whatIfEffects: effects, report: fullReportAt(prepared.value, catalog, 1) };
 }
 
-const calm = judged();
-const whyFull = (changes: readonly FindingChange[] = [], id = "dbA") =>
+const baseline = evaluate();
+const saturationReason = (changes: readonly FindingChange[] = [], id = "dbA") =>
   changes
     .find(({ risk }) => risk.rule === "structure.saturated" && risk.nodes[0] === id)
     ?.reason.replaceAll(/\s/g, " ");
 
 test("explains a new or resolved risk with the edit and the metric that changed", () => {
-  const worse = judged({ cacheA: { hitRatio: 0.5 } });
-  expect(whyFull(diffFindings(calm, worse, catalog)?.came)).toBe(
+  const worse = evaluate({ cacheA: { hitRatio: 0.5 } });
+  expect(saturationReason(diffFindings(baseline, worse, catalog)?.came)).toBe(
     "cacheA: hit ratio 80% → 50%. Traffic to dbA changed from 80 req/s to 200 req/s.",
   );
-  expect(whyFull(diffFindings(worse, calm, catalog)?.went)).toBe(
+  expect(saturationReason(diffFindings(worse, baseline, catalog)?.went)).toBe(
     "cacheA: hit ratio 50% → 80%. Traffic to dbA changed from 200 req/s to 80 req/s.",
   );
 });
 
 test("attributes each risk to the edit that affects it if there are several edits", () => {
-  const story = diffFindings(calm, judged({ cacheA: { hitRatio: 0.5 }, dbB: { capacityPerSecond: 40 } }), catalog);
-  expect(whyFull(story?.came)).toMatch(/^cacheA: [^;]*\. Traffic to dbA changed/);
-  expect(whyFull(story?.came, "dbB")).toMatch(/^dbB: [^;]*\. The utilization of dbB changed from 80% to 200%\.$/);
+  const diff = diffFindings(baseline, evaluate({ cacheA: { hitRatio: 0.5 }, dbB: { capacityPerSecond: 40 } }), catalog);
+  expect(saturationReason(diff?.came)).toMatch(/^cacheA: [^;]*\. Traffic to dbA changed/);
+  expect(saturationReason(diff?.came, "dbB")).toMatch(/^dbB: [^;]*\. The utilization of dbB changed from 80% to 200%\.$/);
 });
 
 test("reports a risk that a scenario triggers as masked, not resolved", () => {
-  const story = diffFindings(calm, judged({}, [{ type: "down", target: "cacheA" }]), catalog);
-  expect(whyFull(story?.came)).toBe("cacheA is down. Traffic to dbA changed from 80 req/s to 400 req/s.");
-  expect(story?.went).toEqual([]);
-  expect(story?.masked.map(({ rule }) => rule)).toContain("cache.down");
+  const diff = diffFindings(baseline, evaluate({}, [{ type: "down", target: "cacheA" }]), catalog);
+  expect(saturationReason(diff?.came)).toBe("cacheA is down. Traffic to dbA changed from 80 req/s to 400 req/s.");
+  expect(diff?.went).toEqual([]);
+  expect(diff?.masked.map(({ rule }) => rule)).toContain("cache.down");
 });
 
 test.each([
-  ["an edit", judged({ dbA: { standbys: 1 }, apiA: { instances: 3 }, cacheA: { hitRatio: 0.5 } })],
-  ["an outage", judged({}, [{ type: "down", target: "dbA" }])],
-  ["a slow component", judged({}, [{ type: "slow", target: "apiA" }])],
+  ["an edit", evaluate({ dbA: { standbys: 1 }, apiA: { instances: 3 }, cacheA: { hitRatio: 0.5 } })],
+  ["an outage", evaluate({}, [{ type: "down", target: "dbA" }])],
+  ["a slow component", evaluate({}, [{ type: "slow", target: "apiA" }])],
 ])("%s in one system doesn't change or reorder the other system's risks", (_, after) => {
-  const ofB = ({ report }: EvaluatedState) =>
+  const risksOfB = ({ report }: EvaluatedState) =>
     sortByPriority(report.risks)
       .filter(({ at }) => at.length > 0 && at.every((id) => id.endsWith("B")))
       .map((risk) => [findingKey(risk), risk.severity, risk.title]);
-  expect(ofB(calm).length).toBeGreaterThan(2);
-  expect(ofB(after)).toEqual(ofB(calm));
-  const story = diffFindings(calm, after, catalog);
-  const moved = [...(story?.came ?? []), ...(story?.went ?? [])].flatMap(({ risk }) => risk.at);
-  expect(moved.filter((id) => id.endsWith("B"))).toEqual([]);
+  expect(risksOfB(baseline).length).toBeGreaterThan(2);
+  expect(risksOfB(after)).toEqual(risksOfB(baseline));
+  const diff = diffFindings(baseline, after, catalog);
+  const changedIds = [...(diff?.came ?? []), ...(diff?.went ?? [])].flatMap(({ risk }) => risk.at);
+  expect(changedIds.filter((id) => id.endsWith("B"))).toEqual([]);
 });
 
 test("reports no new or resolved risks if nothing changed", () => {
-  const story = diffFindings(calm, judged(), catalog);
-  expect(story && summarizeFindingDiff(story)).toMatch(/^No new or resolved risks; \d+ unchanged\.$/);
+  const diff = diffFindings(baseline, evaluate(), catalog);
+  expect(diff && summarizeFindingDiff(diff)).toMatch(/^No new or resolved risks; \d+ unchanged\.$/);
 });
 
 test("reports the same risk for a warm and a cold cache if it's the only path to the data", () => {
-  const through = { cacheA: { strategy: "read-through", instances: 1 }, dbA: { capacityPerSecond: 10_000 } };
+  const readThrough = { cacheA: { strategy: "read-through", instances: 1 }, dbA: { capacityPerSecond: 10_000 } };
   const links = ["client api", "api cache", "cache db"];
-  const [warm, cold] = [judged(through, [], links), judged(through, [{ type: "cold", target: "cacheA" }], links)];
-  const ofCache = ({ report }: EvaluatedState) =>
+  const [warm, cold] = [evaluate(readThrough, [], links), evaluate(readThrough, [{ type: "cold", target: "cacheA" }], links)];
+  const cacheRiskTitles = ({ report }: EvaluatedState) =>
     report.risks.flatMap(({ rule, at, title }) => (rule === "cache.down" && at[0] === "cacheA" ? title : []));
-  expect(ofCache(warm)).toEqual(["cacheA has no fallback"]);
-  expect(ofCache(cold)).toEqual(ofCache(warm));
+  expect(cacheRiskTitles(warm)).toEqual(["cacheA has no fallback"]);
+  expect(cacheRiskTitles(cold)).toEqual(cacheRiskTitles(warm));
   expect(diffFindings(warm, cold, catalog)).toMatchObject({ came: [], went: [], masked: [] });
 });
 
 test("reports a potential risk that an edit resolves", () => {
-  const roomy = judged({ dbA: { capacityPerSecond: 1000 } });
-  const went = diffFindings(calm, roomy, catalog)?.went.map(({ risk }) => findingKey(risk));
-  expect(went).toContain("database.slow-query dbA");
+  const withHeadroom = evaluate({ dbA: { capacityPerSecond: 1000 } });
+  const resolved = diffFindings(baseline, withHeadroom, catalog)?.went.map(({ risk }) => findingKey(risk));
+  expect(resolved).toContain("database.slow-query dbA");
 });

@@ -18,8 +18,8 @@ function unwrap<Value>(result: Result<Value, unknown>): Value {
 
 /** A client that calls a chain of components with the IDs a, b, c, and so on. */
 function chain(journey: number | object, ...components: readonly object[]): Design {
-  const nodes = [{ id: "client", kind: "client" }, ...components.map((node, at) => ({ id: "abcd"[at], ...node }))];
-  const edges = nodes.slice(1).map(({ id }, at) => ({ source: nodes[at]?.id, target: id, settings: { networkMs: 0 } }));
+  const nodes = [{ id: "client", kind: "client" }, ...components.map((node, index) => ({ id: "abcd"[index], ...node }))];
+  const edges = nodes.slice(1).map(({ id }, index) => ({ source: nodes[index]?.id, target: id, settings: { networkMs: 0 } }));
   const traffic = typeof journey === "number" ? { ratePerSecond: journey } : journey;
   const journeys = [{ id: "j", source: "client", operation: "write", ...traffic }];
   return unwrap(
@@ -34,10 +34,10 @@ function metricsOf(design: Design, id: string, effects: readonly ScenarioEffect[
   return node;
 }
 
-const drawn = (kind: string, settings: object = {}): object => ({ kind, settings, guessed: {} });
-const service = drawn("service", { concurrency: 4, capacityPerSecond: 100 });
+const newComponent = (kind: string, settings: object = {}): object => ({ kind, settings, guessed: {} });
+const service = newComponent("service", { concurrency: 4, capacityPerSecond: 100 });
 /** Takes 40 ms per job and has 4 threads. */
-const worker = drawn("worker", { concurrency: 4, capacityPerSecond: 100, holdsWorkerWhileWaiting: true });
+const worker = newComponent("worker", { concurrency: 4, capacityPerSecond: 100, holdsWorkerWhileWaiting: true });
 const partner = { kind: "external-api", settings: { concurrency: 10_000, capacityPerSecond: 50_000, latencyMs: 200 } };
 
 describe("auto-sized instance count", () => {
@@ -51,14 +51,14 @@ describe("auto-sized instance count", () => {
   it("covers the daily peak, and is reflected in the monthly cost", () => {
     const daily = { ratePerSecond: 350, arrivals: { pattern: "daily", peakFactor: 2, periodMs: 86_400_000 } };
     const { instances, monthlyCost } = metricsOf(chain(daily, service), "a");
-    const pinned = drawn("service", { concurrency: 4, capacityPerSecond: 100, instances: 11 });
+    const pinned = newComponent("service", { concurrency: 4, capacityPerSecond: 100, instances: 11 });
     expect(instances).toBe(11);
     expect(monthlyCost).toBe(metricsOf(chain(daily, pinned), "a").monthlyCost);
   });
 
   it("includes the time that a blocking worker waits for its calls", () => {
     // 100 jobs/s × 240 ms keep 24 threads, or 6 instances, busy.
-    expect(metricsOf(chain(100, drawn("queue"), worker, partner), "b").instances).toBe(Math.ceil(6 / 0.7) + 1);
+    expect(metricsOf(chain(100, newComponent("queue"), worker, partner), "b").instances).toBe(Math.ceil(6 / 0.7) + 1);
   });
 
   it("includes queueing delay at a callee", () => {
@@ -92,7 +92,7 @@ describe("auto-sized instance count", () => {
   it("covers the connection limit of a WebSocket gateway", () => {
     const settings = { connectionsPerInstance: 20_000, messagesPerConnectionPerSecond: 0.1 };
     // 14,000 messages/s take 140,000 connections, or 7 instances.
-    const gateway = metricsOf(chain(14_000, drawn("websocket-gateway", settings)), "a");
+    const gateway = metricsOf(chain(14_000, newComponent("websocket-gateway", settings)), "a");
     expect(gateway).toMatchObject({ instances: 11, saturated: false });
   });
 
@@ -104,22 +104,22 @@ describe("auto-sized instance count", () => {
   });
 
   it("isn't capped by the default partition count", () => {
-    const { saturated, offeredUtilization } = metricsOf(chain(5000, drawn("stream"), worker), "b");
+    const { saturated, offeredUtilization } = metricsOf(chain(5000, newComponent("stream"), worker), "b");
     expect(saturated).toBe(false);
     expect(offeredUtilization).toBeLessThanOrEqual(0.7);
-    const pinned = drawn("worker", { capacityPerSecond: 100, instances: 20 });
-    expect(metricsOf(chain(1000, drawn("stream"), pinned), "b").offeredUtilization).toBeCloseTo(0.5, 9);
+    const pinned = newComponent("worker", { capacityPerSecond: 100, instances: 20 });
+    expect(metricsOf(chain(1000, newComponent("stream"), pinned), "b").offeredUtilization).toBeCloseTo(0.5, 9);
   });
 });
 
 describe("auto-sizing eligibility", () => {
   it.each<readonly [string, object]>([
     ["a stored service", { kind: "service" }],
-    ["a service with a count", drawn("service", { instances: 1 })],
-    ["a service that autoscales", drawn("service", { maxInstances: 3 })],
-    ["a managed service", drawn("load-balancer", { promisedAvailability: 0.9999 })],
+    ["a service with a count", newComponent("service", { instances: 1 })],
+    ["a service that autoscales", newComponent("service", { maxInstances: 3 })],
+    ["a managed service", newComponent("load-balancer", { promisedAvailability: 0.9999 })],
     ...["relational-database", "cache", "queue", "external-api", "lock-service"].map(
-      (kind) => [kind, drawn(kind)] as const,
+      (kind) => [kind, newComponent(kind)] as const,
     ),
   ])("skips %s", (_, node) => {
     const design = chain(1e6, node);

@@ -40,47 +40,47 @@ function compiled(design: Design) {
 }
 
 /** Formats a program as one line, such as "work(api) lookup(api-cache 0.8)[HIT | MISS]". */
-function spoken({ model }: ReturnType<typeof compiled>, program: Program): string {
+function formatProgram({ model }: ReturnType<typeof compiled>, program: Program): string {
   const edge = (call: number): string => model.edgeIds[model.calls[call]?.edge ?? -1] ?? "?";
-  const say = (step: Program): string => {
+  const format = (step: Program): string => {
     switch (step.op) {
       case "sequence":
-        return step.steps.map(say).join(" ");
+        return step.steps.map(format).join(" ");
       case "work":
         return `work(${model.nodeIds[model.stations[step.station]?.node ?? -1]})`;
       case "delay":
         return `delay(${step.time.meanMs})`;
       case "hold":
-        return `hold(${model.nodeIds[model.stations[step.station]?.node ?? -1]}: ${say(step.body)})`;
+        return `hold(${model.nodeIds[model.stations[step.station]?.node ?? -1]}: ${format(step.body)})`;
       case "call":
         return `call(${edge(step.call)})`;
       case "send":
         return `send(${edge(step.call)})`;
       case "parallel":
-        return `par${step.needed ?? ""}(${step.branches.map(say).join(", ")})`;
+        return `par${step.needed ?? ""}(${step.branches.map(format).join(", ")})`;
       case "choice":
-        return `choice(${step.options.map((option) => `${option.probability}: ${say(option.step)}`).join(" | ")})`;
+        return `choice(${step.options.map((option) => `${option.probability}: ${format(option.step)}`).join(" | ")})`;
       case "route":
-        return `${step.policy}(${step.options.map((option) => `${option.fraction}: ${say(option.step)}`).join(" | ")})`;
+        return `${step.policy}(${step.options.map((option) => `${option.fraction}: ${format(option.step)}`).join(" | ")})`;
       case "repeat":
-        return `${step.meanCalls}×${say(step.step)}`;
+        return `${step.meanCalls}×${format(step.step)}`;
       case "lookup":
-        return `lookup(${edge(step.callOnMiss)} ${step.hitRatio})[${say(step.hit)} | ${say(step.miss)}]`;
+        return `lookup(${edge(step.callOnMiss)} ${step.hitRatio})[${format(step.hit)} | ${format(step.miss)}]`;
       case "fallback":
-        return `try(${say(step.attempt)} else ${say(step.otherwise)})`;
+        return `try(${format(step.attempt)} else ${format(step.otherwise)})`;
       case "reject":
         return `reject(${step.probability})`;
       case "limit":
         return `limit(${step.limiter})`;
     }
   };
-  return say(program);
+  return format(program);
 }
 
 function visitOf(design: Design, node: string): string {
   const result = compiled(design);
   const routine = result.model.routines.find((candidate) => result.model.nodeIds[candidate.node] === node);
-  return routine === undefined ? "never visited" : spoken(result, routine.program);
+  return routine === undefined ? "never visited" : formatProgram(result, routine.program);
 }
 
 const client: NodeText = ["c", "client"];
@@ -150,13 +150,13 @@ describe("downstream calls", () => {
   });
 
   test("[C6] nests calls inside the service time with blocking I/O", () => {
-    const held: NodeText = [
+    const blockingApi: NodeText = [
       "api",
       "service",
       { capacityPerSecond: 1000, concurrency: 1, latencyMs: 3, holdsWorkerWhileWaiting: true },
     ];
     const design = designOf(
-      [client, held, ["a", "service"]],
+      [client, blockingApi, ["a", "service"]],
       [
         ["c", "api"],
         ["api", "a"],
@@ -270,22 +270,22 @@ describe("routers", () => {
   });
 
   test("[C14] dispatches to instances by the upstream router's policy, or else at random", () => {
-    const several: NodeText = ["api", "service", { instances: 4 }];
-    const behind = compiled(
+    const multiInstance: NodeText = ["api", "service", { instances: 4 }];
+    const balanced = compiled(
       designOf(
-        [client, ["lb", "load-balancer", { policy: "least-connections" }], several],
+        [client, ["lb", "load-balancer", { policy: "least-connections" }], multiInstance],
         [
           ["c", "lb"],
           ["lb", "api"],
         ],
       ),
     );
-    expect(behind.model.stations.at(behind.stationOfNode[2] ?? -1)).toMatchObject({
+    expect(balanced.model.stations.at(balanced.stationOfNode[2] ?? -1)).toMatchObject({
       dispatch: "least-connections",
       queues: 4,
     });
-    const alone = compiled(designOf([client, several], [["c", "api"]]));
-    expect(alone.model.stations.at(alone.stationOfNode[1] ?? -1)).toMatchObject({ dispatch: "random", queues: 4 });
+    const direct = compiled(designOf([client, multiInstance], [["c", "api"]]));
+    expect(direct.model.stations.at(direct.stationOfNode[1] ?? -1)).toMatchObject({ dispatch: "random", queues: 4 });
   });
 });
 

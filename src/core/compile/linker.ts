@@ -247,7 +247,7 @@ export class Linker {
     if (errorRate === 0 && limit === undefined && overQuota === 0) return visit;
     return sequenceOf([
       ...(errorRate > 0 ? [{ op: "reject", probability: errorRate } as const] : []),
-      context.refuse(overQuota),
+      context.rejectIntentionally(overQuota),
       ...(limit === undefined ? [] : [limitProgram(limit)]),
       visit,
     ]);

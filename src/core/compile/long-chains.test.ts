@@ -22,9 +22,9 @@ function chainReport(count: number) {
 }
 
 it("solves a chain of 1,000 calls without a stack overflow, and sums their latencies", () => {
-  const [one] = chainReport(1).journeys;
+  const [single] = chainReport(1).journeys;
   const [long] = chainReport(1000).journeys;
-  expect((long?.latencyMs.mean ?? 0) / (one?.latencyMs.mean ?? 1)).toBeCloseTo(1000, 0);
+  expect((long?.latencyMs.mean ?? 0) / (single?.latencyMs.mean ?? 1)).toBeCloseTo(1000, 0);
   expect(long?.latencyMs.p99).toBeGreaterThan(long?.latencyMs.mean ?? Number.POSITIVE_INFINITY);
   expect(long?.paths.map((path) => path.nodes.length)).toEqual([1001]);
   expect(long?.availability).toBeGreaterThan(0);

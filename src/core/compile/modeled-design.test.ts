@@ -10,7 +10,7 @@ const calls: readonly DesignEdge[] = [
   { id: "store", source: "gateway", target: "db" },
 ];
 /** Diagram-only connections that would be invalid as calls: to a client, back to a caller (a loop), and to a group. */
-const shown: readonly DesignEdge[] = [
+const diagramOnlyEdges: readonly DesignEdge[] = [
   { id: "push", source: "gateway", target: "phones", drawnOnly: true },
   { id: "back", source: "db", target: "gateway", drawnOnly: true },
   { id: "into", source: "gateway", target: "eu", drawnOnly: true },
@@ -39,7 +39,7 @@ function reportOf(design: Design) {
 }
 
 test("diagram-only connections don't affect metrics, create loops, or appear in the report", () => {
-  const [push, back, into, twice] = shown;
+  const [push, back, into, twice] = diagramOnlyEdges;
   if (push === undefined || back === undefined || into === undefined || twice === undefined)
     throw new Error("Missing fixture");
   const report = reportOf(designOf([push, ...calls, back, into, twice]));
@@ -50,14 +50,14 @@ test("diagram-only connections don't affect metrics, create loops, or appear in 
 });
 
 test("an error's path counts diagram-only connections in its index", () => {
-  const wrong: DesignEdge = { id: "wrong", source: "gateway", target: "eu" };
-  const prepared = prepareAnalysis(designOf([...shown, ...calls, wrong]), catalog);
+  const invalidEdge: DesignEdge = { id: "wrong", source: "gateway", target: "eu" };
+  const prepared = prepareAnalysis(designOf([...diagramOnlyEdges, ...calls, invalidEdge]), catalog);
   expect(prepared.ok ? [] : prepared.problem.map(({ path }) => path)).toEqual(["$.edges[6].target"]);
 });
 
 test("modeledDesign returns its input if there are no diagram-only connections, and caches its result", () => {
   const design = designOf(calls);
   expect(modeledDesign(design)).toBe(design);
-  const drawn = designOf([...calls, ...shown]);
-  expect(modeledDesign(drawn)).toBe(modeledDesign(drawn));
+  const withDiagramOnlyEdges = designOf([...calls, ...diagramOnlyEdges]);
+  expect(modeledDesign(withDiagramOnlyEdges)).toBe(modeledDesign(withDiagramOnlyEdges));
 });

@@ -16,22 +16,22 @@ function shop(ratePerSecond: number | undefined, calls = 1, requirements: Design
   };
 }
 
-const faultsOf = (design: Design) => {
+const errorsOf = (design: Design) => {
   const prepared = prepareAnalysis(design, catalog);
   return prepared.ok ? [] : prepared.problem.map(({ path, message }) => `${path} ${message}`);
 };
 
 test("rejects unrealistically large rates and call counts, and reports their paths", () => {
-  expect(faultsOf(shop(1e200))).toEqual(['$.journeys[0].ratePerSecond Journey "j" has a rate of 1e+200 req/s.']);
+  expect(errorsOf(shop(1e200))).toEqual(['$.journeys[0].ratePerSecond Journey "j" has a rate of 1e+200 req/s.']);
   expect(
-    faultsOf(shop(undefined, 1, { dailyActiveUsers: 1e150, requestsPerUserPerDay: 86_400, peakFactor: 1 })),
+    errorsOf(shop(undefined, 1, { dailyActiveUsers: 1e150, requestsPerUserPerDay: 86_400, peakFactor: 1 })),
   ).toEqual(['$.requirements Journey "j" has a rate of 1e+150 req/s, derived from the requirements.']);
-  expect(faultsOf(shop(1, 1e200))).toEqual([
+  expect(errorsOf(shop(1, 1e200))).toEqual([
     '$.edges[0].settings.calls Connection "e" makes 1e+200 calls per request.',
   ]);
 });
 
 test("accepts the maximum rate and call count", () => {
-  expect(faultsOf(shop(1e15))).toEqual([]);
-  expect(faultsOf(shop(1, 1e6))).toEqual([]);
+  expect(errorsOf(shop(1e15))).toEqual([]);
+  expect(errorsOf(shop(1, 1e6))).toEqual([]);
 });

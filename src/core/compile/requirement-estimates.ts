@@ -36,15 +36,15 @@ export function requiredVolume(requirements: Requirements): VolumeReport | null 
   const { recordsPerDay, recordBytes, retentionDays, replicationFactor } = requirements;
   if (recordsPerDay === undefined || recordBytes === undefined) return null;
   const perDay = bytesPerDay(recordsPerDay, recordBytes);
-  const copies = replicationFactor ?? defaultRequirements.replicationFactor;
+  const replicaCount = replicationFactor ?? defaultRequirements.replicationFactor;
   const writesPerSecond = ratePerSecond(recordsPerDay);
   return {
     bytesPerDay: perDay,
     writesPerSecond,
     ingestBitsPerSecond: bandwidthBitsPerSecond(writesPerSecond, recordBytes),
-    copies,
+    copies: replicaCount,
     retentionDays: retentionDays ?? null,
-    bytesKept: retentionDays === undefined ? null : retainedBytes(perDay, retentionDays, copies),
-    bytesAfterYear: retainedBytes(perDay, Math.min(365, retentionDays ?? 365), copies),
+    bytesKept: retentionDays === undefined ? null : retainedBytes(perDay, retentionDays, replicaCount),
+    bytesAfterYear: retainedBytes(perDay, Math.min(365, retentionDays ?? 365), replicaCount),
   };
 }

@@ -206,10 +206,10 @@ function applyEffectToNode(
       if (!serves) return node;
       const factor = Math.max(effect.amount ?? defaultEffectAmounts.slow, Number.MIN_VALUE);
       const derived = ["latencyMs", "capacityPerSecond"].filter((key) => !Object.hasOwn(userSettings(node), key));
-      const marks = Object.fromEntries(derived.map((key) => [key, scenarioRule]));
+      const guessMarkers = Object.fromEntries(derived.map((key) => [key, scenarioRule]));
       return {
         ...node,
-        ...(node.guessed !== undefined && { guessed: { ...node.guessed, ...marks } }),
+        ...(node.guessed !== undefined && { guessed: { ...node.guessed, ...guessMarkers } }),
         settings: {
           ...node.settings,
           latencyMs: numberOf("latencyMs") * factor,

@@ -150,12 +150,12 @@ function cacheBehavior(
 
 function shardsOf(resolved: ResolvedDesign, node: ResolvedNode): CacheBehavior["shards"] {
   if (node.cache === null) return undefined;
-  const beside = siblingCacheShards(resolved, node).map(({ edge, fraction }) => ({
+  const siblingShards = siblingCacheShards(resolved, node).map(({ edge, fraction }) => ({
     edge: edge.index,
     share: fraction,
   }));
   const areInstances = isPartitionedCache(node);
-  return beside.length > 0 || areInstances ? { siblings: beside, areInstances } : undefined;
+  return siblingShards.length > 0 || areInstances ? { siblings: siblingShards, areInstances } : undefined;
 }
 
 function deliveryBehavior({ kind, rawSettings }: ResolvedNode): DeliveryBehavior | null {

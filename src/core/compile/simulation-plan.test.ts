@@ -5,7 +5,7 @@ import { forEachStep } from "#src/core/engine/flow/program-walk.ts";
 import type { Program } from "#src/core/engine/model/analysis-model.ts";
 import { planSimulation, type SimulationOptions } from "./simulation-plan.ts";
 
-const usual = { load: 1, seed: 7, durationMs: 60_000, warmUpMs: 0, scenario: "s" } as const;
+const defaultOptions = { load: 1, seed: 7, durationMs: 60_000, warmUpMs: 0, scenario: "s" } as const;
 
 /** Two zones behind a load balancer, a cache-aside cache, a database with a standby, and a queue with a worker. */
 const nodes = [
@@ -32,15 +32,15 @@ const edges = [
 ];
 const journeys = [{ id: "j", source: "client", ratePerSecond: 100 }];
 
-interface Parts {
+interface DesignOverrides {
   readonly effects?: readonly object[];
   readonly nodes?: readonly object[];
   readonly edges?: readonly object[];
   readonly journeys?: readonly object[];
 }
 
-function planOf(parts: Parts = {}, options: Partial<SimulationOptions> = {}) {
-  const { effects = [], ...tables } = parts;
+function tryPlan(overrides: DesignOverrides = {}, options: Partial<SimulationOptions> = {}) {
+  const { effects = [], ...tables } = overrides;
   const text = JSON.stringify({
     format: "plimsoll",
     version: 1,
@@ -49,14 +49,14 @@ function planOf(parts: Parts = {}, options: Partial<SimulationOptions> = {}) {
   });
   const read = readDesignFile(text, kindDirectory);
   if (!read.ok) throw new Error(JSON.stringify(read.problem));
-  return planSimulation(read.value, catalog, { ...usual, ...options });
+  return planSimulation(read.value, catalog, { ...defaultOptions, ...options });
 }
 
-function planned(parts: Parts = {}, options: Partial<SimulationOptions> = {}) {
-  const result = planOf(parts, options);
+function buildPlan(overrides: DesignOverrides = {}, options: Partial<SimulationOptions> = {}) {
+  const result = tryPlan(overrides, options);
   if (!result.ok) throw new Error(JSON.stringify(result.problem));
   const { plan, compiled } = result.value;
-  const at = <Item>(ids: readonly string[], table: readonly Item[], id: string): Item => {
+  const lookUp = <Item>(ids: readonly string[], table: readonly Item[], id: string): Item => {
     const item = table[ids.indexOf(id)];
     if (item === undefined) throw new Error(`No ${id}`);
     return item;
@@ -64,8 +64,8 @@ function planned(parts: Parts = {}, options: Partial<SimulationOptions> = {}) {
   return {
     plan,
     compiled,
-    node: (id: string) => at(plan.model.nodeIds, plan.behavior.nodes, id),
-    edge: (id: string) => at(plan.model.edgeIds, plan.behavior.edges, id),
+    node: (id: string) => lookUp(plan.model.nodeIds, plan.behavior.nodes, id),
+    edge: (id: string) => lookUp(plan.model.edgeIds, plan.behavior.edges, id),
     /** The timeline, with IDs instead of indices. */
     timeline: plan.timeline.map((effect) => ({
       ...effect,
@@ -83,7 +83,7 @@ function steps(programs: readonly Program[]): readonly Program[] {
 
 describe("time-dependent behavior", () => {
   it("comes from component settings", () => {
-    const { node, plan } = planned();
+    const { node, plan } = buildPlan();
     expect(node("a")).toEqual({
       instances: 4,
       queueDiscipline: "last-come",
@@ -112,7 +112,7 @@ describe("time-dependent behavior", () => {
   });
 
   it("comes from connection settings", () => {
-    const { edge, plan } = planned();
+    const { edge, plan } = buildPlan();
     expect(edge("a-db")).toEqual({
       source: plan.model.nodeIds.indexOf("a"),
       target: plan.model.nodeIds.indexOf("db"),
@@ -132,7 +132,7 @@ describe("time-dependent behavior", () => {
       ["two", "consensus-store", { members: 2 }],
       ["topic", "stream", {}],
     ].map(([id, kind, settings]) => ({ id, kind, settings }));
-    const { node } = planned({
+    const { node } = buildPlan({
       nodes: [...nodes, ...stores, { id: "replicated", kind: "shard" }, { id: "copy", kind: "read-replica" }],
       edges: [...edges, { id: "r", source: "replicated", target: "copy" }],
     });
@@ -149,8 +149,8 @@ describe("time-dependent behavior", () => {
   });
 
   it("uses the longest detection time among upstream routers, including the DNS TTL", () => {
-    const more = { id: "dns", kind: "dns", settings: { recordTtlMs: 45_000 } };
-    const { node } = planned({ nodes: [...nodes, more], edges: [...edges, { id: "d", source: "dns", target: "a" }] });
+    const dns = { id: "dns", kind: "dns", settings: { recordTtlMs: 45_000 } };
+    const { node } = buildPlan({ nodes: [...nodes, dns], edges: [...edges, { id: "d", source: "dns", target: "a" }] });
     expect(node("a").detectionMs).toBe(135_000);
     expect(node("b").detectionMs).toBe(60_000);
     expect(node("lb").detectionMs).toBe(0);
@@ -164,7 +164,7 @@ describe("time-dependent behavior", () => {
       { pattern: "trace", timesMs: [0, 10, 10, 30], periodMs: 40 },
       { pattern: "poisson" },
     ];
-    const { plan } = planned({
+    const { plan } = buildPlan({
       journeys: arrivals.map((pattern, index) => ({ id: `j${index}`, source: "client", arrivals: pattern })),
     });
     expect(plan.behavior.journeys).toEqual(
@@ -177,7 +177,7 @@ describe("time-dependent behavior", () => {
 
 describe("scenario timeline", () => {
   it("lists effects in time order with default amounts", () => {
-    const { timeline, plan } = planned({
+    const { timeline, plan } = buildPlan({
       effects: [
         { type: "slow", target: "db", atMs: 3000, forMs: 500 },
         { type: "traffic", atMs: 1000 },
@@ -201,31 +201,31 @@ describe("scenario timeline", () => {
   });
 
   it("applies a group's effect to every component in it", () => {
-    expect(planned({ effects: [{ type: "down", target: "z1" }] }).timeline).toEqual([
+    expect(buildPlan({ effects: [{ type: "down", target: "z1" }] }).timeline).toEqual([
       { startMs: 0, endMs: null, type: "down", node: "a", instances: null },
       { startMs: 0, endMs: null, type: "down", node: "cache", instances: null },
     ]);
   });
 
   it("partitions one connection, or all connections that cross a component or group boundary", () => {
-    const { timeline } = planned({
+    const { timeline } = buildPlan({
       effects: ["b-db", "queue", "z1"].map((target) => ({ type: "partition", target })),
     });
     expect(timeline.map((effect) => effect.edges)).toEqual([["b-db"], ["b-queue", "queue-worker"], ["lb-a", "a-db"]]);
   });
 
   it("rejects an unknown scenario or an unbounded call loop", () => {
-    expect(planOf({}, { scenario: "t" })).toMatchObject({ ok: false, problem: [{ code: "missing-reference" }] });
-    const round = [...edges, { id: "back", source: "db", target: "b" }];
-    expect(planOf({ edges: round })).toMatchObject({ ok: false, problem: [{ code: "unbounded-call-loop" }] });
-    expect(planned({}, { scenario: null }).plan.timeline).toEqual([]);
+    expect(tryPlan({}, { scenario: "t" })).toMatchObject({ ok: false, problem: [{ code: "missing-reference" }] });
+    const loopEdges = [...edges, { id: "back", source: "db", target: "b" }];
+    expect(tryPlan({ edges: loopEdges })).toMatchObject({ ok: false, problem: [{ code: "unbounded-call-loop" }] });
+    expect(buildPlan({}, { scenario: null }).plan.timeline).toEqual([]);
   });
 });
 
 describe("caches", () => {
   it("simulates keys from a warm start if the key count is set, and otherwise samples the hit ratio", () => {
     const keyed = { keys: 5000, memoryBytes: 1e6, strategy: "refresh-ahead", ttlMs: 800, refreshWindow: 0.25 };
-    const { node } = planned({
+    const { node } = buildPlan({
       nodes: [
         ...nodes,
         { id: "keyed", kind: "cache", settings: { ...keyed, coalesceMisses: true } },
@@ -245,7 +245,7 @@ describe("caches", () => {
 
   it("derives a key count that gives the same steady-state hit ratio if a cache is flushed", () => {
     for (const effect of [{ type: "cold" }, { type: "down", atMs: 10, forMs: 20 }, { type: "down" }]) {
-      const { node } = planned({ effects: [{ ...effect, target: "cache" }] });
+      const { node } = buildPlan({ effects: [{ ...effect, target: "cache" }] });
       expect(node("cache").cache).toMatchObject({
         content: { hitRatio: null, capacityKeys: 1000 },
         startsWarm: false,
@@ -255,12 +255,12 @@ describe("caches", () => {
       expect(node("cache").cache?.content.keys).toBeGreaterThan(1500);
       expect(node("cache").cache?.content.keys).toBeLessThan(4000);
     }
-    expect(planned({ effects: [{ type: "down", target: "db" }] }).node("cache").cache).toBeNull();
-    expect(planned({}, { mayEmptyCaches: true }).node("cache").cache).not.toBeNull();
+    expect(buildPlan({ effects: [{ type: "down", target: "db" }] }).node("cache").cache).toBeNull();
+    expect(buildPlan({}, { mayEmptyCaches: true }).node("cache").cache).not.toBeNull();
   });
 
   it("tags the hit-or-miss choice with its cache for read-through, parallel, and refresh-ahead calls", () => {
-    const through = planned({
+    const readThrough = buildPlan({
       nodes: [
         { id: "client", kind: "client" },
         { id: "cache", kind: "cache", settings: { hitRatio: 0.9, strategy: "refresh-ahead" } },
@@ -271,12 +271,12 @@ describe("caches", () => {
         { id: "out", source: "cache", target: "db" },
       ],
     });
-    const draws = steps(through.plan.model.routines.map(({ program }) => program)).filter(({ op }) => op === "choice");
-    expect(draws).toMatchObject([
+    const choices = steps(readThrough.plan.model.routines.map(({ program }) => program)).filter(({ op }) => op === "choice");
+    expect(choices).toMatchObject([
       { cache: 1, options: [{ probability: 0.9 }, { probability: 1 - 0.9 }] },
       { refreshed: 1, options: [{ probability: 0.9 * 0.05 }, { step: { op: "sequence", steps: [] } }] },
     ]);
-    const beside = planned({
+    const parallel = buildPlan({
       edges: edges
         .map((edge) =>
           edge.id === "a-cache"
@@ -287,19 +287,19 @@ describe("caches", () => {
         )
         .concat({ id: "a-b", source: "a", target: "b", settings: { order: 1 } }),
     });
-    const drawn = steps(beside.plan.model.routines.map(({ program }) => program)).find(({ op }) => op === "choice");
-    expect(drawn).toMatchObject({
-      cache: beside.plan.model.nodeIds.indexOf("cache"),
+    const choice = steps(parallel.plan.model.routines.map(({ program }) => program)).find(({ op }) => op === "choice");
+    expect(choice).toMatchObject({
+      cache: parallel.plan.model.nodeIds.indexOf("cache"),
       options: [{ probability: 0.75 }, {}],
     });
   });
 });
 
 it("records about 300 intervals of a round length by default", () => {
-  expect(planned().plan.intervalMs).toBe(200);
-  expect(planned({}, { warmUpMs: "found", durationMs: 3_600_000 }).plan.intervalMs).toBe(50_000);
-  expect(planned({}, { durationMs: 1 }).plan.intervalMs).toBe(1);
-  expect(planned({}, { intervalMs: 1234, tracedRequests: 5 }).plan).toMatchObject({
+  expect(buildPlan().plan.intervalMs).toBe(200);
+  expect(buildPlan({}, { warmUpMs: "found", durationMs: 3_600_000 }).plan.intervalMs).toBe(50_000);
+  expect(buildPlan({}, { durationMs: 1 }).plan.intervalMs).toBe(1);
+  expect(buildPlan({}, { intervalMs: 1234, tracedRequests: 5 }).plan).toMatchObject({
     intervalMs: 1234,
     tracedRequests: 5,
     durationMs: 60_000,

@@ -2,8 +2,8 @@ import { describe, expect, it, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
 import { searchComponents } from "./component-search.ts";
 
-const found = (query: string) => searchComponents(catalog.values(), query);
-const first = (query: string) => found(query)[0]?.choice;
+const search = (query: string) => searchComponents(catalog.values(), query);
+const firstChoice = (query: string) => search(query)[0]?.choice;
 
 /** Product names that users type, by expected component type. */
 const products: Readonly<Record<string, readonly string[]>> = {
@@ -54,7 +54,7 @@ const products: Readonly<Record<string, readonly string[]>> = {
 };
 
 /** Generic terms that users type, by expected component type. */
-const plainWords: Readonly<Record<string, readonly string[]>> = {
+const genericTerms: Readonly<Record<string, readonly string[]>> = {
   client: ["client", "user", "web", "app", "browser", "mobile", "people", "customers", "riders", "phones"],
   "load-balancer": ["lb", "load balancer"],
   service: ["api", "service"],
@@ -99,7 +99,7 @@ const sameProduct: readonly (readonly [typed: string, plain: string])[] = [
 ];
 
 /** Products that have a preset. */
-const withSettings = [
+const productsWithPresets = [
   ..."NGINX,HAProxy,ALB,NLB,Redis,Memcached,PostgreSQL,MySQL,Aurora,DynamoDB,Cassandra,MongoDB,Kafka,RabbitMQ,SQS,SNS".split(
     ",",
   ),
@@ -107,42 +107,42 @@ const withSettings = [
 ];
 
 describe("searchComponents", () => {
-  test.each(sameProduct)("%s finds the same component type as %s", (typed, plain) => {
-    expect(first(typed)).toBeDefined();
-    expect(first(typed)?.kind).toBe(first(plain)?.kind);
+  test.each(sameProduct)("%s finds the same component type as %s", (query, plain) => {
+    expect(firstChoice(query)).toBeDefined();
+    expect(firstChoice(query)?.kind).toBe(firstChoice(plain)?.kind);
   });
 
-  test.each(withSettings)("%s finds a preset", (typed) => {
-    expect(first(typed)?.preset).toBeDefined();
+  test.each(productsWithPresets)("%s finds a preset", (query) => {
+    expect(firstChoice(query)?.preset).toBeDefined();
   });
 
-  const meant = Object.entries(plainWords).flatMap(([kind, typed]) => typed.map((word) => [word, kind] as const));
-  test.each(meant)("the term %s finds %s first", (typed, kind) => {
-    expect(first(typed)?.kind).toBe(kind);
+  const termCases = Object.entries(genericTerms).flatMap(([kind, query]) => query.map((word) => [word, kind] as const));
+  test.each(termCases)("the term %s finds %s first", (query, kind) => {
+    expect(firstChoice(query)?.kind).toBe(kind);
   });
 
-  const named = Object.entries(products).flatMap(([kind, typed]) => typed.map((name) => [name, kind] as const));
-  test.each(named)("the product %s finds %s first", (typed, kind) => {
-    expect(first(typed)?.kind).toBe(kind);
+  const productCases = Object.entries(products).flatMap(([kind, query]) => query.map((name) => [name, kind] as const));
+  test.each(productCases)("the product %s finds %s first", (query, kind) => {
+    expect(firstChoice(query)?.kind).toBe(kind);
   });
 
   it("ranks a title match above an alias", () => {
-    expect(found("cache").map(({ title }) => title)[0]).toBe("Cache");
-    expect(first("load balancer")).toEqual({ kind: "load-balancer" });
-    expect(first("Database")).toEqual({ kind: "relational-database" });
+    expect(search("cache").map(({ title }) => title)[0]).toBe("Cache");
+    expect(firstChoice("load balancer")).toEqual({ kind: "load-balancer" });
+    expect(firstChoice("Database")).toEqual({ kind: "relational-database" });
   });
 
   it("lists a product's preset before its component type", () => {
-    const [redis, ...others] = found("redis");
+    const [redis, ...others] = search("redis");
     expect(redis).toMatchObject({ choice: { kind: "cache", preset: "Redis, one shard" }, hint: "Cache" });
     expect(others).toContainEqual(expect.objectContaining({ choice: { kind: "cache" }, hint: "redis" }));
     expect(redis?.choice).toEqual({ kind: "cache", preset: "Redis, one shard" });
   });
 
   it("requires every search term, in any order", () => {
-    expect(first("redis lock")?.kind).toBe("lock-service");
-    expect(first("balancer load")?.kind).toBe("load-balancer");
-    expect(found("load zebra")).toEqual([]);
-    expect(found("  ")).toEqual([]);
+    expect(firstChoice("redis lock")?.kind).toBe("lock-service");
+    expect(firstChoice("balancer load")?.kind).toBe("load-balancer");
+    expect(search("load zebra")).toEqual([]);
+    expect(search("  ")).toEqual([]);
   });
 });

@@ -55,26 +55,26 @@ describe("SLA", () => {
     ["queue", "Amazon MQ for RabbitMQ", 0.999],
     ["stream", "Amazon MSK, 3 brokers", 0.999],
     ["nat-gateway", "AWS NAT gateway", 0.999],
-  ])("%s: %s has an availability of %d", (id, title, promised) => {
+  ])("%s: %s has an availability of %d", (id, title, sla) => {
     const preset = kindOf(id).presets.find((candidate) => candidate.title === title);
-    expect(preset?.settings["promisedAvailability"]).toBe(promised);
-    expect(availabilityOf(id, preset?.settings ?? {})).toBeCloseTo(promised, 12);
+    expect(preset?.settings["promisedAvailability"]).toBe(sla);
+    expect(availabilityOf(id, preset?.settings ?? {})).toBeCloseTo(sla, 12);
   });
 });
 
 describe("common-cause failures", () => {
-  const ownMachines = [...catalog.values()].filter(
+  const selfHostedKinds = [...catalog.values()].filter(
     (kind) =>
       kind.form.some(({ name }) => name === "commonCauseShare") && kind.reliability({}).basis !== "service-level",
   );
 
-  test.each(ownMachines.map(({ id }) => id))(
+  test.each(selfHostedKinds.map(({ id }) => id))(
     "two instances of %s are down for at least the common-cause fraction of one instance's downtime",
     (id) => {
       const { mtbfHours, mttrMinutes, commonCauseShare = 0 } = kindOf(id).reliability({});
-      const one = mttrMinutes / (60 * mtbfHours + mttrMinutes);
+      const singleUnavailability = mttrMinutes / (60 * mtbfHours + mttrMinutes);
       expect(commonCauseShare).toBeGreaterThan(0);
-      expect(1 - availabilityOf(id, { instances: 2 })).toBeGreaterThanOrEqual(commonCauseShare * one * (1 - 1e-6));
+      expect(1 - availabilityOf(id, { instances: 2 })).toBeGreaterThanOrEqual(commonCauseShare * singleUnavailability * (1 - 1e-6));
     },
   );
 
@@ -93,8 +93,8 @@ describe("common-cause failures", () => {
   );
 
   test("limit the benefit of redundancy to the component type's common-cause fraction", () => {
-    const one = 1 - availabilityOf("service", {});
-    expect((1 - availabilityOf("service", { instances: 3 })) / one).toBeCloseTo(0.1, 3);
+    const singleUnavailability = 1 - availabilityOf("service", {});
+    expect((1 - availabilityOf("service", { instances: 3 })) / singleUnavailability).toBeCloseTo(0.1, 3);
   });
 
   test("default to zero if only MTBF and MTTR are set, so that saved designs keep their results", () => {

@@ -11,8 +11,8 @@ test.each([
   ["key-value-store", "DynamoDB"],
   ["client", "browser", "user", "frontend"],
   ["web-server", "Web Server"],
-])("findByAlias resolves common names for %s", (kind, ...words) => {
-  expect(words.map((word) => [word, kindDirectory.findByAlias(word)])).toEqual(words.map((word) => [word, [kind]]));
+])("findByAlias resolves common names for %s", (kind, ...aliases) => {
+  expect(aliases.map((word) => [word, kindDirectory.findByAlias(word)])).toEqual(aliases.map((word) => [word, [kind]]));
 });
 
 test.each([
@@ -23,7 +23,7 @@ test.each([
   ["a name without spaces", "webserver", ["web-server"]],
   ["an unrelated word", "zzzz", []],
   ["an Object.prototype key", "constructor", []],
-])("suggests candidates for %s without resolving it to one component type", (_what, word, kinds) => {
+])("suggests candidates for %s without resolving it to one component type", (_label, word, kinds) => {
   expect(kindDirectory.suggest(word)).toEqual(kinds);
   expect(kindDirectory.findByAlias(word)).not.toHaveLength(1);
 });

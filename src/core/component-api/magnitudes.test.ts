@@ -3,7 +3,7 @@ import { catalog } from "#library/catalog.ts";
 import { circuitBreakerDefaults } from "#src/core/design/circuit-breaker.ts";
 
 /** Typical ranges from introductory system design material. Each default must be within its range. */
-const printed: readonly (readonly [kind: string, setting: string, least: number, most: number])[] = [
+const typicalRanges: readonly (readonly [kind: string, setting: string, least: number, most: number])[] = [
   ["relational-database", "latencyMs", 1, 10],
   ["cache", "latencyMs", 0, 1],
   ["cache", "capacityPerSecond", 50_000, 1_000_000],
@@ -15,10 +15,10 @@ const printed: readonly (readonly [kind: string, setting: string, least: number,
   ["serverless-function", "coldStartMs", 100, 1000],
 ];
 
-test.each(printed)("%s: the default %s is from %d to %d", (id, setting, least, most) => {
+test.each(typicalRanges)("%s: the default %s is from %d to %d", (id, setting, min, max) => {
   const amount = catalog.get(id)?.resolve({})[setting];
-  expect(amount).toBeGreaterThanOrEqual(least);
-  expect(amount).toBeLessThanOrEqual(most);
+  expect(amount).toBeGreaterThanOrEqual(min);
+  expect(amount).toBeLessThanOrEqual(max);
 });
 
 test("a database fails over to a standby in another zone in 60 to 120 s", () => {

@@ -50,7 +50,7 @@ const documented: readonly (readonly [kind: string, preset: string, settings: Re
 
 test.each(documented)("%s: %s matches the vendor's documentation", (id, title, settings) => {
   const kind = catalog.get(id);
-  const preset = kind?.presets.find((one) => one.title === title);
+  const preset = kind?.presets.find((candidate) => candidate.title === title);
   expect(preset).toBeDefined();
   expect(kind?.resolve(preset?.settings ?? {})).toMatchObject(settings);
   expect(preset?.source.confidence).toMatch(/^(vendor|secondary)$/);
@@ -66,8 +66,8 @@ test.each([
   ["load-balancer", "HAProxy, 4 cores", /the default is random/],
   ["service-mesh-proxy", "Envoy with outlier detection", /max_ejection_percent/],
   ["availability-zone", "Data center, Tier I", /^99\.67%.*no longer assigns an availability/],
-])("%s: the source of %s includes its caveat", (id, title, words) => {
-  expect(catalog.get(id)?.presets.find((one) => one.title === title)?.source.text).toMatch(words);
+])("%s: the source of %s includes its caveat", (id, title, pattern) => {
+  expect(catalog.get(id)?.presets.find((candidate) => candidate.title === title)?.source.text).toMatch(pattern);
 });
 
 describe("defaults", () => {

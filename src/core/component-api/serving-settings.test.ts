@@ -18,8 +18,8 @@ test("reports one error with valid alternatives if the latency is below concurre
 });
 
 test("doesn't suggest an infinite capacity for zero latency", () => {
-  const faults = service.check({ concurrency: 4, capacityPerSecond: 200, latencyMs: 0 });
-  expect(faults.map(({ expected }) => expected)).toEqual(["at least 20 ms"]);
+  const errors = service.check({ concurrency: 4, capacityPerSecond: 200, latencyMs: 0 });
+  expect(errors.map(({ expected }) => expected)).toEqual(["at least 20 ms"]);
 });
 
 test("accepts a latency equal to the service time despite rounding error", () => {
@@ -32,8 +32,8 @@ test("accepts a latency equal to the service time despite rounding error", () =>
 });
 
 test("reports all errors together, each with its path", () => {
-  const faults = service.check({ instances: 0.5, capacityPerSec: 10, dispatch: "fastest", queueLimit: -1 });
-  expect(faults).toEqual([
+  const errors = service.check({ instances: 0.5, capacityPerSec: 10, dispatch: "fastest", queueLimit: -1 });
+  expect(errors).toEqual([
     {
       path: ["capacityPerSec"],
       message: 'Component type "service" has no setting "capacityPerSec".',

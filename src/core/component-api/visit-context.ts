@@ -62,7 +62,7 @@ export interface VisitContext<KindSettings> {
   /** Sends the write over each `replication` edge, and waits for the replicas if `synchronous` is true. */
   replicate(synchronous: boolean): Program;
   /** Rejects the request with this probability. */
-  refuse(probability: number): Program;
+  rejectIntentionally(probability: number): Program;
   /**
    * Adds a delay that uses no server. `variability` is the standard deviation divided by the mean, so 0 is constant.
    */

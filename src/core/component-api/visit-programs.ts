@@ -32,10 +32,10 @@ export function serveWithSlowFraction(
   work: number,
   after: () => Program,
 ): Program {
-  const usual = context.serve(after());
-  if (slowFraction === 0) return usual;
+  const normalVisit = context.serve(after());
+  if (slowFraction === 0) return normalVisit;
   const options = [
-    { probability: 1 - slowFraction, step: usual },
+    { probability: 1 - slowFraction, step: normalVisit },
     { probability: slowFraction, step: context.serve(after(), 1, work) },
   ];
   return { op: "choice", options };
@@ -47,7 +47,7 @@ export function routeUnlessRejected(
   rejectedRatio: number,
   passed = context.routeToOne("by-journey"),
 ): Program {
-  return rejectedRatio === 0 ? passed : context.sequence(context.refuse(rejectedRatio), passed);
+  return rejectedRatio === 0 ? passed : context.sequence(context.rejectIntentionally(rejectedRatio), passed);
 }
 
 /**

@@ -25,52 +25,52 @@ function withAnnotations(...annotations: readonly Annotation[]): Design {
 
 const pinned: Annotation = { id: "n1", type: "note", text: "Once only", pinnedTo: "db", position: { x: 0, y: 89 } };
 const arrow: Annotation = { id: "a1", type: "arrow", ends: [{ at: "db" }, { x: 300, y: 40 }], heads: "both" };
-const board = withAnnotations(pinned, arrow);
+const annotated = withAnnotations(pinned, arrow);
 
-function changed(outcome: ReturnType<typeof removeItems>): Design {
+function unwrap(outcome: ReturnType<typeof removeItems>): Design {
   if (!outcome.ok) throw new Error(outcome.problem.message);
   return outcome.value;
 }
 
 describe("annotation pinned to a component", () => {
-  const place = absolutePosition(board, "n1");
-  const at = absolutePosition(board, "db");
+  const notePosition = absolutePosition(annotated, "n1");
+  const nodePosition = absolutePosition(annotated, "db");
 
   test("is positioned relative to the component", () => {
-    expect(place).toEqual({ x: at?.x, y: (at?.y ?? 0) + 89 });
+    expect(notePosition).toEqual({ x: nodePosition?.x, y: (nodePosition?.y ?? 0) + 89 });
   });
 
   test("stays in position if the component is removed, and is removed with the component's group", () => {
-    const freed = changed(removeItems(board, { ids: ["db"] }));
-    expect(freed.annotations.get("n1")).not.toHaveProperty("pinnedTo");
-    expect(absolutePosition(freed, "n1")).toEqual(place);
-    expect(changed(removeItems(board, { ids: ["zone"] })).annotations.has("n1")).toBe(false);
+    const unpinned = unwrap(removeItems(annotated, { ids: ["db"] }));
+    expect(unpinned.annotations.get("n1")).not.toHaveProperty("pinnedTo");
+    expect(absolutePosition(unpinned, "n1")).toEqual(notePosition);
+    expect(unwrap(removeItems(annotated, { ids: ["zone"] })).annotations.has("n1")).toBe(false);
   });
 
   test("is duplicated with the component, and is unpinned if moved into a group", () => {
-    const newId = (prefix: string, reserved: ReadonlySet<string>) => nextId(board, prefix, reserved);
-    const copied = changed(duplicateItems(board, { ids: ["db"], newId, offset: { x: 9, y: 9 } }));
+    const newId = (prefix: string, reserved: ReadonlySet<string>) => nextId(annotated, prefix, reserved);
+    const copied = unwrap(duplicateItems(annotated, { ids: ["db"], newId, offset: { x: 9, y: 9 } }));
     expect(copied.annotations.get("n1-2")).toMatchObject({ pinnedTo: "db-2", position: { x: 0, y: 89 } });
-    const moved = changed(setParent(board, { ids: ["n1"], parent: "zone", kinds }));
+    const moved = unwrap(setParent(annotated, { ids: ["n1"], parent: "zone", kinds }));
     expect(moved.annotations.get("n1")).toMatchObject({ parent: "zone" });
     expect(moved.annotations.get("n1")).not.toHaveProperty("pinnedTo");
-    expect(absolutePosition(moved, "n1")).toEqual(place);
+    expect(absolutePosition(moved, "n1")).toEqual(notePosition);
   });
 });
 
 describe("arrow annotation", () => {
-  const middle = () => {
-    const box = sceneOf(board, (kind) => kinds.isContainer(kind)).nodeBoxes.get("db");
+  const center = () => {
+    const box = sceneOf(annotated, (kind) => kinds.isContainer(kind)).nodeBoxes.get("db");
     if (box === undefined) throw new Error("db has no bounding box");
     return { x: box.x + box.width / 2, y: box.y + box.height / 2 };
   };
 
   test("detaches at the target's center if the target is removed or isn't copied", () => {
-    expect(changed(removeItems(board, { ids: ["db"] })).annotations.get("a1")?.ends).toEqual([
-      middle(),
+    expect(unwrap(removeItems(annotated, { ids: ["db"] })).annotations.get("a1")?.ends).toEqual([
+      center(),
       { x: 300, y: 40 },
     ]);
-    expect(copyFragment(board, ["a1"]).annotations[0]?.ends?.[0]).toEqual(middle());
+    expect(copyFragment(annotated, ["a1"]).annotations[0]?.ends?.[0]).toEqual(center());
   });
 
   test("is copied only if both of its targets are", () => {
@@ -84,19 +84,19 @@ describe("arrow annotation", () => {
   test("starts at the edge of its target", () => {
     const box = { x: 0, y: 0, width: 194, height: 76 };
     const scene = sceneOf(withAnnotations(arrow), (kind) => kinds.isContainer(kind));
-    const card = scene.nodeBoxes.get("db") ?? box;
+    const nodeBox = scene.nodeBoxes.get("db") ?? box;
     const [from, to] = scene.annotations[0]?.line ?? [];
     expect(to).toEqual({ x: 300, y: 40 });
     const isOutside =
       from !== undefined &&
-      (from.x < card.x || from.x > card.x + card.width || from.y < card.y || from.y > card.y + card.height);
+      (from.x < nodeBox.x || from.x > nodeBox.x + nodeBox.width || from.y < nodeBox.y || from.y > nodeBox.y + nodeBox.height);
     expect(isOutside).toBe(true);
   });
 });
 
 describe("annotations in a design file", () => {
   test("survive a round trip byte for byte", () => {
-    const text = printDesignFile(board);
+    const text = printDesignFile(annotated);
     const read = readDesignFile(text, kinds);
     expect(read.ok && printDesignFile(read.value)).toBe(text);
   });

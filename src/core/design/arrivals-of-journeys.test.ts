@@ -53,8 +53,8 @@ describe("arrival patterns", () => {
   ])("rejects %o with exactly one error", (fields, path, code) => {
     const read = readDesignFile(file(fields), testKinds);
     if (read.ok) throw new Error("Expected the file to be rejected");
-    const place = path === "" ? "$.journeys[0].arrivals" : `$.journeys[0].arrivals.${path}`;
-    expect(read.problem.map((problem) => [problem.path, problem.code])).toEqual([[place, code]]);
+    const expectedPath = path === "" ? "$.journeys[0].arrivals" : `$.journeys[0].arrivals.${path}`;
+    expect(read.problem.map((problem) => [problem.path, problem.code])).toEqual([[expectedPath, code]]);
   });
 
   test("rejects a pattern with closed-loop users, or a rate with a trace, in files and commands", () => {

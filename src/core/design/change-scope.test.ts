@@ -13,7 +13,7 @@ import { setRequirements } from "./commands/set-requirements.ts";
 import { setSetting } from "./commands/set-setting.ts";
 import type { Command, Design } from "./document.ts";
 
-function after<Args>(start: Design, command: Command<Args>, args: Args): Design {
+function applyCommand<Args>(start: Design, command: Command<Args>, args: Args): Design {
   const outcome = command(start, args);
   if (!outcome.ok) throw new Error(outcome.problem.message);
   return outcome.value;
@@ -23,26 +23,26 @@ const base = design("client 100/s -> api -> cache", "api -> db");
 const [first = "", second = ""] = base.nodes.keys();
 const positions = new Map([[first, { x: 1234, y: 5 }]]);
 const cases: readonly (readonly [string, Design, ChangeScope])[] = [
-  ["moving a component", after(base, moveNodes, { positions }), "drawing"],
-  ["adding a note", after(base, addAnnotation, { annotation: { id: "n1", type: "note" }, kinds }), "drawing"],
-  ["renaming the design", after(base, renameDesign, { name: "Another" }), "drawing"],
-  ["renaming a component", after(base, renameNode, { id: first, name: "Another" }), "words"],
-  ["setting a rationale", after(base, setReason, { id: second, reason: "It must be here" }), "words"],
-  ["changing a requirement", after(base, setRequirements, { requirements: { peakFactor: 7 } }), "figures"],
-  ["reordering calls", after(base, reorderEdge, { id: "e2", index: 1 }), "figures"],
-  ["adding a component", after(base, addNode, { node: { id: "new", kind: "cache" }, kinds }), "figures"],
+  ["moving a component", applyCommand(base, moveNodes, { positions }), "drawing"],
+  ["adding a note", applyCommand(base, addAnnotation, { annotation: { id: "n1", type: "note" }, kinds }), "drawing"],
+  ["renaming the design", applyCommand(base, renameDesign, { name: "Another" }), "drawing"],
+  ["renaming a component", applyCommand(base, renameNode, { id: first, name: "Another" }), "words"],
+  ["setting a rationale", applyCommand(base, setReason, { id: second, reason: "It must be here" }), "words"],
+  ["changing a requirement", applyCommand(base, setRequirements, { requirements: { peakFactor: 7 } }), "figures"],
+  ["reordering calls", applyCommand(base, reorderEdge, { id: "e2", index: 1 }), "figures"],
+  ["adding a component", applyCommand(base, addNode, { node: { id: "new", kind: "cache" }, kinds }), "figures"],
 ];
 
-test.each(cases)("changeScopeOf returns the expected scope for %s", (_, changed, reach) => {
-  expect(changeScopeOf(diffDesigns(base, changed))).toBe(reach);
-  expect(changeScopeOf(diffDesigns(changed, base))).toBe(reach);
+test.each(cases)("changeScopeOf returns the expected scope for %s", (_, changed, scope) => {
+  expect(changeScopeOf(diffDesigns(base, changed))).toBe(scope);
+  expect(changeScopeOf(diffDesigns(changed, base))).toBe(scope);
 });
 
 test("changeScopeOf returns the widest scope among combined changes", () => {
-  const renamed = after(base, renameNode, { id: first, name: "Another" });
-  const moved = after(renamed, moveNodes, { positions });
+  const renamed = applyCommand(base, renameNode, { id: first, name: "Another" });
+  const moved = applyCommand(renamed, moveNodes, { positions });
   expect(changeScopeOf(diffDesigns(base, moved))).toBe("words");
   const service = [...base.nodes.values()].find(({ kind }) => kind === "service")?.id ?? "";
-  const set = after(moved, setSetting, { id: service, key: "instances", value: 17, kinds });
-  expect(changeScopeOf(diffDesigns(base, set))).toBe("figures");
+  const withSetting = applyCommand(moved, setSetting, { id: service, key: "instances", value: 17, kinds });
+  expect(changeScopeOf(diffDesigns(base, withSetting))).toBe("figures");
 });

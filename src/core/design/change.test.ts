@@ -38,91 +38,91 @@ interface Step {
 }
 
 type Outcome = { readonly ok: true; readonly value: Design } | { readonly ok: false; readonly problem: Problem };
-type Act = (now: Design, one: string, other: string, edge: string, step: Step) => Outcome;
+type CommandRunner = (current: Design, firstId: string, secondId: string, edge: string, step: Step) => Outcome;
 
-const acts: Readonly<Record<string, Act>> = {
-  addNode: (now, one, _other, _edge, { value }) => {
+const commandRunners: Readonly<Record<string, CommandRunner>> = {
+  addNode: (current, firstId, _secondId, _edge, { value }) => {
     const kind = kinds.allKinds()[value % 6] ?? "cache";
-    const parent = kinds.isContainer(now.nodes.get(one)?.kind ?? "") ? { parent: one } : {};
-    return addNode(now, { node: { id: nextId(now, kind), kind, position: { x: value, y: 0 }, ...parent }, kinds });
+    const parent = kinds.isContainer(current.nodes.get(firstId)?.kind ?? "") ? { parent: firstId } : {};
+    return addNode(current, { node: { id: nextId(current, kind), kind, position: { x: value, y: 0 }, ...parent }, kinds });
   },
-  addUnplacedNode: (now) => addNode(now, { node: { id: nextId(now, "zone"), kind: "zone" }, kinds }),
-  addEdge: (now, one, other) => addEdge(now, { edge: { id: nextId(now, "e"), source: one, target: other } }),
-  addJourney: (now, one, _other, _edge, { value }) =>
-    addJourney(now, { journey: { id: nextId(now, "journey"), source: one, ratePerSecond: value } }),
-  addAnnotation: (now, one) =>
-    addAnnotation(now, { annotation: { id: nextId(now, "note"), type: "note", parent: one }, kinds }),
-  addScenario: (now, one, _other, edge) => {
-    const effects = [{ type: "down", target: one } as const, { type: "slow", target: edge, amount: 10 } as const];
-    return addScenario(now, { scenario: { id: nextId(now, "scenario"), effects } });
+  addUnplacedNode: (current) => addNode(current, { node: { id: nextId(current, "zone"), kind: "zone" }, kinds }),
+  addEdge: (current, firstId, secondId) => addEdge(current, { edge: { id: nextId(current, "e"), source: firstId, target: secondId } }),
+  addJourney: (current, firstId, _secondId, _edge, { value }) =>
+    addJourney(current, { journey: { id: nextId(current, "journey"), source: firstId, ratePerSecond: value } }),
+  addAnnotation: (current, firstId) =>
+    addAnnotation(current, { annotation: { id: nextId(current, "note"), type: "note", parent: firstId }, kinds }),
+  addScenario: (current, firstId, _secondId, edge) => {
+    const effects = [{ type: "down", target: firstId } as const, { type: "slow", target: edge, amount: 10 } as const];
+    return addScenario(current, { scenario: { id: nextId(current, "scenario"), effects } });
   },
-  move: (now, one, other, _edge, { value }) =>
-    moveNodes(now, {
+  move: (current, firstId, secondId, _edge, { value }) =>
+    moveNodes(current, {
       positions: new Map([
-        [one, { x: value, y: -value }],
-        [other, { x: 0, y: value }],
+        [firstId, { x: value, y: -value }],
+        [secondId, { x: 0, y: value }],
       ]),
     }),
-  resize: (now, one, _other, _edge, { value }) =>
-    resizeContainer(now, { id: one, size: { width: value + 1, height: 9 }, position: { x: value, y: 1 } }),
-  setParent: (now, one, other) => setParent(now, { ids: [one], parent: other, kinds }),
-  freeParent: (now, one, other) => setParent(now, { ids: [one, other], parent: null, kinds }),
-  renameNode: (now, one, _other, _edge, { value }) => renameNode(now, { id: one, name: value % 3 ? `N${value}` : "" }),
-  renameDesign: (now, _one, _other, _edge, { value }) => renameDesign(now, { name: `Design ${value}` }),
-  requirements: (now, _one, _other, _edge, { value }) =>
-    setRequirements(now, { requirements: value % 2 ? { peakFactor: value } : {} }),
-  setSetting: (now, one, _other, _edge, { value }) =>
-    setSetting(now, { id: one, key: "instances", value: value % 2 ? value : undefined, kinds }),
-  setCalls: (now, _one, _other, edge, { value }) => {
-    const journey = [...now.journeys.keys()][0] ?? "none";
-    return setEdgeSetting(now, { id: edge, key: "calls", value: value % 2 ? { [journey]: value } : value });
+  resize: (current, firstId, _secondId, _edge, { value }) =>
+    resizeContainer(current, { id: firstId, size: { width: value + 1, height: 9 }, position: { x: value, y: 1 } }),
+  setParent: (current, firstId, secondId) => setParent(current, { ids: [firstId], parent: secondId, kinds }),
+  freeParent: (current, firstId, secondId) => setParent(current, { ids: [firstId, secondId], parent: null, kinds }),
+  renameNode: (current, firstId, _secondId, _edge, { value }) => renameNode(current, { id: firstId, name: value % 3 ? `N${value}` : "" }),
+  renameDesign: (current, _firstId, _secondId, _edge, { value }) => renameDesign(current, { name: `Design ${value}` }),
+  requirements: (current, _firstId, _secondId, _edge, { value }) =>
+    setRequirements(current, { requirements: value % 2 ? { peakFactor: value } : {} }),
+  setSetting: (current, firstId, _secondId, _edge, { value }) =>
+    setSetting(current, { id: firstId, key: "instances", value: value % 2 ? value : undefined, kinds }),
+  setCalls: (current, _firstId, _secondId, edge, { value }) => {
+    const journey = [...current.journeys.keys()][0] ?? "none";
+    return setEdgeSetting(current, { id: edge, key: "calls", value: value % 2 ? { [journey]: value } : value });
   },
-  setOf: (now, one, _other, edge) => setEdgeSetting(now, { id: edge, key: "of", value: one }),
-  reconnect: (now, one, _other, edge) => reconnectEdge(now, { id: edge, target: one, kinds }),
-  reorder: (now, _one, _other, edge, { value }) => reorderEdge(now, { id: edge, index: value % 3 }),
-  changeKind: (now, one, _other, _edge, { value }) =>
-    changeKind(now, { id: one, kind: kinds.allKinds()[value % 6] ?? "cache", kinds }),
-  removeNode: (now, one) => removeItems(now, { ids: [one] }),
-  liftOut: (now, one, _other, edge) => removeItems(now, { ids: [one, edge], children: "lift" }),
-  removeEdge: (now, _one, _other, edge) => removeItems(now, { ids: [edge] }),
-  removeJourney: (now) => removeJourney(now, { id: [...now.journeys.keys()][0] ?? "none" }),
-  duplicate: (now, one, other) =>
-    duplicateItems(now, {
-      ids: [one, other],
-      newId: (prefix, reserved) => nextId(now, prefix, reserved),
+  setOf: (current, firstId, _secondId, edge) => setEdgeSetting(current, { id: edge, key: "of", value: firstId }),
+  reconnect: (current, firstId, _secondId, edge) => reconnectEdge(current, { id: edge, target: firstId, kinds }),
+  reorder: (current, _firstId, _secondId, edge, { value }) => reorderEdge(current, { id: edge, index: value % 3 }),
+  changeKind: (current, firstId, _secondId, _edge, { value }) =>
+    changeKind(current, { id: firstId, kind: kinds.allKinds()[value % 6] ?? "cache", kinds }),
+  removeNode: (current, firstId) => removeItems(current, { ids: [firstId] }),
+  liftOut: (current, firstId, _secondId, edge) => removeItems(current, { ids: [firstId, edge], children: "lift" }),
+  removeEdge: (current, _firstId, _secondId, edge) => removeItems(current, { ids: [edge] }),
+  removeJourney: (current) => removeJourney(current, { id: [...current.journeys.keys()][0] ?? "none" }),
+  duplicate: (current, firstId, secondId) =>
+    duplicateItems(current, {
+      ids: [firstId, secondId],
+      newId: (prefix, reserved) => nextId(current, prefix, reserved),
       offset: { x: 8, y: 8 },
     }),
-  paste: (now, one, other) =>
-    pasteFragment(now, {
-      fragment: copyFragment(now, [one, other]),
-      newId: (prefix, reserved) => nextId(now, prefix, reserved),
+  paste: (current, firstId, secondId) =>
+    pasteFragment(current, {
+      fragment: copyFragment(current, [firstId, secondId]),
+      newId: (prefix, reserved) => nextId(current, prefix, reserved),
       offset: { x: 8, y: 8 },
       kinds,
     }),
 };
 
-const names = Object.keys(acts);
-const accepted = new Map<string, number>();
+const names = Object.keys(commandRunners);
+const acceptedCounts = new Map<string, number>();
 
 /** Returns the initial design, followed by the design after each accepted step. */
-function play(start: Design, steps: readonly Step[]): Design[] {
+function runSteps(start: Design, steps: readonly Step[]): Design[] {
   const states = [start];
   for (const step of steps) {
-    const now = states.at(-1) ?? start;
+    const current = states.at(-1) ?? start;
     const name = names[step.command % names.length] ?? "";
-    const nodes = [...now.nodes.keys(), "nowhere"];
-    const edges = [...now.edges.keys(), "no-edge"];
+    const nodes = [...current.nodes.keys(), "nowhere"];
+    const edges = [...current.edges.keys(), "no-edge"];
     const pick = (ids: readonly string[], number: number) => ids[number % ids.length] ?? "";
-    const outcome = acts[name]?.(now, pick(nodes, step.first), pick(nodes, step.second), pick(edges, step.value), step);
+    const outcome = commandRunners[name]?.(current, pick(nodes, step.first), pick(nodes, step.second), pick(edges, step.value), step);
     if (outcome?.ok !== true) continue;
-    accepted.set(name, (accepted.get(name) ?? 0) + 1);
-    if (now.nodes.size + outcome.value.nodes.size < 400) states.push(outcome.value);
+    acceptedCounts.set(name, (acceptedCounts.get(name) ?? 0) + 1);
+    if (current.nodes.size + outcome.value.nodes.size < 400) states.push(outcome.value);
   }
   return states;
 }
 
 const number = fc.nat({ max: 1000 });
-const stepsOf = fc.array(fc.record({ command: number, first: number, second: number, value: number }), {
+const arbitrarySteps = fc.array(fc.record({ command: number, first: number, second: number, value: number }), {
   maxLength: 40,
 });
 const start = design("client 100/s -> api -> cache(hitRatio 0.9)", "api -> db", "zone: cache db", "region: zone");
@@ -130,14 +130,14 @@ const start = design("client 100/s -> api -> cache(hitRatio 0.9)", "api -> db", 
 describe("changes", () => {
   test("[CHG1] undoing all changes restores the initial design, and redoing them restores the final one, byte for byte", () => {
     fc.assert(
-      fc.property(stepsOf, (steps) => {
-        const states = play(start, steps);
+      fc.property(arbitrarySteps, (steps) => {
+        const states = runSteps(start, steps);
         const changes = states.slice(1).map((state, index): Change => diffDesigns(states[index] ?? start, state));
         const end = states.at(-1) ?? start;
-        const undone = changes.reduceRight((now, change) => applyChange(now, invertChange(change)), end);
+        const undone = changes.reduceRight((current, change) => applyChange(current, invertChange(change)), end);
         expect(undone).toEqual(start);
         expect(printDesignFile(undone)).toBe(printDesignFile(start));
-        const redone = changes.reduce((now, change) => applyChange(now, change), undone);
+        const redone = changes.reduce((current, change) => applyChange(current, change), undone);
         expect(redone).toEqual(end);
         expect(printDesignFile(redone)).toBe(printDesignFile(end));
       }),
@@ -147,9 +147,9 @@ describe("changes", () => {
 
   test("[CHG2] a diff between any two designs applies in both directions", () => {
     fc.assert(
-      fc.property(stepsOf, stepsOf, (leftSteps, rightSteps) => {
-        const left = play(start, leftSteps).at(-1) ?? start;
-        const right = play(start, rightSteps).at(-1) ?? start;
+      fc.property(arbitrarySteps, arbitrarySteps, (leftSteps, rightSteps) => {
+        const left = runSteps(start, leftSteps).at(-1) ?? start;
+        const right = runSteps(start, rightSteps).at(-1) ?? start;
         const change = diffDesigns(left, right);
         expect(printDesignFile(applyChange(left, change))).toBe(printDesignFile(right));
         expect(printDesignFile(applyChange(right, invertChange(change)))).toBe(printDesignFile(left));
@@ -162,8 +162,8 @@ describe("changes", () => {
 
   test("[FILE6] any design that commands produce survives a file round trip byte for byte", () => {
     fc.assert(
-      fc.property(stepsOf, (steps) => {
-        const end = play(start, steps).at(-1) ?? start;
+      fc.property(arbitrarySteps, (steps) => {
+        const end = runSteps(start, steps).at(-1) ?? start;
         const text = printDesignFile(end);
         const read = readDesignFile(text, kinds);
         expect(read).toEqual({ ok: true, value: end });
@@ -197,7 +197,7 @@ describe("changes", () => {
   });
 
   test("the property tests above accepted every command at least five times", () => {
-    expect(names.filter((name) => (accepted.get(name) ?? 0) < 5)).toEqual([]);
+    expect(names.filter((name) => (acceptedCounts.get(name) ?? 0) < 5)).toEqual([]);
   });
 });
 
@@ -207,7 +207,7 @@ describe("applying a change to a concurrently edited design", () => {
     ...from,
     nodes: new Map([...from.nodes].map(([key, node]) => [key, key === id ? { ...node, ...fields } : node])),
   });
-  const both = (first: Design, second: Design) => applyChange(first, diffDesigns(start, second));
+  const merge = (first: Design, second: Design) => applyChange(first, diffDesigns(start, second));
   const without = (ids: readonly string[]) => {
     const removed = removeItems(start, { ids });
     return removed.ok ? removed.value : start;
@@ -216,22 +216,22 @@ describe("applying a change to a concurrently edited design", () => {
   test("sets only the fields and setting keys that it changed", () => {
     const first = edited(start, "api", { name: "Orders", settings: { instances: 2, latencyMs: 5 } });
     const second = edited(start, "api", { position: { x: 1, y: 2 }, settings: {} });
-    const { name, position, settings } = both(first, second).nodes.get("api") ?? {};
+    const { name, position, settings } = merge(first, second).nodes.get("api") ?? {};
     expect([name, position, settings]).toEqual(["Orders", { x: 1, y: 2 }, { latencyMs: 5 }]);
   });
 
   test("applies a position together with the parent that it's relative to", () => {
     const moved = edited(start, "api", { position: { x: 900, y: 0 } });
-    expect(both(edited(start, "api", { parent: "zone" }), moved).nodes.get("api")).toEqual(moved.nodes.get("api"));
+    expect(merge(edited(start, "api", { parent: "zone" }), moved).nodes.get("api")).toEqual(moved.nodes.get("api"));
   });
 
   test("doesn't restore a removed node", () => {
-    expect(both(without(["api"]), edited(start, "api", { name: "Orders" })).nodes.has("api")).toBe(false);
+    expect(merge(without(["api"]), edited(start, "api", { name: "Orders" })).nodes.has("api")).toBe(false);
   });
 
   test("preserves a concurrent call order when it removes or restores a call", () => {
-    const turned = { ...start, edges: new Map([...start.edges].reverse()) };
-    const removed = both(turned, without(["e1"]));
+    const reordered = { ...start, edges: new Map([...start.edges].reverse()) };
+    const removed = merge(reordered, without(["e1"]));
     expect([...removed.edges.keys()]).toEqual(["e3", "e2"]);
     expect([...applyChange(removed, diffDesigns(without(["e1"]), start)).edges.keys()]).toEqual(["e1", "e3", "e2"]);
   });

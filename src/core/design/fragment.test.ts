@@ -17,7 +17,7 @@ function read(text: string): Fragment {
   return outcome.value;
 }
 
-function pasted(into: Design, fragment: Fragment, parent?: string): Design {
+function paste(into: Design, fragment: Fragment, parent?: string): Design {
   const outcome = pasteFragment(into, {
     fragment,
     newId: (prefix, reserved) => nextId(into, prefix, reserved),
@@ -38,11 +38,11 @@ describe("fragments", () => {
   });
 
   test("pastes top-level items at their absolute positions", () => {
-    const copy = pasted(emptyDesign(), read(printFragment(copyFragment(shop, ["cache", "zone"]))));
-    expect([...copy.nodes.keys()]).toEqual(["cache", "db", "zone"]);
-    expect(absolutePosition(copy, "zone")).toEqual(absolutePosition(shop, "zone"));
-    expect(copy.nodes.get("zone")?.parent).toBeUndefined();
-    expect(pasted(shop, copyFragment(shop, ["api"]), "region").nodes.get("api-2")?.parent).toBe("region");
+    const result = paste(emptyDesign(), read(printFragment(copyFragment(shop, ["cache", "zone"]))));
+    expect([...result.nodes.keys()]).toEqual(["cache", "db", "zone"]);
+    expect(absolutePosition(result, "zone")).toEqual(absolutePosition(shop, "zone"));
+    expect(result.nodes.get("zone")?.parent).toBeUndefined();
+    expect(paste(shop, copyFragment(shop, ["api"]), "region").nodes.get("api-2")?.parent).toBe("region");
   });
 
   test("drops edge references to journeys and caches that aren't available at the destination", () => {
@@ -50,10 +50,10 @@ describe("fragments", () => {
     const second = first.ok ? setEdgeSetting(first.value, { id: "e3", key: "of", value: "cache" }) : first;
     if (!second.ok) throw new Error(second.problem.message);
     const fragment = read(printFragment(copyFragment(second.value, ["api", "db"])));
-    const here = [...pasted(second.value, fragment).edges.values()].at(-1);
-    expect(here).toMatchObject({ source: "api-2", target: "db-2", settings: { calls: { client: 2 } } });
-    expect(here?.settings).not.toHaveProperty("of");
-    expect([...pasted(emptyDesign(), fragment).edges.values()].at(-1)?.settings).toBeUndefined();
+    const pastedEdge = [...paste(second.value, fragment).edges.values()].at(-1);
+    expect(pastedEdge).toMatchObject({ source: "api-2", target: "db-2", settings: { calls: { client: 2 } } });
+    expect(pastedEdge?.settings).not.toHaveProperty("of");
+    expect([...paste(emptyDesign(), fragment).edges.values()].at(-1)?.settings).toBeUndefined();
   });
 
   test("accepts a whole design file", () => {
@@ -81,7 +81,7 @@ describe("fragments", () => {
       "unknown-key $.__proto__",
     ],
     ["an unknown key", '{ "format": "plimsoll-fragment", "version": 1, "node": [] }', "unknown-key $.node"],
-  ])("rejects %s", (_what, text, expected) => {
+  ])("rejects %s", (_label, text, expected) => {
     const outcome = readFragment(text, kinds);
     expect(outcome.ok ? [] : outcome.problem.map(({ code, path }) => `${code} ${path}`)).toEqual([expected]);
   });

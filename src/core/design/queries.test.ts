@@ -55,7 +55,7 @@ describe("IDs", () => {
     ["Überweisung", "berweisung"],
     ["__proto__", "item"],
     ["x".repeat(80), "x".repeat(48)],
-  ])("toIdSlug converts %j to %j", (text, part) => {
-    expect(toIdSlug(text)).toBe(part);
+  ])("toIdSlug converts %j to %j", (text, slug) => {
+    expect(toIdSlug(text)).toBe(slug);
   });
 });

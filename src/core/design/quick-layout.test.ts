@@ -67,13 +67,13 @@ describe("quickLayout", () => {
       ["b", "zone"],
       ["zone", "region"],
     ] as const) {
-      const at = positions.get(child);
-      const room = sizes.get(parent);
+      const position = positions.get(child);
+      const parentSize = sizes.get(parent);
       const box = sizes.get(child) ?? nodeSize;
-      expect(at?.x).toBeGreaterThanOrEqual(containerPadding.side);
-      expect(at?.y).toBeGreaterThanOrEqual(containerPadding.top);
-      expect((at?.x ?? 0) + box.width).toBeLessThanOrEqual((room?.width ?? 0) - containerPadding.side);
-      expect((at?.y ?? 0) + box.height).toBeLessThanOrEqual((room?.height ?? 0) - containerPadding.bottom);
+      expect(position?.x).toBeGreaterThanOrEqual(containerPadding.side);
+      expect(position?.y).toBeGreaterThanOrEqual(containerPadding.top);
+      expect((position?.x ?? 0) + box.width).toBeLessThanOrEqual((parentSize?.width ?? 0) - containerPadding.side);
+      expect((position?.y ?? 0) + box.height).toBeLessThanOrEqual((parentSize?.height ?? 0) - containerPadding.bottom);
     }
     expect(positions.get("out")?.x).toBeGreaterThanOrEqual(sizes.get("region")?.width ?? Infinity);
     const placed = moveNodes(design, { positions, sizes });

@@ -6,7 +6,7 @@ import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import { computeFixEffect, type FixEffect } from "./fix-effect.ts";
 
 /** Sends 90 req/s to a 100 req/s service that calls a database. */
-function designWith(store: object): Design {
+function designWith(databaseSettings: object): Design {
   const read = readDesignFile(
     JSON.stringify({
       format: "plimsoll",
@@ -15,7 +15,7 @@ function designWith(store: object): Design {
       nodes: [
         { id: "client", kind: "client" },
         { id: "api", kind: "service", settings: { capacityPerSecond: 100, concurrency: 1, latencyMs: 10 } },
-        { id: "db", kind: "relational-database", settings: store },
+        { id: "db", kind: "relational-database", settings: databaseSettings },
       ],
       edges: [
         { id: "ask", source: "client", target: "api" },
@@ -38,7 +38,7 @@ function effectOf(design: Design, edit: DesignEdit): FixEffect {
   }
 }
 
-const rules = (found: FixEffect["resolved"]) => found.map(({ rule }) => rule).sort();
+const rules = (risks: FixEffect["resolved"]) => risks.map(({ rule }) => rule).sort();
 
 test("a second instance resolves the high utilization and the single point of failure, and doubles the max load", () => {
   const effect = effectOf(designWith({ standbys: 1 }), { nodeSettings: { api: { instances: 2 } } });

@@ -28,14 +28,14 @@ const grouped = (risks: readonly Risk[]) =>
   groupByCause(risks).map(({ common, findings }) => [common, findings.map(({ title }) => title)]);
 
 test("groups risks that share a rule or a component", () => {
-  const found = [
+  const risks = [
     risk("slow", ["web", "a"]),
     risk("full", ["db"]),
     risk("slow", ["app", "b"]),
     risk("down", ["db"]),
     risk("old", ["cache"]),
   ];
-  expect(grouped(found)).toEqual([
+  expect(grouped(risks)).toEqual([
     [{ type: "rule", rule: "slow" }, ["slow at web, a", "slow at app, b"]],
     [{ type: "part", id: "db" }, ["full at db", "down at db"]],
     [null, ["old at cache"]],
@@ -43,19 +43,19 @@ test("groups risks that share a rule or a component", () => {
 });
 
 test("assigns each risk to only its largest group", () => {
-  const found = [risk("full", ["db"]), risk("full", ["api"]), risk("down", ["db"]), risk("old", ["db"])];
-  expect(grouped(found)).toEqual([
+  const risks = [risk("full", ["db"]), risk("full", ["api"]), risk("down", ["db"]), risk("old", ["db"])];
+  expect(grouped(risks)).toEqual([
     [{ type: "part", id: "db" }, ["full at db", "down at db", "old at db"]],
     [null, ["full at api"]],
   ]);
 });
 
 test("doesn't group design, journey, or connection risks under their first component", () => {
-  const found = [
+  const risks = [
     risk("full", ["api"]),
     risk("structure.no-rate-limit", ["api"]),
     risk("late", ["api"], ["checkout"]),
     risk("busy", ["api"], ["api-db"]),
   ];
-  expect(groupByCause(found).map(({ common }) => common)).toEqual([null, null, null, null]);
+  expect(groupByCause(risks).map(({ common }) => common)).toEqual([null, null, null, null]);
 });

@@ -24,10 +24,10 @@ function isOffered(edit: DesignEdit, targets: object = {}): boolean {
   const read = readDesignFile(JSON.stringify(file), kindDirectory);
   const prepared = read.ok ? prepareAnalysis(read.value, catalog) : read;
   if (!read.ok || !prepared.ok) throw new Error(JSON.stringify(prepared));
-  const found = fullReportAt(prepared.value, catalog, 1);
+  const fullReport = fullReportAt(prepared.value, catalog, 1);
   const report = {
-    ...found,
-    risks: found.risks
+    ...fullReport,
+    risks: fullReport.risks
       .slice(0, 1)
       .map((risk) => ({ ...risk, rule: "test.resolved-by-any-edit", fix: { title: "Do it", edit } })),
   };
@@ -35,7 +35,7 @@ function isOffered(edit: DesignEdit, targets: object = {}): boolean {
   return withOfferedFixes(report, offered).risks[0]?.fix != null;
 }
 
-const later = (networkMs: number) => ({ edgeSettings: { read: { networkMs } } });
+const addLatency = (networkMs: number) => ({ edgeSettings: { read: { networkMs } } });
 
 test("offers a timeout only if it fails almost no requests", () => {
   expect(isOffered({ edgeSettings: { read: { timeoutMs: 500 } } })).toBe(true);
@@ -47,14 +47,14 @@ test("doesn't offer a fix that violates a met SLO, even if another SLO is alread
     { percentile: 50, ms: 40 },
     { percentile: 99, ms: 10 },
   ];
-  expect(isOffered(later(5), { latencyTargets })).toBe(true);
-  expect(isOffered(later(30), { latencyTargets })).toBe(false);
+  expect(isOffered(addLatency(5), { latencyTargets })).toBe(true);
+  expect(isOffered(addLatency(30), { latencyTargets })).toBe(false);
 });
 
 test("doesn't offer a fix that adds noticeable latency, unless the SLO allows it", () => {
-  expect(isOffered(later(30))).toBe(true);
-  expect(isOffered(later(300))).toBe(false);
-  expect(isOffered(later(300), { latencyTargets: [{ percentile: 99, ms: 1000 }] })).toBe(true);
+  expect(isOffered(addLatency(30))).toBe(true);
+  expect(isOffered(addLatency(300))).toBe(false);
+  expect(isOffered(addLatency(300), { latencyTargets: [{ percentile: 99, ms: 1000 }] })).toBe(true);
 });
 
 test("doesn't offer a fix that makes the design unsolvable", () => {

@@ -8,7 +8,7 @@ import { groupSimilarRows, summarizeNames } from "./group-similar-rows.ts";
 const backups = { backupEveryHours: 24 };
 
 /** Builds a database with a read replica, one write journey, and one read journey per consistency level. */
-function headline(store: object, journeys: readonly string[], more: object = {}): DataHeadline {
+function headline(databaseSettings: object, journeys: readonly string[], overrides: object = {}): DataHeadline {
   const design = readDesignValue(
     {
       format: "plimsoll",
@@ -16,7 +16,7 @@ function headline(store: object, journeys: readonly string[], more: object = {})
       nodes: [
         { id: "users", kind: "client" },
         { id: "api", kind: "service" },
-        { id: "db", kind: "relational-database", name: "Orders", settings: store },
+        { id: "db", kind: "relational-database", name: "Orders", settings: databaseSettings },
         { id: "copy", kind: "read-replica" },
       ],
       edges: [
@@ -27,14 +27,14 @@ function headline(store: object, journeys: readonly string[], more: object = {})
       ],
       journeys: [
         { id: "put", source: "users", operation: "write", ratePerSecond: 30 },
-        ...journeys.map((consistency, place) => ({
-          id: `get-${place}`,
+        ...journeys.map((consistency, index) => ({
+          id: `get-${index}`,
           source: "users",
           ratePerSecond: 10,
           consistency,
         })),
       ],
-      ...more,
+      ...overrides,
     },
     kindDirectory,
   );
@@ -45,17 +45,17 @@ function headline(store: object, journeys: readonly string[], more: object = {})
 }
 
 test("reports consistency violations first, then disk exhaustion, then failure impact", () => {
-  const found = headline({ ...backups, diskBytes: 1e9, fencing: "none" }, ["strong", "read-your-writes", "eventual"], {
+  const result = headline({ ...backups, diskBytes: 1e9, fencing: "none" }, ["strong", "read-your-writes", "eventual"], {
     requirements: { recordBytes: 1000, peakFactor: 1, recoveryTimeObjectiveMs: 1000 },
   });
-  expect(found.summary).toBe("Two journeys need stronger consistency than their data stores provide");
-  const text = found.details.join(" ").replaceAll(/[\u00a0\u202f]/g, " ");
+  expect(result.summary).toBe("Two journeys need stronger consistency than their data stores provide");
+  const text = result.details.join(" ").replaceAll(/[\u00a0\u202f]/g, " ");
   // 30 writes/s of 1,000 bytes add 2.592 GB/day.
   expect(text).toContain("Orders runs out of disk in 9.26 h.");
   expect(text).toContain("Orders can accept conflicting writes (split brain).");
   expect(text).toContain("An outage of the only region misses the RTO.");
   expect(text).toContain("If one replica fails, Orders is down for 1 min, which misses the RTO.");
-  expect(found.isWarning).toBe(true);
+  expect(result.isWarning).toBe(true);
 });
 
 test("doesn't warn if consistency requirements are met, and mentions a missing backup", () => {
@@ -74,7 +74,7 @@ test("groups components whose metrics match to four digits", () => {
     { node: "c", share: 0.26 },
   ];
   expect(groupSimilarRows(rows, ["node"]).map(({ all }) => all.map(({ node }) => node))).toEqual([["a", "b"], ["c"]]);
-  expect(["A", "B", "C"].map((_, place, names) => summarizeNames(names.slice(0, place + 1)))).toEqual([
+  expect(["A", "B", "C"].map((_, index, names) => summarizeNames(names.slice(0, index + 1)))).toEqual([
     "A",
     "A and B",
     "A and 2 others",

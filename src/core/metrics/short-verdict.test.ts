@@ -3,12 +3,12 @@ import { emptyDesign } from "#src/core/design/empty-design.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { shortVerdict } from "./short-verdict.ts";
 
-const sketch = emptyDesign();
-const busy = {
-  ...sketch,
+const noTraffic = emptyDesign();
+const withTraffic = {
+  ...noTraffic,
   journeys: new Map([["read", { id: "read", name: "Read", source: "client", ratePerSecond: 100 }]]),
 };
-const carrying = (maxLoad: number | null, passed = true) =>
+const reportWith = (maxLoad: number | null, passed = true) =>
   ({
     maxLoad,
     loadLimit: maxLoad === null ? null : { load: 0.99 * maxLoad },
@@ -23,10 +23,10 @@ test.each([
   [3, false, "Misses its SLO", "over"],
   [null, true, "No load limit", "plain"],
 ])("summarizes a design that saturates at %s with passed=%s", (maxLoad, passed, text, tone) => {
-  expect(shortVerdict(busy, carrying(maxLoad, passed))).toEqual({ text, tone });
+  expect(shortVerdict(withTraffic, reportWith(maxLoad, passed))).toEqual({ text, tone });
 });
 
 test("shows no load limit without traffic, and returns null without a report", () => {
-  expect(shortVerdict(sketch, carrying(2))?.text).toBe("No traffic set");
-  expect(shortVerdict(busy, null)).toBeNull();
+  expect(shortVerdict(noTraffic, reportWith(2))?.text).toBe("No traffic set");
+  expect(shortVerdict(withTraffic, null)).toBeNull();
 });

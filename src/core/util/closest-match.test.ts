@@ -18,7 +18,7 @@ describe("fuzzy matching", () => {
     ["sorce", "source"],
     ["banana", null],
     ["", null],
-  ])("the closest match for %j is %j", (word, meant) => {
-    expect(findClosestMatch(word, ["source", "hitRatio", "target"])).toBe(meant);
+  ])("the closest match for %j is %j", (word, expected) => {
+    expect(findClosestMatch(word, ["source", "hitRatio", "target"])).toBe(expected);
   });
 });

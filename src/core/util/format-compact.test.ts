@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { formatCompactAvailability, formatCompactDuration } from "./format-compact.ts";
 
-const plain = (text: string) => text.replaceAll("\u00a0", " ");
+const normalizeSpaces = (text: string) => text.replaceAll("\u00a0", " ");
 
 test.each([
   [null, "–"],
@@ -11,7 +11,7 @@ test.each([
   [0.002, "2 µs"],
   [24, "24 ms"],
 ])("formatCompactDuration formats %d ms as %s", (durationMs, text) =>
-  expect(plain(formatCompactDuration(durationMs))).toBe(text),
+  expect(normalizeSpaces(formatCompactDuration(durationMs))).toBe(text),
 );
 
 test.each([
@@ -24,6 +24,6 @@ test.each([
   [0.99999, "99.999%"],
   [0.99999999, "over 99.999%"],
   [1, "100%"],
-])("formatCompactAvailability formats %d as %s", (share, text) =>
-  expect(plain(formatCompactAvailability(share))).toBe(text),
+])("formatCompactAvailability formats %d as %s", (availability, text) =>
+  expect(normalizeSpaces(formatCompactAvailability(availability))).toBe(text),
 );

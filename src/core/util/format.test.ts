@@ -13,7 +13,7 @@ import {
 import { formatLimit, formatMaxRate } from "./format-limit.ts";
 
 /** Replaces the plain spaces in expected text with no-break spaces. */
-function spaced(text: string): string {
+function withNoBreakSpaces(text: string): string {
   return text.replaceAll(" ", "\u00a0");
 }
 
@@ -56,7 +56,7 @@ test.each([
   [1 / 86_400, "1/day"],
   [0.001 / 86_400 / 2, "< 0.001/day"],
   [3e-15, "< 0.001/day"],
-])("formatRate formats %d as %s", (rate, text) => expect(formatRate(rate)).toBe(spaced(text)));
+])("formatRate formats %d as %s", (rate, text) => expect(formatRate(rate)).toBe(withNoBreakSpaces(text)));
 
 test.each([
   [0, "0 ms"],
@@ -78,7 +78,7 @@ test.each([
   [0.000_000_9, "< 1 ns"],
   [3e-16, "< 1 ns"],
   [-3e-16, "> −1 ns"],
-])("formatDurationMs formats %d as %s", (duration, text) => expect(formatDurationMs(duration)).toBe(spaced(text)));
+])("formatDurationMs formats %d as %s", (duration, text) => expect(formatDurationMs(duration)).toBe(withNoBreakSpaces(text)));
 
 test.each([
   [0, "0%"],
@@ -91,11 +91,11 @@ test.each([
   [0.99995, "99.995%"],
   [0.999999, "99.9999%"],
   [-0.05, "−5%"],
-])("formatPercent formats %d as %s", (share, text) => expect(formatPercent(share)).toBe(spaced(text)));
+])("formatPercent formats %d as %s", (fraction, text) => expect(formatPercent(fraction)).toBe(withNoBreakSpaces(text)));
 
 test("formatPercent never rounds a fraction below 1 up to 100%", () => {
   for (let nines = 1; nines <= 16; nines += 1) {
-    expect(formatPercent(1 - 10 ** -nines, { digits: 2 })).not.toBe(spaced("100%"));
+    expect(formatPercent(1 - 10 ** -nines, { digits: 2 })).not.toBe(withNoBreakSpaces("100%"));
   }
 });
 
@@ -104,14 +104,14 @@ test.each([
   [1500, "1.5 kB"],
   [999_999, "1 MB"],
   [2e12, "2 TB"],
-])("formatBytes formats %d as %s", (bytes, text) => expect(formatBytes(bytes)).toBe(spaced(text)));
+])("formatBytes formats %d as %s", (bytes, text) => expect(formatBytes(bytes)).toBe(withNoBreakSpaces(text)));
 
 test.each([
   [3, "3"],
   [1310, "1,310"],
   [540_000, "540,000"],
   [2_500_000, "2.5M"],
-])("formatCount formats %d as %s", (count, text) => expect(formatCount(count)).toBe(spaced(text)));
+])("formatCount formats %d as %s", (count, text) => expect(formatCount(count)).toBe(withNoBreakSpaces(text)));
 
 test.each([
   [1.3, "1.3×"],
@@ -127,13 +127,13 @@ test.each([
   [980, "CHF", "980 CHF"],
   [1_250_000, "USD", "$1.25M"],
 ])("formatMoney formats %d %s as %s", (amount, currency, text) =>
-  expect(formatMoney(amount, { currency })).toBe(spaced(text)),
+  expect(formatMoney(amount, { currency })).toBe(withNoBreakSpaces(text)),
 );
 
 test("formatters accept a number of significant digits", () => {
-  expect(formatRate(9237.4, { digits: 5 })).toBe(spaced("9,237.4/s"));
-  expect(formatPercent(0.78123, { digits: 2 })).toBe(spaced("78%"));
-  expect(formatNumber(-1234.5, { digits: 6 })).toBe(spaced("−1,234.5"));
+  expect(formatRate(9237.4, { digits: 5 })).toBe(withNoBreakSpaces("9,237.4/s"));
+  expect(formatPercent(0.78123, { digits: 2 })).toBe(withNoBreakSpaces("78%"));
+  expect(formatNumber(-1234.5, { digits: 6 })).toBe(withNoBreakSpaces("−1,234.5"));
 });
 
 test.each([
@@ -145,8 +145,8 @@ test.each([
   [1.019, "102%"],
   [1.065, "107%"],
   [12.34, "1,230%"],
-])("formatUtilization formats %d as %s", (share, text) => {
-  expect(formatUtilization(share)).toBe(spaced(text));
+])("formatUtilization formats %d as %s", (fraction, text) => {
+  expect(formatUtilization(fraction)).toBe(withNoBreakSpaces(text));
 });
 
 test("formatUtilization doesn't round near-zero load to 0% or slight overload to 100%", () => {
@@ -164,7 +164,7 @@ test.each([
   [0.3 / 0.1, "3×"],
   [0, "0×"],
 ])("formatLimit rounds %d down to %s", (limit, text) => {
-  expect(formatLimit(limit)).toBe(spaced(text));
+  expect(formatLimit(limit)).toBe(withNoBreakSpaces(text));
 });
 
 test("formatMaxRate rounds down in the displayed unit", () => {

@@ -19,11 +19,11 @@ test("shareStructure reuses unchanged objects and matches reordered list items b
     ],
     notes: ["x"],
   };
-  const made = shareStructure(before, after);
-  expect(made).toEqual(after);
-  expect(made.nodes[0]).toBe(before.nodes[1]);
-  expect(made.nodes[1]).not.toBe(before.nodes[0]);
-  expect(made.notes).toBe(before.notes);
+  const shared = shareStructure(before, after);
+  expect(shared).toEqual(after);
+  expect(shared.nodes[0]).toBe(before.nodes[1]);
+  expect(shared.nodes[1]).not.toBe(before.nodes[0]);
+  expect(shared.notes).toBe(before.notes);
   expect(shareStructure(before, structuredClone(before))).toBe(before);
 });
 

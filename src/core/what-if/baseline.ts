@@ -23,7 +23,7 @@ export interface JourneyState {
   /** Fraction of requests that succeed, excluding those stuck in an unbounded queue. */
   readonly successFraction: number;
   /** The success fraction among requests that aren't intentionally rejected. */
-  readonly answeredShare: number;
+  readonly admittedSuccessFraction: number;
   readonly distribution: LatencyDistribution | null;
 }
 
@@ -49,13 +49,13 @@ export function journeyStates(model: AnalysisModel, solution: Solution): Readonl
   return new Map(
     solution.journeys.map(({ offeredPerSecond, successFraction }, index) => {
       const outcome = solution.routines[model.journeys[index]?.routine ?? -1];
-      const answered = outcome === undefined ? 1 : Math.max(0, outcome.successRatio - outcome.backloggedRatio);
+      const completedFraction = outcome === undefined ? 1 : Math.max(0, outcome.successRatio - outcome.backloggedRatio);
       return [
         model.journeyIds[index] ?? "",
         {
           offeredPerSecond,
-          successFraction: answered,
-          answeredShare: successFraction,
+          successFraction: completedFraction,
+          admittedSuccessFraction: successFraction,
           distribution: outcome?.distribution ?? null,
         },
       ];

@@ -27,7 +27,7 @@ if (!read.ok) throw new Error(JSON.stringify(read.problem));
 const design = read.value;
 
 test("blastRadius marks a failed zone's contents, saturated and more loaded components, and total failures at the client", () => {
-  const loss = { scope: "zone", target: "zone", isLeast: true, repairMs: null } as const;
+  const outage = { scope: "zone", target: "zone", isLeast: true, repairMs: null } as const;
   const journey = {
     verdict: "lost",
     offeredPerSecond: 100,
@@ -36,7 +36,7 @@ test("blastRadius marks a failed zone's contents, saturated and more loaded comp
     missedTargets: [],
   } as const;
   const { nodes, cutEdges } = blastRadius(design, {
-    ...noImpact({ ...loss, effects: [{ type: "down", target: "zone" }] }),
+    ...noImpact({ ...outage, effects: [{ type: "down", target: "zone" }] }),
     journeys: [
       { ...journey, id: "one", failedPerSecond: 100 },
       { ...journey, id: "two", failedPerSecond: 50 },
@@ -60,9 +60,9 @@ test("blastRadius marks a failed zone's contents, saturated and more loaded comp
 });
 
 test("blastRadius doesn't mark a component as down if one instance fails, and marks a partitioned connection", () => {
-  const loss = { scope: "instance", target: "b", isLeast: true, repairMs: null } as const;
-  const one = blastRadius(design, noImpact({ ...loss, effects: [{ type: "down", target: "b", amount: 1 }] }));
-  expect(one.nodes.get("b")).toMatchObject({ state: "loaded", utilizationText: "1 down" });
-  const cut = blastRadius(design, noImpact({ ...loss, effects: [{ type: "partition", target: "e" }] }));
-  expect([...cut.cutEdges]).toEqual(["e"]);
+  const outage = { scope: "instance", target: "b", isLeast: true, repairMs: null } as const;
+  const instanceFailure = blastRadius(design, noImpact({ ...outage, effects: [{ type: "down", target: "b", amount: 1 }] }));
+  expect(instanceFailure.nodes.get("b")).toMatchObject({ state: "loaded", utilizationText: "1 down" });
+  const partition = blastRadius(design, noImpact({ ...outage, effects: [{ type: "partition", target: "e" }] }));
+  expect([...partition.cutEdges]).toEqual(["e"]);
 });

@@ -86,10 +86,10 @@ export function isSameDistribution(now: LatencyDistribution | null, earlier: Lat
 }
 
 function latencyAfter(
-  { distribution, answeredShare }: JourneyState,
+  { distribution, admittedSuccessFraction }: JourneyState,
   targets: JourneyReport["targets"],
 ): { readonly p99Ms: number | null; readonly missedTargets: JourneyConsequence["missedTargets"] } {
-  const levels = targets.map(({ percentile }) => successQuantileLevel(percentile, answeredShare));
+  const levels = targets.map(({ percentile }) => successQuantileLevel(percentile, admittedSuccessFraction));
   const [p99Ms = null, ...values] =
     distribution === null ? [] : quantiles(distribution, [0.99, ...levels.map((level) => level ?? 0)]);
   return {

@@ -82,12 +82,12 @@ function nodeOutages(node: ResolvedNode): readonly Outage[] {
   return [instanceOutage, totalOutage("part", node, false)];
 }
 
-function totalOutage(scope: OutageScope, { node, kind, rawSettings }: ResolvedNode, isLeast: boolean): Outage {
+function totalOutage(scope: OutageScope, { node, kind, rawSettings }: ResolvedNode, isMinimal: boolean): Outage {
   const { mttrMinutes } = kind.reliability(rawSettings);
   return {
     scope,
     target: node.id,
-    isLeast,
+    isLeast: isMinimal,
     effects: [{ type: "down", target: node.id }],
     repairMs: mttrMinutes > 0 ? mttrMinutes * millisecondsPerMinute : null,
   };

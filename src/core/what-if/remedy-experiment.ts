@@ -1,16 +1,16 @@
 import type { RecordBatch } from "#src/core/design/commands/upsert-records.ts";
 
 /** Scaling optimizations, in order of increasing effort. */
-export const remedyIds = ["index", "instances", "larger", "cache", "cdn", "replicas", "shards"] as const;
+export const optimizationIds = ["index", "instances", "larger", "cache", "cdn", "replicas", "shards"] as const;
 
-export type RemedyId = (typeof remedyIds)[number];
+export type OptimizationId = (typeof optimizationIds)[number];
 
 export interface ExperimentOptions {
   /**
    * A single optimization is tried on the busiest components that support it. "all" tries each on its busiest
    * candidate.
    */
-  readonly remedy: RemedyId | "all";
+  readonly remedy: OptimizationId | "all";
   readonly load: number;
 }
 
@@ -24,8 +24,8 @@ export interface ExperimentMetrics {
 }
 
 /** The result of applying an optimization to a copy of the design and solving it. */
-export interface RemedyExperiment {
-  readonly remedy: RemedyId;
+export interface OptimizationExperiment {
+  readonly optimization: OptimizationId;
   readonly node: string;
   /** The journey that calls the component most often. Null if no journey calls it synchronously. */
   readonly journey: string | null;
@@ -36,7 +36,7 @@ export interface RemedyExperiment {
   readonly isWriteOnly: boolean;
   /** The proposed size of the optimization. `additions` lists the components that it adds. */
   readonly amount: number;
-  readonly drawn: RecordBatch;
+  readonly additions: RecordBatch;
   readonly before: ExperimentMetrics;
   readonly after: ExperimentMetrics;
   /** Utilization at each size, from the unchanged design to the largest size tried. */

@@ -104,15 +104,15 @@ export function* assessOutages(
     ...(overBudget > 0 && { overBudget }),
   });
   let done = 0;
-  for (const isLeast of [true, false]) {
+  for (const isMinimal of [true, false]) {
     for (const outage of outages) {
-      if (outage.isLeast !== isLeast) continue;
+      if (outage.isLeast !== isMinimal) continue;
       const consequence = budget.run(() => outageCache.recall(outage, () => assessOutage(baseline, outage)), ownSteps);
       if (consequence === undefined) overBudget++;
       else if (consequence !== null) found.set(outage, consequence);
       yield { done: ++done, total };
     }
-    if (isLeast) yield { done, total, soFar: soFar() };
+    if (isMinimal) yield { done, total, soFar: soFar() };
   }
   for (const { node } of removalCandidates) {
     const result = budget.run(() => assessRemoval(baseline, node.id), ownSteps);

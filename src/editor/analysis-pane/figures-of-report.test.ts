@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import type { AnalysisReport, JourneyReport, LoadCurvePoint } from "#src/core/results/analysis-report.ts";
 import { locateProblem } from "#src/editor/shared/problem-location.ts";
-import { clientApiStore, computed } from "#tests/support/editor/report.ts";
+import { clientApiStore, analyzeFile } from "#tests/support/editor/report.ts";
 import { describeAccuracy } from "./describe-accuracy.ts";
 import { formatEvidenceLabel, formatEvidenceValue } from "./evidence.ts";
 import { findKneeLoad } from "./knee.ts";
@@ -9,7 +9,7 @@ import { findPathEdges } from "./path-edges.ts";
 import { waterfallHops } from "./waterfall-hops.ts";
 import { findWorstSlo } from "./worst-slo.ts";
 
-const { design, report } = computed(clientApiStore(400, 100));
+const { design, report } = analyzeFile(clientApiStore(400, 100));
 
 function journeyOf(from: AnalysisReport): JourneyReport {
   const [journey] = from.journeys;
@@ -32,7 +32,7 @@ describe("waterfallHops", () => {
 
   test("starts calls with the same order in parallel, and the next call after the slowest", () => {
     const file = clientApiStore(400, 100);
-    const wide = computed({
+    const fanOut = analyzeFile({
       ...file,
       nodes: [
         { id: "users", kind: "client" },
@@ -48,7 +48,7 @@ describe("waterfallHops", () => {
         { id: "e3", source: "api", target: "last", settings: { order: 2 } },
       ],
     });
-    const starts = new Map(waterfallHops(wide.design, journeyOf(wide.report)).map((hop) => [hop.id, hop.startMs]));
+    const starts = new Map(waterfallHops(fanOut.design, journeyOf(fanOut.report)).map((hop) => [hop.id, hop.startMs]));
     expect(starts.get("quick")).toBe(starts.get("slow"));
     expect((starts.get("last") ?? 0) - (starts.get("slow") ?? 0)).toBeGreaterThan(90);
   });
@@ -110,8 +110,8 @@ test.each([
   ["capacityLost", 0.125, "Capacity lost", "12.5%"],
   ["memoryNeededBytes", 120_000, "Memory needed", "120 kB"],
   ["monthlyCost", 1480, "Monthly cost", "$1,480"],
-])("formats the evidence %s = %s as %s %s", (name, value, words, text) => {
-  expect(formatEvidenceLabel(name)).toBe(words);
+])("formats the evidence %s = %s as %s %s", (name, value, label, text) => {
+  expect(formatEvidenceLabel(name)).toBe(label);
   expect(formatEvidenceValue(name, value).replaceAll(/[\u00a0\u202f]/g, " ")).toBe(text);
 });
 

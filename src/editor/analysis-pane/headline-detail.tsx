@@ -24,9 +24,9 @@ export function HeadlineDetail({ detail, children }: HeadlineDetailProps) {
             isolateRtl(segment)
           ) : (
             <MetricLink
-              key={segment.figure}
-              metric={{ of: "design", figure: segment.figure }}
-              label={segment.figure === "maxLoad" ? "max throughput" : "load limit"}
+              key={segment.metric}
+              metric={{ of: "design", figure: segment.metric }}
+              label={segment.metric === "maxLoad" ? "max throughput" : "load limit"}
             >
               {segment.text}
             </MetricLink>

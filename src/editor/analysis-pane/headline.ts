@@ -16,7 +16,7 @@ import { capitalize, formatMultiple, formatNumber, formatRateOf } from "#src/cor
 import { formatLimit } from "#src/core/util/format-limit.ts";
 
 /** Plain text, or a metric that links to its explanation. */
-export type DetailSegment = string | { readonly figure: "maxLoad" | "loadLimit"; readonly text: string };
+export type DetailSegment = string | { readonly metric: "maxLoad" | "loadLimit"; readonly text: string };
 
 export interface Headline {
   /** One sentence without a final period. */
@@ -122,10 +122,10 @@ function limitDetail(design: Design, report: AnalysisReport): readonly DetailSeg
       ? [formatLoadLimit(design, report)]
       : [
           "Load limit: ",
-          { figure: "loadLimit", text: formatLimitValue(loadLimit) },
+          { metric: "loadLimit", text: formatLimitValue(loadLimit) },
           `, set by ${formatLimitCause(design, report, loadLimit)}.`,
         ];
   if (first === undefined || loadLimit?.cause === "saturation") return limit;
-  const saturation: DetailSegment = { figure: "maxLoad", text: formatLimit(first.load) };
+  const saturation: DetailSegment = { metric: "maxLoad", text: formatLimit(first.load) };
   return [...limit, ` ${nodeName(design, first.node)} saturates at `, saturation, "."];
 }

@@ -97,9 +97,9 @@ export function createCanvasStore(session: Session): CanvasStore {
     const obstacles = new Map<string, Box>();
     for (const [id, box] of boxes) {
       const [node, annotation] = [nodes.get(id), annotations.get(id)];
-      const isFound =
+      const blocksRoutes =
         node === undefined ? annotation !== undefined && isObstacle(annotation) : !isContainerKind(node.kind);
-      if (isFound) obstacles.set(id, box);
+      if (blocksRoutes) obstacles.set(id, box);
     }
     return obstacles;
   }

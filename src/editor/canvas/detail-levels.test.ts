@@ -3,7 +3,7 @@ import { nameAreas, nodeNameFont } from "#src/core/metrics/appearance/node-name-
 import { sizeAt } from "./detail-levels.ts";
 import { zoomBounds } from "./flow-view.ts";
 
-const namesOf = {
+const fontSizesByLevel = {
   whole: [nodeNameFont.size, nameAreas.sketched.font.size],
   medium: [nameAreas.besideIcon.font.size, nameAreas.sketched.font.size],
   small: [nameAreas.alone.font.size],
@@ -15,6 +15,6 @@ test("node names are at least 11 px at every zoom level that shows node contents
   for (let percent = 100 * zoomBounds.min; percent <= 100 * zoomBounds.max; percent += 1) {
     const size = sizeAt(percent / 100);
     expect(size === "far", `${percent}%`).toBe(percent < 44);
-    for (const units of namesOf[size]) expect((units * percent) / 100).toBeGreaterThanOrEqual(11 - 1e-9);
+    for (const units of fontSizesByLevel[size]) expect((units * percent) / 100).toBeGreaterThanOrEqual(11 - 1e-9);
   }
 });

@@ -4,11 +4,11 @@ import { findBestFitArea } from "./fit-area.ts";
 const frame = { width: 1440, height: 852 };
 const tools = { x: 12, y: 200, width: 50, height: 450 };
 const dock = { x: 340, y: 740, width: 760, height: 90 };
-const board = { width: 1076, height: 532 };
+const diagram = { width: 1076, height: 532 };
 
 test("findBestFitArea uses the area that the toolbars don't cover", () => {
-  expect(findBestFitArea(frame, [], board, 2).box).toEqual({ x: 0, y: 0, ...frame });
-  const { box, zoom } = findBestFitArea(frame, [tools, dock], board, 2);
+  expect(findBestFitArea(frame, [], diagram, 2).box).toEqual({ x: 0, y: 0, ...frame });
+  const { box, zoom } = findBestFitArea(frame, [tools, dock], diagram, 2);
   expect(box).toEqual({ x: 62, y: 0, width: 1378, height: 740 });
   expect(zoom).toBeCloseTo((1378 - 48) / 1076, 6);
 });
@@ -27,7 +27,7 @@ test("findBestFitArea zooms slightly into the margins to reach the next detail l
 });
 
 test("findBestFitArea fits a wide diagram next to the component palette instead of below it", () => {
-  const list = { x: 0, y: 0, width: 290, height: 620 };
-  const { box } = findBestFitArea({ width: 1920, height: 940 }, [list], { width: 2000, height: 200 }, 1);
+  const palette = { x: 0, y: 0, width: 290, height: 620 };
+  const { box } = findBestFitArea({ width: 1920, height: 940 }, [palette], { width: 2000, height: 200 }, 1);
   expect(box).toEqual({ x: 290, y: 0, width: 1630, height: 940 });
 });

@@ -21,17 +21,17 @@ const design: Design = {
   nodes: new Map(records.map((node) => [node.id, node])),
   edges: new Map([["e", { id: "e", source: "api", target: "db" }]]),
 };
-const nothing: ReadonlySet<string> = new Set();
+const noSelection: ReadonlySet<string> = new Set();
 const byId = (nodes: readonly FlowNode[]) => new Map(nodes.map((node) => [node.id, node]));
 
 describe("flowNodesOf", () => {
   it("sorts containers before their children, regardless of file order", () => {
-    const ids = flowNodesOf(design, isContainerKind, nothing, new Map()).map(({ id }) => id);
+    const ids = flowNodesOf(design, isContainerKind, noSelection, new Map()).map(({ id }) => id);
     expect(ids).toEqual(["region", "zone", "api", "db"]);
   });
 
   it("sets size, measurements, and handles so that nodes needn't be mounted to be measured", () => {
-    for (const node of flowNodesOf(design, isContainerKind, nothing, new Map())) {
+    for (const node of flowNodesOf(design, isContainerKind, noSelection, new Map())) {
       expect(node.width).toBeGreaterThan(0);
       expect(node.measured).toEqual({ width: node.width, height: node.height });
       expect(node.handles?.map(({ type }) => type)).toEqual(["source", "target"]);
@@ -39,7 +39,7 @@ describe("flowNodesOf", () => {
   });
 
   it("reuses unchanged nodes", () => {
-    const before = byId(flowNodesOf(design, isContainerKind, nothing, new Map()));
+    const before = byId(flowNodesOf(design, isContainerKind, noSelection, new Map()));
     const moved = { ...design, nodes: new Map(design.nodes).set("db", { ...records[3], id: "db", kind: "cache" }) };
     const after = byId(flowNodesOf(moved, isContainerKind, new Set(["zone"]), before));
     expect(after.get("api")).toBe(before.get("api"));
@@ -49,16 +49,16 @@ describe("flowNodesOf", () => {
   });
 
   it("reuses unchanged edges", () => {
-    const before = flowEdgesOf(design, nothing, new Map());
-    const known = new Map(before.map((edge) => [edge.id, edge]));
-    expect(flowEdgesOf({ ...design, name: "Other" }, nothing, known)[0]).toBe(before[0]);
-    expect(flowEdgesOf(design, new Set(["e"]), known)[0]).not.toBe(before[0]);
+    const before = flowEdgesOf(design, noSelection, new Map());
+    const previous = new Map(before.map((edge) => [edge.id, edge]));
+    expect(flowEdgesOf({ ...design, name: "Other" }, noSelection, previous)[0]).toBe(before[0]);
+    expect(flowEdgesOf(design, new Set(["e"]), previous)[0]).not.toBe(before[0]);
   });
 });
 
 describe("boxesOf", () => {
   it("adds the positions of all ancestors", () => {
-    const boxes = boxesOf(flowNodesOf(design, isContainerKind, nothing, new Map()));
+    const boxes = boxesOf(flowNodesOf(design, isContainerKind, noSelection, new Map()));
     expect(boxes.get("api")).toEqual({ x: 170, y: 200, width: 194, height: 76 });
     expect(boxes.get("zone")).toMatchObject({ x: 150, y: 160 });
   });

@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { isRearranged } from "./is-rearranged.ts";
 
-const boxes = (...places: readonly (readonly [number, number])[]) =>
-  new Map(places.map(([x, y], index) => [`n${index}`, { x, y, width: 194, height: 76 }]));
+const boxes = (...positions: readonly (readonly [number, number])[]) =>
+  new Map(positions.map(([x, y], index) => [`n${index}`, { x, y, width: 194, height: 76 }]));
 
 describe("isRearranged", () => {
   it("is true if every node moved by a different offset", () => {

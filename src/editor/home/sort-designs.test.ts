@@ -15,7 +15,7 @@ const design = (name: string, savedAtMs: number): DesignSummary => ({
 
 test("sortedDesigns sorts by last change, or by name in natural numeric order", () => {
   const designs = [design("Shop 10", 1), design("chat", 3), design("Shop 2", 2), design("Shop 2", 4)];
-  const shown = (order: "changed" | "name") => sortedDesigns(designs, order).map(({ id }) => id);
-  expect(shown("changed")).toEqual(["Shop 2 4", "chat 3", "Shop 2 2", "Shop 10 1"]);
-  expect(shown("name")).toEqual(["chat 3", "Shop 2 4", "Shop 2 2", "Shop 10 1"]);
+  const sortedIds = (order: "changed" | "name") => sortedDesigns(designs, order).map(({ id }) => id);
+  expect(sortedIds("changed")).toEqual(["Shop 2 4", "chat 3", "Shop 2 2", "Shop 10 1"]);
+  expect(sortedIds("name")).toEqual(["chat 3", "Shop 2 4", "Shop 2 2", "Shop 10 1"]);
 });

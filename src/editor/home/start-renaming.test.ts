@@ -14,29 +14,29 @@ const summary = (name: string, revision: number): DesignSummary => ({
 });
 
 /** Fakes slow storage. Calls fail from call number `failsAtCall` on. */
-function slowStorage(refusesAt = Number.POSITIVE_INFINITY) {
+function slowStorage(failsAtCall = Number.POSITIVE_INFINITY) {
   const calls: (readonly [string, number | undefined])[] = [];
   const rename: DesignStorage["rename"] = async (_, name, since) => {
     calls.push([name, since]);
     await new Promise((resolve) => setTimeout(resolve, 5));
-    if (calls.length >= refusesAt) return { ok: false, problem: { code: "quota", message: "full" } };
+    if (calls.length >= failsAtCall) return { ok: false, problem: { code: "quota", message: "full" } };
     return { ok: true, value: summary(name, 7 + calls.length) };
   };
   return { calls, storage: { rename } };
 }
 
-function lockThat(isFree: boolean) {
+function fakeLock(isFree: boolean) {
   const state = { released: 0 };
   const release = () => {
     state.released += 1;
   };
-  const hold = { release, lost: new Promise<void>(() => {}) };
-  return { state, lock: { acquire: async () => (isFree ? hold : null) } };
+  const lease = { release, lost: new Promise<void>(() => {}) };
+  return { state, lock: { acquire: async () => (isFree ? lease : null) } };
 }
 
 test("startRenaming passes the last revision to each write and batches keystrokes typed during a write", async () => {
   const { calls, storage } = slowStorage();
-  const { state, lock } = lockThat(true);
+  const { state, lock } = fakeLock(true);
   const renaming = startRenaming("one", storage, lock, () => expect.fail("The rename was rejected"));
   renaming.write("L");
   await new Promise((resolve) => setTimeout(resolve, 2));
@@ -55,13 +55,13 @@ test("startRenaming reports a storage error or a held lock only once", async () 
     [true, ["full"]],
     [false, [undefined]],
   ] as const) {
-    const said: (string | undefined)[] = [];
+    const errors: (string | undefined)[] = [];
     const { storage } = slowStorage(1);
-    const renaming = startRenaming("one", storage, lockThat(isFree).lock, (problem) => said.push(problem?.message));
+    const renaming = startRenaming("one", storage, fakeLock(isFree).lock, (problem) => errors.push(problem?.message));
     renaming.write("A");
     await new Promise((resolve) => setTimeout(resolve, 10));
     renaming.write("AB");
     await renaming.end();
-    expect(said).toEqual(expected);
+    expect(errors).toEqual(expected);
   }
 });

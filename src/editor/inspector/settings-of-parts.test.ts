@@ -5,9 +5,9 @@ import { commonSettings } from "./common-settings.ts";
 test("ratios are displayed as percentages and convert back without loss", () => {
   expect(toDisplayUnit(0.07, "ratio")).toBe(7);
   expect(toFileUnit(99.95, "ratio")).toBe(0.9995);
-  for (let share = 0; share <= 1; share += 0.001) {
-    const tidy = Number(share.toPrecision(6));
-    expect(toFileUnit(toDisplayUnit(tidy, "ratio"), "ratio")).toBe(tidy);
+  for (let fraction = 0; fraction <= 1; fraction += 0.001) {
+    const rounded = Number(fraction.toPrecision(6));
+    expect(toFileUnit(toDisplayUnit(rounded, "ratio"), "ratio")).toBe(rounded);
   }
   expect(toDisplayUnit(1234.5, "ms")).toBe(1234.5);
 });

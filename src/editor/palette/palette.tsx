@@ -8,7 +8,7 @@ import {
 import type { Category } from "#src/core/component-api/kind.ts";
 import { GuideLinks } from "#src/editor/shared/guide-links.tsx";
 import { kindIcons } from "#src/editor/shared/kind-assets.ts";
-import { componentDragType, componentToPlace, serializeDragData } from "#src/editor/shared/node-creation.ts";
+import { componentDragType, pendingComponent, serializeDragData } from "#src/editor/shared/node-creation.ts";
 import { useActionStore, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { classNames } from "#src/editor/widgets/class-names.ts";
 import { EmptyState } from "#src/editor/widgets/empty-state.tsx";
@@ -31,7 +31,7 @@ export function ComponentPalette() {
   const list = useRef<HTMLDivElement>(null);
   const results = useMemo(() => searchComponents(catalog.values(), query), [query]);
   const isSearching = query.trim() !== "";
-  const armed = componentToPlace(tool);
+  const armed = pendingComponent(tool);
   // The list has one tab stop: the last focused entry, or else the first visible one.
   const [focused, setFocused] = useState<string | null>(null);
   const [expanded, setExpanded] = useState<ReadonlySet<Category>>(new Set());
@@ -135,7 +135,7 @@ interface EntryProps {
   readonly isArmed: boolean;
   readonly isTabStop: boolean;
   readonly onFocus: () => void;
-  readonly onSelect: (part: ComponentChoice, isKeyboard: boolean) => void;
+  readonly onSelect: (choice: ComponentChoice, isKeyboard: boolean) => void;
 }
 
 function Entry({ entry, isArmed, isTabStop, onFocus, onSelect }: EntryProps) {

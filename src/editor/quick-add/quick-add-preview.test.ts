@@ -16,6 +16,6 @@ test("shows the types and connections as they are after inference", () => {
 
 test("highlights an unrecognized quantity as a warning", () => {
   const text = "api -> postgres 500GB";
-  const marks = splitHighlights(text, preview(text)?.plan ?? { mentions: [], warnings: [] });
-  expect(marks.filter(({ hasWarning }) => hasWarning).map((mark) => mark.text)).toEqual(["500GB"]);
+  const highlights = splitHighlights(text, preview(text)?.plan ?? { mentions: [], warnings: [] });
+  expect(highlights.filter(({ hasWarning }) => hasWarning).map((highlight) => highlight.text)).toEqual(["500GB"]);
 });

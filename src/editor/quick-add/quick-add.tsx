@@ -169,12 +169,12 @@ function QuickAddInput() {
             <div ref={highlights} className={styles["marks"]} aria-hidden="true" translate="no">
               {preview === null
                 ? text
-                : splitHighlights(text, text === draft ? preview.plan : { mentions: [], warnings: [] }).map((mark) => (
+                : splitHighlights(text, text === draft ? preview.plan : { mentions: [], warnings: [] }).map((highlight) => (
                     <span
-                      key={mark.from}
-                      className={classNames(mark.isKnown && styles["known"], mark.hasWarning && styles["remarked"])}
+                      key={highlight.from}
+                      className={classNames(highlight.isKnown && styles["known"], highlight.hasWarning && styles["remarked"])}
                     >
-                      {mark.text}
+                      {highlight.text}
                     </span>
                   ))}
               {/* A zero-width space gives an empty line its height. */}

@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
-import { typed } from "#tests/support/editor/typed-design.ts";
+import { applyQuickAdd } from "#tests/support/editor/typed-design.ts";
 import { quotedIfNeeded, suggestionsAt } from "./suggestions.ts";
 
 function suggested(text: string, before?: string) {
-  const { plan, design } = typed(text, before === undefined ? undefined : typed(before).design);
+  const { plan, design } = applyQuickAdd(text, before === undefined ? undefined : applyQuickAdd(before).design);
   return suggestionsAt(text, text.length, design, plan);
 }
 
@@ -18,15 +18,15 @@ test("completes the word at the caret with text that parses to the suggested typ
   expect(found?.at).toEqual({ from: 7, to: 10 });
   const [first] = found?.choices ?? [];
   expect(first).toBeDefined();
-  const { design } = typed(`api -> ${first?.insertText}`);
-  const kind = first !== undefined && "part" in first.selection ? first.selection.part.kind : null;
+  const { design } = applyQuickAdd(`api -> ${first?.insertText}`);
+  const kind = first !== undefined && "component" in first.selection ? first.selection.component.kind : null;
   expect([...design.nodes.values()].at(-1)?.kind).toBe(kind);
 });
 
 test("offers the typed word as a plain box in the last suggestion", () => {
   const last = suggested("api -> red")?.choices.at(-1);
   expect(last?.insertText).toBe('"red"');
-  expect([...typed(`api -> ${last?.insertText}`).design.nodes.values()].at(-1)).toMatchObject({
+  expect([...applyQuickAdd(`api -> ${last?.insertText}`).design.nodes.values()].at(-1)).toMatchObject({
     name: "red",
     kind: "undecided",
   });

@@ -61,7 +61,7 @@ function withoutNode(design: Design, id: string): Design {
 function insertTextFor({ title, selection }: NodeSuggestion): string {
   if ("existingId" in selection) return quotedIfNeeded(title);
   if (selection.name !== undefined) return `"${selection.name.replaceAll('"', "")}"`;
-  const { kind } = selection.part;
+  const { kind } = selection.component;
   if (recognizeName(title).kind === kind && quotedIfNeeded(title) === title) return title;
   return `${quotedIfNeeded(title)} (${(catalog.get(kind)?.title ?? kind).toLowerCase()})`;
 }

@@ -29,7 +29,7 @@ export function PrintView({ blocks }: { readonly blocks: Blocks }) {
       {fullSizeDiagrams.length > 0 && (
         <div className="plates">
           {fullSizeDiagrams.map((diagram, index) => (
-            <DiagramFigure key={index} diagram={diagram} hasCaption />
+            <CaptionedDiagram key={index} diagram={diagram} hasCaption />
           ))}
         </div>
       )}
@@ -95,7 +95,7 @@ function BlockView({ block }: { readonly block: Block }): ReactNode {
       );
     case "pictures":
       return block.items.map((diagram, index) => (
-        <DiagramFigure key={index} diagram={diagram} hasCaption={block.items.length > 1} />
+        <CaptionedDiagram key={index} diagram={diagram} hasCaption={block.items.length > 1} />
       ));
     case "bars":
       return (
@@ -156,7 +156,7 @@ function BlockView({ block }: { readonly block: Block }): ReactNode {
   }
 }
 
-function DiagramFigure({ diagram, hasCaption }: { readonly diagram: ReportDiagram; readonly hasCaption: boolean }) {
+function CaptionedDiagram({ diagram, hasCaption }: { readonly diagram: ReportDiagram; readonly hasCaption: boolean }) {
   const url = useSvgUrl(toPrintSvg(diagram));
   return (
     <figure>

@@ -5,8 +5,8 @@ import type { SessionState } from "./session.ts";
 
 test("the load limit action is disabled, with a reason, unless the report has a positive limit", () => {
   const { session, state } = openSession(designWith("a"));
-  const toTheLimit = sessionActions(session).find(({ id }) => id === "load-limit");
-  const reasonFor = (report: unknown) => toTheLimit?.disabledReason({ ...state(), report } as SessionState);
+  const loadLimitAction = sessionActions(session).find(({ id }) => id === "load-limit");
+  const reasonFor = (report: unknown) => loadLimitAction?.disabledReason({ ...state(), report } as SessionState);
   expect(reasonFor(null)).toBe("The design hasn't been analyzed yet.");
   expect(reasonFor({ loadLimit: null })).toBe("The design has no load limit.");
   expect(reasonFor({ loadLimit: { load: 1.8 } })).toBeNull();

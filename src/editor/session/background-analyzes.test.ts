@@ -63,18 +63,18 @@ test("an identical running query isn't restarted unless the design changed", () 
 test("partial results are shown until a complete result exists, and never replace one", () => {
   const { session, backgroundAnalysisEngine, state } = openSession(designWith("a"));
   const question: BackgroundAnalysisQuery = { type: "what-if", load: 1, supposed: [] };
-  const answer = (load: number, isComplete: boolean) =>
+  const emitResult = (load: number, isComplete: boolean) =>
     backgroundAnalysisEngine.listener({ type: "what-if", whatIf: { load } as never, isComplete });
   session.startBackgroundAnalysis(question);
-  answer(1, false);
+  emitResult(1, false);
   expect(state().whatIf).toMatchObject({ progress: { done: 0 }, result: { value: { load: 1 }, isComplete: false } });
-  answer(2, true);
+  emitResult(2, true);
   expect(state().whatIf).toMatchObject({ progress: null, result: { value: { load: 2 }, isComplete: true } });
   session.run("Grow", setSetting, twoInstances);
   session.startBackgroundAnalysis(question);
-  answer(3, false);
+  emitResult(3, false);
   expect(state().whatIf).toMatchObject({ progress: { done: 0 }, result: { value: { load: 2 }, isComplete: true } });
-  answer(4, true);
+  emitResult(4, true);
   expect(state().whatIf).toMatchObject({ progress: null, result: { value: { load: 4 }, revision: state().revision } });
 });
 

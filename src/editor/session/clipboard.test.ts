@@ -20,22 +20,22 @@ describe("pasting", () => {
     const { session, state } = openSession(designWith("a"));
     session.select(["a"], []);
     const text = session.copySelection() ?? "";
-    const spot = { center: { x: 5000, y: 3000 }, container: null };
-    const places = [spot, spot, { ...spot, center: { x: 100, y: 100 } }].map((where) => {
-      session.paste(text, where);
+    const target = { center: { x: 5000, y: 3000 }, container: null };
+    const positions = [target, target, { ...target, center: { x: 100, y: 100 } }].map((pasteTarget) => {
+      session.paste(text, pasteTarget);
       const [id = ""] = state().selectedNodes;
       return absolutePosition(state().design, id);
     });
-    expect(places[0]).toEqual({ x: 5000 - 97, y: 3000 - 38 });
-    expect(places[1]).toEqual({ x: 5032 - 97, y: 3032 - 38 });
-    expect(places[2]).toEqual({ x: 100 - 97, y: 100 - 38 });
+    expect(positions[0]).toEqual({ x: 5000 - 97, y: 3000 - 38 });
+    expect(positions[1]).toEqual({ x: 5032 - 97, y: 3032 - 38 });
+    expect(positions[2]).toEqual({ x: 100 - 97, y: 100 - 38 });
   });
 
   it("pastes into the group at the target without changing the position", () => {
     const { session, state } = openSession(shop);
     session.select(["client"], []);
-    const middle = { x: 700, y: 500 };
-    session.paste(session.copySelection() ?? "", { center: middle, container: "zone" });
+    const center = { x: 700, y: 500 };
+    session.paste(session.copySelection() ?? "", { center, container: "zone" });
     const [id = ""] = state().selectedNodes;
     expect(state().design.nodes.get(id)?.parent).toBe("zone");
     expect(absolutePosition(state().design, id)).toEqual({ x: 700 - 97, y: 500 - 38 });
@@ -65,7 +65,7 @@ describe("pasting", () => {
 });
 
 describe("undo labels", () => {
-  const deleted = (nodes: readonly string[], edges: readonly string[] = []) => {
+  const undoLabelAfterDelete = (nodes: readonly string[], edges: readonly string[] = []) => {
     const { session, state } = openSession(shop);
     session.select(nodes, edges);
     session.removeSelection();
@@ -74,12 +74,12 @@ describe("undo labels", () => {
 
   it("describe everything that a deletion removes", () => {
     const [first = ""] = shop.edges.keys();
-    expect(deleted(["client"])).toBe("Delete 1 component");
-    expect(deleted(["zone"])).toBe("Delete zone and 2 components");
-    expect(deleted(["zone", "api"])).toBe("Delete zone and 2 components");
-    expect(deleted(["client", "zone"])).toBe("Delete 4 components");
-    expect(deleted([], [first])).toBe("Delete 1 connection");
-    expect(deleted(["client"], [first])).toBe("Delete 1 component");
+    expect(undoLabelAfterDelete(["client"])).toBe("Delete 1 component");
+    expect(undoLabelAfterDelete(["zone"])).toBe("Delete zone and 2 components");
+    expect(undoLabelAfterDelete(["zone", "api"])).toBe("Delete zone and 2 components");
+    expect(undoLabelAfterDelete(["client", "zone"])).toBe("Delete 4 components");
+    expect(undoLabelAfterDelete([], [first])).toBe("Delete 1 connection");
+    expect(undoLabelAfterDelete(["client"], [first])).toBe("Delete 1 component");
   });
 });
 
@@ -117,8 +117,8 @@ describe("adding many components to a nonempty design", () => {
   it("lays them out without moving existing nodes, in one undo step", async () => {
     const { session, state } = openSession(shop, undefined, null, layout);
     session.addFromText(chain);
-    const drawn = state().design;
-    await vi.waitFor(() => expect(state().design).not.toBe(drawn));
+    const beforeLayout = state().design;
+    await vi.waitFor(() => expect(state().design).not.toBe(beforeLayout));
     const rows = new Set([...state().selectedNodes].map((id) => state().design.nodes.get(id)?.position?.y));
     expect([state().selectedNodes.size, rows.size]).toEqual([14, 1]);
     for (const [id, node] of shop.nodes) expect(state().design.nodes.get(id)).toEqual(node);

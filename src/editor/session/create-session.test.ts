@@ -79,16 +79,16 @@ describe("edits", () => {
   test("undo history holds at most 500 steps and excludes remote changes", () => {
     const { session, state } = openSession(designWith("a"));
     for (let step = 0; step < 510; step += 1) session.run("Rename", renameDesign, { name: `n${step}` });
-    const elsewhere = { name: { before: "n509", after: "remote" } };
-    const heard: string[] = [];
-    session.onChange((_change, source) => heard.push(source));
-    session.applyRemoteChange(elsewhere);
+    const remoteChange = { name: { before: "n509", after: "remote" } };
+    const sources: string[] = [];
+    session.onChange((_change, source) => sources.push(source));
+    session.applyRemoteChange(remoteChange);
     expect(state().design.name).toBe("remote");
     let undone = 0;
     for (; state().canUndo; undone += 1) session.undo();
     expect(undone).toBe(500);
-    expect(heard[0]).toBe("remote");
-    expect(heard.slice(1).every((source) => source === "user")).toBe(true);
+    expect(sources[0]).toBe("remote");
+    expect(sources.slice(1).every((source) => source === "user")).toBe(true);
   });
 
   test("removed nodes are deselected", () => {
@@ -101,8 +101,8 @@ describe("edits", () => {
   });
 
   test("opening a design without positions assigns them without an undo step", async () => {
-    const bare: Design = { ...emptyDesign(), nodes: new Map([["a", { id: "a", kind: "service" }]]) };
-    const { state } = openSession(bare);
+    const withoutPositions: Design = { ...emptyDesign(), nodes: new Map([["a", { id: "a", kind: "service" }]]) };
+    const { state } = openSession(withoutPositions);
     await vi.advanceTimersByTimeAsync(0);
     expect(state().design.nodes.get("a")?.position).toBeDefined();
     expect(state().canUndo).toBe(false);
@@ -185,13 +185,13 @@ describe("saving", () => {
 
   test("keeps the edits, reports the error, and retries if a save fails", async () => {
     const { session, storage, state } = openSession(designWith());
-    storage.refusal = { code: "quota", message: "Storage is full." };
+    storage.writeError = { code: "quota", message: "Storage is full." };
     rename(session, "kept");
     await vi.advanceTimersByTimeAsync(300);
     expect(state().saveState).toEqual({ state: "failed", message: "Storage is full." });
     await vi.advanceTimersByTimeAsync(3500);
     expect(storage.saves.length).toBe(3);
-    storage.refusal = null;
+    storage.writeError = null;
     await vi.advanceTimersByTimeAsync(30_000);
     expect(storage.stored?.design.name).toBe("kept");
     expect(state().saveState.state).toBe("saved");
@@ -315,8 +315,8 @@ describe("analysis", () => {
     engine.report(1, 2);
     await vi.advanceTimersByTimeAsync(20);
     expect(engine.loads).toEqual([2, 5]);
-    for (let turn = 0; turn < 1000; turn += 1) {
-      session.setLoad(1 + turn / 100);
+    for (let iteration = 0; iteration < 1000; iteration += 1) {
+      session.setLoad(1 + iteration / 100);
       engine.report(1, 1);
       await vi.advanceTimersByTimeAsync(1);
     }

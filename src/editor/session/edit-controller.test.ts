@@ -74,7 +74,7 @@ describe("editing a field", () => {
     session.leaveField("name");
     session.run("Move", moveNodes, { positions: new Map([["a", { x: 5, y: 5 }]]) });
     await session.flush();
-    expect(storage.goingOn).toEqual([false, true, true, false, false]);
+    expect(storage.replacedVersions).toEqual([false, true, true, false, false]);
   });
 
   test("merges with a preceding gesture whose key is the field name", () => {

@@ -10,7 +10,7 @@ import { designWith, node, openSession } from "#tests/support/editor/session.ts"
 import { emptyEditingState, parseEditingState, serializeEditingState } from "./editing-state.ts";
 
 /** Makes and saves some edits, then reopens the design with its saved editing state. */
-async function reopened(change: (editing: string) => string = (editing) => editing) {
+async function reopened(transform: (editing: string) => string = (editing) => editing) {
   const first = openSession(designWith("a", "b"));
   const { session } = first;
   session.select(["a"], []);
@@ -22,7 +22,7 @@ async function reopened(change: (editing: string) => string = (editing) => editi
   await session.flush();
   const { editing, stored } = first.storage;
   if (editing === null || stored === null) throw new Error("The design wasn't saved");
-  const second = openSession(stored.design, undefined, change(editing));
+  const second = openSession(stored.design, undefined, transform(editing));
   return { ...second, nodeIds: () => [...second.state().design.nodes.keys()] };
 }
 
@@ -74,15 +74,15 @@ test("malformed editing state is ignored without an error", async () => {
       const { steps } = parseEditingState(text);
       const opened = openSession(designWith("a"), undefined, text);
       const { design } = opened.state();
-      for (let turn = 0; turn <= steps.undone.length; turn += 1) opened.session.redo();
-      expect(sound(opened.state().design)).toBe(true);
+      for (let step = 0; step <= steps.undone.length; step += 1) opened.session.redo();
+      expect(hasOnlyKnownKinds(opened.state().design)).toBe(true);
       expect(opened.state().design.nodes.has("a")).toBe(design.nodes.has("a"));
     }),
     { seed: 7, numRuns: 100 },
   );
 });
 
-function sound({ nodes }: Design): boolean {
+function hasOnlyKnownKinds({ nodes }: Design): boolean {
   return [...nodes.values()].every(({ kind }) => testKinds.has(kind));
 }
 

@@ -3,7 +3,7 @@ import { addNode } from "#src/core/design/commands/add-node.ts";
 import { testKinds } from "#tests/support/design/sample-designs.ts";
 import { designWith, node, openSession } from "#tests/support/editor/session.ts";
 
-async function opened() {
+async function openWithReport() {
   const { session, engine, state } = openSession(designWith("a"));
   await Promise.resolve();
   const emitReport = (pending = 0) => {
@@ -21,7 +21,7 @@ async function opened() {
 }
 
 test("lastChange is set only after all findings for the new design are computed", async () => {
-  const { emitReport, add, sizes } = await opened();
+  const { emitReport, add, sizes } = await openWithReport();
   add("b");
   emitReport(2);
   expect(sizes()).toBeNull();
@@ -33,7 +33,7 @@ test("lastChange is set only after all findings for the new design are computed"
 });
 
 test("all edits between a field's focus and blur count as one change", async () => {
-  const { session, emitReport, add, sizes } = await opened();
+  const { session, emitReport, add, sizes } = await openWithReport();
   session.enterField("field");
   for (const id of ["b", "c"]) {
     add(id);
@@ -43,7 +43,7 @@ test("all edits between a field's focus and blur count as one change", async () 
 });
 
 test("a what-if scenario counts as a change, and clearing it or changing the load resets lastChange", async () => {
-  const { session, state, emitReport, add, sizes } = await opened();
+  const { session, state, emitReport, add, sizes } = await openWithReport();
   session.setWhatIfEffects([{ type: "down", target: "a" }]);
   emitReport();
   expect(state().lastChange).toMatchObject({

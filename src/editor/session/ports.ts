@@ -17,7 +17,7 @@ import type {
 } from "#src/core/results/simulation-report.ts";
 import type { LoadLimit } from "#src/core/results/verdict-report.ts";
 import type { Result } from "#src/core/util/result.ts";
-import type { ExperimentOptions, RemedyExperiment } from "#src/core/what-if/remedy-experiment.ts";
+import type { ExperimentOptions, OptimizationExperiment } from "#src/core/what-if/remedy-experiment.ts";
 import type { WhatIf } from "#src/core/what-if/what-if.ts";
 
 /**
@@ -244,7 +244,7 @@ export type BackgroundAnalysisResponse =
   | { readonly type: "backing"; readonly backing: SupportingAnalysis }
   | { readonly type: "fix"; readonly effect: FixEffect }
   | { readonly type: "guess"; readonly outcomes: readonly (GuessOutcome | null)[] }
-  | { readonly type: "trials"; readonly trials: readonly RemedyExperiment[] }
+  | { readonly type: "trials"; readonly trials: readonly OptimizationExperiment[] }
   | { readonly type: "problem"; readonly problems: readonly Problem[] }
   | { readonly type: "failure"; readonly message: string };
 

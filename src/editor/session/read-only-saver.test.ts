@@ -14,8 +14,8 @@ describe("a follower session", () => {
     session.duplicateSelection();
     expect([...state().design.nodes.keys()]).toEqual(["a"]);
     expect(state().notice?.text).toBe("This is a recording.");
-    const offered = sessionActions(session).filter(({ disabledReason }) => disabledReason(state()) === null);
-    expect(offered.map(({ id }) => id)).not.toContain("delete");
+    const enabledActions = sessionActions(session).filter(({ disabledReason }) => disabledReason(state()) === null);
+    expect(enabledActions.map(({ id }) => id)).not.toContain("delete");
   });
 
   test("applies remote changes, analyzes them, and updates its message without an undo step", () => {

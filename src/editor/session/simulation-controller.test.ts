@@ -5,13 +5,13 @@ import { designWith, openSession } from "#tests/support/editor/session.ts";
 import type { SimulationProgress, SimulationResponse } from "./ports.ts";
 import { matchesWhatIf, type SimulationConfig } from "./simulation-controller.ts";
 
-const question: SimulationConfig = {
+const config: SimulationConfig = {
   options: { load: 1, seed: 1, seconds: 60, warmUpSeconds: "found", replications: 8, scenario: null },
   mode: { type: "measure" },
 };
-const watch: SimulationConfig = { ...question, mode: { type: "watch", speed: 2 } };
+const watch: SimulationConfig = { ...config, mode: { type: "watch", speed: 2 } };
 
-const quiet: SimulationProgress = {
+const baseProgress: SimulationProgress = {
   phase: "measuring",
   seconds: 3,
   done: 0.1,
@@ -23,26 +23,26 @@ const quiet: SimulationProgress = {
   traces: [],
 };
 
-function reported(seconds: number): SimulationResponse {
+function reportResponse(seconds: number): SimulationResponse {
   const report = { seconds, series: [], happenings: [] } as never;
   return { type: "report", report, comparison: { rows: [], withoutTheory: null }, traces: [] };
 }
 
 test("a run simulates the current design, reports progress, and ends with a report", () => {
   const { session, simulator, state } = openSession(designWith("a"));
-  session.simulate(question);
-  expect(simulator.requests).toEqual([{ design: state().design, ...question }]);
+  session.simulate(config);
+  expect(simulator.requests).toEqual([{ design: state().design, ...config }]);
   expect(state().simulation.current).toMatchObject({
     number: 1,
     state: "running",
     revision: state().revision,
     report: null,
   });
-  simulator.listener({ type: "progress", progress: quiet });
+  simulator.listener({ type: "progress", progress: baseProgress });
   expect(state().simulation.current?.progress).toMatchObject({ done: 0.1, phase: "measuring" });
-  simulator.listener(reported(60));
+  simulator.listener(reportResponse(60));
   expect(state().simulation.current).toMatchObject({ state: "done", report: { seconds: 60 } });
-  simulator.listener({ type: "progress", progress: quiet });
+  simulator.listener({ type: "progress", progress: baseProgress });
   expect(state().simulation.current?.state).toBe("done");
 });
 
@@ -50,7 +50,7 @@ test("a run includes the active what-if, and matches only that what-if", () => {
   const { session, simulator, state } = openSession(designWith("a"));
   const outage = [{ type: "down", target: "a" }] as const;
   session.setWhatIfEffects(outage);
-  session.simulate(question);
+  session.simulate(config);
   expect(simulator.requests[0]?.options.whatIf).toEqual(outage);
   const run = state().simulation.current;
   if (run === null) throw new Error("The run did not start");
@@ -67,10 +67,10 @@ test("a live run accumulates points and keeps the latest 500 traces", () => {
   expect(state().simulation.current?.speed).toBe(2);
   const trace = { journey: "j", arrivedMs: 1, endedMs: 2, outcome: "completed", spans: [] } as const;
   const point = { second: 0, isWarmUp: false, journeys: [], nodes: [] };
-  simulator.listener({ type: "progress", progress: { ...quiet, points: [point], traces: [trace] } });
-  simulator.listener({ type: "progress", progress: { ...quiet, points: [{ ...point, second: 1 }] } });
-  const traces = Array.from({ length: 500 }, (_, place) => ({ ...trace, arrivedMs: place + 10 }));
-  simulator.listener({ type: "progress", progress: { ...quiet, traces } });
+  simulator.listener({ type: "progress", progress: { ...baseProgress, points: [point], traces: [trace] } });
+  simulator.listener({ type: "progress", progress: { ...baseProgress, points: [{ ...point, second: 1 }] } });
+  const traces = Array.from({ length: 500 }, (_, index) => ({ ...trace, arrivedMs: index + 10 }));
+  simulator.listener({ type: "progress", progress: { ...baseProgress, traces } });
   const run = state().simulation.current;
   expect(run?.points.map(({ second }) => second)).toEqual([0, 1]);
   expect([run?.traces.length, run?.traces[0]?.arrivedMs]).toEqual([500, 10]);
@@ -89,7 +89,7 @@ test("a live run forwards pause, resume, speed, failure, recovery, and finish co
   session.injectFailure({ type: "down", target: "a" });
   session.recoverSimulation("a");
   session.finishSimulation();
-  expect(simulator.orders).toEqual(["pause", "resume", "speed max", "down a", "recover a", "finish"]);
+  expect(simulator.commands).toEqual(["pause", "resume", "speed max", "down a", "recover a", "finish"]);
   expect(state().simulation.current).toMatchObject({ state: "running", speed: "max" });
   simulator.listener({ type: "problem", problems: [{ message: "Unknown component." } as never], endsRun: false });
   expect(state().notice?.text).toBe("Unknown component.");
@@ -98,18 +98,18 @@ test("a live run forwards pause, resume, speed, failure, recovery, and finish co
 
 test("a run continues if the design changes, and keeps its original revision", () => {
   const { session, simulator, state } = openSession(designWith("a"));
-  session.simulate(question);
+  session.simulate(config);
   session.run("Grow", setSetting, { id: "a", key: "instances", value: 2, kinds: testKinds });
-  expect(simulator.orders).toEqual([]);
-  simulator.listener(reported(60));
+  expect(simulator.commands).toEqual([]);
+  simulator.listener(reportResponse(60));
   expect(state().simulation.current?.revision).toBe(state().modelRevision - 1);
 });
 
 test("completed runs are kept for comparison, newest first", () => {
   const { session, simulator, state } = openSession(designWith("a"));
   for (let seconds = 1; seconds <= 6; seconds++) {
-    session.simulate(question);
-    simulator.listener(reported(seconds));
+    session.simulate(config);
+    simulator.listener(reportResponse(seconds));
     if (seconds === 4) session.compareSimulation(2);
   }
   expect(state().simulation.earlier.map(({ number }) => number)).toEqual([5, 4, 3, 2]);
@@ -117,37 +117,37 @@ test("completed runs are kept for comparison, newest first", () => {
   session.compareSimulation(99);
   expect(state().simulation.comparedWith).toBe(2);
   // A stopped run has no report, so it isn't kept for comparison.
-  session.simulate(question);
+  session.simulate(config);
   expect(state().simulation.comparedWith).toBeNull();
   session.stopSimulation();
   expect(state().simulation.current).toMatchObject({ state: "stopped", report: null });
-  session.simulate(question);
+  session.simulate(config);
   expect(state().simulation.earlier.map(({ number }) => number)).toEqual([6, 5, 4, 3]);
 });
 
 test("a new run stops the previous one and ignores its responses", () => {
   const { session, simulator, state } = openSession(designWith("a"));
-  session.simulate(question);
+  session.simulate(config);
   const { listener } = simulator;
-  session.simulate(question);
-  expect(simulator.orders).toEqual(["stop"]);
-  listener(reported(1));
+  session.simulate(config);
+  expect(simulator.commands).toEqual(["stop"]);
+  listener(reportResponse(1));
   expect(state().simulation.current).toMatchObject({ number: 2, state: "running", report: null });
 });
 
 test("a failed run records the error message", () => {
   const { session, simulator, state } = openSession(designWith("a"));
-  session.simulate(question);
+  session.simulate(config);
   simulator.listener({ type: "failure", message: "It stopped." });
   expect(state().simulation.current).toMatchObject({ state: "failed", failure: "It stopped." });
-  session.simulate(question);
+  session.simulate(config);
   simulator.listener({ type: "problem", problems: [{ message: "No rate." } as never], endsRun: true });
   expect(state().simulation.current).toMatchObject({ state: "failed", failure: "No rate." });
 });
 
 test("closing the session stops the run", async () => {
   const { session, simulator } = openSession(designWith("a"));
-  session.simulate(question);
+  session.simulate(config);
   await session.close();
-  expect(simulator.orders).toEqual(["stop"]);
+  expect(simulator.commands).toEqual(["stop"]);
 });

@@ -12,12 +12,12 @@ function reopen(isLockedElsewhere: boolean) {
 
 test("reopened edits show as unsaved until a retry succeeds, without another edit", async () => {
   const { state, storage, unsaved } = reopen(false);
-  storage.refusal = { code: "quota", message: unsaved.message };
+  storage.writeError = { code: "quota", message: unsaved.message };
   expect(state().saveState).toEqual({ state: "failed", message: unsaved.message });
   expect(unsaved.claim).toHaveBeenCalled();
   await vi.advanceTimersByTimeAsync(500);
   expect(state().saveState.state).toBe("failed");
-  storage.refusal = null;
+  storage.writeError = null;
   await vi.advanceTimersByTimeAsync(1000);
   expect([state().saveState.state, storage.stored?.revision]).toEqual(["saved", 2]);
 });

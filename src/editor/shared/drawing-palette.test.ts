@@ -25,12 +25,12 @@ describe.each(["light", "dark"] as const)("the %s palette for exported diagrams"
   const tokens = tokensIn(theme, tokensCss);
 
   test("matches the CSS tokens", () => {
-    const ofScreen = Object.fromEntries(Object.entries(tokenOf).map(([name, token]) => [name, tokens.get(token)]));
-    expect(palettes[theme]).toEqual(ofScreen);
+    const fromCss = Object.fromEntries(Object.entries(tokenOf).map(([name, token]) => [name, tokens.get(token)]));
+    expect(palettes[theme]).toEqual(fromCss);
   });
   test("matches the CSS colors of notes and highlights", () => {
     const rules = /\[data-colour="(\w+)"\] \{\s*--colour-wash: (#\w+);\s*--colour-ink: (#\w+);\s*\}/g;
-    const ofScreen = [...cssIn(theme, colorsCss).matchAll(rules)];
-    expect(ofScreen.map(([, name, wash, ink]) => [name, { wash, ink }])).toEqual(Object.entries(colorPalettes[theme]));
+    const fromCss = [...cssIn(theme, colorsCss).matchAll(rules)];
+    expect(fromCss.map(([, name, wash, ink]) => [name, { wash, ink }])).toEqual(Object.entries(colorPalettes[theme]));
   });
 });

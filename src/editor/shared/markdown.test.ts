@@ -41,7 +41,7 @@ test("parseMarkdown recognizes headings, multiline paragraphs, lists, code, and 
 
 test("parseInline treats HTML and non-HTTP links as plain text", () => {
   expect(parseInline("<img src=x onerror=alert(1)>")).toEqual([{ type: "text", text: "<img src=x onerror=alert(1)>" }]);
-  expect(parseInline("[x](javascript:alert(1))").every((part) => part.type === "text")).toBe(true);
+  expect(parseInline("[x](javascript:alert(1))").every((inline) => inline.type === "text")).toBe(true);
   expect(parseInline("see [the paper](https://example.org/a) **now**")).toEqual([
     { type: "text", text: "see " },
     { type: "link", text: "the paper", href: "https://example.org/a" },
@@ -61,6 +61,6 @@ test.each([...catalog.keys()])("the help page for %s parses without leftover Mar
   if (page === null) throw new Error(`${id} has no page`);
   const blocks = parseMarkdown(page);
   expect(blocks.filter((block) => block.type === "heading").length).toBeGreaterThan(1);
-  const loose = blocks.flatMap((block) => (block.type === "paragraph" ? block.content : []));
-  expect(loose.filter((part) => part.type === "text" && /^#|\*\*|`|^\|/.test(part.text))).toEqual([]);
+  const inlines = blocks.flatMap((block) => (block.type === "paragraph" ? block.content : []));
+  expect(inlines.filter((inline) => inline.type === "text" && /^#|\*\*|`|^\|/.test(inline.text))).toEqual([]);
 });

@@ -4,7 +4,7 @@ import { templates } from "#src/io/templates/templates.ts";
 import { isCallable } from "./node-creation.ts";
 
 /** Maximum successors per kind. The UI shows five, and sorts kinds that the node already calls last. */
-const mostFollowers = 6;
+const maxSuccessors = 6;
 
 interface TemplateFile {
   readonly nodes: readonly { readonly id: string; readonly kind: string }[];
@@ -12,31 +12,31 @@ interface TemplateFile {
 }
 
 test("the successor table matches the templates (update it with `npx vitest run src/editor/shared/next-table.test.ts -u`)", async () => {
-  const followers = new Map<string, Map<string, number>>();
-  let arrows = 0;
+  const successors = new Map<string, Map<string, number>>();
+  let edgeCount = 0;
   for (const template of templates) {
     const { nodes, edges = [] }: TemplateFile = JSON.parse(await template.load());
     const kinds = new Map(nodes.map(({ id, kind }) => [id, kind]));
     for (const { source, target, drawnOnly } of edges) {
       if (drawnOnly === true) continue;
-      arrows += 1;
-      const before = kinds.get(source) ?? "";
-      const after = kinds.get(target) ?? "";
-      if (!catalog.has(before) || !isCallable(after)) continue;
-      const counts = followers.get(before) ?? new Map<string, number>();
-      followers.set(before, counts.set(after, (counts.get(after) ?? 0) + 1));
+      edgeCount += 1;
+      const sourceKind = kinds.get(source) ?? "";
+      const targetKind = kinds.get(target) ?? "";
+      if (!catalog.has(sourceKind) || !isCallable(targetKind)) continue;
+      const counts = successors.get(sourceKind) ?? new Map<string, number>();
+      successors.set(sourceKind, counts.set(targetKind, (counts.get(targetKind) ?? 0) + 1));
     }
   }
   const byName = ([first]: [string, unknown], [second]: [string, unknown]) => (first < second ? -1 : 1);
-  const lines = [...followers].sort(byName).map(([kind, counts]) => {
+  const lines = [...successors].sort(byName).map(([kind, counts]) => {
     const sorted = [...counts].sort(byName).sort(([, first], [, second]) => second - first);
     const key = /^\w+$/.test(kind) ? kind : `"${kind}"`;
-    const kinds = sorted.slice(0, mostFollowers).map(([follower]) => follower);
+    const kinds = sorted.slice(0, maxSuccessors).map(([successor]) => successor);
     return `  ${key}: "${kinds.join(" ")}",`;
   });
   const source = [
     "/**",
-    ` * Maps each node kind to the kinds that it most often calls, most frequent first. Generated from ${arrows} template edges`,
+    ` * Maps each node kind to the kinds that it most often calls, most frequent first. Generated from ${edgeCount} template edges`,
     " * by `src/editor/shared/next-table.test.ts`.",
     " */",
     "export const usualFollowers: Readonly<Record<string, string>> = {",

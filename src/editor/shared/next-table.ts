@@ -2,7 +2,7 @@
  * Maps each node kind to the kinds that it most often calls, most frequent first. Generated from 531 template edges
  * by `src/editor/shared/next-table.test.ts`.
  */
-export const usualFollowers: Readonly<Record<string, string>> = {
+export const successorsByKind: Readonly<Record<string, string>> = {
   "api-gateway": "service load-balancer",
   "authentication-service": "relational-database",
   "auto-scaling-group": "relational-database cache monitoring read-replica",

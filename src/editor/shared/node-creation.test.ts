@@ -33,8 +33,8 @@ describe("createNode", () => {
   it("creates valid nodes for every kind and preset", () => {
     for (const kind of catalog.values()) {
       for (const preset of [undefined, ...kind.presets.map(({ title }) => title)]) {
-        const part = preset === undefined ? { kind: kind.id } : { kind: kind.id, preset };
-        const node = createNode(emptyDesign("D"), part, { x: 0, y: 0 }, null);
+        const choice = preset === undefined ? { kind: kind.id } : { kind: kind.id, preset };
+        const node = createNode(emptyDesign("D"), choice, { x: 0, y: 0 }, null);
         expect(addNode(emptyDesign("D"), { node, kinds: kindDirectory })).toMatchObject({ ok: true });
         if (preset !== undefined) expect(node.settings).toBeDefined();
       }

@@ -30,7 +30,7 @@ export function parseDragData(text: string): ComponentChoice | null {
 }
 
 /** Returns the component that the next canvas click places, or null if another tool is active. */
-export function componentToPlace(tool: Tool): ComponentChoice | null {
+export function pendingComponent(tool: Tool): ComponentChoice | null {
   if (typeof tool === "string" || "write" in tool) return null;
   return tool.preset === undefined ? { kind: tool.place } : { kind: tool.place, preset: tool.preset };
 }

@@ -1,26 +1,26 @@
 import { expect, test } from "vitest";
-import { typed } from "#tests/support/editor/typed-design.ts";
+import { applyQuickAdd } from "#tests/support/editor/typed-design.ts";
 import { likelySuccessorKinds, suggestNextNodes } from "./node-suggestions.ts";
 
-const titles = (from: string, words: string, text: string) =>
-  suggestNextNodes(typed(text).design, from, words).map(({ title, hint }) =>
+const titles = (from: string, query: string, text: string) =>
+  suggestNextNodes(applyQuickAdd(text).design, from, query).map(({ title, hint }) =>
     hint === "" ? title : `${title}: ${hint}`,
   );
 
 test("likelySuccessorKinds ranks common successors first and already connected kinds last", () => {
-  expect(likelySuccessorKinds(typed("kafka").design, "kafka")).toEqual(["worker", "stream-processor"]);
-  expect(likelySuccessorKinds(typed("api").design, "api").slice(0, 2)).toEqual(["relational-database", "cache"]);
-  expect(likelySuccessorKinds(typed("api -> pg").design, "api")[0]).toBe("cache");
+  expect(likelySuccessorKinds(applyQuickAdd("kafka").design, "kafka")).toEqual(["worker", "stream-processor"]);
+  expect(likelySuccessorKinds(applyQuickAdd("api").design, "api").slice(0, 2)).toEqual(["relational-database", "cache"]);
+  expect(likelySuccessorKinds(applyQuickAdd("api -> pg").design, "api")[0]).toBe("cache");
 });
 
 test("likelySuccessorKinds falls back to the kind's role if the templates give fewer than two successors", () => {
-  expect(likelySuccessorKinds(typed("payment queue").design, "payment-queue")).toEqual([
+  expect(likelySuccessorKinds(applyQuickAdd("payment queue").design, "payment-queue")).toEqual([
     "worker",
     "dead-letter-queue",
     "stream-processor",
     "service",
   ]);
-  expect(likelySuccessorKinds(typed("s3").design, [...typed("s3").design.nodes.keys()][0] ?? "")).toContain(
+  expect(likelySuccessorKinds(applyQuickAdd("s3").design, [...applyQuickAdd("s3").design.nodes.keys()][0] ?? "")).toContain(
     "read-replica",
   );
 });

@@ -9,7 +9,7 @@ import type { Role } from "#src/core/component-api/visit-context.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { absolutePosition, edgesFrom } from "#src/core/design/queries.ts";
 import { matchesAllTerms, normalizeForSearch } from "#src/core/util/search-match.ts";
-import { usualFollowers } from "./next-table.ts";
+import { successorsByKind } from "./next-table.ts";
 import { isCallable } from "./node-creation.ts";
 
 /** A suggested component to add or connect to. */
@@ -22,7 +22,7 @@ export interface NodeSuggestion {
   /** The ID of the component type whose icon is shown. */
   readonly kind: string;
   /** Either an existing node, or a component to create with an optional name. */
-  readonly selection: { readonly existingId: string } | { readonly part: ComponentChoice; readonly name?: string };
+  readonly selection: { readonly existingId: string } | { readonly component: ComponentChoice; readonly name?: string };
   /** Set if the query exactly matches a name of this product or component type. */
   readonly named?: ComponentEntry["named"];
 }
@@ -51,7 +51,7 @@ export const plainKind = "undecided";
  */
 export function likelySuccessorKinds(design: Design, from: string): readonly string[] {
   const kind = design.nodes.get(from)?.kind ?? "";
-  const templateSuccessors = usualFollowers[kind]?.split(" ") ?? [];
+  const templateSuccessors = successorsByKind[kind]?.split(" ") ?? [];
   const role = catalog.get(kind)?.role ?? "server";
   // A dead-letter queue doesn't continue the request flow, so it isn't counted.
   const needsFallback = templateSuccessors.filter((next) => next !== "dead-letter-queue").length < 2;
@@ -94,12 +94,12 @@ function defaultSuggestions(
   from: string | null,
   others: readonly DesignNode[],
 ): readonly NodeSuggestion[] {
-  const usual = (from === null ? successorsByRole.source : likelySuccessorKinds(design, from)).map((kind) =>
+  const likelySuccessors = (from === null ? successorsByRole.source : likelySuccessorKinds(design, from)).map((kind) =>
     newNodeSuggestion({ kind }, catalog.get(kind)?.title ?? kind, ""),
   );
   const near = from === null ? undefined : nearestUncalled(design, from, others);
   return [
-    ...usual,
+    ...likelySuccessors,
     ...(near === undefined ? [] : [existingNodeSuggestion(near)]),
     newNodeSuggestion({ kind: plainKind }, "Plain box", ""),
   ];
@@ -114,7 +114,7 @@ function suggestionsForQuery(others: readonly DesignNode[], query: string): read
   const name = query.trim();
   const plain = {
     ...newNodeSuggestion({ kind: plainKind }, `“${name}”`, "plain box, set type later"),
-    selection: { part: { kind: plainKind }, name },
+    selection: { component: { kind: plainKind }, name },
   };
   return [...existing.map(existingNodeSuggestion), ...found, plain];
 }
@@ -145,7 +145,7 @@ function newNodeSuggestion(component: ComponentChoice, title: string, hint: stri
     title,
     hint,
     kind: component.kind,
-    selection: { part: component },
+    selection: { component },
   };
 }
 

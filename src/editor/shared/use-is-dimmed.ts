@@ -3,7 +3,7 @@ import { useUi } from "#src/editor/ui-store/ui-store.ts";
 
 /** True if the canvas compares two versions and the item is the same in both. */
 export function useIsUnchanged(id: string): boolean {
-  return useUi(comparisonSlice, (comparison) => comparison !== null && !comparison.marks.has(id));
+  return useUi(comparisonSlice, (comparison) => comparison !== null && !comparison.markers.has(id));
 }
 
 /** True if the item is dimmed because it's unchanged in a comparison or isn't on the current slide. */

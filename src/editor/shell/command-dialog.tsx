@@ -46,7 +46,7 @@ function OpenCommandDialog({ onClose }: { readonly onClose: () => void }) {
       caller !== null && isCallable(kind) ? ` after ${caller.name ?? caller.id}` : "";
     const toAddCommand = ({ key, title, hint, kind, selection, named = null }: NodeSuggestion) => {
       if ("existingId" in selection) return [];
-      const { preset } = selection.part;
+      const { preset } = selection.component;
       return {
         id: `add ${key}`,
         label: `Add ${title}${afterSuffix(kind)}`,
@@ -77,7 +77,7 @@ function OpenCommandDialog({ onClose }: { readonly onClose: () => void }) {
         nodes.filter((node) => node.kind === kind.id).map((node) => ({ ...node, hint: setting })),
       );
       const addable = matches.flatMap(({ kind: { id, title }, setting }) =>
-        toAddCommand({ key: id, title, hint: setting, kind: id, selection: { part: { kind: id } } }),
+        toAddCommand({ key: id, title, hint: setting, kind: id, selection: { component: { kind: id } } }),
       );
       return [...inDesign, ...addable]
         .slice(0, maxSettingResults)

@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
-import { typed } from "#tests/support/editor/typed-design.ts";
+import { applyQuickAdd } from "#tests/support/editor/typed-design.ts";
 import { listSearchableItems } from "./searchable-items.ts";
 
 test("listSearchableItems returns components, notes, and connection labels, each with a hint", () => {
-  const { design } = typed("web -> api: book\napi -> pg\napi # no seat is sold twice");
+  const { design } = applyQuickAdd("web -> api: book\napi -> pg\napi # no seat is sold twice");
   expect(listSearchableItems(design).map(({ label, hint }) => `${label} (${hint})`)).toEqual([
     "Web (Client)",
     "API (Service)",

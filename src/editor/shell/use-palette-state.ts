@@ -1,5 +1,5 @@
 import { useCallback, useEffect, useState } from "react";
-import { componentToPlace } from "#src/editor/shared/node-creation.ts";
+import { pendingComponent } from "#src/editor/shared/node-creation.ts";
 import {
   changePaneLayout,
   minSideBySideWidth,
@@ -43,7 +43,7 @@ export function usePaletteState(paneWidth: number): PaletteState {
     const close = () => setIsOverlayOpen(false);
     document.addEventListener("dragend", close);
     const unsubscribe = store.subscribe(({ tool }, before) => {
-      if (tool !== before.tool && componentToPlace(tool) !== null) close();
+      if (tool !== before.tool && pendingComponent(tool) !== null) close();
     });
     return () => {
       document.removeEventListener("dragend", close);

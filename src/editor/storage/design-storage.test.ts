@@ -17,7 +17,7 @@ function designWith(name: string, ...ids: string[]): Design {
   return { ...emptyDesign(name), nodes };
 }
 
-class MemoryTexts implements TextStore {
+class MemoryTextStore implements TextStore {
   readonly items = new Map<string, string>();
   getItem(key: string): string | null {
     return this.items.get(key) ?? null;
@@ -29,10 +29,10 @@ class MemoryTexts implements TextStore {
 
 interface Browser {
   readonly factory: IDBFactory;
-  readonly texts: MemoryTexts;
+  readonly texts: MemoryTextStore;
 }
 
-const newBrowser = (): Browser => ({ factory: new IDBFactory(), texts: new MemoryTexts() });
+const newBrowser = (): Browser => ({ factory: new IDBFactory(), texts: new MemoryTextStore() });
 
 function openTab(browser: Browser, onFlush: () => Promise<void> = async () => {}) {
   const statuses: ConnectionStatus[] = [];
@@ -59,12 +59,12 @@ function openTab(browser: Browser, onFlush: () => Promise<void> = async () => {}
   return { storage, connection, statuses, missingDesigns, clock };
 }
 
-function stored<Value>(result: { ok: true; value: Value } | { ok: false; problem: { message: string } }): Value {
+function expectOk<Value>(result: { ok: true; value: Value } | { ok: false; problem: { message: string } }): Value {
   if (!result.ok) throw new Error(result.problem.message);
   return result.value;
 }
 
-async function raw(browser: Browser): Promise<PlimsollDatabase> {
+async function openRawDatabase(browser: Browser): Promise<PlimsollDatabase> {
   const database = new PlimsollDatabase(browser.factory, IDBKeyRange);
   await database.open();
   return database;
@@ -77,10 +77,10 @@ afterEach(() => {
 describe("a stored design", () => {
   test("loads as it was saved, and each save increments its revision", async () => {
     const { storage } = openTab(newBrowser());
-    const created = stored(await storage.create(designWith("One", "api")));
-    const saved = stored(await storage.save(created.id, designWith("Two", "api", "db"), created.revision));
+    const created = expectOk(await storage.create(designWith("One", "api")));
+    const saved = expectOk(await storage.save(created.id, designWith("Two", "api", "db"), created.revision));
     expect(saved.revision).toBe(created.revision + 1);
-    const loaded = stored(await storage.load(created.id));
+    const loaded = expectOk(await storage.load(created.id));
     expect(loaded.design).toEqual(designWith("Two", "api", "db"));
     expect(loaded.summary).toMatchObject({ name: "Two", nodeCount: 2, revision: saved.revision });
   });
@@ -89,18 +89,18 @@ describe("a stored design", () => {
     const browser = newBrowser();
     const first = openTab(browser);
     const second = openTab(browser);
-    const { id, revision } = stored(await first.storage.create(designWith("Shared")));
-    stored(await first.storage.save(id, designWith("First"), revision));
+    const { id, revision } = expectOk(await first.storage.create(designWith("Shared")));
+    expectOk(await first.storage.save(id, designWith("First"), revision));
     const late = await second.storage.save(id, designWith("Second"), revision);
     expect(late).toMatchObject({ ok: false, problem: { code: "conflict", storedRevision: revision + 1 } });
-    expect(stored(await second.storage.load(id)).design.name).toBe("First");
+    expect(expectOk(await second.storage.load(id)).design.name).toBe("First");
   });
 
   test("treats a repeated identical save as idempotent", async () => {
     const { storage } = openTab(newBrowser());
-    const { id, revision } = stored(await storage.create(designWith("Once")));
-    const first = stored(await storage.save(id, designWith("Twice"), revision));
-    const again = stored(await storage.save(id, designWith("Twice"), revision));
+    const { id, revision } = expectOk(await storage.create(designWith("Once")));
+    const first = expectOk(await storage.save(id, designWith("Twice"), revision));
+    const again = expectOk(await storage.save(id, designWith("Twice"), revision));
     expect(again.revision).toBe(first.revision);
   });
 
@@ -108,67 +108,67 @@ describe("a stored design", () => {
     const browser = newBrowser();
     const first = openTab(browser);
     const second = openTab(browser);
-    const { id, revision } = stored(await first.storage.create(designWith("Open")));
-    stored(await second.storage.load(id));
+    const { id, revision } = expectOk(await first.storage.create(designWith("Open")));
+    expectOk(await second.storage.load(id));
     const last = first.storage.saveBeforeUnload(id, designWith("Last"), revision + 1);
     const late = second.storage.saveBeforeUnload(id, designWith("Late"), revision + 1);
-    expect(stored(await last).revision).toBe(revision + 1);
+    expect(expectOk(await last).revision).toBe(revision + 1);
     expect((await late).ok).toBe(false);
-    const { design, summary } = stored(await second.storage.load(id));
+    const { design, summary } = expectOk(await second.storage.load(id));
     expect(design.name).toBe("Last");
     expect(summary.createdAtMs).toBeGreaterThan(0);
   });
 
   test("keeps its version order if the clock is set back ten years", async () => {
     const { storage, clock } = openTab(newBrowser());
-    const { id, revision } = stored(await storage.create(designWith("Now")));
+    const { id, revision } = expectOk(await storage.create(designWith("Now")));
     clock.now -= 10 * 365 * 86_400_000;
-    stored(await storage.save(id, designWith("Later"), revision));
-    expect(stored(await storage.load(id)).design.name).toBe("Later");
-    expect(stored(await storage.snapshots(id)).map((snapshot) => snapshot.revision)).toEqual([2, 1]);
+    expectOk(await storage.save(id, designWith("Later"), revision));
+    expect(expectOk(await storage.load(id)).design.name).toBe("Later");
+    expect(expectOk(await storage.snapshots(id)).map((snapshot) => snapshot.revision)).toEqual([2, 1]);
   });
 
   test("can be deleted only from the trash, which also deletes its snapshots", async () => {
     const browser = newBrowser();
     const { storage } = openTab(browser);
-    const { id } = stored(await storage.create(designWith("Old")));
+    const { id } = expectOk(await storage.create(designWith("Old")));
     expect((await storage.remove(id)).ok).toBe(false);
-    stored(await storage.trash(id));
-    expect(stored(await storage.list())[0]?.trashedAtMs).not.toBeNull();
-    stored(await storage.restore(id));
-    stored(await storage.trash(id));
-    stored(await storage.remove(id));
-    expect(stored(await storage.list())).toEqual([]);
-    const database = await raw(browser);
+    expectOk(await storage.trash(id));
+    expect(expectOk(await storage.list())[0]?.trashedAtMs).not.toBeNull();
+    expectOk(await storage.restore(id));
+    expectOk(await storage.trash(id));
+    expectOk(await storage.remove(id));
+    expect(expectOk(await storage.list())).toEqual([]);
+    const database = await openRawDatabase(browser);
     expect(await database.snapshots.count()).toBe(0);
     database.close();
   });
 
   test("can be renamed and duplicated without being opened", async () => {
     const { storage } = openTab(newBrowser());
-    const { id } = stored(await storage.create(designWith("Name", "api")));
-    stored(await storage.rename(id, "Other name"));
-    const copy = stored(await storage.duplicate(id));
+    const { id } = expectOk(await storage.create(designWith("Name", "api")));
+    expectOk(await storage.rename(id, "Other name"));
+    const copy = expectOk(await storage.duplicate(id));
     expect(copy.id).not.toBe(id);
     expect(copy.name).toBe("Other name (copy)");
-    expect(stored(await storage.load(copy.id)).design.nodes.size).toBe(1);
+    expect(expectOk(await storage.load(copy.id)).design.nodes.size).toBe(1);
   });
 
   test("keeps at least its latest 50 snapshots", async () => {
     const { storage } = openTab(newBrowser());
-    let { id, revision } = stored(await storage.create(designWith("v1")));
+    let { id, revision } = expectOk(await storage.create(designWith("v1")));
     for (let version = 2; version <= 80; version += 1) {
-      revision = stored(await storage.save(id, designWith(`v${version}`), revision)).revision;
+      revision = expectOk(await storage.save(id, designWith(`v${version}`), revision)).revision;
     }
-    const snapshots = stored(await storage.snapshots(id));
+    const snapshots = expectOk(await storage.snapshots(id));
     expect(snapshots.length).toBeGreaterThanOrEqual(50);
     expect(snapshots.length).toBeLessThan(80);
-    expect(stored(await storage.loadSnapshot(id, 60)).name).toBe("v60");
+    expect(expectOk(await storage.loadSnapshot(id, 60)).name).toBe("v60");
   });
 });
 
 describe("corrupt records", () => {
-  const damages: readonly (readonly [string, Record<string, unknown>])[] = [
+  const corruptions: readonly (readonly [string, Record<string, unknown>])[] = [
     ["truncated text", { text: '{"format": "plims' }],
     ["no text", { text: null }],
     ["an unknown kind", { text: '{"format":"plimsoll","version":1,"nodes":[{"id":"a","kind":"spaceship"}]}' }],
@@ -179,19 +179,19 @@ describe("corrupt records", () => {
     ["a wrong checksum", { checksum: "1-00000000" }],
     ["wrong types", { name: 7, savedAtMs: "yesterday", nodeCount: null }],
   ];
-  test.each(damages)("a record with %s is left untouched, and other designs stay available", async (_, damage) => {
+  test.each(corruptions)("a record with %s is left untouched, and other designs stay available", async (_, corruption) => {
     const browser = newBrowser();
     const { storage } = openTab(browser);
-    const broken = stored(await storage.create(designWith("Broken", "api")));
-    const whole = stored(await storage.create(designWith("Whole", "api")));
-    const database = await raw(browser);
+    const broken = expectOk(await storage.create(designWith("Broken", "api")));
+    const intact = expectOk(await storage.create(designWith("Whole", "api")));
+    const database = await openRawDatabase(browser);
     const before = await database.designs.get(broken.id);
-    await database.table("designs").put({ ...before, ...damage });
+    await database.table("designs").put({ ...before, ...corruption });
     const damaged = await database.designs.get(broken.id);
-    expect(stored(await storage.list()).map((summary) => summary.id)).toContain(whole.id);
-    expect(stored(await storage.load(whole.id)).design.name).toBe("Whole");
+    expect(expectOk(await storage.list()).map((summary) => summary.id)).toContain(intact.id);
+    expect(expectOk(await storage.load(intact.id)).design.name).toBe("Whole");
     const loaded = await storage.load(broken.id);
-    if ("text" in damage || "checksum" in damage) {
+    if ("text" in corruption || "checksum" in corruption) {
       expect(loaded).toMatchObject({ ok: false, problem: { code: "unreadable", text: damaged?.text ?? "" } });
       expect((await storage.rename(broken.id, "New")).ok).toBe(false);
     }
@@ -202,8 +202,8 @@ describe("corrupt records", () => {
   test("a record from a newer version is neither opened nor overwritten", async () => {
     const browser = newBrowser();
     const { storage } = openTab(browser);
-    const { id, revision } = stored(await storage.create(designWith("Newer")));
-    const database = await raw(browser);
+    const { id, revision } = expectOk(await storage.create(designWith("Newer")));
+    const database = await openRawDatabase(browser);
     await database.designs.update(id, { recordVersion: 99 });
     expect(await storage.load(id)).toMatchObject({ ok: false, problem: { code: "newer-version" } });
     expect(await storage.save(id, designWith("Older"), revision)).toMatchObject({ problem: { code: "newer-version" } });
@@ -219,7 +219,7 @@ describe("the database connection", () => {
     const tab = openTab(browser, async () => {
       flushed += 1;
     });
-    const { id, revision } = stored(await tab.storage.create(designWith("Before")));
+    const { id, revision } = expectOk(await tab.storage.create(designWith("Before")));
     await new Promise<void>((resolve, reject) => {
       const request = browser.factory.open(databaseName, nextVersion);
       request.onsuccess = () => {
@@ -230,14 +230,14 @@ describe("the database connection", () => {
     });
     expect(flushed).toBe(1);
     expect(tab.statuses.at(-1)).toEqual({ state: "newer-version" });
-    const refused = await tab.storage.save(id, designWith("After"), revision);
-    expect(refused).toMatchObject({ ok: false, problem: { code: "newer-version" } });
+    const rejected = await tab.storage.save(id, designWith("After"), revision);
+    expect(rejected).toMatchObject({ ok: false, problem: { code: "newer-version" } });
   });
 
   test("is read-only if the database has a newer version", async () => {
     const browser = newBrowser();
     const before = openTab(browser);
-    const { id, revision } = stored(await before.storage.create(designWith("Kept")));
+    const { id, revision } = expectOk(await before.storage.create(designWith("Kept")));
     before.connection.close();
     await new Promise<void>((resolve) => {
       const request = browser.factory.open(databaseName, nextVersion);
@@ -247,12 +247,12 @@ describe("the database connection", () => {
       };
     });
     const old = openTab(browser);
-    expect(stored(await old.storage.load(id)).design.name).toBe("Kept");
+    expect(expectOk(await old.storage.load(id)).design.name).toBe("Kept");
     expect(await old.storage.save(id, designWith("Lost"), revision)).toMatchObject({
       problem: { code: "newer-version" },
     });
     expect(await old.storage.create(designWith("New"))).toMatchObject({ problem: { code: "newer-version" } });
-    expect(stored(await old.storage.load(id)).design.name).toBe("Kept");
+    expect(expectOk(await old.storage.load(id)).design.name).toBe("Kept");
   });
 
   test("reopens if the browser closes it", async () => {
@@ -265,19 +265,19 @@ describe("the database connection", () => {
       return request;
     });
     const { storage } = openTab(browser);
-    const { id, revision } = stored(await storage.create(designWith("Here")));
+    const { id, revision } = expectOk(await storage.create(designWith("Here")));
     for (const connection of opened) connection.close();
-    expect(stored(await storage.save(id, designWith("Still here"), revision)).revision).toBe(revision + 1);
-    expect(stored(await storage.load(id)).design.name).toBe("Still here");
+    expect(expectOk(await storage.save(id, designWith("Still here"), revision)).revision).toBe(revision + 1);
+    expect(expectOk(await storage.load(id)).design.name).toBe("Still here");
   });
 
   test("reports designs that disappeared from storage", async () => {
     const browser = newBrowser();
     const before = openTab(browser);
-    stored(await before.storage.create(designWith("Precious")));
+    expectOk(await before.storage.create(designWith("Precious")));
     before.connection.close();
     const after = openTab({ factory: new IDBFactory(), texts: browser.texts });
-    expect(stored(await after.storage.list())).toEqual([]);
+    expect(expectOk(await after.storage.list())).toEqual([]);
     expect(after.missingDesigns.map((design) => design.name)).toEqual(["Precious"]);
     expect(readNameIndex(browser.texts)).toEqual([]);
   });
@@ -286,11 +286,11 @@ describe("the database connection", () => {
     const { storage } = openTab(newBrowser());
     const seen: number[] = [];
     const stop = storage.watch((designs) => seen.push(designs.length));
-    stored(await storage.create(designWith("A")));
+    expectOk(await storage.create(designWith("A")));
     await vi.waitFor(() => expect(seen.at(-1)).toBe(1));
     stop();
-    stored(await storage.create(designWith("B")));
-    expect(stored(await storage.list()).length).toBe(2);
+    expectOk(await storage.create(designWith("B")));
+    expect(expectOk(await storage.list()).length).toBe(2);
     expect(seen.at(-1)).toBe(1);
   });
 });
@@ -306,8 +306,8 @@ describe("if the storage quota is exceeded", () => {
       request.addEventListener("success", () => {
         const database = request.result;
         const transaction = database.transaction.bind(database);
-        database.transaction = (stores, mode, choices) => {
-          const started = transaction(stores, mode, choices);
+        database.transaction = (stores, mode, options) => {
+          const started = transaction(stores, mode, options);
           const isSave = mode === "readwrite" && started.objectStoreNames.contains("designs");
           const objectStore = started.objectStore.bind(started);
           started.objectStore = (name) => {
@@ -336,18 +336,18 @@ describe("if the storage quota is exceeded", () => {
   test("a save frees space and retries", async () => {
     const browser = newBrowser();
     const before = openTab(browser);
-    const { id, revision } = stored(await before.storage.create(designWith("Full")));
+    const { id, revision } = expectOk(await before.storage.create(designWith("Full")));
     before.connection.close();
     const state = failPuts(browser, 1);
     const { storage } = openTab(browser);
-    expect(stored(await storage.save(id, designWith("Stored"), revision)).revision).toBe(revision + 1);
+    expect(expectOk(await storage.save(id, designWith("Stored"), revision)).revision).toBe(revision + 1);
     expect(state.failed).toBe(1);
   });
 
   test("a save fails with a quota error if space is still short, and the stored design is unchanged", async () => {
     const browser = newBrowser();
     const before = openTab(browser);
-    const { id, revision } = stored(await before.storage.create(designWith("Safe")));
+    const { id, revision } = expectOk(await before.storage.create(designWith("Safe")));
     before.connection.close();
     failPuts(browser, 100);
     const { storage } = openTab(browser);
@@ -355,6 +355,6 @@ describe("if the storage quota is exceeded", () => {
       ok: false,
       problem: { code: "quota" },
     });
-    expect(stored(await storage.load(id)).design.name).toBe("Safe");
+    expect(expectOk(await storage.load(id)).design.name).toBe("Safe");
   });
 });

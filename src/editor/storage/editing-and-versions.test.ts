@@ -57,12 +57,12 @@ test("a quota error evicts editing state before any versions", async () => {
     expectStored(await storage.save(id, emptyDesign(`State ${revision}`), revision, { editing: "steps" }));
   }
   const seen: unknown[] = [];
-  const full = { ok: false, problem: { code: "quota", message: "full" } } as const;
+  const quotaError = { ok: false, problem: { code: "quota", message: "full" } } as const;
   const outcome = await writeWithQuotaRetry(connection, async (database, hasRoom) => {
     seen.push([hasRoom, await database.editing.count(), await database.snapshots.count()]);
-    return full;
+    return quotaError;
   });
-  expect(outcome).toEqual(full);
+  expect(outcome).toEqual(quotaError);
   expect(seen).toEqual([
     [true, 1, 10],
     [false, 0, 10],
@@ -77,8 +77,8 @@ test("a save during typing replaces the previous version, unless that version is
   expectStored(await storage.save(id, emptyDesign("Sh"), 2, { replacesPreviousVersion: true }));
   expectStored(await storage.nameSnapshot(id, 3, "Kept"));
   expectStored(await storage.save(id, emptyDesign("Shop"), 3, { replacesPreviousVersion: true }));
-  const kept = expectStored(await storage.snapshots(id)).map(({ revision }) => revision);
-  expect(kept).toEqual([4, 3, 1]);
+  const storedRevisions = expectStored(await storage.snapshots(id)).map(({ revision }) => revision);
+  expect(storedRevisions).toEqual([4, 3, 1]);
 });
 
 test("a named version survives 100 later saves, and can be pruned once its name is removed", async () => {
@@ -119,8 +119,8 @@ test("nameSnapshot enforces the limit on named versions and rejects an unknown r
     expectStored(await storage.save(id, emptyDesign("Many"), revision));
     expectStored(await storage.nameSnapshot(id, revision, `Name ${revision}`));
   }
-  const refused = await storage.nameSnapshot(id, namedVersionLimits.count + 1, "One more");
-  expect(refused).toMatchObject({ ok: false, problem: { code: "refused", message: expect.stringContaining("100") } });
+  const rejected = await storage.nameSnapshot(id, namedVersionLimits.count + 1, "One more");
+  expect(rejected).toMatchObject({ ok: false, problem: { code: "refused", message: expect.stringContaining("100") } });
   expectStored(await storage.nameSnapshot(id, 1, "Another name for the first"));
   expect(await storage.nameSnapshot(id, 999, "Nothing")).toMatchObject({ ok: false, problem: { code: "not-found" } });
 });

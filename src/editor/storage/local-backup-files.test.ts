@@ -2,9 +2,9 @@ import { afterEach, expect, test, vi } from "vitest";
 import { openLocalBackupFolder } from "./local-backup-files.ts";
 
 /** Stubs OPFS `getDirectory` with one response per call. The last response repeats. */
-function browserWith(...answers: readonly (() => Promise<unknown>)[]): void {
+function stubGetDirectory(...responses: readonly (() => Promise<unknown>)[]): void {
   let calls = 0;
-  const getDirectory = () => answers[Math.min(calls++, answers.length - 1)]?.();
+  const getDirectory = () => responses[Math.min(calls++, responses.length - 1)]?.();
   vi.stubGlobal("navigator", { storage: { getDirectory } });
 }
 
@@ -17,12 +17,12 @@ afterEach(() => {
 });
 
 test("openLocalBackupFolder returns null on a persistent UnknownError, as in a Safari private window", async () => {
-  browserWith(failing("UnknownError"));
+  stubGetDirectory(failing("UnknownError"));
   expect(await openLocalBackupFolder(true)).toBeNull();
 });
 
 test("openLocalBackupFolder retries after a transient error", async () => {
-  browserWith(
+  stubGetDirectory(
     failing("UnknownError"),
     rootWith(() => Promise.resolve(folder)),
   );
@@ -30,10 +30,10 @@ test("openLocalBackupFolder retries after a transient error", async () => {
 });
 
 test("openLocalBackupFolder throws if the folder fails to open, but returns null if it's missing or blocked", async () => {
-  browserWith(rootWith(failing("UnknownError")));
+  stubGetDirectory(rootWith(failing("UnknownError")));
   await expect(openLocalBackupFolder(true)).rejects.toMatchObject({ name: "UnknownError" });
-  browserWith(rootWith(failing("NotFoundError")));
+  stubGetDirectory(rootWith(failing("NotFoundError")));
   expect(await openLocalBackupFolder(false)).toBeNull();
-  browserWith(failing("SecurityError"));
+  stubGetDirectory(failing("SecurityError"));
   expect(await openLocalBackupFolder(true)).toBeNull();
 });

@@ -15,7 +15,7 @@ class FakeWorker implements LocalBackupWorker {
   terminate(): void {
     this.isTerminated = true;
   }
-  answer(outcome: string): void {
+  respond(outcome: string): void {
     this.onmessage?.({ data: { number: this.requests.at(-1)?.number, outcome } } as MessageEvent);
   }
   crash(): void {
@@ -39,7 +39,7 @@ function open(files: LocalBackupFiles = { find: forbidden, ids: forbidden, remov
 }
 
 /** Tracks whether a promise has settled. */
-function watched(work: Promise<unknown>): { settled: boolean } {
+function trackSettled(work: Promise<unknown>): { settled: boolean } {
   const state = { settled: false };
   void work.finally(() => {
     state.settled = true;
@@ -58,14 +58,14 @@ afterEach(() => {
 
 test("a save waits up to one second for its local backup", async () => {
   const { workers, backups } = open();
-  const first = watched(backups.save(record(1), null));
+  const first = trackSettled(backups.save(record(1), null));
   await vi.advanceTimersByTimeAsync(500);
   expect(first.settled).toBe(false);
-  workers[0]?.answer("written");
+  workers[0]?.respond("written");
   await vi.advanceTimersByTimeAsync(0);
   expect(first.settled).toBe(true);
 
-  const second = watched(backups.save(record(2), null));
+  const second = trackSettled(backups.save(record(2), null));
   await vi.advanceTimersByTimeAsync(1000);
   expect(second.settled).toBe(true);
   expect(workers.length).toBe(1);
@@ -74,20 +74,20 @@ test("a save waits up to one second for its local backup", async () => {
 test("a failed backup is retried with only the design's latest revision", async () => {
   const { workers, backups } = open();
   void backups.save(record(1), null);
-  workers[0]?.answer("failed");
+  workers[0]?.respond("failed");
   await vi.advanceTimersByTimeAsync(0);
   void backups.save(record(2), null);
-  workers[0]?.answer("failed");
+  workers[0]?.respond("failed");
   await vi.advanceTimersByTimeAsync(5000);
   expect(workers[0]?.requests.map(({ copy }) => copy.revision)).toEqual([1, 2, 2]);
-  workers[0]?.answer("written");
+  workers[0]?.respond("written");
   await vi.advanceTimersByTimeAsync(600_000);
   expect(workers[0]?.requests.length).toBe(3);
 });
 
 test("a hung or crashed worker is restarted, up to three attempts in a row", async () => {
   const { workers, backups } = open();
-  const stuck = watched(backups.save(record(1), null));
+  const stuck = trackSettled(backups.save(record(1), null));
   await vi.advanceTimersByTimeAsync(10_000);
   expect(stuck.settled).toBe(true);
   expect(workers[0]?.isTerminated).toBe(true);
@@ -103,9 +103,9 @@ test("a hung or crashed worker is restarted, up to three attempts in a row", asy
 
 test("if the browser has no backup storage, it's probed once and no operation is blocked", async () => {
   const { workers, backups } = open();
-  const kept = backups.save(record(1), null);
-  workers[0]?.answer("absent");
-  await kept;
+  const saving = backups.save(record(1), null);
+  workers[0]?.respond("absent");
+  await saving;
   await backups.save(record(2), null);
   expect(workers[0]?.requests.length).toBe(1);
   expect(await backups.writeTombstone("design-1", 2)).toBe(true);
@@ -116,14 +116,14 @@ test("if the browser has no backup storage, it's probed once and no operation is
 test("writeTombstone succeeds only after the write is confirmed, and cancels pending backups", async () => {
   const { workers, backups } = open();
   void backups.save(record(1), null);
-  workers[0]?.answer("failed");
+  workers[0]?.respond("failed");
   await vi.advanceTimersByTimeAsync(0);
-  const forgotten = backups.writeTombstone("design-1", 1);
+  const deletion = backups.writeTombstone("design-1", 1);
   expect(workers[0]?.requests.at(-1)?.copy).toMatchObject({ id: "design-1", revision: 1, text: null });
-  workers[0]?.answer("failed");
-  expect(await forgotten).toBe(false);
+  workers[0]?.respond("failed");
+  expect(await deletion).toBe(false);
   const again = backups.writeTombstone("design-1", 1);
-  workers[0]?.answer("written");
+  workers[0]?.respond("written");
   expect(await again).toBe(true);
   await vi.advanceTimersByTimeAsync(600_000);
   expect(workers[0]?.requests.map(({ copy }) => copy.text === null)).toEqual([false, true, true]);
@@ -156,7 +156,7 @@ test("saves succeed without backups if the worker can't start", async () => {
 
 test("malformed worker responses are ignored", async () => {
   const { workers, backups } = open();
-  const kept = watched(backups.save(record(1), null));
+  const saving = trackSettled(backups.save(record(1), null));
   for (const data of [
     null,
     "written",
@@ -167,5 +167,5 @@ test("malformed worker responses are ignored", async () => {
     workers[0]?.onmessage?.({ data } as MessageEvent);
   }
   await vi.advanceTimersByTimeAsync(0);
-  expect(kept.settled).toBe(false);
+  expect(saving.settled).toBe(false);
 });

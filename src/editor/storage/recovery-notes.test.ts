@@ -47,7 +47,7 @@ function openTab(factory: IDBFactory, notes: WebStore) {
 }
 
 /** Returns storage whose unload write never reaches the database. */
-function cutOff(tab: ReturnType<typeof openTab>) {
+function withInterruptedUnload(tab: ReturnType<typeof openTab>) {
   return tab.withNotes({ ...tab.plain, saveBeforeUnload: () => new Promise(() => {}) });
 }
 
@@ -57,7 +57,7 @@ describe("recovery notes", () => {
     const notes = memoryNotes();
     const first = openTab(factory, notes);
     const { id, revision } = stored(await first.storage.create(emptyDesign("before")));
-    void cutOff(first).saveBeforeUnload(id, emptyDesign("after"), revision + 1);
+    void withInterruptedUnload(first).saveBeforeUnload(id, emptyDesign("after"), revision + 1);
     const next = openTab(factory, notes);
     const loaded = stored(await next.storage.load(id));
     expect(loaded.design.name).toBe("after");
@@ -86,18 +86,18 @@ describe("recovery notes", () => {
     const notes = memoryNotes();
     const tab = openTab(new IDBFactory(), notes);
     const { id, revision } = stored(await tab.storage.create(emptyDesign("one")));
-    void cutOff(tab).saveBeforeUnload(id, emptyDesign("late"), revision + 1);
+    void withInterruptedUnload(tab).saveBeforeUnload(id, emptyDesign("late"), revision + 1);
     stored(await tab.plain.save(id, emptyDesign("two"), revision));
     expect(stored(await tab.storage.load(id)).design.name).toBe("two");
     expect(notes.items.size).toBe(0);
 
-    void cutOff(tab).saveBeforeUnload(id, emptyDesign("later"), revision + 9);
+    void withInterruptedUnload(tab).saveBeforeUnload(id, emptyDesign("later"), revision + 9);
     for (const [key, text] of notes.items) notes.items.set(key, text.replace("later", "forged"));
     expect(stored(await tab.storage.load(id)).design.name).toBe("two");
   });
 
   test("saves normally if the note store throws", async () => {
-    const refusing: WebStore = {
+    const throwingStore: WebStore = {
       getItem: () => {
         throw new Error("forbidden");
       },
@@ -108,7 +108,7 @@ describe("recovery notes", () => {
         throw new Error("forbidden");
       },
     };
-    const tab = openTab(new IDBFactory(), refusing);
+    const tab = openTab(new IDBFactory(), throwingStore);
     const { id, revision } = stored(await tab.storage.create(emptyDesign("before")));
     stored(await tab.storage.saveBeforeUnload(id, emptyDesign("after"), revision + 1));
     expect(stored(await tab.storage.load(id)).design.name).toBe("after");
@@ -187,7 +187,7 @@ describe("after storage was full", () => {
 test("applies a note over a save that was in flight when the page closed", async () => {
   const tab = openTab(new IDBFactory(), memoryNotes());
   const { id } = stored(await tab.storage.create(emptyDesign("one")));
-  const closing = cutOff(tab);
+  const closing = withInterruptedUnload(tab);
   const inFlight = closing.save(id, emptyDesign("two"), 1);
   void closing.saveBeforeUnload(id, emptyDesign("three"), 3, { baseRevision: 1 });
   stored(await inFlight);
@@ -198,7 +198,7 @@ test("applies a note over a save that was in flight when the page closed", async
 test("drops a note whose save completed, even after later saves", async () => {
   const tab = openTab(new IDBFactory(), memoryNotes());
   const { id } = stored(await tab.storage.create(emptyDesign("one")));
-  void cutOff(tab).saveBeforeUnload(id, emptyDesign("two"), 2);
+  void withInterruptedUnload(tab).saveBeforeUnload(id, emptyDesign("two"), 2);
   stored(await tab.plain.save(id, emptyDesign("two"), 1));
   stored(await tab.plain.save(id, emptyDesign("three"), 2));
   expect(stored(await tab.storage.load(id)).design.name).toBe("three");

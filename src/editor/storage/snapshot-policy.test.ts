@@ -13,12 +13,12 @@ function everyMinute(count: number): SnapshotMetadata[] {
 }
 
 test("pruning keeps the latest 50 snapshots, then one per hour, then one per day", () => {
-  const marks = everyMinute(5 * 24 * 60);
-  const forgotten = new Set(findSnapshotsToPrune(marks, defaultSnapshotLimits));
-  const kept = marks.filter((mark) => !forgotten.has(mark.revision));
-  expect(kept.slice(-50).map((mark) => mark.revision)).toEqual(marks.slice(-50).map((mark) => mark.revision));
-  const newestMs = marks.at(-1)?.savedAtMs ?? 0;
-  const older = kept.slice(0, -50).map((mark) => newestMs - mark.savedAtMs);
+  const snapshots = everyMinute(5 * 24 * 60);
+  const pruned = new Set(findSnapshotsToPrune(snapshots, defaultSnapshotLimits));
+  const retained = snapshots.filter((snapshot) => !pruned.has(snapshot.revision));
+  expect(retained.slice(-50).map((snapshot) => snapshot.revision)).toEqual(snapshots.slice(-50).map((snapshot) => snapshot.revision));
+  const newestMs = snapshots.at(-1)?.savedAtMs ?? 0;
+  const older = retained.slice(0, -50).map((snapshot) => newestMs - snapshot.savedAtMs);
   const hourly = older.filter((ageMs) => ageMs < 47 * hourMs);
   expect(hourly.length).toBe(46);
   // One snapshot each remains for days 1 and 2. Day 3 ended within the last 49 hours.
@@ -28,11 +28,11 @@ test("pruning keeps the latest 50 snapshots, then one per hour, then one per day
 test("pruning never removes the latest snapshots, regardless of timestamps and sizes", () => {
   void fc.assert(
     fc.property(fc.array(fc.record({ savedAtMs: fc.integer(), length: fc.nat() }), { maxLength: 200 }), (states) => {
-      const marks = states.map((state, index) => ({ ...state, revision: index + 1 }));
-      const forgotten = new Set(findSnapshotsToPrune(marks, defaultSnapshotLimits));
-      for (const mark of marks.slice(-defaultSnapshotLimits.always)) expect(forgotten.has(mark.revision)).toBe(false);
-      const kept = marks.filter((mark) => !forgotten.has(mark.revision)).slice(0, -defaultSnapshotLimits.always);
-      expect(kept.reduce((sum, mark) => sum + mark.length, 0)).toBeLessThanOrEqual(defaultSnapshotLimits.length);
+      const snapshots = states.map((state, index) => ({ ...state, revision: index + 1 }));
+      const pruned = new Set(findSnapshotsToPrune(snapshots, defaultSnapshotLimits));
+      for (const snapshot of snapshots.slice(-defaultSnapshotLimits.always)) expect(pruned.has(snapshot.revision)).toBe(false);
+      const retained = snapshots.filter((snapshot) => !pruned.has(snapshot.revision)).slice(0, -defaultSnapshotLimits.always);
+      expect(retained.reduce((sum, snapshot) => sum + snapshot.length, 0)).toBeLessThanOrEqual(defaultSnapshotLimits.length);
     }),
   );
 });

@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
 import { type ImageDataByRef, imageDataByRef } from "#src/core/design/file/image-refs.ts";
 import { testKinds } from "#tests/support/design/sample-designs.ts";
-import { testPhoto, testPicture, withPictures } from "#tests/support/design/sample-images.ts";
+import { testJpeg, testPng, designWithImages } from "#tests/support/design/sample-images.ts";
 import { openConnection } from "./connection.ts";
 import { PlimsollDatabase } from "./database.ts";
 import { createDesignStorage } from "./design-storage.ts";
@@ -13,26 +13,26 @@ import type { NameIndexEntry, TextStore } from "./name-index.ts";
 import { type RestoredDesign, withLocalBackups } from "./with-local-backups.ts";
 
 /** In-memory local backups that outlive the database, as OPFS files do. */
-class MemoryCopies implements LocalBackups {
+class MemoryBackups implements LocalBackups {
   readonly all = new Map<string, LocalBackup>();
-  isRefusing = false;
+  rejectsWrites = false;
 
   async save(
     record: Omit<LocalBackup, "editing">,
     editing: string | null,
-    more: ImageDataByRef = new Map(),
+    newImages: ImageDataByRef = new Map(),
   ): Promise<void> {
     const { id, revision, createdAtMs, savedAtMs, trashedAtMs, text } = record;
     const before = this.all.get(id);
     const isOutdated =
       before !== undefined && (before.text === null ? revision <= before.revision : revision < before.revision);
-    if (this.isRefusing || isOutdated) return;
-    const pictures = new Map([...(before?.pictures ?? []), ...more]);
+    if (this.rejectsWrites || isOutdated) return;
+    const pictures = new Map([...(before?.pictures ?? []), ...newImages]);
     this.all.set(id, { id, revision, createdAtMs, savedAtMs, trashedAtMs, text, editing, pictures });
   }
 
   async writeTombstone(id: string, revision: number): Promise<boolean> {
-    if (this.isRefusing) return false;
+    if (this.rejectsWrites) return false;
     this.all.set(id, { id, revision, createdAtMs: 0, savedAtMs: 0, trashedAtMs: null, text: null, editing: null });
     return true;
   }
@@ -50,7 +50,7 @@ class MemoryCopies implements LocalBackups {
   }
 }
 
-class MemoryTexts implements TextStore {
+class MemoryTextStore implements TextStore {
   readonly items = new Map<string, string>();
   getItem(key: string): string | null {
     return this.items.get(key) ?? null;
@@ -62,11 +62,11 @@ class MemoryTexts implements TextStore {
 
 interface Browser {
   readonly factory: IDBFactory;
-  readonly texts: MemoryTexts;
-  readonly copies: MemoryCopies;
+  readonly texts: MemoryTextStore;
+  readonly copies: MemoryBackups;
 }
 
-const newBrowser = (): Browser => ({ factory: new IDBFactory(), texts: new MemoryTexts(), copies: new MemoryCopies() });
+const newBrowser = (): Browser => ({ factory: new IDBFactory(), texts: new MemoryTextStore(), copies: new MemoryBackups() });
 
 /** Simulates a restart after the browser evicted the database. */
 const withoutDatabase = (browser: Browser): Browser => ({ ...browser, factory: new IDBFactory() });
@@ -95,7 +95,7 @@ function openTab(browser: Browser, copies: LocalBackups | null = browser.copies)
   return { storage: withLocalBackups({ database, copies, kinds: testKinds, onRestored }), missingDesigns, restored };
 }
 
-function stored<Value>(result: { ok: true; value: Value } | { ok: false; problem: { message: string } }): Value {
+function expectOk<Value>(result: { ok: true; value: Value } | { ok: false; problem: { message: string } }): Value {
   if (!result.ok) throw new Error(result.problem.message);
   return result.value;
 }
@@ -112,21 +112,21 @@ describe("after the database is evicted", () => {
   test("restores every design as it was last saved, and notifies the user once", async () => {
     const browser = newBrowser();
     const { storage } = openTab(browser);
-    const one = stored(await storage.create(emptyDesign("One")));
-    stored(await storage.save(one.id, emptyDesign("One, edited"), one.revision));
-    const two = stored(await storage.create(emptyDesign("Two")));
-    stored(await storage.rename(two.id, "Two, renamed"));
-    stored(await storage.duplicate(two.id));
-    const three = stored(await storage.create(emptyDesign("Three")));
-    stored(await storage.trash(three.id));
-    const four = stored(await storage.create(emptyDesign("Four")));
-    stored(await storage.trash(four.id));
-    stored(await storage.restore(four.id));
+    const one = expectOk(await storage.create(emptyDesign("One")));
+    expectOk(await storage.save(one.id, emptyDesign("One, edited"), one.revision));
+    const two = expectOk(await storage.create(emptyDesign("Two")));
+    expectOk(await storage.rename(two.id, "Two, renamed"));
+    expectOk(await storage.duplicate(two.id));
+    const three = expectOk(await storage.create(emptyDesign("Three")));
+    expectOk(await storage.trash(three.id));
+    const four = expectOk(await storage.create(emptyDesign("Four")));
+    expectOk(await storage.trash(four.id));
+    expectOk(await storage.restore(four.id));
     const before = await records(browser);
 
     const next = withoutDatabase(browser);
     const tab = openTab(next);
-    const list = stored(await tab.storage.list());
+    const list = expectOk(await tab.storage.list());
     expect(list.map(({ name }) => name).sort()).toEqual([
       "Four",
       "One, edited",
@@ -147,85 +147,85 @@ describe("after the database is evicted", () => {
   test("restores the images that the design and its undo history reference", async () => {
     const browser = newBrowser();
     const { storage } = openTab(browser);
-    const { id } = stored(await storage.create(withPictures(testPicture())));
-    const pictures = imageDataByRef([testPhoto()]);
+    const { id } = expectOk(await storage.create(designWithImages(testPng())));
+    const pictures = imageDataByRef([testJpeg()]);
     const editing = `{"data":"${[...pictures.keys()][0]}"}`;
-    stored(await storage.save(id, withPictures(testPicture()), 1, { editing, images: pictures }));
+    expectOk(await storage.save(id, designWithImages(testPng()), 1, { editing, images: pictures }));
 
     const next = openTab(withoutDatabase(browser));
-    expect(stored(await next.storage.load(id)).design).toEqual(withPictures(testPicture()));
-    expect(stored(await next.storage.loadEditingState(id))).toBe(`{"data":"${testPhoto().data}"}`);
+    expect(expectOk(await next.storage.load(id)).design).toEqual(designWithImages(testPng()));
+    expect(expectOk(await next.storage.loadEditingState(id))).toBe(`{"data":"${testJpeg().data}"}`);
   });
 
   test("restores an image from the backup if only the image is missing", async () => {
     const browser = newBrowser();
-    const { id } = stored(await openTab(browser).storage.create(withPictures(testPicture())));
+    const { id } = expectOk(await openTab(browser).storage.create(designWithImages(testPng())));
     const database = new PlimsollDatabase(browser.factory, IDBKeyRange);
     await database.images.clear();
     database.close();
-    expect(stored(await openTab(browser).storage.load(id)).design).toEqual(withPictures(testPicture()));
+    expect(expectOk(await openTab(browser).storage.load(id)).design).toEqual(designWithImages(testPng()));
   });
 
   test("restores editing state only with the revision that it was saved with", async () => {
     const browser = newBrowser();
     const { storage } = openTab(browser);
-    const { id } = stored(await storage.create(emptyDesign("One")));
-    stored(await storage.save(id, emptyDesign("Two"), 1, { editing: "steps of two" }));
-    stored(await storage.trash(id));
-    stored(await storage.restore(id));
+    const { id } = expectOk(await storage.create(emptyDesign("One")));
+    expectOk(await storage.save(id, emptyDesign("Two"), 1, { editing: "steps of two" }));
+    expectOk(await storage.trash(id));
+    expectOk(await storage.restore(id));
     const tab = openTab(withoutDatabase(browser));
-    expect(stored(await tab.storage.load(id)).design.name).toBe("Two");
-    expect(stored(await tab.storage.loadEditingState(id))).toBe("steps of two");
-    stored(await tab.storage.saveBeforeUnload(id, emptyDesign("Three"), 3, { editing: "steps of three" }));
+    expect(expectOk(await tab.storage.load(id)).design.name).toBe("Two");
+    expect(expectOk(await tab.storage.loadEditingState(id))).toBe("steps of two");
+    expectOk(await tab.storage.saveBeforeUnload(id, emptyDesign("Three"), 3, { editing: "steps of three" }));
     const next = openTab(withoutDatabase(browser));
-    stored(await next.storage.list());
-    expect(stored(await next.storage.loadEditingState(id))).toBe("steps of three");
-    stored(await next.storage.save(id, emptyDesign("Four"), 3));
+    expectOk(await next.storage.list());
+    expect(expectOk(await next.storage.loadEditingState(id))).toBe("steps of three");
+    expectOk(await next.storage.save(id, emptyDesign("Four"), 3));
     const last = openTab(withoutDatabase(browser));
-    stored(await last.storage.list());
-    expect(stored(await last.storage.loadEditingState(id))).toBeNull();
+    expectOk(await last.storage.list());
+    expect(expectOk(await last.storage.loadEditingState(id))).toBeNull();
   });
 
   test("loading one design by ID also restores the others", async () => {
     const browser = newBrowser();
     const { storage } = openTab(browser);
-    const { id } = stored(await storage.create(emptyDesign("One")));
-    stored(await storage.create(emptyDesign("Two")));
+    const { id } = expectOk(await storage.create(emptyDesign("One")));
+    expectOk(await storage.create(emptyDesign("Two")));
     const next = withoutDatabase(browser);
     const tab = openTab(next);
-    expect(stored(await tab.storage.load(id)).design.name).toBe("One");
+    expect(expectOk(await tab.storage.load(id)).design.name).toBe("One");
     expect((await records(next)).designs.length).toBe(2);
   });
 
   test("a tab with the design open can keep saving", async () => {
     const browser = newBrowser();
     const { storage } = openTab(browser);
-    const { id, revision } = stored(await storage.create(emptyDesign("One")));
+    const { id, revision } = expectOk(await storage.create(emptyDesign("One")));
     const next = openTab(withoutDatabase(browser));
-    expect(stored(await next.storage.save(id, emptyDesign("Two"), revision)).revision).toBe(revision + 1);
+    expect(expectOk(await next.storage.save(id, emptyDesign("Two"), revision)).revision).toBe(revision + 1);
     expect(browser.copies.all.get(id)?.revision).toBe(revision + 1);
   });
 
   test("accepts a save from a tab that is ahead of the backup, and reports a conflict to one that is behind", async () => {
     const browser = newBrowser();
     const { storage } = openTab(browser);
-    const { id, revision } = stored(await storage.create(emptyDesign("One")));
+    const { id, revision } = expectOk(await storage.create(emptyDesign("One")));
     const ahead = openTab(withoutDatabase(browser));
-    expect(stored(await ahead.storage.save(id, emptyDesign("Ten"), revision + 9)).name).toBe("Ten");
-    stored(await ahead.storage.save(id, emptyDesign("Eleven"), revision + 1));
+    expect(expectOk(await ahead.storage.save(id, emptyDesign("Ten"), revision + 9)).name).toBe("Ten");
+    expectOk(await ahead.storage.save(id, emptyDesign("Eleven"), revision + 1));
     const late = openTab(withoutDatabase(browser));
-    const refused = await late.storage.save(id, emptyDesign("Late"), revision);
-    expect(refused).toMatchObject({ ok: false, problem: { code: "conflict" } });
+    const rejected = await late.storage.save(id, emptyDesign("Late"), revision);
+    expect(rejected).toMatchObject({ ok: false, problem: { code: "conflict" } });
   });
 
   test("a permanently deleted design stays deleted", async () => {
     const browser = newBrowser();
     const { storage } = openTab(browser);
-    const { id } = stored(await storage.create(emptyDesign("Secret")));
-    stored(await storage.trash(id));
-    stored(await storage.remove(id));
+    const { id } = expectOk(await storage.create(emptyDesign("Secret")));
+    expectOk(await storage.trash(id));
+    expectOk(await storage.remove(id));
     const tab = openTab(withoutDatabase(browser));
-    expect(stored(await tab.storage.list())).toEqual([]);
+    expect(expectOk(await tab.storage.list())).toEqual([]);
     expect((await tab.storage.load(id)).ok).toBe(false);
     expect(tab.missingDesigns).toEqual([]);
     expect(browser.copies.all.size).toBe(0);
@@ -234,15 +234,15 @@ describe("after the database is evicted", () => {
   test("reports a design as missing if its backup is invalid", async () => {
     const browser = newBrowser();
     const { storage } = openTab(browser);
-    const { id } = stored(await storage.create(emptyDesign("Damaged")));
-    const copy = browser.copies.all.get(id);
-    if (copy === undefined) throw new Error("The backup is missing");
+    const { id } = expectOk(await storage.create(emptyDesign("Damaged")));
+    const backup = browser.copies.all.get(id);
+    if (backup === undefined) throw new Error("The backup is missing");
     browser.copies.all.set(id, {
-      ...copy,
+      ...backup,
       text: '{"format":"plimsoll","version":1,"nodes":[{"id":"a","kind":"spaceship"}]}',
     });
     const tab = openTab(withoutDatabase(browser));
-    expect(stored(await tab.storage.list())).toEqual([]);
+    expect(expectOk(await tab.storage.list())).toEqual([]);
     expect(tab.missingDesigns.map(({ name }) => name)).toEqual(["Damaged"]);
   });
 });
@@ -251,26 +251,26 @@ describe("syncing the database and local backups", () => {
   test("replaces a record on load if its backup is newer", async () => {
     const browser = newBrowser();
     const { storage } = openTab(browser);
-    const { id, revision } = stored(await storage.create(emptyDesign("One")));
+    const { id, revision } = expectOk(await storage.create(emptyDesign("One")));
     const before = await records(browser);
-    stored(await storage.save(id, emptyDesign("Two"), revision));
+    expectOk(await storage.save(id, emptyDesign("Two"), revision));
     const database = new PlimsollDatabase(browser.factory, IDBKeyRange);
     await database.designs.bulkPut(before.designs);
     database.close();
     const tab = openTab(browser);
-    expect(stored(await tab.storage.load(id)).design.name).toBe("Two");
+    expect(expectOk(await tab.storage.load(id)).design.name).toBe("Two");
     expect(tab.restored.map(({ name }) => name)).toEqual(["Two"]);
   });
 
   test("creates missing backups and updates stale ones", async () => {
     const browser = newBrowser();
     const plain = openTab(browser, null);
-    const one = stored(await plain.storage.create(emptyDesign("One")));
+    const one = expectOk(await plain.storage.create(emptyDesign("One")));
     const tab = openTab(browser);
-    stored(await tab.storage.list());
+    expectOk(await tab.storage.list());
     await expect.poll(() => browser.copies.all.get(one.id)?.revision).toBe(1);
-    stored(await plain.storage.save(one.id, emptyDesign("Two"), 1, { editing: "steps" }));
-    stored(await tab.storage.load(one.id));
+    expectOk(await plain.storage.save(one.id, emptyDesign("Two"), 1, { editing: "steps" }));
+    expectOk(await tab.storage.load(one.id));
     await expect.poll(() => browser.copies.all.get(one.id)?.revision).toBe(2);
     expect(browser.copies.all.get(one.id)?.editing).toBe("steps");
   });
@@ -278,27 +278,27 @@ describe("syncing the database and local backups", () => {
   test("rejects a deletion if its tombstone can't be written", async () => {
     const browser = newBrowser();
     const { storage } = openTab(browser);
-    const { id } = stored(await storage.create(emptyDesign("One")));
+    const { id } = expectOk(await storage.create(emptyDesign("One")));
     expect((await storage.remove(id)).ok).toBe(false);
     expect(browser.copies.all.get(id)?.text).not.toBeNull();
-    stored(await storage.trash(id));
-    browser.copies.isRefusing = true;
+    expectOk(await storage.trash(id));
+    browser.copies.rejectsWrites = true;
     expect(await storage.remove(id)).toMatchObject({ ok: false, problem: { code: "unavailable" } });
-    expect(stored(await storage.list()).length).toBe(1);
-    browser.copies.isRefusing = false;
-    stored(await storage.remove(id));
+    expect(expectOk(await storage.list()).length).toBe(1);
+    browser.copies.rejectsWrites = false;
+    expectOk(await storage.remove(id));
   });
 
   test("leaves the design in the trash if a deletion is interrupted", async () => {
     const browser = newBrowser();
     const { storage } = openTab(browser);
-    const { id, revision } = stored(await storage.create(emptyDesign("One")));
-    stored(await storage.trash(id));
+    const { id, revision } = expectOk(await storage.create(emptyDesign("One")));
+    expectOk(await storage.trash(id));
     await browser.copies.writeTombstone(id, revision);
     const tab = openTab(browser);
-    expect(stored(await tab.storage.list())[0]?.trashedAtMs).not.toBeNull();
-    stored(await tab.storage.restore(id));
-    stored(await tab.storage.save(id, emptyDesign("Again"), revision));
+    expect(expectOk(await tab.storage.list())[0]?.trashedAtMs).not.toBeNull();
+    expectOk(await tab.storage.restore(id));
+    expectOk(await tab.storage.save(id, emptyDesign("Again"), revision));
     expect(browser.copies.all.get(id)?.text).toContain("Again");
   });
 });

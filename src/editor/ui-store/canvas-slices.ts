@@ -28,7 +28,7 @@ export const blastRadiusSlice = defineSlice<BlastRadius | null>(() => null);
 /** The differences between the displayed design and an earlier version. */
 export interface CanvasComparison {
   /** Keyed by node, edge, or annotation ID. */
-  readonly marks: ReadonlyMap<string, ChangeMarker>;
+  readonly markers: ReadonlyMap<string, ChangeMarker>;
   /** Needed to draw removed items. */
   readonly earlier: Design;
 }

@@ -17,7 +17,7 @@ function progress(seconds: number, points: readonly SeriesPoint[]): SimulationPr
   return { ...measured, seconds, points, eventLog: [], traces: [] };
 }
 
-function watched(speed: number) {
+function startLiveRun(speed: number) {
   const { session, simulator } = openSession(emptyDesign("Design"));
   const options = { load: 1, seed: 1, seconds: 60, warmUpSeconds: 0, replications: 1, scenario: null };
   session.simulate({ options, mode: { type: "watch", speed } });
@@ -32,7 +32,7 @@ function watched(speed: number) {
 
 describe("simulation playback", () => {
   test("follows a live run smoothly and never gets ahead of it", () => {
-    const { playback, emitProgress } = watched(1);
+    const { playback, emitProgress } = startLiveRun(1);
     expect(playback.getState()).toMatchObject({ run: 1, atMs: 0, isLive: true });
     emitProgress(0.2, [point(0)]);
     playback.advance(100);
@@ -47,7 +47,7 @@ describe("simulation playback", () => {
   });
 
   test("can seek back during a live run and return to live", () => {
-    const { playback, emitProgress, session } = watched(1);
+    const { playback, emitProgress, session } = startLiveRun(1);
     emitProgress(5, [0, 1, 2, 3, 4].map(point));
     playback.seek(2500);
     playback.advance(1000);
@@ -71,23 +71,23 @@ describe("simulation playback", () => {
   });
 
   test("ends the live simulation if the player closes", () => {
-    const { playback, simulator } = watched(1);
+    const { playback, simulator } = startLiveRun(1);
     playback.close();
-    expect(simulator.orders).toEqual(["finish"]);
+    expect(simulator.commands).toEqual(["finish"]);
   });
 
   test("closes and ends the live simulation if the what-if changes", () => {
-    const { playback, simulator, session, run } = watched(1);
+    const { playback, simulator, session, run } = startLiveRun(1);
     session.setWhatIfEffects([]);
     expect(playback.getState().run).toBe(1);
     session.setWhatIfEffects([{ type: "traffic", amount: 2 }]);
-    expect(simulator.orders).toEqual(["finish"]);
+    expect(simulator.commands).toEqual(["finish"]);
     playback.show(run);
     expect(playback.getState().run).toBeNull();
   });
 
   test("reports how much of a run is available", () => {
-    const { session, emitProgress } = watched(1);
+    const { session, emitProgress } = startLiveRun(1);
     const run = () => {
       const { current } = session.store.getState().simulation;
       if (current === null) throw new Error("The run did not start");

@@ -7,8 +7,8 @@ test.each([
   [0.2, 1.3, 4, [0.5, 1]],
   [-3, 3, 6, [-3, -2, -1, 0, 1, 2, 3]],
   [0, 0.0005, 5, [0, 0.0001, 0.0002, 0.0003, 0.0004, 0.0005]],
-])("linearTicks covers %d to %d in at most %d steps", (min, max, most, ticks) =>
-  expect(linearTicks(min, max, most)).toEqual(ticks),
+])("linearTicks covers %d to %d in at most %d steps", (min, max, maxSteps, ticks) =>
+  expect(linearTicks(min, max, maxSteps)).toEqual(ticks),
 );
 
 test("linearTicks returns one tick for an empty range, and loses none to rounding", () => {

@@ -2,8 +2,8 @@ import { expect, test } from "vitest";
 import { isComposing } from "./composing.ts";
 
 /** Fakes only the fields that isComposing reads, because unit tests have no DOM. */
-function key(parts: Pick<KeyboardEvent, "isComposing" | "keyCode">): KeyboardEvent {
-  return parts as KeyboardEvent;
+function key(fields: Pick<KeyboardEvent, "isComposing" | "keyCode">): KeyboardEvent {
+  return fields as KeyboardEvent;
 }
 
 test("isComposing is true during IME composition, including for the Enter that Safari sends afterward", () => {

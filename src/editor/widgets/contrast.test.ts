@@ -21,8 +21,8 @@ function contrast(one: string, other: string): number {
 }
 
 const SURFACES = ["--canvas", "--panel", "--card", "--raised", "--sunken", "--hover"];
-const pairs = (texts: readonly string[], grounds: readonly string[]) =>
-  texts.flatMap((text) => grounds.map((ground) => [text, ground] as const));
+const pairs = (texts: readonly string[], backgrounds: readonly string[]) =>
+  texts.flatMap((text) => backgrounds.map((background) => [text, background] as const));
 
 /** Text and background pairs, which need a contrast ratio of at least 4.5:1 (WCAG 2.2, 1.4.3). */
 const TEXT_PAIRS = [
@@ -41,7 +41,7 @@ const TEXT_PAIRS = [
  * Controls and graphics need a contrast ratio of at least 3:1 (WCAG 2.2, 1.4.11). The `--mark` indicator has its own
  * panel-colored background.
  */
-const PART_PAIRS = [
+const NON_TEXT_PAIRS = [
   ...pairs(
     ["--load", "--near", "--over", "--neutral-bar", "--field-line", "--mark", "--brand", "--focus"],
     ["--panel", "--card", "--raised", "--canvas"],
@@ -57,12 +57,12 @@ describe.each(["light", "dark"] as const)("%s theme", (theme) => {
     return value;
   };
 
-  test.each(TEXT_PAIRS)("text color %s on %s has a contrast ratio of at least 4.5:1", (text, ground) => {
-    expect(contrast(color(text), color(ground))).toBeGreaterThanOrEqual(4.5);
+  test.each(TEXT_PAIRS)("text color %s on %s has a contrast ratio of at least 4.5:1", (text, background) => {
+    expect(contrast(color(text), color(background))).toBeGreaterThanOrEqual(4.5);
   });
 
-  test.each(PART_PAIRS)("graphic color %s on %s has a contrast ratio of at least 3:1", (part, ground) => {
-    expect(contrast(color(part), color(ground))).toBeGreaterThanOrEqual(3);
+  test.each(NON_TEXT_PAIRS)("graphic color %s on %s has a contrast ratio of at least 3:1", (foreground, background) => {
+    expect(contrast(color(foreground), color(background))).toBeGreaterThanOrEqual(3);
   });
 });
 
@@ -73,10 +73,10 @@ test.each(["light", "dark"] as const)(
     const [canvas = "", ink = ""] = [tokens.get("--canvas"), tokens.get("--ink")];
     const colors = [...cssIn(theme, colorsCss).matchAll(/--colour-wash: (#\w+);\s*--colour-ink: (#\w+);/g)];
     expect(colors).toHaveLength(4);
-    for (const [, wash = "", own = ""] of colors) {
+    for (const [, wash = "", colorInk = ""] of colors) {
       expect(contrast(ink, wash)).toBeGreaterThanOrEqual(4.5);
-      expect(contrast(own, wash)).toBeGreaterThanOrEqual(4.5);
-      expect(contrast(own, canvas)).toBeGreaterThanOrEqual(4.5);
+      expect(contrast(colorInk, wash)).toBeGreaterThanOrEqual(4.5);
+      expect(contrast(colorInk, canvas)).toBeGreaterThanOrEqual(4.5);
     }
   },
 );

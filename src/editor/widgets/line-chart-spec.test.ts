@@ -3,8 +3,8 @@ import { findLabelStart, type LineChartSpec, layoutLabelRow, spreadLabels, xRang
 
 const axis = { label: "a", format: String };
 
-function spec(values: readonly (number | null)[], more: Partial<LineChartSpec> = {}): LineChartSpec {
-  return { x: [1, 2, 3], series: [{ label: "s", values }], xAxis: axis, yAxis: axis, ...more };
+function spec(values: readonly (number | null)[], overrides: Partial<LineChartSpec> = {}): LineChartSpec {
+  return { x: [1, 2, 3], series: [{ label: "s", values }], xAxis: axis, yAxis: axis, ...overrides };
 }
 
 test("a linear y-axis starts at zero and has padding at the top", () => {
@@ -49,9 +49,9 @@ test("spreadLabels separates labels, preserves their order, and keeps them in bo
 });
 
 test("layoutLabelRow centers labels on their positions unless they overlap or overflow the row", () => {
-  const row = (...places: readonly number[]) =>
+  const row = (...positions: readonly number[]) =>
     layoutLabelRow(
-      places.map((at) => ({ at, width: 20 })),
+      positions.map((at) => ({ at, width: 20 })),
       5,
       0,
       100,

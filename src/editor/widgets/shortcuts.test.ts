@@ -10,10 +10,10 @@ const shortcuts = [
 ];
 
 /** Builds a keyboard event from the typed character, the physical key code, and the modifiers. */
-function press(key: string, code: string, held: string = ""): Keystroke {
-  const holds = (name: string) => held.split(" ").includes(name);
-  const modifiers = { ctrlKey: holds("ctrl"), metaKey: holds("meta"), shiftKey: holds("shift"), altKey: holds("alt") };
-  return { key, code, ...modifiers, getModifierState: (name) => name === "AltGraph" && holds("altgr") };
+function keystroke(key: string, code: string, modifierNames: string = ""): Keystroke {
+  const isPressed = (name: string) => modifierNames.split(" ").includes(name);
+  const modifiers = { ctrlKey: isPressed("ctrl"), metaKey: isPressed("meta"), shiftKey: isPressed("shift"), altKey: isPressed("alt") };
+  return { key, code, ...modifiers, getModifierState: (name) => name === "AltGraph" && isPressed("altgr") };
 }
 
 type Row = readonly [expected: string | null, key: string, code: string, modifierNames?: string];
@@ -142,16 +142,16 @@ const layouts: Readonly<Record<string, readonly Row[]>> = {
 
 describe("matchShortcut", () => {
   for (const [layout, rows] of Object.entries(layouts)) {
-    for (const [wanted, key, code, held = ""] of rows) {
-      it(`${layout}: "${key}" on ${code} with modifiers [${held}] matches ${wanted ?? "no shortcut"}`, () => {
-        expect(matchShortcut(press(key, code, held), shortcuts)).toBe(wanted);
+    for (const [expected, key, code, modifierNames = ""] of rows) {
+      it(`${layout}: "${key}" on ${code} with modifiers [${modifierNames}] matches ${expected ?? "no shortcut"}`, () => {
+        expect(matchShortcut(keystroke(key, code, modifierNames), shortcuts)).toBe(expected);
       });
     }
   }
 
   it("prefers the typed character to the physical key, regardless of shortcut order", () => {
-    expect(matchShortcut(press("-", "Digit6"), ["6", "-"])).toBe("-");
-    expect(matchShortcut(press("-", "Digit6"), ["6"])).toBe("6");
+    expect(matchShortcut(keystroke("-", "Digit6"), ["6", "-"])).toBe("-");
+    expect(matchShortcut(keystroke("-", "Digit6"), ["6"])).toBe("6");
   });
 });
 

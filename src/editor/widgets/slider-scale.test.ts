@@ -1,19 +1,19 @@
 import { expect, test } from "vitest";
 import { logTicks, nextLogValue, positionOf, valueAt } from "./slider-scale.ts";
 
-const dial = { min: 0.1, max: 100, scale: "log" } as const;
+const logRange = { min: 0.1, max: 100, scale: "log" } as const;
 
 test("a log scale gives every decade the same length", () => {
-  expect(positionOf(0.1, dial)).toBe(0);
-  expect(positionOf(1, dial)).toBeCloseTo(1 / 3, 12);
-  expect(positionOf(10, dial)).toBeCloseTo(2 / 3, 12);
-  expect(positionOf(100, dial)).toBe(1);
-  expect(positionOf(1000, dial)).toBe(1);
-  expect(positionOf(0, dial)).toBe(0);
+  expect(positionOf(0.1, logRange)).toBe(0);
+  expect(positionOf(1, logRange)).toBeCloseTo(1 / 3, 12);
+  expect(positionOf(10, logRange)).toBeCloseTo(2 / 3, 12);
+  expect(positionOf(100, logRange)).toBe(1);
+  expect(positionOf(1000, logRange)).toBe(1);
+  expect(positionOf(0, logRange)).toBe(0);
 });
 
 test("positionOf is the inverse of valueAt", () => {
-  for (const range of [dial, { min: -5, max: 20, scale: "linear" }] as const) {
+  for (const range of [logRange, { min: -5, max: 20, scale: "linear" }] as const) {
     for (let at = 0; at <= 1; at += 0.05) expect(positionOf(valueAt(at, range), range)).toBeCloseTo(at, 9);
   }
 });
@@ -39,13 +39,13 @@ test.each([
 });
 
 test("small steps traverse the whole range through the same values in both directions", () => {
-  const seen = [0.1];
-  while ((seen.at(-1) ?? 0) < 100 && seen.length < 1000) seen.push(nextLogValue(seen.at(-1) ?? 0, 1, false));
-  expect(seen.at(-1)).toBe(100);
-  expect(seen).toHaveLength(271);
-  const back = [100];
-  while ((back.at(-1) ?? 0) > 0.1 && back.length < 1000) back.push(nextLogValue(back.at(-1) ?? 0, -1, false));
-  expect(back.reverse()).toEqual(seen);
+  const ascending = [0.1];
+  while ((ascending.at(-1) ?? 0) < 100 && ascending.length < 1000) ascending.push(nextLogValue(ascending.at(-1) ?? 0, 1, false));
+  expect(ascending.at(-1)).toBe(100);
+  expect(ascending).toHaveLength(271);
+  const descending = [100];
+  while ((descending.at(-1) ?? 0) > 0.1 && descending.length < 1000) descending.push(nextLogValue(descending.at(-1) ?? 0, -1, false));
+  expect(descending.reverse()).toEqual(ascending);
 });
 
 test("logTicks returns round values within the range, up to the maximum count", () => {

@@ -16,7 +16,7 @@ function setUp() {
   const { workers, startWorker } = createFakeWorkers();
   const responses: AnalysisResponse[] = [];
   const engine = createAnalysisEngine(startWorker, { nowMs: () => Date.now() });
-  engine.onResponse((answer) => responses.push(answer));
+  engine.onResponse((response) => responses.push(response));
   return { workers, responses, engine };
 }
 

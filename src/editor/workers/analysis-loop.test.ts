@@ -31,23 +31,23 @@ function design(ratePerSecond: number, targetMs?: number): Design {
 /** The default clock is frozen. Pass a fast clock to exhaust every time budget. */
 function loop(nowMs: () => number = () => 0) {
   const responses: AnalysisResponse[] = [];
-  const nextTurn = () => new Promise<void>((resolve) => setImmediate(resolve));
+  const yieldTurn = () => new Promise<void>((resolve) => setImmediate(resolve));
   return {
     responses,
-    ...createAnalysisLoop({ catalog, post: (answer) => responses.push(answer), yieldToEventLoop: nextTurn, nowMs }),
+    ...createAnalysisLoop({ catalog, post: (response) => responses.push(response), yieldToEventLoop: yieldTurn, nowMs }),
   };
 }
 
-const request = (revision: number, of: Design) =>
-  ({ type: "analyse", revision, design: of, load: 1, withCurve: true }) as const;
+const request = (revision: number, subject: Design) =>
+  ({ type: "analyse", revision, design: subject, load: 1, withCurve: true }) as const;
 
 test("the analysis loop sends a report and then the load curve", async () => {
   const { responses, receive } = loop();
   await receive(request(1, design(50)));
-  expect(responses.map((answer) => answer.type)).toEqual(["report", "curve"]);
+  expect(responses.map((response) => response.type)).toEqual(["report", "curve"]);
   const [report] = responses;
   expect(report?.type === "report" && report.report.maxLoad).toBeCloseTo(2, 6);
-  for (const answer of responses) expect(parseAnalysisResponse(structuredClone(answer))).not.toBeNull();
+  for (const response of responses) expect(parseAnalysisResponse(structuredClone(response))).not.toBeNull();
 });
 
 test("a load curve that is requested later is sent once and is identical", async () => {
@@ -55,7 +55,7 @@ test("a load curve that is requested later is sent once and is identical", async
   await early.receive(request(1, design(50)));
   await late.receive({ ...request(1, design(50)), withCurve: false });
   for (const load of [1, 0.5]) await late.receive({ type: "change-load", revision: 1, load, withCurve: true });
-  expect(late.responses.map((answer) => answer.type)).toEqual(["report", "report", "curve", "report"]);
+  expect(late.responses.map((response) => response.type)).toEqual(["report", "report", "curve", "report"]);
   expect(late.responses[2]).toEqual(early.responses[1]);
 });
 
@@ -63,34 +63,34 @@ test("a slow search for the max load within SLOs finishes after the report, and 
   let ms = 0;
   const { responses, receive } = loop(() => (ms += 1000));
   await receive(request(1, design(50, 60)));
-  expect(responses.map((answer) => answer.type)).toEqual(["loads", "report", "target-load", "curve"]);
-  const [, first, followed] = responses;
+  expect(responses.map((response) => response.type)).toEqual(["loads", "report", "target-load", "curve"]);
+  const [, first, followUp] = responses;
   expect(first).toMatchObject({ report: { maxLoadWithinTargets: null, isMaxLoadWithinTargetsPending: true } });
   // M/M/1 plus 0.5 ms of network latency: p99 = 0.5 ms + ln 100 / (100 − λ) s.
-  const load = followed?.type === "target-load" ? followed.maxLoadWithinTargets : null;
+  const load = followUp?.type === "target-load" ? followUp.maxLoadWithinTargets : null;
   expect(Math.abs(((load ?? 0) * 50) / (100 - Math.log(100) / 0.0595) - 1)).toBeLessThan(2e-4);
   await receive({ type: "change-load", revision: 1, load: 0.5 });
   expect(responses.at(-1)).toMatchObject({ type: "report", report: { maxLoadWithinTargets: load } });
-  expect(followed).toMatchObject({ loadLimit: { load, cause: "latency" } });
-  for (const answer of responses) expect(parseAnalysisResponse(structuredClone(answer))).not.toBeNull();
+  expect(followUp).toMatchObject({ loadLimit: { load, cause: "latency" } });
+  for (const response of responses) expect(parseAnalysisResponse(structuredClone(response))).not.toBeNull();
 
   const quick = loop();
   await quick.receive(request(1, design(50, 60)));
-  expect(quick.responses.map((answer) => answer.type)).toEqual(["report", "curve"]);
+  expect(quick.responses.map((response) => response.type)).toEqual(["report", "curve"]);
   expect(quick.responses[0]).toMatchObject({ report: { maxLoadWithinTargets: load } });
 });
 
 test("a slow report is preceded by node loads that match it", async () => {
   let ms = 0;
   const { responses, receive } = loop(() => (ms += 1000));
-  await receive(request(1, cached()));
+  await receive(request(1, designWithCache()));
   responses.length = 0;
   await receive({ type: "change-load", revision: 1, load: 0.7 });
-  const [ahead, whole] = responses;
-  if (ahead?.type !== "loads" || whole?.type !== "report") throw new Error("Expected node loads before the report");
-  expect(ahead.loads.load).toBe(0.7);
-  expect(ahead.loads.parts.map(({ id }) => id)).toEqual(["client", "api", "cache", "db"]);
-  for (const [place, part] of ahead.loads.parts.entries()) expect(whole.report.nodes[place]).toMatchObject(part);
+  const [early, complete] = responses;
+  if (early?.type !== "loads" || complete?.type !== "report") throw new Error("Expected node loads before the report");
+  expect(early.loads.load).toBe(0.7);
+  expect(early.loads.parts.map(({ id }) => id)).toEqual(["client", "api", "cache", "db"]);
+  for (const [index, nodeLoad] of early.loads.parts.entries()) expect(complete.report.nodes[index]).toMatchObject(nodeLoad);
 });
 
 test("while the load slider moves, node loads are sent immediately and the previous report still completes", async () => {
@@ -102,14 +102,14 @@ test("while the load slider moves, node loads are sent immediately and the previ
   while (responses.length === 0) await new Promise((resolve) => setImmediate(resolve));
   void receive({ type: "change-load", revision: 1, load: 0.6 });
   await first;
-  const told = responses.flatMap((answer) =>
-    answer.type === "loads"
-      ? [["loads", answer.loads.load]]
-      : answer.type === "report"
-        ? [["report", answer.load]]
+  const sequence = responses.flatMap((response) =>
+    response.type === "loads"
+      ? [["loads", response.loads.load]]
+      : response.type === "report"
+        ? [["report", response.load]]
         : [],
   );
-  expect(told).toEqual([
+  expect(sequence).toEqual([
     ["loads", 0.5],
     ["loads", 0.6],
     ["report", 0.5],
@@ -129,16 +129,16 @@ test("paths are computed only for the requested journeys", async () => {
 });
 
 /** The cache shields a 200 req/s database. Detecting that risk requires solving the design without the cache. */
-function cached(): Design {
+function designWithCache(): Design {
   const { edges, nodes, ...rest } = design(500);
-  const serves = { capacityPerSecond: 1000, concurrency: 1, latencyMs: 1 };
+  const capacitySettings = { capacityPerSecond: 1000, concurrency: 1, latencyMs: 1 };
   return {
     ...rest,
     nodes: new Map([
       ...nodes,
-      ["api", { id: "api", kind: "service", settings: serves }],
+      ["api", { id: "api", kind: "service", settings: capacitySettings }],
       ["cache", { id: "cache", kind: "cache", settings: { hitRatio: 0.9 } }],
-      ["db", { id: "db", kind: "relational-database", settings: { ...serves, capacityPerSecond: 200, latencyMs: 5 } }],
+      ["db", { id: "db", kind: "relational-database", settings: { ...capacitySettings, capacityPerSecond: 200, latencyMs: 5 } }],
     ]),
     edges: new Map([
       ...edges,
@@ -151,20 +151,20 @@ function cached(): Design {
 test("findings that need a modified design are sent after the report, or with it if time allows", async () => {
   let ms = 0;
   const late = loop(() => (ms += 1000));
-  await late.receive(request(1, cached()));
-  const followed = late.responses.filter((answer) => answer.type === "risks");
-  const report = late.responses.find((answer) => answer.type === "report");
+  await late.receive(request(1, designWithCache()));
+  const followUp = late.responses.filter((response) => response.type === "risks");
+  const report = late.responses.find((response) => response.type === "report");
   const rulesOf = (risks: readonly { readonly rule: string }[]) => risks.map(({ rule }) => rule);
   expect(report?.type === "report" && rulesOf(report.report.risks)).not.toContain("cache.down");
   expect(report?.type === "report" && report.pending).toBeGreaterThan(0);
-  expect(followed.at(-1)?.pending).toBe(0);
-  expect(rulesOf(followed.at(-1)?.risks ?? [])).toContain("cache.down");
-  for (const answer of late.responses) expect(parseAnalysisResponse(structuredClone(answer))).not.toBeNull();
+  expect(followUp.at(-1)?.pending).toBe(0);
+  expect(rulesOf(followUp.at(-1)?.risks ?? [])).toContain("cache.down");
+  for (const response of late.responses) expect(parseAnalysisResponse(structuredClone(response))).not.toBeNull();
 
   const quick = loop();
-  await quick.receive(request(1, cached()));
+  await quick.receive(request(1, designWithCache()));
   expect(quick.responses.map(({ type }) => type)).toEqual(["report", "curve"]);
-  expect(quick.responses[0]).toMatchObject({ report: { risks: followed.at(-1)?.risks } });
+  expect(quick.responses[0]).toMatchObject({ report: { risks: followUp.at(-1)?.risks } });
 });
 
 test("only the latest of several queued designs is analyzed", async () => {
@@ -172,16 +172,16 @@ test("only the latest of several queued designs is analyzed", async () => {
   const first = receive(request(1, design(50)));
   for (let revision = 2; revision <= 5; revision += 1) void receive(request(revision, design(50 + revision)));
   await first;
-  expect(responses.map((answer) => answer.revision)).toEqual([5, 5]);
+  expect(responses.map((response) => response.revision)).toEqual([5, 5]);
 });
 
 test("a newer design cancels the previous design's load curve", async () => {
   const { responses, receive } = loop();
   const first = receive(request(1, design(50)));
-  while (!responses.some((answer) => answer.type === "report")) await new Promise((resolve) => setImmediate(resolve));
+  while (!responses.some((response) => response.type === "report")) await new Promise((resolve) => setImmediate(resolve));
   void receive(request(2, design(60)));
   await first;
-  expect(responses.map((answer) => [answer.type, answer.revision])).toEqual([
+  expect(responses.map((response) => [response.type, response.revision])).toEqual([
     ["report", 1],
     ["report", 2],
     ["curve", 2],
@@ -193,8 +193,8 @@ test("a load change is ignored unless it's for the current revision", async () =
   await receive(request(3, design(50)));
   await receive({ type: "change-load", revision: 3, load: 1.5 });
   await receive({ type: "change-load", revision: 2, load: 1.7 });
-  const reports = responses.filter((answer) => answer.type === "report");
-  expect(reports.map((answer) => answer.load)).toEqual([1, 1.5]);
+  const reports = responses.filter((response) => response.type === "report");
+  expect(reports.map((response) => response.load)).toEqual([1, 1.5]);
   expect(reports.at(-1)?.report.nodes.find((node) => node.id === "api")?.utilization).toBeCloseTo(0.75, 6);
 });
 

@@ -7,7 +7,7 @@ import { computeFixEffect } from "#src/core/findings/fix-effect.ts";
 import { runSupportingAnalysis } from "#src/core/metrics/supporting-analysis.ts";
 import { planInstances } from "#src/core/planning/instances/plan-instances.ts";
 import type { Result } from "#src/core/util/result.ts";
-import type { ExperimentOptions, RemedyExperiment } from "#src/core/what-if/remedy-experiment.ts";
+import type { ExperimentOptions, OptimizationExperiment } from "#src/core/what-if/remedy-experiment.ts";
 import { analysisWithEffects } from "#src/core/what-if/scenario-analysis.ts";
 import { withStressedStates } from "#src/core/what-if/stressed-states.ts";
 import { assessOutages } from "#src/core/what-if/what-if.ts";
@@ -23,7 +23,7 @@ export interface BackgroundAnalysisRunOptions {
     design: Design,
     catalog: Catalog,
     options: ExperimentOptions,
-  ) => Generator<Progress, Result<readonly RemedyExperiment[], readonly Problem[]>, undefined>;
+  ) => Generator<Progress, Result<readonly OptimizationExperiment[], readonly Problem[]>, undefined>;
 }
 
 /** This interval is short enough for the progress bar to move smoothly. */

@@ -45,7 +45,7 @@ const options: SimulationOptions = {
 /** In-process worker that clones messages as `postMessage` does. */
 class LoopWorker implements SimulationWorker {
   isTerminated = false;
-  readonly heard: SimulationMessage["type"][] = [];
+  readonly receivedTypes: SimulationMessage["type"][] = [];
   onmessage: ((event: MessageEvent) => void) | null = null;
   onerror: ((event: ErrorEvent) => void) | null = null;
   onmessageerror: ((event: MessageEvent) => void) | null = null;
@@ -54,8 +54,8 @@ class LoopWorker implements SimulationWorker {
   constructor(nowMs: () => number) {
     this.loop = createSimulationLoop({
       catalog,
-      post: (news) => {
-        const data = structuredClone(news);
+      post: (workerMessage) => {
+        const data = structuredClone(workerMessage);
         queueMicrotask(() => {
           if (!this.isTerminated) this.onmessage?.({ data } as MessageEvent);
         });
@@ -68,7 +68,7 @@ class LoopWorker implements SimulationWorker {
   postMessage(message: SimulationMessage): void {
     const read = parseSimulationMessage(structuredClone(message));
     if (read === null) throw new Error(`Unknown message type: ${message.type}`);
-    this.heard.push(message.type);
+    this.receivedTypes.push(message.type);
     if (!this.isTerminated) void this.loop.receive(read);
   }
 
@@ -77,7 +77,7 @@ class LoopWorker implements SimulationWorker {
   }
 }
 
-function simulator(mostWorkers: number) {
+function simulator(maxWorkers: number) {
   const workers: LoopWorker[] = [];
   let now = 0;
   // Each clock read advances time by 6 ms, so time slices end deterministically.
@@ -88,12 +88,12 @@ function simulator(mostWorkers: number) {
       workers.push(worker);
       return worker;
     },
-    maxWorkers: mostWorkers,
+    maxWorkers,
     clock: { nowMs },
   });
   const start = (request: SimulationRequest) => {
     const responses: SimulationResponse[] = [];
-    const running = engine.start(request, (answer) => responses.push(answer));
+    const running = engine.start(request, (response) => responses.push(response));
     const end = () => vi.waitFor(() => expect(lastOf(responses)?.type).not.toMatch(/progress/), 5000);
     return { responses, running, end };
   };
@@ -103,7 +103,7 @@ function simulator(mostWorkers: number) {
 const lastOf = (responses: readonly SimulationResponse[]): SimulationResponse | undefined => responses.at(-1);
 
 function progressIn(responses: readonly SimulationResponse[]): readonly SimulationProgress[] {
-  return responses.flatMap((answer) => (answer.type === "progress" ? [answer.progress] : []));
+  return responses.flatMap((response) => (response.type === "progress" ? [response.progress] : []));
 }
 
 const measure: SimulationRequest = { design: design(), options, mode: { type: "measure" } };
@@ -112,28 +112,28 @@ const watch: SimulationRequest = { ...measure, mode: { type: "watch", speed: "ma
 test("runs split across workers give the same report as a single thread", async () => {
   const planned = planDesignRun(design(), catalog, options);
   if (!planned.ok) throw new Error("The simulation plan is invalid");
-  const alone = new SimulationRun(planned.value.plan, options.replications);
-  while (!alone.advance(10_000));
-  const expected = reportDesignRun(planned.value, alone.result, null);
-  for (const mostWorkers of [1, 2, 5]) {
-    const { engine, workers, start } = simulator(mostWorkers);
+  const singleThread = new SimulationRun(planned.value.plan, options.replications);
+  while (!singleThread.advance(10_000));
+  const expected = reportDesignRun(planned.value, singleThread.result, null);
+  for (const maxWorkers of [1, 2, 5]) {
+    const { engine, workers, start } = simulator(maxWorkers);
     const { responses, end } = start(measure);
     await end();
-    expect(workers).toHaveLength(Math.min(3, mostWorkers));
-    const answer = lastOf(responses);
-    if (answer?.type !== "report") throw new Error(JSON.stringify(answer));
-    const { eventsPerSecond, ...report } = answer.report;
-    const { eventsPerSecond: _, ...wanted } = expected.report;
-    expect(report).toEqual(wanted);
-    expect(answer.comparison).toEqual(expected.comparison);
-    expect(answer.traces).toEqual(expected.traces);
+    expect(workers).toHaveLength(Math.min(3, maxWorkers));
+    const response = lastOf(responses);
+    if (response?.type !== "report") throw new Error(JSON.stringify(response));
+    const { eventsPerSecond, ...report } = response.report;
+    const { eventsPerSecond: _, ...expectedReport } = expected.report;
+    expect(report).toEqual(expectedReport);
+    expect(response.comparison).toEqual(expected.comparison);
+    expect(response.traces).toEqual(expected.traces);
     expect(eventsPerSecond).toBeGreaterThan(0);
-    const shares = progressIn(responses).map(({ done }) => done);
-    expect(shares).toEqual(shares.toSorted((left, right) => left - right));
+    const fractions = progressIn(responses).map(({ done }) => done);
+    expect(fractions).toEqual(fractions.toSorted((left, right) => left - right));
     // Workers are reused after a run ends.
     const again = start(measure);
     await again.end();
-    expect(workers).toHaveLength(Math.min(3, mostWorkers));
+    expect(workers).toHaveLength(Math.min(3, maxWorkers));
     engine.dispose();
     expect(workers.every(({ isTerminated }) => isTerminated)).toBe(true);
   }
@@ -149,7 +149,7 @@ test("a stopped simulation terminates its workers and sends no more responses", 
   expect(responses).toHaveLength(count);
   expect(workers.map(({ isTerminated }) => isTerminated)).toEqual([true, true]);
   running.pause();
-  expect(workers[0]?.heard).not.toContain("pause");
+  expect(workers[0]?.receivedTypes).not.toContain("pause");
   const next = start(measure);
   await next.end();
   expect(workers).toHaveLength(4);
@@ -173,11 +173,11 @@ test("a measured simulation streams the mean series of its runs, with each secon
   const { start } = simulator(1);
   const { responses, end } = start({ ...measure, options: { ...options, seconds: 300 } });
   await end();
-  const answer = lastOf(responses);
-  if (answer?.type !== "report") throw new Error(JSON.stringify(answer));
+  const response = lastOf(responses);
+  if (response?.type !== "report") throw new Error(JSON.stringify(response));
   const points = progressIn(responses).flatMap((progress) => progress.points);
   expect(points.length).toBeGreaterThan(200);
-  const { series } = answer.report;
+  const { series } = response.report;
   expect(points.map(({ second, journeys, nodes }) => ({ second, journeys, nodes }))).toEqual(
     series.slice(0, points.length).map(({ second, journeys, nodes }) => ({ second, journeys, nodes })),
   );
@@ -187,20 +187,20 @@ test("a live simulation streams each point and trace once", async () => {
   const { start } = simulator(4);
   const { responses, end } = start({ ...watch, options: { ...options, seconds: 300 } });
   await end();
-  const answer = lastOf(responses);
-  if (answer?.type !== "report") throw new Error(JSON.stringify(answer));
-  expect(answer.report).toMatchObject({ replications: 1, seconds: 300, warmUp: { how: "none" } });
-  expect(answer.report.journeys[0]?.latencyMs.mean).toMatchObject({
+  const response = lastOf(responses);
+  if (response?.type !== "report") throw new Error(JSON.stringify(response));
+  expect(response.report).toMatchObject({ replications: 1, seconds: 300, warmUp: { how: "none" } });
+  expect(response.report.journeys[0]?.latencyMs.mean).toMatchObject({
     value: expect.any(Number),
     halfWidth95: null,
     reason: expect.stringMatching(/2 runs/),
   });
-  const told = progressIn(responses);
-  expect(told.length).toBeGreaterThan(3);
-  const points = told.flatMap((progress) => progress.points);
-  expect(points.map(({ second }) => second)).toEqual(points.map((_, place) => place));
-  expect(points).toEqual(answer.report.series.slice(0, points.length));
-  const traces = told.flatMap((progress) => progress.traces);
+  const updates = progressIn(responses);
+  expect(updates.length).toBeGreaterThan(3);
+  const points = updates.flatMap((progress) => progress.points);
+  expect(points.map(({ second }) => second)).toEqual(points.map((_, index) => index));
+  expect(points).toEqual(response.report.series.slice(0, points.length));
+  const traces = updates.flatMap((progress) => progress.traces);
   expect(traces.length).toBeGreaterThan(100);
   expect(new Set(traces.map(({ arrivedMs }) => arrivedMs)).size).toBe(traces.length);
   expect(traces[0]?.spans[0]).toMatchObject({ node: "client", edge: null, parent: -1 });
@@ -217,25 +217,25 @@ test("a live simulation follows its speed, accepts injected failures, and can fi
   running.injectFailure({ type: "down", target: "nowhere" });
   running.injectFailure({ type: "cold", target: "api" });
   running.injectFailure({ type: "errors", target: "api", amount: 0.5, forMs: 1000 });
-  const happened = () => progressIn(responses).flatMap((progress) => progress.eventLog);
-  await vi.waitFor(() => expect(happened().map(({ type }) => type)).toContain("ended"), 5000);
-  const problems = responses.flatMap((answer) => (answer.type === "problem" ? [answer] : []));
+  const loggedEvents = () => progressIn(responses).flatMap((progress) => progress.eventLog);
+  await vi.waitFor(() => expect(loggedEvents().map(({ type }) => type)).toContain("ended"), 5000);
+  const problems = responses.flatMap((response) => (response.type === "problem" ? [response] : []));
   expect(problems.map(({ endsRun, problems: [first] }) => [endsRun, first?.message])).toEqual([
     [false, 'Component "nowhere" doesn\'t exist.'],
     [false, "This failure has no effect on that component."],
   ]);
-  expect(happened().map(({ type, node }) => [type, node])).toEqual([
+  expect(loggedEvents().map(({ type, node }) => [type, node])).toEqual([
     ["errors", "api"],
     ["ended", "api"],
   ]);
   running.finish();
   await end();
-  const answer = lastOf(responses);
-  if (answer?.type !== "report") throw new Error(JSON.stringify(answer));
-  expect(answer.report.seconds).toBeGreaterThan(1);
-  expect(answer.report.seconds).toBeLessThan(30_000);
-  expect(answer.report.journeys[0]?.errorRateByCause.error).toBeGreaterThan(0);
-  expect(answer.comparison.withoutTheory).toMatch(/failure was injected/);
+  const response = lastOf(responses);
+  if (response?.type !== "report") throw new Error(JSON.stringify(response));
+  expect(response.report.seconds).toBeGreaterThan(1);
+  expect(response.report.seconds).toBeLessThan(30_000);
+  expect(response.report.journeys[0]?.errorRateByCause.error).toBeGreaterThan(0);
+  expect(response.comparison.withoutTheory).toMatch(/failure was injected/);
 });
 
 test("a live simulation recovers one component or all of them immediately", async () => {
@@ -246,18 +246,18 @@ test("a live simulation recovers one component or all of them immediately", asyn
     mode: { type: "watch", speed: 5 },
   });
   await vi.waitFor(() => expect(progressIn(responses).length).toBeGreaterThan(0), 5000);
-  const happened = () =>
+  const loggedEvents = () =>
     progressIn(responses).flatMap(({ eventLog }) => eventLog.map(({ type, node }) => [type, node]));
   running.injectFailure({ type: "down", target: "api" });
-  await vi.waitFor(() => expect(happened()).toContainEqual(["down", "api"]), 5000);
+  await vi.waitFor(() => expect(loggedEvents()).toContainEqual(["down", "api"]), 5000);
   running.recover("api");
-  await vi.waitFor(() => expect(happened()).toContainEqual(["up", "api"]), 5000);
+  await vi.waitFor(() => expect(loggedEvents()).toContainEqual(["up", "api"]), 5000);
   running.injectFailure({ type: "errors", target: "api", amount: 0.5 });
   running.injectFailure({ type: "traffic", amount: 3 });
-  await vi.waitFor(() => expect(happened()).toContainEqual(["traffic", null]), 5000);
+  await vi.waitFor(() => expect(loggedEvents()).toContainEqual(["traffic", null]), 5000);
   running.recover(null);
-  await vi.waitFor(() => expect(happened()).toContainEqual(["ended", "api"]), 5000);
-  expect(happened()).toContainEqual(["ended", null]);
+  await vi.waitFor(() => expect(loggedEvents()).toContainEqual(["ended", "api"]), 5000);
+  expect(loggedEvents()).toContainEqual(["ended", null]);
   running.recover("nowhere");
   await vi.waitFor(() => expect(responses.some(({ type }) => type === "problem")).toBe(true), 5000);
   running.finish();
@@ -289,7 +289,7 @@ test("a worker crash ends the simulation and is reported", async () => {
 test("the simulation protocol parsers reject malformed messages", () => {
   const message = { type: "measure", design: design(), options, replications: [0] };
   expect(parseSimulationMessage(message)).not.toBeNull();
-  for (const wrong of [
+  for (const invalid of [
     { ...message, replications: [] },
     { ...message, replications: [-1] },
     { ...message, options: { ...options, load: 0 } },
@@ -307,7 +307,7 @@ test("the simulation protocol parsers reject malformed messages", () => {
     { type: "study" },
     "noise",
   ]) {
-    expect(parseSimulationMessage(wrong)).toBeNull();
+    expect(parseSimulationMessage(invalid)).toBeNull();
   }
   expect(parseSimulationWorkerMessage({ type: "report", report: {} })).toBeNull();
   expect(parseSimulationWorkerMessage({ type: "going", events: -1, simulatedMs: 0, points: [] })).toBeNull();

@@ -35,13 +35,13 @@ function setUp() {
 
 test("a background analysis reports progress and a result, and its worker is reused", () => {
   const { workers, engine } = setUp();
-  const answers: BackgroundAnalysisResponse[] = [];
-  engine.start({ design: design(), question }, (answer) => answers.push(answer));
+  const responses: BackgroundAnalysisResponse[] = [];
+  engine.start({ design: design(), question }, (response) => responses.push(response));
   workers[0]?.respond({ type: "progress", done: 3, total: null });
   workers[0]?.respond("noise");
   workers[0]?.respond({ type: "plan", plan: { headroom: 0.3 } });
-  expect(answers.map(({ type }) => type)).toEqual(["progress", "plan"]);
-  engine.start({ design: design(), question }, (answer) => answers.push(answer));
+  expect(responses.map(({ type }) => type)).toEqual(["progress", "plan"]);
+  engine.start({ design: design(), question }, (response) => responses.push(response));
   expect(workers).toHaveLength(1);
   engine.dispose();
   expect(workers[0]?.isTerminated).toBe(true);
@@ -49,72 +49,72 @@ test("a background analysis reports progress and a result, and its worker is reu
 
 test("stopping a background analysis terminates only its worker and drops its responses", () => {
   const { workers, engine } = setUp();
-  const answers: BackgroundAnalysisResponse[] = [];
-  const stop = engine.start({ design: design(), question }, (answer) => answers.push(answer));
-  engine.start({ design: design(), question: { type: "certainty", load: 1 } }, (answer) => answers.push(answer));
+  const responses: BackgroundAnalysisResponse[] = [];
+  const stop = engine.start({ design: design(), question }, (response) => responses.push(response));
+  engine.start({ design: design(), question: { type: "certainty", load: 1 } }, (response) => responses.push(response));
   stop();
   workers[0]?.respond({ type: "plan", plan: { headroom: 0.3 } });
   expect([workers[0]?.isTerminated, workers[1]?.isTerminated]).toEqual([true, false]);
   workers[1]?.respond({ type: "failure", message: "no" });
-  expect(answers).toEqual([{ type: "failure", message: "no" }]);
+  expect(responses).toEqual([{ type: "failure", message: "no" }]);
   stop();
-  expect(answers).toHaveLength(1);
+  expect(responses).toHaveLength(1);
 });
 
 test("a worker crash is reported, and the next background analysis starts a new worker", () => {
   const { workers, engine } = setUp();
-  const answers: BackgroundAnalysisResponse[] = [];
-  engine.start({ design: design(), question }, (answer) => answers.push(answer));
+  const responses: BackgroundAnalysisResponse[] = [];
+  engine.start({ design: design(), question }, (response) => responses.push(response));
   workers[0]?.crash();
-  expect(answers).toEqual([{ type: "failure", message: "The background analysis failed: out of memory" }]);
+  expect(responses).toEqual([{ type: "failure", message: "The background analysis failed: out of memory" }]);
   engine.start({ design: design(), question }, () => {});
   expect(workers).toHaveLength(2);
 });
 
 test("the worker computes capacity plans and sensitivity intervals, and reports progress", () => {
-  const answersTo = (asked: BackgroundAnalysisQuery): readonly BackgroundAnalysisResponse[] => {
+  const responsesTo = (query: BackgroundAnalysisQuery): readonly BackgroundAnalysisResponse[] => {
     const message = parseBackgroundAnalysisMessage(
-      structuredClone({ type: "study", design: design(), question: asked }),
+      structuredClone({ type: "study", design: design(), question: query }),
     );
     if (message === null) throw new Error("The message failed to parse");
-    const answers: BackgroundAnalysisResponse[] = [];
+    const responses: BackgroundAnalysisResponse[] = [];
     let now = 0;
     runBackgroundAnalysis(message, {
       catalog,
       runTrials: vi.fn(),
-      post: (answer) => answers.push(answer),
+      post: (response) => responses.push(response),
       nowMs: () => (now += 60),
     });
-    return answers.map((answer) => {
-      const read = parseBackgroundAnalysisResponse(structuredClone(answer));
+    return responses.map((response) => {
+      const read = parseBackgroundAnalysisResponse(structuredClone(response));
       if (read === null) throw new Error("The response failed to parse");
       return read;
     });
   };
-  expect(answersTo(question).at(-1)).toMatchObject({
+  expect(responsesTo(question).at(-1)).toMatchObject({
     type: "plan",
     plan: { changes: [{ node: "api", from: 1, to: 3 }] },
   });
-  const certain = answersTo({ type: "certainty", load: 1 });
-  expect(certain.filter(({ type }) => type === "progress").length).toBeGreaterThan(5);
-  expect(certain[0]).toMatchObject({ type: "progress", total: 205 });
-  expect(certain.at(-1)).toMatchObject({ type: "certainty", certainty: { samples: 200 } });
+  const sensitivity = responsesTo({ type: "certainty", load: 1 });
+  expect(sensitivity.filter(({ type }) => type === "progress").length).toBeGreaterThan(5);
+  expect(sensitivity[0]).toMatchObject({ type: "progress", total: 205 });
+  expect(sensitivity.at(-1)).toMatchObject({ type: "certainty", certainty: { samples: 200 } });
 });
 
 test("a what-if analysis reports component failures first, then the complete result", () => {
   const { workers, engine } = setUp();
-  const answers: BackgroundAnalysisResponse[] = [];
-  const asked: BackgroundAnalysisQuery = { type: "what-if", load: 1, supposed: [] };
-  engine.start({ design: design(), question: asked }, (answer) => answers.push(answer));
+  const responses: BackgroundAnalysisResponse[] = [];
+  const query: BackgroundAnalysisQuery = { type: "what-if", load: 1, supposed: [] };
+  engine.start({ design: design(), question: query }, (response) => responses.push(response));
   const message = parseBackgroundAnalysisMessage(structuredClone(workers[0]?.messages[0]));
   if (message === null) throw new Error("The message failed to parse");
   runBackgroundAnalysis(message, {
     catalog,
     runTrials: vi.fn(),
-    post: (answer) => workers[0]?.respond(structuredClone(answer)),
+    post: (response) => workers[0]?.respond(structuredClone(response)),
     nowMs: () => 0,
   });
-  expect(answers).toMatchObject([
+  expect(responses).toMatchObject([
     { type: "what-if", isComplete: false, whatIf: { consequences: [{ loss: { target: "api" } }], spared: [] } },
     {
       type: "what-if",

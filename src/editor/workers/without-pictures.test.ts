@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { testPicture, withPictures } from "#tests/support/design/sample-images.ts";
+import { testPng, designWithImages } from "#tests/support/design/sample-images.ts";
 import { createFakeWorkers } from "#tests/support/editor/fake-worker.ts";
 import { createAnalysisEngine } from "./analysis-engine.ts";
 import { createBackgroundAnalysisEngine } from "./background-analysis-engine.ts";
@@ -8,11 +8,11 @@ import { createSimulationEngine } from "./simulation-engine.ts";
 test("images are never sent to the analysis or simulation workers", () => {
   const { workers, startWorker } = createFakeWorkers();
   const clock = { nowMs: () => 0 };
-  const design = withPictures(testPicture());
+  const design = designWithImages(testPng());
   const analysis = createAnalysisEngine(startWorker, clock);
   analysis.analyze({ revision: 1, design, load: 1, withCurve: true });
-  const studies = createBackgroundAnalysisEngine(startWorker);
-  studies.start({ design, question: { type: "certainty", load: 1 } }, () => {});
+  const backgroundEngine = createBackgroundAnalysisEngine(startWorker);
+  backgroundEngine.start({ design, question: { type: "certainty", load: 1 } }, () => {});
   const simulator = createSimulationEngine({ startWorker, maxWorkers: 1, clock });
   const options = { load: 1, seed: 1, seconds: 1, warmUpSeconds: 0, replications: 1, scenario: null };
   const run = simulator.start({ design, options, mode: { type: "measure" } }, () => {});
@@ -23,6 +23,6 @@ test("images are never sent to the analysis or simulation workers", () => {
   }
   run.stop();
   analysis.dispose();
-  studies.dispose();
+  backgroundEngine.dispose();
   simulator.dispose();
 });

@@ -6,7 +6,7 @@ import { kindDirectory } from "#library/catalog.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { sceneOf } from "#src/core/design/geometry/scene.ts";
-import { designsToHandOver, hostileDesign, manyScriptsDesign, reportOf } from "#tests/support/io/sample-designs.ts";
+import { exportTestDesigns, hostileDesign, manyScriptsDesign, reportOf } from "#tests/support/io/sample-designs.ts";
 import { openFile } from "../open-file.ts";
 import { writeCompose } from "./compose/write.ts";
 import { formatCsv } from "./csv/cells.ts";
@@ -16,16 +16,16 @@ import { writeExcalidraw } from "./excalidraw/write.ts";
 import { readerEntries, tableNames } from "./formats.ts";
 import { writeStructurizr } from "./structurizr/write.ts";
 
-const reading = (text: string, name = "a") => openFile(name, new TextEncoder().encode(text), kindDirectory);
+const tryOpen = (text: string, name = "a") => openFile(name, new TextEncoder().encode(text), kindDirectory);
 
-function opened(text: string, name?: string): Design {
-  const read = reading(text, name);
+function openDesign(text: string, name?: string): Design {
+  const read = tryOpen(text, name);
   if (!read.ok) throw new Error(JSON.stringify(read.problem));
   return read.value;
 }
 
-const handed = (design: Design) => ({ design, report: null });
-const partsOf = ({ nodes }: Design) =>
+const exportInput = (design: Design) => ({ design, report: null });
+const describeNodes = ({ nodes }: Design) =>
   [...nodes.values()].map(({ name, kind, parent }) => `${name}: ${kind} in ${parent}`).sort();
 
 test("registers every format reader once", () => {
@@ -34,8 +34,8 @@ test("registers every format reader once", () => {
 });
 
 test("detects draw.io by content even if the file is named like text syntax", () => {
-  const text = writeDrawio(handed(manyScriptsDesign()));
-  expect(opened(text, "a.line.txt")).toEqual(opened(text, "a.drawio"));
+  const text = writeDrawio(exportInput(manyScriptsDesign()));
+  expect(openDesign(text, "a.line.txt")).toEqual(openDesign(text, "a.drawio"));
 });
 
 describe.each([
@@ -43,19 +43,19 @@ describe.each([
   ["Excalidraw", writeExcalidraw],
 ])("%s", (_, write) => {
   test("round-trips every design", async () => {
-    for (const design of await designsToHandOver()) {
-      expect(printDesignFile(opened(write(handed(design))))).toBe(
+    for (const design of await exportTestDesigns()) {
+      expect(printDesignFile(openDesign(write(exportInput(design))))).toBe(
         printDesignFile(sceneOf(design, kindDirectory.isContainer).design),
       );
     }
   });
 
   test("is either read or rejected after any corruption", () => {
-    const text = write(handed(hostileDesign("Shop")));
+    const text = write(exportInput(hostileDesign("Shop")));
     fc.assert(
-      fc.property(fc.nat(text.length), fc.nat(12), fc.string({ maxLength: 3 }), (at, cut, put) => {
-        const read = reading(text.slice(0, at) + put + text.slice(at + cut));
-        return read.ok ? reading(printDesignFile(read.value)).ok : read.problem.length > 0;
+      fc.property(fc.nat(text.length), fc.nat(12), fc.string({ maxLength: 3 }), (at, deleteCount, inserted) => {
+        const read = tryOpen(text.slice(0, at) + inserted + text.slice(at + deleteCount));
+        return read.ok ? tryOpen(printDesignFile(read.value)).ok : read.problem.length > 0;
       }),
       { seed: 1 },
     );
@@ -63,19 +63,19 @@ describe.each([
 });
 
 test("draw.io import applies renames, copies, and deletions made in draw.io", () => {
-  const text = writeDrawio(handed(manyScriptsDesign()))
+  const text = writeDrawio(exportInput(manyScriptsDesign()))
     .replace(/<object id="n0".*\n/, "")
     .replace(
       /<object id="n1" label="[^"]*"(.*\n)/,
       '<object id="n1" label="Orders"$1<object id="copy" label="Stock"$1',
     );
-  const { nodes, edges, journeys } = opened(text);
+  const { nodes, edges, journeys } = openDesign(text);
   expect([nodes.get("api"), nodes.get("api-2")]).toMatchObject([
     { name: "Orders" },
     { name: "Stock", settings: { instances: 2 } },
   ]);
   expect([edges.size, journeys.size]).toEqual([2, 0]);
-  expect(JSON.stringify(reading(text))).toMatch(/don't connect two components.*was removed \(\$\.journeys/);
+  expect(JSON.stringify(tryOpen(text))).toMatch(/don't connect two components.*was removed \(\$\.journeys/);
 });
 
 test("infers component types from names in third-party diagrams", () => {
@@ -94,8 +94,8 @@ test("infers component types from names in third-party diagrams", () => {
     { id: "l", type: "text", text: "get", containerId: "e" },
   ];
   for (const text of [model, compressed, JSON.stringify({ type: "excalidraw", elements })]) {
-    const design = opened(text);
-    expect(partsOf(design)).toEqual([
+    const design = openDesign(text);
+    expect(describeNodes(design)).toEqual([
       "Orders API: service in ours",
       "Ours: boundary in undefined",
       "Redis: cache in ours",
@@ -119,7 +119,7 @@ test("infers types, replies, and group members in a diagram from another tool", 
     ],
     ...[arrow("u", "g"), arrow("a", "r"), arrow("r", "a"), arrow("a", "u")],
   ];
-  const { nodes, edges } = opened(
+  const { nodes, edges } = openDesign(
     `<mxGraphModel><root><mxCell id="0"/><mxCell id="1" parent="0"/>${cells.join("")}</root></mxGraphModel>`,
   );
   expect([nodes.get("pool")?.guessed, nodes.get("redis")?.guessed?.["kind"]]).toEqual([{}, "name"]);
@@ -133,10 +133,10 @@ test("infers types, replies, and group members in a diagram from another tool", 
 });
 
 test("Compose export has no dependency cycles and no variable interpolation", async () => {
-  const circle = opened("a api -> b api -> c api -> a api", "a.line.txt");
-  expect(writeCompose(handed(circle))).toContain("omitted to avoid a dependency cycle");
-  for (const design of [circle, ...(await designsToHandOver())]) {
-    const text = writeCompose(handed(design));
+  const cyclic = openDesign("a api -> b api -> c api -> a api", "a.line.txt");
+  expect(writeCompose(exportInput(cyclic))).toContain("omitted to avoid a dependency cycle");
+  for (const design of [cyclic, ...(await exportTestDesigns())]) {
+    const text = writeCompose(exportInput(design));
     const waiting = new Map<string, { depends_on?: string[] }>(Object.entries(parse(text).services));
     const started = new Set<string>();
     for (const _ of waiting)
@@ -148,7 +148,7 @@ test("Compose export has no dependency cycles and no variable interpolation", as
 });
 
 test("Structurizr export escapes names and makes them unique among siblings", () => {
-  const text = writeStructurizr(handed(hostileDesign('a "b"\n\\')));
+  const text = writeStructurizr(exportInput(hostileDesign('a "b"\n\\')));
   expect(text).toContain(`system = softwareSystem "a 'b' /" {`);
   expect(text).toContain(`n1 = person "a 'b' / 2"`);
   expect(text).toContain(`n1 -> n2 "a 'b' /" "" "synchronous"`);

@@ -29,7 +29,7 @@ interface ReaderEntry {
 export interface Format {
   readonly title: string;
   readonly extension: string;
-  readonly keeps: string;
+  readonly preserves: string;
   readonly loses: string;
   /** Describes the format's requirement if `write` can return null. */
   readonly needs?: string;
@@ -41,7 +41,7 @@ const registry: readonly [Format, ...(Format | { readonly reader: ReaderEntry })
   {
     title: "Mermaid",
     extension: "mmd",
-    keeps: "Components, zones, and connections with their names, as text that GitHub and wikis can render.",
+    preserves: "Components, zones, and connections with their names, as text that GitHub and wikis can render.",
     loses: "Positions, settings, and colors.",
     needs:
       "a design with at most 500 connections, which is Mermaid's flowchart limit. For larger designs, export an SVG",
@@ -52,7 +52,7 @@ const registry: readonly [Format, ...(Format | { readonly reader: ReaderEntry })
   {
     title: "draw.io",
     extension: "drawio",
-    keeps: "The diagram with positions, routes, and notes. Importing it again restores settings and journeys.",
+    preserves: "The diagram with positions, routes, and notes. Importing it again restores settings and journeys.",
     loses: "Gauges and metrics. Freehand strokes and images aren't shown in draw.io.",
     write: async (input) => (await import("./drawio/write.ts")).writeDrawio(input),
     reader: { folder: "drawio", order: 2, fileTypes: [".drawio", ".xml"] },
@@ -60,7 +60,7 @@ const registry: readonly [Format, ...(Format | { readonly reader: ReaderEntry })
   {
     title: "Excalidraw",
     extension: "excalidraw",
-    keeps: "The diagram, with connections bound to components. Importing it again restores settings and journeys.",
+    preserves: "The diagram, with connections bound to components. Importing it again restores settings and journeys.",
     loses: "Gauges and rates. Freehand strokes and images aren't shown in Excalidraw.",
     write: async (input) => (await import("./excalidraw/write.ts")).writeExcalidraw(input),
     reader: { folder: "excalidraw", order: 3, fileTypes: [".excalidraw"] },
@@ -68,21 +68,21 @@ const registry: readonly [Format, ...(Format | { readonly reader: ReaderEntry })
   {
     title: "Structurizr",
     extension: "dsl",
-    keeps: "People, containers, and relationships, with zones as deployment nodes.",
+    preserves: "People, containers, and relationships, with zones as deployment nodes.",
     loses: "Rates, settings, and positions.",
     write: async (input) => (await import("./structurizr/write.ts")).writeStructurizr(input),
   },
   {
     title: "Docker Compose",
     extension: "compose.yaml",
-    keeps: "A skeleton with one service per runnable component, including replicas and dependencies.",
+    preserves: "A skeleton with one service per runnable component, including replicas and dependencies.",
     loses: "Everything that Compose can't express.",
     write: async (input) => (await import("./compose/write.ts")).writeCompose(input),
   },
   {
     title: "Spreadsheet",
     extension: "csv",
-    keeps: "One analysis table as raw numbers. Column names include the unit.",
+    preserves: "One analysis table as raw numbers. Column names include the unit.",
     loses: "The diagram.",
     needs: "a design that can be analyzed",
     write: async (input) => (await import("./csv/write.ts")).writeCsv(input),

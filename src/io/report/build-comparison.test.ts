@@ -19,9 +19,9 @@ function withCapacity(capacityPerSecond: number) {
 
 test("a comparison reports only what changed, and detects a regression", () => {
   const [fast, slow] = [withCapacity(110), withCapacity(12)];
-  const told = markdownOf(buildComparison(fast, slow, "").blocks);
-  expect(told).toMatch(/46\.1 ms, met.*2\.3 s, MISSED/);
-  expect(told).toMatch(/\| New +\|/);
+  const markdown = markdownOf(buildComparison(fast, slow, "").blocks);
+  expect(markdown).toMatch(/46\.1 ms, met.*2\.3 s, MISSED/);
+  expect(markdown).toMatch(/\| New +\|/);
   expect(markdownOf(buildComparison(slow, fast, "").blocks)).toMatch(/\| Resolved +\|/);
   expect(markdownOf(buildComparison(fast, fast, "").blocks)).not.toMatch(/##|\|/);
   expect([isRegression(fast, slow), isRegression(slow, slow), isRegression(slow, fast)]).toEqual([true, false, false]);

@@ -1,8 +1,8 @@
 import { beforeAll, describe, expect, test } from "vitest";
 import type { Design } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
-import { unsoundRows } from "#tests/support/io/markdown.ts";
-import { contextOf, contextWithLosses, reportMarkdown } from "#tests/support/io/report.ts";
+import { findMalformedRows } from "#tests/support/io/markdown.ts";
+import { contextOf, contextWithOutages, reportMarkdown } from "#tests/support/io/report.ts";
 import { hostileDesign, hostileNames, templateDesign } from "#tests/support/io/sample-designs.ts";
 import { sampleOf } from "#tests/support/sample-size.ts";
 import { escapeMarkdown } from "../markdown-text.ts";
@@ -14,9 +14,9 @@ import type { ReportContext } from "./report-context.ts";
 const reportFor = (design: Design) => reportMarkdown(contextOf(design));
 
 /** Returns the visible text of the blocks, excluding images and appendixes. */
-const wordsOf = (blocks: Blocks): readonly string[] => blocks.flatMap(wordsOfBlock);
+const textsOf = (blocks: Blocks): readonly string[] => blocks.flatMap(textsOfBlock);
 
-function wordsOfBlock(block: Block): readonly string[] {
+function textsOfBlock(block: Block): readonly string[] {
   switch (block.type) {
     case "heading":
       return [block.text];
@@ -38,7 +38,7 @@ function wordsOfBlock(block: Block): readonly string[] {
   }
 }
 
-const countWords = (blocks: Blocks) => wordsOf(blocks).join(" ").split(/\s+/).length;
+const countWords = (blocks: Blocks) => textsOf(blocks).join(" ").split(/\s+/).length;
 
 describe("the report's first page", () => {
   test("shows the peak load and the load limit", async () => {
@@ -52,12 +52,12 @@ describe("the report's first page", () => {
 
   test("names the saturated component or the worst SLO miss", async () => {
     const design = await templateDesign("url-shortener");
-    const crowded = (ratePerSecond: number): Design => ({
+    const withRate = (ratePerSecond: number): Design => ({
       ...design,
       journeys: new Map([...design.journeys].map(([id, journey]) => [id, { ...journey, ratePerSecond }])),
     });
     // Two journeys at 100,000 req/s each exceed the Redirect API's capacity of 64,000 req/s.
-    expect(reportFor(crowded(100_000))).toMatch(
+    expect(reportFor(withRate(100_000))).toMatch(
       /\*\*Overloaded at peak load \(200,000\sreq\/s\): .* is saturated\. Load limit: 0\.\d+× peak, .*\*\*/u,
     );
     const strict: Design = {
@@ -75,12 +75,12 @@ describe("the report's first page", () => {
     const markdown = reportFor(emptyDesign("Nothing yet"));
     expect(markdown).toContain("No request rate is set");
     expect(markdown).toContain("The design has no SLOs");
-    expect(unsoundRows(markdown)).toEqual([]);
+    expect(findMalformedRows(markdown)).toEqual([]);
   });
 });
 
 test("the report body stays within 1,800 words, groups identical components, and lists each source once", async () => {
-  const { blocks } = buildReport(contextWithLosses(await templateDesign("url-shortener")));
+  const { blocks } = buildReport(contextWithOutages(await templateDesign("url-shortener")));
   expect(countWords(blocks)).toBeLessThanOrEqual(1800);
   const tables = blocks.flatMap((block) => (block.type === "table" ? block.rows : []));
   expect(tables.filter(([name]) => name === "4 × Links")).not.toEqual([]);
@@ -94,7 +94,7 @@ test("the report body stays within 1,800 words, groups identical components, and
 });
 
 test("report tables avoid false precision, group identical shards, and omit estimates for absent components", async () => {
-  const { blocks } = buildReport(contextWithLosses(await templateDesign("url-shortener")));
+  const { blocks } = buildReport(contextWithOutages(await templateDesign("url-shortener")));
   const all = blocks.flatMap((block) => (block.type === "appendix" ? block.blocks : block));
   const cells = all.flatMap((block) => (block.type === "table" ? block.rows.flat() : []));
   expect(cells.filter((cell) => /^Links \d of 4/.test(cell))).toEqual([]);
@@ -114,18 +114,18 @@ test("the report shows error budget use, latency and cost breakdowns, and risk p
 });
 
 test("the report shows the diagram at the load limit and after the worst outage, and adds an overview if it's large", async () => {
-  const picturesOf = (context: ReportContext) =>
+  const imagesOf = (context: ReportContext) =>
     buildReport(context).blocks.flatMap((block) =>
       block.type === "pictures" ? [...block.items, ...(block.others ?? [])] : [],
     );
   const design = await templateDesign("url-shortener");
-  const [designed, limit, without] = picturesOf(contextWithLosses(design));
+  const [designed, limit, without] = imagesOf(contextWithOutages(design));
   expect(designed?.overview).toBeUndefined();
   expect(limit?.alt).toBe("At load limit (1.83×). Limited by the latency SLO of Follow a link.");
   expect(without?.alt).toBe("Failure of Link cache. Saturated: 4 × Links.");
   expect(without?.svg.match(/>down</g)).toHaveLength(1);
   const nodes = new Map(design.nodes).set("far", { id: "far", kind: "service", position: { x: 2000, y: 0 } });
-  const [large] = picturesOf(contextOf({ ...design, nodes }));
+  const [large] = imagesOf(contextOf({ ...design, nodes }));
   expect(large?.overview).toMatch(/font-size="22"[^>]*>Redirect API</);
   expect(large?.overview).not.toContain("p99");
 });
@@ -139,12 +139,12 @@ test("the report estimates rates and storage from the requirements", async () =>
 
 test.each(hostileNames)("the name %j doesn't break tables or inject markup", (name) => {
   const markdown = reportFor(hostileDesign(name));
-  expect(unsoundRows(markdown)).toEqual([]);
-  const own = markdown
+  expect(findMalformedRows(markdown)).toEqual([]);
+  const withoutMarkup = markdown
     .replace(/```mermaid\n[\s\S]*?\n```/g, "")
     .replace(/^<\/?details>$|^<summary>|<\/summary>$/gm, "");
-  expect(own.replace(/\\[!-/:-@[-`{-~]/g, "")).not.toMatch(/[<>[\]`]|!\[/);
-  for (const line of own.split("\n")) expect(line).not.toMatch(/^\s*(?:#{4,}|```|>|={3,}$)/);
+  expect(withoutMarkup.replace(/\\[!-/:-@[-`{-~]/g, "")).not.toMatch(/[<>[\]`]|!\[/);
+  for (const line of withoutMarkup.split("\n")) expect(line).not.toMatch(/^\s*(?:#{4,}|```|>|={3,}$)/);
 });
 
 describe.each(sampleOf(templates, 3).map(({ id }) => id))("the report for the template %s", (id) => {
@@ -173,7 +173,7 @@ describe.each(sampleOf(templates, 3).map(({ id }) => id))("the report for the te
 
   test("includes the reason for every component", () => {
     const markdown = reportMarkdown(context);
-    expect(unsoundRows(markdown)).toEqual([]);
+    expect(findMalformedRows(markdown)).toEqual([]);
     for (const { reason } of design.nodes.values()) {
       if (reason !== undefined) expect(markdown).toContain(escapeMarkdown(reason));
     }

@@ -10,8 +10,8 @@ test.each([
   [["DNS", "Links 1 of 2", "Zone A", "Links 2 of 2", "Zone B"], "DNS, 2 × Links, and 2 × Zone"],
   [["Shard", "Shard"], "2 × Shard"],
   [["Alone"], "Alone"],
-])("formatGroupName formats %j as %s", (names, together) => {
-  expect(formatGroupName(names)).toBe(together);
+])("formatGroupName formats %j as %s", (names, expected) => {
+  expect(formatGroupName(names)).toBe(expected);
 });
 
 test("groupIdenticalNodes merges components whose metrics match to four digits", () => {

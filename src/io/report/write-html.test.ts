@@ -19,7 +19,7 @@ test("the HTML report is one file under 300 kB with no scripts or external resou
 
 test.each(hostileNames)("the name %j doesn't inject HTML", async (name) => {
   const [hostile, plain] = await Promise.all(
-    [name, "API"].map(async (called) => writeHtml(buildReport(contextOf(hostileDesign(called))))),
+    [name, "API"].map(async (designName) => writeHtml(buildReport(contextOf(hostileDesign(designName))))),
   );
   const tagsOf = (page = "") =>
     new Set(

@@ -52,13 +52,13 @@ type Draw = (diagram: ReportDiagram, maxHeight: string) => string;
 
 /** Renders the stress diagrams, two per page. */
 function renderStressPages(first: Blocks, draw: Draw): string {
-  const figures = first
+  const images = first
     .flatMap((block) => (block.type === "pictures" ? (block.others ?? []) : []))
     .map(
       (other) =>
         `#block(breakable: false, width: 100%)[#heading(level: 3, ${toStringLiteral(other.name)})${draw(toOverview(other), "116mm")}]`,
     );
-  return figures.length === 0 ? "" : `#page[#heading(level: 2, "Diagram under stress")\n${figures.join("\n")}]`;
+  return images.length === 0 ? "" : `#page[#heading(level: 2, "Diagram under stress")\n${images.join("\n")}]`;
 }
 
 function renderFullPageDiagram(diagram: ReportDiagram, draw: Draw): string {

@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { catalog, kindDirectory } from "#library/catalog.ts";
 import { designToValue } from "#src/core/design/file/print-design-file.ts";
 import { readDesignValue } from "#src/core/design/file/read-design-file.ts";
-import { designsToHandOver } from "#tests/support/io/sample-designs.ts";
+import { exportTestDesigns } from "#tests/support/io/sample-designs.ts";
 import { schemaText } from "./json-schema.ts";
 
 const accepts = new Ajv({ strictTypes: false, inlineRefs: false, code: { optimize: false } }).compile(
@@ -13,22 +13,22 @@ const nodes = [
   { id: "a", kind: "client" },
   { id: "b", kind: "service" },
 ];
-const smallest = {
+const minimalDesign = {
   $schema: "design.schema.json",
   format: "plimsoll",
   version: 1,
   nodes,
   edges: [{ source: "a", target: "b" }],
 };
-const node = (more: object) => ({ nodes: [...nodes, { id: "c", kind: "cache", ...more }] });
+const node = (overrides: object) => ({ nodes: [...nodes, { id: "c", kind: "cache", ...overrides }] });
 const edge = (settings: object) => ({ edges: [{ source: "a", target: "b", settings }] });
-const journey = (more: object) => ({ journeys: [{ source: "a", ratePerSecond: 1, ...more }] });
+const journey = (overrides: object) => ({ journeys: [{ source: "a", ratePerSecond: 1, ...overrides }] });
 
 test("the schema accepts every template and every preset", async () => {
   const presets = [...catalog.values()].flatMap((kind) =>
-    kind.presets.map(({ settings }) => ({ ...smallest, ...node({ kind: kind.id, settings }) })),
+    kind.presets.map(({ settings }) => ({ ...minimalDesign, ...node({ kind: kind.id, settings }) })),
   );
-  for (const file of [smallest, ...presets, ...(await designsToHandOver()).map(designToValue)]) {
+  for (const file of [minimalDesign, ...presets, ...(await exportTestDesigns()).map(designToValue)]) {
     accepts(file);
     expect(accepts.errors).toBeNull();
   }
@@ -49,7 +49,7 @@ test.each([
   edge({ circuitBreaker: { openMs: 0 } }),
   journey({ arrivals: { pattern: "bursty" } }),
   journey({ latencyTargets: [{ percentile: 100, ms: 1 }] }),
-])("the schema and the file reader both reject %j", (wrong) => {
-  const file = { ...smallest, ...wrong };
+])("the schema and the file reader both reject %j", (invalidFields) => {
+  const file = { ...minimalDesign, ...invalidFields };
   expect([accepts(file), readDesignValue(file, kindDirectory).ok]).toEqual([false, false]);
 });

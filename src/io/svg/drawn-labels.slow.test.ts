@@ -15,7 +15,7 @@ import { renderSvg } from "./render-svg.ts";
 const options = { theme: "light", background: false, withSource: false } as const;
 
 /** Returns the boxes of the nodes and edge labels in the SVG. */
-function drawnBoxes(svg: string): { readonly cards: readonly Box[]; readonly labels: readonly Box[] } {
+function renderedBoxes(svg: string): { readonly nodes: readonly Box[]; readonly labels: readonly Box[] } {
   const boxes = readXml(svg)
     .filter(({ name }) => name === "rect")
     .map(({ attributes }) => {
@@ -24,7 +24,7 @@ function drawnBoxes(svg: string): { readonly cards: readonly Box[]; readonly lab
       return { box, radius: attributes.get("rx"), fill: attributes.get("fill") };
     });
   return {
-    cards: boxes.filter(({ radius }) => radius === "8").map(({ box }) => box),
+    nodes: boxes.filter(({ radius }) => radius === "8").map(({ box }) => box),
     labels: boxes.filter(({ fill }) => fill === palettes.light.canvas).map(({ box }) => box),
   };
 }
@@ -36,7 +36,7 @@ const overlap = (one: Box, other: Box): boolean =>
   one.y + one.height > other.y;
 
 /** Counts the connections that have a label. */
-function wordsOf(design: Design, report: AnalysisReport): number {
+function countLabels(design: Design, report: AnalysisReport): number {
   const index = indexReports(report);
   const kindOf = (id: string) => catalog.get(design.nodes.get(id)?.kind ?? "");
   return [...design.edges.values()].filter(
@@ -44,17 +44,17 @@ function wordsOf(design: Design, report: AnalysisReport): number {
   ).length;
 }
 
-function expectAllFree(design: Design, report: AnalysisReport): void {
-  const { cards, labels } = drawnBoxes(renderSvg(design, catalog, report, options));
-  expect(cards.length).toBeGreaterThan(1);
-  expect(labels).toHaveLength(wordsOf(design, report));
+function expectNoOverlaps(design: Design, report: AnalysisReport): void {
+  const { nodes, labels } = renderedBoxes(renderSvg(design, catalog, report, options));
+  expect(nodes.length).toBeGreaterThan(1);
+  expect(labels).toHaveLength(countLabels(design, report));
   for (const [index, label] of labels.entries()) {
-    expect(cards.filter((card) => overlap(card, label))).toEqual([]);
+    expect(nodes.filter((node) => overlap(node, label))).toEqual([]);
     expect(labels.slice(index + 1).filter((other) => overlap(other, label))).toEqual([]);
   }
 }
 
-function named(design: Design, name: string): Design {
+function withEdgeNames(design: Design, name: string): Design {
   return { ...design, edges: new Map([...design.edges].map(([id, edge]) => [id, { ...edge, name }])) };
 }
 
@@ -63,12 +63,12 @@ test.each(templates.map(({ id }) => id))(
   async (id) => {
     const design = await templateDesign(id);
     const report = reportOf(design);
-    expectAllFree(design, report);
+    expectNoOverlaps(design, report);
     // Repeats the check with every connection named, in the template's layout and after auto layout.
-    const all = named(design, "REST / JSON");
-    expectAllFree(all, report);
+    const all = withEdgeNames(design, "REST / JSON");
+    expectNoOverlaps(all, report);
     const moved = moveNodes(all, quickLayout(all));
     expect(moved.ok).toBe(true);
-    if (moved.ok) expectAllFree(moved.value, report);
+    if (moved.ok) expectNoOverlaps(moved.value, report);
   },
 );

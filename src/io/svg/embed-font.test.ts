@@ -14,11 +14,11 @@ const options = { theme: "light", background: true, withSource: true } as const;
 test("embedFont embeds only the characters that the SVG uses", async () => {
   const design = { ...(await templateDesign("url-shortener")), name: "Kürzer & <besser>" };
   const svg = renderSvg(design, catalog, reportOf(design), options);
-  const carrying = await embedFont(svg);
-  expect(carrying.length - svg.length).toBeLessThan(20_000);
-  expect(readFromSvg(carrying)).toBe(readFromSvg(svg));
+  const withFont = await embedFont(svg);
+  expect(withFont.length - svg.length).toBeLessThan(20_000);
+  expect(readFromSvg(withFont)).toBe(readFromSvg(svg));
 
-  const elements = readXml(carrying);
+  const elements = readXml(withFont);
   const style = elements.find(({ name }) => name === "style")?.text ?? "";
   const fonts = [...style.matchAll(/font-weight:(\d+);src:url\(data:font\/woff;base64,([^)]+)\)/g)].map(
     ([, weight, data]) => [weight, readWoff(fromBase64(data ?? "") ?? new Uint8Array())] as const,
@@ -29,10 +29,10 @@ test("embedFont embeds only the characters that the SVG uses", async () => {
       ({ name, attributes }) => name === "text" && (attributes.get("font-weight") ?? "400") === weight,
     );
     // Inter has no narrow no-break space, so a system font provides it.
-    const letters = new Set(texts.flatMap(({ text }) => [...text.replace(/\u202f/g, "")]));
-    expect(letters.size).toBeGreaterThan(20);
-    expect([...letters].filter((letter) => !font.glyphsByCodePoint.has(letter.codePointAt(0) ?? 0))).toEqual([]);
-    expect(font.glyphsByCodePoint.size).toBeLessThanOrEqual(letters.size);
+    const chars = new Set(texts.flatMap(({ text }) => [...text.replace(/\u202f/g, "")]));
+    expect(chars.size).toBeGreaterThan(20);
+    expect([...chars].filter((char) => !font.glyphsByCodePoint.has(char.codePointAt(0) ?? 0))).toEqual([]);
+    expect(font.glyphsByCodePoint.size).toBeLessThanOrEqual(chars.size);
   }
 });
 

@@ -15,14 +15,14 @@ const plain = { theme: "light", background: true, withSource: false } as const;
 
 const elements = new Set(["svg", "title", "defs", "pattern", "rect", "g", "path", "circle", "text"]);
 const iconElements = new Set(["ellipse", "line", "polyline"]);
-const referring = new Set(["href", "xlink:href", "src", "style", "class"]);
+const referenceAttributes = new Set(["href", "xlink:href", "src", "style", "class"]);
 
-function expectHarmless(svg: string): readonly XmlElement[] {
+function expectNoActiveContent(svg: string): readonly XmlElement[] {
   const found = readXml(svg);
   for (const { name, attributes } of found) {
     expect(elements.has(name) || iconElements.has(name), name).toBe(true);
     for (const [key, value] of attributes) {
-      expect(/^on/i.test(key) || referring.has(key), `${name} ${key}`).toBe(false);
+      expect(/^on/i.test(key) || referenceAttributes.has(key), `${name} ${key}`).toBe(false);
       if (value.includes("url(")) expect(value).toBe("url(#over)");
       // Inkscape and presentation apps render inherited or variable colors as black.
       expect(value).not.toMatch(/currentcolor|var\(|inherit/i);
@@ -35,12 +35,12 @@ describe("renderSvg", () => {
   test.each(hostileNames)("produces well-formed SVG with no active content for the name %j", (name) => {
     const design = hostileDesign(name);
     for (const theme of ["light", "dark"] as const) {
-      const found = expectHarmless(renderSvg(design, catalog, reportOf(design), { ...plain, theme }));
+      const found = expectNoActiveContent(renderSvg(design, catalog, reportOf(design), { ...plain, theme }));
       const { nodeBoxes } = sceneOf(design, (kind) => catalog.get(kind)?.isContainer === true);
       // The diagram and each node have a title. A connection has one only if its label is truncated.
       const titles = found.filter((element) => element.name === "title").length - 1 - nodeBoxes.size;
       expect(titles >= 0 && titles <= design.edges.size, `${titles} connection titles`).toBe(true);
-      expectHarmless(renderThumbnailSvg(design, catalog, theme));
+      expectNoActiveContent(renderThumbnailSvg(design, catalog, theme));
     }
   });
 
@@ -68,9 +68,9 @@ describe("renderSvg", () => {
       highlight: "violet",
       settings: { instances: 3 },
     } as const;
-    const marked = { ...design, nodes: new Map([...design.nodes, [node.id, node]]) };
-    const svg = renderSvg(marked, catalog, reportOf(marked), { ...plain, isSketch: true });
-    const texts = expectHarmless(svg).map(({ text }) => text);
+    const highlighted = { ...design, nodes: new Map([...design.nodes, [node.id, node]]) };
+    const svg = renderSvg(highlighted, catalog, reportOf(highlighted), { ...plain, isSketch: true });
+    const texts = expectNoActiveContent(svg).map(({ text }) => text);
     expect(texts).toContain("Redirect API");
     expect(texts).toContain("×\u00a03");
     expect(texts.filter((text) => /^[\d.]+%$|^p99|\/s$/.test(text))).toEqual([]);
@@ -79,9 +79,9 @@ describe("renderSvg", () => {
 
   test("renders a sketch if the design has no traffic", async () => {
     const design = await templateDesign("url-shortener");
-    const quiet = { ...design, journeys: new Map() };
-    expect(renderSvg(quiet, catalog, reportOf(quiet), plain)).toBe(
-      renderSvg(quiet, catalog, reportOf(quiet), { ...plain, isSketch: true }),
+    const withoutTraffic = { ...design, journeys: new Map() };
+    expect(renderSvg(withoutTraffic, catalog, reportOf(withoutTraffic), plain)).toBe(
+      renderSvg(withoutTraffic, catalog, reportOf(withoutTraffic), { ...plain, isSketch: true }),
     );
   });
 
@@ -94,33 +94,33 @@ describe("renderSvg", () => {
 
   test("marks an overloaded component with a hatched gauge, not only with color", async () => {
     const design = await templateDesign("url-shortener");
-    const crowded: Design = {
+    const overloaded: Design = {
       ...design,
       journeys: new Map([...design.journeys].map(([id, journey]) => [id, { ...journey, ratePerSecond: 200_000 }])),
     };
-    expect(renderSvg(crowded, catalog, reportOf(crowded), plain)).toContain('fill="url(#over)"');
+    expect(renderSvg(overloaded, catalog, reportOf(overloaded), plain)).toContain('fill="url(#over)"');
     expect(renderSvg(design, catalog, reportOf(design), plain)).not.toContain('fill="url(#over)"');
   });
 
   test("puts the full text of a truncated connection label in a title", async () => {
     const design = await templateDesign("url-shortener");
-    const words = "asks for the address behind a short link that somebody has shared with many others";
-    const named = { ...design, edges: new Map([...design.edges].map(([id, edge]) => [id, { ...edge, name: words }])) };
+    const label = "asks for the address behind a short link that somebody has shared with many others";
+    const named = { ...design, edges: new Map([...design.edges].map(([id, edge]) => [id, { ...edge, name: label }])) };
     const found = readXml(renderSvg(named, catalog, null, plain));
-    const cut = found.filter(({ name, text }) => name === "text" && text.endsWith("…"));
-    const titles = found.filter(({ name, text }) => name === "title" && text.startsWith(words));
+    const truncated = found.filter(({ name, text }) => name === "text" && text.endsWith("…"));
+    const titles = found.filter(({ name, text }) => name === "title" && text.startsWith(label));
     expect(titles.length).toBeGreaterThan(10);
-    expect(titles).toHaveLength(cut.length);
+    expect(titles).toHaveLength(truncated.length);
   });
 
   test("renders an empty design", () => {
-    const found = expectHarmless(renderSvg(emptyDesign("Nothing yet"), catalog, null, plain));
+    const found = expectNoActiveContent(renderSvg(emptyDesign("Nothing yet"), catalog, null, plain));
     expect(Number(found[0]?.attributes.get("width"))).toBeGreaterThan(0);
   });
 
   test("omits the background if the option is off", () => {
-    const withIt = renderSvg(emptyDesign(), catalog, null, plain);
-    expect(withIt.length).toBeGreaterThan(
+    const withBackground = renderSvg(emptyDesign(), catalog, null, plain);
+    expect(withBackground.length).toBeGreaterThan(
       renderSvg(emptyDesign(), catalog, null, { ...plain, background: false }).length,
     );
   });
@@ -139,25 +139,25 @@ describe.each(templates.map(({ id }) => id))("the diagram of the template %s", (
     ];
     for (const [index, box] of boxes.entries()) {
       for (const other of boxes.slice(index + 1)) {
-        const apart =
+        const isSeparated =
           box.x >= other.x + other.width + 16 ||
           other.x >= box.x + box.width + 16 ||
           box.y >= other.y + other.height + 16 ||
           other.y >= box.y + box.height + 16;
-        expect(apart, `${JSON.stringify(box)} ${JSON.stringify(other)}`).toBe(true);
+        expect(isSeparated, `${JSON.stringify(box)} ${JSON.stringify(other)}`).toBe(true);
       }
     }
     // A group contains its children and has space for its title. Five nested groups use less padding to fit on a
     // screen.
-    const [top, rim] = containers.some(({ depth }) => depth >= 4) ? [28, 6] : [32, 16];
+    const [top, padding] = containers.some(({ depth }) => depth >= 4) ? [28, 6] : [32, 16];
     for (const node of design.nodes.values()) {
-      const holder = containers.find((container) => container.id === node.parent)?.box;
+      const groupBox = containers.find((container) => container.id === node.parent)?.box;
       const box = nodeBoxes.get(node.id) ?? containers.find((container) => container.id === node.id)?.box;
-      if (holder === undefined || box === undefined) continue;
-      expect(box.y).toBeGreaterThanOrEqual(holder.y + top);
-      expect(box.x).toBeGreaterThanOrEqual(holder.x + rim);
-      expect(box.x + box.width).toBeLessThanOrEqual(holder.x + holder.width - rim);
-      expect(box.y + box.height).toBeLessThanOrEqual(holder.y + holder.height - rim);
+      if (groupBox === undefined || box === undefined) continue;
+      expect(box.y).toBeGreaterThanOrEqual(groupBox.y + top);
+      expect(box.x).toBeGreaterThanOrEqual(groupBox.x + padding);
+      expect(box.x + box.width).toBeLessThanOrEqual(groupBox.x + groupBox.width - padding);
+      expect(box.y + box.height).toBeLessThanOrEqual(groupBox.y + groupBox.height - padding);
     }
     expect(bounds.width).toBeLessThan(2500);
   });
@@ -169,14 +169,14 @@ describe.each(templates.map(({ id }) => id))("the diagram of the template %s", (
       const points = routes.get(edge)?.points ?? [];
       for (const [index, to] of points.slice(1).entries()) {
         const from = points[index] ?? to;
-        for (const [card, box] of nodeBoxes) {
-          if (card === source || card === target) continue;
+        for (const [nodeId, box] of nodeBoxes) {
+          if (nodeId === source || nodeId === target) continue;
           const isThrough =
             Math.max(from.x, to.x) > box.x &&
             Math.min(from.x, to.x) < box.x + box.width &&
             Math.max(from.y, to.y) > box.y &&
             Math.min(from.y, to.y) < box.y + box.height;
-          expect(isThrough, `${edge} through ${card}`).toBe(false);
+          expect(isThrough, `${edge} through ${nodeId}`).toBe(false);
         }
       }
     }

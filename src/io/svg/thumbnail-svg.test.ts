@@ -38,7 +38,7 @@ test("a thumbnail with a report shows a utilization bar for each active componen
     const report = reportOf(design);
     const nodes = report.nodes.map((row) => ({ ...row, utilization, offeredUtilization: utilization }));
     const svg = renderThumbnailSvg(design, catalog, "light", { ...report, nodes });
-    return [...svg.matchAll(/<rect [^>]*height="[\d.]+" fill="(#\w+)"\/>/g)].map(([, ink]) => ink);
+    return [...svg.matchAll(/<rect [^>]*height="[\d.]+" fill="(#\w+)"\/>/g)].map(([, color]) => color);
   };
   expect(barsWith(0)).toEqual([]);
   expect(new Set(barsWith(0.4))).toEqual(new Set([palettes.light.load]));

@@ -15,7 +15,7 @@ test.each(templates)("every scenario of $id applies and changes the analysis", a
     if (!applied.ok) throw new Error(JSON.stringify(applied.problem));
     const prepared = prepareAnalysis(design, catalog, applied.value);
     if (!prepared.ok) throw new Error(JSON.stringify(prepared.problem));
-    const then = fullReportAt(prepared.value, catalog, 1);
-    expect({ ...then, warnings: [] }, scenario.id).not.toEqual({ ...report, warnings: [] });
+    const scenarioReport = fullReportAt(prepared.value, catalog, 1);
+    expect({ ...scenarioReport, warnings: [] }, scenario.id).not.toEqual({ ...report, warnings: [] });
   }
 });

@@ -7,7 +7,7 @@ import { sceneOf } from "#src/core/design/geometry/scene.ts";
 import { isNameTruncated, segmentNameWithMetrics } from "#src/core/metrics/appearance/name-segments.ts";
 import { nodeAppearance } from "#src/core/metrics/appearance/node-appearance.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
-import { drawingFaults } from "#tests/support/io/layout-errors.ts";
+import { findLayoutErrors } from "#tests/support/io/layout-errors.ts";
 import { reportOf, templateDesign } from "#tests/support/io/sample-designs.ts";
 import { verdictOf } from "../report/sections/verdict.ts";
 import { searchTemplates, templates } from "./templates.ts";
@@ -22,13 +22,13 @@ test("every template has a unique ID, a title, a summary, and tags", () => {
 });
 
 test("searchTemplates ranks title matches first, then tags, group, and summary", () => {
-  const found = (query: string) => searchTemplates(query).map(({ id }) => id);
-  expect(found("")).toEqual(templates.map(({ id }) => id));
-  expect(found("  Sharded ")[0]).toBe("photo-sharing");
-  expect(found("cache")[0]).toBe("sharded-cache");
-  expect(found("cache")).toContain("url-shortener");
-  expect(found("lessons retries")).toEqual(["retry-storm"]);
-  expect(found("zebra")).toEqual([]);
+  const search = (query: string) => searchTemplates(query).map(({ id }) => id);
+  expect(search("")).toEqual(templates.map(({ id }) => id));
+  expect(search("  Sharded ")[0]).toBe("photo-sharing");
+  expect(search("cache")[0]).toBe("sharded-cache");
+  expect(search("cache")).toContain("url-shortener");
+  expect(search("lessons retries")).toEqual(["retry-storm"]);
+  expect(search("zebra")).toEqual([]);
 });
 
 /** A left-to-right layout needs one crossing if two callers call the same two components. */
@@ -47,7 +47,7 @@ describe.each(templates.map(({ id }) => id))("the template %s", (id) => {
     const design = await templateDesign(id);
     // Starts at the lowest zoom that shows full node details. Labels have a constant on-screen size.
     for (const zoom of [0.85, 0.92, 1]) {
-      const { errors, crossings } = drawingFaults(design, report, zoom);
+      const { errors, crossings } = findLayoutErrors(design, report, zoom);
       expect(errors, `at ${zoom}`).toEqual([]);
       expect(crossings).toHaveLength(crossingsNeeded[id] ?? 0);
     }
@@ -64,7 +64,7 @@ describe.each(templates.map(({ id }) => id))("the template %s", (id) => {
       const { name, utilizationText } = nodeAppearance(
         node,
         kind,
-        report.nodes.find((part) => part.id === node.id),
+        report.nodes.find((row) => row.id === node.id),
       );
       expect(isNameTruncated(segmentNameWithMetrics(name, utilizationText).pieces, "whole"), name).toBe(false);
     }
@@ -127,11 +127,11 @@ describe.each(templates.map(({ id }) => id))("the template %s", (id) => {
 
   test("explains every critical or high risk in a note or a reason", async () => {
     const design = await templateDesign(id);
-    const told = [
+    const templateText = [
       ...[...design.annotations.values()].map(({ text }) => text ?? ""),
       ...[...design.nodes.values()].map(({ reason }) => reason ?? ""),
     ].join(" ");
-    const words: ReadonlyMap<string, RegExp> = new Map([
+    const explanations: ReadonlyMap<string, RegExp> = new Map([
       ["link-cache", /Without it, each of the four shards/],
       ["cdn", /SLA caps (?:browsing )?availability/],
       ["segments", /together limit playback availability/],
@@ -153,9 +153,9 @@ describe.each(templates.map(({ id }) => id))("the template %s", (id) => {
     ]);
     for (const risk of report.risks) {
       if (risk.severity !== "critical" && risk.severity !== "high") continue;
-      const expected = words.get(risk.nodes[0] ?? id);
+      const expected = explanations.get(risk.nodes[0] ?? id);
       expect(expected, risk.title).toBeDefined();
-      expect(told).toMatch(expected ?? /^$/);
+      expect(templateText).toMatch(expected ?? /^$/);
     }
   });
 

@@ -4,7 +4,7 @@ import { prepareAnalysis, reportAt } from "#src/core/compile/analyze.ts";
 import { applyScenario } from "#src/core/compile/scenario.ts";
 import { templateDesign } from "#tests/support/io/sample-designs.ts";
 
-async function solved(id: string, scenarioId?: string) {
+async function analyzeTemplate(id: string, scenarioId?: string) {
   const design = await templateDesign(id);
   const scenario = design.scenarios.get(scenarioId ?? "");
   const applied = scenario && applyScenario(design, scenario, catalog);
@@ -32,10 +32,10 @@ test.each<[string, Record<string, number>]>([
   ["live-stream", { shield: 100, segments: 50 + 0.5 }],
   ["vector-search", { vectors: 300 + 50, "index-1": 300 + 50 / 4 }],
 ])("the components of %s receive the request rates given in its notes and reasons", async (id, rates) => {
-  const { nodes } = await solved(id);
+  const { nodes } = await analyzeTemplate(id);
   // The notes round to three digits.
-  for (const [part, rate] of Object.entries(rates))
-    expect((byId(nodes, part)?.arrivalsPerSecond ?? 0) / rate, part).toBeCloseTo(1, 2);
+  for (const [nodeId, rate] of Object.entries(rates))
+    expect((byId(nodes, nodeId)?.arrivalsPerSecond ?? 0) / rate, nodeId).toBeCloseTo(1, 2);
 });
 
 test.each<[string, string, Record<string, number>]>([
@@ -45,11 +45,11 @@ test.each<[string, string, Record<string, number>]>([
   ["rate-limiter", "counters-down", { "premium-call": 0 }],
   ["bank-fraud", "graph-down", { balance: 1, transfer: 0 }],
   ["two-phase-commit", "journal-down", { transfer: 0 }],
-])("%s with the scenario %s has the success rates that it claims", async (id, scenario, shares) => {
-  const { journeys } = await solved(id, scenario);
-  for (const [journey, share] of Object.entries(shares)) {
+])("%s with the scenario %s has the success rates that it claims", async (id, scenario, successRates) => {
+  const { journeys } = await analyzeTemplate(id, scenario);
+  for (const [journey, successRate] of Object.entries(successRates)) {
     const { completedPerSecond, offeredPerSecond = 1 } = byId(journeys, journey) ?? {};
-    expect((completedPerSecond ?? Number.NaN) / offeredPerSecond, journey).toBeCloseTo(share, 3);
+    expect((completedPerSecond ?? Number.NaN) / offeredPerSecond, journey).toBeCloseTo(successRate, 3);
   }
 });
 
@@ -57,18 +57,18 @@ test.each([
   ["kubernetes-control-plane", ["master-1", "master-2", "master-3"]],
   ["three-tier-vpc", ["app-a", "app-b"]],
 ])("the redundant components of %s have a common-cause failure", async (id, copies) => {
-  const { outages } = await solved(id);
+  const { outages } = await analyzeTemplate(id);
   expect(outages.cutSets.map((set) => set.copies?.[0]?.nodes)).toContainEqual(copies);
 });
 
 test("image-upload stores the image before its row, and the database cost excludes images", async () => {
-  const { journeys, nodes } = await solved("image-upload");
+  const { journeys, nodes } = await analyzeTemplate("image-upload");
   expect(byId(journeys, "upload")?.paths[0]?.nodes).toEqual(["users", "api", "pictures", "addresses"]);
   expect(byId(nodes, "addresses")?.monthlyCost).toBeLessThan(2000);
 });
 
 test("a GPU server generates the 623.4 tokens/s that NVIDIA measured for 25 concurrent responses", async () => {
-  const gpus = byId((await solved("language-model", "long")).nodes, "gpus");
+  const gpus = byId((await analyzeTemplate("language-model", "long")).nodes, "gpus");
   const [servers, tokens] = [10, 2 * 500];
   expect(((gpus?.capacityPerSecond ?? 0) * tokens) / servers / 623.4).toBeCloseTo(1, 2);
   expect(gpus?.offeredUtilization).toBeCloseTo(1.28, 2);
@@ -78,9 +78,9 @@ test.each(["three-tier-vpc", "payment-on-ramp", "high-traffic-web", "primary-rep
   "the synchronous standby in %s loses no writes",
   async (id) => {
     const { nodes } = await templateDesign(id);
-    const told = (await solved(id)).data.stores.filter(({ node }) =>
+    const synchronousStores = (await analyzeTemplate(id)).data.stores.filter(({ node }) =>
       /synchronous standby/.test(nodes.get(node)?.reason ?? ""),
     );
-    expect(told.map(({ oneLost }) => oneLost.lostWrites)).toEqual([0]);
+    expect(synchronousStores.map(({ oneLost }) => oneLost.lostWrites)).toEqual([0]);
   },
 );

@@ -2,10 +2,10 @@ import { describe, expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { userSettings } from "#src/core/design/guesses.ts";
-import { drawnLines, signOf } from "#tests/support/io/text-syntax.ts";
+import { applyTextSyntax, arrowSymbolOf } from "#tests/support/io/text-syntax.ts";
 
 /** Formats each component as "API ×4: Service", followed by its group if it has one. */
-function partsOf({ nodes, journeys }: Design): readonly string[] {
+function describeNodes({ nodes, journeys }: Design): readonly string[] {
   return [...nodes.values()].map((node) => {
     const { id, name, kind, parent } = node;
     const settings = userSettings(node);
@@ -17,18 +17,18 @@ function partsOf({ nodes, journeys }: Design): readonly string[] {
         ({ operation = "read", ratePerSecond = 0 }) => `${operation} ${Number(ratePerSecond.toPrecision(3))}/s`,
       ),
     ];
-    const where = parent === undefined ? "" : ` in ${nodes.get(parent)?.name}`;
-    return `${[name, ...amounts].join(" ")}: ${catalog.get(kind)?.title}${where}`;
+    const groupSuffix = parent === undefined ? "" : ` in ${nodes.get(parent)?.name}`;
+    return `${[name, ...amounts].join(" ")}: ${catalog.get(kind)?.title}${groupSuffix}`;
   });
 }
 
-function arrowsOf({ nodes, edges }: Design): readonly string[] {
+function describeEdges({ nodes, edges }: Design): readonly string[] {
   return [...edges.values()].map((edge) => {
-    const words = [
+    const suffixes = [
       ...(edge.settings?.["condition"] === "fallback" ? [" if that fails"] : []),
       ...(edge.name === undefined ? [] : [`: ${edge.name}`]),
     ];
-    return `${nodes.get(edge.source)?.name}${signOf(edge)}${nodes.get(edge.target)?.name}${words.join("")}`;
+    return `${nodes.get(edge.source)?.name}${arrowSymbolOf(edge)}${nodes.get(edge.target)?.name}${suffixes.join("")}`;
   });
 }
 
@@ -124,28 +124,28 @@ const examples: readonly (readonly [text: string, parts: readonly string[], arro
 ];
 
 describe("the 25 text syntax examples", () => {
-  test.each(examples)("%s", (text, parts, arrows) => {
-    const { design } = drawnLines(text);
-    expect(partsOf(design)).toEqual(parts);
-    expect(arrowsOf(design)).toEqual(arrows);
+  test.each(examples)("%s", (text, nodeTexts, edgeTexts) => {
+    const { design } = applyTextSyntax(text);
+    expect(describeNodes(design)).toEqual(nodeTexts);
+    expect(describeEdges(design)).toEqual(edgeTexts);
   });
 
   test("are all listed", () => expect(examples).toHaveLength(25));
 });
 
 test("a note is pinned to the last component on its line", () => {
-  const { design } = drawnLines("api # no seat is sold twice\n# later");
-  const [pinned, free] = design.annotations.values();
+  const { design } = applyTextSyntax("api # no seat is sold twice\n# later");
+  const [pinned, unpinned] = design.annotations.values();
   expect(pinned).toMatchObject({ type: "note", text: "no seat is sold twice", pinnedTo: "api" });
-  expect(free).toMatchObject({ type: "note", text: "later" });
-  expect(free?.pinnedTo).toBeUndefined();
+  expect(unpinned).toMatchObject({ type: "note", text: "later" });
+  expect(unpinned?.pinnedTo).toBeUndefined();
 });
 
 test("a later input relabels an existing connection, but two labels in one input create two connections", () => {
-  const { design } = drawnLines("api -> pg: SELECT");
-  expect(arrowsOf(drawnLines("api -> pg: INSERT", { design }).design)).toEqual(["API→PostgreSQL: INSERT"]);
+  const { design } = applyTextSyntax("api -> pg: SELECT");
+  expect(describeEdges(applyTextSyntax("api -> pg: INSERT", { design }).design)).toEqual(["API→PostgreSQL: INSERT"]);
   const two = ["API→PostgreSQL: SELECT", "API→PostgreSQL: INSERT"];
-  const both = drawnLines("api -> pg: SELECT\napi -> pg: INSERT", { design }).design;
-  expect(arrowsOf(both)).toEqual(two);
-  expect(arrowsOf(drawnLines("api -> pg: INSERT\napi -> pg", { design: both }).design)).toEqual(two);
+  const both = applyTextSyntax("api -> pg: SELECT\napi -> pg: INSERT", { design }).design;
+  expect(describeEdges(both)).toEqual(two);
+  expect(describeEdges(applyTextSyntax("api -> pg: INSERT\napi -> pg", { design: both }).design)).toEqual(two);
 });

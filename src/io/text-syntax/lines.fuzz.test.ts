@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
 import { checkTypedLines, checkTypedSketches, checkWrittenDesigns } from "#tests/models/line-laws.ts";
-import { typedLines } from "#tests/models/typed-lines.ts";
+import { randomQuickAddInput } from "#tests/models/typed-lines.ts";
 import { bySize } from "#tests/support/sample-size.ts";
 import { Cursor } from "./cursor.ts";
 import { parseTextSyntax } from "./parse-text-syntax.ts";
@@ -60,14 +60,14 @@ describe("parsing takes linear time", () => {
 
   test.each(units)("for %j repeated", (unit) => {
     const cursor = new Cursor(unit.repeat(length / unit.length));
-    const written = parseTextSyntax(cursor.text, cursor);
+    const parsed = parseTextSyntax(cursor.text, cursor);
     // Each character is examined once per character of an operator, plus a few more times.
     expect(cursor.charsExamined).toBeLessThan(40 * length);
-    expect(() => planText(written, { design: emptyDesign() })).not.toThrow();
+    expect(() => planText(parsed, { design: emptyDesign() })).not.toThrow();
   });
 
   test("for random lines", () => {
-    const text = fc.sample(typedLines, { seed: 1, numRuns: 6000 }).join("\n");
+    const text = fc.sample(randomQuickAddInput, { seed: 1, numRuns: 6000 }).join("\n");
     const cursor = new Cursor(text);
     parseTextSyntax(text, cursor);
     expect(text.length).toBeGreaterThan(100_000);

@@ -3,13 +3,13 @@ import { kindDirectory } from "#library/catalog.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { type Box, overlaps } from "#src/core/design/geometry/box.ts";
 import { sceneOf } from "#src/core/design/geometry/scene.ts";
-import { drawnLines } from "#tests/support/io/text-syntax.ts";
+import { applyTextSyntax } from "#tests/support/io/text-syntax.ts";
 import { parseTextSyntax } from "./parse-text-syntax.ts";
 import { planText } from "./plan-text.ts";
 
-const board = drawnLines("web -> api -> pg").design;
+const baseDesign = applyTextSyntax("web -> api -> pg").design;
 
-const holderOf = ({ nodes }: Design, id: string) => nodes.get(nodes.get(id)?.parent ?? "")?.name;
+const parentNameOf = ({ nodes }: Design, id: string) => nodes.get(nodes.get(id)?.parent ?? "")?.name;
 
 function boxesOf(design: Design): ReadonlyMap<string, Box> {
   const { nodeBoxes, containers } = sceneOf(design, kindDirectory.isContainer);
@@ -17,21 +17,21 @@ function boxesOf(design: Design): ReadonlyMap<string, Box> {
 }
 
 test("a new group surrounds existing components without moving them", () => {
-  const { design } = drawnLines("vpc { api, pg }", { design: board });
+  const { design } = applyTextSyntax("vpc { api, pg }", { design: baseDesign });
   expect(design.nodes.size).toBe(4);
-  expect([holderOf(design, "api"), holderOf(design, "postgresql"), holderOf(design, "web")]).toEqual([
+  expect([parentNameOf(design, "api"), parentNameOf(design, "postgresql"), parentNameOf(design, "web")]).toEqual([
     "VPC",
     "VPC",
     undefined,
   ]);
-  const [before, after] = [boxesOf(board), boxesOf(design)];
+  const [before, after] = [boxesOf(baseDesign), boxesOf(design)];
   for (const [id, box] of before) expect(after.get(id)).toEqual(box);
 });
 
 test("components move into the group if it already exists or if other components are between them", () => {
   for (const design of [
-    drawnLines("vpc { web, pg }", { design: board }).design,
-    drawnLines("vpc { api }", { design: drawnLines("vpc { redis }", { design: board }).design }).design,
+    applyTextSyntax("vpc { web, pg }", { design: baseDesign }).design,
+    applyTextSyntax("vpc { api }", { design: applyTextSyntax("vpc { redis }", { design: baseDesign }).design }).design,
   ]) {
     const boxes = boxesOf(design);
     const vpc = boxes.get("vpc");
@@ -44,14 +44,14 @@ test("components move into the group if it already exists or if other components
 });
 
 test("a name in braces moves an ungrouped component, but creates a new one if the match is in another group", () => {
-  const { design } = drawnLines("web -> api -> pg\neu { api }\nus { api }");
+  const { design } = applyTextSyntax("web -> api -> pg\neu { api }\nus { api }");
   expect(design.nodes.size).toBe(6);
-  expect(holderOf(design, "api")).toBe("EU");
+  expect(parentNameOf(design, "api")).toBe("EU");
   expect([...design.nodes.values()].filter(({ name }) => name === "API")).toHaveLength(2);
 });
 
 test("a group never moves into itself or a descendant", () => {
-  const { design } = drawnLines("a { b { } }\nb { a }\na { a }");
+  const { design } = applyTextSyntax("a { b { } }\nb { a }\na { a }");
   for (const { id } of design.nodes.values()) {
     const seen = new Set<string>();
     for (let at: string | undefined = id; at !== undefined; at = design.nodes.get(at)?.parent) {
@@ -62,7 +62,7 @@ test("a group never moves into itself or a descendant", () => {
 });
 
 test("the undo label and summary name the moved components and their group", () => {
-  const { design } = drawnLines("vpc { redis }", { design: board });
+  const { design } = applyTextSyntax("vpc { redis }", { design: baseDesign });
   const { undoLabel, summary } = planText(parseTextSyntax("vpc { api }"), { design });
   expect([undoLabel, summary]).toEqual(["Move API into VPC", "API into VPC"]);
   expect(planText(parseTextSyntax("eu-west { api, pg }"), { design }).summary).toBe(
@@ -71,6 +71,6 @@ test("the undo label and summary name the moved components and their group", () 
 });
 
 test("settings for one component on several lines are merged", () => {
-  const { design } = drawnLines("api x4\napi 40 ms\napi -> pg");
+  const { design } = applyTextSyntax("api x4\napi 40 ms\napi -> pg");
   expect(design.nodes.get("api")?.settings).toEqual({ instances: 4, latencyMs: 40 });
 });

@@ -4,14 +4,14 @@ import type { Design } from "#src/core/design/document.ts";
 import { type Guessable, userSettings } from "#src/core/design/guesses.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import { presetForName } from "#src/core/inference/names/preset-for-name.ts";
-import { drawnLines } from "#tests/support/io/text-syntax.ts";
+import { applyTextSyntax } from "#tests/support/io/text-syntax.ts";
 import { openText } from "./open-text.ts";
 import { parseTextSyntax } from "./parse-text-syntax.ts";
 import { syntaxExamples } from "./syntax-examples.ts";
 import { writeTextSyntax } from "./write-text-syntax.ts";
 
 function nodeOf(text: string, index = -1) {
-  const { design, warnings } = drawnLines(text);
+  const { design, warnings } = applyTextSyntax(text);
   const node = [...design.nodes.values()].at(index);
   return { name: node?.name, kind: node?.kind, settings: node && userSettings(node), warnings };
 }
@@ -59,7 +59,7 @@ describe("natural text", () => {
     ["lb -> blue api 90%, green api 10%", "Load balancer -> Blue API: 90%, Green API: 10%"],
     ["postgres => 2 read replicas", "PostgreSQL => Read replicas x2"],
   ])("reads %j", (text, written) => {
-    const { design, warnings } = drawnLines(text);
+    const { design, warnings } = applyTextSyntax(text);
     expect(
       writeTextSyntax(design)
         .toLowerCase()
@@ -100,7 +100,7 @@ describe("natural text", () => {
     ["users 90/s reads 10/s writes", 100],
     ["users reads 100/s", 100],
   ])("reads the rate in %j", (text, rate) => {
-    const { design, warnings } = drawnLines(text);
+    const { design, warnings } = applyTextSyntax(text);
     expect([design.nodes.size, warnings]).toEqual([1, []]);
     expect([...design.journeys.values()].reduce((sum, { ratePerSecond = 0 }) => sum + ratePerSecond, 0)).toBeCloseTo(
       rate,
@@ -144,11 +144,11 @@ describe("natural text", () => {
     ["api -> db: batch 0", "out of range"],
     ["users -> api: 100 rps", "only a label"],
   ])("warns that %j sets nothing", (text, warning) => {
-    expect(drawnLines(text).warnings).toEqual([expect.stringContaining(warning)]);
+    expect(applyTextSyntax(text).warnings).toEqual([expect.stringContaining(warning)]);
   });
 
   test.each(syntaxExamples)("reads the help example for %s without a warning", (_meaning, example) => {
-    expect(drawnLines(example).warnings).toEqual([]);
+    expect(applyTextSyntax(example).warnings).toEqual([]);
   });
 
   test("doesn't warn about a quoted name", () => {
@@ -163,7 +163,7 @@ describe("natural text", () => {
     ["users -> api x4 calls search which writes to redis", ["users>api", "api>search", 'search>redis "writes"']],
     ["api publishes events to kafka: on write", ["api>kafka condition=write mode=asynchronous"]],
   ])("reads the verbs in %j", (text, edges) => {
-    expect(edgesOf(drawnLines(text).design)).toEqual(edges);
+    expect(edgesOf(applyTextSyntax(text).design)).toEqual(edges);
   });
 });
 
@@ -183,7 +183,7 @@ describe("text in parentheses", () => {
   test("applies a product's preset, and exports the product", () => {
     const { kind = "", settings } = nodeOf("orders (dynamodb)");
     expect(settings).toEqual(presetForName("dynamodb", kind));
-    expect(nodeOf(writeTextSyntax(drawnLines("orders (dynamodb)").design))).toMatchObject({
+    expect(nodeOf(writeTextSyntax(applyTextSyntax("orders (dynamodb)").design))).toMatchObject({
       name: "Orders",
       kind,
       settings,
@@ -191,10 +191,10 @@ describe("text in parentheses", () => {
   });
 
   test("finds a component by its name without the parenthesized text", () => {
-    const { design } = drawnLines("lb -> ticket api (uses redis); ticket api -> pg");
+    const { design } = applyTextSyntax("lb -> ticket api (uses redis); ticket api -> pg");
     expect(design.nodes.size).toBe(3);
-    const both = drawnLines('ticket api (uses redis) -> "Ticket API"').design;
-    expect(drawnLines(writeTextSyntax(both)).design.nodes.size).toBe(2);
+    const both = applyTextSyntax('ticket api (uses redis) -> "Ticket API"').design;
+    expect(applyTextSyntax(writeTextSyntax(both)).design.nodes.size).toBe(2);
   });
 
   test("replaces a guessed type, but not one that the user set", () => {
@@ -219,42 +219,42 @@ describe("connection keywords", () => {
     ["lb -> api: 10%", ["load-balancer>api calls=0.1"]],
     ["api => redis => pg => replica", ["api>redis", "redis>postgresql", "postgresql>replica mode=replication"]],
   ])("sets the user's values in %j", (text, edges) => {
-    const { design } = drawnLines(text);
+    const { design } = applyTextSyntax(text);
     expect(edgesOf(design)).toEqual(edges);
-    expect(edgesOf(drawnLines(writeTextSyntax(design)).design)).toEqual(edges);
+    expect(edgesOf(applyTextSyntax(writeTextSyntax(design)).design)).toEqual(edges);
   });
 
   test("confirms a guess that has the same value", () => {
-    const { design } = drawnLines("users 100/s -> api -> db, stripe");
+    const { design } = applyTextSyntax("users 100/s -> api -> db, stripe");
     expect(design.edges.get("api-to-stripe")?.guessed).toEqual({ condition: "side-effect" });
-    const edge = drawnLines("api -> stripe: on write", { design }).design.edges.get("api-to-stripe");
+    const edge = applyTextSyntax("api -> stripe: on write", { design }).design.edges.get("api-to-stripe");
     expect([edge?.settings, edge?.guessed]).toEqual([{ condition: "write" }, {}]);
   });
 
   test("makes both percentages weights if they are typed one after the other", () => {
-    const { design } = drawnLines("lb -> worker: 10%", drawnLines("lb -> api: 90%"));
+    const { design } = applyTextSyntax("lb -> worker: 10%", applyTextSyntax("lb -> api: 90%"));
     expect(edgesOf(design)).toEqual(["load-balancer>api weight=0.9", "load-balancer>worker weight=0.1"]);
   });
 
   test.each(["10%", "POST /orders", "async batch 50", "on write"])("never interprets the quoted label %j", (label) => {
-    const { design } = drawnLines(`users reads 9/s writes 1/s -> api -> search: "${label}"`);
-    for (const { edges } of [design, drawnLines(writeTextSyntax(design)).design]) {
+    const { design } = applyTextSyntax(`users reads 9/s writes 1/s -> api -> search: "${label}"`);
+    for (const { edges } of [design, applyTextSyntax(writeTextSyntax(design)).design]) {
       expect([edges.get("api-to-search")?.name, edges.get("api-to-search")?.settings]).toEqual([label, undefined]);
     }
   });
 
   test("interprets a quoted label after the user edits it", () => {
-    const renamed = renameEdge(drawnLines('api -> search: "10%"').design, { id: "api-to-search", name: "20%" });
+    const renamed = renameEdge(applyTextSyntax('api -> search: "10%"').design, { id: "api-to-search", name: "20%" });
     expect(renamed.ok && inferTraffic(renamed.value).edges.get("api-to-search")?.settings).toEqual({ calls: 0.2 });
   });
 
   test("keeps the other guesses of a connection with a quoted label", () => {
-    const { edges } = drawnLines('users 100/s -> api -> db, stripe: "GET /cards"').design;
+    const { edges } = applyTextSyntax('users 100/s -> api -> db, stripe: "GET /cards"').design;
     expect(edges.get("api-to-stripe")?.settings).toEqual({ condition: "write" });
   });
 
   test.each(["\\10%", "insert\\, 10% of them"])("feeds the escaped label %j to the label rule", (label) => {
-    const { design } = drawnLines(`api -> search: ${label}`);
+    const { design } = applyTextSyntax(`api -> search: ${label}`);
     expect(design.edges.get("api-to-search")).toMatchObject({ settings: { calls: 0.1 }, guessed: { calls: "label" } });
     expect(writeTextSyntax(design)).toContain(`: ${label}\n`);
   });
@@ -269,8 +269,8 @@ describe("a connection with a group", () => {
     ],
     ["pool { redis, api 1, api 2 } -> pg", ["api-1>postgresql", "api-2>postgresql"], "from Pool applies to 2 members"],
     ["lb -> pool { b api <- a api }", ["a-api>b-api", "load-balancer>a-api"], "to Pool applies to "],
-  ])("reaches the members in %j", (text, edges, remark) => {
-    const { design, warnings } = drawnLines(text);
-    expect([edgesOf(design), warnings]).toEqual([edges, [expect.stringContaining(remark)]]);
+  ])("reaches the members in %j", (text, edges, expectedWarning) => {
+    const { design, warnings } = applyTextSyntax(text);
+    expect([edgesOf(design), warnings]).toEqual([edges, [expect.stringContaining(expectedWarning)]]);
   });
 });

@@ -26,7 +26,7 @@ export function openText(name: string, text: string): DesignReadResult | null {
   return {
     ...outcome,
     value: inferTraffic(outcome.value),
-    notes: plan.warnings.map((warning) => toReadingNote(warning, text)),
+    notes: plan.warnings.map((warning) => toDocumentWarning(warning, text)),
   };
 }
 
@@ -50,7 +50,7 @@ export function prepareForAutoLayout(nodes: readonly DesignNode[]): readonly Des
   return needsAutoLayout(nodes) ? nodes.map(({ position: _, ...node }) => node) : nodes;
 }
 
-function toReadingNote({ at, text: message }: ParseWarning, text: string): DocumentWarning {
+function toDocumentWarning({ at, text: message }: ParseWarning, text: string): DocumentWarning {
   const before = text.slice(0, at.from).split("\n");
   return { path: "$", message, line: before.length, column: (before.at(-1)?.length ?? 0) + 1 };
 }

@@ -10,8 +10,8 @@ test.each([
   ["a bulleted list", "- Redis\n- Kafka\n* Search API", 3],
   ["a numbered list", "1. Web\n2. API", 2],
   ["a flowchart", "flowchart LR\nA --> B", 2],
-])("parsePastedText parses %s", (_name, text, parts) => {
-  expect(parsePastedText(text)?.nodes).toHaveLength(parts);
+])("parsePastedText parses %s", (_name, text, nodeCount) => {
+  expect(parsePastedText(text)?.nodes).toHaveLength(nodeCount);
 });
 
 test.each([

@@ -21,7 +21,7 @@ const bracket = /[ \t]{0,16}(?:[-*•] )?([[\]])/y;
 
 /** A scope: the inside of a pair of braces, or the whole text. */
 interface Scope {
-  readonly holder: number | undefined;
+  readonly groupIndex: number | undefined;
   readonly chain: Chain;
 }
 
@@ -37,7 +37,7 @@ class TextSyntaxParser {
   readonly #notes: ParsedNote[] = [];
   readonly #warnings: ParseWarning[] = [];
   readonly #outerScopes: Scope[] = [];
-  #scope: Scope = { holder: undefined, chain: new Chain() };
+  #scope: Scope = { groupIndex: undefined, chain: new Chain() };
   /** The index of the last component on this line. */
   #lastNodeInLine: number | undefined;
   /** The index of the component directly before the cursor, with no operator in between. */
@@ -187,9 +187,9 @@ class TextSyntaxParser {
   }
 
   #add(component: ParsedNodeFields): number {
-    const { holder, chain } = this.#scope;
+    const { groupIndex, chain } = this.#scope;
     const index =
-      this.#nodes.push({ ...component, ...(holder === undefined ? {} : { parentIndex: holder }), isGroup: false }) - 1;
+      this.#nodes.push({ ...component, ...(groupIndex === undefined ? {} : { parentIndex: groupIndex }), isGroup: false }) - 1;
     chain.add(index, this.#isFallback);
     this.#isFallback = false;
     this.#isAfterComma = false;
@@ -200,21 +200,21 @@ class TextSyntaxParser {
   }
 
   #open(at: TextRange): void {
-    const holder = this.#adjacentNode ?? this.#add({ at, name: "", isQuoted: false, isForcedNew: false });
-    const parsedNode = this.#nodes[holder];
-    if (parsedNode !== undefined) this.#nodes[holder] = { ...parsedNode, isGroup: true };
+    const groupIndex = this.#adjacentNode ?? this.#add({ at, name: "", isQuoted: false, isForcedNew: false });
+    const parsedNode = this.#nodes[groupIndex];
+    if (parsedNode !== undefined) this.#nodes[groupIndex] = { ...parsedNode, isGroup: true };
     this.#outerScopes.push(this.#scope);
-    this.#scope = { holder, chain: new Chain() };
+    this.#scope = { groupIndex, chain: new Chain() };
     this.#isAfterComma = false;
     this.#closedListSize = 0;
     this.#adjacentNode = undefined;
   }
 
   #close(): void {
-    const { holder } = this.#scope;
+    const { groupIndex } = this.#scope;
     this.#scope = this.#outerScopes.pop() ?? this.#scope;
-    this.#lastNodeInLine = holder;
-    this.#adjacentNode = holder;
+    this.#lastNodeInLine = groupIndex;
+    this.#adjacentNode = groupIndex;
   }
 
   #join(next: ArrowToken | null): void {
@@ -233,7 +233,7 @@ class TextSyntaxParser {
       this.#warnings.push({ at: danglingArrow, text: "Add a component name after the arrow." });
     this.#join(null);
     this.#isSentence = false;
-    this.#scope = { holder: this.#scope.holder, chain: new Chain() };
+    this.#scope = { groupIndex: this.#scope.groupIndex, chain: new Chain() };
   }
 
   #label(): void {
@@ -266,8 +266,8 @@ class TextSyntaxParser {
   #addNote(at: TextRange, content: string, nodeIndex: number | undefined): void {
     const text = decodeLineBreaks(content).trim();
     if (text === "") return;
-    const { holder } = this.#scope;
-    const anchor = nodeIndex === undefined ? (holder === undefined ? {} : { parentIndex: holder }) : { nodeIndex };
+    const { groupIndex } = this.#scope;
+    const anchor = nodeIndex === undefined ? (groupIndex === undefined ? {} : { parentIndex: groupIndex }) : { nodeIndex };
     this.#notes.push({ at, text, ...anchor });
   }
 }

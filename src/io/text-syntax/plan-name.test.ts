@@ -29,9 +29,9 @@ test("planName applies a quantity without renaming the component if no name is t
 test("planName sets both a name and a quantity, and treats parenthesized text as part of the name unless it's a type", () => {
   expect(planName(designFrom("api"), "api", "Booking API x2").name).toBe("Booking API");
   expect(planName(designFrom("api"), "api", "Orders (EU branch)").name).toBe("Orders (EU branch)");
-  const decided = planName(designFrom("checkout"), "checkout", "bookings (postgres)");
-  expect(decided.name).toBe("bookings");
-  expect(decided.drawn.nodes).toMatchObject([{ id: "checkout", kind: "relational-database" }]);
+  const retyped = planName(designFrom("checkout"), "checkout", "bookings (postgres)");
+  expect(retyped.name).toBe("bookings");
+  expect(retyped.drawn.nodes).toMatchObject([{ id: "checkout", kind: "relational-database" }]);
 });
 
 test("planName treats a quoted name literally", () => {

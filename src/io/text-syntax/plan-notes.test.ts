@@ -3,7 +3,7 @@ import { kindDirectory } from "#library/catalog.ts";
 import { overlaps } from "#src/core/design/geometry/box.ts";
 import { routeEdges } from "#src/core/design/geometry/edge-routing.ts";
 import { boundingBoxOf, sceneOf } from "#src/core/design/geometry/scene.ts";
-import { drawnLines } from "#tests/support/io/text-syntax.ts";
+import { applyTextSyntax } from "#tests/support/io/text-syntax.ts";
 
 const chain = "web -> api -> pg, redis, kafka";
 
@@ -15,7 +15,7 @@ test.each([
   ["that share a component", `${chain}\napi # one\napi # two\napi # three`],
   ["in a group", "eu-west { api, pg }\napi # inside\neu-west # outside"],
 ])("notes %s overlap nothing", (_name, text) => {
-  const { design } = drawnLines(text);
+  const { design } = applyTextSyntax(text);
   const { nodeBoxes, annotations } = sceneOf(design, kindDirectory.isContainer);
   const boxes = [...nodeBoxes.values(), ...annotations.map(({ box }) => box)];
   expect(annotations.length).toBeGreaterThan(1);
@@ -23,8 +23,8 @@ test.each([
 });
 
 test("a note on an existing component uses free space and moves no components", () => {
-  const before = drawnLines("web -> api\npg").design;
-  const { design } = drawnLines("web # 900 a second", { design: before });
+  const before = applyTextSyntax("web -> api\npg").design;
+  const { design } = applyTextSyntax("web # 900 a second", { design: before });
   expect([...design.nodes]).toEqual([...before.nodes]);
   // Another component occupies the space below.
   const [note] = design.annotations.values();
@@ -33,9 +33,9 @@ test("a note on an existing component uses free space and moves no components", 
 });
 
 test("a note in a dense diagram overlaps no component or connection", () => {
-  const before = drawnLines("web -> api -> pg\nadmin\njobs\napi -> kafka\napi -> redis\nredis -> s3").design;
+  const before = applyTextSyntax("web -> api -> pg\nadmin\njobs\napi -> kafka\napi -> redis\nredis -> s3").design;
   for (const { name = "" } of before.nodes.values()) {
-    const { design } = drawnLines(`${name} # no seat is sold twice`, { design: before });
+    const { design } = applyTextSyntax(`${name} # no seat is sold twice`, { design: before });
     const { nodeBoxes, annotations } = sceneOf(design, kindDirectory.isContainer);
     const note = annotations[0]?.box ?? { x: 0, y: 0, width: 0, height: 0 };
     const lines = [...routeEdges(nodeBoxes, [...design.edges.values()]).values()].flatMap(({ points }) =>
@@ -52,6 +52,6 @@ test("a note in a dense diagram overlaps no component or connection", () => {
 });
 
 test("an existing note isn't duplicated", () => {
-  const { design } = drawnLines("api # one\n# two");
-  expect(drawnLines("api # one\n# two\n# three", { design }).design.annotations.size).toBe(3);
+  const { design } = applyTextSyntax("api # one\n# two");
+  expect(applyTextSyntax("api # one\n# two\n# three", { design }).design.annotations.size).toBe(3);
 });

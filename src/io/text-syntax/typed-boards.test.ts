@@ -4,10 +4,10 @@ import { emptyDesign } from "#src/core/design/empty-design.ts";
 import { overlaps } from "#src/core/design/geometry/box.ts";
 import { routeEdges } from "#src/core/design/geometry/edge-routing.ts";
 import { sceneOf } from "#src/core/design/geometry/scene.ts";
-import { drawnLines } from "#tests/support/io/text-syntax.ts";
+import { applyTextSyntax } from "#tests/support/io/text-syntax.ts";
 
 /** Designs as users type them in a conversation, one line at a time. */
-const boards = {
+const designs = {
   "a ticket shop": [
     "fans -> lb -> api gateway -> search api -> elastic",
     "api gateway -> booking api -> redis: hold seat, pg: reserve",
@@ -61,14 +61,14 @@ const canvases = {
   },
 } as const;
 
-const shown = Object.keys(canvases).flatMap((canvas) =>
-  Object.keys(boards).map((board) => [board, canvas] as [keyof typeof boards, keyof typeof canvases]),
+const cases = Object.keys(canvases).flatMap((canvas) =>
+  Object.keys(designs).map((designName) => [designName, canvas] as [keyof typeof designs, keyof typeof canvases]),
 );
 
-test.each(shown)("%s typed line by line is readable on %s", (board, canvas) => {
-  const { room, free, leastZoom, mostDetour } = canvases[canvas];
+test.each(cases)("%s typed line by line is readable on %s", (designName, canvas) => {
+  const { room: context, free, leastZoom: minZoom, mostDetour: maxDetour } = canvases[canvas];
   let design = emptyDesign();
-  for (const line of boards[board]) design = drawnLines(line, { ...room, design }).design;
+  for (const line of designs[designName]) design = applyTextSyntax(line, { ...context, design }).design;
   const { nodeBoxes, annotations, bounds } = sceneOf(design, kindDirectory.isContainer);
   const boxes = [...nodeBoxes.values(), ...annotations.map(({ box }) => box)];
   expect(boxes.filter((box, index) => boxes.slice(index + 1).some((other) => overlaps(box, other)))).toEqual([]);
@@ -78,15 +78,15 @@ test.each(shown)("%s typed line by line is readable on %s", (board, canvas) => {
   const detours = routes.flatMap(([id, { points }]) => {
     const [start, end] = [points[0], points.at(-1)];
     if (start === undefined || end === undefined) return [];
-    const steps = points.slice(1).map((to, index) => apart(points[index] ?? to, to));
-    const detour = steps.reduce((sum, step) => sum + step, 0) - apart(start, end);
-    return detour > mostDetour ? [`${id}: ${detour}`] : [];
+    const steps = points.slice(1).map((to, index) => manhattanDistance(points[index] ?? to, to));
+    const detour = steps.reduce((sum, step) => sum + step, 0) - manhattanDistance(start, end);
+    return detour > maxDetour ? [`${id}: ${detour}`] : [];
   });
   expect(routes.length).toBeGreaterThan(9);
   expect(detours).toEqual([]);
 
   // The zoom is high enough to read the names.
-  expect(Math.min(free.width / bounds.width, free.height / bounds.height)).toBeGreaterThan(leastZoom);
+  expect(Math.min(free.width / bounds.width, free.height / bounds.height)).toBeGreaterThan(minZoom);
 });
 
 interface Point {
@@ -94,6 +94,6 @@ interface Point {
   readonly y: number;
 }
 
-function apart(one: Point, other: Point): number {
+function manhattanDistance(one: Point, other: Point): number {
   return Math.abs(one.x - other.x) + Math.abs(one.y - other.y);
 }

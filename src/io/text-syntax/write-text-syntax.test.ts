@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { kindDirectory } from "#library/catalog.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
-import { contentOf, drawnLines } from "#tests/support/io/text-syntax.ts";
+import { contentOf, applyTextSyntax } from "#tests/support/io/text-syntax.ts";
 import { writeTextSyntax } from "./write-text-syntax.ts";
 
 const booking = `Fans reads 940/s writes 60/s -> CDN, API gateway
@@ -14,7 +14,7 @@ CDN # Seat maps are images
 `;
 
 test("writeTextSyntax reproduces typed text byte for byte", () => {
-  expect(writeTextSyntax(drawnLines(booking).design)).toBe(booking);
+  expect(writeTextSyntax(applyTextSyntax(booking).design)).toBe(booking);
 });
 
 test.each([
@@ -36,9 +36,9 @@ test.each([
   ["api -> pg\napi -> pg: SELECT, pg", "API -> PostgreSQL: SELECT\n"],
   ["app 5M/day 0.5/s -> api\n# one\n# two", "App reads 5M/day reads 0.5/s -> API\n# one\n# two\n"],
 ])("%s is written as %s", (typed, written) => {
-  const text = writeTextSyntax(drawnLines(typed).design);
+  const text = writeTextSyntax(applyTextSyntax(typed).design);
   expect(text).toBe(written);
-  expect(writeTextSyntax(drawnLines(text).design)).toBe(written);
+  expect(writeTextSyntax(applyTextSyntax(text).design)).toBe(written);
 });
 
 const files = import.meta.glob<string>("../templates/*.plimsoll.json", {
@@ -54,16 +54,16 @@ describe("every template", () => {
     const read = readDesignFile(file, kindDirectory);
     if (!read.ok) throw new Error(read.problem[0]?.message);
     const text = writeTextSyntax(read.value);
-    const { design, warnings } = drawnLines(text);
+    const { design, warnings } = applyTextSyntax(text);
     // One template intentionally sets a request rate on a component that has callers.
-    expect(warnings.filter((words) => !words.endsWith("adds a separate journey."))).toEqual([]);
+    expect(warnings.filter((warning) => !warning.endsWith("adds a separate journey."))).toEqual([]);
     expect(contentOf(design)).toEqual(contentOf(read.value));
     expect(writeTextSyntax(design)).toBe(text);
   });
 });
 
 test("writes a call before its reply if both ends start journeys", () => {
-  const { design } = drawnLines("orders api 1k/s -> db\napi 5/s -> orders api\norders api -> api");
-  const replies = [...drawnLines(writeTextSyntax(design)).design.edges.values()].filter(({ drawnOnly }) => drawnOnly);
+  const { design } = applyTextSyntax("orders api 1k/s -> db\napi 5/s -> orders api\norders api -> api");
+  const replies = [...applyTextSyntax(writeTextSyntax(design)).design.edges.values()].filter(({ drawnOnly }) => drawnOnly);
   expect(replies.map(({ source, target }) => [source, target])).toEqual([["orders-api", "api"]]);
 });

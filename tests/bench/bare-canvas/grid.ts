@@ -1,6 +1,6 @@
 // Both canvases show this grid. Each subsystem has a client and four services, with 1.5 connections per component.
 
-export const cardsPerRow = 25;
+export const nodesPerRow = 25;
 
 const callsOfSystem = [
   [0, 1],
@@ -18,7 +18,7 @@ export function gridOf(size: number) {
     id: `n${index}`,
     kind: index % 5 === 0 ? "client" : "service",
     name: `Node ${index}`,
-    position: { x: (index % cardsPerRow) * 280, y: Math.floor(index / cardsPerRow) * 150 },
+    position: { x: (index % nodesPerRow) * 280, y: Math.floor(index / nodesPerRow) * 150 },
   }));
   const clients = nodes.filter(({ kind }) => kind === "client");
   const edges = clients.flatMap((_, system) =>

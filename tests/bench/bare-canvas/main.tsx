@@ -19,9 +19,9 @@ import { gridOf } from "./grid.ts";
 
 const size = Number(new URLSearchParams(location.search).get("size") ?? "100");
 
-type Card = Node<{ readonly label: string }, "card">;
+type BoxNodeType = Node<{ readonly label: string }, "card">;
 
-const CardNode = memo(function CardNode({ data }: NodeProps<Card>) {
+const BoxNode = memo(function CardNode({ data }: NodeProps<BoxNodeType>) {
   return (
     <div className="card">
       <Handle type="target" position={Position.Left} />
@@ -31,16 +31,16 @@ const CardNode = memo(function CardNode({ data }: NodeProps<Card>) {
   );
 });
 
-const nodeTypes = { card: CardNode };
+const nodeTypes = { card: BoxNode };
 const middleButton = [1];
 
 const grid = gridOf(size);
 const startNodes = grid.nodes.map(
-  ({ id, name, position }): Card => ({ id, type: "card", position, data: { label: name } }),
+  ({ id, name, position }): BoxNodeType => ({ id, type: "card", position, data: { label: name } }),
 );
 const startEdges = grid.edges.map((edge): Edge => ({ ...edge, type: "smoothstep" }));
 
-function Bare() {
+function BareCanvas() {
   const [nodes, , onNodesChange] = useNodesState(startNodes);
   const [edges, , onEdgesChange] = useEdgesState(startEdges);
   return (
@@ -60,4 +60,4 @@ function Bare() {
 
 const root = document.getElementById("root");
 if (root === null) throw new Error("The page has no root element");
-createRoot(root).render(<Bare />);
+createRoot(root).render(<BareCanvas />);

@@ -18,10 +18,10 @@ export async function serveBareCanvas() {
   return serveBuilt(folder);
 }
 
-export async function serveBuilt(built: string): Promise<{ readonly address: string; readonly close: () => void }> {
-  const files = readServedFiles(built);
+export async function serveBuilt(buildFolder: string): Promise<{ readonly url: string; readonly close: () => void }> {
+  const files = readServedFiles(buildFolder);
   const port = await findFreePort();
   const close = await listenOnLoopback(() => createStaticServer(files), port);
   if (close === null) throw new Error(`Port ${port} is in use`);
-  return { address: `http://localhost:${port}/`, close };
+  return { url: `http://localhost:${port}/`, close };
 }

@@ -6,19 +6,19 @@ import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 type Settings = Readonly<Record<string, unknown>>;
 
 /** Builds a design that has one journey from one client. */
-export class FileWriter {
+export class DesignBuilder {
   private readonly nodes: unknown[] = [{ id: "client", kind: "client" }];
   private readonly edges: unknown[] = [];
 
   /** Adds a service with a service time of 4 to 7 ms and one to three servers. */
   service(id: string, settings: Settings = {}, kind = "service"): string {
-    const place = this.nodes.length;
-    const serves = {
-      capacityPerSecond: 400 + 37 * (place % 5),
-      concurrency: 1 + (place % 3),
-      latencyMs: 9 + (place % 4),
+    const index = this.nodes.length;
+    const defaults = {
+      capacityPerSecond: 400 + 37 * (index % 5),
+      concurrency: 1 + (index % 3),
+      latencyMs: 9 + (index % 4),
     };
-    this.nodes.push({ id, kind, settings: { ...serves, ...settings } });
+    this.nodes.push({ id, kind, settings: { ...defaults, ...settings } });
     return id;
   }
 

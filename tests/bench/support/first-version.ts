@@ -6,7 +6,7 @@ import { checkOutInto, scriptPathIn } from "../../../scripts/lib/check-out.mjs";
 import { root } from "../../../scripts/lib/processes.mjs";
 
 /** The commit that the benchmarks compare against. */
-export const firstVersion = "ce0ebc1";
+export const baselineCommit = "ce0ebc1";
 
 /** The Git blob of the load slider driver in commit fcac63f1. It uses the baseline's module paths and option names. */
 const baselineDriverBlob = "ec2406ecf4b0";
@@ -15,17 +15,17 @@ const baselineDriverBlob = "ec2406ecf4b0";
  * Calls `measure` with a checkout of the baseline commit and a scratch folder. The checkout uses the current packages,
  * so only the project's code differs. Skips the measurement if the repository lacks the commit.
  */
-export async function besideFirstVersion(
+export async function withBaselineCheckout(
   measure: (checkout: string, folder: string) => void | Promise<void>,
 ): Promise<void> {
-  if (spawnSync("git", ["cat-file", "-e", firstVersion], { cwd: root }).status !== 0) {
-    console.log(`\nSkipped the comparison with commit ${firstVersion} because it isn't in this repository.`);
+  if (spawnSync("git", ["cat-file", "-e", baselineCommit], { cwd: root }).status !== 0) {
+    console.log(`\nSkipped the comparison with commit ${baselineCommit} because it isn't in this repository.`);
     return;
   }
   const folder = mkdtempSync(join(tmpdir(), "plimsoll-bench-"));
   try {
     const checkout = join(folder, "checkout");
-    checkOutInto(firstVersion, checkout);
+    checkOutInto(baselineCommit, checkout);
     symlinkSync(join(root, "node_modules"), join(checkout, "node_modules"), "junction");
     const driver = join(checkout, "tests/bench/support/presses.ts");
     mkdirSync(dirname(driver), { recursive: true });
@@ -46,10 +46,10 @@ export function bundleIn(checkout: string, entry: string): string {
 }
 
 /** Alternates the measurements and returns the minimum of each metric, because other processes only add time. */
-export function leastInTurns<Name extends string>(
+export function measureInterleaved<Name extends string>(
   rounds: number,
   measurements: readonly (() => Readonly<Record<Name, number>>)[],
-): (measurement: number, figure: Name) => number {
-  const found = Array.from({ length: rounds }, () => measurements.map((measure) => measure()));
-  return (measurement, figure) => Math.min(...found.map((round) => round[measurement]?.[figure] ?? Number.NaN));
+): (measurement: number, metric: Name) => number {
+  const results = Array.from({ length: rounds }, () => measurements.map((measure) => measure()));
+  return (measurement, metric) => Math.min(...results.map((round) => round[measurement]?.[metric] ?? Number.NaN));
 }

@@ -1,10 +1,10 @@
 import { expect, type Page } from "@playwright/test";
 import { boxOf } from "../../e2e/support/canvas.ts";
-import { cardsPerRow, gridOf } from "../bare-canvas/grid.ts";
+import { nodesPerRow, gridOf } from "../bare-canvas/grid.ts";
 
 // Mouse gestures on a large design, used on both the app's canvas and the bare canvas. Each gesture asserts its effect.
 
-export const movesOfGesture = 90;
+export const movesPerGesture = 90;
 
 interface Gesture {
   readonly name: string;
@@ -23,8 +23,8 @@ export const gestures: readonly Gesture[] = [
   { name: "dragging one node at 100% zoom", act: dragMiddle },
 ];
 
-export async function openLarge(page: Page, address: string, size: number): Promise<void> {
-  await page.goto(address);
+export async function openLarge(page: Page, url: string, size: number): Promise<void> {
+  await page.goto(url);
   await expect(page.getByRole("button", { name: "New design" })).toBeVisible();
   await page.evaluate(dropFile, JSON.stringify({ format: "plimsoll", version: 1, name: "Large", ...gridOf(size) }));
   await expect(page.locator(".react-flow__node").first()).toBeVisible({ timeout: 60_000 });
@@ -35,59 +35,59 @@ export async function openLarge(page: Page, address: string, size: number): Prom
   await page.waitForTimeout(1500);
 }
 
-export async function openBare(page: Page, address: string, size: number): Promise<void> {
-  await page.goto(`${address}?size=${size}`);
+export async function openBare(page: Page, url: string, size: number): Promise<void> {
+  await page.goto(`${url}?size=${size}`);
   await expect(page.locator(".react-flow__node").first()).toBeVisible({ timeout: 60_000 });
   await page.waitForTimeout(1000);
 }
 
-async function middleOf(page: Page): Promise<{ x: number; y: number; width: number; height: number }> {
+async function canvasCenter(page: Page): Promise<{ x: number; y: number; width: number; height: number }> {
   const box = await page.locator(".react-flow").boundingBox();
   if (box === null) throw new Error("The canvas is missing");
   return { x: box.x + box.width / 2, y: box.y + box.height / 2, width: box.width, height: box.height };
 }
 
 async function zoomIn(page: Page): Promise<void> {
-  const { x, y } = await middleOf(page);
+  const { x, y } = await canvasCenter(page);
   await page.mouse.move(x, y);
   // Without Control, the wheel pans.
   await page.keyboard.down("Control");
   for (let step = 0; step < 60; step += 1) {
-    const zoom = await page.evaluate(shownZoom);
+    const zoom = await page.evaluate(currentZoom);
     if (zoom >= 0.95) break;
     await page.mouse.wheel(0, -120);
     await page.waitForTimeout(30);
   }
   await page.keyboard.up("Control");
-  expect(await page.evaluate(shownZoom)).toBeGreaterThan(0.9);
+  expect(await page.evaluate(currentZoom)).toBeGreaterThan(0.9);
   // Waits for work that follows a zoom, such as label placement, so that it isn't counted in the next gesture.
   await page.waitForTimeout(2500);
 }
 
 /** Uses the middle button, which pans on both canvases. */
 async function pan(page: Page): Promise<void> {
-  const { x, y } = await middleOf(page);
-  const before = await page.evaluate(shownTransform);
+  const { x, y } = await canvasCenter(page);
+  const before = await page.evaluate(currentTransform);
   await page.mouse.move(x, y);
   await page.mouse.down({ button: "middle" });
-  for (let step = 0; step < movesOfGesture; step += 1) {
-    const turn = (step / movesOfGesture) * 2 * Math.PI;
-    await page.mouse.move(x + 160 * Math.sin(turn), y + 100 * (1 - Math.cos(turn)) + step / 4);
+  for (let step = 0; step < movesPerGesture; step += 1) {
+    const angle = (step / movesPerGesture) * 2 * Math.PI;
+    await page.mouse.move(x + 160 * Math.sin(angle), y + 100 * (1 - Math.cos(angle)) + step / 4);
   }
   await page.mouse.up({ button: "middle" });
-  expect(await page.evaluate(shownTransform)).not.toBe(before);
+  expect(await page.evaluate(currentTransform)).not.toBe(before);
   await page.waitForTimeout(300);
 }
 
 /** Zooms to 3× and back. */
 async function zoomInAndOut(page: Page): Promise<void> {
-  const { x, y } = await middleOf(page);
-  const before = await page.evaluate(shownZoom);
+  const { x, y } = await canvasCenter(page);
+  const before = await page.evaluate(currentZoom);
   await page.mouse.move(x, y);
   await page.keyboard.down("Control");
-  for (let step = 0; step < movesOfGesture; step += 1) {
-    if (step === movesOfGesture / 2) expect((await page.evaluate(shownZoom)) / before).toBeCloseTo(3, 0);
-    await page.mouse.wheel(0, step < movesOfGesture / 2 ? -18 : 18);
+  for (let step = 0; step < movesPerGesture; step += 1) {
+    if (step === movesPerGesture / 2) expect((await page.evaluate(currentZoom)) / before).toBeCloseTo(3, 0);
+    await page.mouse.wheel(0, step < movesPerGesture / 2 ? -18 : 18);
     // The browser coalesces wheel events within one frame.
     await page.evaluate(() => new Promise(requestAnimationFrame));
   }
@@ -95,12 +95,12 @@ async function zoomInAndOut(page: Page): Promise<void> {
   await page.waitForTimeout(300);
 }
 
-const cardOf = (page: Page, id: string) => page.locator(`.react-flow__node[data-id="${id}"]`);
-const lastOfFifty = `n${4 * cardsPerRow + 11}`;
+const nodeLocator = (page: Page, id: string) => page.locator(`.react-flow__node[data-id="${id}"]`);
+const lastOfFifty = `n${4 * nodesPerRow + 11}`;
 
 /** Selects ten nodes in each of five rows, so that some edges move at both ends and others at one. */
 async function selectFifty(page: Page): Promise<void> {
-  const [first, last] = [await boxOf(cardOf(page, "n2")), await boxOf(cardOf(page, lastOfFifty))];
+  const [first, last] = [await boxOf(nodeLocator(page, "n2")), await boxOf(nodeLocator(page, lastOfFifty))];
   await page.mouse.move(first.x - 2, first.y - 20);
   await page.mouse.down();
   // The first step leaves the canvas border, where the view would auto-pan.
@@ -110,28 +110,28 @@ async function selectFifty(page: Page): Promise<void> {
 }
 
 function dragFifty(page: Page): Promise<void> {
-  return dragCard(page, lastOfFifty);
+  return dragNode(page, lastOfFifty);
 }
 
 async function dragMiddle(page: Page): Promise<void> {
-  const { x, y } = await middleOf(page);
-  await dragCard(page, await page.evaluate(cardNearest, [x, y] as const));
+  const { x, y } = await canvasCenter(page);
+  await dragNode(page, await page.evaluate(nearestNodeId, [x, y] as const));
 }
 
-async function dragCard(page: Page, id: string): Promise<void> {
-  const card = cardOf(page, id);
-  const box = await boxOf(card);
-  const before = await card.getAttribute("style");
+async function dragNode(page: Page, id: string): Promise<void> {
+  const node = nodeLocator(page, id);
+  const box = await boxOf(node);
+  const before = await node.getAttribute("style");
   const start = { x: box.x + box.width * 0.6, y: box.y + box.height * 0.5 };
   await page.mouse.move(start.x, start.y);
   await page.waitForTimeout(100);
   await page.mouse.down();
   let moved: string | null = null;
-  for (let step = 0; step < movesOfGesture; step += 1) {
-    const turn = (step / movesOfGesture) * 2 * Math.PI;
-    if (step === 30) moved = await card.getAttribute("style");
+  for (let step = 0; step < movesPerGesture; step += 1) {
+    const angle = (step / movesPerGesture) * 2 * Math.PI;
+    if (step === 30) moved = await node.getAttribute("style");
     // The drag ends a few pixels from its start, so that the node covers no other node.
-    await page.mouse.move(start.x + 80 * Math.sin(turn) + step / 9, start.y + 60 * (1 - Math.cos(turn)));
+    await page.mouse.move(start.x + 80 * Math.sin(angle) + step / 9, start.y + 60 * (1 - Math.cos(angle)));
   }
   await page.mouse.up();
   expect(moved).not.toBe(before);
@@ -140,23 +140,23 @@ async function dragCard(page: Page, id: string): Promise<void> {
 
 /* The functions below run in the page. */
 
-function shownTransform(): string {
+function currentTransform(): string {
   return document.querySelector<HTMLElement>(".react-flow__viewport")?.style.transform ?? "";
 }
 
-function shownZoom(): number {
+function currentZoom(): number {
   const transform = document.querySelector<HTMLElement>(".react-flow__viewport")?.style.transform ?? "";
   return Number(/scale\(([\d.]+)\)/.exec(transform)?.[1] ?? 0);
 }
 
-function cardNearest([x, y]: readonly [number, number]): string {
+function nearestNodeId([x, y]: readonly [number, number]): string {
   let nearest = "";
-  let least = Number.POSITIVE_INFINITY;
+  let minDistance = Number.POSITIVE_INFINITY;
   for (const node of document.querySelectorAll(".react-flow__node")) {
     const box = node.getBoundingClientRect();
-    const away = Math.hypot(box.x + box.width / 2 - x, box.y + box.height / 2 - y);
-    if (away < least) {
-      least = away;
+    const distance = Math.hypot(box.x + box.width / 2 - x, box.y + box.height / 2 - y);
+    if (distance < minDistance) {
+      minDistance = distance;
       nearest = node.getAttribute("data-id") ?? "";
     }
   }

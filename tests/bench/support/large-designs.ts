@@ -1,9 +1,9 @@
 import type { Design } from "#src/core/design/document.ts";
-import { designOf, FileWriter } from "./designs.ts";
+import { designOf, DesignBuilder } from "./designs.ts";
 
 /** Builds five-component subsystems, each with a journey at the given rate. */
 export function systems(count: number, ratePerSecond: (system: number) => number): Design {
-  return repeated(count, ratePerSecond, {
+  return repeatSystem(count, ratePerSecond, {
     kinds: { client: "client", balancer: "load-balancer", one: "service", two: "service", store: "key-value-store" },
     calls: [
       ["client", "balancer"],
@@ -17,7 +17,7 @@ export function systems(count: number, ratePerSecond: (system: number) => number
 
 /** Builds five-component subsystems with a cached database and a queue, which most risk rules apply to. */
 export function cachedSystems(count: number, ratePerSecond: (system: number) => number): Design {
-  return repeated(count, ratePerSecond, {
+  return repeatSystem(count, ratePerSecond, {
     kinds: { client: "client", app: "service", cache: "cache", store: "relational-database", queue: "queue" },
     calls: [
       ["client", "app"],
@@ -34,7 +34,7 @@ interface System {
   readonly calls: readonly (readonly [string, string])[];
 }
 
-function repeated(count: number, ratePerSecond: (system: number) => number, { kinds, calls }: System): Design {
+function repeatSystem(count: number, ratePerSecond: (system: number) => number, { kinds, calls }: System): Design {
   const indices = Array.from({ length: count / Object.keys(kinds).length }, (_, index) => index);
   return designOf(
     JSON.stringify({
@@ -58,11 +58,11 @@ function repeated(count: number, ratePerSecond: (system: number) => number, { ki
 }
 
 /** Builds a ternary tree with one journey that visits every component, so the analysis can skip none. */
-export function together(count: number): Design {
-  const file = new FileWriter();
-  for (let place = 0; place < count - 1; place++) {
-    const id = file.service(`s${place}`);
-    file.edge(place === 0 ? "client" : `s${Math.floor((place - 1) / 3)}`, id);
+export function singleJourneyTree(count: number): Design {
+  const file = new DesignBuilder();
+  for (let index = 0; index < count - 1; index++) {
+    const id = file.service(`s${index}`);
+    file.edge(index === 0 ? "client" : `s${Math.floor((index - 1) / 3)}`, id);
   }
   return file.design(80);
 }

@@ -6,8 +6,8 @@ const SYSTEMS_IN_A_ROW = 4;
  * subsystem, so requests take several paths. Rates differ so that no two subsystems are identical. With `overloaded`,
  * rates rise above the services' capacity.
  */
-export function neighbors(parts: number, traffic: "calm" | "overloaded" = "calm"): string {
-  const systems = Array.from({ length: parts / 5 }, (_, system) => system);
+export function linkedSystemsFile(nodeCount: number, traffic: "calm" | "overloaded" = "calm"): string {
+  const systems = Array.from({ length: nodeCount / 5 }, (_, system) => system);
   const edge = (source: string, target: string, settings: object = {}) => ({
     id: `${source}-${target}`,
     source,
@@ -24,11 +24,11 @@ export function neighbors(parts: number, traffic: "calm" | "overloaded" = "calm"
       latencyTargets: [{ percentile: 99, ms: 500 }],
     })),
     nodes: systems.flatMap((system) =>
-      Object.entries(kinds).map(([id, kind], place) => ({
+      Object.entries(kinds).map(([id, kind], column) => ({
         id: `${id}-${system}`,
         kind,
         position: {
-          x: 280 * (5 * (system % SYSTEMS_IN_A_ROW) + place),
+          x: 280 * (5 * (system % SYSTEMS_IN_A_ROW) + column),
           y: 150 * Math.floor(system / SYSTEMS_IN_A_ROW),
         },
       })),

@@ -6,7 +6,7 @@ import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import { createAnalysisLoop } from "#src/editor/workers/analysis-loop.ts";
 
 /** Mean CPU time of all threads in milliseconds, from a request until its response is cloned for the page. */
-export interface PressTimes {
+export interface StepTimes {
   /** Time to the first response that includes utilization. */
   readonly loads: number;
   readonly report: number;
@@ -21,39 +21,39 @@ function cpuMs(): number {
   return (user + system) / 1000;
 }
 
-const answered = new Map<string, number>();
-let reported = (): void => {};
+const responseTimes = new Map<string, number>();
+let onReport = (): void => {};
 const loop = createAnalysisLoop({
   catalog,
-  post: (answer) => {
-    structuredClone(answer);
-    if (!answered.has(answer.type)) answered.set(answer.type, cpuMs());
-    if (answer.type === "failure" || answer.type === "problem") throw new Error(JSON.stringify(answer));
-    if (answer.type === "report") reported();
+  post: (response) => {
+    structuredClone(response);
+    if (!responseTimes.has(response.type)) responseTimes.set(response.type, cpuMs());
+    if (response.type === "failure" || response.type === "problem") throw new Error(JSON.stringify(response));
+    if (response.type === "report") onReport();
   },
   yieldToEventLoop: () => new Promise((resolve) => setImmediate(resolve)),
   nowMs: () => performance.now(),
 });
 
 /** Waits only for the report, like a user who keeps moving the slider. Risks that need more solves aren't awaited. */
-function ask(message: Parameters<typeof loop.receive>[0]): Promise<void> {
+function request(message: Parameters<typeof loop.receive>[0]): Promise<void> {
   return new Promise((resolve) => {
-    reported = resolve;
+    onReport = resolve;
     void loop.receive(message);
   });
 }
 
-await ask({ type: "analyse", revision: 1, design: read.value, load: 1, withCurve: false });
-const presses = Number(count);
-const times = { loads: 0, report: 0 } satisfies PressTimes;
+await request({ type: "analyse", revision: 1, design: read.value, load: 1, withCurve: false });
+const steps = Number(count);
+const times = { loads: 0, report: 0 } satisfies StepTimes;
 // The first half of the steps warms up the JIT compiler.
-for (let press = -presses; press < presses; press++) {
-  answered.clear();
-  const began = cpuMs();
-  await ask({ type: "change-load", revision: 1, load: 1.001 + (0.1 * press) / presses });
-  if (press < 0) continue;
-  const report = answered.get("report") ?? Number.NaN;
-  times.loads += ((answered.get("loads") ?? report) - began) / presses;
-  times.report += (report - began) / presses;
+for (let step = -steps; step < steps; step++) {
+  responseTimes.clear();
+  const startMs = cpuMs();
+  await request({ type: "change-load", revision: 1, load: 1.001 + (0.1 * step) / steps });
+  if (step < 0) continue;
+  const report = responseTimes.get("report") ?? Number.NaN;
+  times.loads += ((responseTimes.get("loads") ?? report) - startMs) / steps;
+  times.report += (report - startMs) / steps;
 }
 process.stdout.write(JSON.stringify(times), () => process.exit());

@@ -1,14 +1,14 @@
 /** Returns the median CPU time of several runs in milliseconds. CPU time excludes other processes. */
-export function middleCpuMs(runs: number, work: (run: number) => void): number {
-  const found: number[] = [];
+export function medianCpuMs(runs: number, work: (run: number) => void): number {
+  const times: number[] = [];
   for (let run = 0; run < runs; run++) {
     const before = process.cpuUsage();
     work(run);
     const { user, system } = process.cpuUsage(before);
-    found.push((user + system) / 1000);
+    times.push((user + system) / 1000);
   }
-  found.sort((first, second) => first - second);
-  return found[runs >> 1] ?? 0;
+  times.sort((first, second) => first - second);
+  return times[runs >> 1] ?? 0;
 }
 
 /** Prints rows as an aligned table. */
@@ -25,18 +25,18 @@ export function printRows(title: string, rows: readonly (readonly (string | numb
 }
 
 /** Fails the benchmark if the ratio exceeds the limit. */
-export function holdRatio(name: string, ratio: number, limit: number): void {
+export function assertRatio(name: string, ratio: number, limit: number): void {
   if (!(ratio <= limit)) throw new Error(`${name}: ${ratio.toFixed(2)} exceeds ${limit}`);
 }
 
 /** A measurement, its reference value, and the max allowed ratio. */
-export type Held = readonly [name: string, ours: number, other: number, maxRatio: number];
+export type RatioRow = readonly [name: string, ours: number, other: number, maxRatio: number];
 
 /** Prints all ratios, and then checks each against its limit. */
-export function holdRatios(title: string, other: string, rows: readonly Held[]): void {
-  const cells = rows.map(([name, ours, theirs, most]) => [name, ours, theirs, ours / theirs, most]);
+export function assertRatios(title: string, other: string, rows: readonly RatioRow[]): void {
+  const cells = rows.map(([name, ours, theirs, limit]) => [name, ours, theirs, ours / theirs, limit]);
   printRows(title, [["", "measured", other, "ratio", "limit"], ...cells]);
-  for (const [name, ours, theirs, most] of rows) holdRatio(name, ours / theirs, most);
+  for (const [name, ours, theirs, limit] of rows) assertRatio(name, ours / theirs, limit);
 }
 
 /** Options for a benchmark that does its own timing. */

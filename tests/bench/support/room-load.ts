@@ -2,7 +2,7 @@ import { createHash, randomBytes } from "node:crypto";
 import { Agent, type IncomingMessage, request } from "node:http";
 import { setTimeout as sleep } from "node:timers/promises";
 
-export interface Load {
+export interface RoomLoad {
   readonly rooms: number;
   /** Messages per second from each of a room's two members. */
   readonly perSecond: number;
@@ -11,19 +11,19 @@ export interface Load {
 
 /** Approximate size of one encrypted edit. */
 const messageBytes = 600;
-const atOnce = 50;
-const patienceMs = 60_000;
+const batchSize = 50;
+const deliveryTimeoutMs = 60_000;
 
 /**
  * Creates two-member rooms on a local relay. Members send sequential requests like a browser, but without encryption.
  */
-export async function fillRooms(port: number, { rooms, perSecond }: Load) {
+export async function fillRooms(port: number, { rooms, perSecond }: RoomLoad) {
   // Like a proxy, this uses one connection per stream and a pool for other requests.
   const pool = new Agent({ keepAlive: true, maxSockets: 64 });
   const streams: IncomingMessage[] = [];
-  let waysMs: number[] = [];
+  let latenciesMs: number[] = [];
 
-  const ask = (method: string, path: string, headers: Record<string, string>, body?: Buffer) =>
+  const sendRequest = (method: string, path: string, headers: Record<string, string>, body?: Buffer) =>
     new Promise<IncomingMessage>((resolve, reject) => {
       const agent = method === "GET" ? false : pool;
       request({ host: "127.0.0.1", port, method, path, headers, agent }, (response) =>
@@ -35,49 +35,49 @@ export async function fillRooms(port: number, { rooms, perSecond }: Load) {
 
   async function member(path: string) {
     const headers = { "Plimsoll-Member": randomBytes(16).toString("base64url") };
-    const stream = await ask("GET", path, headers);
+    const stream = await sendRequest("GET", path, headers);
     streams.push(stream);
     let rest = "";
-    stream.on("data", (piece) => {
-      const events = (rest + piece).split("\n\n");
+    stream.on("data", (chunk) => {
+      const events = (rest + chunk).split("\n\n");
       rest = events.pop() ?? "";
       for (const event of events.filter((one) => one.startsWith("event: message")))
-        waysMs.push(performance.now() - Buffer.from(event.slice(event.lastIndexOf(" ")), "base64").readDoubleBE());
+        latenciesMs.push(performance.now() - Buffer.from(event.slice(event.lastIndexOf(" ")), "base64").readDoubleBE());
     });
     return () => {
       const body = Buffer.alloc(messageBytes);
       body.writeDoubleBE(performance.now());
-      return ask("POST", path, headers, body);
+      return sendRequest("POST", path, headers, body);
     };
   }
 
   async function room() {
     const secret = randomBytes(16).toString("base64url");
     const path = `/rooms/${createHash("sha256").update(secret).digest().subarray(0, 16).toString("base64url")}`;
-    await ask("PUT", path, { "Plimsoll-Owner": secret });
+    await sendRequest("PUT", path, { "Plimsoll-Owner": secret });
     return [await member(path), await member(path)];
   }
 
   const senders: (() => Promise<unknown>)[] = [];
-  for (let made = 0; made < rooms; made += atOnce)
-    senders.push(...(await Promise.all(Array.from({ length: Math.min(atOnce, rooms - made) }, room))).flat());
+  for (let created = 0; created < rooms; created += batchSize)
+    senders.push(...(await Promise.all(Array.from({ length: Math.min(batchSize, rooms - created) }, room))).flat());
 
   return {
     /** Sends each member's messages at even intervals. Returns the sorted latencies of the delivered messages. */
     async send(seconds: number) {
-      waysMs = [];
-      const [startMs, each] = [performance.now(), Math.round(perSecond * seconds)];
+      latenciesMs = [];
+      const [startMs, perMember] = [performance.now(), Math.round(perSecond * seconds)];
       await Promise.all(
         senders.map(async (send, at) => {
-          for (let count = 0; count < each; count++) {
+          for (let count = 0; count < perMember; count++) {
             await sleep(Math.max(0, startMs + ((count + at / senders.length) * 1000) / perSecond - performance.now()));
             await send();
           }
         }),
       );
-      const [sent, endMs] = [each * senders.length, performance.now()];
-      while (waysMs.length < sent && performance.now() < endMs + patienceMs) await sleep(20);
-      return { sent, tookMs: endMs - startMs, waysMs: waysMs.sort((one, other) => one - other) };
+      const [sent, endMs] = [perMember * senders.length, performance.now()];
+      while (latenciesMs.length < sent && performance.now() < endMs + deliveryTimeoutMs) await sleep(20);
+      return { sent, tookMs: endMs - startMs, waysMs: latenciesMs.sort((one, other) => one - other) };
     },
     leave(): void {
       for (const stream of streams) stream.destroy();

@@ -3,14 +3,14 @@ import { planSimulation } from "#src/core/compile/simulation-plan.ts";
 import type { SimulationPlan } from "#src/core/engine/simulation/plan.ts";
 import { Replication } from "#src/core/engine/simulation/replication.ts";
 import { type DesignText, designOf, type EdgeText, type NodeText, serves } from "../../models/design-reports.ts";
-import { chainInC } from "./in-c.ts";
-import { middleCpuMs } from "./ratios.ts";
+import { compileCReference } from "./in-c.ts";
+import { medianCpuMs } from "./ratios.ts";
 
 /** A round takes a few milliseconds, so some rounds run without interference from other processes. */
 const EVENTS = 50_000;
 const ROUNDS = 120;
 /** Warm-up events, enough for JIT compilation and for the requests in flight to reach steady state. */
-const EVENTS_BEFORE = 1_000_000;
+const WARM_UP_EVENTS = 1_000_000;
 /** Ring buffer size. An M/M/1 queue at 80% utilization never gets close to it. */
 const RING = 1 << 16;
 const ARRIVAL = 0;
@@ -32,29 +32,29 @@ function bareLoop(events: number): number {
   for (let event = 0; event < events; event++) {
     const time = times[0] ?? 0;
     const isArrival = codes[0] === ARRIVAL;
-    takeFirst(times, codes, --waiting);
+    heapPop(times, codes, --waiting);
     if (isArrival) {
       ring[last++ % RING] = time;
-      state = drawn(state);
-      put(times, codes, waiting++, time - 1.25 * Math.log((state >>> 0) / 2 ** 32), ARRIVAL);
+      state = xorshift32(state);
+      heapPush(times, codes, waiting++, time - 1.25 * Math.log((state >>> 0) / 2 ** 32), ARRIVAL);
     } else total += time - (ring[first++ % RING] ?? 0);
     const starts = isArrival ? last - first === 1 : last > first;
     if (!starts) continue;
-    state = drawn(state);
-    put(times, codes, waiting++, time - Math.log((state >>> 0) / 2 ** 32), DEPARTURE);
+    state = xorshift32(state);
+    heapPush(times, codes, waiting++, time - Math.log((state >>> 0) / 2 ** 32), DEPARTURE);
   }
   return total / first;
 }
 
 /** Returns the next xorshift32 state, which is never 0 (G. Marsaglia, Journal of Statistical Software 8, 2003). */
-function drawn(state: number): number {
+function xorshift32(state: number): number {
   let next = state ^ (state << 13);
   next ^= next >>> 17;
   return next ^ (next << 5);
 }
 
-function put(times: Float64Array, codes: Int32Array, place: number, time: number, code: number): void {
-  let hole = place;
+function heapPush(times: Float64Array, codes: Int32Array, index: number, time: number, code: number): void {
+  let hole = index;
   while (hole > 0) {
     const above = (hole - 1) >> 1;
     if ((times[above] ?? 0) <= time) break;
@@ -66,7 +66,7 @@ function put(times: Float64Array, codes: Int32Array, place: number, time: number
   codes[hole] = code;
 }
 
-function takeFirst(times: Float64Array, codes: Int32Array, left: number): void {
+function heapPop(times: Float64Array, codes: Int32Array, left: number): void {
   const lastTime = times[left] ?? 0;
   const lastCode = codes[left] ?? 0;
   let hole = 0;
@@ -83,17 +83,17 @@ function takeFirst(times: Float64Array, codes: Int32Array, left: number): void {
 
 /** Builds a chain of M/M/1 services at 80% utilization, with the default network latency between them. */
 function chain(services: number): SimulationPlan {
-  const names = Array.from({ length: services }, (_, place) => `service-${place}`);
+  const names = Array.from({ length: services }, (_, index) => `service-${index}`);
   return planOf({
     journeys: [{ id: "ask", source: "client", ratePerSecond: 800 }],
     nodes: [["client", "client"], ...names.map((id): NodeText => [id, "service", serves(1)])],
-    edges: names.map((target, place): EdgeText => [names[place - 1] ?? "client", target]),
+    edges: names.map((target, index): EdgeText => [names[index - 1] ?? "client", target]),
     inferNetwork: true,
   });
 }
 
 /** Builds a closed workload with no think time, and a service with one server per user. */
-function crowd(users: number): SimulationPlan {
+function closedWorkload(users: number): SimulationPlan {
   return planOf({
     journeys: [{ id: "ask", source: "client", users, thinkTimeMs: 0 }],
     nodes: [
@@ -119,55 +119,55 @@ function planOf(design: DesignText): SimulationPlan {
 }
 
 /** Returns a function that continues the simulation and returns the CPU time per event in µs. */
-function simulated(plan: SimulationPlan): () => number {
+function startSimulation(plan: SimulationPlan): () => number {
   const replication = new Replication(plan, 0);
-  replication.advance(Number.MAX_VALUE, EVENTS_BEFORE);
+  replication.advance(Number.MAX_VALUE, WARM_UP_EVENTS);
   return () => {
     const before = replication.events;
-    const spentMs = middleCpuMs(1, () => replication.advance(Number.MAX_VALUE, EVENTS));
+    const spentMs = medianCpuMs(1, () => replication.advance(Number.MAX_VALUE, EVENTS));
     return (1000 * spentMs) / (replication.events - before);
   };
 }
 
 function bare(): number {
-  const spentMs = middleCpuMs(1, () => {
+  const spentMs = medianCpuMs(1, () => {
     if (!(bareLoop(EVENTS) > 0)) throw new Error("Simulated time didn't advance");
   });
   return (1000 * spentMs) / EVENTS;
 }
 
 /** Alternates two measurements and returns the ratio of their minimums, because other processes only add time. */
-function ratioOfLeast(upper: () => number, lower: () => number): number {
-  let leastUpper = Number.POSITIVE_INFINITY;
-  let leastLower = Number.POSITIVE_INFINITY;
+function ratioOfMinimums(upper: () => number, lower: () => number): number {
+  let minUpper = Number.POSITIVE_INFINITY;
+  let minLower = Number.POSITIVE_INFINITY;
   for (let round = 0; round < ROUNDS; round++) {
-    leastUpper = Math.min(leastUpper, upper());
-    leastLower = Math.min(leastLower, lower());
+    minUpper = Math.min(minUpper, upper());
+    minLower = Math.min(minLower, lower());
   }
-  return leastUpper / leastLower;
+  return minUpper / minLower;
 }
 
 /** Returns the simulator's speed relative to the same chain in C, which is measured before and after. */
-function shareOfC(services: number): number | null {
-  const inC = chainInC();
+function speedRelativeToC(services: number): number | null {
+  const inC = compileCReference();
   if (inC === null) return null;
-  const ours = simulated(chain(services));
-  let leastInC = inC(services);
-  let least = Number.POSITIVE_INFINITY;
-  for (let round = 0; round < ROUNDS; round++) least = Math.min(least, ours());
-  leastInC = Math.min(leastInC, inC(services));
-  return leastInC / least;
+  const ours = startSimulation(chain(services));
+  let minInC = inC(services);
+  let minOurs = Number.POSITIVE_INFINITY;
+  for (let round = 0; round < ROUNDS; round++) minOurs = Math.min(minOurs, ours());
+  minInC = Math.min(minInC, inC(services));
+  return minInC / minOurs;
 }
 
 /** Measures the simulator's speed relative to the bare loop, and the cost per event as requests in flight increase. */
 export function measureSimulationSpeed() {
-  const single = ratioOfLeast(bare, simulated(chain(1)));
-  const twenty = ratioOfLeast(bare, simulated(chain(20)));
-  const least = simulated(crowd(100));
+  const single = ratioOfMinimums(bare, startSimulation(chain(1)));
+  const twenty = ratioOfMinimums(bare, startSimulation(chain(20)));
+  const reference = startSimulation(closedWorkload(100));
   const growth = [1000, 10_000, 100_000].map((users) => ({
     users,
-    ratio: ratioOfLeast(simulated(crowd(users)), least),
+    ratio: ratioOfMinimums(startSimulation(closedWorkload(users)), reference),
     ratioOfLogarithms: Math.log(users) / Math.log(100),
   }));
-  return { single, twenty, singleOfC: shareOfC(1), twentyOfC: shareOfC(20), growth };
+  return { single, twenty, singleOfC: speedRelativeToC(1), twentyOfC: speedRelativeToC(20), growth };
 }

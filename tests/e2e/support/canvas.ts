@@ -11,15 +11,15 @@ export async function openEmptyDesign(page: Page): Promise<void> {
 }
 
 /** Adds a component after the selected one through the command palette, and accepts its default name. */
-export async function addPart(page: Page, words: string): Promise<void> {
+export async function addComponent(page: Page, query: string): Promise<void> {
   await page.keyboard.press("Control+k");
-  await page.keyboard.type(words);
+  await page.keyboard.type(query);
   await page.keyboard.press("Enter");
   await expect(page.locator(".react-flow__node input")).toBeFocused();
   await page.keyboard.press("Enter");
 }
 
-export const cards = (page: Page): Locator => page.locator(".react-flow__node-component");
+export const componentNodes = (page: Page): Locator => page.locator(".react-flow__node-component");
 export const connections = (page: Page): Locator => page.locator(".react-flow__edge");
 
 export async function boxOf(locator: Locator) {
@@ -32,19 +32,19 @@ export async function boxOf(locator: Locator) {
  * Returns the bounding box after the viewport stops moving. The viewport starts to move 250 ms after the last
  * keystroke.
  */
-export async function restingBoxOf(locator: Locator) {
+export async function settledBoxOf(locator: Locator) {
   let before = await boxOf(locator);
   await expect(async () => {
     await locator.page().waitForTimeout(400);
     const now = await boxOf(locator);
-    const isAtRest = now.x === before.x && now.y === before.y && now.width === before.width;
+    const isSettled = now.x === before.x && now.y === before.y && now.width === before.width;
     before = now;
-    expect(isAtRest).toBe(true);
+    expect(isSettled).toBe(true);
   }).toPass();
   return before;
 }
 
-interface Drag {
+interface DragOptions {
   readonly by: { readonly x: number; readonly y: number };
   readonly button?: "left" | "middle";
   /** Number of pointer move events. Use fewer to simulate a fast drag. */
@@ -52,8 +52,8 @@ interface Drag {
 }
 
 /** Drags a node from a point that no control covers. */
-export async function drag(page: Page, card: Locator, { by, button = "left", steps = 40 }: Drag): Promise<void> {
-  const box = await boxOf(card);
+export async function drag(page: Page, node: Locator, { by, button = "left", steps = 40 }: DragOptions): Promise<void> {
+  const box = await boxOf(node);
   const from = { x: box.x + box.width * 0.6, y: box.y + box.height * 0.8 };
   await page.mouse.move(from.x, from.y);
   await page.mouse.down({ button });
@@ -64,9 +64,9 @@ export async function drag(page: Page, card: Locator, { by, button = "left", ste
 /** Dispatches a paste event without using the system clipboard. */
 export async function pasteText(page: Page, text: string, html?: string): Promise<void> {
   await page.evaluate(
-    ([words = "", markup]) => {
+    ([plainText = "", markup]) => {
       const clipboardData = new DataTransfer();
-      clipboardData.setData("text/plain", words);
+      clipboardData.setData("text/plain", plainText);
       if (markup !== undefined) clipboardData.setData("text/html", markup);
       const event = new ClipboardEvent("paste", { clipboardData, bubbles: true, cancelable: true });
       (document.activeElement ?? document.body).dispatchEvent(event);
@@ -76,7 +76,7 @@ export async function pasteText(page: Page, text: string, html?: string): Promis
 }
 
 /** Dispatches a copy event and returns the clipboard data. */
-export async function copiedSelection(page: Page): Promise<{ readonly plain: string; readonly html: string }> {
+export async function copySelection(page: Page): Promise<{ readonly plain: string; readonly html: string }> {
   return page.evaluate(() => {
     const clipboardData = new DataTransfer();
     const event = new ClipboardEvent("copy", { clipboardData, bubbles: true, cancelable: true });

@@ -11,7 +11,7 @@ export interface Chunk {
   /** Static imports, which must load before this chunk runs. */
   readonly imports: readonly string[];
   /** Chunks that load on demand. */
-  readonly laterImports: readonly string[];
+  readonly lazyImports: readonly string[];
 }
 
 /**
@@ -19,35 +19,35 @@ export interface Chunk {
  */
 export async function readChunks(request: APIRequestContext): Promise<ReadonlyMap<string, Chunk>> {
   const chunks = new Map<string, Chunk>();
-  const waiting = [...(await pathsInPage(request))];
-  for (let path = waiting.pop(); path !== undefined; path = waiting.pop()) {
+  const pending = [...(await readEntryPaths(request))];
+  for (let path = pending.pop(); path !== undefined; path = pending.pop()) {
     if (chunks.has(path)) continue;
-    const chunk = readChunk(path, await textOf(request, path));
+    const chunk = readChunk(path, await fetchText(request, path));
     chunks.set(path, chunk);
-    waiting.push(...chunk.imports, ...chunk.laterImports);
+    pending.push(...chunk.imports, ...chunk.lazyImports);
   }
   return chunks;
 }
 
 /** Returns the paths of the scripts and style sheets that index.html references. */
-export async function pathsInPage(request: APIRequestContext): Promise<readonly string[]> {
-  const page = await textOf(request, "/");
+export async function readEntryPaths(request: APIRequestContext): Promise<readonly string[]> {
+  const page = await fetchText(request, "/");
   return [...page.matchAll(/(?:src|href)="\.(\/[^"]+\.(?:js|css))"/g)].map(([, path = ""]) => path);
 }
 
 /** Returns the given chunks and their transitive static imports. */
 export function closureOf(chunks: ReadonlyMap<string, Chunk>, paths: Iterable<string>): ReadonlySet<string> {
   const closure = new Set<string>();
-  const waiting = [...paths];
-  for (let path = waiting.pop(); path !== undefined; path = waiting.pop()) {
+  const pending = [...paths];
+  for (let path = pending.pop(); path !== undefined; path = pending.pop()) {
     if (closure.has(path)) continue;
     closure.add(path);
-    waiting.push(...(chunks.get(path)?.imports ?? []));
+    pending.push(...(chunks.get(path)?.imports ?? []));
   }
   return closure;
 }
 
-async function textOf(request: APIRequestContext, path: string): Promise<string> {
+async function fetchText(request: APIRequestContext, path: string): Promise<string> {
   const response = await request.get(path);
   if (!response.ok()) throw new Error(`Request for ${path} failed with status ${response.status()}`);
   return response.text();
@@ -57,7 +57,7 @@ function readChunk(path: string, text: string): Chunk {
   // Chunk names end with an 8-character hash. Other matches are leftover paths inside bundled packages.
   const paths = (pattern: RegExp) => [...text.matchAll(pattern)].map(([, file = ""]) => `/assets/${file}`);
   const imports = paths(/(?:from|import)\s*["'`]\.\/([\w.-]+-[\w-]{8}\.js)["'`]/g);
-  const laterImports = [
+  const lazyImports = [
     ...paths(/import\(\s*["'`]\.\/([\w.-]+-[\w-]{8}\.js)["'`]\s*\)/g),
     ...paths(/["'`]\.\/([\w.-]+-[\w-]{8}\.(?:js|css))["'`]/g),
     ...paths(/URL\(["'`]([\w.-]+-[\w-]{8}\.js)["'`]/g),
@@ -68,6 +68,6 @@ function readChunk(path: string, text: string): Chunk {
     bytes: Buffer.byteLength(text),
     gzippedBytes: gzipSync(text).length,
     imports,
-    laterImports: laterImports.filter((later) => !imports.includes(later)),
+    lazyImports: lazyImports.filter((lazyPath) => !imports.includes(lazyPath)),
   };
 }

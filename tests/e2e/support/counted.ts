@@ -1,7 +1,7 @@
 import type { Page } from "@playwright/test";
 
 /** Sends input to the page and counts it. A character that needs Shift counts as one key, and so does Enter. */
-export class CountedHand {
+export class InputCounter {
   readonly #page: Page;
   keys = 0;
   clicks = 0;
@@ -11,9 +11,9 @@ export class CountedHand {
     this.#page = page;
   }
 
-  async type(words: string): Promise<void> {
-    this.keys += words.length;
-    await this.#page.keyboard.type(words);
+  async type(text: string): Promise<void> {
+    this.keys += text.length;
+    await this.#page.keyboard.type(text);
   }
 
   async press(key: string): Promise<void> {

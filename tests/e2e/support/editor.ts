@@ -24,7 +24,7 @@ export function designName(page: Page): Locator {
 }
 
 /** Locates the indicator that appears when all edits are saved. */
-export function savedSign(page: Page): Locator {
+export function savedIndicator(page: Page): Locator {
   return page.getByText(/^Saved \d/);
 }
 
@@ -32,7 +32,7 @@ export function savedSign(page: Page): Locator {
  * Locates a component by its accessible name, such as "Redirect API, service, 4 × 16, utilization 54%, 34,700 per
  * second, p99 5.1 ms".
  */
-export function part(page: Page, name: string): Locator {
+export function componentNode(page: Page, name: string): Locator {
   return page.getByRole("group", { name: new RegExp(`^${name}, `) });
 }
 
@@ -40,20 +40,20 @@ export function part(page: Page, name: string): Locator {
  * Reads the offered utilization, in percent, from a component's accessible name. Returns NaN if there are no metrics.
  */
 export async function utilization(page: Page, name: string): Promise<number> {
-  const sentence = await part(page, name).evaluate((element) => {
-    const labeled = element.getAttribute("aria-labelledby");
-    return labeled === null ? "" : document.getElementById(labeled)?.textContent;
+  const accessibleName = await componentNode(page, name).evaluate((element) => {
+    const labelId = element.getAttribute("aria-labelledby");
+    return labelId === null ? "" : document.getElementById(labelId)?.textContent;
   });
-  return Number(/utilization ([\d.,]+)%/u.exec(sentence ?? "")?.[1]?.replaceAll(",", "") ?? Number.NaN);
+  return Number(/utilization ([\d.,]+)%/u.exec(accessibleName ?? "")?.[1]?.replaceAll(",", "") ?? Number.NaN);
 }
 
-export function loadDial(page: Page): Locator {
+export function loadSlider(page: Page): Locator {
   return page.getByRole("slider", { name: "Load" });
 }
 
 /** Returns the load slider's value as a multiple of peak load. */
-export async function shownLoad(page: Page): Promise<number> {
-  return Number(await loadDial(page).getAttribute("aria-valuenow"));
+export async function currentLoad(page: Page): Promise<number> {
+  return Number(await loadSlider(page).getAttribute("aria-valuenow"));
 }
 
 /** Opens a template from the home page and waits until the design is saved. */
@@ -61,19 +61,19 @@ export async function openTemplate(page: Page, title = "URL shortener"): Promise
   await page.goto("/");
   await page.getByRole("button", { name: new RegExp(`^${title}`) }).click();
   await expect(designName(page)).toHaveValue(title);
-  await expect(savedSign(page)).toBeVisible();
+  await expect(savedIndicator(page)).toBeVisible();
 }
 
 /** Clicks an item in the main menu. */
-export async function chooseInMenu(page: Page, name: string): Promise<void> {
+export async function clickMenuItem(page: Page, name: string): Promise<void> {
   await page.getByRole("banner").getByRole("button", { name: "Menu", exact: true }).click();
   await page.getByRole("menu").getByText(name, { exact: true }).click();
 }
 
 /** Searches the command palette and runs the first result. */
-export async function findOrDo(page: Page, words: string): Promise<void> {
+export async function runCommand(page: Page, query: string): Promise<void> {
   await page.keyboard.press("Control+k");
-  await page.keyboard.type(words);
+  await page.keyboard.type(query);
   await page.keyboard.press("Enter");
 }
 
@@ -93,25 +93,25 @@ export async function storedDesign(page: Page, name: string): Promise<StoredDesi
 }
 
 export function storedDesigns(page: Page): Promise<readonly StoredDesign[]> {
-  return page.evaluate(readStore<StoredDesign>, "designs");
+  return page.evaluate(readTable<StoredDesign>, "designs");
 }
 
 export function storedSnapshots(page: Page): Promise<readonly StoredSnapshot[]> {
-  return page.evaluate(readStore<StoredSnapshot>, "snapshots");
+  return page.evaluate(readTable<StoredSnapshot>, "snapshots");
 }
 
 /** Reads an IndexedDB table without using app code. Runs in the page. */
-function readStore<Row>(store: string): Promise<readonly Row[]> {
+function readTable<Row>(table: string): Promise<readonly Row[]> {
   return new Promise((resolve, reject) => {
-    const opening = indexedDB.open("plimsoll");
-    opening.onerror = () => reject(opening.error);
-    opening.onsuccess = () => {
-      const database = opening.result;
-      const reading = database.transaction(store, "readonly").objectStore(store).getAll();
-      reading.onerror = () => reject(reading.error);
-      reading.onsuccess = () => {
+    const openRequest = indexedDB.open("plimsoll");
+    openRequest.onerror = () => reject(openRequest.error);
+    openRequest.onsuccess = () => {
+      const database = openRequest.result;
+      const readRequest = database.transaction(table, "readonly").objectStore(table).getAll();
+      readRequest.onerror = () => reject(readRequest.error);
+      readRequest.onsuccess = () => {
         database.close();
-        resolve(reading.result);
+        resolve(readRequest.result);
       };
     };
   });
@@ -123,10 +123,10 @@ export interface Download {
 }
 
 /** Runs an action that starts a download, and returns the file. */
-export async function downloaded(page: Page, press: () => Promise<void>): Promise<Download> {
-  const waiting = page.waitForEvent("download");
-  await press();
-  const download = await waiting;
+export async function captureDownload(page: Page, trigger: () => Promise<void>): Promise<Download> {
+  const pendingDownload = page.waitForEvent("download");
+  await trigger();
+  const download = await pendingDownload;
   return { name: download.suggestedFilename(), bytes: readFileSync(await download.path()) };
 }
 
@@ -138,7 +138,7 @@ export async function dropFile(page: Page, name: string, content: Buffer | strin
 
 function drop({ name, bytes }: { readonly name: string; readonly bytes: string }): void {
   const data = new DataTransfer();
-  data.items.add(new File([Uint8Array.from(atob(bytes), (letter) => letter.charCodeAt(0))], name));
+  data.items.add(new File([Uint8Array.from(atob(bytes), (char) => char.charCodeAt(0))], name));
   for (const type of ["dragenter", "dragover", "drop"]) {
     document.body.dispatchEvent(new DragEvent(type, { dataTransfer: data, bubbles: true, cancelable: true }));
   }

@@ -1,18 +1,18 @@
 /** A typical interview design, as quick add lines for keyboard tests and as a list of calls for pointer tests. */
-export interface InterviewBoard {
+export interface InterviewDesign {
   readonly name: string;
   readonly lines: readonly string[];
   /** Each call connects an existing component to a new one of the given type. The design starts with a client. */
   readonly calls: readonly (readonly [from: string, kind: string])[];
 }
 
-const callsOf = (text: string) =>
+const parseCalls = (text: string) =>
   text.split("; ").flatMap((group) => {
     const [from = "", to = ""] = group.split(" > ");
     return to.split(", ").map((kind) => [from, kind] as const);
   });
 
-export const interviewBoards: readonly InterviewBoard[] = [
+export const interviewDesigns: readonly InterviewDesign[] = [
   {
     name: "a ticket shop",
     lines: [
@@ -23,7 +23,7 @@ export const interviewBoards: readonly InterviewBoard[] = [
       "pg => replica",
       "booking api ~> kafka -> mail worker x8 -> ses",
     ],
-    calls: callsOf(
+    calls: parseCalls(
       "Client > CDN, API gateway; API gateway > Service, Service; Service > Search index; Service 2 > Cache, Payment provider, Relational database, Queue; Relational database > Read replica; Queue > Worker; Worker > Notification provider",
     ),
   },
@@ -36,7 +36,7 @@ export const interviewBoards: readonly InterviewBoard[] = [
       "phones -> cdn -> photos (s3)",
       "websocket gateway ..> phones: new message",
     ],
-    calls: callsOf(
+    calls: parseCalls(
       "Client > Load balancer, CDN; CDN > Object storage; Load balancer > WebSocket gateway; WebSocket gateway > Service; Service > Cache, Wide-column store, Queue; Queue > Worker; Worker > Notification provider",
     ),
   },
@@ -48,7 +48,7 @@ export const interviewBoards: readonly InterviewBoard[] = [
       "api -> pg",
       "limiter # 100 a minute for each key",
     ],
-    calls: callsOf(
+    calls: parseCalls(
       "Client > Load balancer; Load balancer > API gateway; API gateway > Rate limiter; Rate limiter > Cache, Service; Service > Relational database",
     ),
   },

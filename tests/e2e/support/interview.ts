@@ -7,28 +7,28 @@ export const button = (within: Page | Locator, name: string | RegExp): Locator =
   within.getByRole("button", { name, exact: true });
 
 /** Activates a button with the keyboard. Interview tests don't use the mouse for buttons. */
-export const press = (within: Page | Locator, name: string | RegExp): Promise<void> =>
+export const pressButton = (within: Page | Locator, name: string | RegExp): Promise<void> =>
   button(within, name).press("Enter");
 
 export async function chooseQuestion(page: Page, title = "URL shortener", level = "Mid"): Promise<void> {
   await page.goto("/");
-  await press(page, "Practice an interview");
+  await pressButton(page, "Practice an interview");
   await page.getByLabel("Search questions").fill(title);
   await page.getByRole("radio", { name: level, exact: true }).press("Space");
 }
 
-export async function beginInterview(page: Page, title?: string, level?: string): Promise<void> {
+export async function startInterview(page: Page, title?: string, level?: string): Promise<void> {
   await chooseQuestion(page, title, level);
-  await press(page.getByRole("dialog"), "Start");
-  await expect(clock(page)).toContainText("Clarify");
+  await pressButton(page.getByRole("dialog"), "Start");
+  await expect(currentPhase(page)).toContainText("Clarify");
 }
 
-export const clock = (page: Page): Locator => page.locator("[aria-current=step]");
+export const currentPhase = (page: Page): Locator => page.locator("[aria-current=step]");
 
 export const goToPhase = (page: Page, name: string): Promise<void> =>
-  press(page.getByRole("list", { name: "Phases" }), name);
+  pressButton(page.getByRole("list", { name: "Phases" }), name);
 
-export async function drawLine(page: Page, line: string): Promise<void> {
+export async function quickAdd(page: Page, line: string): Promise<void> {
   await page.evaluate(() => document.activeElement instanceof HTMLElement && document.activeElement.blur());
   await page.keyboard.press("/");
   await expect(page.locator("[data-line=open]")).toBeVisible();
@@ -38,7 +38,7 @@ export async function drawLine(page: Page, line: string): Promise<void> {
   await page.keyboard.press("Escape");
 }
 
-export async function finish(page: Page): Promise<void> {
-  await press(page, "Finish");
-  await press(page, "Finish and review");
+export async function finishInterview(page: Page): Promise<void> {
+  await pressButton(page, "Finish");
+  await pressButton(page, "Finish and review");
 }

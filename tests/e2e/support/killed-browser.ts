@@ -1,8 +1,8 @@
 import { type BrowserContext, chromium, type LaunchOptions, type Page } from "@playwright/test";
-import { collectFaults } from "./test.ts";
+import { collectPageErrors } from "./test.ts";
 
 /** A browser process with a persistent profile. */
-export interface Life {
+export interface KillableBrowser {
   readonly page: Page;
   /** Returns the highest edit number (from the design name) that the UI has reported as saved. */
   readonly acknowledged: () => number;
@@ -14,28 +14,28 @@ export interface Life {
   readonly kill: () => Promise<void>;
 }
 
-export async function startLife(
+export async function launchKillableBrowser(
   profile: string,
   options: LaunchOptions,
   baseURL: string,
   faults: string[],
-): Promise<Life> {
+): Promise<KillableBrowser> {
   const context = await chromium.launchPersistentContext(profile, { ...options, baseURL, locale: "en-GB" });
   const processId = await browserProcessId(context);
   let acknowledged = -1;
   let savingSinceMs: number | null = null;
   let longestSaveMs = 0;
-  const waitingForSave: (() => void)[] = [];
-  await collectFaults(context, faults);
+  const saveListeners: (() => void)[] = [];
+  await collectPageErrors(context, faults);
   await context.exposeFunction("reportState", (state: string, title: string) => {
     if (savingSinceMs !== null) longestSaveMs = Math.max(longestSaveMs, Date.now() - savingSinceMs);
     savingSinceMs = state === "saving" ? (savingSinceMs ?? Date.now()) : null;
-    if (state === "saving") for (const go of waitingForSave.splice(0)) go();
+    if (state === "saving") for (const listener of saveListeners.splice(0)) listener();
     if (state !== "saved") return;
     const edit = /^Edit (\d+) /.exec(title)?.[1];
     if (edit !== undefined) acknowledged = Math.max(acknowledged, Number(edit));
   });
-  await context.addInitScript(reportStates);
+  await context.addInitScript(reportSaveStates);
   const page = context.pages()[0] ?? (await context.newPage());
   const closed = new Promise<void>((resolve) => context.on("close", () => resolve()));
   let isKilled = false;
@@ -43,7 +43,7 @@ export async function startLife(
     page,
     acknowledged: () => acknowledged,
     longestSaveMs: () => Math.max(longestSaveMs, savingSinceMs === null ? 0 : Date.now() - savingSinceMs),
-    nextSave: () => new Promise((resolve) => waitingForSave.push(resolve)),
+    nextSave: () => new Promise((resolve) => saveListeners.push(resolve)),
     async kill() {
       if (!isKilled) process.kill(-processId, "SIGKILL");
       isKilled = true;
@@ -68,7 +68,7 @@ async function browserProcessId(context: BrowserContext): Promise<number> {
  * Reports each save state that the UI shows to the test. The page title updates after the design name renders, so the
  * title is never newer than the save state. Runs in the page.
  */
-function reportStates(): void {
+function reportSaveStates(): void {
   new MutationObserver(() => {
     const states = ["saved", "saving", "unsaved", "failed"].map((state) => `[data-state=${state}]`);
     const state = document.querySelector(states.join(", "))?.getAttribute("data-state");
@@ -77,13 +77,13 @@ function reportStates(): void {
   }).observe(document, { subtree: true, childList: true, characterData: true, attributes: true });
 }
 
-export function pause(durationMs: number): Promise<void> {
+export function sleep(durationMs: number): Promise<void> {
   return new Promise((resolve) => setTimeout(resolve, durationMs));
 }
 
 /** Returns a seeded Mulberry32 random number generator. */
-export function randomNumbers(start: number): () => number {
-  let state = start >>> 0;
+export function createRandom(seed: number): () => number {
+  let state = seed >>> 0;
   return () => {
     state = (state + 0x6d2b79f5) >>> 0;
     let mixed = Math.imul(state ^ (state >>> 15), state | 1);

@@ -2,7 +2,7 @@ import type { Locator, Page } from "@playwright/test";
 import { expect } from "./test.ts";
 
 /** The tabs of the analysis pane and their detail pages. */
-export const pagesByPlace = {
+export const pagesByTab = {
   Summary: ["Overview"],
   Load: ["Load curve", "Capacity", "Paths", "Simulation"],
   Failures: ["Risks", "What-if", "Availability", "Data"],
@@ -11,38 +11,38 @@ export const pagesByPlace = {
   Assumptions: [],
 } as const;
 
-export type PlaceName = keyof typeof pagesByPlace;
-export type PageName = (typeof pagesByPlace)[PlaceName][number];
+export type TabName = keyof typeof pagesByTab;
+export type PageName = (typeof pagesByTab)[TabName][number];
 
-export const placeNames = Object.keys(pagesByPlace) as PlaceName[];
-export const pageNames: readonly PageName[] = placeNames.flatMap((place): readonly PageName[] => pagesByPlace[place]);
+export const tabNames = Object.keys(pagesByTab) as TabName[];
+export const pageNames: readonly PageName[] = tabNames.flatMap((tab): readonly PageName[] => pagesByTab[tab]);
 
 /** Clicks a tab and returns its panel. */
-export async function openPlace(page: Page, place: PlaceName): Promise<Locator> {
-  await placeTab(page, place).click();
-  return page.getByRole("tabpanel", { name: place });
+export async function openTab(page: Page, tab: TabName): Promise<Locator> {
+  await analysisTab(page, tab).click();
+  return page.getByRole("tabpanel", { name: tab });
 }
 
-export function placeTab(page: Page, place: PlaceName): Locator {
-  return page.getByRole("tablist", { name: "Analysis" }).getByRole("tab", { name: place });
+export function analysisTab(page: Page, tab: TabName): Locator {
+  return page.getByRole("tablist", { name: "Analysis" }).getByRole("tab", { name: tab });
 }
 
 /** Opens a detail page through its tab, as a user would. */
 export async function openPage(page: Page, name: PageName): Promise<Locator> {
-  const place = placeNames.find((each) => (pagesByPlace[each] as readonly string[]).includes(name));
-  if (place === undefined) throw new Error(`No tab has the page "${name}"`);
-  const panel = await openPlace(page, place);
+  const tab = tabNames.find((each) => (pagesByTab[each] as readonly string[]).includes(name));
+  if (tab === undefined) throw new Error(`No tab has the page "${name}"`);
+  const panel = await openTab(page, tab);
   await panel.getByRole("button", { name, exact: true }).click();
-  const shown = pane(page, name);
-  await expect(shown).toBeVisible();
-  return shown;
+  const opened = detailPage(page, name);
+  await expect(opened).toBeVisible();
+  return opened;
 }
 
 /** Locates a detail page that is already open. */
-export function pane(page: Page, name: PageName): Locator {
+export function detailPage(page: Page, name: PageName): Locator {
   return page.getByRole("tabpanel").getByRole("region", { name, exact: true }).first();
 }
 
-export function sheet(page: Page): Locator {
+export function inspectorPane(page: Page): Locator {
   return page.getByRole("complementary", { name: "Inspector" });
 }

@@ -13,10 +13,10 @@ interface TreeNode {
  * Returns the entries of the screen reader outline in order, read from the browser's accessibility tree instead of the
  * DOM.
  */
-async function listedOnBoard(page: Page): Promise<readonly string[]> {
-  const protocol = await page.context().newCDPSession(page);
-  const { nodes }: { readonly nodes: readonly TreeNode[] } = await protocol.send("Accessibility.getFullAXTree");
-  await protocol.detach();
+async function readOutline(page: Page): Promise<readonly string[]> {
+  const cdp = await page.context().newCDPSession(page);
+  const { nodes }: { readonly nodes: readonly TreeNode[] } = await cdp.send("Accessibility.getFullAXTree");
+  await cdp.detach();
   const byId = new Map(nodes.map((node) => [node.nodeId, node]));
   const linksIn = ({ role, name, ignored, childIds = [] }: TreeNode): readonly string[] => [
     ...(role?.value === "link" && !ignored ? [name?.value ?? ""] : []),
@@ -32,14 +32,14 @@ async function listedOnBoard(page: Page): Promise<readonly string[]> {
 const listName = "Canvas items";
 
 /** Asserts that the screen reader outline has exactly one entry per prefix, in order. */
-export async function expectRead(page: Page, beginnings: readonly string[]): Promise<void> {
+export async function expectOutline(page: Page, prefixes: readonly string[]): Promise<void> {
   await expect(async () => {
-    const read = await listedOnBoard(page);
-    expect(read.map((words, index) => words.slice(0, (beginnings[index] ?? "").length))).toEqual(beginnings);
+    const entries = await readOutline(page);
+    expect(entries.map((entry, index) => entry.slice(0, (prefixes[index] ?? "").length))).toEqual(prefixes);
   }).toPass({ timeout: 15_000 });
 }
 
 /** Locates an entry of the screen reader outline by the start of its name. */
-export function spokenEntry(page: Page, beginning: string): Locator {
-  return page.getByRole("navigation", { name: listName }).getByRole("link", { name: new RegExp(`^${beginning}`) });
+export function outlineEntry(page: Page, prefix: string): Locator {
+  return page.getByRole("navigation", { name: listName }).getByRole("link", { name: new RegExp(`^${prefix}`) });
 }

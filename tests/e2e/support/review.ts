@@ -13,7 +13,7 @@ export const recordingText = readFileSync(
 export const timeline = (page: Page): Locator => page.getByRole("slider", { name: "Playback position" });
 
 /** Waits until the whole interview is evaluated. */
-export async function judged(page: Page): Promise<void> {
+export async function waitForScores(page: Page): Promise<void> {
   await expect(page.locator("[aria-busy=false]").filter({ has: region(page, "Scores") })).toBeVisible({
     timeout: 60_000,
   });
@@ -23,5 +23,5 @@ export async function openRecording(page: Page, text: string | Buffer = recordin
   await page.goto("/");
   await expect(button(page, "New design")).toBeVisible();
   await dropFile(page, "interview.plimsoll-interview.json", text);
-  await judged(page);
+  await waitForScores(page);
 }

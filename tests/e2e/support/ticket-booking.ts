@@ -1,6 +1,6 @@
 /** Returns a design file with 11 components and 10 connections, laid out on the default placement grid. */
 export function ticketBooking(ratePerSecond: number | null = null): string {
-  const parts: readonly (readonly [id: string, kind: string, name: string, column: number, row: number])[] = [
+  const components: readonly (readonly [id: string, kind: string, name: string, column: number, row: number])[] = [
     ["fans", "client", "Fans", 0, 1],
     ["cdn", "cdn", "CDN", 1, 2],
     ["gateway", "api-gateway", "API gateway", 1, 1],
@@ -13,7 +13,7 @@ export function ticketBooking(ratePerSecond: number | null = null): string {
     ["mail", "worker", "Mail worker", 3, 3],
     ["ses", "notification-provider", "Amazon SES", 3, 4],
   ];
-  const arrows = [
+  const connections = [
     ["fans", "cdn"],
     ["fans", "gateway"],
     ["gateway", "search"],
@@ -30,12 +30,12 @@ export function ticketBooking(ratePerSecond: number | null = null): string {
     version: 1,
     name: "Ticket booking",
     journeys: ratePerSecond === null ? [] : [{ id: "book", source: "fans", ratePerSecond }],
-    nodes: parts.map(([id, kind, name, column, row]) => ({
+    nodes: components.map(([id, kind, name, column, row]) => ({
       id,
       kind,
       name,
       position: { x: column * 294, y: row * 114 },
     })),
-    edges: arrows.map(([source, target], index) => ({ id: `e${index}`, source, target })),
+    edges: connections.map(([source, target], index) => ({ id: `e${index}`, source, target })),
   });
 }

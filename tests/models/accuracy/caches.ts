@@ -11,12 +11,12 @@ import {
 import { type SimulatedRules, simulateCaches, zipfProbabilities } from "../cache-simulation.ts";
 import { seededRandom } from "../seeded-random.ts";
 import table from "../tables/zipf-caches.json" with { type: "json" };
-import { type Compared, compared } from "./compare.ts";
+import { type Comparison, summarizeErrors } from "./compare.ts";
 import type { AccuracyRow } from "./row.ts";
 
 const requests = 120_000;
 const seed = 20_021;
-const throws = 300;
+const assignmentCount = 300;
 
 function rulesOf(simulated: SimulatedRules): CacheRules {
   return {
@@ -32,38 +32,38 @@ interface Level {
   readonly cache: SteadyCache;
 }
 
-function chainOf(keys: number, skew: number, levels: readonly SimulatedRules[]): readonly Level[] {
-  const found: Level[] = [];
+function solveLevels(keys: number, skew: number, levels: readonly SimulatedRules[]): readonly Level[] {
+  const solved: Level[] = [];
   let demand = zipfDemand(keys, skew);
   for (const rules of levels) {
     const cache = solveSteadyCache(demand, rulesOf(rules));
-    found.push({ demand, cache });
+    solved.push({ demand, cache });
     demand = missDemand(demand, cache);
   }
-  return found;
+  return solved;
 }
 
 function hitRatioOf(keys: number, skew: number, rules: SimulatedRules): number {
   return solveSteadyCache(zipfDemand(keys, skew), rulesOf(rules)).hitRatio;
 }
 
-function tabled(eviction: Eviction, truthOf: (row: (typeof table.rows)[number]) => number | null): readonly Compared[] {
+function tableCases(eviction: Eviction, referenceOf: (row: (typeof table.rows)[number]) => number | null): readonly Comparison[] {
   return table.rows.flatMap((row) => {
     const { keys, skew, capacity } = row;
-    const truth = truthOf(row);
+    const truth = referenceOf(row);
     if (truth === null) return [];
     const name = `${keys} keys, skew ${skew}, capacity ${capacity}`;
     return [{ name, model: hitRatioOf(keys, skew, { capacity, eviction }), truth }];
   });
 }
 
-const lives = [30, 100, 200, 1000];
+const ttls = [30, 100, 200, 1000];
 
 /** Cases with short to long TTLs, for a cache that fits 100 of 1,000 keys with skew 0.9. */
-function expiring(): readonly { readonly name: string; readonly rules: SimulatedRules }[] {
+function ttlCases(): readonly { readonly name: string; readonly rules: SimulatedRules }[] {
   return (["lru", "fifo", "random", "lfu"] as const).flatMap((eviction) =>
     [false, true].flatMap((renewedByHits) =>
-      lives.map((time) => ({
+      ttls.map((time) => ({
         name: `${eviction}, ${renewedByHits ? "sliding" : "fixed"} TTL of ${time} requests`,
         rules: { capacity: 100, eviction, expiry: { time, renewedByHits } },
       })),
@@ -71,7 +71,7 @@ function expiring(): readonly { readonly name: string; readonly rules: Simulated
   );
 }
 
-function pairs(): readonly (readonly [first: SimulatedRules, second: SimulatedRules])[] {
+function twoLevelCases(): readonly (readonly [first: SimulatedRules, second: SimulatedRules])[] {
   const sizes = [
     [20, 10],
     [10, 100],
@@ -95,19 +95,19 @@ function pairs(): readonly (readonly [first: SimulatedRules, second: SimulatedRu
 }
 
 /** Compares the busiest shard's predicted load fraction with its mean over random key assignments. */
-function thrownShares(): readonly Compared[] {
+function busiestShardCases(): readonly Comparison[] {
   const random = seededRandom(seed);
   return [3, 8, 16, 64].flatMap((shards) =>
     [0, 0.5, 0.8, 1, 1.2].map((skew) => {
       const popularity = zipfProbabilities(1000, skew);
       let largest = 0;
-      for (let round = 0; round < throws; round++) {
-        const shares = new Float64Array(shards);
+      for (let round = 0; round < assignmentCount; round++) {
+        const fractions = new Float64Array(shards);
         for (const p of popularity) {
           const shard = Math.floor(random() * shards);
-          shares[shard] = (shares[shard] ?? 0) + p;
+          fractions[shard] = (fractions[shard] ?? 0) + p;
         }
-        largest += Math.max(...shares) / throws;
+        largest += Math.max(...fractions) / assignmentCount;
       }
       const [model = 0] = shardLoadFractions(shards, { keyCount: 1000, skew }, null);
       return { name: `${shards} shards, 1,000 keys, skew ${skew}`, model, truth: largest };
@@ -116,10 +116,10 @@ function thrownShares(): readonly Compared[] {
 }
 
 /** Compares the cache models with exact values and seeded per-key simulations. */
-export function cacheFidelity(): readonly AccuracyRow[] {
-  const exact = tabled("lru", ({ exact }) => exact);
-  const hasRoom = ({ name }: Compared): boolean => Number(/capacity (\d+)/.exec(name)?.[1]) >= 10;
-  const expired = expiring().map(({ name, rules }) => {
+export function measureCacheAccuracy(): readonly AccuracyRow[] {
+  const exact = tableCases("lru", ({ exact }) => exact);
+  const isLarge = ({ name }: Comparison): boolean => Number(/capacity (\d+)/.exec(name)?.[1]) >= 10;
+  const expired = ttlCases().map(({ name, rules }) => {
     const [truth] = simulateCaches(zipfProbabilities(1000, 0.9), [rules], { requests, seed, writeRate: 0.5 });
     const demand = zipfDemand(1000, 0.9);
     const cache = solveSteadyCache(demand, rulesOf(rules));
@@ -139,14 +139,14 @@ export function cacheFidelity(): readonly AccuracyRow[] {
       }),
     ),
   );
-  const chained = pairs().map(([first, second]) => {
+  const chained = twoLevelCases().map(([first, second]) => {
     const truth = simulateCaches(zipfProbabilities(1000, 1), [first, second], { requests, seed });
-    const [, behind] = chainOf(1000, 1, [first, second]);
+    const [, secondLevel] = solveLevels(1000, 1, [first, second]);
     const name = `${first.eviction} (${first.capacity} keys) in front of ${second.eviction} (${second.capacity} keys)`;
-    const left = 1 - (behind?.cache.hitRatio ?? 0);
+    const missRatio = 1 - (secondLevel?.cache.hitRatio ?? 0);
     return {
       name,
-      model: left * totalRate(behind?.demand ?? []),
+      model: missRatio * totalRate(secondLevel?.demand ?? []),
       truth: (1 - (truth[0]?.hitRatio ?? 0)) * (1 - (truth[1]?.hitRatio ?? 0)),
     };
   });
@@ -157,7 +157,7 @@ export function cacheFidelity(): readonly AccuracyRow[] {
       exactness: "approximation",
       against: "exact hit ratio (King 1971), capacity of 10 or more objects",
       figure: "hit ratio",
-      ...compared(exact.filter(hasRoom)),
+      ...summarizeErrors(exact.filter(isLarge)),
       tolerancePercent: 0.5,
       breaksWhere: "capacity below 10 objects, or bursty requests",
     },
@@ -166,7 +166,7 @@ export function cacheFidelity(): readonly AccuracyRow[] {
       exactness: "approximation",
       against: "exact hit ratio (King 1971), capacity of 1 to 5 objects",
       figure: "hit ratio",
-      ...compared(exact.filter((row) => !hasRoom(row))),
+      ...summarizeErrors(exact.filter((row) => !isLarge(row))),
       tolerancePercent: 3.1,
       breaksWhere: "capacity of 1 or 2 objects",
     },
@@ -175,7 +175,7 @@ export function cacheFidelity(): readonly AccuracyRow[] {
       exactness: "approximation",
       against: simulation,
       figure: "hit ratio",
-      ...compared(
+      ...summarizeErrors(
         (["fifo", "random"] as const).flatMap((eviction) =>
           [10, 50, 200].map((capacity) => {
             const [truth] = simulateCaches(zipfProbabilities(1000, 0.9), [{ capacity, eviction }], { requests, seed });
@@ -192,7 +192,7 @@ export function cacheFidelity(): readonly AccuracyRow[] {
       exactness: "exact",
       against: "six-digit table of the total probability of the most popular keys",
       figure: "hit ratio",
-      ...compared(tabled("lfu", ({ lfu }) => lfu)),
+      ...summarizeErrors(tableCases("lfu", ({ lfu }) => lfu)),
       tolerancePercent: 5e-4,
       breaksWhere: "",
     },
@@ -201,7 +201,7 @@ export function cacheFidelity(): readonly AccuracyRow[] {
       exactness: "approximation",
       against: simulation,
       figure: "hit ratio",
-      ...compared(
+      ...summarizeErrors(
         expired.map(({ name, truth, cache }) => ({ name, model: cache.hitRatio, truth: truth?.hitRatio ?? 0 })),
       ),
       tolerancePercent: 2,
@@ -212,11 +212,11 @@ export function cacheFidelity(): readonly AccuracyRow[] {
       exactness: "approximation",
       against: simulation,
       figure: "stale read rate",
-      ...compared(
+      ...summarizeErrors(
         expired.map(({ name, truth, stale }) => ({
           name,
           model: stale.staleReadFraction,
-          truth: truth?.staleShare ?? 0,
+          truth: truth?.staleFraction ?? 0,
         })),
       ),
       tolerancePercent: 4,
@@ -227,7 +227,7 @@ export function cacheFidelity(): readonly AccuracyRow[] {
       exactness: "approximation",
       against: simulation,
       figure: "hit ratio",
-      ...compared(
+      ...summarizeErrors(
         refreshed.map(({ name, truth, cache }) => ({ name, model: cache.hitRatio, truth: truth?.hitRatio ?? 0 })),
       ),
       tolerancePercent: 2,
@@ -238,7 +238,7 @@ export function cacheFidelity(): readonly AccuracyRow[] {
       exactness: "approximation",
       against: simulation,
       figure: "refreshes per hit",
-      ...compared(
+      ...summarizeErrors(
         refreshed.map(({ name, truth, cache }) => ({
           name,
           model: cache.refreshRatio,
@@ -253,16 +253,16 @@ export function cacheFidelity(): readonly AccuracyRow[] {
       exactness: "approximation",
       against: simulation,
       figure: "combined miss ratio",
-      ...compared(chained),
+      ...summarizeErrors(chained),
       tolerancePercent: 3,
       breaksWhere: "random eviction in the first cache, or different keys in the two caches",
     },
     {
       model: "Busiest shard from the hottest key or a balls-into-bins model",
       exactness: "approximation",
-      against: `${throws} seeded random assignments of keys to shards`,
+      against: `${assignmentCount} seeded random assignments of keys to shards`,
       figure: "load fraction of the busiest shard",
-      ...compared(thrownShares()),
+      ...summarizeErrors(busiestShardCases()),
       tolerancePercent: 7,
       breaksWhere: "several keys nearly as hot as the hottest one, or few keys per shard",
     },

@@ -6,9 +6,9 @@ import { tokenBucketRejectionRate } from "#src/core/engine/rate-limiting/token-b
 import { prepareModel } from "#src/core/engine/solve/prepare-model.ts";
 import { searchRetryStability } from "#src/core/engine/solve/retry-stability.ts";
 import { ModelBuilder } from "#tests/support/engine/build-model.ts";
-import { simulatedBreaker, simulatedPooledQueue, simulatedSlidingCounter } from "../call-simulation.ts";
+import { simulateBreaker, simulatePooledQueue, simulateSlidingCounter } from "../call-simulation.ts";
 import { client, present, reportOf, serves } from "../design-reports.ts";
-import { type Compared, compared } from "./compare.ts";
+import { type Comparison, summarizeErrors } from "./compare.ts";
 import type { AccuracyRow } from "./row.ts";
 
 const seed = 1954;
@@ -37,17 +37,17 @@ function meanExcess(mean: number, limit: number): number {
 }
 
 /** The Erlang B formula, computed as a quotient of sums. */
-function lossQuotient(places: number, load: number): number {
+function erlangBQuotient(servers: number, load: number): number {
   let weight = 1;
   let sum = 1;
-  for (let k = 1; k <= places; k++) {
+  for (let k = 1; k <= servers; k++) {
     weight *= load / k;
     sum += weight;
   }
   return weight / sum;
 }
 
-function buckets(): readonly Compared[] {
+function tokenBucketCases(): readonly Comparison[] {
   return [0.5, 0.8, 0.95, 1, 1.1, 1.5].flatMap((utilization) =>
     [1, 2, 5, 10].map((burst) => ({
       name: `load ${utilization}× the refill rate, burst ${burst}`,
@@ -57,27 +57,27 @@ function buckets(): readonly Compared[] {
   );
 }
 
-function windows(loss: (mean: number, limit: number) => number, truth: typeof loss): readonly Compared[] {
+function windowCases(rejectionRate: (mean: number, limit: number) => number, truth: typeof rejectionRate): readonly Comparison[] {
   return [1, 10, 50].flatMap((limit) =>
-    [0.7, 1, 1.5].map((share) => ({
-      name: `limit ${limit}, load ${share}× the limit`,
-      model: loss(share * limit, limit),
-      truth: truth(share * limit, limit),
+    [0.7, 1, 1.5].map((fraction) => ({
+      name: `limit ${limit}, load ${fraction}× the limit`,
+      model: rejectionRate(fraction * limit, limit),
+      truth: truth(fraction * limit, limit),
     })),
   );
 }
 
-function slidingCounters(): readonly Compared[] {
+function slidingCounterCases(): readonly Comparison[] {
   return [10, 20, 50, 100].flatMap((limit) =>
-    [0.95, 1, 1.2, 2].map((share) => ({
-      name: `limit ${limit}, load ${share}× the limit`,
-      model: slidingCounterRejectionRate(share * limit, limit),
-      truth: simulatedSlidingCounter(share * limit, limit, 300_000, seed),
+    [0.95, 1, 1.2, 2].map((fraction) => ({
+      name: `limit ${limit}, load ${fraction}× the limit`,
+      model: slidingCounterRejectionRate(fraction * limit, limit),
+      truth: simulateSlidingCounter(fraction * limit, limit, 300_000, seed),
     })),
   );
 }
 
-function breakers(): readonly Compared[] {
+function breakerCases(): readonly Comparison[] {
   const usual = { instances: 1, failureRatio: 0.5, minimumCalls: 20, windowMs: 10_000, openMs: 5000, halfOpenCalls: 1 };
   const strict = { instances: 1, failureRatio: 0.2, minimumCalls: 50, windowMs: 1000, openMs: 1000, halfOpenCalls: 5 };
   const cases = [
@@ -90,13 +90,13 @@ function breakers(): readonly Compared[] {
     return {
       name: `failure threshold ${breaker.failureRatio} over ${breaker.minimumCalls} calls, ${ratePerSecond} req/s, failure ratio ${failureRatio}`,
       model: circuitBreakerCycle(breaker, load).admittedFraction,
-      truth: simulatedBreaker(breaker, load, 600_000, seed),
+      truth: simulateBreaker(breaker, load, 600_000, seed),
     };
   });
 }
 
 /** Cases in which a connection pool is the only caller of a queue. */
-function pooledQueues(): readonly Compared[] {
+function poolCases(): readonly Comparison[] {
   return [
     { connections: 4, servers: 4, networkMs: 0 },
     { connections: 4, servers: 4, networkMs: 4 },
@@ -104,9 +104,9 @@ function pooledQueues(): readonly Compared[] {
     { connections: 16, servers: 4, networkMs: 10 },
     { connections: 3, servers: 10, networkMs: 2 },
   ].flatMap(({ connections, servers, networkMs }) =>
-    [0.5, 0.8, 0.9].map((share) => {
+    [0.5, 0.8, 0.9].map((fraction) => {
       const capacity = Math.min(servers / 10, connections / (10 + networkMs));
-      const ratePerMs = share * capacity;
+      const ratePerMs = fraction * capacity;
       const { journey } = reportOf({
         nodes: [client, ["s", "service", serves(1e-6)], ["a", "service", serves(10, servers)]],
         edges: [
@@ -116,16 +116,16 @@ function pooledQueues(): readonly Compared[] {
         ratePerSecond: ratePerMs * 1000,
       });
       return {
-        name: `${connections} connections, ${servers} servers, ${networkMs} ms network latency, ${Math.round(100 * share)}% of capacity`,
+        name: `${connections} connections, ${servers} servers, ${networkMs} ms network latency, ${Math.round(100 * fraction)}% of capacity`,
         model: journey().latencyMs.mean ?? Number.NaN,
-        truth: simulatedPooledQueue({ ratePerMs, connections, servers, serviceMs: 10, networkMs }, 400_000, seed),
+        truth: simulatePooledQueue({ ratePerMs, connections, servers, serviceMs: 10, networkMs }, 400_000, seed),
       };
     }),
   );
 }
 
 /** Cases with a dedicated link to a callee that has no queueing delay. */
-function links(): readonly Compared[] {
+function linkCases(): readonly Comparison[] {
   return [0.3, 0.6, 0.9].map((utilization) => {
     const { edge } = reportOf({
       nodes: [client, ["s", "service", serves(1e-6)], ["a", "service", serves(1, 1000)]],
@@ -144,7 +144,7 @@ function links(): readonly Compared[] {
 }
 
 /** Compares the stability limit of M/M/1 with retries, which is the maximum of x / Σ e^{−k(1 − x)τ} over x. */
-function retryLimits(): readonly Compared[] {
+function retryLimitCases(): readonly Comparison[] {
   return [
     [10, 3],
     [10, 1],
@@ -174,14 +174,14 @@ function retryLimits(): readonly Compared[] {
 }
 
 /** Compares the rate limiter, connection pool, link, circuit breaker, and retry models with theory and simulation. */
-export function callFidelity(): readonly AccuracyRow[] {
+export function measureCallAccuracy(): readonly AccuracyRow[] {
   return [
     {
       model: "Token bucket as M/D/1/b",
       exactness: "exact",
       against: "closed-form formula (Berger and Whitt 1992)",
       figure: "rejection rate",
-      ...compared(buckets()),
+      ...summarizeErrors(tokenBucketCases()),
       tolerancePercent: 1e-6,
       breaksWhere: "",
     },
@@ -190,7 +190,7 @@ export function callFidelity(): readonly AccuracyRow[] {
       exactness: "exact",
       against: "sum over the Poisson distribution",
       figure: "rejection rate",
-      ...compared(windows(fixedWindowRejectionRate, meanExcess)),
+      ...summarizeErrors(windowCases(fixedWindowRejectionRate, meanExcess)),
       tolerancePercent: 1e-6,
       breaksWhere: "",
     },
@@ -199,7 +199,7 @@ export function callFidelity(): readonly AccuracyRow[] {
       exactness: "exact",
       against: "Erlang B formula as a quotient of sums",
       figure: "rejection rate",
-      ...compared(windows(slidingLogRejectionRate, (mean, limit) => lossQuotient(limit, mean))),
+      ...summarizeErrors(windowCases(slidingLogRejectionRate, (mean, limit) => erlangBQuotient(limit, mean))),
       tolerancePercent: 1e-6,
       breaksWhere: "",
     },
@@ -208,7 +208,7 @@ export function callFidelity(): readonly AccuracyRow[] {
       exactness: "approximation",
       against: "simulation",
       figure: "rejection rate",
-      ...compared(slidingCounters()),
+      ...summarizeErrors(slidingCounterCases()),
       tolerancePercent: 8,
       breaksWhere: "limits below 10, or load so far below the limit that rejections are rare",
     },
@@ -217,7 +217,7 @@ export function callFidelity(): readonly AccuracyRow[] {
       exactness: "approximation",
       against: "simulation of a connection pool in front of a queue",
       figure: "mean call latency",
-      ...compared(pooledQueues()),
+      ...summarizeErrors(poolCases()),
       tolerancePercent: 6,
       breaksWhere: "multiple pools that call one queue, which are modeled as open traffic",
     },
@@ -226,7 +226,7 @@ export function callFidelity(): readonly AccuracyRow[] {
       exactness: "exact",
       against: "Pollaczek–Khinchine formula",
       figure: "mean queueing delay",
-      ...compared(links()),
+      ...summarizeErrors(linkCases()),
       tolerancePercent: 1e-6,
       breaksWhere: "",
     },
@@ -235,7 +235,7 @@ export function callFidelity(): readonly AccuracyRow[] {
       exactness: "approximation",
       against: "simulation",
       figure: "fraction of calls admitted",
-      ...compared(breakers()),
+      ...summarizeErrors(breakerCases()),
       tolerancePercent: 13,
       breaksWhere: "correlated failures of consecutive calls, such as when a queue is growing",
     },
@@ -244,7 +244,7 @@ export function callFidelity(): readonly AccuracyRow[] {
       exactness: "approximation",
       against: "max load at which the M/M/1 fixed point exists",
       figure: "load at which a retry storm starts",
-      ...compared(retryLimits()),
+      ...summarizeErrors(retryLimitCases()),
       tolerancePercent: 0.1,
       breaksWhere: "load near that limit, where a random burst can start a retry storm",
     },

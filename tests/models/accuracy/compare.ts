@@ -1,7 +1,7 @@
 import type { AccuracyRow } from "./row.ts";
 
 /** A model's result and the reference value for one test case. */
-export interface Compared {
+export interface Comparison {
   /** Describes the case on the Model accuracy page. */
   readonly name: string;
   readonly model: number;
@@ -9,8 +9,8 @@ export interface Compared {
 }
 
 /** Returns the case count, the mean and maximum relative error in percent, and the worst case. */
-export function compared(
-  cases: readonly Compared[],
+export function summarizeErrors(
+  cases: readonly Comparison[],
 ): Pick<AccuracyRow, "cases" | "meanErrorPercent" | "worstErrorPercent" | "worstCase"> {
   let sum = 0;
   let worstErrorPercent = -1;

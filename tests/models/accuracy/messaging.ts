@@ -10,7 +10,7 @@ import type { SimulatedBatches } from "../bulk-service-simulation.ts";
 import { simulateLoadStep } from "../load-step-simulation.ts";
 import { simulateStaleness } from "../quorum-simulation.ts";
 import table from "../tables/bulk-service.json" with { type: "json" };
-import { type Compared, compared } from "./compare.ts";
+import { type Comparison, summarizeErrors } from "./compare.ts";
 import type { AccuracyRow } from "./row.ts";
 
 const seed = 1954;
@@ -22,9 +22,9 @@ interface BatchCase {
 }
 
 /** Selects simulated cases by server count, linger time, and whether batches have a fixed overhead. */
-function batchCases(servers: number, lingerMs: number, hasOwnTime = true): readonly BatchCase[] {
+function batchCases(servers: number, lingerMs: number, hasOverhead = true): readonly BatchCase[] {
   return table.rows
-    .filter((row) => row.servers === servers && row.lingerMs === lingerMs && row.fixedMs > 0 === hasOwnTime)
+    .filter((row) => row.servers === servers && row.lingerMs === lingerMs && row.fixedMs > 0 === hasOverhead)
     .map(({ size, fixedMs, itemMs, variability, load, meanWaitMs, p99SojournMs }) => {
       const serviceTimeMs = fixedMs / size + itemMs;
       const solved = solveBatchStation(
@@ -47,10 +47,10 @@ function batchCases(servers: number, lingerMs: number, hasOwnTime = true): reado
     });
 }
 
-const meanWaits = (cases: readonly BatchCase[]): readonly Compared[] =>
+const meanWaits = (cases: readonly BatchCase[]): readonly Comparison[] =>
   cases.map(({ name, solved, simulated }) => ({ name, model: solved.meanWaitMs ?? 0, truth: simulated.meanWaitMs }));
 
-const highPercentiles = (cases: readonly BatchCase[]): readonly Compared[] =>
+const p99Latencies = (cases: readonly BatchCase[]): readonly Comparison[] =>
   cases.map(({ name, solved, simulated }) => ({
     name,
     model: solved.sojournDistribution === null ? 0 : (quantiles(solved.sojournDistribution, [0.99])[0] ?? 0),
@@ -58,7 +58,7 @@ const highPercentiles = (cases: readonly BatchCase[]): readonly Compared[] =>
   }));
 
 /** Compares the embedded Markov chain with the geometric solution for exponential, size-independent batch times. */
-function chainAgainstClosedForm(): readonly Compared[] {
+function chainAgainstClosedForm(): readonly Comparison[] {
   return [1, 2, 8, 16].flatMap((batchSize) =>
     [0.2, 0.5, 0.9, 0.98].map((load) => {
       const arrivalsPerMs = load * batchSize;
@@ -86,14 +86,14 @@ const quorums = [
   { replicas: 5, writeQuorum: 2, readQuorum: 2 },
 ];
 
-function staleReads(): readonly Compared[] {
+function consistentReadCases(): readonly Comparison[] {
   const one = exponentialDistribution(1);
   return quorums.flatMap((quorum) =>
     [10, 2, 0.5].flatMap((writeMs) => {
       const messages = { write: exponentialDistribution(writeMs), ack: one, read: one, response: one };
-      const moments = [0, 1];
-      return staleProbabilities(quorum, messages, moments).map((model, place) => {
-        const afterMs = moments[place] ?? 0;
+      const delaysMs = [0, 1];
+      return staleProbabilities(quorum, messages, delaysMs).map((model, index) => {
+        const afterMs = delaysMs[index] ?? 0;
         return {
           name: `N = ${quorum.replicas}, W = ${quorum.writeQuorum}, R = ${quorum.readQuorum}, read ${afterMs} ms after a ${writeMs} ms write`,
           // Compare consistent reads, because the relative error of a stale read rate near 0 can't be simulated.
@@ -105,7 +105,7 @@ function staleReads(): readonly Compared[] {
   );
 }
 
-function steps(): readonly Compared[] {
+function loadStepCases(): readonly Comparison[] {
   return [
     { instances: 2, ratePerSecond: 400, seconds: 60 },
     { instances: 4, ratePerSecond: 500, seconds: 30 },
@@ -126,11 +126,11 @@ function steps(): readonly Compared[] {
 const simulation = `simulation of ${table.seeds.length} × ${table.messages.toLocaleString("en")} messages`;
 
 /** Compares the batching, staleness, and load step models with closed-form formulas and simulations. */
-export function messagingFidelity(): readonly AccuracyRow[] {
+export function measureMessagingAccuracy(): readonly AccuracyRow[] {
   const single = batchCases(1, 0);
   const lingering = batchCases(1, 10);
-  const several = batchCases(4, 0);
-  const severalLingering = batchCases(4, 10);
+  const multiServer = batchCases(4, 0);
+  const multiServerLingering = batchCases(4, 10);
   const itemsOnly = batchCases(1, 0, false);
   return [
     {
@@ -138,7 +138,7 @@ export function messagingFidelity(): readonly AccuracyRow[] {
       exactness: "exact",
       against: "closed-form formula (Bailey 1954)",
       figure: "mean queueing delay",
-      ...compared(chainAgainstClosedForm()),
+      ...summarizeErrors(chainAgainstClosedForm()),
       tolerancePercent: 1e-4,
       breaksWhere: "",
     },
@@ -147,7 +147,7 @@ export function messagingFidelity(): readonly AccuracyRow[] {
       exactness: "exact",
       against: simulation,
       figure: "mean queueing delay",
-      ...compared(meanWaits([...single, ...itemsOnly])),
+      ...summarizeErrors(meanWaits([...single, ...itemsOnly])),
       tolerancePercent: 7,
       breaksWhere: "",
     },
@@ -156,7 +156,7 @@ export function messagingFidelity(): readonly AccuracyRow[] {
       exactness: "approximation",
       against: simulation,
       figure: "mean queueing delay",
-      ...compared(meanWaits(lingering)),
+      ...summarizeErrors(meanWaits(lingering)),
       tolerancePercent: 15,
       breaksWhere: "constant batch times at light load, when batches run back to back",
     },
@@ -165,7 +165,7 @@ export function messagingFidelity(): readonly AccuracyRow[] {
       exactness: "approximation",
       against: simulation,
       figure: "mean queueing delay",
-      ...compared(meanWaits(several)),
+      ...summarizeErrors(meanWaits(multiServer)),
       tolerancePercent: 42,
       breaksWhere: "highly variable batch times at light load",
     },
@@ -174,7 +174,7 @@ export function messagingFidelity(): readonly AccuracyRow[] {
       exactness: "approximation",
       against: simulation,
       figure: "mean queueing delay",
-      ...compared(meanWaits(severalLingering)),
+      ...summarizeErrors(meanWaits(multiServerLingering)),
       tolerancePercent: 60,
       breaksWhere: "constant batch times at high load, when batches fill before the linger time ends",
     },
@@ -183,7 +183,7 @@ export function messagingFidelity(): readonly AccuracyRow[] {
       exactness: "approximation",
       against: simulation,
       figure: "p99 latency",
-      ...compared(highPercentiles(single)),
+      ...summarizeErrors(p99Latencies(single)),
       tolerancePercent: 20,
       breaksWhere: "highly variable batch times that grow with the batch size",
     },
@@ -192,7 +192,7 @@ export function messagingFidelity(): readonly AccuracyRow[] {
       exactness: "approximation",
       against: simulation,
       figure: "p99 latency",
-      ...compared(highPercentiles(itemsOnly)),
+      ...summarizeErrors(p99Latencies(itemsOnly)),
       tolerancePercent: 60,
       breaksWhere: "all cases: long batches follow long batches, and the fitted distributions ignore this correlation",
     },
@@ -201,7 +201,7 @@ export function messagingFidelity(): readonly AccuracyRow[] {
       exactness: "approximation",
       against: `simulation of 100,000 operations, seed ${seed}`,
       figure: "fraction of consistent reads",
-      ...compared(staleReads()),
+      ...summarizeErrors(consistentReadCases()),
       tolerancePercent: 1,
       breaksWhere: "correlated replica delays",
     },
@@ -210,7 +210,7 @@ export function messagingFidelity(): readonly AccuracyRow[] {
       exactness: "approximation",
       against: `simulation of M/M/n, 20 runs, seed ${seed}`,
       figure: "backlog when the new instances start",
-      ...compared(steps()),
+      ...summarizeErrors(loadStepCases()),
       tolerancePercent: 3,
       breaksWhere: "arrival rate barely above capacity",
     },

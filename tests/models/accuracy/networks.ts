@@ -4,11 +4,11 @@ import { prepareModel } from "#src/core/engine/solve/prepare-model.ts";
 import { solveModel } from "#src/core/engine/solve/solve-model.ts";
 import { type NetworkCase, networkCases } from "../network-cases.ts";
 import simulated from "../tables/networks-simulated.json" with { type: "json" };
-import { type Compared, compared } from "./compare.ts";
+import { type Comparison, summarizeErrors } from "./compare.ts";
 import type { AccuracyRow } from "./row.ts";
 
 type Row = (typeof simulated.rows)[number];
-type Figure = "meanMs" | "p50" | "p99" | "completedPerSecond";
+type Metric = "meanMs" | "p50" | "p99" | "completedPerSecond";
 
 interface SolvedCase {
   readonly group: NetworkCase["group"];
@@ -17,36 +17,36 @@ interface SolvedCase {
   readonly truth: Row;
 }
 
-let known: readonly SolvedCase[] | null = null;
+let cachedCases: readonly SolvedCase[] | null = null;
 
 /** Solves each network once and pairs it with its simulation results (800,000 requests, seed 20261122). */
 function solvedCases(): readonly SolvedCase[] {
-  known ??= networkCases().map(({ name, group, model }) => {
+  cachedCases ??= networkCases().map(({ name, group, model }) => {
     const truth = simulated.rows.find((row) => row.name === name);
-    const ready = prepareModel(model);
-    if (truth === undefined || !ready.ok) throw new Error(`No simulation results or valid model for ${name}`);
-    return { name, group, truth, solution: solveModel(ready.value, 1, { details: false }) };
+    const prepared = prepareModel(model);
+    if (truth === undefined || !prepared.ok) throw new Error(`No simulation results or valid model for ${name}`);
+    return { name, group, truth, solution: solveModel(prepared.value, 1, { details: false }) };
   });
-  return known;
+  return cachedCases;
 }
 
-function figureOf(solution: Solution, journey: number, figure: Figure): number {
+function metricOf(solution: Solution, journey: number, figure: Metric): number {
   const result = solution.journeys[journey];
-  const law = result?.distribution ?? null;
-  if (result === undefined || law === null) throw new Error("The network has no steady state");
+  const distribution = result?.distribution ?? null;
+  if (result === undefined || distribution === null) throw new Error("The network has no steady state");
   if (figure === "completedPerSecond") return result.completedPerSecond;
-  if (figure === "meanMs") return law.meanMs;
-  return quantile(law, figure === "p50" ? 0.5 : 0.99);
+  if (figure === "meanMs") return distribution.meanMs;
+  return quantile(distribution, figure === "p50" ? 0.5 : 0.99);
 }
 
 /** Compares one metric for every journey of the networks in the given groups. */
-function networkFigures(groups: readonly NetworkCase["group"][], figure: Figure): readonly Compared[] {
+function compareMetric(groups: readonly NetworkCase["group"][], figure: Metric): readonly Comparison[] {
   return solvedCases()
     .filter(({ group }) => groups.includes(group))
     .flatMap(({ name, solution, truth }) =>
       truth.journeys.map((measured, journey) => ({
         name: truth.journeys.length > 1 ? `${name}, journey ${journey + 1}` : name,
-        model: figureOf(solution, journey, figure),
+        model: metricOf(solution, journey, figure),
         truth: measured[figure],
       })),
     );
@@ -55,7 +55,7 @@ function networkFigures(groups: readonly NetworkCase["group"][], figure: Figure)
 const simulation = "simulation of 800,000 requests (±1%; ±2% at 90% load)";
 
 /** Compares the open and closed queueing network models with simulations. */
-export function networkFidelity(): readonly AccuracyRow[] {
+export function measureNetworkAccuracy(): readonly AccuracyRow[] {
   const jackson = { exactness: "exact", against: simulation, breaksWhere: "" } as const;
   const analyzer = {
     model: "Queueing Network Analyzer (Whitt 1983)",
@@ -70,7 +70,7 @@ export function networkFidelity(): readonly AccuracyRow[] {
     against: simulation,
     breaksWhere: "",
   } as const;
-  const several = {
+  const multiclass = {
     model: "Multiclass closed network, or mixed closed and open traffic (Linearizer)",
     exactness: "approximation",
     against: simulation,
@@ -83,14 +83,14 @@ export function networkFidelity(): readonly AccuracyRow[] {
     breaksWhere: "highly variable service times with about enough users to saturate the bottleneck",
   } as const;
   const row = (
-    about: Pick<AccuracyRow, "exactness" | "against" | "breaksWhere"> & { readonly model: string },
+    description: Pick<AccuracyRow, "exactness" | "against" | "breaksWhere"> & { readonly model: string },
     groups: readonly NetworkCase["group"][],
-    figure: Figure,
+    figure: Metric,
     tolerancePercent: number,
   ): AccuracyRow => ({
-    ...about,
-    figure: words[figure],
-    ...compared(networkFigures(groups, figure)),
+    ...description,
+    figure: metricLabels[figure],
+    ...summarizeErrors(compareMetric(groups, figure)),
     tolerancePercent,
   });
   return [
@@ -102,15 +102,15 @@ export function networkFidelity(): readonly AccuracyRow[] {
     row(exact, ["closed"], "completedPerSecond", 1),
     row(exact, ["closed"], "meanMs", 2),
     row(exact, ["closed"], "p99", 3),
-    row(several, ["closed mixed"], "completedPerSecond", 3),
-    row(several, ["closed mixed"], "meanMs", 8),
-    row(several, ["closed mixed"], "p99", 25),
+    row(multiclass, ["closed mixed"], "completedPerSecond", 3),
+    row(multiclass, ["closed mixed"], "meanMs", 8),
+    row(multiclass, ["closed mixed"], "p99", 25),
     row(general, ["closed general"], "completedPerSecond", 10),
     row(general, ["closed general"], "meanMs", 30),
   ];
 }
 
-const words: Record<Figure, string> = {
+const metricLabels: Record<Metric, string> = {
   meanMs: "mean latency",
   p50: "p50 latency",
   p99: "p99 latency",

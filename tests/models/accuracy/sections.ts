@@ -1,21 +1,21 @@
 import type { AccuracySection } from "#src/core/metrics/accuracy/model-accuracy-row.ts";
-import { cacheFidelity } from "./caches.ts";
-import { callFidelity } from "./calls.ts";
-import { forkJoinFidelity } from "./fork-join.ts";
-import { heldWorkerFidelity } from "./held-workers.ts";
-import { messagingFidelity } from "./messaging.ts";
-import { networkFidelity } from "./networks.ts";
-import { stationFidelity } from "./stations.ts";
+import { measureCacheAccuracy } from "./caches.ts";
+import { measureCallAccuracy } from "./calls.ts";
+import { measureForkJoinAccuracy } from "./fork-join.ts";
+import { measureBlockingWorkerAccuracy } from "./held-workers.ts";
+import { measureMessagingAccuracy } from "./messaging.ts";
+import { measureNetworkAccuracy } from "./networks.ts";
+import { measureStationAccuracy } from "./stations.ts";
 
 /** Runs every comparison in the model accuracy table. */
-export function measureFidelity(): readonly AccuracySection[] {
+export function measureAccuracy(): readonly AccuracySection[] {
   return [
-    { subject: "Stations", rows: stationFidelity() },
-    { subject: "Networks", rows: [...networkFidelity(), ...heldWorkerFidelity()] },
-    { subject: "Calls, rate limits, and retries", rows: callFidelity() },
-    { subject: "Fork-join", rows: forkJoinFidelity() },
-    { subject: "Caches and keys", rows: cacheFidelity() },
-    { subject: "Messaging, replication, and scaling", rows: messagingFidelity() },
+    { subject: "Stations", rows: measureStationAccuracy() },
+    { subject: "Networks", rows: [...measureNetworkAccuracy(), ...measureBlockingWorkerAccuracy()] },
+    { subject: "Calls, rate limits, and retries", rows: measureCallAccuracy() },
+    { subject: "Fork-join", rows: measureForkJoinAccuracy() },
+    { subject: "Caches and keys", rows: measureCacheAccuracy() },
+    { subject: "Messaging, replication, and scaling", rows: measureMessagingAccuracy() },
   ];
 }
 

@@ -11,18 +11,18 @@ import multiServerTable from "../tables/multi-server-queues.json" with { type: "
 import roundRobinTable from "../tables/round-robin.json" with { type: "json" };
 import policyTable from "../tables/shortest-queue-and-two-choices.json" with { type: "json" };
 import { stationTolerances } from "../tolerances.ts";
-import type { Compared } from "./compare.ts";
+import type { Comparison } from "./compare.ts";
 import type { AccuracyRow } from "./row.ts";
-import { fidelityRow } from "./station-row.ts";
-import { waitingStationFidelity } from "./waiting-stations.ts";
+import { accuracyRow } from "./station-row.ts";
+import { measureSpecialStationAccuracy } from "./waiting-stations.ts";
 
 const levels = [0.5, 0.9, 0.95, 0.99, 0.999];
-const closed = "closed-form formula, computed independently";
+const closedForm = "closed-form formula, computed independently";
 const simulated = "discrete-event simulation with 95% confidence intervals";
 
 /** Compares every station model with theory, tables, and simulations, using every row of the reference tables. */
-export function stationFidelity(): readonly AccuracyRow[] {
-  return [...mmcRows(), ...mgcRows(), ...ggcRows(), ...policyRows(), ...limitedRows(), ...waitingStationFidelity()];
+export function measureStationAccuracy(): readonly AccuracyRow[] {
+  return [...mmcRows(), ...mgcRows(), ...ggcRows(), ...policyRows(), ...boundedQueueRows(), ...measureSpecialStationAccuracy()];
 }
 
 function mmcRows(): readonly AccuracyRow[] {
@@ -32,8 +32,8 @@ function mmcRows(): readonly AccuracyRow[] {
     name: `c = ${row.c}, ρ = ${row.rho}`,
     solution: solveUnitStation({ servers: row.c, arrivalRatePerSecond: row.c * row.rho }),
   }));
-  const described = { model: "M/M/c", exactness: "exact", against: closed } as const;
-  const found = cases.flatMap(({ name, solution, c, rho, erlangC }) =>
+  const description = { model: "M/M/c", exactness: "exact", against: closedForm } as const;
+  const waitPercentiles = cases.flatMap(({ name, solution, c, rho, erlangC }) =>
     levels.map((level) => {
       const model = percentile(solution, level, "waiting");
       const truth = Math.max(0, Math.log(erlangC / (1 - level)) / (c * (1 - rho)));
@@ -41,18 +41,18 @@ function mmcRows(): readonly AccuracyRow[] {
     }),
   );
   return [
-    fidelityRow(
-      { ...described, figure: "probability of queueing" },
+    accuracyRow(
+      { ...description, figure: "probability of queueing" },
       tolerance.probability,
       cases.map(({ name, solution, erlangC }) => ({ name, model: solution.waitProbability, truth: erlangC })),
     ),
-    fidelityRow(
-      { ...described, figure: "mean queueing delay" },
+    accuracyRow(
+      { ...description, figure: "mean queueing delay" },
       tolerance.mean,
       cases.map(({ name, solution, Wq }) => ({ name, model: meanWaitOf(solution), truth: Wq })),
     ),
-    fidelityRow(
-      { ...described, figure: "mean latency" },
+    accuracyRow(
+      { ...description, figure: "mean latency" },
       tolerance.mean,
       cases.map(({ name, solution, T }) => ({
         name,
@@ -60,9 +60,9 @@ function mmcRows(): readonly AccuracyRow[] {
         truth: T,
       })),
     ),
-    fidelityRow({ ...described, figure: "queueing delay percentiles" }, tolerance.percentile, found),
-    fidelityRow(
-      { ...described, figure: "tail probability at each latency percentile" },
+    accuracyRow({ ...description, figure: "queueing delay percentiles" }, tolerance.percentile, waitPercentiles),
+    accuracyRow(
+      { ...description, figure: "tail probability at each latency percentile" },
       tolerance.percentile,
       cases.flatMap(({ name, solution, c, rho, erlangC }) =>
         levels.map((level) => ({
@@ -72,8 +72,8 @@ function mmcRows(): readonly AccuracyRow[] {
         })),
       ),
     ),
-    fidelityRow(
-      { model: "Erlang B", exactness: "exact", against: closed, figure: "rejection rate" },
+    accuracyRow(
+      { model: "Erlang B", exactness: "exact", against: closedForm, figure: "rejection rate" },
       stationTolerances["Erlang B"].probability,
       erlangBTable.rows.map(({ c, a, B }) => ({ name: `c = ${c}, a = ${a}`, model: erlangB(c, a), truth: B })),
     ),
@@ -100,25 +100,25 @@ function mgcRows(): readonly AccuracyRow[] {
     return { ...row, name: `${row.G}, c = ${row.c}, ρ = ${row.rho}`, truth: row.Wq, model: meanWaitOf(solution) };
   });
   const against = "embedded Markov chain and quasi-birth-death process, computed independently";
-  const isBetween = ({ c, cs2 }: (typeof cases)[number]): boolean => c > 1 && c <= 16 && cs2 === 0.25 && c >= 3;
+  const isInterpolated = ({ c, cs2 }: (typeof cases)[number]): boolean => c > 1 && c <= 16 && cs2 === 0.25 && c >= 3;
   const isSolved = (row: (typeof cases)[number]): boolean =>
-    row.c > 1 && (row.c <= 16 || row.cs2 === 0 || row.cs2 === 1) && !isBetween(row);
-  const beyond = cases.filter(({ c, cs2 }) => c > 16 && cs2 !== 0 && cs2 !== 1);
-  const told = beyond.filter(({ Wq }) => Wq > negligible);
+    row.c > 1 && (row.c <= 16 || row.cs2 === 0 || row.cs2 === 1) && !isInterpolated(row);
+  const largeStations = cases.filter(({ c, cs2 }) => c > 16 && cs2 !== 0 && cs2 !== 1);
+  const significant = largeStations.filter(({ Wq }) => Wq > negligible);
   const { "M/G/c beyond 16 servers": formulas } = stationTolerances;
   const formula = { model: "M/G/c beyond 16 servers", exactness: "approximation", against } as const;
   return [
-    fidelityRow(
+    accuracyRow(
       { model: "M/G/1", exactness: "exact", against, figure: "mean queueing delay" },
       stationTolerances["M/G/1"].mean,
       cases.filter(({ c }) => c === 1),
     ),
-    fidelityRow(
+    accuracyRow(
       { model: "M/D/c, M/PH/c", exactness: "exact", against, figure: "mean queueing delay" },
       stationTolerances["M/D/c, M/PH/c"].mean,
       cases.filter(isSolved),
     ),
-    fidelityRow(
+    accuracyRow(
       {
         model: "M/G/c interpolated between exact models",
         exactness: "approximation",
@@ -126,22 +126,22 @@ function mgcRows(): readonly AccuracyRow[] {
         figure: "mean queueing delay",
       },
       stationTolerances["M/G/c between exact neighbors"].mean,
-      cases.filter(isBetween),
+      cases.filter(isInterpolated),
     ),
-    fidelityRow(
+    accuracyRow(
       { ...formula, figure: "mean queueing delay, c² up to 4" },
       formulas.mean,
-      told.filter(({ cs2 }) => cs2 <= 4),
+      significant.filter(({ cs2 }) => cs2 <= 4),
     ),
-    fidelityRow(
+    accuracyRow(
       { ...formula, figure: "mean queueing delay, c² = 9" },
       formulas.irregular,
-      told.filter(({ cs2 }) => cs2 > 4),
+      significant.filter(({ cs2 }) => cs2 > 4),
     ),
-    fidelityRow(
+    accuracyRow(
       { ...formula, figure: "mean latency, if queueing is under 1% of it" },
       formulas.negligible,
-      beyond
+      largeStations
         .filter(({ Wq }) => Wq <= negligible)
         .map(({ name, model, truth }) => ({ name, model: 1 + model, truth: 1 + truth })),
     ),
@@ -175,31 +175,31 @@ function ggcRows(): readonly AccuracyRow[] {
     return { ...row, name: `${row.A}/${row.S}/${row.c}, ρ = ${row.rho}`, solution };
   });
   type Case = (typeof cases)[number];
-  const isKnown = ({ S }: Case): boolean => !/^[LP]/.test(S);
+  const isPhaseType = ({ S }: Case): boolean => !/^[LP]/.test(S);
   const isSingle = ({ c, S }: Case): boolean => c === 1 || S === "M";
   const groups = [
-    ["M/G/1", "exact", (row: Case) => row.A === "M" && isKnown(row) && isSingle(row)],
-    ["M/D/c, M/PH/c", "exact", (row: Case) => row.A === "M" && isKnown(row) && !isSingle(row) && row.c <= 16],
+    ["M/G/1", "exact", (row: Case) => row.A === "M" && isPhaseType(row) && isSingle(row)],
+    ["M/D/c, M/PH/c", "exact", (row: Case) => row.A === "M" && isPhaseType(row) && !isSingle(row) && row.c <= 16],
     [
       "M/G/c beyond 16 servers",
       "approximation",
-      (row: Case) => row.A === "M" && isKnown(row) && !isSingle(row) && row.c > 16,
+      (row: Case) => row.A === "M" && isPhaseType(row) && !isSingle(row) && row.c > 16,
     ],
     ["M/G/c, lognormal service by two moments", "approximation", ({ A, S }: Case) => A === "M" && /^L/.test(S)],
     ["M/G/c, Pareto service by two moments", "approximation", ({ A, S }: Case) => A === "M" && /^P/.test(S)],
     ["GI/G/1, GI/G/c", "approximation", (row: Case) => row.A !== "M"],
   ] as const;
-  return groups.flatMap(([model, exactness, isOf]) => {
-    const own = cases.filter(isOf);
+  return groups.flatMap(([model, exactness, matches]) => {
+    const groupCases = cases.filter(matches);
     const tolerance = stationTolerances[model];
-    const described = { model, exactness, against: simulated } as const;
+    const description = { model, exactness, against: simulated } as const;
     return [
       ...("mean" in tolerance && exactness === "approximation" && model !== "M/G/c beyond 16 servers"
         ? [
-            fidelityRow(
-              { ...described, figure: "mean queueing delay (error beyond the confidence interval)" },
+            accuracyRow(
+              { ...description, figure: "mean queueing delay (error beyond the confidence interval)" },
               tolerance.mean,
-              own
+              groupCases
                 .map(({ name, solution, Wq, ci95 }) => ({
                   name,
                   model: meanWaitOf(solution),
@@ -212,10 +212,10 @@ function ggcRows(): readonly AccuracyRow[] {
         : []),
       ...("percentile" in tolerance
         ? [
-            fidelityRow(
-              { ...described, figure: "p50, p90, p95, p99, and p999 latency" },
+            accuracyRow(
+              { ...description, figure: "p50, p90, p95, p99, and p999 latency" },
               tolerance.percentile,
-              own.flatMap(({ name, solution, T_p50_90_95_99_999: truths }) =>
+              groupCases.flatMap(({ name, solution, T_p50_90_95_99_999: truths }) =>
                 levels.map((level, k) => ({
                   name: `${name}, p${100 * level}`,
                   model: percentile(solution, level, "sojourn"),
@@ -230,9 +230,9 @@ function ggcRows(): readonly AccuracyRow[] {
 }
 
 /** Counts only the part of the error that's outside the simulation's confidence interval. */
-function withSlack({ name, model, truth, slack }: Compared & { readonly slack: number }): Compared {
-  const apart = Math.max(0, Math.abs(model - truth) - slack);
-  return { name, model: truth + Math.sign(model - truth) * apart, truth };
+function withSlack({ name, model, truth, slack }: Comparison & { readonly slack: number }): Comparison {
+  const excess = Math.max(0, Math.abs(model - truth) - slack);
+  return { name, model: truth + Math.sign(model - truth) * excess, truth };
 }
 
 function policyRows(): readonly AccuracyRow[] {
@@ -242,7 +242,7 @@ function policyRows(): readonly AccuracyRow[] {
     const model = sojournOf({ queues: N, arrivalRatePerSecond: N * rho, dispatch });
     return { name: `N = ${N}, ρ = ${rho}`, dispatch, ci95, model, truth: T, slack: 1.5 * ci95 };
   });
-  const several = multiServerTable.rows.map(({ N, c, rho, d, Wq, ci95 }) => {
+  const multiServer = multiServerTable.rows.map(({ N, c, rho, d, Wq, ci95 }) => {
     const dispatch = d === "JSQ" ? ("least-connections" as const) : ("power-of-two" as const);
     const model = sojournOf({ queues: N, servers: c, arrivalRatePerSecond: N * c * rho, dispatch });
     return { name: `N = ${N}, c = ${c}, ρ = ${rho}`, dispatch, model, truth: 1 + Wq, slack: 2 * ci95 };
@@ -259,12 +259,12 @@ function policyRows(): readonly AccuracyRow[] {
     ["power of two choices", "power-of-two"],
   ] as const;
   return [
-    fidelityRow(
-      { model: "E_N/M/1", exactness: "exact", against: closed, figure: "mean latency, round robin" },
+    accuracyRow(
+      { model: "E_N/M/1", exactness: "exact", against: closedForm, figure: "mean latency, round robin" },
       stationTolerances["E_N/M/1"].mean,
       roundRobin,
     ),
-    fidelityRow(
+    accuracyRow(
       {
         model: "join the shortest queue",
         exactness: "approximation",
@@ -275,32 +275,32 @@ function policyRows(): readonly AccuracyRow[] {
       single.filter(({ dispatch, ci95 }) => dispatch === "least-connections" && ci95 === 0),
     ),
     ...policies.flatMap(([model, policy]) => [
-      fidelityRow(
+      accuracyRow(
         { model, exactness: "approximation", against: simulated, figure: "mean latency, one server per queue" },
         stationTolerances[model].mean,
         single
           .filter(({ dispatch, ci95 }) => dispatch === policy && (ci95 > 0 || policy === "power-of-two"))
           .map(withSlack),
       ),
-      fidelityRow(
+      accuracyRow(
         { model, exactness: "approximation", against: simulated, figure: "mean latency, multiple servers per queue" },
         stationTolerances[model].servers,
-        several.filter(({ dispatch }) => dispatch === policy).map(withSlack),
+        multiServer.filter(({ dispatch }) => dispatch === policy).map(withSlack),
       ),
     ]),
   ];
 }
 
-function limitedRows(): readonly AccuracyRow[] {
+function boundedQueueRows(): readonly AccuracyRow[] {
   const cases = mgckTable.rows.map(({ G, c, rho, scv, places, rejected, Wq }) => {
     const arrivals = { servers: c, arrivalRatePerSecond: c * rho };
     const solution = solveUnitStation({ ...arrivals, serviceVariability: Math.sqrt(scv), queueLimit: places });
     return { name: `${G}, c = ${c}, max queue length ${places}, ρ = ${rho}`, solution, rejected, Wq };
   });
-  const described = { model: "M/G/c/K", exactness: "approximation", against: "finite Markov chain" } as const;
+  const description = { model: "M/G/c/K", exactness: "approximation", against: "finite Markov chain" } as const;
   return [
-    fidelityRow(
-      { ...described, figure: "rejection rate" },
+    accuracyRow(
+      { ...description, figure: "rejection rate" },
       stationTolerances["M/G/c/K"].loss,
       cases
         .map(({ name, solution, rejected }) => ({
@@ -311,8 +311,8 @@ function limitedRows(): readonly AccuracyRow[] {
         }))
         .map(withSlack),
     ),
-    fidelityRow(
-      { ...described, figure: "mean queueing delay" },
+    accuracyRow(
+      { ...description, figure: "mean queueing delay" },
       stationTolerances["M/G/c/K"].mean,
       cases.map(({ name, solution, Wq }) => ({ name, model: meanWaitOf(solution), truth: Wq })),
     ),
@@ -321,7 +321,7 @@ function limitedRows(): readonly AccuracyRow[] {
 
 /** Returns the percentile as a multiple of the mean service time. */
 function percentile(solution: StationSolution, level: number, of: "waiting" | "sojourn"): number {
-  const law = of === "waiting" ? solution.waitDistribution : solution.sojournDistribution;
-  if (law === null) throw new Error("The station has no steady state");
-  return (quantiles(law, [level])[0] ?? Number.NaN) / 1000;
+  const distribution = of === "waiting" ? solution.waitDistribution : solution.sojournDistribution;
+  if (distribution === null) throw new Error("The station has no steady state");
+  return (quantiles(distribution, [level])[0] ?? Number.NaN) / 1000;
 }

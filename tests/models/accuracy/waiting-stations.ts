@@ -6,19 +6,19 @@ import { simulateProcessorSharing } from "../shared-servers-simulation.ts";
 import { meanWaitOf, solveUnitStation } from "../station-cases.ts";
 import balancedTable from "../tables/balanced-patience.json" with { type: "json" };
 import { stationTolerances } from "../tolerances.ts";
-import type { Compared } from "./compare.ts";
+import type { Comparison } from "./compare.ts";
 import type { AccuracyRow } from "./row.ts";
-import { fidelityRow } from "./station-row.ts";
+import { accuracyRow } from "./station-row.ts";
 
 /** Compares the models of abandonment, load balancing, processor sharing, contention, and hash rings. */
-export function waitingStationFidelity(): readonly AccuracyRow[] {
-  return [...impatientRows(), ...balancedRows(), ...sharedRows(), ...contendedRows(), ...ringRows()];
+export function measureSpecialStationAccuracy(): readonly AccuracyRow[] {
+  return [...abandonmentRows(), ...loadBalancingRows(), ...processorSharingRows(), ...contentionRows(), ...ringRows()];
 }
 
-function impatientRows(): readonly AccuracyRow[] {
+function abandonmentRows(): readonly AccuracyRow[] {
   const { published } = stationTolerances["Erlang-A"];
   const example = solveUnitStation({ servers: 50, arrivalRatePerSecond: 48, patienceMs: 2000 });
-  const printed: readonly Compared[] = [
+  const exampleCases: readonly Comparison[] = [
     { name: "abandonment rate", model: example.abandonedFraction, truth: 0.0309 },
     { name: "mean queueing delay in seconds", model: 60 * meanWaitOf(example), truth: 3.709 },
     { name: "utilization", model: example.utilization, truth: 0.9303 },
@@ -48,7 +48,7 @@ function impatientRows(): readonly AccuracyRow[] {
   );
   const chain = { model: "M/G/c+M", exactness: "approximation", against: "two-phase Markov chain" } as const;
   return [
-    fidelityRow(
+    accuracyRow(
       {
         model: "Erlang-A",
         exactness: "exact",
@@ -56,14 +56,14 @@ function impatientRows(): readonly AccuracyRow[] {
         figure: "abandonment rate, queueing, and utilization",
       },
       published,
-      printed,
+      exampleCases,
     ),
-    fidelityRow(
+    accuracyRow(
       { model: "Erlang-A", exactness: "exact", against: "birth–death chain", figure: "abandonment rate" },
       stationTolerances["Erlang-A"].mean,
       exact,
     ),
-    fidelityRow(
+    accuracyRow(
       { ...chain, figure: "abandonment rate" },
       stationTolerances["M/G/c+M"].abandoned,
       general.map(({ name, solution, truth }) => ({
@@ -72,7 +72,7 @@ function impatientRows(): readonly AccuracyRow[] {
         truth: truth.abandonedFraction,
       })),
     ),
-    fidelityRow(
+    accuracyRow(
       { ...chain, figure: "mean queueing delay" },
       stationTolerances["M/G/c+M"].mean,
       general.map(({ name, solution, truth }) => ({ name, model: meanWaitOf(solution), truth: truth.meanWait })),
@@ -81,7 +81,7 @@ function impatientRows(): readonly AccuracyRow[] {
 }
 
 /** Covers length-based queue selection with abandonment, and weighted round robin. */
-function balancedRows(): readonly AccuracyRow[] {
+function loadBalancingRows(): readonly AccuracyRow[] {
   const against = "simulated Markov chain";
   const impatient = balancedTable.patience.map(({ N, c, rho, patience, d, abandoned }) => {
     const solution = solveUnitStation({
@@ -108,17 +108,17 @@ function balancedRows(): readonly AccuracyRow[] {
   const shortest = "join the shortest queue, with patience";
   const two = "power of two choices, with patience";
   return [
-    fidelityRow(
+    accuracyRow(
       { model: shortest, exactness: "approximation", against, figure },
       stationTolerances[shortest].abandoned,
       impatient.filter(({ d }) => d === "JSQ"),
     ),
-    fidelityRow(
+    accuracyRow(
       { model: two, exactness: "approximation", against, figure },
       stationTolerances[two].abandoned,
       impatient.filter(({ d }) => d !== "JSQ"),
     ),
-    fidelityRow(
+    accuracyRow(
       { model: "weighted round robin", exactness: "approximation", against, figure: "mean queueing delay" },
       stationTolerances["weighted round robin"].mean,
       weighted,
@@ -134,7 +134,7 @@ function abandonedByRecursion(servers: number, offered: number, patience: number
     log += Math.log(offered / (Math.min(n, servers) + Math.max(0, n - servers) / patience));
     logs.push(log);
   }
-  const largest = logs.reduce((most, next) => Math.max(most, next), 0);
+  const largest = logs.reduce((max, next) => Math.max(max, next), 0);
   let total = 0;
   let waiting = 0;
   for (const [n, next] of logs.entries()) {
@@ -147,7 +147,7 @@ function abandonedByRecursion(servers: number, offered: number, patience: number
 const levels = [0.5, 0.9, 0.99, 0.999];
 const requests = 300_000;
 
-function sharedRows(): readonly AccuracyRow[] {
+function processorSharingRows(): readonly AccuracyRow[] {
   const single = [0.3, 0.8, 0.95].map((rho) => {
     const shared = { discipline: "processor-sharing", arrivalRatePerSecond: rho } as const;
     const { sojournDistribution } = solveUnitStation(shared);
@@ -163,7 +163,7 @@ function sharedRows(): readonly AccuracyRow[] {
       [0.5, 0.7].map((rho) => {
         const offeredLoad = servers * rho;
         const simulated = simulateProcessorSharing({ servers, offeredLoad, variability, requests, seed: 1970 });
-        const settled = simulated.subarray(requests / 20).sort();
+        const samples = simulated.subarray(requests / 20).sort();
         const { sojournDistribution } = solveUnitStation({
           servers,
           arrivalRatePerSecond: offeredLoad,
@@ -177,12 +177,12 @@ function sharedRows(): readonly AccuracyRow[] {
           mean: {
             name,
             model: sojournDistribution.meanMs / 1000,
-            truth: settled.reduce((sum, t) => sum + t, 0) / settled.length,
+            truth: samples.reduce((sum, t) => sum + t, 0) / samples.length,
           },
           percentiles: levels.map((level, k) => ({
             name: `${name}, p${100 * level}`,
             model: (found[k] ?? Number.NaN) / 1000,
-            truth: settled[Math.floor(level * settled.length)] ?? Number.NaN,
+            truth: samples[Math.floor(level * samples.length)] ?? Number.NaN,
           })),
         };
       }),
@@ -200,22 +200,22 @@ function sharedRows(): readonly AccuracyRow[] {
   } as const;
   const tolerance = stationTolerances["M/G/c processor sharing"];
   return [
-    fidelityRow(
+    accuracyRow(
       { ...exact, figure: "mean latency" },
       stationTolerances["M/M/c processor sharing"].mean,
       single.map(([mean]) => mean),
     ),
-    fidelityRow(
+    accuracyRow(
       { ...exact, figure: "latency variance" },
       stationTolerances["M/M/c processor sharing"].percentile,
       single.map(([, variance]) => variance),
     ),
-    fidelityRow(
+    accuracyRow(
       { ...general, figure: "mean latency" },
       tolerance.mean,
       cases.map(({ mean }) => mean),
     ),
-    fidelityRow(
+    accuracyRow(
       { ...general, figure: "latency percentiles" },
       tolerance.percentile,
       cases.flatMap(({ percentiles }) => percentiles),
@@ -236,7 +236,7 @@ const measured = [
   [216, 1702.2],
 ] as const;
 
-function contendedRows(): readonly AccuracyRow[] {
+function contentionRows(): readonly AccuracyRow[] {
   const model = "universal scalability law";
   const chains = [2, 8, 32].flatMap((servers) =>
     [0.3, 0.8, 0.95].map((rho) => {
@@ -253,12 +253,12 @@ function contendedRows(): readonly AccuracyRow[] {
     }),
   );
   return [
-    fidelityRow(
+    accuracyRow(
       { model, exactness: "exact", against: "birth–death chain", figure: "queue length" },
       stationTolerances[model].mean,
       chains,
     ),
-    fidelityRow(
+    accuracyRow(
       { model, exactness: "approximation", against: "SPEC SDM91, published fit", figure: "throughput" },
       stationTolerances[model].published,
       measured.map(([load, truth]) => ({
@@ -285,7 +285,7 @@ function ringRows(): readonly AccuracyRow[] {
   ] as const;
   const model = "hash ring";
   return [
-    fidelityRow(
+    accuracyRow(
       {
         model,
         exactness: "exact",
@@ -294,16 +294,16 @@ function ringRows(): readonly AccuracyRow[] {
       },
       stationTolerances[model].spread,
       spread.flatMap(([points, variation, low, high]) => {
-        const law = hashRingImbalance(1000, points);
+        const imbalance = hashRingImbalance(1000, points);
         const name = `1,000 targets, ${points} ${points === 1 ? "virtual node" : "virtual nodes"} each`;
         return [
-          { name: `${name}, standard error`, model: law.variation, truth: variation },
-          ...(points === 1 ? [] : [{ name: `${name}, lower bound`, model: law.range99[0], truth: low }]),
-          { name: `${name}, upper bound`, model: law.range99[1], truth: high },
+          { name: `${name}, standard error`, model: imbalance.variation, truth: variation },
+          ...(points === 1 ? [] : [{ name: `${name}, lower bound`, model: imbalance.range99[0], truth: low }]),
+          { name: `${name}, upper bound`, model: imbalance.range99[1], truth: high },
         ];
       }),
     ),
-    fidelityRow(
+    accuracyRow(
       { model, exactness: "exact", against: "seeded simulation", figure: "mean load fraction of the busiest target" },
       stationTolerances[model].largest,
       largest.flatMap(([targets, means]) =>

@@ -14,15 +14,15 @@ const styles = [
 ] as const;
 type Style = (typeof styles)[number];
 
-export interface HeldDesign {
+export interface BlockingDesign {
   readonly style: Style;
   readonly file: string;
   /** The load for the comparison, as a fraction of the design's load limit. */
-  readonly share: number;
+  readonly loadFraction: number;
 }
 
 /** A component and its callees, with their latency without queueing and their approximate throughput per ms. */
-interface Drawn {
+interface Subsystem {
   readonly id: string;
   readonly timeMs: number;
   readonly perMs: number;
@@ -30,7 +30,7 @@ interface Drawn {
 
 type Settings = Readonly<Record<string, unknown>>;
 
-export class Drawing {
+export class DesignGenerator {
   readonly nodes: Settings[] = [{ id: "people", kind: "client" }];
   readonly edges: Settings[] = [];
   private readonly random: Random;
@@ -48,23 +48,23 @@ export class Drawing {
   }
 
   /** Adds a data store. All stores have similar capacity, so any of them can be the bottleneck. */
-  store(calls = 1): Drawn {
+  store(calls = 1): Subsystem {
     const servers = this.oneOf(1, 2, 3, 4, 6);
     const timeMs = Number(((servers * this.between(3, 6)) / calls).toPrecision(3));
-    return { id: this.part(servers, timeMs, { holdsWorkerWhileWaiting: false }), timeMs, perMs: servers / timeMs };
+    return { id: this.addService(servers, timeMs, { holdsWorkerWhileWaiting: false }), timeMs, perMs: servers / timeMs };
   }
 
   /** Adds a blocking thread pool with 0.7× to 2.4× the threads needed to saturate its callees. */
-  pool(called: readonly (readonly [Drawn, Settings?])[], settings: Settings = {}): Drawn {
+  pool(callees: readonly (readonly [Subsystem, Settings?])[], settings: Settings = {}): Subsystem {
     const ownMs = this.between(1, 10);
     const callsOf = (edge: Settings = {}): number => (typeof edge["calls"] === "number" ? edge["calls"] : 1);
-    const timeMs = called.reduce((sum, [part, edge]) => sum + callsOf(edge) * part.timeMs, ownMs);
-    const perMs = Math.min(...called.map(([part, edge]) => part.perMs / callsOf(edge)));
+    const timeMs = callees.reduce((sum, [callee, edge]) => sum + callsOf(edge) * callee.timeMs, ownMs);
+    const perMs = Math.min(...callees.map(([callee, edge]) => callee.perMs / callsOf(edge)));
     const instances = Number(settings["instances"] ?? 1);
     const workers = Math.max(1, Math.round((timeMs * perMs * this.between(0.7, 2.4)) / instances));
-    const id = this.part(workers, ownMs, { holdsWorkerWhileWaiting: true, ...settings });
-    for (const [at, [part, edge]] of called.entries())
-      this.call(id, part.id, { order: at + 1, networkMs: this.oneOf(0, 0.5, 2), ...edge });
+    const id = this.addService(workers, ownMs, { holdsWorkerWhileWaiting: true, ...settings });
+    for (const [index, [callee, edge]] of callees.entries())
+      this.call(id, callee.id, { order: index + 1, networkMs: this.oneOf(0, 0.5, 2), ...edge });
     return { id, timeMs, perMs: Math.min(perMs, (instances * workers) / timeMs) };
   }
 
@@ -72,7 +72,7 @@ export class Drawing {
     this.edges.push({ id: `${source}-to-${target}`, source, target, settings: { mode: "synchronous", ...settings } });
   }
 
-  private part(concurrency: number, latencyMs: number, settings: Settings): string {
+  private addService(concurrency: number, latencyMs: number, settings: Settings): string {
     const id = `n${this.nodes.length}`;
     const own = { instances: 1, concurrency, latencyMs, capacityPerSecond: (1000 * concurrency) / latencyMs };
     const variability = this.oneOf(1, 1, 1, 1, 0.5, 0.5, 0, 1.5);
@@ -81,79 +81,79 @@ export class Drawing {
   }
 }
 
-function inTurn(drawing: Drawing): Drawn {
-  const calls = drawing.oneOf(1, 1, 0.4, 2, 3);
-  return drawing.pool([[drawing.store()], [drawing.store(calls), { calls }]]);
+function sequentialCalls(generator: DesignGenerator): Subsystem {
+  const calls = generator.oneOf(1, 1, 0.4, 2, 3);
+  return generator.pool([[generator.store()], [generator.store(calls), { calls }]]);
 }
 
-function inParallel(drawing: Drawing): Drawn {
-  const stores = Array.from({ length: drawing.oneOf(2, 2, 3) }, () => drawing.store());
-  return drawing.pool(stores.map((store) => [store, { order: 1 }]));
+function parallelCalls(generator: DesignGenerator): Subsystem {
+  const stores = Array.from({ length: generator.oneOf(2, 2, 3) }, () => generator.store());
+  return generator.pool(stores.map((store) => [store, { order: 1 }]));
 }
 
-function tiers(drawing: Drawing, count: number): Drawn {
-  return drawing.pool([[count === 1 ? drawing.store() : tiers(drawing, count - 1)]]);
+function tiers(generator: DesignGenerator, count: number): Subsystem {
+  return generator.pool([[count === 1 ? generator.store() : tiers(generator, count - 1)]]);
 }
 
-const entrances: Readonly<Record<Style, (drawing: Drawing) => Drawn>> = {
-  "one pool": (drawing) => drawing.pool([[drawing.store(), drawing.oneOf<Settings>({}, { timeoutMs: 5000 })]]),
-  "sequential calls": inTurn,
-  "parallel calls": inParallel,
-  "nested pools": (drawing) =>
-    drawing.pool([
+const entryBuilders: Readonly<Record<Style, (generator: DesignGenerator) => Subsystem>> = {
+  "one pool": (generator) => generator.pool([[generator.store(), generator.oneOf<Settings>({}, { timeoutMs: 5000 })]]),
+  "sequential calls": sequentialCalls,
+  "parallel calls": parallelCalls,
+  "nested pools": (generator) =>
+    generator.pool([
       [
-        drawing.oneOf(
-          inTurn,
+        generator.oneOf(
+          sequentialCalls,
           (one) => tiers(one, 1),
           (one) => tiers(one, 2),
-        )(drawing),
+        )(generator),
       ],
     ]),
-  "a database shared by two tiers": (drawing) => {
-    const store = drawing.store(2);
-    const inner = drawing.pool([[{ ...store, perMs: store.perMs / 2 }]]);
-    return drawing.pool([[inner], [store]]);
+  "a database shared by two tiers": (generator) => {
+    const store = generator.store(2);
+    const inner = generator.pool([[{ ...store, perMs: store.perMs / 2 }]]);
+    return generator.pool([[inner], [store]]);
   },
-  "a connection pool": (drawing) => {
-    const store = drawing.store();
-    const connectionPool = Math.max(1, Math.round(store.timeMs * store.perMs * drawing.between(0.7, 2)));
-    return drawing.pool([[store, { connectionPool }]]);
+  "a connection pool": (generator) => {
+    const store = generator.store();
+    const connectionPool = Math.max(1, Math.round(store.timeMs * store.perMs * generator.between(0.7, 2)));
+    return generator.pool([[store, { connectionPool }]]);
   },
-  "multiple instances": (drawing) => {
-    const dispatch = drawing.oneOf("round-robin", "random", "least-connections");
-    return drawing.pool([[drawing.store()]], { instances: drawing.oneOf(2, 2, 3), dispatch });
+  "multiple instances": (generator) => {
+    const dispatch = generator.oneOf("round-robin", "random", "least-connections");
+    return generator.pool([[generator.store()]], { instances: generator.oneOf(2, 2, 3), dispatch });
   },
-  "a bounded queue": (drawing) => drawing.pool([[drawing.store()]], { queueLimit: drawing.oneOf(2, 5, 20) }),
-  "two journeys": (drawing) =>
-    drawing.pool([
-      [drawing.store(), { condition: "read" }],
-      [drawing.store(), { condition: "write" }],
+  "a bounded queue": (generator) => generator.pool([[generator.store()]], { queueLimit: generator.oneOf(2, 5, 20) }),
+  "two journeys": (generator) =>
+    generator.pool([
+      [generator.store(), { condition: "read" }],
+      [generator.store(), { condition: "write" }],
     ]),
-  "a fixed number of users": (drawing) =>
-    drawing.oneOf(
-      inTurn,
-      inParallel,
+  "a fixed number of users": (generator) =>
+    generator.oneOf(
+      sequentialCalls,
+      parallelCalls,
       (one) => tiers(one, 1),
       (one) => tiers(one, 2),
-    )(drawing),
+    )(generator),
 };
 
 /** Generates a small design with blocking I/O, deterministically from the index. */
-export function heldDesign(index: number): HeldDesign {
+export function blockingDesign(index: number): BlockingDesign {
   const style = styles[index % styles.length] ?? "one pool";
-  const drawing = new Drawing(index + 1);
-  const entrance = entrances[style](drawing);
-  drawing.call("people", entrance.id, { networkMs: 0 });
+  const generator = new DesignGenerator(index + 1);
+  const entry = entryBuilders[style](generator);
+  generator.call("people", entry.id, { networkMs: 0 });
   const journey = { id: "ask", source: "people", operation: "read" };
-  const users = drawing.oneOf(12, 30, 60);
-  const thinkTimeMs = Math.round((users / entrance.perMs) * drawing.between(0.6, 1.6));
+  const users = generator.oneOf(12, 30, 60);
+  const thinkTimeMs = Math.round((users / entry.perMs) * generator.between(0.6, 1.6));
   const journeys =
     style === "a fixed number of users"
       ? [{ ...journey, users, thinkTimeMs }]
-      : [{ ...journey, ratePerSecond: 100 }, ...(style === "two journeys" ? [{ ...writing, ratePerSecond: 50 }] : [])];
-  const { nodes, edges } = drawing;
+      : [{ ...journey, ratePerSecond: 100 }, ...(style === "two journeys" ? [{ ...writeJourney, ratePerSecond: 50 }] : [])];
+  const { nodes, edges } = generator;
   const file = JSON.stringify({ format: "plimsoll", version: 1, name: `Held ${index}`, journeys, nodes, edges });
-  return { style, file, share: drawing.oneOf(0.5, 0.7, 0.8) };
+  return { style, file, loadFraction: generator.oneOf(0.5, 0.7, 0.8) };
 }
 
-const writing = { id: "tell", source: "people", operation: "write" };
+const writeJourney = { id: "tell", source: "people", operation: "write" };

@@ -8,15 +8,15 @@ import { type Limits, limits } from "#src/server/rooms/limits.mjs";
 import { createRelay } from "#src/server/rooms/relay.mjs";
 import { createStaticServer } from "#src/server/static-server.mjs";
 
-export interface Setting {
+export interface RelayTestOptions {
   readonly redis?: string;
   readonly origin?: string;
   readonly limits?: Partial<Limits>;
 }
 
 /** Starts an in-process relay that stops when the test ends. Returns its port. */
-export async function relayHere(setting: Setting = {}): Promise<number> {
-  const relay = await createRelay({ ...setting, limits: { ...limits, ...setting.limits }, log: () => {} });
+export async function startLocalRelay(options: RelayTestOptions = {}): Promise<number> {
+  const relay = await createRelay({ ...options, limits: { ...limits, ...options.limits }, log: () => {} });
   if (typeof relay === "string") throw new Error(relay);
   const server = createStaticServer(new Map(), relay).listen(0, "127.0.0.1");
   onTestFinished(() => {
@@ -44,17 +44,17 @@ async function outcomeOf(response: IncomingMessage): Promise<string> {
   return /^[A-Z].+\.$/.test(message) ? `${response.statusCode} ${reason}` : String(response.statusCode);
 }
 
-export const ask = (...request: Parameters<typeof send>): Promise<string> => send(...request).then(outcomeOf);
+export const requestOutcome = (...request: Parameters<typeof send>): Promise<string> => send(...request).then(outcomeOf);
 
 /** Creates a room client that uses the HTTP protocol directly, without the browser adapter. */
-export function roomByHand() {
+export function createRawRoom() {
   const owner = { "Plimsoll-Owner": newSecret() };
   const path = `/rooms/${idOf(owner["Plimsoll-Owner"])}`;
   return {
     path,
     owner,
-    open: (port: number, headers: Headers = {}) => ask(port, "PUT", path, { ...owner, ...headers }),
-    close: (port: number) => ask(port, "DELETE", path, owner),
+    open: (port: number, headers: Headers = {}) => requestOutcome(port, "PUT", path, { ...owner, ...headers }),
+    close: (port: number) => requestOutcome(port, "DELETE", path, owner),
     async join(port: number, { isOwner = false, secret = newSecret(), reads = true } = {}) {
       const member = { "Plimsoll-Member": secret };
       const response = await send(port, "GET", path, { ...member, ...(isOwner ? owner : {}) });
@@ -62,21 +62,21 @@ export function roomByHand() {
       let stream = "";
       response.on("error", () => {});
       const read = () =>
-        response.on("data", (piece) => {
-          stream += piece;
+        response.on("data", (chunk) => {
+          stream += chunk;
         });
       if (reads) read();
       const data = (type: string) =>
-        [...stream.matchAll(new RegExp(`event: ${type}\ndata: ?(.*)\n\n`, "g"))].map(([, words = ""]) => words);
+        [...stream.matchAll(new RegExp(`event: ${type}\ndata: ?(.*)\n\n`, "g"))].map(([, payload = ""]) => payload);
       return {
         id: idOf(secret),
         secret,
         outcome,
         read,
         post: (body: Buffer | string, headers: Headers = {}, at = port) =>
-          ask(at, "POST", path, { ...member, ...headers }, body),
-        heard: () => data("message").map((words) => Buffer.from(words.split(" ")[1] ?? "", "base64").toString()),
-        senders: () => data("message").map((words) => words.split(" ")[0]),
+          requestOutcome(at, "POST", path, { ...member, ...headers }, body),
+        heard: () => data("message").map((payload) => Buffer.from(payload.split(" ")[1] ?? "", "base64").toString()),
+        senders: () => data("message").map((payload) => payload.split(" ")[0]),
         members: (): readonly unknown[] => JSON.parse(data("members").at(-1) ?? '{"members":[]}').members,
         isToldClosed: () => data("closed").length > 0,
         isCut: () => response.closed,

@@ -4,18 +4,18 @@ import { createCipher, randomToken } from "#src/features/collaboration/transport
 import { createPacker, createUnpacker, encodeMessage } from "#src/features/collaboration/transport/message-framing.ts";
 import { createTicket, formatTicket, parseTicket } from "#src/features/collaboration/transport/room-ticket.ts";
 import { startRelay } from "../../support/relays.ts";
-import { relayHere } from "./by-hand.ts";
-import { byLink, memberAt } from "./members.ts";
-import { soon } from "./relay-rules.ts";
+import { startLocalRelay } from "./by-hand.ts";
+import { credentialsFromLink, joinAsMember } from "./members.ts";
+import { eventually } from "./relay-rules.ts";
 
-async function roomOfThree(through: typeof fetch = fetch) {
-  const address = `http://127.0.0.1:${await relayHere()}/`;
+async function roomOfThree(fetchImpl: typeof fetch = fetch) {
+  const baseUrl = `http://127.0.0.1:${await startLocalRelay()}/`;
   const ticket = await createTicket();
-  const owner = memberAt(address, ticket, through);
-  await soon(() => expect(owner.id()).not.toBe(""));
-  const [colleague, guest] = [memberAt(address, byLink(ticket, true)), memberAt(address, byLink(ticket))];
-  await soon(() => expect([owner, colleague, guest].map(({ met }) => met.length)).toEqual([2, 2, 2]));
-  return { address, ticket, owner, colleague, guest };
+  const owner = joinAsMember(baseUrl, ticket, fetchImpl);
+  await eventually(() => expect(owner.id()).not.toBe(""));
+  const [colleague, guest] = [joinAsMember(baseUrl, credentialsFromLink(ticket, true)), joinAsMember(baseUrl, credentialsFromLink(ticket))];
+  await eventually(() => expect([owner, colleague, guest].map(({ met }) => met.length)).toEqual([2, 2, 2]));
+  return { address: baseUrl, ticket, owner, colleague, guest };
 }
 
 describe("an encrypted room", () => {
@@ -29,8 +29,8 @@ describe("an encrypted room", () => {
     owner.words.send("Only for the guest", { to: guest.id() });
     guest.words.send("Without the key", { isInner: true });
     owner.words.send("Short links");
-    await soon(() => expect(guest.heard).toEqual(["Only for the guest", "Short links"]));
-    await soon(() => expect(colleague.heard).toEqual(["Noor hesitates", "Short links"]));
+    await eventually(() => expect(guest.heard).toEqual(["Only for the guest", "Short links"]));
+    await eventually(() => expect(colleague.heard).toEqual(["Noor hesitates", "Short links"]));
     expect(wire).toContain(ticket.room);
     for (const secret of ["Noor", "guest", "Short", "words", ticket.key, ticket.innerKey])
       expect(wire).not.toContain(secret);
@@ -38,46 +38,46 @@ describe("an encrypted room", () => {
 
   it("throttles to the relay's limits, so a burst of 3 MB and 1,000 messages arrives in order", async () => {
     const { owner, guest } = await roomOfThree();
-    const sent = ["é".repeat(1_500_000), ...Array.from({ length: 1000 }, (_, at) => String(at))];
+    const sent = ["é".repeat(1_500_000), ...Array.from({ length: 1000 }, (_, index) => String(index))];
     for (const text of sent) owner.words.send(text, { to: guest.id() });
-    await soon(() => expect(guest.heard).toHaveLength(sent.length));
-    expect(guest.heard.every((text, at) => text === sent[at])).toBe(true);
+    await eventually(() => expect(guest.heard).toHaveLength(sent.length));
+    expect(guest.heard.every((text, index) => text === sent[index])).toBe(true);
     expect(owner.met).toHaveLength(2);
   });
 
   it("drops messages that fail channel validation or use a different key", async () => {
-    const { address, ticket, owner, guest } = await roomOfThree();
-    const stranger = memberAt(address, { room: ticket.room, key: randomToken(256) });
-    await soon(() => expect(stranger.met).toHaveLength(3));
+    const { address: baseUrl, ticket, owner, guest } = await roomOfThree();
+    const stranger = joinAsMember(baseUrl, { room: ticket.room, key: randomToken(256) });
+    await eventually(() => expect(stranger.met).toHaveLength(3));
     stranger.words.send("Another key");
     owner.room.channel<unknown>("words", (data) => data).send({ not: "a text" });
     owner.room.channel<unknown>("other", (data) => data).send("Another channel");
     owner.words.send("Fine");
-    await soon(() => expect(guest.heard).toEqual(["Fine"]));
+    await eventually(() => expect(guest.heard).toEqual(["Fine"]));
     expect(stranger.heard).toEqual([]);
   });
 
   it("reconnects both sides after a message is lost", async () => {
-    let isCut = false;
-    const { owner, guest } = await roomOfThree((url, init) => (isCut ? Promise.reject(new Error()) : fetch(url, init)));
+    let isOffline = false;
+    const { owner, guest } = await roomOfThree((url, init) => (isOffline ? Promise.reject(new Error()) : fetch(url, init)));
     const id = owner.id();
-    isCut = true;
+    isOffline = true;
     owner.words.send("Lost");
-    await soon(() => expect(owner.room.state()).toMatchObject({ is: "away", why: { reason: "unreachable" } }));
-    isCut = false;
-    await soon(() => expect([owner.met.length, guest.met.length]).toEqual([4, 3]));
+    await eventually(() => expect(owner.room.state()).toMatchObject({ is: "away", why: { reason: "unreachable" } }));
+    isOffline = false;
+    await eventually(() => expect([owner.met.length, guest.met.length]).toEqual([4, 3]));
     owner.words.send("Back");
-    await soon(() => expect(guest.heard).toEqual(["Back"]));
+    await eventually(() => expect(guest.heard).toEqual(["Back"]));
     expect(owner.id()).toBe(id);
   });
 
   it("can be closed only by its owner, after the owner's pending messages are sent", async () => {
-    const { address, ticket, owner, colleague, guest } = await roomOfThree();
+    const { address: baseUrl, ticket, owner, colleague, guest } = await roomOfThree();
     expect(await colleague.room.closeForAll()).toMatchObject({ reason: "not-owner" });
     owner.words.send("Goodbye");
     expect(await owner.room.closeForAll()).toBeNull();
-    const late = memberAt(address, byLink(ticket));
-    await soon(() => expect([owner, guest, late].map(({ room }) => room.state().is)).toEqual(Array(3).fill("closed")));
+    const late = joinAsMember(baseUrl, credentialsFromLink(ticket));
+    await eventually(() => expect([owner, guest, late].map(({ room }) => room.state().is)).toEqual(Array(3).fill("closed")));
     expect(guest.heard).toEqual(["Goodbye"]);
   });
 
@@ -85,16 +85,16 @@ describe("an encrypted room", () => {
     const first = await startRelay();
     onTestFinished(first.kill);
     const ticket = await createTicket();
-    const guest = memberAt(first.baseUrl, byLink(ticket));
-    await soon(() => expect(guest.room.state()).toMatchObject({ why: { reason: "unknown" } }));
-    const owner = memberAt(first.baseUrl, ticket);
-    await soon(() => expect(guest.met).toHaveLength(1));
+    const guest = joinAsMember(first.baseUrl, credentialsFromLink(ticket));
+    await eventually(() => expect(guest.room.state()).toMatchObject({ why: { reason: "unknown" } }));
+    const owner = joinAsMember(first.baseUrl, ticket);
+    await eventually(() => expect(guest.met).toHaveLength(1));
     await first.kill();
     const second = await startRelay({ port: first.port });
     onTestFinished(second.kill);
-    await soon(() => expect([owner.met.length, guest.met.length]).toEqual([2, 2]));
+    await eventually(() => expect([owner.met.length, guest.met.length]).toEqual([2, 2]));
     guest.words.send("Noor");
-    await soon(() => expect(owner.heard).toEqual(["Noor"]));
+    await eventually(() => expect(owner.heard).toEqual(["Noor"]));
     expect(second.log()).toBe(
       `Plimsoll is open at http://localhost:${first.port}/\nRooms are open for collaboration on localhost.\n`,
     );
@@ -102,20 +102,20 @@ describe("an encrypted room", () => {
 });
 
 describe("an incoming message", () => {
-  const seals = { outer: createCipher(randomToken(256)), inner: null };
-  const sealed = (pieces: readonly Uint8Array<ArrayBuffer>[]) =>
-    Promise.all(pieces.map((piece) => seals.outer.encrypt(piece, "room Ada")));
+  const ciphers = { outer: createCipher(randomToken(256)), inner: null };
+  const encryptAll = (chunks: readonly Uint8Array<ArrayBuffer>[]) =>
+    Promise.all(chunks.map((chunk) => ciphers.outer.encrypt(chunk, "room Ada")));
 
   it("decrypts only once, only if unmodified, and only for the right sender", async () => {
     await fc.assert(
       fc.asyncProperty(fc.jsonValue(), fc.nat(), async (value, bit) => {
-        const [piece = new Uint8Array()] = await sealed(createPacker()([encodeMessage("a", value)]));
-        const changed = piece.map((byte, at) => (at === (bit >> 3) % piece.length ? byte ^ (1 << (bit & 7)) : byte));
-        const { take } = createUnpacker(seals, "room Ada");
-        expect(await createUnpacker(seals, "room Bob").take(piece)).toEqual([]);
+        const [chunk = new Uint8Array()] = await encryptAll(createPacker()([encodeMessage("a", value)]));
+        const changed = chunk.map((byte, index) => (index === (bit >> 3) % chunk.length ? byte ^ (1 << (bit & 7)) : byte));
+        const { take } = createUnpacker(ciphers, "room Ada");
+        expect(await createUnpacker(ciphers, "room Bob").take(chunk)).toEqual([]);
         expect(await take(changed)).toEqual([]);
-        expect(await take(piece)).toEqual([{ channel: "a", data: JSON.parse(JSON.stringify(value)), isInner: false }]);
-        expect(await take(piece)).toEqual([]);
+        expect(await take(chunk)).toEqual([{ channel: "a", data: JSON.parse(JSON.stringify(value)), isInner: false }]);
+        expect(await take(chunk)).toEqual([]);
       }),
       { numRuns: 30 },
     );
@@ -124,8 +124,8 @@ describe("an incoming message", () => {
   it("is ignored if it's random bytes, whether or not they're encrypted", async () => {
     await fc.assert(
       fc.asyncProperty(fc.uint8Array(), async (bytes) => {
-        for (const piece of [bytes, ...(await sealed([new Uint8Array(bytes)]))])
-          expect(await createUnpacker(seals, "room Ada").take(piece)).toEqual([]);
+        for (const chunk of [bytes, ...(await encryptAll([new Uint8Array(bytes)]))])
+          expect(await createUnpacker(ciphers, "room Ada").take(chunk)).toEqual([]);
       }),
       { numRuns: 30 },
     );
@@ -133,21 +133,21 @@ describe("an incoming message", () => {
 
   it.for([0, 1, 2])("is dropped entirely if chunk %i of three is missing", async (missing) => {
     const pack = createPacker();
-    const pieces = await sealed([
+    const chunks = await encryptAll([
       ...pack([encodeMessage("a", "x".repeat(1_200_000))]),
       ...pack([encodeMessage("a", "next")]),
     ]);
-    const { take } = createUnpacker(seals, "room Ada");
-    const taken = [];
-    for (const piece of pieces.toSpliced(missing, 1)) taken.push(...(await take(piece)));
-    expect(taken.map(({ data }) => data)).toEqual(["next"]);
+    const { take } = createUnpacker(ciphers, "room Ada");
+    const received = [];
+    for (const chunk of chunks.toSpliced(missing, 1)) received.push(...(await take(chunk)));
+    expect(received.map(({ data }) => data)).toEqual(["next"]);
   });
 });
 
 it("a share link omits the owner's secret and is invalid if truncated", async () => {
   const ticket = await createTicket();
   const { room, key, innerKey } = ticket;
-  expect([byLink(ticket), byLink(ticket, true)]).toEqual([
+  expect([credentialsFromLink(ticket), credentialsFromLink(ticket, true)]).toEqual([
     { room, key },
     { room, key, innerKey },
   ]);

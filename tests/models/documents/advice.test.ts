@@ -3,8 +3,8 @@ import { catalog } from "#library/catalog.ts";
 import { checklistOf } from "#src/core/what-if/drill/checklist.ts";
 import { whatIf } from "#src/core/what-if/what-if.ts";
 import { client, type DesignText, reportAfter, reportOf, serves } from "../design-reports.ts";
-import { asked, copied, sharded } from "../rules/structure-designs.ts";
-import { found } from "./answers.ts";
+import { directDesign, replicatedDesign, sharded } from "../rules/structure-designs.ts";
+import { findRisk } from "./answers.ts";
 
 it.each([
   ["structure.saturated", 1500, {}],
@@ -12,8 +12,8 @@ it.each([
 ])(
   "%s recommends sharding, not more instances, for a primary that's saturated by writes",
   (rule, ratePerSecond, more) => {
-    const risk = found(
-      asked([["db", "relational-database", serves(8, 8, more)]], { operation: "write", ratePerSecond }),
+    const risk = findRisk(
+      directDesign([["db", "relational-database", serves(8, 8, more)]], { operation: "write", ratePerSecond }),
       rule,
     );
     expect(risk?.prevention).toMatch(/Scale up first.*shards for writes. Scale up from 8 to 32 cores/);
@@ -40,27 +40,27 @@ describe("reads through a cache", () => {
   it("aren't strongly consistent if writes only invalidate, and a single risk explains why", () => {
     const text = cached("strong", "cache-aside");
     expect(offered(text)).toBe("read-your-writes");
-    expect(found(text, "structure.consistency-mismatch")?.impact).toMatch(/1.min.*restore the old value/);
-    expect(found(text, "cache.stale")).toBeUndefined();
+    expect(findRisk(text, "structure.consistency-mismatch")?.impact).toMatch(/1.min.*restore the old value/);
+    expect(findRisk(text, "cache.stale")).toBeUndefined();
     expect(offered(cached("strong", "write-through"))).toBe("strong");
   });
 
   it("are stale for up to the TTL if writes bypass the cache", () => {
     const text = cached("read-your-writes", "cache-aside", { condition: "read" });
     expect(offered(text)).toBe("eventual");
-    expect(found(text, "cache.stale")?.evidence["stalenessMs"]).toBe(60_000);
-    expect(found(cached("read-your-writes", "cache-aside"), "cache.stale")).toBeUndefined();
+    expect(findRisk(text, "cache.stale")?.evidence["stalenessMs"]).toBe(60_000);
+    expect(findRisk(cached("read-your-writes", "cache-aside"), "cache.stale")).toBeUndefined();
   });
 
   it("are eventually consistent at a CDN, which forwards writes without invalidating", () => {
-    expect(offered(asked([["cdn", "cdn"]]))).toBe("eventual");
+    expect(offered(directDesign([["cdn", "cdn"]]))).toBe("eventual");
   });
 });
 
 it("the replica lag risk omits the stale read probability if it's negligible", () => {
-  const text = copied("read-your-writes");
+  const text = replicatedDesign("read-your-writes");
   const fast = { ...text, nodes: [...text.nodes.slice(0, -1), ["copy", "read-replica", serves(0.5, 8)] as const] };
-  const impact = found(fast, "database.replica-lag")?.impact;
+  const impact = findRisk(fast, "database.replica-lag")?.impact;
   expect(impact).toMatch(/lag to seconds or minutes/);
   expect(impact).not.toMatch(/probability/);
 });
@@ -78,20 +78,20 @@ it("a hung database exhausts 200 threads with a 30 s timeout, but not with the s
     ],
     scenarios: [{ id: "hangs", effects: [{ type: "slow", target: "db", amount: 6000 }] }],
   };
-  const risk = found(text, "gateway.cascade");
+  const risk = findRisk(text, "gateway.cascade");
   // One thread is already busy, and the other 199 block at 100 per second.
   expect(risk?.evidence["fullAfterMs"]).toBeCloseTo(1990, 3);
   expect(reportOf(text, { scenario: "hangs" }).node("profile").saturated).toBe(true);
   const edit = risk?.fix?.edit ?? {};
   expect(reportAfter(text, edit).risks.map(({ rule }) => rule)).not.toContain("gateway.cascade");
-  const cured: DesignText = {
+  const fixed: DesignText = {
     ...text,
     edges: [
       ["client", "profile"],
       ["profile", "db", edit.edgeSettings?.["profile-db"] ?? {}],
     ],
   };
-  expect(reportOf(cured, { scenario: "hangs" }).node("profile").utilization).toBeLessThan(0.1);
+  expect(reportOf(fixed, { scenario: "hangs" }).node("profile").utilization).toBeLessThan(0.1);
 });
 
 it("the failure drill for a two-phase commit coordinator warns that participants keep their locks", () => {
@@ -105,24 +105,24 @@ it("the failure drill for a two-phase commit coordinator warns that participants
     operation: "write",
   });
   const context = { design: analysis.compiled.resolved.design, catalog, report };
-  const answers = JSON.stringify(checklistOf(context, whatIf(analysis, catalog, { load: 1 }), "tx"));
-  expect(answers).toContain(
+  const checklist = JSON.stringify(checklistOf(context, whatIf(analysis, catalog, { load: 1 }), "tx"));
+  expect(checklist).toContain(
     "Yes. Prepared transactions keep their locks in orders and stock until the coordinator recovers",
   );
-  expect(answers).toContain("its commit log");
-  expect(answers).not.toMatch(/doesn't overload other components|stateless/);
+  expect(checklist).toContain("its commit log");
+  expect(checklist).not.toMatch(/doesn't overload other components|stateless/);
 });
 
 it("write-behind with default settings risks data loss", () => {
-  const text = asked([["cache", "cache", { strategy: "write-behind" }]], { operation: "write" });
-  const risk = found(text, "structure.write-behind-loss");
+  const text = directDesign([["cache", "cache", { strategy: "write-behind" }]], { operation: "write" });
+  const risk = findRisk(text, "structure.write-behind-loss");
   expect(risk?.evidence["unstoredWrites"]).toBe(100);
   expect(risk?.impact).toContain("is an assumption");
 });
 
 it("four idle shards with no disk size are flagged as premature, unless they store a lot of data", () => {
-  expect(found(sharded(1, 0.8), "structure.premature-sharding")?.waitsForReview).toBe(true);
-  expect(found(sharded(1, 0.8, {}, { storedBytes: 1e12 }), "structure.premature-sharding")).toBeUndefined();
+  expect(findRisk(sharded(1, 0.8), "structure.premature-sharding")?.waitsForReview).toBe(true);
+  expect(findRisk(sharded(1, 0.8, {}, { storedBytes: 1e12 }), "structure.premature-sharding")).toBeUndefined();
 });
 
 it.each(["load-balancer", "api-gateway", "cdn"])(
@@ -136,7 +136,7 @@ it.each(["load-balancer", "api-gateway", "cdn"])(
       ],
       ratePerSecond: 50,
     });
-    expect(found(before(""), "structure.early-entrance")?.waitsForReview).toBe(true);
-    expect(found(before("Has the certificate"), "structure.early-entrance")).toBeUndefined();
+    expect(findRisk(before(""), "structure.early-entrance")?.waitsForReview).toBe(true);
+    expect(findRisk(before("Has the certificate"), "structure.early-entrance")).toBeUndefined();
   },
 );

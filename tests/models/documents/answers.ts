@@ -4,7 +4,7 @@ import { Replication } from "#src/core/engine/simulation/replication.ts";
 import { type DesignText, designOf, reportOf } from "../design-reports.ts";
 
 /** Returns the first risk that a rule reports. */
-export const found = (text: DesignText, id: string) => reportOf(text).report.risks.find(({ rule }) => rule === id);
+export const findRisk = (text: DesignText, id: string) => reportOf(text).report.risks.find(({ rule }) => rule === id);
 
 /** Simulates a scenario once and returns its time series. */
 export function seriesOf(text: DesignText, scenario: string, durationMs: number, intervalMs: number) {

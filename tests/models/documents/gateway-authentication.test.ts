@@ -1,17 +1,17 @@
 import { expect, it } from "vitest";
 import { client, type DesignText, reportOf, serves } from "../design-reports.ts";
-import { steady, weak } from "../rules/structure-designs.ts";
+import { neverFails, twoNines } from "../rules/structure-designs.ts";
 
 /**
  * There's no queueing: a request takes 1 ms in the gateway, 4 ms in the authentication service, and 10 ms in the API.
  */
-function guarded(toAuth: object = {}, toApi: object = {}): DesignText {
+function authenticatedApi(toAuth: object = {}, toApi: object = {}): DesignText {
   return {
     nodes: [
       client,
-      ["gateway", "api-gateway", serves(1, 200, steady)],
-      ["api", "service", serves(10, 200, steady)],
-      ["auth", "authentication-service", serves(4, 200, weak)],
+      ["gateway", "api-gateway", serves(1, 200, neverFails)],
+      ["api", "service", serves(10, 200, neverFails)],
+      ["auth", "authentication-service", serves(4, 200, twoNines)],
     ],
     edges: [
       ["client", "gateway"],
@@ -35,13 +35,13 @@ it.each([
   ["terminates one journey and authenticates another", { calls: { j: 1, login: 1 } }, { calls: { j: 1 } }, 810, 800],
   ["gets traffic in proportion to its weight", { weight: 1 }, { weight: 9 }, 81, 729],
 ])("an authentication service behind a gateway %s", (_what, toAuth, toApi, atAuth, atApi) => {
-  const { node } = reportOf(guarded(toAuth, toApi));
+  const { node } = reportOf(authenticatedApi(toAuth, toApi));
   expect(node("auth").arrivalsPerSecond).toBeCloseTo(atAuth, 9);
   expect(node("api").arrivalsPerSecond).toBeCloseTo(atApi, 9);
 });
 
 it("an authentication service adds its latency and downtime to every request, and a risk reports it", () => {
-  const { journey, report } = reportOf(guarded());
+  const { journey, report } = reportOf(authenticatedApi());
   expect(journey().latencyMs.mean).toBeCloseTo(15, 6);
   expect(journey().availability).toBeCloseTo(0.99, 9);
   expect(report.risks.find(({ rule }) => rule === "gateway.auth-down")?.nodes).toEqual(["gateway", "auth"]);
@@ -50,18 +50,18 @@ it("an authentication service adds its latency and downtime to every request, an
 it.each(["auth", "api"])(
   "the gateway doesn't fail over between the authentication service and the API if %s is down",
   (scenario) => {
-    expect(reportOf(guarded(), { scenario }).journey().completedPerSecond).toBe(0);
+    expect(reportOf(authenticatedApi(), { scenario }).journey().completedPerSecond).toBe(0);
   },
 );
 
 it.each([
   ["rate-limiter", "cache"],
   ["api-gateway", "key-value-store"],
-])("a %s calls and depends on both its counters in a %s and its authentication service", (door, counters) => {
+])("a %s calls and depends on both its counters in a %s and its authentication service", (entryKind, counters) => {
   const text: DesignText = {
     nodes: [
       client,
-      ["door", door, { rateLimitPerSecond: 1e6 }],
+      ["door", entryKind, { rateLimitPerSecond: 1e6 }],
       ["counters", counters],
       ["auth", "authentication-service"],
       ["api", "service"],

@@ -29,14 +29,14 @@ const cluster = (copies: number): DesignText => ({
   ratePerSecond,
 });
 
-const atStore = (text: DesignText) => reportOf(text, { scenario: "lost" }).node("db").arrivalsPerSecond;
+const databaseRate = (text: DesignText) => reportOf(text, { scenario: "lost" }).node("db").arrivalsPerSecond;
 
 describe.each([
   ["behind a hash ring", behind("consistent-hash-ring"), ratePerSecond / 3],
   ["in a cache cluster", cluster(1), ratePerSecond],
 ])("if one of four cache shards fails %s", (_where, text, readsPerSecond) => {
   it("all of its reads miss, in addition to the other shards' usual misses", () => {
-    expect(atStore(text)).toBeCloseTo(1000 + 3000 * 0.1, 6);
+    expect(databaseRate(text)).toBeCloseTo(1000 + 3000 * 0.1, 6);
   });
 
   it("its reads miss in the simulation until their keys are cached again", () => {
@@ -50,6 +50,6 @@ describe.each([
 });
 
 it("a cache instance failure doesn't change the hit ratio if replicas have the same keys", () => {
-  expect(atStore(behind("load-balancer"))).toBeCloseTo(400, 6);
-  expect(atStore(cluster(2))).toBeCloseTo(400, 6);
+  expect(databaseRate(behind("load-balancer"))).toBeCloseTo(400, 6);
+  expect(databaseRate(cluster(2))).toBeCloseTo(400, 6);
 });

@@ -7,10 +7,10 @@ import type { Requirements } from "#src/core/design/document.ts";
 import { computeEstimates } from "#src/core/planning/estimates/compute-estimates.ts";
 import { type DesignCapacity, summarizeDesignCapacity } from "#src/core/planning/estimates/design-capacity.ts";
 import { client, type DesignText, designOf, present, reportOf } from "../design-reports.ts";
-import { asked, sharded } from "../rules/structure-designs.ts";
+import { directDesign, sharded } from "../rules/structure-designs.ts";
 
-const rowOf = (id: string, requirements: Requirements, drawn: DesignCapacity | null = null) =>
-  computeEstimates(requirements, drawn)
+const rowOf = (id: string, requirements: Requirements, capacity: DesignCapacity | null = null) =>
+  computeEstimates(requirements, capacity)
     .flatMap(({ rows }) => rows)
     .find((row) => row.id === id);
 
@@ -29,7 +29,7 @@ describe("volume-tiered prices", () => {
   });
 
   /** Two CDNs that deliver 6,170 TB each. */
-  const twoNetworks = (prices: object): DesignText => ({
+  const twoCdns = (prices: object): DesignText => ({
     nodes: [client, ["a", "cdn"], ["b", "cdn"]],
     edges: ["a", "b"].map((id) => ["client", id, { payloadBytes: 1e7 }]),
     ratePerSecond: 617e6 / secondsPerMonth,
@@ -37,7 +37,7 @@ describe("volume-tiered prices", () => {
   });
 
   it("apply to the design's total usage, including at 2× load", () => {
-    const text = twoNetworks({ list: "aws" });
+    const text = twoCdns({ list: "aws" });
     const { edge, report } = reportOf(text);
     expect(edge("client-a").monthlyCost).toBeCloseTo(287_524.48 / 2, 1);
     expect(report.cost.doubledMonthlyTotal).toBeCloseTo(
@@ -47,7 +47,7 @@ describe("volume-tiered prices", () => {
   });
 
   it("don't affect a custom price", () => {
-    expect(reportOf(twoNetworks({ own: { "delivery-traffic": 0.1 } })).edge("client-a").monthlyCost).toBeCloseTo(
+    expect(reportOf(twoCdns({ own: { "delivery-traffic": 0.1 } })).edge("client-a").monthlyCost).toBeCloseTo(
       617_000,
       1,
     );
@@ -57,7 +57,7 @@ describe("volume-tiered prices", () => {
     "give the same estimate and cost for 1 TB/day through a CDN with the %s price list",
     (list) => {
       const requirements = { dailyActiveUsers: 1e6, requestsPerUserPerDay: 1, responseBytes: 1e6, peakFactor: 1 };
-      const text = asked([["cdn", "cdn"]], { requirements, prices: { list }, ratePerSecond: 1e6 / 86_400 });
+      const text = directDesign([["cdn", "cdn"]], { requirements, prices: { list }, ratePerSecond: 1e6 / 86_400 });
       const { report } = reportOf(text);
       const row = rowOf("delivery-cost", requirements, summarizeDesignCapacity(designOf(text), catalog, report));
       expect(row?.value).toBeCloseTo(present(report.cost.monthlyTotal), 6);
@@ -71,7 +71,7 @@ it.each([
   ["deep-archive", 79.2, 0.02, 12],
 ])(
   "80 of 100 TB in the %s storage class use that class's prices and retrieval time",
-  (oldClass, kept, aGigabyte, hours) => {
+  (oldClass, storageCost, pricePerGigabyte, hours) => {
     const { report, journey } = reportOf({
       nodes: [client, ["s3", "object-storage", { oldClass, storedBytes: 100e12, oldReadRatio: 0.1 }]],
       edges: [["client", "s3", { payloadBytes: 1e6 }]],
@@ -80,8 +80,8 @@ it.each([
     });
     const costOf = (name: string) => report.cost.lines.find(({ resource }) => resource === name)?.monthlyCost;
     expect(costOf("object-storage")).toBeCloseTo(460, 6);
-    expect(costOf(`${oldClass}-objects`)).toBeCloseTo(kept, 6);
-    expect(costOf(`${oldClass}-retrieval`)).toBeCloseTo(262.8 * aGigabyte, 6);
+    expect(costOf(`${oldClass}-objects`)).toBeCloseTo(storageCost, 6);
+    expect(costOf(`${oldClass}-retrieval`)).toBeCloseTo(262.8 * pricePerGigabyte, 6);
     expect(journey().latencyMs.mean).toBeCloseTo(100 + 0.1 * hours * 3_600_000, 3);
   },
 );
@@ -117,5 +117,5 @@ describe("estimates", () => {
 });
 
 it("a CDN's latency can be set to 5 ms", () => {
-  expect(reportOf(asked([["cdn", "cdn", { latencyMs: 5 }]])).journey().latencyMs.mean).toBeCloseTo(5, 6);
+  expect(reportOf(directDesign([["cdn", "cdn", { latencyMs: 5 }]])).journey().latencyMs.mean).toBeCloseTo(5, 6);
 });

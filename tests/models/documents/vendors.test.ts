@@ -1,8 +1,8 @@
 import { expect, it } from "vitest";
 import { catalog } from "#library/catalog.ts";
 import { client, type DesignText, type NodeText, reportAfter, reportOf, serves } from "../design-reports.ts";
-import { asked } from "../rules/structure-designs.ts";
-import { found, seriesOf } from "./answers.ts";
+import { directDesign } from "../rules/structure-designs.ts";
+import { findRisk, seriesOf } from "./answers.ts";
 
 function product(kind: string, title: string, more: object = {}): NodeText {
   const preset = catalog.get(kind)?.presets.find((one) => one.title === title);
@@ -10,7 +10,7 @@ function product(kind: string, title: string, more: object = {}): NodeText {
   return ["it", kind, { ...preset.settings, ...more }];
 }
 
-const consumed = (broker: NodeText): DesignText => ({
+const withConsumer = (broker: NodeText): DesignText => ({
   nodes: [client, broker, ["worker", "worker", serves(10, 8, { instances: 2 })]],
   edges: [
     ["client", "it"],
@@ -28,25 +28,25 @@ it("the suggested timeout for a cache 60 ms away doesn't fail normal calls", () 
       ["api", "db", { timeoutMs: 1000 }],
     ],
   };
-  const edit = found(text, "cache.partition")?.fix?.edit ?? {};
+  const edit = findRisk(text, "cache.partition")?.fix?.edit ?? {};
   expect(edit.edgeSettings).toHaveProperty("api-cache");
   expect(reportAfter(text, edit).journeys[0]?.completedPerSecond).toBeCloseTo(100, 6);
 });
 
 it.each([
-  ["queue.broker-down", consumed(product("queue", "RabbitMQ classic queue")), /quorum queue/],
-  ["queue.poison", consumed(product("queue", "Amazon SQS FIFO")), /blocks all later messages with the same key/],
-  ["queue.out-of-order", consumed(product("queue", "Amazon SQS", { messageOrder: "needed" })), /message group/],
-  ["queue.message-loss", consumed(product("pub-sub", "NATS, core")), /JetStream/],
+  ["queue.broker-down", withConsumer(product("queue", "RabbitMQ classic queue")), /quorum queue/],
+  ["queue.poison", withConsumer(product("queue", "Amazon SQS FIFO")), /blocks all later messages with the same key/],
+  ["queue.out-of-order", withConsumer(product("queue", "Amazon SQS", { messageOrder: "needed" })), /message group/],
+  ["queue.message-loss", withConsumer(product("pub-sub", "NATS, core")), /JetStream/],
   [
     "storage.throttling",
-    asked([product("file-storage", "Amazon EFS, elastic")], { ratePerSecond: 1e6 }),
+    directDesign([product("file-storage", "Amazon EFS, elastic")], { ratePerSecond: 1e6 }),
     /PercentIOLimit/,
   ],
-  ["storage.throttling", asked([product("block-storage", "Amazon EBS gp3")], { ratePerSecond: 4000 }), /volume/],
-])("%s gives product-specific advice", (rule, text, words) => {
-  const { impact, detection, prevention } = found(text, rule) ?? {};
-  expect([impact, detection, prevention].join(" ")).toMatch(words);
+  ["storage.throttling", directDesign([product("block-storage", "Amazon EBS gp3")], { ratePerSecond: 4000 }), /volume/],
+])("%s gives product-specific advice", (rule, text, pattern) => {
+  const { impact, detection, prevention } = findRisk(text, rule) ?? {};
+  expect([impact, detection, prevention].join(" ")).toMatch(pattern);
 });
 
 it.each([
@@ -54,7 +54,7 @@ it.each([
   ["queue.poison", product("pub-sub", "Redis publish and subscribe")],
   ["queue.poison", product("queue", "RabbitMQ quorum queue")],
 ])("%s isn't reported for a product that prevents it", (rule, broker) => {
-  expect(found(consumed(broker), rule)).toBeUndefined();
+  expect(findRisk(withConsumer(broker), rule)).toBeUndefined();
 });
 
 it("Amazon API Gateway's 29 s timeout also applies behind DNS", () => {
@@ -72,12 +72,12 @@ it("Amazon API Gateway's 29 s timeout also applies behind DNS", () => {
     ],
     ratePerSecond: 1,
   };
-  expect(found(text, "gateway.answer-limit")?.evidence["longestAnswerMs"]).toBe(29_000);
+  expect(findRisk(text, "gateway.answer-limit")?.evidence["longestAnswerMs"]).toBe(29_000);
 });
 
 it("a crashed Kafka consumer's partitions stall for 45 s while the others continue", () => {
   const text = {
-    ...consumed(product("stream", "Kafka, 3 brokers, 1 kB messages")),
+    ...withConsumer(product("stream", "Kafka, 3 brokers, 1 kB messages")),
     scenarios: [{ id: "lost", effects: [{ type: "down", target: "worker", amount: 1, atMs: 5000 }] }],
   };
   const station = reportOf(text).analysis.compiled.stationOfNode[2] ?? -1;

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { templateDesign } from "#tests/support/io/sample-designs.ts";
-import { firstWhen, meanOf, simulatedLesson, valueAt } from "./simulated-lesson.ts";
+import { findFirstTime, meanOf, simulateLesson, valueAt } from "./simulated-lesson.ts";
 
 /*
  * Clients read 4,000 Zipf-distributed articles at 400 req/s, and the database can serve 90 req/s. With request
@@ -9,50 +9,50 @@ import { firstWhen, meanOf, simulatedLesson, valueAt } from "./simulated-lesson.
  * the database completes at t. That fluid model is integrated in small steps.
  */
 const lesson = await templateDesign("cold-cache");
-const [readsPerSecond, fetchesPerSecond, keys, emptiedAt] = [400, 90, 4000, 20];
+const [readsPerSecond, fetchesPerSecond, keys, flushedAt] = [400, 90, 4000, 20];
 const weights = Array.from({ length: keys }, (_, index) => 1 / (index + 1));
 const total = weights.reduce((sum, weight) => sum + weight, 0);
 const popularity = weights.map((weight) => weight / total);
 
 /** Returns the number of articles requested in the first `seconds`, and the fraction of reads that they receive. */
-function askedFor(seconds: number): { readonly share: number; readonly articles: number } {
-  let share = 0;
+function warmedArticles(seconds: number): { readonly hitRatio: number; readonly articles: number } {
+  let hitRatio = 0;
   let articles = 0;
   for (const probability of popularity) {
-    const was = 1 - Math.exp(-readsPerSecond * probability * seconds);
-    share += probability * was;
-    articles += was;
+    const requestedProbability = 1 - Math.exp(-readsPerSecond * probability * seconds);
+    hitRatio += probability * requestedProbability;
+    articles += requestedProbability;
   }
-  return { share, articles };
+  return { hitRatio, articles };
 }
 
-function secondsWithJoining(): number {
+function recoveryWithCoalescing(): number {
   let seconds = 1;
-  while (askedFor(seconds).articles > fetchesPerSecond * seconds) seconds += 0.1;
+  while (warmedArticles(seconds).articles > fetchesPerSecond * seconds) seconds += 0.1;
   return seconds;
 }
 
-function secondsWithoutJoining(): { readonly seconds: number; readonly mostWaiting: number } {
+function recoveryWithoutCoalescing(): { readonly seconds: number; readonly maxQueueLength: number } {
   const step = 0.05;
   /** Cumulative fetches requested by the end of each step. */
-  const asked: number[] = [0];
+  const requested: number[] = [0];
   let done = 0;
-  let mostWaiting = 0;
-  for (let place = 1; ; place++) {
-    const seconds = place * step;
-    while (done + 1 < asked.length && (asked[done + 1] ?? 0) <= fetchesPerSecond * (seconds - step)) done++;
-    const misses = readsPerSecond * (1 - askedFor(done * step).share) * step;
-    const now = (asked[place - 1] ?? 0) + misses;
-    asked.push(now);
-    mostWaiting = Math.max(mostWaiting, now - fetchesPerSecond * seconds);
-    if (seconds > 1 && now <= fetchesPerSecond * seconds) return { seconds, mostWaiting };
+  let maxQueueLength = 0;
+  for (let index = 1; ; index++) {
+    const seconds = index * step;
+    while (done + 1 < requested.length && (requested[done + 1] ?? 0) <= fetchesPerSecond * (seconds - step)) done++;
+    const misses = readsPerSecond * (1 - warmedArticles(done * step).hitRatio) * step;
+    const now = (requested[index - 1] ?? 0) + misses;
+    requested.push(now);
+    maxQueueLength = Math.max(maxQueueLength, now - fetchesPerSecond * seconds);
+    if (seconds > 1 && now <= fetchesPerSecond * seconds) return { seconds, maxQueueLength };
   }
 }
 
 describe("cold cache lesson", () => {
-  const run = simulatedLesson(lesson, { scenario: "restart", seconds: 80, replications: 6 });
+  const run = simulateLesson(lesson, { scenario: "restart", seconds: 80, replications: 6 });
   const idleAgain = (path: string) =>
-    run.station(`${path}-store`, "waiting").map((points) => firstWhen(points, emptiedAt + 2, (value) => value < 1));
+    run.station(`${path}-store`, "waiting").map((points) => findFirstTime(points, flushedAt + 2, (value) => value < 1));
 
   test("has a 95% hit ratio and 20% database utilization before the restart", () => {
     for (const points of run.hitRatios("plain-cache")) expect(valueAt(points, 15)).toBeGreaterThan(0.9);
@@ -62,23 +62,23 @@ describe("cold cache lesson", () => {
   });
 
   test("saturates the database for as long as the fluid model predicts", () => {
-    const plain = secondsWithoutJoining();
-    const joined = secondsWithJoining();
-    expect(plain.seconds).toBeGreaterThan(1.9 * joined);
+    const plain = recoveryWithoutCoalescing();
+    const coalesced = recoveryWithCoalescing();
+    expect(plain.seconds).toBeGreaterThan(1.9 * coalesced);
     for (const [path, seconds] of [
       ["plain", plain.seconds],
-      ["joined", joined],
+      ["joined", coalesced],
     ] as const) {
-      const took = meanOf(idleAgain(path).map((second) => second - emptiedAt));
+      const duration = meanOf(idleAgain(path).map((second) => second - flushedAt));
       // The fluid model ignores fluctuations, but the queue is a random walk in its last seconds.
-      expect(Math.abs(took.value - seconds)).toBeLessThan(0.1 * seconds);
+      expect(Math.abs(duration.value - seconds)).toBeLessThan(0.1 * seconds);
       for (const { values } of run.station(`${path}-store`, "busy")) {
-        const busy = values.slice(emptiedAt + 1, Math.floor(emptiedAt + 0.85 * seconds));
+        const busy = values.slice(flushedAt + 1, Math.floor(flushedAt + 0.85 * seconds));
         expect(Math.min(...busy) / 9).toBeGreaterThan(0.99);
       }
     }
-    const most = meanOf(run.station("plain-store", "waiting").map(({ values }) => Math.max(...values)));
-    expect(Math.abs(most.value - plain.mostWaiting)).toBeLessThan(0.1 * plain.mostWaiting);
+    const peakQueue = meanOf(run.station("plain-store", "waiting").map(({ values }) => Math.max(...values)));
+    expect(Math.abs(peakQueue.value - plain.maxQueueLength)).toBeLessThan(0.1 * plain.maxQueueLength);
   });
 
   test("fails reads until the database catches up, which takes half as long with coalescing", () => {
@@ -92,7 +92,7 @@ describe("cold cache lesson", () => {
   });
 
   test("has no errors at 20% load, which the database can serve without a cache", () => {
-    const few = simulatedLesson(lesson, { scenario: "restart", seconds: 60, load: 0.2, replications: 4 });
-    for (const rate of few.rates("plain-read", "failed", 0, 60)) expect(rate).toBe(0);
+    const lowLoad = simulateLesson(lesson, { scenario: "restart", seconds: 60, load: 0.2, replications: 4 });
+    for (const rate of lowLoad.rates("plain-read", "failed", 0, 60)) expect(rate).toBe(0);
   });
 });

@@ -1,26 +1,26 @@
 import { describe, expect, test } from "vitest";
 import { templateDesign } from "#tests/support/io/sample-designs.ts";
-import { meanOf, simulatedLesson } from "./simulated-lesson.ts";
+import { meanOf, simulateLesson } from "./simulated-lesson.ts";
 
 /*
  * Each path gets 200 writes/s. The upper path's replica lags by 0.5 s, and the lower path's replica is synchronous. The
  * primaries fail at 30 s. Failover takes 10 s for detection and 15 s for promotion.
  */
 const lesson = await templateDesign("failover-lost-writes");
-const run = simulatedLesson(lesson, { scenario: "lost", seconds: 70, replications: 16 });
+const run = simulateLesson(lesson, { scenario: "lost", seconds: 70, replications: 16 });
 
 describe("failover lesson", () => {
   test.each(["late", "waited"])("keeps the %s path down during detection and promotion", (path) => {
-    for (const happenings of run.happenings(`${path}-primary`)) {
-      const at = (type: string) => happenings.find((happening) => happening.type === type)?.atMs;
+    for (const events of run.events(`${path}-primary`)) {
+      const at = (type: string) => events.find((event) => event.type === type)?.atMs;
       expect(at("down")).toBe(30_000);
       expect(at("took-over")).toBe(55_000);
     }
     for (const completed of run.rates(`${path}-write`, "completed", 31, 55)) expect(completed).toBe(0);
     for (const failed of run.rates(`${path}-write`, "failed", 56, 70)) expect(failed).toBe(0);
-    const refused = meanOf(run.rates(`${path}-write`, "failed", 0, 70).map((rate) => rate * 70));
-    expect(refused.low).toBeLessThan(200 * 25);
-    expect(refused.high).toBeGreaterThan(200 * 25);
+    const rejected = meanOf(run.rates(`${path}-write`, "failed", 0, 70).map((rate) => rate * 70));
+    expect(rejected.low).toBeLessThan(200 * 25);
+    expect(rejected.high).toBeGreaterThan(200 * 25);
   });
 
   test("loses rate × lag acknowledged writes with async replication", () => {
@@ -36,10 +36,10 @@ describe("failover lesson", () => {
 
   test("loses no writes with sync replication but adds a round trip to the replica", () => {
     for (const { lostWrites } of run.nodes("waited-primary")) expect(lostWrites).toBe(0);
-    const [late, waited] = ["late", "waited"].map((path) => run.percentile(`${path}-write`, 0.5, 8).value);
-    const price = (waited ?? 0) - (late ?? 0);
+    const [asyncLatency, syncLatency] = ["late", "waited"].map((path) => run.percentile(`${path}-write`, 0.5, 8).value);
+    const addedLatency = (syncLatency ?? 0) - (asyncLatency ?? 0);
     // The network adds 2 ms, and applying the write adds 0.5 ms.
-    expect(price).toBeGreaterThan(2);
-    expect(price).toBeLessThan(3.2);
+    expect(addedLatency).toBeGreaterThan(2);
+    expect(addedLatency).toBeLessThan(3.2);
   });
 });

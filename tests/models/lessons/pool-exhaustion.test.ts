@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { templateDesign } from "#tests/support/io/sample-designs.ts";
-import { firstWhen, meanOf, simulatedLesson } from "./simulated-lesson.ts";
+import { findFirstTime, meanOf, simulateLesson } from "./simulated-lesson.ts";
 
 /*
  * Starting at 20 s, a query takes 400 ms, so 20 connections complete 50 queries/s while 100/s arrive. After the first
@@ -8,19 +8,19 @@ import { firstWhen, meanOf, simulatedLesson } from "./simulated-lesson.ts";
  * s and 400 threads at 7.6 s.
  */
 const lesson = await templateDesign("pool-exhaustion");
-const run = simulatedLesson(lesson, { scenario: "slow-database", seconds: 70, pointSeconds: 0.1 });
+const run = simulateLesson(lesson, { scenario: "slow-database", seconds: 70, pointSeconds: 0.1 });
 
-function fullAt(node: string, servers: number): number {
-  const seconds = run.station(node, "busy").map((points) => firstWhen(points, 20, (busy) => busy > servers - 0.5));
+function secondsToSaturation(node: string, servers: number): number {
+  const seconds = run.station(node, "busy").map((points) => findFirstTime(points, 20, (busy) => busy > servers - 0.5));
   return meanOf(seconds.map((second) => second - 20)).value;
 }
 
 describe("pool exhaustion lesson", () => {
   test("exhausts the database, app, and web pools in order, at the times that the rates predict", () => {
     const [database, application, web] = [
-      fullAt("plain-database", 20),
-      fullAt("plain-app", 200),
-      fullAt("plain-web", 400),
+      secondsToSaturation("plain-database", 20),
+      secondsToSaturation("plain-app", 200),
+      secondsToSaturation("plain-web", 400),
     ];
     // At 100 queries/s, 20 connections fill in 0.2 s.
     expect(database).toBeLessThan(0.5);
@@ -32,9 +32,9 @@ describe("pool exhaustion lesson", () => {
   test("fails pages that don't use the database after the web tier starts rejecting requests", () => {
     for (const rate of run.rates("plain-home", "failed", 0, 26)) expect(rate).toBe(0);
     // Threads now free up at 75/s for 150 req/s, so half of the requests of each journey are rejected.
-    const refused = meanOf(run.rates("plain-home", "failed", 32, 50));
-    expect(refused.low).toBeLessThan(25);
-    expect(refused.high).toBeGreaterThan(25);
+    const rejected = meanOf(run.rates("plain-home", "failed", 32, 50));
+    expect(rejected.low).toBeLessThan(25);
+    expect(rejected.high).toBeGreaterThan(25);
     const done = meanOf(run.rates("plain-report", "completed", 32, 50));
     expect(Math.abs(done.value - 50)).toBeLessThan(2);
   });

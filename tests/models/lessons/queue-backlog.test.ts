@@ -1,13 +1,13 @@
 import { describe, expect, test } from "vitest";
 import { templateDesign } from "#tests/support/io/sample-designs.ts";
-import { firstWhen, simulatedLesson, valueAt } from "./simulated-lesson.ts";
+import { findFirstTime, simulateLesson, valueAt } from "./simulated-lesson.ts";
 
 /*
  * The workload is deterministic: 75 orders/s at 40 ms each. From 20 s to 60 s, only one of five workers runs (25
  * orders/s). The backlog grows at λ − μ′ = 50/s to 2,000, and then drains at μ − λ = 50/s.
  */
 const lesson = await templateDesign("queue-backlog");
-const run = simulatedLesson(lesson, { scenario: "stopped", seconds: 120, replications: 2, pointSeconds: 0.1 });
+const run = simulateLesson(lesson, { scenario: "stopped", seconds: 120, replications: 2, pointSeconds: 0.1 });
 
 describe("queue backlog lesson", () => {
   test("grows the backlog at the arrival rate minus the service rate", () => {
@@ -19,8 +19,8 @@ describe("queue backlog lesson", () => {
 
   test("drains the queue in backlog / (μ − λ)", () => {
     for (const points of run.station("endless-workers", "waiting")) {
-      const gone = firstWhen(points, 60, (waiting) => waiting < 1);
-      expect(Math.abs(gone - 60 - 2000 / (125 - 75))).toBeLessThan(0.5);
+      const drainedAt = findFirstTime(points, 60, (waiting) => waiting < 1);
+      expect(Math.abs(drainedAt - 60 - 2000 / (125 - 75))).toBeLessThan(0.5);
     }
   });
 
@@ -35,10 +35,10 @@ describe("queue backlog lesson", () => {
   test("rejects orders beyond 500 and drains sooner if the queue is bounded", () => {
     for (const points of run.station("bounded-workers", "waiting")) {
       expect(Math.max(...points.values)).toBeLessThanOrEqual(500);
-      const full = firstWhen(points, 20, (waiting) => waiting > 498);
-      expect(Math.abs(full - 30)).toBeLessThan(0.5);
-      const gone = firstWhen(points, 60, (waiting) => waiting < 1);
-      expect(Math.abs(gone - 70)).toBeLessThan(0.5);
+      const fullAt = findFirstTime(points, 20, (waiting) => waiting > 498);
+      expect(Math.abs(fullAt - 30)).toBeLessThan(0.5);
+      const drainedAt = findFirstTime(points, 60, (waiting) => waiting < 1);
+      expect(Math.abs(drainedAt - 70)).toBeLessThan(0.5);
     }
     // The queue rejects 50 orders/s from 30 s to 60 s.
     for (const rate of run.rates("bounded-order", "failed", 0, 120)) {

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { templateDesign } from "#tests/support/io/sample-designs.ts";
-import { meanOf, onlyPath, simulatedLesson, withEdge } from "./simulated-lesson.ts";
+import { meanOf, onlyPath, simulateLesson, withEdge } from "./simulated-lesson.ts";
 
 /*
  * One server handles 100 orders/s. With a timeout of 10 service times and three retries, its hidden capacity is 100 /
@@ -11,7 +11,7 @@ const lesson = await templateDesign("retry-storm");
 const plain = onlyPath(lesson, "plain");
 
 describe("retry storm lesson", () => {
-  const run = simulatedLesson(lesson, { scenario: "hiccup", seconds: 95 });
+  const run = simulateLesson(lesson, { scenario: "hiccup", seconds: 95 });
 
   test("completes nothing and saturates the database a minute after the trigger ends", () => {
     const before = meanOf(run.rates("plain-order", "completed", 2, 15));
@@ -51,7 +51,7 @@ describe("retry storm lesson", () => {
   });
 
   test("recovers only after the load is shed for a while", () => {
-    const closed = simulatedLesson(plain, { scenario: "hiccup-then-closed", seconds: 75 });
+    const closed = simulateLesson(plain, { scenario: "hiccup-then-closed", seconds: 75 });
     for (const completed of closed.rates("plain-order", "completed", 25, 45)) expect(completed).toBeLessThan(0.3);
     for (const completed of closed.rates("plain-order", "completed", 66, 70)) expect(completed).toBeGreaterThan(20);
   });
@@ -59,26 +59,26 @@ describe("retry storm lesson", () => {
 
 describe("retry storm regimes: λ(1 + r) compared with μ", () => {
   /** Counts the runs that complete nothing in their last 20 s. */
-  function collapsed(design: typeof plain, load: number, scenario: string | null, seconds: number): number {
-    const run = simulatedLesson(design, { scenario, seconds, load, replications: 8 });
+  function countCollapsedRuns(design: typeof plain, load: number, scenario: string | null, seconds: number): number {
+    const run = simulateLesson(design, { scenario, seconds, load, replications: 8 });
     return run.rates("plain-order", "completed", seconds - 20, seconds).filter((rate) => rate < 1).length;
   }
 
   test("recovers at 20 and 24 req/s but not at 30 req/s with three retries", () => {
-    expect(collapsed(plain, 20 / 30, "hiccup", 100)).toBe(0);
-    expect(collapsed(plain, 24 / 30, "hiccup", 180)).toBe(0);
-    expect(collapsed(plain, 1, "hiccup", 100)).toBe(8);
+    expect(countCollapsedRuns(plain, 20 / 30, "hiccup", 100)).toBe(0);
+    expect(countCollapsedRuns(plain, 24 / 30, "hiccup", 180)).toBe(0);
+    expect(countCollapsedRuns(plain, 1, "hiccup", 100)).toBe(8);
   });
 
   test("collapses without a trigger never at 24 req/s, often within 200 s at 40 req/s, and always within 120 s at 50 req/s", () => {
-    expect(collapsed(plain, 24 / 30, null, 200)).toBe(0);
-    expect(collapsed(plain, 40 / 30, null, 200)).toBeGreaterThan(0);
-    expect(collapsed(plain, 50 / 30, null, 120)).toBe(8);
+    expect(countCollapsedRuns(plain, 24 / 30, null, 200)).toBe(0);
+    expect(countCollapsedRuns(plain, 40 / 30, null, 200)).toBeGreaterThan(0);
+    expect(countCollapsedRuns(plain, 50 / 30, null, 120)).toBe(8);
   });
 
   test("has a recovery threshold of 50 req/s with one retry", () => {
     const once = withEdge(plain, "plain-api-to-plain-store", { retries: 1 });
-    expect(collapsed(once, 45 / 30, "hiccup", 120)).toBe(0);
-    expect(collapsed(once, 60 / 30, "hiccup", 120)).toBe(8);
+    expect(countCollapsedRuns(once, 45 / 30, "hiccup", 120)).toBe(0);
+    expect(countCollapsedRuns(once, 60 / 30, "hiccup", 120)).toBe(8);
   });
 });

@@ -7,7 +7,7 @@ import type { NodeRecord, ReplicationRecord, SimulationLogEvent } from "#src/cor
 import { SimulationRun } from "#src/core/engine/simulation/results/simulation-run.ts";
 import { deserializeSketch } from "#src/core/engine/simulation/sketch-data.ts";
 
-interface LessonRun {
+interface LessonOptions {
   readonly scenario: string | null;
   /** Total simulated time, including the warm-up. */
   readonly seconds: number;
@@ -31,7 +31,7 @@ export interface Interval {
 }
 
 /** Time series whose value at index i starts at i × pointSeconds. */
-interface Points {
+interface TimeSeries {
   readonly pointSeconds: number;
   readonly values: readonly number[];
 }
@@ -39,19 +39,19 @@ interface Points {
 /** Measurements of a simulated lesson, looked up by the template's IDs. Arrays have one entry per replication. */
 export interface SimulatedLesson {
   /** Returns the per-second rate between two times, given in seconds from the start. */
-  rates(journey: string, figure: "offered" | "completed" | "failed", from: number, until: number): readonly number[];
-  station(node: string, figure: "waiting" | "busy" | "servers"): readonly Points[];
-  hitRatios(node: string): readonly Points[];
+  rates(journey: string, metric: "offered" | "completed" | "failed", from: number, until: number): readonly number[];
+  station(node: string, metric: "waiting" | "busy" | "servers"): readonly TimeSeries[];
+  hitRatios(node: string): readonly TimeSeries[];
   nodes(node: string): readonly NodeRecord[];
   /** Pools the replications into `groups` groups, so that each group has enough samples above the percentile. */
   percentile(journey: string, probability: number, groups: number): Interval;
   /** Returns the maximum latency of a completed request across all replications. */
   longestSeconds(journey: string): number;
-  happenings(node: string): readonly (readonly SimulationLogEvent[])[];
+  events(node: string): readonly (readonly SimulationLogEvent[])[];
   readonly replications: number;
 }
 
-export function simulatedLesson(design: Design, run: LessonRun): SimulatedLesson {
+export function simulateLesson(design: Design, run: LessonOptions): SimulatedLesson {
   const { scenario, seconds, load = 1, replications = 8, warmUpSeconds = 0, pointSeconds = 1 } = run;
   const planned = planSimulation(design, catalog, {
     load,
@@ -68,40 +68,40 @@ export function simulatedLesson(design: Design, run: LessonRun): SimulatedLesson
   while (!simulation.advance(SLICE_EVENTS));
   const { records } = simulation.result;
   const { nodeIds, journeyIds } = plan.model;
-  const points = (values: ArrayLike<number>): Points => ({ pointSeconds, values: Array.from(values) });
-  const journeyOf = (record: ReplicationRecord, id: string) => present(record.journeys[placeOf(journeyIds, id)]);
+  const points = (values: ArrayLike<number>): TimeSeries => ({ pointSeconds, values: Array.from(values) });
+  const journeyOf = (record: ReplicationRecord, id: string) => required(record.journeys[indexOfId(journeyIds, id)]);
   return {
     replications,
-    rates: (id, figure, from, until) =>
+    rates: (id, metric, from, until) =>
       records.map(({ series }) => {
-        const journey = present(series.journeys[placeOf(journeyIds, id)]);
-        const counts = figure === "failed" ? journey.failedByCause : [journey[figure]];
+        const journey = required(series.journeys[indexOfId(journeyIds, id)]);
+        const counts = metric === "failed" ? journey.failedByCause : [journey[metric]];
         const chosen = [from, until].map((second) => Math.round(second / pointSeconds));
         const sums = counts.map((count) => sumOf(Array.from(count.slice(chosen[0], chosen[1]))));
         return sumOf(sums) / (until - from);
       }),
-    station: (id, figure) => {
-      const station = present(compiled.stationOfNode[placeOf(nodeIds, id)] ?? undefined);
-      return records.map(({ series }) => points(present(series.stations[station])[figure]));
+    station: (id, metric) => {
+      const station = required(compiled.stationOfNode[indexOfId(nodeIds, id)] ?? undefined);
+      return records.map(({ series }) => points(required(series.stations[station])[metric]));
     },
     hitRatios: (id) =>
-      records.map(({ series }) => points(present(series.hitRatios[placeOf(nodeIds, id)] ?? undefined))),
-    nodes: (id) => records.map(({ nodes }) => present(nodes[placeOf(nodeIds, id)])),
+      records.map(({ series }) => points(required(series.hitRatios[indexOfId(nodeIds, id)] ?? undefined))),
+    nodes: (id) => records.map(({ nodes }) => required(nodes[indexOfId(nodeIds, id)])),
     percentile: (id, probability, groups) => {
       const samples = Array.from({ length: groups }, () => new QuantileSketch());
       for (const [index, record] of records.entries()) {
-        present(samples[index % groups]).merge(deserializeSketch(journeyOf(record, id).latencyMs));
+        required(samples[index % groups]).merge(deserializeSketch(journeyOf(record, id).latencyMs));
       }
       return intervalFrom(quantileInterval(samples, probability, CONFIDENCE));
     },
     longestSeconds: (id) => Math.max(...records.map((record) => journeyOf(record, id).latencyMs.maximum)) / 1000,
-    happenings: (id) => records.map(({ eventLog }) => eventLog.filter(({ node }) => node === placeOf(nodeIds, id))),
+    events: (id) => records.map(({ eventLog }) => eventLog.filter(({ node }) => node === indexOfId(nodeIds, id))),
   };
 }
 
 /** Returns the 99.9% confidence interval for the mean of the replications. */
-export function meanOf(figures: readonly number[]): Interval {
-  return intervalFrom(meanInterval(figures, CONFIDENCE));
+export function meanOf(samples: readonly number[]): Interval {
+  return intervalFrom(meanInterval(samples, CONFIDENCE));
 }
 
 function intervalFrom(estimate: ReturnType<typeof meanInterval>): Interval {
@@ -110,26 +110,26 @@ function intervalFrom(estimate: ReturnType<typeof meanInterval>): Interval {
   return { value, low: value - halfWidth, high: value + halfWidth };
 }
 
-export function valueAt({ pointSeconds, values }: Points, second: number): number {
-  return present(values[Math.floor(second / pointSeconds + 1e-9)]);
+export function valueAt({ pointSeconds, values }: TimeSeries, second: number): number {
+  return required(values[Math.floor(second / pointSeconds + 1e-9)]);
 }
 
 /** Returns the first time at or after `from` when the predicate is true, in seconds, or Infinity if it never is. */
-export function firstWhen({ pointSeconds, values }: Points, from: number, holds: (value: number) => boolean): number {
-  const place = values.findIndex((value, index) => index * pointSeconds >= from - 1e-9 && holds(value));
-  return place < 0 ? Number.POSITIVE_INFINITY : place * pointSeconds;
+export function findFirstTime({ pointSeconds, values }: TimeSeries, from: number, predicate: (value: number) => boolean): number {
+  const position = values.findIndex((value, index) => index * pointSeconds >= from - 1e-9 && predicate(value));
+  return position < 0 ? Number.POSITIVE_INFINITY : position * pointSeconds;
 }
 
 /** Returns the design with one edge's settings overridden. */
 export function withEdge(design: Design, id: string, settings: Readonly<Record<string, number>>): Design {
-  const edge = present(design.edges.get(id));
+  const edge = required(design.edges.get(id));
   const changed = { ...edge, settings: { ...edge.settings, ...settings } };
   return { ...design, edges: new Map([...design.edges, [id, changed]]) };
 }
 
 /** Returns the design reduced to one path of the lesson: the items whose IDs start with the path name. */
 export function onlyPath(design: Design, path: string): Design {
-  const own = <Item>(table: ReadonlyMap<string, Item>): ReadonlyMap<string, Item> =>
+  const filterByPath = <Item>(table: ReadonlyMap<string, Item>): ReadonlyMap<string, Item> =>
     new Map([...table].filter(([id]) => id.startsWith(`${path}-`)));
   const scenarios = new Map(
     [...design.scenarios].map(([id, scenario]) => [
@@ -142,24 +142,24 @@ export function onlyPath(design: Design, path: string): Design {
   );
   return {
     ...design,
-    journeys: own(design.journeys),
-    nodes: own(design.nodes),
-    edges: own(design.edges),
+    journeys: filterByPath(design.journeys),
+    nodes: filterByPath(design.nodes),
+    edges: filterByPath(design.edges),
     scenarios,
   };
 }
 
-function sumOf(figures: readonly number[]): number {
-  return figures.reduce((sum, figure) => sum + figure, 0);
+function sumOf(samples: readonly number[]): number {
+  return samples.reduce((sum, metric) => sum + metric, 0);
 }
 
-function placeOf(ids: readonly string[], id: string): number {
-  const place = ids.indexOf(id);
-  if (place < 0) throw new Error(`Unknown ID "${id}"`);
-  return place;
+function indexOfId(ids: readonly string[], id: string): number {
+  const position = ids.indexOf(id);
+  if (position < 0) throw new Error(`Unknown ID "${id}"`);
+  return position;
 }
 
-function present<Item>(item: Item | undefined): Item {
+function required<Item>(item: Item | undefined): Item {
   if (item === undefined) throw new Error("The simulation record is missing an expected entry");
   return item;
 }

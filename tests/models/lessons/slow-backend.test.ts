@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import type { Design } from "#src/core/design/document.ts";
 import { templateDesign } from "#tests/support/io/sample-designs.ts";
-import { type Interval, meanOf, type SimulatedLesson, simulatedLesson } from "./simulated-lesson.ts";
+import { type Interval, meanOf, type SimulatedLesson, simulateLesson } from "./simulated-lesson.ts";
 
 /*
  * Three backends with a capacity of 100 req/s each share 90 req/s. Backend A slows to 50 req/s. The expected traffic
@@ -10,7 +10,7 @@ import { type Interval, meanOf, type SimulatedLesson, simulatedLesson } from "./
  */
 const lesson = await templateDesign("slow-backend");
 /** Percentile estimates need a longer slowdown than the lesson shows. */
-const lasting: Design = {
+const longSlowdown: Design = {
   ...lesson,
   scenarios: new Map(
     [...lesson.scenarios].map(([id, scenario]) => [
@@ -23,14 +23,14 @@ const policies = ["random", "rotation", "least", "two"] as const;
 type Policy = (typeof policies)[number];
 
 /** Returns each backend's probability of getting the next request, given its requests in flight. */
-function choices(policy: "least" | "two", present: readonly number[]): readonly number[] {
-  const least = (among: readonly number[]): readonly number[] => {
-    const fewest = Math.min(...among.map((backend) => present[backend] ?? 0));
-    const best = among.filter((backend) => present[backend] === fewest);
+function routingWeights(policy: "least" | "two", inFlight: readonly number[]): readonly number[] {
+  const pickShortest = (candidates: readonly number[]): readonly number[] => {
+    const fewest = Math.min(...candidates.map((backend) => inFlight[backend] ?? 0));
+    const best = candidates.filter((backend) => inFlight[backend] === fewest);
     return [0, 1, 2].map((backend) => (best.includes(backend) ? 1 / best.length : 0));
   };
-  if (policy === "least") return least([0, 1, 2]);
-  const pairs = [least([0, 1]), least([0, 2]), least([1, 2])];
+  if (policy === "least") return pickShortest([0, 1, 2]);
+  const pairs = [pickShortest([0, 1]), pickShortest([0, 2]), pickShortest([1, 2])];
   return [0, 1, 2].map((backend) => pairs.reduce((sum, pair) => sum + (pair[backend] ?? 0) / 3, 0));
 }
 
@@ -38,7 +38,7 @@ function choices(policy: "least" | "two", present: readonly number[]): readonly 
  * Computes backend A's fraction of the traffic by power iteration on the Markov chain of queue lengths, truncated at 12
  * per backend. A backend with an infinite service rate is always empty.
  */
-function shareOfFirst(policy: "least" | "two", ratePerSecond: number, rates: readonly number[]): number {
+function expectedFractionOfA(policy: "least" | "two", ratePerSecond: number, rates: readonly number[]): number {
   const size = 13;
   const states = size ** 3;
   const numbers = Array.from({ length: states }, (_, state) => [
@@ -47,8 +47,8 @@ function shareOfFirst(policy: "least" | "two", ratePerSecond: number, rates: rea
     Math.floor(state / size ** 2),
   ]);
   const steps = [1, size, size ** 2];
-  const weights = numbers.map((present) => choices(policy, present));
-  const fastest = ratePerSecond + rates.reduce((sum, rate) => sum + (Number.isFinite(rate) ? rate : 0), 0);
+  const weights = numbers.map((inFlight) => routingWeights(policy, inFlight));
+  const uniformizationRate = ratePerSecond + rates.reduce((sum, rate) => sum + (Number.isFinite(rate) ? rate : 0), 0);
   let now = new Float64Array(states);
   now[0] = 1;
   for (let round = 0; round < 1500; round++) {
@@ -56,20 +56,20 @@ function shareOfFirst(policy: "least" | "two", ratePerSecond: number, rates: rea
     for (let state = 0; state < states; state++) {
       const mass = now[state] ?? 0;
       if (mass < 1e-14) continue;
-      let stays = 1;
+      let stayProbability = 1;
       for (let backend = 0; backend < 3; backend++) {
         const [count, step, rate] = [numbers[state]?.[backend] ?? 0, steps[backend] ?? 0, rates[backend] ?? 0];
-        const comes = (ratePerSecond * (weights[state]?.[backend] ?? 0)) / fastest;
+        const arrivalProbability = (ratePerSecond * (weights[state]?.[backend] ?? 0)) / uniformizationRate;
         if (Number.isFinite(rate) && count < size - 1) {
-          next[state + step] = (next[state + step] ?? 0) + mass * comes;
-          stays -= comes;
+          next[state + step] = (next[state + step] ?? 0) + mass * arrivalProbability;
+          stayProbability -= arrivalProbability;
         }
         if (Number.isFinite(rate) && count > 0) {
-          next[state - step] = (next[state - step] ?? 0) + (mass * rate) / fastest;
-          stays -= rate / fastest;
+          next[state - step] = (next[state - step] ?? 0) + (mass * rate) / uniformizationRate;
+          stayProbability -= rate / uniformizationRate;
         }
       }
-      next[state] = (next[state] ?? 0) + mass * stays;
+      next[state] = (next[state] ?? 0) + mass * stayProbability;
     }
     now = next;
   }
@@ -77,11 +77,11 @@ function shareOfFirst(policy: "least" | "two", ratePerSecond: number, rates: rea
 }
 
 /** Returns a percentile of a mixture of exponential distributions, whose rates are per second. */
-function percentileMs(parts: readonly (readonly [weight: number, rate: number])[], probability: number): number {
+function percentileMs(phases: readonly (readonly [weight: number, rate: number])[], probability: number): number {
   let [low, high] = [0, 100];
   for (let step = 0; step < 60; step++) {
     const middle = (low + high) / 2;
-    const beyond = parts.reduce((sum, [weight, rate]) => sum + weight * Math.exp(-rate * middle), 0);
+    const beyond = phases.reduce((sum, [weight, rate]) => sum + weight * Math.exp(-rate * middle), 0);
     if (beyond > 1 - probability) low = middle;
     else high = middle;
   }
@@ -89,13 +89,13 @@ function percentileMs(parts: readonly (readonly [weight: number, rate: number])[
 }
 
 /** Returns the rate of the exponential sojourn time in E3/M/1, for a backend that gets every third of 90 req/s. */
-function rotationRate(served: number): number {
+function roundRobinRate(served: number): number {
   let root = 0.5;
   for (let step = 0; step < 200; step++) root = (90 / (90 + served * (1 - root))) ** 3;
   return served * (1 - root);
 }
 
-function sharesOf(run: SimulatedLesson, policy: Policy): Interval {
+function measuredFractionOfA(run: SimulatedLesson, policy: Policy): Interval {
   const [first, second, third] = ["a", "b", "c"].map((backend) => run.nodes(`${policy}-${backend}`));
   return meanOf(
     (first ?? []).map(({ arrivals }, index) => {
@@ -105,23 +105,23 @@ function sharesOf(run: SimulatedLesson, policy: Policy): Interval {
   );
 }
 
-function expectWithin({ low, high }: Interval, expected: number, widest: number): void {
+function expectWithin({ low, high }: Interval, expected: number, maxWidth: number): void {
   expect(low).toBeLessThan(expected);
   expect(high).toBeGreaterThan(expected);
-  expect(high - low).toBeLessThan(widest);
+  expect(high - low).toBeLessThan(maxWidth);
 }
 
 describe("one slow backend", () => {
-  const run = simulatedLesson(lasting, { scenario: "slow", seconds: 225, warmUpSeconds: 25, replications: 12 });
+  const run = simulateLesson(longSlowdown, { scenario: "slow", seconds: 225, warmUpSeconds: 25, replications: 12 });
 
   test("gets a third of the traffic with random and round robin, and less with load-aware policies", () => {
-    expectWithin(sharesOf(run, "random"), 1 / 3, 0.02);
-    expectWithin(sharesOf(run, "rotation"), 1 / 3, 0.002);
-    const [least, two] = [shareOfFirst("least", 90, [50, 100, 100]), shareOfFirst("two", 90, [50, 100, 100])];
+    expectWithin(measuredFractionOfA(run, "random"), 1 / 3, 0.02);
+    expectWithin(measuredFractionOfA(run, "rotation"), 1 / 3, 0.002);
+    const [least, two] = [expectedFractionOfA("least", 90, [50, 100, 100]), expectedFractionOfA("two", 90, [50, 100, 100])];
     expect(least).toBeLessThan(two);
     expect(two).toBeLessThan(0.31);
-    expectWithin(sharesOf(run, "least"), least, 0.02);
-    expectWithin(sharesOf(run, "two"), two, 0.02);
+    expectWithin(measuredFractionOfA(run, "least"), least, 0.02);
+    expectWithin(measuredFractionOfA(run, "two"), two, 0.02);
   });
 
   test("determines the overall p99 with random and round robin, as theory predicts", () => {
@@ -132,51 +132,51 @@ describe("one slow backend", () => {
       ],
       0.99,
     );
-    const rotation = percentileMs(
+    const roundRobin = percentileMs(
       [
-        [1 / 3, rotationRate(50)],
-        [2 / 3, rotationRate(100)],
+        [1 / 3, roundRobinRate(50)],
+        [2 / 3, roundRobinRate(100)],
       ],
       0.99,
     );
     expect(random).toBeGreaterThan(170);
     // The network round trip and the load balancer add less than 2 ms on average.
     expectWithin(run.percentile("random-request", 0.99, 12), random + 1, 40);
-    expectWithin(run.percentile("rotation-request", 0.99, 12), rotation + 1, 25);
+    expectWithin(run.percentile("rotation-request", 0.99, 12), roundRobin + 1, 25);
   });
 
   test("ranks the policies from worst to best p99: random, round robin, power of two, least connections", () => {
-    const [random, rotation, two, least] = [
+    const [random, roundRobin, two, least] = [
       run.percentile("random-request", 0.99, 12),
       run.percentile("rotation-request", 0.99, 12),
       run.percentile("two-request", 0.99, 12),
       run.percentile("least-request", 0.99, 12),
     ];
-    expect(random.low).toBeGreaterThan(rotation.high);
-    expect(rotation.low).toBeGreaterThan(two.high);
+    expect(random.low).toBeGreaterThan(roundRobin.high);
+    expect(roundRobin.low).toBeGreaterThan(two.high);
     expect(two.low).toBeGreaterThan(least.high);
   });
 });
 
 describe("one backend that fails fast", () => {
-  const run = simulatedLesson(lesson, { scenario: "fails-fast", seconds: 80, warmUpSeconds: 25, replications: 12 });
+  const run = simulateLesson(lesson, { scenario: "fails-fast", seconds: 80, warmUpSeconds: 25, replications: 12 });
 
   test("attracts more traffic with load-aware policies", () => {
-    const never = Number.POSITIVE_INFINITY;
-    const [least, two] = [shareOfFirst("least", 90, [never, 100, 100]), shareOfFirst("two", 90, [never, 100, 100])];
+    const instant = Number.POSITIVE_INFINITY;
+    const [least, two] = [expectedFractionOfA("least", 90, [instant, 100, 100]), expectedFractionOfA("two", 90, [instant, 100, 100])];
     // For least connections, the states with zero, one, and two other backends busy have weights 1, 0.6, and 0.135.
     expect(least).toBeCloseTo((1 / 3 + 0.6 / 2 + 0.135) / 1.735, 3);
-    expectWithin(sharesOf(run, "random"), 1 / 3, 0.03);
-    expectWithin(sharesOf(run, "rotation"), 1 / 3, 0.002);
-    expectWithin(sharesOf(run, "least"), least, 0.03);
-    expectWithin(sharesOf(run, "two"), two, 0.03);
+    expectWithin(measuredFractionOfA(run, "random"), 1 / 3, 0.03);
+    expectWithin(measuredFractionOfA(run, "rotation"), 1 / 3, 0.002);
+    expectWithin(measuredFractionOfA(run, "least"), least, 0.03);
+    expectWithin(measuredFractionOfA(run, "two"), two, 0.03);
     expect(two).toBeGreaterThan(0.4);
   });
 
   test("causes an error rate equal to its fraction of the traffic", () => {
     for (const policy of policies) {
       const failed = run.rates(`${policy}-request`, "failed", 25, 80);
-      const { value } = sharesOf(run, policy);
+      const { value } = measuredFractionOfA(run, policy);
       expect(Math.abs(meanOf(failed).value / 90 - value)).toBeLessThan(0.02);
     }
   });

@@ -114,8 +114,8 @@ function designOf(name: string): Design {
 }
 
 function reportOf(name: string): AnalysisReport {
-  const known = reports.get(name);
-  if (known !== undefined) return known;
+  const cached = reports.get(name);
+  if (cached !== undefined) return cached;
   const analysis = prepareAnalysis(designOf(name), catalog);
   if (!analysis.ok) throw new Error(JSON.stringify(analysis.problem));
   const report = fullReportAt(analysis.value, catalog, 1);
@@ -124,11 +124,11 @@ function reportOf(name: string): AnalysisReport {
 }
 
 /** Returns each top risk together with the risks that were merged into it. */
-function toldOf(name: string): readonly (readonly Risk[])[] {
+function topRiskGroups(name: string): readonly (readonly Risk[])[] {
   const { risks } = reportOf(name);
-  return topFindings(risks).map((line) => [
-    line,
-    ...risks.filter(({ title }) => line.impact.includes(`Also: ${title}.`)),
+  return topFindings(risks).map((risk) => [
+    risk,
+    ...risks.filter(({ title }) => risk.impact.includes(`Also: ${title}.`)),
   ]);
 }
 
@@ -143,7 +143,7 @@ it("every real-system design has a documented source", () => {
 
 describe.each(Object.entries(systems))("%s", (name, { reported }) => {
   it("ranks the reported problem among the top three risks", () => {
-    const first = toldOf(name)
+    const first = topRiskGroups(name)
       .slice(0, 3)
       .flat()
       .flatMap(({ rule, nodes }) => nodes.map((node) => [rule, node]));
@@ -152,7 +152,7 @@ describe.each(Object.entries(systems))("%s", (name, { reported }) => {
 
   it("lists the same top three risks in the CLI and on the report's first page", () => {
     const report = reportOf(name);
-    const first = toldOf(name)
+    const first = topRiskGroups(name)
       .slice(0, 3)
       .map(([line]) => `${line?.severity}: ${line?.title}. ${line?.impact}`);
     const printed = formatFindingLines(designOf(name), report.risks, false).filter((line) => /^[a-z]+: /.test(line));
@@ -163,27 +163,27 @@ describe.each(Object.entries(systems))("%s", (name, { reported }) => {
   });
 });
 
-const rulesTold = (name: string) => toldOf(name).map(([line]) => line?.rule);
+const topRules = (name: string) => topRiskGroups(name).map(([line]) => line?.rule);
 
 it("ranks Hachyderm's slow-instance and job queue risks as minor", () => {
-  const folded = ["load-balancer.slow-backend", "structure.dual-write"];
+  const minorRules = ["load-balancer.slow-backend", "structure.dual-write"];
   expect(findingsByTier(reportOf("hachyderm-2022").risks).slight.map(({ rule }) => rule)).toEqual(
-    expect.arrayContaining(folded),
+    expect.arrayContaining(minorRules),
   );
 });
 
 it("reports that Stack Overflow's Redis reads have no fallback", () => {
-  const lost = toldOf("stackoverflow-2016").find(([line]) => line?.rule === "cache.down")?.[0];
+  const cacheOutage = topRiskGroups("stackoverflow-2016").find(([line]) => line?.rule === "cache.down")?.[0];
   // 4,828 reads/s make 27.8 lookups each.
-  expect(lost?.evidence["readsLostPerSecond"]).toBeCloseTo(4828 * 27.8, 0);
-  expect(lost?.waitsForReview).toBe(true);
+  expect(cacheOutage?.evidence["readsLostPerSecond"]).toBeCloseTo(4828 * 27.8, 0);
+  expect(cacheOutage?.waitsForReview).toBe(true);
 });
 
 it("matches the published metrics of Let's Encrypt and reports no missed SLO", () => {
   const { journeys, nodes } = reportOf("lets-encrypt-2020");
   expect(Math.abs((journeys[0]?.latencyMs.p50 ?? 0) - 90)).toBeLessThan(9);
   expect(nodes.find(({ id }) => id === "db")?.utilization).toBeCloseTo(0.9, 1);
-  expect(rulesTold("lets-encrypt-2020")[0]).toBe("database.slow-query");
+  expect(topRules("lets-encrypt-2020")[0]).toBe("database.slow-query");
 });
 
 it("grows the Let's Encrypt database by 2 million 20 kB records per day, regardless of writes per record", () => {
@@ -194,7 +194,7 @@ it("grows the Let's Encrypt database by 2 million 20 kB records per day, regardl
 it.each(["lets-encrypt-2020", "github-2018"])(
   "reports missing log archiving in %s only as a note about unset settings",
   (name) => {
-    expect(rulesTold(name)).not.toContain("database.corruption");
+    expect(topRules(name)).not.toContain("database.corruption");
     const restored = findingsByTier(reportOf(name).risks).aboutFile.find(({ rule }) => rule === "database.corruption");
     expect(restored?.title).toMatch(/without log archiving$/);
     expect(restored?.missing.map(({ setting }) => setting)).toEqual(["archiveEveryMinutes"]);

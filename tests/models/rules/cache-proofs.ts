@@ -1,9 +1,9 @@
 import { client, type DesignText, serves } from "../design-reports.ts";
-import type { RuleProof } from "./prove-rules.ts";
+import type { RuleCase } from "./prove-rules.ts";
 
-const steady = { mtbfHours: 1e9, mttrMinutes: 0 };
+const neverFails = { mtbfHours: 1e9, mttrMinutes: 0 };
 
-interface Beside {
+interface CacheAsideOptions {
   readonly ratePerSecond: number;
   readonly cache?: object;
   readonly timeoutMs?: number;
@@ -14,14 +14,14 @@ interface Beside {
  * Returns a builder for a cache-aside design. The 10% of reads that miss go to a 400 req/s database, which another
  * journey writes to directly.
  */
-function besideOf(kind: string, usual: object) {
-  return ({ ratePerSecond, cache = {}, consistency = "eventual" }: Beside): DesignText => ({
+function cacheAsideBuilder(kind: string, baseSettings: object) {
+  return ({ ratePerSecond, cache = {}, consistency = "eventual" }: CacheAsideOptions): DesignText => ({
     nodes: [
       client,
-      ["api", "service", serves(0.1, 10, steady)],
-      ["cache", kind, { ...serves(0.1, 10), ...usual, ...cache }],
-      ["db", "relational-database", serves(10, 4, steady)],
-      ["editor", "service", steady],
+      ["api", "service", serves(0.1, 10, neverFails)],
+      ["cache", kind, { ...serves(0.1, 10), ...baseSettings, ...cache }],
+      ["db", "relational-database", serves(10, 4, neverFails)],
+      ["editor", "service", neverFails],
     ],
     edges: [
       ["client", "api", { calls: { read: 1 } }],
@@ -38,13 +38,13 @@ function besideOf(kind: string, usual: object) {
 }
 
 /** Builds a design with no queueing, in which a request takes 2 ms on a hit and 12 ms on a miss. */
-function impatient(kind: string, usual: object, timeoutMs: number): DesignText {
-  const constant = { ...steady, variability: 0 };
+function timeoutDesign(kind: string, baseSettings: object, timeoutMs: number): DesignText {
+  const constant = { ...neverFails, variability: 0 };
   return {
     nodes: [
       client,
       ["api", "service", serves(1, 1, constant)],
-      ["cache", kind, { ...serves(1, 1, { variability: 0 }), ...usual }],
+      ["cache", kind, { ...serves(1, 1, { variability: 0 }), ...baseSettings }],
       ["db", "relational-database", serves(10, 1, constant)],
     ],
     edges: [
@@ -60,60 +60,60 @@ function impatient(kind: string, usual: object, timeoutMs: number): DesignText {
  * Returns the rule test cases for a cache component type.
  * @param baseSettings settings that give a 90% hit ratio
  */
-export function cacheProofs(kind: string, usual: object = { hitRatio: 0.9 }) {
-  const beside = besideOf(kind, usual);
-  const fetched = (recomputeMs: number) =>
-    beside({ ratePerSecond: 1000, cache: { keys: 4, skew: 0, ttlMs: 60_000, recomputeMs } });
-  const holding = (memoryBytes: number) =>
-    beside({ ratePerSecond: 100, cache: { keys: 100, skew: 0, objectBytes: 1000, memoryBytes } });
-  const wanted = (ratePerSecond: number) =>
-    beside({ ratePerSecond, cache: { ...serves(10), instances: 2, keys: 2, skew: 1 } });
+export function cacheRuleCases(kind: string, baseSettings: object = { hitRatio: 0.9 }) {
+  const cacheAside = cacheAsideBuilder(kind, baseSettings);
+  const withRecomputeMs = (recomputeMs: number) =>
+    cacheAside({ ratePerSecond: 1000, cache: { keys: 4, skew: 0, ttlMs: 60_000, recomputeMs } });
+  const withMemory = (memoryBytes: number) =>
+    cacheAside({ ratePerSecond: 100, cache: { keys: 100, skew: 0, objectBytes: 1000, memoryBytes } });
+  const withHotKey = (ratePerSecond: number) =>
+    cacheAside({ ratePerSecond, cache: { ...serves(10), instances: 2, keys: 2, skew: 1 } });
   return {
     "cache.miss-storm": {
       // (1 − h) × 800 req/s equals the 400 req/s capacity at h = 0.5, and 0.9 / 2 is below that.
-      fires: beside({ ratePerSecond: 800 }),
+      fires: cacheAside({ ratePerSecond: 800 }),
       evidence: { hitRatio: 0.9, saturatesBelowHitRatio: 0.5, utilizationNow: 0.2, utilizationAtHalfTheHits: 1.1 },
-      silent: beside({ ratePerSecond: 700 }),
+      silent: cacheAside({ ratePerSecond: 700 }),
     },
     "cache.down": {
-      fires: beside({ ratePerSecond: 401 }),
+      fires: cacheAside({ ratePerSecond: 401 }),
       evidence: {
         arrivalsWithCachePerSecond: 40.1,
         arrivalsWithoutPerSecond: 401,
         capacityPerSecond: 400,
         utilizationWithout: 401 / 400,
       },
-      silent: beside({ ratePerSecond: 399 }),
+      silent: cacheAside({ ratePerSecond: 399 }),
     },
     "cache.thundering-herd": {
       // The hottest key gets 25% of 1,000 req/s, and a recompute takes 10 ms.
-      fires: fetched(10),
+      fires: withRecomputeMs(10),
       evidence: { hottestKeyPerSecond: 250, concurrentRecomputations: 2.5 },
-      silent: fetched(3.9),
+      silent: withRecomputeMs(3.9),
     },
     "cache.eviction": {
       // Half of the keys fit, and all keys are equally popular.
-      fires: holding(50_000),
+      fires: withMemory(50_000),
       evidence: { statedHitRatio: 0.9, hitRatioThatFits: 0.5, memoryNeededBytes: 120_000 },
-      silent: holding(120_000),
+      silent: withMemory(120_000),
     },
     "cache.hot-key": {
       // With a Zipf exponent of 1, the first of two keys gets two-thirds of the requests.
-      fires: wanted(156),
+      fires: withHotKey(156),
       evidence: { hottestKeyPerSecond: 104, capacityPerSecond: 100 },
-      silent: wanted(147),
+      silent: withHotKey(147),
     },
     "cache.partition": {
-      fires: impatient(kind, usual, 50),
+      fires: timeoutDesign(kind, baseSettings, 50),
       evidence: { latencyWithoutAnswerMs: 62, targetMs: 60, attempts: 1 },
-      silent: impatient(kind, usual, 47),
+      silent: timeoutDesign(kind, baseSettings, 47),
     },
-  } satisfies Readonly<Record<string, RuleProof>>;
+  } satisfies Readonly<Record<string, RuleCase>>;
 }
 
 /** Returns the stale-read test case for a cache that writes bypass. */
-export function staleProof(kind: string, settings: object): RuleProof {
+export function staleRuleCase(kind: string, settings: object): RuleCase {
   const read = (consistency: string) =>
-    besideOf(kind, { hitRatio: 0.9, ttlMs: 60_000, ...settings })({ ratePerSecond: 100, consistency });
+    cacheAsideBuilder(kind, { hitRatio: 0.9, ttlMs: 60_000, ...settings })({ ratePerSecond: 100, consistency });
   return { fires: read("strong"), evidence: { stalenessMs: 60_000 }, silent: read("eventual") };
 }

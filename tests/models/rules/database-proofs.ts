@@ -1,14 +1,14 @@
 import { client, type DesignText, serves } from "../design-reports.ts";
-import type { RuleProof } from "./prove-rules.ts";
+import type { RuleCase } from "./prove-rules.ts";
 
-const steady = { mtbfHours: 1e9, mttrMinutes: 0 };
+const neverFails = { mtbfHours: 1e9, mttrMinutes: 0 };
 
 /**
  * Returns the rule test cases for a database type that has a primary.
  * @param plain settings that remove any read work multiplier and record size overhead
  */
-export function databaseProofs(kind: string, plain: object = {}): Readonly<Record<string, RuleProof>> {
-  const used = (
+export function databaseRuleCases(kind: string, plain: object = {}): Readonly<Record<string, RuleCase>> {
+  const databaseDesign = (
     settings: object,
     ratePerSecond: number,
     operation: "read" | "write",
@@ -20,9 +20,9 @@ export function databaseProofs(kind: string, plain: object = {}): Readonly<Recor
     ratePerSecond,
     requirements,
   });
-  const written = (settings: object, requirements?: object) => used(settings, 100, "write", requirements);
+  const writeDesign = (settings: object, requirements?: object) => databaseDesign(settings, 100, "write", requirements);
   const replicated = (consistency: string): DesignText => ({
-    nodes: [client, ["db", kind, serves(1, 4)], ["copy", "read-replica", serves(10, 1, steady)]],
+    nodes: [client, ["db", kind, serves(1, 4)], ["copy", "read-replica", serves(10, 1, neverFails)]],
     edges: [
       ["client", "db", { calls: { write: 1 } }],
       ["client", "copy", { calls: { read: 1 } }],
@@ -36,8 +36,8 @@ export function databaseProofs(kind: string, plain: object = {}): Readonly<Recor
   const pooled = (ratePerSecond: number): DesignText => ({
     nodes: [
       client,
-      ["api", "service", serves(0.1, 20, steady)],
-      ["db", kind, serves(10, 100, { ...steady, ...plain })],
+      ["api", "service", serves(0.1, 20, neverFails)],
+      ["db", kind, serves(10, 100, { ...neverFails, ...plain })],
     ],
     edges: [
       ["client", "api"],
@@ -48,9 +48,9 @@ export function databaseProofs(kind: string, plain: object = {}): Readonly<Recor
   return {
     "database.primary-down": {
       // 100 writes/s fail for an hour.
-      fires: written({}),
+      fires: writeDesign({}),
       evidence: { writesPerSecond: 100, outageMs: 3_600_000, failedWrites: 360_000, copies: 1 },
-      silent: written({ standbys: 1 }),
+      silent: writeDesign({ standbys: 1 }),
     },
     "database.replica-lag": {
       // Replicated writes and reads share an M/M/1 queue with μ = 100/s and λ = 30/s, so lag is exponential at 70/s.
@@ -60,9 +60,9 @@ export function databaseProofs(kind: string, plain: object = {}): Readonly<Recor
     },
     "database.disk-full": {
       // The data grows by 1 GB per day.
-      fires: written({ diskBytes: 100e9 }, { recordsPerDay: 1e6, recordBytes: 1000 }),
+      fires: writeDesign({ diskBytes: 100e9 }, { recordsPerDay: 1e6, recordBytes: 1000 }),
       evidence: { bytesPerDay: 1e9, daysTo80Percent: 80, daysToFull: 100 },
-      silent: written({ diskBytes: 500e9 }, { recordsPerDay: 1e6, recordBytes: 1000 }),
+      silent: writeDesign({ diskBytes: 500e9 }, { recordsPerDay: 1e6, recordBytes: 1000 }),
     },
     "database.pool-exhausted": {
       // By Little's law, 850 req/s × 10 ms = 8.5 connections.
@@ -71,20 +71,20 @@ export function databaseProofs(kind: string, plain: object = {}): Readonly<Recor
       silent: pooled(790),
     },
     "database.split-brain": {
-      fires: written({ standbys: 1, fencing: "none" }),
+      fires: writeDesign({ standbys: 1, fencing: "none" }),
       evidence: { copies: 2, writesPerSecond: 100, failuresTolerated: 1 },
-      silent: written({ standbys: 1, fencing: "fenced" }),
+      silent: writeDesign({ standbys: 1, fencing: "fenced" }),
     },
     "database.slow-query": {
-      fires: used({}, 2040, "read"),
+      fires: databaseDesign({}, 2040, "read"),
       evidence: { utilization: 0.51, factorTolerated: 1 / 0.51 },
-      silent: used({}, 1960, "read"),
+      silent: databaseDesign({}, 1960, "read"),
     },
     "database.corruption": {
       // One day of 100 writes/s is at risk.
-      fires: written({ backupEveryHours: 24 }, { recoveryPointObjectiveMs: 3_600_000 }),
+      fires: writeDesign({ backupEveryHours: 24 }, { recoveryPointObjectiveMs: 3_600_000 }),
       evidence: { dataAtRiskMs: 86_400_000, writesAtRisk: 8_640_000, recoveryPointObjectiveMs: 3_600_000 },
-      silent: written({ backupEveryHours: 1 }, { recoveryPointObjectiveMs: 3_600_000 }),
+      silent: writeDesign({ backupEveryHours: 1 }, { recoveryPointObjectiveMs: 3_600_000 }),
     },
   };
 }

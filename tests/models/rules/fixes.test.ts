@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { client, type DesignText, reportAfter, reportOf, serves } from "../design-reports.ts";
-import { weak } from "./structure-designs.ts";
+import { twoNines } from "./structure-designs.ts";
 
 function service(settings: object, ratePerSecond: number): DesignText {
   return { nodes: [client, ["a", "service", settings]], edges: [["client", "a"]], ratePerSecond };
@@ -10,7 +10,7 @@ const cases: readonly (readonly [rule: string, design: DesignText, edit: object]
   ["structure.saturated", service(serves(10), 120), { a: { instances: 2 } }],
   ["node.above-safe-line", service(serves(10), 75), { a: { instances: 2 } }],
   ["node.rejects", service(serves(10, 1, { queueLimit: 40 }), 120), { a: { instances: 2 } }],
-  ["structure.single-point-of-failure", service(serves(10, 1, weak), 1), { a: { instances: 2 } }],
+  ["structure.single-point-of-failure", service(serves(10, 1, twoNines), 1), { a: { instances: 2 } }],
 ];
 
 it.each(cases)("the suggested fix resolves %s", (rule, design, nodeSettings) => {

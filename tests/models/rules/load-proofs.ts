@@ -1,19 +1,19 @@
 import { serves } from "../design-reports.ts";
-import type { RuleProof } from "./prove-rules.ts";
-import { asked, connected, weak } from "./structure-designs.ts";
+import type { RuleCase } from "./prove-rules.ts";
+import { directDesign, connectionDesign, twoNines } from "./structure-designs.ts";
 
 /** A single service with a 10 ms service time and a capacity of 100 req/s. */
-const alone = (ratePerSecond: number, settings: object = {}, more: object = {}) =>
-  asked([["a", "service", serves(10, 1, settings)]], { ratePerSecond, ...more });
+const singleService = (ratePerSecond: number, settings: object = {}, overrides: object = {}) =>
+  directDesign([["a", "service", serves(10, 1, settings)]], { ratePerSecond, ...overrides });
 
 const withTarget = (target: object) =>
-  alone(50, weak, { journeys: [{ id: "j", source: "client", ratePerSecond: 50, ...target }] });
+  singleService(50, twoNines, { journeys: [{ id: "j", source: "client", ratePerSecond: 50, ...target }] });
 
-const retried = (ratePerSecond: number) => connected(ratePerSecond, { timeoutMs: 100, retries: 3 }, 1);
+const retried = (ratePerSecond: number) => connectionDesign(ratePerSecond, { timeoutMs: 100, retries: 3 }, 1);
 
 /** One machine at $1/hour for 730 hours per month. */
-const costing = (monthlyBudget: number) =>
-  alone(
+const withBudget = (monthlyBudget: number) =>
+  singleService(
     1,
     { cpusPerInstance: 1 },
     { requirements: { monthlyBudget }, prices: { own: { "machine-cpu": 1, "machine-memory": 0 } } },
@@ -21,11 +21,11 @@ const costing = (monthlyBudget: number) =>
 
 /** The universal scalability law peaks at √(0.95 / 0.002) = 21.8 servers. */
 const contended = (servers: number) =>
-  asked([["a", "service", serves(10, servers, { contention: 0.05, coherency: 0.002 })]]);
+  directDesign([["a", "service", serves(10, servers, { contention: 0.05, coherency: 0.002 })]]);
 const relativeCapacity = (servers: number) => servers / (1 + 0.05 * (servers - 1) + 0.002 * servers * (servers - 1));
 
-const behind = (isCalled: boolean) =>
-  asked(
+const withCache = (isCalled: boolean) =>
+  directDesign(
     [
       ["a", "service"],
       ["b", "cache"],
@@ -41,22 +41,22 @@ const behind = (isCalled: boolean) =>
   );
 
 /** Test cases for the rules about load, SLOs, and connections. */
-export const loadProofs: Readonly<Record<string, RuleProof>> = {
+export const loadRuleCases: Readonly<Record<string, RuleCase>> = {
   "structure.saturated": {
-    fires: alone(120),
+    fires: singleService(120),
     evidence: { arrivalsPerSecond: 120, capacityPerSecond: 100, backlogGrowthPerSecond: 20 },
-    silent: alone(99),
+    silent: singleService(99),
   },
   // M/M/1 with one queue slot at ρ = ½ rejects ¼ / (1 + ½ + ¼).
   "node.rejects": {
-    fires: alone(50, { queueLimit: 1 }),
+    fires: singleService(50, { queueLimit: 1 }),
     evidence: { share: 1 / 7, rejectedPerSecond: 50 / 7 },
-    silent: alone(50, { queueLimit: 40 }),
+    silent: singleService(50, { queueLimit: 40 }),
   },
   "node.above-safe-line": {
-    fires: alone(71),
+    fires: singleService(71),
     evidence: { utilization: 0.71, waitMsMean: 7.1 / 0.29, headroom: 1 / 0.71 },
-    silent: alone(69),
+    silent: singleService(69),
   },
   // M/M/1: p99 is 20 ms × ln 100 = 92.1 ms.
   "target.latency-missed": {
@@ -70,14 +70,14 @@ export const loadProofs: Readonly<Record<string, RuleProof>> = {
     silent: withTarget({ availabilityTarget: 0.989 }),
   },
   "target.budget-missed": {
-    fires: costing(729),
+    fires: withBudget(729),
     evidence: { monthlyCost: 730, monthlyBudget: 729, monthlyCostOfUse: 0 },
-    silent: costing(730),
+    silent: withBudget(730),
   },
   "structure.single-point-of-failure": {
-    fires: alone(1, weak),
+    fires: singleService(1, twoNines),
     evidence: { availability: 0.99, journeysLost: 1 },
-    silent: alone(1, { ...weak, instances: 2 }),
+    silent: singleService(1, { ...twoNines, instances: 2 }),
   },
   "node.retrograde": {
     fires: contended(60),
@@ -85,9 +85,9 @@ export const loadProofs: Readonly<Record<string, RuleProof>> = {
     silent: contended(22),
   },
   "structure.unneeded-part": {
-    fires: behind(false),
+    fires: withCache(false),
     evidence: { arrivalsPerSecond: 0, journeys: 1 },
-    silent: behind(true),
+    silent: withCache(true),
   },
   // With four attempts each, 25 req/s use the full 100 req/s capacity.
   "structure.retry-storm": {
@@ -103,35 +103,35 @@ export const loadProofs: Readonly<Record<string, RuleProof>> = {
   },
   // A call occupies its connection for 10 ms, so one connection handles 100 req/s.
   "edge.connections-saturated": {
-    fires: connected(101, { connectionPool: 1 }),
+    fires: connectionDesign(101, { connectionPool: 1 }),
     evidence: { capacityPerSecond: 100, backlogGrowthPerSecond: 1 },
-    silent: connected(99, { connectionPool: 1 }),
+    silent: connectionDesign(99, { connectionPool: 1 }),
   },
   "edge.connections-above-safe-line": {
-    fires: connected(71, { connectionPool: 1 }),
+    fires: connectionDesign(71, { connectionPool: 1 }),
     evidence: { utilization: 0.71, capacityPerSecond: 100 },
-    silent: connected(69, { connectionPool: 1 }),
+    silent: connectionDesign(69, { connectionPool: 1 }),
   },
   // Sending 10 kB at 1 MB/s takes 10 ms.
   "edge.link-saturated": {
-    fires: connected(101, { payloadBytes: 1e4, bandwidthBytesPerSecond: 1e6 }),
+    fires: connectionDesign(101, { payloadBytes: 1e4, bandwidthBytesPerSecond: 1e6 }),
     evidence: { capacityPerSecond: 100, backlogGrowthPerSecond: 1 },
-    silent: connected(99, { payloadBytes: 1e4, bandwidthBytesPerSecond: 1e6 }),
+    silent: connectionDesign(99, { payloadBytes: 1e4, bandwidthBytesPerSecond: 1e6 }),
   },
   "edge.link-above-safe-line": {
-    fires: connected(71, { payloadBytes: 1e4, bandwidthBytesPerSecond: 1e6 }),
+    fires: connectionDesign(71, { payloadBytes: 1e4, bandwidthBytesPerSecond: 1e6 }),
     evidence: { utilization: 0.71, capacityPerSecond: 100 },
-    silent: connected(69, { payloadBytes: 1e4, bandwidthBytesPerSecond: 1e6 }),
+    silent: connectionDesign(69, { payloadBytes: 1e4, bandwidthBytesPerSecond: 1e6 }),
   },
   // Half of exponential service times with a 10 ms mean exceed 10 ms × ln 2.
   "edge.breaker-open": {
-    fires: connected(10, { circuitBreaker: true, timeoutMs: 10 * Math.LN2 }),
+    fires: connectionDesign(10, { circuitBreaker: true, timeoutMs: 10 * Math.LN2 }),
     evidence: { failureRatio: 0.5 },
-    silent: connected(10, { circuitBreaker: true, timeoutMs: 1000 }),
+    silent: connectionDesign(10, { circuitBreaker: true, timeoutMs: 1000 }),
   },
   "node.near-rate-limit": {
-    fires: asked([["limit", "rate-limiter", { rateLimitPerSecond: 100, burst: 100 }]], { ratePerSecond: 71 }),
+    fires: directDesign([["limit", "rate-limiter", { rateLimitPerSecond: 100, burst: 100 }]], { ratePerSecond: 71 }),
     evidence: { askedPerSecond: 71, limitPerSecond: 100, utilization: 0.71 },
-    silent: asked([["limit", "rate-limiter", { rateLimitPerSecond: 100, burst: 100 }]], { ratePerSecond: 69 }),
+    silent: directDesign([["limit", "rate-limiter", { rateLimitPerSecond: 100, burst: 100 }]], { ratePerSecond: 69 }),
   },
 };

@@ -6,7 +6,7 @@ import type { Evidence } from "#src/core/results/finding.ts";
 import { type DesignText, designOf, reportAfter, reportOf } from "../design-reports.ts";
 
 /** Two small designs on opposite sides of a rule's threshold. */
-export interface RuleProof {
+export interface RuleCase {
   readonly fires: DesignText;
   /**
    * Independently derived evidence for the single risk in `fires`. Needs at least one number, accurate to nine digits.
@@ -20,19 +20,19 @@ export interface RuleProof {
  * Tests that each rule of a component type fires with the expected evidence, and doesn't fire just short of its
  * threshold. Fails if a rule has no test case or a test case has no rule.
  */
-export function proveRules(kind: string, proofs: Readonly<Record<string, RuleProof>>): void {
+export function testRules(kind: string, cases: Readonly<Record<string, RuleCase>>): void {
   describe(`${kind} rules`, () => {
     it("has a test case for every rule", () => {
       const ids = (catalog.get(kind)?.rules ?? []).map(({ id }) => id);
-      expect(Object.keys(proofs).sort()).toEqual([...ids].sort());
+      expect(Object.keys(cases).sort()).toEqual([...ids].sort());
     });
 
-    it.each(Object.entries(proofs))("%s", proveRule);
+    it.each(Object.entries(cases))("%s", expectRuleCase);
   });
 }
 
 /** Asserts that a rule fires once with the expected evidence on `fires`, and not at all on `silent`. */
-export function proveRule(rule: string, { fires, evidence, silent }: RuleProof): void {
+export function expectRuleCase(rule: string, { fires, evidence, silent }: RuleCase): void {
   const [finding, ...more] = findingsOf(rule, fires);
   if (finding === undefined) throw new Error(`${rule} does not fire`);
   expect(more, "exactly one risk").toEqual([]);
@@ -45,7 +45,7 @@ export function proveRule(rule: string, { fires, evidence, silent }: RuleProof):
       );
     } else expect(actual, name).toBe(value);
   }
-  checkWords(finding);
+  checkRiskText(finding);
   expect(findingsOf(rule, silent), "silent").toEqual([]);
   if (finding.fix !== null) {
     const change = { before: reportOf(fires).report, after: reportAfter(fires, finding.fix.edit) };
@@ -60,10 +60,10 @@ function findingsOf(rule: string, design: DesignText): readonly Risk[] {
 }
 
 /** Asserts that every text field is filled in and contains no unformatted or invalid values. */
-function checkWords({ title, impact, detection, response, prevention, source, budgetShare, evidence }: Risk): void {
-  for (const words of [title, impact, detection, response, prevention, source]) {
-    expect(words).toMatch(/^\S.{5,}/);
-    expect(words).not.toMatch(/NaN|undefined|null|Infinity|\[object/);
+function checkRiskText({ title, impact, detection, response, prevention, source, budgetShare, evidence }: Risk): void {
+  for (const text of [title, impact, detection, response, prevention, source]) {
+    expect(text).toMatch(/^\S.{5,}/);
+    expect(text).not.toMatch(/NaN|undefined|null|Infinity|\[object/);
   }
   expect(budgetShare).toBeGreaterThanOrEqual(0);
   for (const value of Object.values(evidence)) expect(value).not.toBeNaN();

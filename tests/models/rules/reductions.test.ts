@@ -9,10 +9,10 @@ function reductionsOf(text: DesignText) {
   return plan.value.changes;
 }
 
-const called = (node: NodeText, more: Partial<DesignText> = {}): DesignText => ({
+const singleNodeDesign = (node: NodeText, overrides: Partial<DesignText> = {}): DesignText => ({
   nodes: [client, node],
   edges: [["client", node[0]]],
-  ...more,
+  ...overrides,
 });
 
 const rulesOf = (text: DesignText): readonly string[] => reportOf(text).report.risks.map(({ rule }) => rule);
@@ -20,7 +20,7 @@ const rulesOf = (text: DesignText): readonly string[] => reportOf(text).report.r
 describe("the planner", () => {
   it("keeps enough instances to survive the failure of one", () => {
     // Two 100 req/s instances serve 130 req/s at 65% utilization, but one alone is overloaded.
-    const text = called(["api", "service", serves(10, 1, { instances: 8 })], { ratePerSecond: 130 });
+    const text = singleNodeDesign(["api", "service", serves(10, 1, { instances: 8 })], { ratePerSecond: 130 });
     expect(reductionsOf(text)).toMatchObject([{ to: 3, because: { of: "limit" } }]);
   });
 
@@ -28,7 +28,7 @@ describe("the planner", () => {
     // 500 GB must stay below 80% of 100 GB per instance: 500 / 80 = 6.25.
     const unreplicated = { replicas: 1, readQuorum: 1, writeQuorum: 1 };
     const settings = { ...unreplicated, instances: 12, storedBytes: 5e11, diskBytes: 1e11, recordBytes: 100 };
-    expect(reductionsOf(called(["db", "wide-column-store", settings]))).toMatchObject([
+    expect(reductionsOf(singleNodeDesign(["db", "wide-column-store", settings]))).toMatchObject([
       { to: 7, because: { of: "limit", description: expect.stringContaining("disk") } },
     ]);
   });
@@ -36,18 +36,18 @@ describe("the planner", () => {
   it("keeps enough instances for the open connections", () => {
     // 100 messages/s at 0.001/s each means 100,000 connections. At 70% of 20,000 per instance, that needs 7.1
     // instances.
-    const text = called(["gateway", "websocket-gateway", { instances: 20, messagesPerConnectionPerSecond: 0.001 }]);
+    const text = singleNodeDesign(["gateway", "websocket-gateway", { instances: 20, messagesPerConnectionPerSecond: 0.001 }]);
     expect(reductionsOf(text)).toMatchObject([{ to: 8 }]);
   });
 
   it("keeps three brokers for three replicas of each message", () => {
-    expect(reductionsOf(called(["log", "stream", { instances: 6 }]))).toMatchObject([{ to: 3 }]);
+    expect(reductionsOf(singleNodeDesign(["log", "stream", { instances: 6 }]))).toMatchObject([{ to: 3 }]);
   });
 
   it("keeps enough instances to meet the design's availability SLO", () => {
     // Each instance is down 10% of the time, so 99.8% needs three.
     const api = serves(1, 1, { instances: 6, mtbfHours: 9, mttrMinutes: 60, commonCauseShare: 0 });
-    const text = called(["api", "service", api], { requirements: { availabilityTarget: 0.998 } });
+    const text = singleNodeDesign(["api", "service", api], { requirements: { availabilityTarget: 0.998 } });
     expect(reductionsOf(text)).toMatchObject([{ to: 3, because: { of: "availability" } }]);
   });
 });

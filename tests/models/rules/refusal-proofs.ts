@@ -1,5 +1,5 @@
 import { client, type DesignText } from "../design-reports.ts";
-import type { RuleProof } from "./prove-rules.ts";
+import type { RuleCase } from "./prove-rules.ts";
 
 const withFiles = (instances: number): DesignText => ({
   nodes: [client, ["api", "service", { instances, localFileRatio: 0.5 }]],
@@ -12,7 +12,7 @@ const limited = (requests: number): DesignText => ({
   journeys: [{ id: "j", source: "client", ratePerSecond: 100, quota: { requests, windowMs: 1000, users: 100 } }],
 });
 
-export const refusalProofs: Readonly<Record<string, RuleProof>> = {
+export const rejectionRuleCases: Readonly<Record<string, RuleCase>> = {
   "structure.local-files": {
     fires: withFiles(2),
     evidence: { shareOfReads: 0.25, notFoundPerSecond: 25 },

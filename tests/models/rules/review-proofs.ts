@@ -1,22 +1,22 @@
 import { client, type DesignText, type EdgeText, type NodeText, serves } from "../design-reports.ts";
-import type { RuleProof } from "./prove-rules.ts";
-import { asked } from "./structure-designs.ts";
+import type { RuleCase } from "./prove-rules.ts";
+import { directDesign } from "./structure-designs.ts";
 
 /** Builds a design from calls such as "client>api api>db". The default load is 100 writes/s. */
-function drawn(nodes: readonly NodeText[], calls: string, more: Partial<DesignText> = {}): DesignText {
+function designFromCalls(nodes: readonly NodeText[], calls: string, overrides: Partial<DesignText> = {}): DesignText {
   const edges = calls.split(" ").map((call): EdgeText => {
     const [source = "", target = ""] = call.split(">");
     return [source, target];
   });
-  return { nodes: [client, ...nodes], edges, operation: "write", ...more };
+  return { nodes: [client, ...nodes], edges, operation: "write", ...overrides };
 }
 
-function proof<Value>(
+function ruleCase<Value>(
   design: (value: Value) => DesignText,
   fires: Value,
   silent: Value,
-  evidence: RuleProof["evidence"],
-): RuleProof {
+  evidence: RuleCase["evidence"],
+): RuleCase {
   return { fires: design(fires), silent: design(silent), evidence };
 }
 
@@ -32,7 +32,7 @@ const inPrivate: readonly NodeText[] = [
 
 /** 100 messages/s with an exponential processing time of 10 s. */
 const queued = (settings: object) =>
-  drawn(
+  designFromCalls(
     [
       ["q", "queue", settings],
       ["w", "worker", serves(10_000, 2000)],
@@ -40,18 +40,18 @@ const queued = (settings: object) =>
     "client>q q>w",
   );
 
-export const reviewProofs: Readonly<Record<string, RuleProof>> = {
+export const reviewRuleCases: Readonly<Record<string, RuleCase>> = {
   // Each of three instances serves 100 req/s, so the two survivors saturate at 200 req/s.
-  "structure.survivors-overloaded": proof(
-    (ratePerSecond: number) => asked([["a", "service", serves(10, 1, { instances: 3 })]], { ratePerSecond }),
+  "structure.survivors-overloaded": ruleCase(
+    (ratePerSecond: number) => directDesign([["a", "service", serves(10, 1, { instances: 3 })]], { ratePerSecond }),
     201,
     199,
     { instancesAway: 1, utilization: 0.67, utilizationOfSurvivors: 1.005 },
   ),
   // 100 calls/s wait for 30 s each.
-  "structure.long-timeout": proof(
+  "structure.long-timeout": ruleCase(
     (timeoutMs: number) =>
-      asked(services, {
+      directDesign(services, {
         edges: [
           ["client", "a"],
           ["a", "b", { timeoutMs }],
@@ -61,9 +61,9 @@ export const reviewProofs: Readonly<Record<string, RuleProof>> = {
     9000,
     { timeoutMs: 30_000, callsWaiting: 3000 },
   ),
-  "structure.data-dies-with-instance": proof(
+  "structure.data-dies-with-instance": ruleCase(
     (standbys: number) =>
-      drawn(
+      designFromCalls(
         [
           ["a", "service"],
           ["kv", "key-value-store", { dataKeptOn: "instance", standbys }],
@@ -74,28 +74,28 @@ export const reviewProofs: Readonly<Record<string, RuleProof>> = {
     1,
     { writesPerSecond: 100, reason: "own-disk" },
   ),
-  "structure.run-limit": proof(
-    (ms: number) => asked([["f", "serverless-function", serves(ms, 1000)]], { ratePerSecond: 0.1 }),
+  "structure.run-limit": ruleCase(
+    (ms: number) => directDesign([["f", "serverless-function", serves(ms, 1000)]], { ratePerSecond: 0.1 }),
     196_000,
     195_000,
     { longestRunMs: 900_000 },
   ),
   // The p99 is 10 s × ln 100 = 46.05 s.
-  "queue.late-confirmation": proof(
+  "queue.late-confirmation": ruleCase(
     queued,
     { visibilityTimeoutMs: 46_000 },
     { visibilityTimeoutMs: 46_100 },
     { visibilityTimeoutMs: 46_000 },
   ),
-  "queue.in-flight": proof(queued, { maxInFlight: 999 }, { maxInFlight: 1001 }, { messagesInFlight: 1000 }),
-  "structure.shared-database": proof(
-    (kind: string) => drawn([["door", kind], ...services, db], "client>door door>a door>b a>db b>db"),
+  "queue.in-flight": ruleCase(queued, { maxInFlight: 999 }, { maxInFlight: 1001 }, { messagesInFlight: 1000 }),
+  "structure.shared-database": ruleCase(
+    (kind: string) => designFromCalls([["door", kind], ...services, db], "client>door door>a door>b a>db b>db"),
     "api-gateway",
     "load-balancer",
     { services: 2, writesPerSecond: 100 },
   ),
   // Five calls each take 2 ms plus 1 ms of network latency, with no queueing. The caller's own work takes 5 ms.
-  "structure.calls-in-turn": proof(
+  "structure.calls-in-turn": ruleCase(
     (calls: number) => ({
       nodes: [client, ["a", "service", serves(5, 1000)], ["b", "service", serves(2, 1000)]],
       edges: [
@@ -108,9 +108,9 @@ export const reviewProofs: Readonly<Record<string, RuleProof>> = {
     { calls: 5, callsMs: 15, shareOfTime: 0.75 },
   ),
   // Each data store sends 100 req/s to a disk with a capacity of 1,000 req/s.
-  "structure.shared-disk": proof(
+  "structure.shared-disk": ruleCase(
     (kind: string) =>
-      drawn(
+      designFromCalls(
         [["a", "service"], db, ["other", kind], ["disk", "block-storage", serves(1)]],
         "client>a a>db a>other db>disk other>disk",
       ),
@@ -118,36 +118,36 @@ export const reviewProofs: Readonly<Record<string, RuleProof>> = {
     "relational-database",
     { stores: 2, sparePerSecond: 800 },
   ),
-  "structure.dual-write": proof(
+  "structure.dual-write": ruleCase(
     (calls: string) =>
-      drawn([["log", "stream"], ...services, db, ["index", "search-index"]], `client>log log>a a>db ${calls}`),
+      designFromCalls([["log", "stream"], ...services, db, ["index", "search-index"]], `client>log log>a a>db ${calls}`),
     "a>index",
     "log>b b>index",
     { writesPerSecond: 100 },
   ),
-  "structure.lock-order": proof(
+  "structure.lock-order": ruleCase(
     (calls: string) =>
-      drawn([...services, ["x", "lock-service"], ["y", "lock-service"]], `client>a client>b a>x a>y ${calls}`),
+      designFromCalls([...services, ["x", "lock-service"], ["y", "lock-service"]], `client>a client>b a>x a>y ${calls}`),
     "b>y b>x",
     "b>x b>y",
     { callsPerSecond: 200 },
   ),
-  "structure.private-entrance": proof(
-    (calls: string) => drawn([...inPrivate, ["lb", "load-balancer"]], calls),
+  "structure.private-entrance": ruleCase(
+    (calls: string) => designFromCalls([...inPrivate, ["lb", "load-balancer"]], calls),
     "client>a",
     "client>lb lb>a",
     { callsPerSecond: 100 },
   ),
-  "structure.no-way-out": proof(
+  "structure.no-way-out": ruleCase(
     (calls: string) =>
-      drawn([...inPrivate, ["nat", "nat-gateway", {}, "net"], ["out", "external-api"]], `client>a ${calls}`),
+      designFromCalls([...inPrivate, ["nat", "nat-gateway", {}, "net"], ["out", "external-api"]], `client>a ${calls}`),
     "a>out",
     "a>nat nat>out",
     { callsPerSecond: 100 },
   ),
-  "structure.skipped-tier": proof(
+  "structure.skipped-tier": ruleCase(
     (calls: string) =>
-      drawn(
+      designFromCalls(
         [...services, ["group", "security-group"], ["db", "relational-database", {}, "group"]],
         `client>a a>db b>db ${calls}`,
       ),
@@ -155,9 +155,9 @@ export const reviewProofs: Readonly<Record<string, RuleProof>> = {
     "client>b",
     { callsPerSecond: 100 },
   ),
-  "structure.early-entrance": proof(
+  "structure.early-entrance": ruleCase(
     (instances: number) =>
-      drawn(
+      designFromCalls(
         [
           ["lb", "load-balancer"],
           ["a", "service", { instances }],
@@ -169,9 +169,9 @@ export const reviewProofs: Readonly<Record<string, RuleProof>> = {
     2,
     { utilizationWithout: 50 / 2000 },
   ),
-  "structure.not-watched": proof(
+  "structure.not-watched": ruleCase(
     (kind: string) =>
-      asked(
+      directDesign(
         [
           ["a", "service"],
           ["other", kind],
@@ -182,9 +182,9 @@ export const reviewProofs: Readonly<Record<string, RuleProof>> = {
     "monitoring",
     { allowedDowntimeMs: 3_155_760 },
   ),
-  "database.hidden-shards": proof(
+  "database.hidden-shards": ruleCase(
     (kind: string) =>
-      drawn(
+      designFromCalls(
         [
           ["before", kind],
           ["db", "relational-database", { instances: 3 }],
@@ -196,9 +196,9 @@ export const reviewProofs: Readonly<Record<string, RuleProof>> = {
     "shard-router",
     { writesOfEachPerSecond: 500 },
   ),
-  "database.dirty-reads": proof(
+  "database.dirty-reads": ruleCase(
     (consistency: string) =>
-      asked([["db", "relational-database", { isolation: "read-uncommitted" }]], {
+      directDesign([["db", "relational-database", { isolation: "read-uncommitted" }]], {
         journeys: [{ id: "j", source: "client", consistency, ratePerSecond: 10 }],
       }),
     "strong",
@@ -206,7 +206,7 @@ export const reviewProofs: Readonly<Record<string, RuleProof>> = {
     { readsPerSecond: 10 },
   ),
   // The filter has 10 bits per element.
-  "structure.bloom-hashes": proof((hashes: number) => asked([["filter", "bloom-filter", { hashes }]]), 2, 6, {
+  "structure.bloom-hashes": ruleCase((hashes: number) => directDesign([["filter", "bloom-filter", { hashes }]]), 2, 6, {
     bestHashes: 7,
     mistakenShare: (1 - Math.exp(-0.2)) ** 2,
   }),

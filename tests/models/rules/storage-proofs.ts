@@ -1,35 +1,35 @@
 import { client, type DesignText, serves } from "../design-reports.ts";
-import type { RuleProof } from "./prove-rules.ts";
+import type { RuleCase } from "./prove-rules.ts";
 
-const steady = { mtbfHours: 1e9, mttrMinutes: 0 };
+const neverFails = { mtbfHours: 1e9, mttrMinutes: 0 };
 
 /**
  * Returns the rule test cases for a managed storage type.
  * @param plain settings that make a write take as long as a read
  */
-export function storageProofs(kind: string, plain: object = {}): Readonly<Record<string, RuleProof>> {
-  const used = (settings: object, more: Partial<DesignText> = {}): DesignText => ({
-    nodes: [client, ["api", "service", steady], ["files", kind, { ...steady, ...settings }]],
+export function storageRuleCases(kind: string, plain: object = {}): Readonly<Record<string, RuleCase>> {
+  const storageDesign = (settings: object, overrides: Partial<DesignText> = {}): DesignText => ({
+    nodes: [client, ["api", "service", neverFails], ["files", kind, { ...neverFails, ...settings }]],
     edges: [
       ["client", "api"],
       ["api", "files"],
     ],
     ratePerSecond: 100,
     operation: "write",
-    ...more,
+    ...overrides,
   });
   const available = (availabilityTarget: number): DesignText =>
-    used({ mtbfHours: 999, mttrMinutes: 60 }, { requirements: { availabilityTarget } });
+    storageDesign({ mtbfHours: 999, mttrMinutes: 60 }, { requirements: { availabilityTarget } });
   // The data grows by 1 GB per day for 365 days.
   const growing = (oldData: string): DesignText =>
-    used(
+    storageDesign(
       { oldData, storedBytes: 1e11 },
       {
         requirements: { recordsPerDay: 1e6, recordBytes: 1000, planningYears: 1 },
         prices: { own: { [kind]: 2, "machine-cpu": 0, "machine-memory": 0 } },
       },
     );
-  const copied = (consistency: string): DesignText => ({
+  const replicated = (consistency: string): DesignText => ({
     nodes: [
       client,
       ["files", kind, { ...serves(1, 4), ...plain, replication: "asynchronous" }],
@@ -53,15 +53,15 @@ export function storageProofs(kind: string, plain: object = {}): Readonly<Record
     },
     "storage.throttling": {
       // 100 reads/s exceed the limit of 80/s.
-      fires: used(serves(12.5), { operation: "read" }),
+      fires: storageDesign(serves(12.5), { operation: "read" }),
       evidence: { askedPerSecond: 100, limitPerSecond: 80, shareRefused: 0.2 },
-      silent: used(serves(9), { operation: "read" }),
+      silent: storageDesign(serves(9), { operation: "read" }),
     },
     "storage.eventual-consistency": {
       // Replicated writes and reads share an M/M/1 queue with μ = 100/s and λ = 30/s, so lag is exponential at 70/s.
-      fires: copied("read-your-writes"),
+      fires: replicated("read-your-writes"),
       evidence: { staleProbability: Math.exp(-0.7), staleReadsPerSecond: 10 * Math.exp(-0.7) },
-      silent: copied("eventual"),
+      silent: replicated("eventual"),
     },
     "storage.cost-explosion": {
       fires: growing("kept"),
@@ -69,16 +69,16 @@ export function storageProofs(kind: string, plain: object = {}): Readonly<Record
       silent: growing("moved-or-deleted"),
     },
     "storage.accidental-deletion": {
-      fires: used({ deletedData: "gone", storedBytes: 5e12 }),
+      fires: storageDesign({ deletedData: "gone", storedBytes: 5e12 }),
       evidence: { bytesAtRisk: 5e12, writesPerDay: 8_640_000 },
-      silent: used({ deletedData: "gone", backupEveryHours: 24 }),
+      silent: storageDesign({ deletedData: "gone", backupEveryHours: 24 }),
     },
   };
 }
 
 /** Transferring an 850 MB object takes 10 s. */
-export function largeObjectProof(kind: string): RuleProof {
-  const sent = (timeoutMs: number): DesignText => ({
+export function largeObjectRuleCase(kind: string): RuleCase {
+  const withTimeout = (timeoutMs: number): DesignText => ({
     nodes: [client, ["api", "service"], ["files", kind, { transfers: "whole" }]],
     edges: [
       ["client", "api"],
@@ -86,8 +86,8 @@ export function largeObjectProof(kind: string): RuleProof {
     ],
   });
   return {
-    fires: sent(9000),
+    fires: withTimeout(9000),
     evidence: { objectBytes: 850e6, transferMs: 10_000, timeoutMs: 9000 },
-    silent: sent(11_000),
+    silent: withTimeout(11_000),
   };
 }

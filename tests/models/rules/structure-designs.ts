@@ -1,20 +1,20 @@
 import { client, type DesignText, type NodeText, serves } from "../design-reports.ts";
 
-export const steady = { mtbfHours: 1e9, mttrMinutes: 0 };
+export const neverFails = { mtbfHours: 1e9, mttrMinutes: 0 };
 /** Failure settings that give 99% availability. */
-export const weak = { mtbfHours: 99, mttrMinutes: 60 };
+export const twoNines = { mtbfHours: 99, mttrMinutes: 60 };
 
 /** Builds a design in which the client calls the first node directly. */
-export function asked(nodes: readonly NodeText[], more: Partial<DesignText> = {}): DesignText {
+export function directDesign(nodes: readonly NodeText[], overrides: Partial<DesignText> = {}): DesignText {
   const [first] = nodes;
-  return { nodes: [client, ...nodes], edges: [["client", first?.[0] ?? ""]], ...more };
+  return { nodes: [client, ...nodes], edges: [["client", first?.[0] ?? ""]], ...overrides };
 }
 
 export function quorumOf(readQuorum: number): DesignText {
   return {
     nodes: [
       client,
-      ["api", "service", steady],
+      ["api", "service", neverFails],
       ["db", "wide-column-store", { replicas: 3, writeQuorum: 2, readQuorum }],
     ],
     edges: [
@@ -28,9 +28,9 @@ export function quorumOf(readQuorum: number): DesignText {
   };
 }
 
-export function copied(consistency: string): DesignText {
+export function replicatedDesign(consistency: string): DesignText {
   return {
-    nodes: [client, ["api", "service", steady], ["db", "relational-database"], ["copy", "read-replica"]],
+    nodes: [client, ["api", "service", neverFails], ["db", "relational-database"], ["copy", "read-replica"]],
     edges: [
       ["client", "api"],
       ["api", "db", { condition: "write" }],
@@ -70,14 +70,14 @@ export function sharded(
 
 /** A chain of `length` services, each with 99.9% availability. */
 export function chain(length: number): DesignText {
-  const ids = Array.from({ length }, (_, place) => `s${place}`);
+  const ids = Array.from({ length }, (_, index) => `s${index}`);
   return {
     nodes: [client, ...ids.map((id) => [id, "service", { mtbfHours: 999, mttrMinutes: 60 }] as const)],
-    edges: ids.map((id, place) => [ids[place - 1] ?? "client", id, { timeoutMs: 1e6 }] as const),
+    edges: ids.map((id, index) => [ids[index - 1] ?? "client", id, { timeoutMs: 1e6 }] as const),
   };
 }
 
-export function circle(mode: string): DesignText {
+export function cycleDesign(mode: string): DesignText {
   return {
     nodes: [client, ["a", "service"], ["b", "service"]],
     edges: [
@@ -110,7 +110,7 @@ export function zoned(zoneOfDatabase: string, zoneOfStandby: string): DesignText
   };
 }
 
-export function cachedAside(hitRatio: number): DesignText {
+export function cacheAsideDesign(hitRatio: number): DesignText {
   return {
     nodes: [
       client,
@@ -127,8 +127,8 @@ export function cachedAside(hitRatio: number): DesignText {
   };
 }
 
-export function writtenBehind(strategy: string): DesignText {
-  return asked(
+export function writeBehindDesign(strategy: string): DesignText {
+  return directDesign(
     [
       ["cache", "cache", { strategy, flushMs: 1000, hitRatio: 0.9 }],
       ["db", "relational-database"],
@@ -145,18 +145,18 @@ export function writtenBehind(strategy: string): DesignText {
 }
 
 /** A 1 ms service calls a 10 ms service, which calls a database. The load is 10 req/s. */
-export function calling(call: object, caller: object = {}, requirements: object = {}, behind: object = {}): DesignText {
+export function serviceCallDesign(call: object, caller: object = {}, requirements: object = {}, dbCall: object = {}): DesignText {
   return {
     nodes: [
       client,
-      ["a", "service", serves(1, 1, { ...steady, ...caller })],
-      ["b", "service", serves(10, 1000, steady)],
-      ["db", "relational-database", serves(0.001, 10, steady)],
+      ["a", "service", serves(1, 1, { ...neverFails, ...caller })],
+      ["b", "service", serves(10, 1000, neverFails)],
+      ["db", "relational-database", serves(0.001, 10, neverFails)],
     ],
     edges: [
       ["client", "a"],
       ["a", "b", call],
-      ["b", "db", { timeoutMs: 1, ...behind }],
+      ["b", "db", { timeoutMs: 1, ...dbCall }],
     ],
     ratePerSecond: 10,
     requirements,
@@ -164,9 +164,9 @@ export function calling(call: object, caller: object = {}, requirements: object 
 }
 
 /** A service calls a 10 ms service, which by default has enough threads to avoid queueing. */
-export function connected(ratePerSecond: number, call: object, workers = 1000): DesignText {
+export function connectionDesign(ratePerSecond: number, call: object, workers = 1000): DesignText {
   return {
-    nodes: [client, ["a", "service", serves(0.001, 1000, steady)], ["b", "service", serves(10, workers, steady)]],
+    nodes: [client, ["a", "service", serves(0.001, 1000, neverFails)], ["b", "service", serves(10, workers, neverFails)]],
     edges: [
       ["client", "a"],
       ["a", "b", call],
@@ -176,16 +176,16 @@ export function connected(ratePerSecond: number, call: object, workers = 1000): 
 }
 
 /** A service that authenticates the given fraction of its 20 req/s. */
-export function checked(share: number): DesignText {
-  return asked(
+export function authDesign(fraction: number): DesignText {
+  return directDesign(
     [
-      ["api", "service", steady],
-      ["auth", "authentication-service", weak],
+      ["api", "service", neverFails],
+      ["auth", "authentication-service", twoNines],
     ],
     {
       edges: [
         ["client", "api"],
-        ["api", "auth", { calls: share }],
+        ["api", "auth", { calls: fraction }],
       ],
       ratePerSecond: 20,
     },
@@ -203,7 +203,7 @@ export function regional(recovery: string): DesignText {
 
 /** A service with an 80% hit ratio cache, a 100 req/s database, and a p50 latency SLO of `allowedMs`. */
 export function cachedForSpeed(allowedMs: number): DesignText {
-  const constant = { ...steady, variability: 0 };
+  const constant = { ...neverFails, variability: 0 };
   return {
     nodes: [
       client,

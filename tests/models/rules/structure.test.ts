@@ -3,30 +3,30 @@ import { commonNodeRules } from "#src/core/findings/rules/common-node-rules.ts";
 import { structuralRules } from "#src/core/findings/rules/structural-rules.ts";
 import { serves } from "../design-reports.ts";
 import { behindQueue } from "./late-return-designs.ts";
-import { loadProofs } from "./load-proofs.ts";
-import { proveRule, type RuleProof } from "./prove-rules.ts";
-import { refusalProofs } from "./refusal-proofs.ts";
-import { reviewProofs } from "./review-proofs.ts";
+import { loadRuleCases } from "./load-proofs.ts";
+import { expectRuleCase, type RuleCase } from "./prove-rules.ts";
+import { rejectionRuleCases } from "./refusal-proofs.ts";
+import { reviewRuleCases } from "./review-proofs.ts";
 import {
-  asked,
-  cachedAside,
+  directDesign,
+  cacheAsideDesign,
   cachedForSpeed,
-  calling,
+  serviceCallDesign,
   chain,
-  checked,
-  circle,
-  copied,
+  authDesign,
+  cycleDesign,
+  replicatedDesign,
   quorumOf,
   regional,
   sharded,
-  steady,
-  weak,
-  writtenBehind,
+  neverFails,
+  twoNines,
+  writeBehindDesign,
   zoned,
 } from "./structure-designs.ts";
 
 const loopWith = (settings: object) =>
-  asked(
+  directDesign(
     [
       ["a", "service"],
       ["b", "service"],
@@ -41,10 +41,10 @@ const loopWith = (settings: object) =>
     },
   );
 
-const proofs: Readonly<Record<string, RuleProof>> = {
-  ...loadProofs,
-  ...refusalProofs,
-  ...reviewProofs,
+const cases: Readonly<Record<string, RuleCase>> = {
+  ...loadRuleCases,
+  ...rejectionRuleCases,
+  ...reviewRuleCases,
   // Two of three replicas acknowledge a write, so a single-replica read misses it 1 time in 3.
   "structure.weak-quorum": {
     fires: quorumOf(1),
@@ -52,9 +52,9 @@ const proofs: Readonly<Record<string, RuleProof>> = {
     silent: quorumOf(2),
   },
   "structure.consistency-mismatch": {
-    fires: copied("strong"),
+    fires: replicatedDesign("strong"),
     evidence: { readsPerSecond: 10, offered: "eventual" },
-    silent: copied("eventual"),
+    silent: replicatedDesign("eventual"),
   },
   // With weights 6, 1, 1, and 1, the first shard gets 6/9 of 120 req/s, or 80% utilization. The mean is 30%.
   "structure.hot-shard": {
@@ -87,9 +87,9 @@ const proofs: Readonly<Record<string, RuleProof>> = {
   },
   // a gets 10 req/s plus half of b's requests, so each gets 20 req/s and 10 req/s loop back.
   "structure.dependency-cycle": {
-    fires: circle("synchronous"),
+    fires: cycleDesign("synchronous"),
     evidence: { partsInCircle: 2, callsInCirclePerSecond: 30 },
-    silent: circle("asynchronous"),
+    silent: cycleDesign("asynchronous"),
   },
   // b gets 10 req/s and sends all of it back.
   "structure.unbounded-loop": {
@@ -98,10 +98,10 @@ const proofs: Readonly<Record<string, RuleProof>> = {
     silent: loopWith({ calls: 0.5 }),
   },
   "structure.no-circuit-breaker": {
-    fires: asked(
+    fires: directDesign(
       [
-        ["api", "service", steady],
-        ["db", "key-value-store", weak],
+        ["api", "service", neverFails],
+        ["db", "key-value-store", twoNines],
       ],
       {
         edges: [
@@ -111,10 +111,10 @@ const proofs: Readonly<Record<string, RuleProof>> = {
       },
     ),
     evidence: { callsWithoutLimit: 1, worstAvailability: 0.99, worstDownMinutesPerYear: 5259.6 },
-    silent: asked(
+    silent: directDesign(
       [
-        ["api", "service", steady],
-        ["db", "key-value-store", weak],
+        ["api", "service", neverFails],
+        ["db", "key-value-store", twoNines],
       ],
       {
         edges: [
@@ -125,9 +125,9 @@ const proofs: Readonly<Record<string, RuleProof>> = {
     ),
   },
   "structure.no-rate-limit": {
-    fires: asked([["api", "service", serves(10)]], { ratePerSecond: 40 }),
+    fires: directDesign([["api", "service", serves(10)]], { ratePerSecond: 40 }),
     evidence: { unlimitedEntries: 1, sparePerSecond: 60 },
-    silent: asked(
+    silent: directDesign(
       [
         ["limit", "rate-limiter"],
         ["api", "service", serves(10)],
@@ -152,9 +152,9 @@ const proofs: Readonly<Record<string, RuleProof>> = {
     silent: regional("active-active"),
   },
   "structure.exposed-data-store": {
-    fires: asked([["db", "relational-database"]]),
+    fires: directDesign([["db", "relational-database"]]),
     evidence: { clientsThatCallIt: 1, publicNetwork: null },
-    silent: asked(
+    silent: directDesign(
       [
         ["api", "service"],
         ["db", "relational-database"],
@@ -168,50 +168,50 @@ const proofs: Readonly<Record<string, RuleProof>> = {
     ),
   },
   "structure.orchestrator-single": {
-    fires: asked([["watch", "monitoring", { ...weak, instances: 1 }]]),
+    fires: directDesign([["watch", "monitoring", { ...twoNines, instances: 1 }]]),
     evidence: { units: 1, availability: 0.99 },
-    silent: asked([["watch", "monitoring", { ...weak, instances: 2 }]]),
+    silent: directDesign([["watch", "monitoring", { ...twoNines, instances: 2 }]]),
   },
   // A read takes 1 ms in the cache, plus 10 ms in the database for the 50% that miss.
   "structure.low-hit-ratio": {
-    fires: cachedAside(0.5),
+    fires: cacheAsideDesign(0.5),
     evidence: { hitRatio: 0.5, readMsWithCache: 6, readMsWithoutCache: 10 },
-    silent: cachedAside(0.8),
+    silent: cacheAsideDesign(0.8),
   },
   // 100 writes/s are buffered in memory for 1 s.
   "structure.write-behind-loss": {
-    fires: writtenBehind("write-behind"),
+    fires: writeBehindDesign("write-behind"),
     evidence: { unstoredWrites: 100, storeLagMs: 1000 },
-    silent: writtenBehind("write-through"),
+    silent: writeBehindDesign("write-through"),
   },
   "structure.object-storage-hot-path": {
-    fires: asked([["files", "object-storage", serves(100, 1000)]], {
+    fires: directDesign([["files", "object-storage", serves(100, 1000)]], {
       journeys: [{ id: "j", source: "client", ratePerSecond: 0.001, latencyTargets: [{ percentile: 99, ms: 199 }] }],
     }),
     evidence: { residenceMs: 100, targetMs: 199, shareOfRequests: 1 },
-    silent: asked([["files", "object-storage", serves(100, 1000)]], {
+    silent: directDesign([["files", "object-storage", serves(100, 1000)]], {
       journeys: [{ id: "j", source: "client", ratePerSecond: 0.001, latencyTargets: [{ percentile: 99, ms: 201 }] }],
     }),
   },
   "structure.fixed-window-burst": {
-    fires: asked(
+    fires: directDesign(
       [["limit", "rate-limiter", { limiterPolicy: "fixed-window", rateLimitPerSecond: 100, windowMs: 1000 }]],
       { ratePerSecond: 50 },
     ),
     evidence: { limitPerWindow: 100, mostWithinOneWindow: 200, windowMs: 1000 },
-    silent: asked([
+    silent: directDesign([
       ["limit", "rate-limiter", { limiterPolicy: "sliding-counter", rateLimitPerSecond: 100, windowMs: 1000 }],
     ]),
   },
   // Each index adds 20% to a write, so the cost factor is 1 + 8/5.
   "structure.over-indexed": {
-    fires: asked([["db", "relational-database", { indexes: 8 }]], { operation: "write", ratePerSecond: 1 }),
+    fires: directDesign([["db", "relational-database", { indexes: 8 }]], { operation: "write", ratePerSecond: 1 }),
     evidence: { indexes: 8, writeCostFactor: 2.6, writesPerSecond: 1 },
-    silent: asked([["db", "relational-database", { indexes: 7 }]], { operation: "write", ratePerSecond: 1 }),
+    silent: directDesign([["db", "relational-database", { indexes: 7 }]], { operation: "write", ratePerSecond: 1 }),
   },
   // Four workers can use 4 × 2 + 1 = 9 connections. The threshold is four times that, or 36.
   "structure.pool-size": {
-    fires: asked(
+    fires: directDesign(
       [
         ["api", "service"],
         ["db", "relational-database", serves(10, 4)],
@@ -225,7 +225,7 @@ const proofs: Readonly<Record<string, RuleProof>> = {
       },
     ),
     evidence: { connections: 37, usefulConnections: 9, workers: 4 },
-    silent: asked(
+    silent: directDesign(
       [
         ["api", "service"],
         ["db", "relational-database", serves(10, 4)],
@@ -240,9 +240,9 @@ const proofs: Readonly<Record<string, RuleProof>> = {
     ),
   },
   "structure.even-quorum": {
-    fires: asked([["raft", "consensus-store", { members: 4 }]]),
+    fires: directDesign([["raft", "consensus-store", { members: 4 }]]),
     evidence: { members: 4, majority: 3, failuresTolerated: 1 },
-    silent: asked([["raft", "consensus-store", { members: 5 }]]),
+    silent: directDesign([["raft", "consensus-store", { members: 5 }]]),
   },
   // A 30 s backlog of 80 messages/s drains at 20/s in 120 s. At 40 messages/s, it drains at 60/s in 20 s.
   "structure.late-return": {
@@ -251,16 +251,16 @@ const proofs: Readonly<Record<string, RuleProof>> = {
     silent: behindQueue(40),
   },
   "structure.missing-heartbeat": {
-    fires: asked([["raft", "consensus-store", { failureDetectionMs: 4000, promotionMs: 2000 }]], {
+    fires: directDesign([["raft", "consensus-store", { failureDetectionMs: 4000, promotionMs: 2000 }]], {
       requirements: { recoveryTimeObjectiveMs: 5999 },
     }),
     evidence: { takeoverMs: 6000, recoveryTimeObjectiveMs: 5999 },
-    silent: asked([["raft", "consensus-store", { failureDetectionMs: 4000, promotionMs: 2000 }]], {
+    silent: directDesign([["raft", "consensus-store", { failureDetectionMs: 4000, promotionMs: 2000 }]], {
       requirements: { recoveryTimeObjectiveMs: 6000 },
     }),
   },
   "structure.idle-partition-consumers": {
-    fires: asked(
+    fires: directDesign(
       [
         ["log", "stream", { partitions: 2 }],
         ["group", "worker", { instances: 5 }],
@@ -274,7 +274,7 @@ const proofs: Readonly<Record<string, RuleProof>> = {
       },
     ),
     evidence: { idleInstances: 3, instances: 5, partitions: 2 },
-    silent: asked(
+    silent: directDesign(
       [
         ["log", "stream", { partitions: 5 }],
         ["group", "worker", { instances: 5 }],
@@ -289,20 +289,20 @@ const proofs: Readonly<Record<string, RuleProof>> = {
     ),
   },
   "structure.unjustified-component": {
-    fires: asked([["api", "service"]]),
+    fires: directDesign([["api", "service"]]),
     evidence: { partsWithoutReason: 1, parts: 1 },
-    silent: asked([["api", "service", {}, "", "Holds the orders"]]),
+    silent: directDesign([["api", "service", {}, "", "Holds the orders"]]),
   },
   "gateway.breaker-stuck": {
-    fires: calling({ circuitBreaker: { openMs: 60_001 } }, {}, { recoveryTimeObjectiveMs: 60_000 }),
+    fires: serviceCallDesign({ circuitBreaker: { openMs: 60_001 } }, {}, { recoveryTimeObjectiveMs: 60_000 }),
     evidence: { openMs: 60_001, recoveryTimeObjectiveMs: 60_000, callsPerSecond: 10 },
-    silent: calling({ circuitBreaker: { openMs: 60_000 } }, {}, { recoveryTimeObjectiveMs: 60_000 }),
+    silent: serviceCallDesign({ circuitBreaker: { openMs: 60_000 } }, {}, { recoveryTimeObjectiveMs: 60_000 }),
   },
   // The callee can make two 100 ms attempts with a 10 ms backoff.
   "gateway.aggressive-timeout": {
-    fires: calling({ timeoutMs: 209 }, {}, {}, { timeoutMs: 100, retries: 1, backoffMs: 10 }),
+    fires: serviceCallDesign({ timeoutMs: 209 }, {}, {}, { timeoutMs: 100, retries: 1, backoffMs: 10 }),
     evidence: { timeoutMs: 209, calleeMaySpendMs: 210 },
-    silent: calling({ timeoutMs: 210 }, {}, {}, { timeoutMs: 100, retries: 1, backoffMs: 10 }),
+    silent: serviceCallDesign({ timeoutMs: 210 }, {}, {}, { timeoutMs: 100, retries: 1, backoffMs: 10 }),
   },
   // Without the cache, all 20 req/s take 10 ms in the database, so no response is faster than 11 ms.
   "structure.unneeded-component": {
@@ -312,17 +312,17 @@ const proofs: Readonly<Record<string, RuleProof>> = {
   },
   // 10 req/s block the thread for 1 ms + 10 ms, or 11% utilization. It saturates at a slowdown of 1 + 0.89 / 0.1.
   "gateway.cascade": {
-    fires: calling({ timeoutMs: 30_000 }, { holdsWorkerWhileWaiting: true }, {}, { calls: 0 }),
+    fires: serviceCallDesign({ timeoutMs: 30_000 }, { holdsWorkerWhileWaiting: true }, {}, { calls: 0 }),
     evidence: { smallestSlowdown: 9.9, workers: 1, busyWorkers: 0.11, fullAfterMs: 89 },
-    silent: calling({ timeoutMs: 98 }, { holdsWorkerWhileWaiting: true }, {}, { calls: 0 }),
+    silent: serviceCallDesign({ timeoutMs: 98 }, { holdsWorkerWhileWaiting: true }, {}, { calls: 0 }),
   },
   "gateway.auth-down": {
-    fires: checked(0.5),
+    fires: authDesign(0.5),
     evidence: { shareThatAsks: 0.5, callsPerSecond: 10, availability: 0.99 },
-    silent: checked(0.49),
+    silent: authDesign(0.49),
   },
   "structure.push-overload": {
-    fires: asked(
+    fires: directDesign(
       [
         ["topic", "pub-sub"],
         ["slow", "service", serves(10)],
@@ -336,7 +336,7 @@ const proofs: Readonly<Record<string, RuleProof>> = {
       },
     ),
     evidence: { arrivalsPerSecond: 125, capacityPerSecond: 100, offeredUtilization: 1.25 },
-    silent: asked(
+    silent: directDesign(
       [
         ["topic", "pub-sub"],
         ["slow", "service", serves(10)],
@@ -353,10 +353,10 @@ const proofs: Readonly<Record<string, RuleProof>> = {
 };
 
 describe("structural rules", () => {
-  it.each(Object.entries(proofs))("%s", proveRule);
+  it.each(Object.entries(cases))("%s", expectRuleCase);
 
   it("has a test case for every rule", () => {
     const ids = [...structuralRules, ...commonNodeRules].map(({ id }) => id);
-    expect(Object.keys(proofs).sort()).toEqual(ids.sort());
+    expect(Object.keys(cases).sort()).toEqual(ids.sort());
   });
 });

@@ -18,12 +18,12 @@ function stateOf(design: Design, load: number) {
 }
 
 /** Returns the metrics that a fix should lower, chosen independently of the product's own metric table. */
-function harmsOf({ outages, nodes }: AnalysisReport, risk: Risk): readonly number[] {
-  const own = nodes.filter(({ id }) => risk.nodes.includes(id));
+function impactMetrics({ outages, nodes }: AnalysisReport, risk: Risk): readonly number[] {
+  const affectedNodes = nodes.filter(({ id }) => risk.nodes.includes(id));
   const isOutage = /down|single-point/.test(risk.rule);
   return isOutage
-    ? [outages.downtimeMinutesPerYear, ...own.map(({ availability }) => 1 - availability)]
-    : own.flatMap(({ unclippedUtilization, rejectedPerSecond }) => [unclippedUtilization, rejectedPerSecond]);
+    ? [outages.downtimeMinutesPerYear, ...affectedNodes.map(({ availability }) => 1 - availability)]
+    : affectedNodes.flatMap(({ unclippedUtilization, rejectedPerSecond }) => [unclippedUtilization, rejectedPerSecond]);
 }
 
 it("lowers downtime, utilization, or errors with every fix offered for a proven risk in an overloaded template", async () => {
@@ -42,8 +42,8 @@ it("lowers downtime, utilization, or errors with every fix offered for a proven 
       const edited = applyEdit(state.design, { edit: fix.edit, kinds: kindDirectory });
       if (!edited.ok) throw new Error(`${template.id}: ${fix.title}`);
       const after = stateOf(edited.value, load).report;
-      const before = harmsOf(state.report, risk);
-      const improves = harmsOf(after, risk).some((harm, index) => harm < (before[index] ?? 0));
+      const before = impactMetrics(state.report, risk);
+      const improves = impactMetrics(after, risk).some((value, index) => value < (before[index] ?? 0));
       const remains = after.risks.some((other) => findingKey(other) === findingKey(risk));
       expect({ improves, remains }, `${template.id}: ${fix.title}`).toEqual({
         improves: true,

@@ -11,11 +11,11 @@ import {
   reportOf,
   serves,
 } from "../design-reports.ts";
-import { found } from "../documents/answers.ts";
-import { asked, chain, steady, weak } from "./structure-designs.ts";
+import { findRisk } from "../documents/answers.ts";
+import { directDesign, chain, neverFails, twoNines } from "./structure-designs.ts";
 
-const withTarget = (ms: number, more: object = {}) => [
-  { id: "j", source: "client", ratePerSecond: 100, latencyTargets: [{ percentile: 50, ms }], ...more },
+const withTarget = (ms: number, overrides: object = {}) => [
+  { id: "j", source: "client", ratePerSecond: 100, latencyTargets: [{ percentile: 50, ms }], ...overrides },
 ];
 
 it("groups five single points of failure into one risk and keeps all five in the report", () => {
@@ -28,7 +28,7 @@ it("groups five single points of failure into one risk and keeps all five in the
 
 it("ranks a single point of failure above the availability SLO miss that it causes, despite its lower weight", () => {
   const { risks } = reportOf({
-    nodes: [client, ["a", "service", weak], ["b", "service", weak]],
+    nodes: [client, ["a", "service", twoNines], ["b", "service", twoNines]],
     edges: [
       ["client", "a"],
       ["a", "b"],
@@ -43,10 +43,10 @@ it("ranks a single point of failure above the availability SLO miss that it caus
 });
 
 it("reports a missing circuit breaker even if the dependency has 50 instances", () => {
-  const text = asked(
+  const text = directDesign(
     [
-      ["a", "service", steady],
-      ["b", "service", { ...weak, instances: 50 }],
+      ["a", "service", neverFails],
+      ["b", "service", { ...twoNines, instances: 50 }],
     ],
     {
       edges: [
@@ -55,11 +55,11 @@ it("reports a missing circuit breaker even if the dependency has 50 instances", 
       ],
     },
   );
-  expect(found(text, "structure.no-circuit-breaker")?.evidence["worstAvailability"]).toBe(1);
+  expect(findRisk(text, "structure.no-circuit-breaker")?.evidence["worstAvailability"]).toBe(1);
 });
 
 const calling = (server: object, call: object): DesignText =>
-  asked(
+  directDesign(
     [
       ["a", "service", server],
       ["b", "service", { instances: 50 }],
@@ -71,21 +71,21 @@ const calling = (server: object, call: object): DesignText =>
       ],
     },
   );
-const rulesTold = (text: DesignText, standing: RiskTier = "waiting") =>
-  findingsByTier(reportOf(text).report.risks)[standing].map(({ rule }) => rule);
+const rulesInTier = (text: DesignText, tier: RiskTier = "waiting") =>
+  findingsByTier(reportOf(text).report.risks)[tier].map(({ rule }) => rule);
 
 it("reports cascading thread exhaustion even with 10,000 threads or a 30 s timeout", () => {
-  const held = (workers: number) => serves(10, workers, { holdsWorkerWhileWaiting: true });
-  expect(found(calling(held(10_000), {}), "gateway.cascade")?.evidence["workers"]).toBe(10_000);
-  expect(rulesTold(calling(held(10_000), {}))).toContain("gateway.cascade");
-  expect(rulesTold(calling(held(200), { timeoutMs: 30_000 }))).toEqual(["gateway.cascade"]);
-  expect(rulesTold(calling({}, { timeoutMs: 30_000 }))).toEqual(["structure.long-timeout"]);
-  expect(rulesTold(calling(held(200), { timeoutMs: 500 }))).toEqual([]);
+  const blocking = (workers: number) => serves(10, workers, { holdsWorkerWhileWaiting: true });
+  expect(findRisk(calling(blocking(10_000), {}), "gateway.cascade")?.evidence["workers"]).toBe(10_000);
+  expect(rulesInTier(calling(blocking(10_000), {}))).toContain("gateway.cascade");
+  expect(rulesInTier(calling(blocking(200), { timeoutMs: 30_000 }))).toEqual(["gateway.cascade"]);
+  expect(rulesInTier(calling({}, { timeoutMs: 30_000 }))).toEqual(["structure.long-timeout"]);
+  expect(rulesInTier(calling(blocking(200), { timeoutMs: 500 }))).toEqual([]);
 });
 
 it("treats missing timeouts as unset settings until one call has a timeout, and then as a design risk", () => {
   const text = (timeout: object): DesignText =>
-    asked(
+    directDesign(
       ["a", "b", "c"].map((id) => [id, "service"]),
       {
         edges: [
@@ -95,16 +95,16 @@ it("treats missing timeouts as unset settings until one call has a timeout, and 
         ],
       },
     );
-  expect(rulesTold(text({}), "aboutFile")).toContain("structure.no-circuit-breaker");
-  expect(rulesTold(text({ timeoutMs: 500 }))).toEqual(["structure.no-circuit-breaker"]);
+  expect(rulesInTier(text({}), "aboutFile")).toContain("structure.no-circuit-breaker");
+  expect(rulesInTier(text({ timeoutMs: 500 }))).toEqual(["structure.no-circuit-breaker"]);
 });
 
 it("merges risks that describe the same problem and lists the merged titles", () => {
   const { risks } = reportOf(
-    asked(
+    directDesign(
       [
         ["a", "service"],
-        ["db", "relational-database", weak],
+        ["db", "relational-database", twoNines],
       ],
       {
         edges: [
@@ -127,7 +127,7 @@ it.each([
   ["a cache with a TTL", "cache", { ttlMs: 60_000 }, undefined],
   ["one server's local disk", "web-server", { localFileRatio: 1 }, "local-files"],
 ])("evaluates data loss for writes that end in %s: %s %o", (_, kind, settings, reason) => {
-  const text = asked(
+  const text = directDesign(
     [
       ["a", "service"],
       ["kept", kind, settings],
@@ -140,20 +140,20 @@ it.each([
       ],
     },
   );
-  expect(found(text, "structure.data-dies-with-instance")?.evidence["reason"]).toBe(reason);
+  expect(findRisk(text, "structure.data-dies-with-instance")?.evidence["reason"]).toBe(reason);
 });
 
 it("reports a day of data at risk with daily backups even if no RPO is set", () => {
-  const text = (settings: object) => asked([["db", "relational-database", settings]], { operation: "write" });
-  expect(found(text({ backupEveryHours: 24 }), "database.corruption")?.evidence["dataAtRiskMs"]).toBe(86_400_000);
-  expect(found(text({ backupEveryHours: 24, archiveEveryMinutes: 5 }), "database.corruption")).toBeUndefined();
+  const text = (settings: object) => directDesign([["db", "relational-database", settings]], { operation: "write" });
+  expect(findRisk(text({ backupEveryHours: 24 }), "database.corruption")?.evidence["dataAtRiskMs"]).toBe(86_400_000);
+  expect(findRisk(text({ backupEveryHours: 24, archiveEveryMinutes: 5 }), "database.corruption")).toBeUndefined();
 });
 
 it.each([
   [1000, 200, null],
   [10, 200, "j would miss its p50 latency SLO of 10\u00a0ms"],
   [1000, 4, "more j requests would fail"],
-])("checks the write-through fix against a %d ms SLO and %d database workers: %s", (ms, workers, refusal) => {
+])("checks the write-through fix against a %d ms SLO and %d database workers: %s", (ms, workers, exceededLimit) => {
   const text: DesignText = {
     nodes: [
       client,
@@ -166,15 +166,15 @@ it.each([
     ],
     journeys: withTarget(ms, { operation: "write" }),
   };
-  const after = reportAfter(text, found(text, "structure.write-behind-loss")?.fix?.edit ?? {});
-  expect(findExceededLimit(designOf(text), { before: reportOf(text).report, after })).toBe(refusal);
+  const after = reportAfter(text, findRisk(text, "structure.write-behind-loss")?.fix?.edit ?? {});
+  expect(findExceededLimit(designOf(text), { before: reportOf(text).report, after })).toBe(exceededLimit);
 });
 
 it("reports a database as overloaded even if caller timeouts keep it below 100%, including during a cache outage", () => {
   // Four queries for each of 60 req/s are 2.4× the database's capacity. A caller that times out skips its remaining
   // queries.
   const db: NodeText = ["db", "relational-database", serves(10)];
-  const bare = asked([["a", "service"], db], {
+  const bare = directDesign([["a", "service"], db], {
     edges: [
       ["client", "a"],
       ["a", "db", { calls: 4, timeoutMs: 5000 }],
@@ -184,19 +184,19 @@ it("reports a database as overloaded even if caller timeouts keep it below 100%,
   const { report, node } = reportOf(bare);
   expect(node("db").saturated).toBe(false);
   expect(findingsByTier(report.risks).proven[0]).toMatchObject({ rule: "structure.saturated", nodes: ["db"] });
-  expect(found(bare, "database.slow-query")).toBeUndefined();
+  expect(findRisk(bare, "database.slow-query")).toBeUndefined();
 
   const cached: DesignText = {
     ...bare,
     nodes: [...bare.nodes, ["cache", "cache", { hitRatio: 0.99, instances: 2 }]],
     edges: [["a", "cache"], ...bare.edges],
   };
-  expect(found(cached, "cache.down")?.nodes).toEqual(["cache", "db"]);
+  expect(findRisk(cached, "cache.down")?.nodes).toEqual(["cache", "db"]);
 });
 
 it("excludes optional calls from a synchronous chain", () => {
   const text = chain(5);
-  const edges = text.edges.map(([from, to], place): EdgeText => [from, to, place === 4 ? { optional: true } : {}]);
-  expect(found(text, "structure.synchronous-chain")).toBeDefined();
-  expect(found({ ...text, edges }, "structure.synchronous-chain")).toBeUndefined();
+  const edges = text.edges.map(([from, to], index): EdgeText => [from, to, index === 4 ? { optional: true } : {}]);
+  expect(findRisk(text, "structure.synchronous-chain")).toBeDefined();
+  expect(findRisk({ ...text, edges }, "structure.synchronous-chain")).toBeUndefined();
 });

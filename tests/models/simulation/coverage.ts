@@ -1,6 +1,6 @@
 import { PooledRecords } from "#src/core/engine/simulation/results/pooled-records.ts";
 import { client, type DesignText, serves } from "../design-reports.ts";
-import { measuredDesign } from "./measured-design.ts";
+import { measureDesign } from "./measured-design.ts";
 
 /** An M/M/c station whose simulated confidence intervals are checked against exact values. */
 export interface CoverageCase {
@@ -17,8 +17,8 @@ export const coverageCases: readonly CoverageCase[] = [
   { name: "M/M/3 at 80%", servers: 3, utilization: 0.8, requests: 20_000, warmUpRequests: 1200 },
 ];
 
-const figures = ["mean", "p50", "p99"] as const;
-export type CoveredFigure = (typeof figures)[number];
+const metrics = ["mean", "p50", "p99"] as const;
+export type CoverageMetric = (typeof metrics)[number];
 const REPLICATIONS = 10;
 const SERVICE_MS = 1;
 
@@ -34,7 +34,7 @@ function waitingProbability(servers: number, offeredLoad: number): number {
  * Returns exact M/M/c latencies from P(T > t) = (1 − C)e^(−μt) + C(d·e^(−μt) − μ·e^(−dt))/(d − μ), with d = cμ − λ
  * (Kleinrock 1975).
  */
-function exactTimes({ servers, utilization }: CoverageCase): Readonly<Record<CoveredFigure, number>> {
+function exactTimes({ servers, utilization }: CoverageCase): Readonly<Record<CoverageMetric, number>> {
   const wait = waitingProbability(servers, servers * utilization);
   const free = servers * (1 - utilization);
   const tail = (t: number): number => {
@@ -54,22 +54,22 @@ function exactTimes({ servers, utilization }: CoverageCase): Readonly<Record<Cov
 }
 
 /** Counts the independently seeded runs whose 95% confidence interval contains the exact value. */
-export function coveredRuns(
-  of: CoverageCase,
+export function countCoveringRuns(
+  coverageCase: CoverageCase,
   runs: number,
   firstSeed: number,
-): Readonly<Record<CoveredFigure, number>> {
-  const { servers, utilization, requests, warmUpRequests } = of;
+): Readonly<Record<CoverageMetric, number>> {
+  const { servers, utilization, requests, warmUpRequests } = coverageCase;
   const ratePerSecond = (1000 / SERVICE_MS) * servers * utilization;
   const text: DesignText = {
     nodes: [client, ["a", "service", serves(SERVICE_MS, servers)]],
     edges: [["client", "a"]],
     ratePerSecond,
   };
-  const exact = exactTimes(of);
+  const exact = exactTimes(coverageCase);
   const covered = { mean: 0, p50: 0, p99: 0 };
   for (let run = 0; run < runs; run++) {
-    const { records, journey } = measuredDesign(text, {
+    const { records, journey } = measureDesign(text, {
       durationMs: (requests * 1000) / ratePerSecond,
       warmUpMs: (warmUpRequests * 1000) / ratePerSecond,
       replications: REPLICATIONS,
@@ -79,10 +79,10 @@ export function coveredRuns(
     const sample = journey("j");
     const [p50, p99] = pooled.percentiles(sample, [0.5, 0.99]);
     const found = { mean: pooled.mean(sample), p50, p99 };
-    for (const figure of figures) {
-      const { value, halfWidth95 } = found[figure] ?? { value: null, halfWidth95: null };
-      if (value === null || halfWidth95 === null) throw new Error(`${of.name}: ${figure} has no confidence interval`);
-      if (Math.abs(value - exact[figure]) <= halfWidth95) covered[figure] += 1;
+    for (const metric of metrics) {
+      const { value, halfWidth95 } = found[metric] ?? { value: null, halfWidth95: null };
+      if (value === null || halfWidth95 === null) throw new Error(`${coverageCase.name}: ${metric} has no confidence interval`);
+      if (Math.abs(value - exact[metric]) <= halfWidth95) covered[metric] += 1;
     }
   }
   return covered;

@@ -2,8 +2,8 @@ import { type Estimate, meanInterval } from "#src/core/engine/simulation/confide
 import { quantileRelativeError } from "#src/core/engine/simulation/kernel/quantile-sketch.ts";
 import type { NodeRecord } from "#src/core/engine/simulation/record.ts";
 import { failureCauses } from "#src/core/engine/simulation/record.ts";
-import { type MeasuredDesign, measuredDesign, sampleMean, samplePercentile } from "./measured-design.ts";
-import type { CellFigure, CellTruth, TableCell } from "./table-cells.ts";
+import { type MeasuredDesign, measureDesign, sampleMean, samplePercentile } from "./measured-design.ts";
+import type { CellMetric, CellReference, TableCell } from "./table-cells.ts";
 
 /**
  * Replications per cell. With 20, the family-wise interval is three times as wide as the 95% interval. With 10, it's
@@ -13,10 +13,10 @@ const REPLICATIONS = 20;
 /** Probability that all intervals in a family of cells contain their reference values. */
 const FAMILY_CONFIDENCE = 0.999;
 
-export interface JudgedCell {
+export interface CellResult {
   readonly name: string;
-  readonly figure: CellFigure;
-  readonly truth: number;
+  readonly metric: CellMetric;
+  readonly reference: number;
   readonly measured: number;
   /** Tolerance: the family-wise half-width, including the reference's uncertainty and the sketch error. */
   readonly allowed: number;
@@ -32,39 +32,39 @@ export interface JudgedCell {
  * 1936).
  * @param valueCount n
  */
-export function judgeCell(cell: TableCell, valueCount: number, seed: number): readonly JudgedCell[] {
+export function evaluateCell(cell: TableCell, valueCount: number, seed: number): readonly CellResult[] {
   const perReplication = Math.ceil(cell.requests / REPLICATIONS);
-  const measured = measuredDesign(cell.text, {
+  const measured = measureDesign(cell.text, {
     durationMs: (perReplication * 1000) / cell.ratePerSecond,
     warmUpMs: (cell.warmUpRequests * 1000) / cell.ratePerSecond,
     replications: REPLICATIONS,
     seed,
   });
   const confidence = 1 - (1 - FAMILY_CONFIDENCE) / valueCount;
-  return cell.truths.map((truth) => judge(cell, truth, measured, confidence));
+  return cell.references.map((truth) => evaluateMetric(cell, truth, measured, confidence));
 }
 
-function judge(
+function evaluateMetric(
   { name }: TableCell,
-  { figure, truth, halfWidth95 }: CellTruth,
+  { metric, reference, halfWidth95 }: CellReference,
   measured: MeasuredDesign,
   confidence: number,
-): JudgedCell {
-  const family = intervalOf(estimate(measured, figure, confidence), name);
-  const plain = intervalOf(estimate(measured, figure, 0.95), name);
+): CellResult {
+  const family = intervalOf(estimate(measured, metric, confidence), name);
+  const plain = intervalOf(estimate(measured, metric, 0.95), name);
   // A simulated reference has only a 95% interval, so widen it by the same factor as the measured interval.
-  const truthsOwn = halfWidth95 * (family.halfWidth / plain.halfWidth);
-  const sketch = /^p\d/.test(figure) ? quantileRelativeError * truth : 0;
-  const distance = Math.abs(family.value - truth);
+  const referenceHalfWidth = halfWidth95 * (family.halfWidth / plain.halfWidth);
+  const sketch = /^p\d/.test(metric) ? quantileRelativeError * reference : 0;
+  const distance = Math.abs(family.value - reference);
   const plainHalfWidth = Math.sqrt(plain.halfWidth ** 2 + halfWidth95 ** 2) + sketch;
   return {
     name,
-    figure,
-    truth,
+    metric,
+    reference,
     measured: family.value,
-    allowed: Math.sqrt(family.halfWidth ** 2 + truthsOwn ** 2) + sketch,
+    allowed: Math.sqrt(family.halfWidth ** 2 + referenceHalfWidth ** 2) + sketch,
     isCovered: distance <= plainHalfWidth,
-    deviation: (family.value - truth) / plainHalfWidth,
+    deviation: (family.value - reference) / plainHalfWidth,
   };
 }
 
@@ -76,22 +76,22 @@ function intervalOf(found: Estimate, name: string): Extract<Estimate, { kind: "i
 const probabilities = { p50: 0.5, p95: 0.95, p99: 0.99, p999: 0.999 } as const;
 const limited = failureCauses.indexOf("limited");
 
-function estimate({ records, journey, node }: MeasuredDesign, figure: CellFigure, confidence: number): Estimate {
-  const shares = (share: (record: NodeRecord) => number): Estimate =>
+function estimate({ records, journey, node }: MeasuredDesign, metric: CellMetric, confidence: number): Estimate {
+  const meanFraction = (fraction: (record: NodeRecord) => number): Estimate =>
     meanInterval(
-      records.map((record) => share(node("a")(record))),
+      records.map((record) => fraction(node("a")(record))),
       confidence,
     );
-  switch (figure) {
+  switch (metric) {
     case "meanWait":
       return sampleMean(records, (record) => node("a")(record).waitMs, confidence);
     case "mean":
       return sampleMean(records, journey("j"), confidence);
     case "refusedShare":
-      return shares(({ arrivals, failedByCause }) => (failedByCause[limited] ?? 0) / arrivals);
+      return meanFraction(({ arrivals, failedByCause }) => (failedByCause[limited] ?? 0) / arrivals);
     case "hitRatio":
-      return shares(({ hits, misses }) => hits / (hits + misses));
+      return meanFraction(({ hits, misses }) => hits / (hits + misses));
     default:
-      return samplePercentile(records, journey("j"), probabilities[figure], confidence);
+      return samplePercentile(records, journey("j"), probabilities[metric], confidence);
   }
 }

@@ -26,7 +26,7 @@ export interface MeasuredDesign {
 }
 
 /** Compiles, plans, and simulates a design. */
-export function measuredDesign(text: DesignText, settings: RunSettings): MeasuredDesign {
+export function measureDesign(text: DesignText, settings: RunSettings): MeasuredDesign {
   const { durationMs, warmUpMs, replications, seed, scenario = null } = settings;
   const planned = planSimulation(designOf(text), catalog, {
     load: 1,
@@ -41,7 +41,7 @@ export function measuredDesign(text: DesignText, settings: RunSettings): Measure
   const { plan } = planned.value;
   const run = new SimulationRun(plan, replications);
   while (!run.advance(SLICE_EVENTS));
-  const place = (ids: readonly string[], id: string): number => {
+  const indexOfId = (ids: readonly string[], id: string): number => {
     const index = ids.indexOf(id);
     if (index < 0) throw new Error(`Unknown ID "${id}"`);
     return index;
@@ -49,17 +49,17 @@ export function measuredDesign(text: DesignText, settings: RunSettings): Measure
   return {
     records: run.result.records,
     journey: (id) => {
-      const index = place(plan.model.journeyIds, id);
-      return ({ journeys }) => present(journeys[index]).latencyMs;
+      const index = indexOfId(plan.model.journeyIds, id);
+      return ({ journeys }) => required(journeys[index]).latencyMs;
     },
     node: (id) => {
-      const index = place(plan.model.nodeIds, id);
-      return ({ nodes }) => present(nodes[index]);
+      const index = indexOfId(plan.model.nodeIds, id);
+      return ({ nodes }) => required(nodes[index]);
     },
   };
 }
 
-function present<Item>(item: Item | undefined): Item {
+function required<Item>(item: Item | undefined): Item {
   if (item === undefined) throw new Error("The simulation record is missing an expected entry");
   return item;
 }

@@ -1,5 +1,5 @@
 import { client, type DesignText, serves } from "../design-reports.ts";
-import { measuredDesign } from "./measured-design.ts";
+import { measureDesign } from "./measured-design.ts";
 
 /** An M/M/1 service with a 1 ms service time, called with a 10 ms timeout. It keeps processing abandoned requests. */
 export interface RetryCase {
@@ -13,7 +13,7 @@ export interface RetryCase {
   /** `recovers` means that requests succeed at the end of the run. `collapses` means that none do. */
   readonly end: "recovers" | "collapses";
   /** Minimum fraction of runs with that outcome. Spontaneous collapses, and outcomes near the threshold, are random. */
-  readonly leastPart: number;
+  readonly minFraction: number;
 }
 
 const STALL_AT_MS = 20_000;
@@ -22,20 +22,20 @@ const END_MS = 50_000;
 
 /** Worst-case retry load stays below capacity up to a rate of 0.25 with four attempts, or 0.5 with two. */
 export const retryCases: readonly RetryCase[] = [
-  { rate: 0.2, retries: 3, stalls: true, end: "recovers", leastPart: 1 },
-  { rate: 0.24, retries: 3, stalls: true, end: "recovers", leastPart: 1 },
-  { rate: 0.26, retries: 3, stalls: true, end: "recovers", leastPart: 0.25 },
-  { rate: 0.3, retries: 3, stalls: true, end: "collapses", leastPart: 1 },
-  { rate: 0.4, retries: 3, stalls: false, end: "collapses", leastPart: 0.5 },
-  { rate: 0.5, retries: 3, stalls: false, end: "collapses", leastPart: 1 },
-  { rate: 0.45, retries: 1, stalls: true, end: "recovers", leastPart: 1 },
-  { rate: 0.48, retries: 1, stalls: true, end: "recovers", leastPart: 0.5 },
-  { rate: 0.52, retries: 1, stalls: true, end: "collapses", leastPart: 1 },
-  { rate: 0.6, retries: 1, stalls: true, end: "collapses", leastPart: 1 },
+  { rate: 0.2, retries: 3, stalls: true, end: "recovers", minFraction: 1 },
+  { rate: 0.24, retries: 3, stalls: true, end: "recovers", minFraction: 1 },
+  { rate: 0.26, retries: 3, stalls: true, end: "recovers", minFraction: 0.25 },
+  { rate: 0.3, retries: 3, stalls: true, end: "collapses", minFraction: 1 },
+  { rate: 0.4, retries: 3, stalls: false, end: "collapses", minFraction: 0.5 },
+  { rate: 0.5, retries: 3, stalls: false, end: "collapses", minFraction: 1 },
+  { rate: 0.45, retries: 1, stalls: true, end: "recovers", minFraction: 1 },
+  { rate: 0.48, retries: 1, stalls: true, end: "recovers", minFraction: 0.5 },
+  { rate: 0.52, retries: 1, stalls: true, end: "collapses", minFraction: 1 },
+  { rate: 0.6, retries: 1, stalls: true, end: "collapses", minFraction: 1 },
 ];
 
 /** Returns the fraction of runs with the expected outcome, based on the success rate in the last 10% of each run. */
-export function partAsExpected({ rate, retries, stalls, end }: RetryCase, replications: number, seed: number): number {
+export function expectedOutcomeFraction({ rate, retries, stalls, end }: RetryCase, replications: number, seed: number): number {
   const text: DesignText = {
     nodes: [client, ["s", "service", serves(1e-6, 64)], ["a", "service", serves(1)]],
     edges: [
@@ -47,19 +47,19 @@ export function partAsExpected({ rate, retries, stalls, end }: RetryCase, replic
       { id: "stall", effects: [{ type: "slow", target: "a", amount: 10, atMs: STALL_AT_MS, forMs: STALL_MS }] },
     ],
   };
-  const { records } = measuredDesign(text, {
+  const { records } = measureDesign(text, {
     durationMs: END_MS,
     warmUpMs: 0,
     replications,
     seed,
     ...(stalls && { scenario: "stall" }),
   });
-  const answered = records.map(({ series }) => {
+  const successRates = records.map(({ series }) => {
     const [journey] = series.journeys;
     const last = (counts: Float64Array | undefined): number =>
       [...(counts ?? [])].slice(-5).reduce((sum, count) => sum + count, 0);
     return last(journey?.completed) / last(journey?.offered);
   });
-  const asExpected = answered.filter((share) => (end === "recovers" ? share > 0.8 : share < 0.05));
+  const asExpected = successRates.filter((successRate) => (end === "recovers" ? successRate > 0.8 : successRate < 0.05));
   return asExpected.length / replications;
 }

@@ -10,12 +10,12 @@ import cacheTable from "../tables/zipf-caches.json" with { type: "json" };
 /**
  * The metric under test: the queueing delay, rejection rate, or hit ratio of node "a", or the latency of journey "j".
  */
-export type CellFigure = "meanWait" | "mean" | "p50" | "p95" | "p99" | "p999" | "refusedShare" | "hitRatio";
+export type CellMetric = "meanWait" | "mean" | "p50" | "p95" | "p99" | "p999" | "refusedShare" | "hitRatio";
 
 /** A metric's reference value. `halfWidth95` is its 95% half-width if the value was simulated, and 0 if it's exact. */
-export interface CellTruth {
-  readonly figure: CellFigure;
-  readonly truth: number;
+export interface CellReference {
+  readonly metric: CellMetric;
+  readonly reference: number;
   readonly halfWidth95: number;
 }
 
@@ -29,13 +29,13 @@ export interface TableCell {
   readonly requests: number;
   /** Number of initial requests to discard in each replication. */
   readonly warmUpRequests: number;
-  readonly truths: readonly CellTruth[];
+  readonly references: readonly CellReference[];
 }
 
 /** Target relative 95% half-width for the mean number in the system. Determines the run length. */
-const WANTED_HALF_WIDTH = 0.1;
-const FEWEST_REQUESTS = 100_000;
-const MOST_REQUESTS = 600_000;
+const TARGET_HALF_WIDTH = 0.1;
+const MIN_REQUESTS = 100_000;
+const MAX_REQUESTS = 600_000;
 const RELAXATIONS = 5;
 
 /**
@@ -44,9 +44,9 @@ const RELAXATIONS = 5;
  * Multiple servers need no more requests than that.
  */
 function requestsFor(rho: number, serviceScv = 1): number {
-  const widths = 1.96 / WANTED_HALF_WIDTH;
+  const widths = 1.96 / TARGET_HALF_WIDTH;
   const needed = (((2 * (1 + rho) * widths * widths) / ((1 - rho) * (1 - rho))) * (1 + serviceScv)) / 2;
-  return Math.min(MOST_REQUESTS, Math.max(FEWEST_REQUESTS, Math.ceil(needed)));
+  return Math.min(MAX_REQUESTS, Math.max(MIN_REQUESTS, Math.ceil(needed)));
 }
 
 /**
@@ -60,9 +60,9 @@ function warmUpFor(rho: number, serviceScv = 1): number {
 
 const rhos = [0.5, 0.7, 0.8, 0.9, 0.95];
 /** A mean wait below 1% of the service time takes too long to measure and has no practical effect. */
-const LEAST_WAIT = 0.01;
+const MIN_WAIT = 0.01;
 
-function one(settings: object, ratePerSecond: number): DesignText {
+function singleService(settings: object, ratePerSecond: number): DesignText {
   return { nodes: [client, ["a", "service", settings]], edges: [["client", "a"]], ratePerSecond };
 }
 
@@ -73,26 +73,26 @@ export function stationCells(): readonly TableCell[] {
     .filter(({ G }) => G !== "M")
     .map(({ c, rho, Wq, G, cs2 }) => ({ c, rho, Wq, law: G, scv: cs2 }));
   return [...exponential, ...general]
-    .filter(({ rho, Wq }) => rhos.includes(rho) && Wq >= LEAST_WAIT)
-    .map(({ c, rho, Wq, law, scv }) => {
+    .filter(({ rho, Wq }) => rhos.includes(rho) && Wq >= MIN_WAIT)
+    .map(({ c, rho, Wq, law: distribution, scv }) => {
       const ratePerSecond = 1000 * c * rho;
       return {
-        table: law === "M" ? "M/M/c" : law === "D" ? "M/D/c" : law.startsWith("E") ? "M/E_k/c" : "M/H2/c",
-        name: `M/${law}/${c} at ${rho}`,
-        text: one(serves(1, c, { variability: Math.sqrt(scv) }), ratePerSecond),
+        table: distribution === "M" ? "M/M/c" : distribution === "D" ? "M/D/c" : distribution.startsWith("E") ? "M/E_k/c" : "M/H2/c",
+        name: `M/${distribution}/${c} at ${rho}`,
+        text: singleService(serves(1, c, { variability: Math.sqrt(scv) }), ratePerSecond),
         ratePerSecond,
         requests: requestsFor(rho, scv),
         warmUpRequests: warmUpFor(rho, scv),
-        truths: [{ figure: "meanWait", truth: Wq, halfWidth95: 0 }],
+        references: [{ metric: "meanWait", reference: Wq, halfWidth95: 0 }],
       };
     });
 }
 
 /** Load-balanced instances, each with one exponential server. */
-function balanced(instances: number, rho: number, dispatch: string): Omit<TableCell, "table" | "name" | "truths"> {
+function balanced(instances: number, rho: number, dispatch: string): Omit<TableCell, "table" | "name" | "references"> {
   const ratePerSecond = 1000 * instances * rho;
   return {
-    text: one(serves(1, 1, { instances, dispatch }), ratePerSecond),
+    text: singleService(serves(1, 1, { instances, dispatch }), ratePerSecond),
     ratePerSecond,
     requests: requestsFor(rho),
     warmUpRequests: warmUpFor(rho) * (dispatch === "round-robin" ? instances : 1),
@@ -107,25 +107,25 @@ function balancedCells(): readonly TableCell[] {
       ...balanced(N, rho, d === 2 ? "power-of-two" : "least-connections"),
       table: d === 2 ? "Power of two choices" : "Join the shortest queue",
       name: `${d === 2 ? "two choices" : "shortest queue"} of ${N} at ${rho}`,
-      truths: [{ figure: "mean", truth: T, halfWidth95: ci95 }],
+      references: [{ metric: "mean", reference: T, halfWidth95: ci95 }],
     }));
 }
 
 /** Each queue warms up separately, so many queues need a long warm-up. This limit excludes three cells. */
-const MOST_WARM_UP_REQUESTS = 200_000;
+const MAX_WARM_UP_REQUESTS = 200_000;
 
 /** Cells for round robin over exponential servers (E_N/M/1). */
 function roundRobinCells(): readonly TableCell[] {
   const cells = roundRobinTable.rows.flatMap(({ N, T }) =>
-    roundRobinTable.rhos.map((rho, place) => ({
+    roundRobinTable.rhos.map((rho, index) => ({
       ...balanced(N, rho, "round-robin"),
       table: "Round robin",
       name: `round robin over ${N} at ${rho}`,
       // The table has four decimal places.
-      truths: [{ figure: "mean" as const, truth: T[place] ?? Number.NaN, halfWidth95: 5e-5 }],
+      references: [{ metric: "mean" as const, reference: T[index] ?? Number.NaN, halfWidth95: 5e-5 }],
     })),
   );
-  return cells.filter(({ warmUpRequests }) => warmUpRequests <= MOST_WARM_UP_REQUESTS);
+  return cells.filter(({ warmUpRequests }) => warmUpRequests <= MAX_WARM_UP_REQUESTS);
 }
 
 const instant = serves(1e-6, 64);
@@ -133,7 +133,7 @@ const instant = serves(1e-6, 64);
 const REQUESTS_FOR_P95 = 45_000;
 const REQUESTS_FOR_P99 = 210_000;
 /** Wider fan-outs are checked only up to p95, because each branch adds a visit to every request. */
-const MOST_BRANCHES_FOR_P99 = 10;
+const MAX_BRANCHES_FOR_P99 = 10;
 
 /**
  * Cells for parallel calls to K M/M/1 queues. With two branches, the exact mean is (12 − ρ)/8(1 − ρ) (Flatto and Hahn
@@ -142,12 +142,12 @@ const MOST_BRANCHES_FOR_P99 = 10;
 function forkJoinCells(): readonly TableCell[] {
   return forkJoinTable.rows.map((row) => {
     const { branches, utilization: rho } = row;
-    const ids = Array.from({ length: branches }, (_, place) => `shard-${place}`);
+    const ids = Array.from({ length: branches }, (_, index) => `shard-${index}`);
     const ratePerSecond = 1000 * rho;
     const mean =
       branches === 2
-        ? { truth: (12 - rho) / 8 / (1 - rho), halfWidth95: 0 }
-        : { truth: row.mean, halfWidth95: row.meanHalfWidth95 };
+        ? { reference: (12 - rho) / 8 / (1 - rho), halfWidth95: 0 }
+        : { reference: row.mean, halfWidth95: row.meanHalfWidth95 };
     // The table has intervals only for means. At the same sample size, they're about 2× as wide at p95 and 3× at p99.
     const relative = row.meanHalfWidth95 / row.mean;
     return {
@@ -163,15 +163,15 @@ function forkJoinCells(): readonly TableCell[] {
         ratePerSecond,
       },
       ratePerSecond,
-      requests: branches > MOST_BRANCHES_FOR_P99 ? REQUESTS_FOR_P95 : REQUESTS_FOR_P99,
+      requests: branches > MAX_BRANCHES_FOR_P99 ? REQUESTS_FOR_P95 : REQUESTS_FOR_P99,
       warmUpRequests: warmUpFor(rho),
-      truths: [
-        { figure: "mean", ...mean },
-        { figure: "p50", truth: row.p50, halfWidth95: row.p50 * relative },
-        { figure: "p95", truth: row.p95, halfWidth95: row.p95 * relative * 2 },
-        ...(branches > MOST_BRANCHES_FOR_P99
+      references: [
+        { metric: "mean", ...mean },
+        { metric: "p50", reference: row.p50, halfWidth95: row.p50 * relative },
+        { metric: "p95", reference: row.p95, halfWidth95: row.p95 * relative * 2 },
+        ...(branches > MAX_BRANCHES_FOR_P99
           ? []
-          : [{ figure: "p99" as const, truth: row.p99, halfWidth95: row.p99 * relative * 3 }]),
+          : [{ metric: "p99" as const, reference: row.p99, halfWidth95: row.p99 * relative * 3 }]),
       ],
     };
   });
@@ -201,7 +201,7 @@ function cacheCells(): readonly TableCell[] {
     // them.
     warmUpRequests: 12 * capacity,
     // Without an exact value, use Che's approximation, which is accurate to 0.1% for 100 or more objects.
-    truths: [{ figure: "hitRatio", truth: exact ?? che, halfWidth95: exact === null ? 0.001 * che : 5e-7 }],
+    references: [{ metric: "hitRatio", reference: exact ?? che, halfWidth95: exact === null ? 0.001 * che : 5e-7 }],
   }));
 }
 
@@ -218,12 +218,12 @@ function bucketCells(): readonly TableCell[] {
     ratePerSecond: 1000 * utilization,
     requests: 600_000,
     warmUpRequests: 2000,
-    truths: [{ figure: "refusedShare", truth: refused, halfWidth95: 5e-7 }],
+    references: [{ metric: "refusedShare", reference: refused, halfWidth95: 5e-7 }],
   }));
 }
 
 /** Returns a percentile of Gamma(3, 1) by bisection on P(T > t) = e⁻ᵗ(1 + t + t²/2). */
-function thirdGamma(probability: number): number {
+function gamma3Quantile(probability: number): number {
   let [low, high] = [0, 100];
   for (let step = 0; step < 60; step++) {
     const t = (low + high) / 2;
@@ -233,14 +233,14 @@ function thirdGamma(probability: number): number {
   return low;
 }
 
-function line(servers: readonly number[], serviceMs: readonly number[], ratePerSecond: number): DesignText {
-  const ids = servers.map((_, place) => `s${place}`);
+function tandemDesign(servers: readonly number[], serviceMs: readonly number[], ratePerSecond: number): DesignText {
+  const ids = servers.map((_, index) => `s${index}`);
   return {
     nodes: [
       client,
-      ...ids.map((id, place): NodeText => [id, "service", serves(serviceMs[place] ?? 1, servers[place] ?? 1)]),
+      ...ids.map((id, index): NodeText => [id, "service", serves(serviceMs[index] ?? 1, servers[index] ?? 1)]),
     ],
-    edges: ["client", ...ids].slice(0, -1).map((id, place): EdgeText => [id, ids[place] ?? ""]),
+    edges: ["client", ...ids].slice(0, -1).map((id, index): EdgeText => [id, ids[index] ?? ""]),
     ratePerSecond,
   };
 }
@@ -260,13 +260,13 @@ function tandemCells(): readonly TableCell[] {
     (rho): TableCell => ({
       table: "Tandem",
       name: `three M/M/1 in tandem at ${rho}`,
-      text: line([1, 1, 1], [1, 1, 1], 1000 * rho),
+      text: tandemDesign([1, 1, 1], [1, 1, 1], 1000 * rho),
       ratePerSecond: 1000 * rho,
       requests: Math.max(250_000, 2 * requestsFor(rho)),
       warmUpRequests: 2 * warmUpFor(rho),
-      truths: percentiles.map(([figure, probability]) => ({
-        figure,
-        truth: thirdGamma(probability) / (1 - rho),
+      references: percentiles.map(([metric, probability]) => ({
+        metric,
+        reference: gamma3Quantile(probability) / (1 - rho),
         halfWidth95: 0,
       })),
     }),
@@ -274,14 +274,14 @@ function tandemCells(): readonly TableCell[] {
   const simulated: TableCell = {
     table: "Tandem",
     name: "4, 8, and 2 servers in tandem at 0.8",
-    text: line([4, 8, 2], [4, 8, 2], 800),
+    text: tandemDesign([4, 8, 2], [4, 8, 2], 800),
     ratePerSecond: 800,
     requests: 800_000,
     warmUpRequests: 3 * warmUpFor(0.8),
-    truths: [
-      { figure: "p50", truth: 20.74, halfWidth95: 0.02 },
-      { figure: "p95", truth: 45.48, halfWidth95: 0.07 },
-      { figure: "p99", truth: 59.79, halfWidth95: 0.2 },
+    references: [
+      { metric: "p50", reference: 20.74, halfWidth95: 0.02 },
+      { metric: "p95", reference: 45.48, halfWidth95: 0.07 },
+      { metric: "p99", reference: 59.79, halfWidth95: 0.2 },
     ],
   };
   return [...single, simulated];

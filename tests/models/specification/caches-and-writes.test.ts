@@ -4,7 +4,7 @@ import { client, type DesignText, type EdgeText, present, reportOf, serves } fro
 const fast = serves(0.01, 4);
 const toService: EdgeText = ["client", "s"];
 
-function aside(cache: object, operation: "read" | "write" = "read", edges?: readonly EdgeText[]): DesignText {
+function cacheDesign(cache: object, operation: "read" | "write" = "read", edges?: readonly EdgeText[]): DesignText {
   return {
     nodes: [
       client,
@@ -18,20 +18,20 @@ function aside(cache: object, operation: "read" | "write" = "read", edges?: read
 }
 
 /** Returns the arrival rates at the cache and the database for a load of 100 req/s. */
-function seen(text: DesignText, scenario?: string): readonly number[] {
+function arrivalRates(text: DesignText, scenario?: string): readonly number[] {
   const { node } = reportOf(text, scenario === undefined ? {} : { scenario });
   return ["cache", "db"].map((id) => Number(node(id).arrivalsPerSecond.toPrecision(12)));
 }
 
 describe("caches", () => {
   it("cache-aside: the caller reads the database on a miss, and the connection reports that condition", () => {
-    expect(seen(aside({}))).toEqual([100, 20]);
-    expect(reportOf(aside({})).edge("s-db").condition).toBe("miss of cache");
+    expect(arrivalRates(cacheDesign({}))).toEqual([100, 20]);
+    expect(reportOf(cacheDesign({})).edge("s-db").condition).toBe("miss of cache");
   });
 
   it("read-through: the cache calls its origin on a miss", () => {
     const edges: readonly EdgeText[] = [toService, ["s", "cache"], ["cache", "db"]];
-    expect(seen(aside({ strategy: "read-through" }, "read", edges))).toEqual([100, 20]);
+    expect(arrivalRates(cacheDesign({ strategy: "read-through" }, "read", edges))).toEqual([100, 20]);
   });
 
   it.each(["cdn", "reverse-proxy"])("%s calls its origin on a miss", (kind) => {
@@ -65,8 +65,8 @@ describe("caches", () => {
     expect(Math.abs(present(journey().latencyMs.p90) - 20)).toBeLessThan(0.2);
     expect(
       journey()
-        .paths.map(({ share }) => share)
-        .map((share) => Number(share.toFixed(9))),
+        .paths.map(({ share: fraction }) => fraction)
+        .map((fraction) => Number(fraction.toFixed(9))),
     ).toEqual([0.8, 0.2]);
   });
 
@@ -76,14 +76,14 @@ describe("caches", () => {
       ["s", "cache", { calls: {} }],
       ["s", "db", { condition: "miss", of: "cache" }],
     ];
-    expect(seen(aside({}, "read", edges))).toEqual([0, 0]);
+    expect(arrivalRates(cacheDesign({}, "read", edges))).toEqual([0, 0]);
     const half: readonly EdgeText[] = [toService, ["s", "cache", { calls: 0.5 }], ["s", "db"]];
-    expect(seen(aside({}, "read", half))).toEqual([50, 10]);
+    expect(arrivalRates(cacheDesign({}, "read", half))).toEqual([50, 10]);
   });
 
   it("treats multiple lookups as independent, with one database call per miss", () => {
     const edges: readonly EdgeText[] = [toService, ["s", "cache", { calls: 3 }], ["s", "db"]];
-    expect(seen(aside({}, "read", edges))).toEqual([300, 60]);
+    expect(arrivalRates(cacheDesign({}, "read", edges))).toEqual([300, 60]);
   });
 
   it("calls an L2 cache on L1 misses, and the database only if both miss", () => {
@@ -106,22 +106,22 @@ describe("caches", () => {
 
   it("computes a hit ratio of 0.156625 for 100 of 10,000 keys at skew 0.8 (Che's approximation)", () => {
     const computed = { keys: 10_000, objectBytes: 1, memoryBytes: 100, skew: 0.8, hitRatio: null };
-    expect(seen(aside(computed))[1]).toBeCloseTo(100 * (1 - 0.156625), 3);
+    expect(arrivalRates(cacheDesign(computed))[1]).toBeCloseTo(100 * (1 - 0.156625), 3);
   });
 
   it("routes writes according to the cache strategy", () => {
     // Each assertion lists the write rates at the cache and the database.
-    const own: readonly EdgeText[] = [toService, ["s", "cache"], ["cache", "db"]];
+    const viaCache: readonly EdgeText[] = [toService, ["s", "cache"], ["cache", "db"]];
     const both: readonly EdgeText[] = [toService, ["s", "cache"], ["s", "db"]];
-    expect(seen(aside({ strategy: "cache-aside" }, "write", both))).toEqual([100, 100]);
-    expect(seen(aside({ strategy: "write-around" }, "write", both))).toEqual([0, 100]);
+    expect(arrivalRates(cacheDesign({ strategy: "cache-aside" }, "write", both))).toEqual([100, 100]);
+    expect(arrivalRates(cacheDesign({ strategy: "write-around" }, "write", both))).toEqual([0, 100]);
     for (const strategy of ["read-through", "write-through", "write-behind", "refresh-ahead"])
-      expect(seen(aside({ strategy }, "write", own)), strategy).toEqual([100, 100]);
+      expect(arrivalRates(cacheDesign({ strategy }, "write", viaCache)), strategy).toEqual([100, 100]);
   });
 
   it("responds before the database write with write-behind, and after it with write-through", () => {
-    const own: readonly EdgeText[] = [toService, ["s", "cache"], ["cache", "db", { networkMs: 30 }]];
-    const mean = (strategy: string) => present(reportOf(aside({ strategy }, "write", own)).journey().latencyMs.mean);
+    const viaCache: readonly EdgeText[] = [toService, ["s", "cache"], ["cache", "db", { networkMs: 30 }]];
+    const mean = (strategy: string) => present(reportOf(cacheDesign({ strategy }, "write", viaCache)).journey().latencyMs.mean);
     expect(mean("write-behind")).toBeLessThan(0.1);
     expect(mean("write-through")).toBeGreaterThan(30);
   });
@@ -184,7 +184,7 @@ describe("reads, writes, and replicas", () => {
   });
 
   it("routes writes only to the primary behind a load balancer", () => {
-    const behind = (operation: "read" | "write"): DesignText => ({
+    const behindBalancer = (operation: "read" | "write"): DesignText => ({
       nodes: [client, ["lb", "load-balancer"], ["db", "relational-database", fast], ["copy", "read-replica", fast]],
       edges: [
         ["client", "lb"],
@@ -193,9 +193,9 @@ describe("reads, writes, and replicas", () => {
       ],
       operation,
     });
-    expect(reportOf(behind("write")).node("db").arrivalsPerSecond).toBeCloseTo(100, 9);
-    expect(reportOf(behind("write")).node("copy").arrivalsPerSecond).toBe(0);
-    expect(reportOf(behind("read")).node("copy").arrivalsPerSecond).toBeCloseTo(50, 9);
+    expect(reportOf(behindBalancer("write")).node("db").arrivalsPerSecond).toBeCloseTo(100, 9);
+    expect(reportOf(behindBalancer("write")).node("copy").arrivalsPerSecond).toBe(0);
+    expect(reportOf(behindBalancer("read")).node("copy").arrivalsPerSecond).toBeCloseTo(50, 9);
   });
 
   it("follows read and write connections only for journeys with that operation", () => {

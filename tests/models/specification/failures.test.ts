@@ -4,7 +4,7 @@ import { client, type DesignText, type EdgeText, present, reportOf, serves } fro
 const noTime = serves(1e-6);
 
 /** Service s calls service a, which by default is M/M/1 with a 10 ms service time. */
-function pair(edge: object, target: object = {}, more: Partial<DesignText> = {}): DesignText {
+function pair(edge: object, target: object = {}, overrides: Partial<DesignText> = {}): DesignText {
   return {
     nodes: [client, ["s", "service", noTime], ["a", "service", serves(10, 1, target)]],
     edges: [
@@ -12,7 +12,7 @@ function pair(edge: object, target: object = {}, more: Partial<DesignText> = {})
       ["s", "a", edge],
     ],
     ratePerSecond: 1e-6,
-    ...more,
+    ...overrides,
   };
 }
 

@@ -142,13 +142,13 @@ describe("routing by component type", () => {
 });
 
 describe("calls on a connection", () => {
-  const chain = (settings: object, more: Partial<DesignText> = {}): DesignText => ({
+  const chain = (settings: object, overrides: Partial<DesignText> = {}): DesignText => ({
     nodes: [client, ["s", "service", noTime], ["a", "service", serves(2)]],
     edges: [
       ["client", "s"],
       ["s", "a", settings],
     ],
-    ...more,
+    ...overrides,
   });
 
   it("makes n sequential calls, and treats a fractional part as the probability of one more", () => {

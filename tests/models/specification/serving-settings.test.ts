@@ -22,12 +22,12 @@ describe("settings shared by all serving component types", () => {
       expect(present(journey().latencyMs.mean) / (10 + meanWaitMs)).toBeCloseTo(1, 9);
       expect(node("a").utilization).toBeCloseTo(utilization, 12);
       expect(present(node("a").queueLength) / ((ratePerSecond * meanWaitMs) / 1000)).toBeCloseTo(1, 9);
-      for (const [level, shown] of [
+      for (const [level, actual] of [
         [0.5, journey().latencyMs.p50],
         [0.99, journey().latencyMs.p99],
         [0.999, journey().latencyMs.p999],
       ] as const) {
-        expect(present(shown) / erlangQuantile(servers, utilization, 10, level)).toBeCloseTo(1, 6);
+        expect(present(actual) / erlangQuantile(servers, utilization, 10, level)).toBeCloseTo(1, 6);
       }
     }
   });
@@ -110,7 +110,7 @@ describe("settings shared by all serving component types", () => {
   });
 
   it("occupies a thread until its call returns if I/O is blocking", () => {
-    const behind = (holdsWorkerWhileWaiting: boolean): DesignText => ({
+    const withBlocking = (holdsWorkerWhileWaiting: boolean): DesignText => ({
       nodes: [client, ["a", "service", serves(5, 1, { holdsWorkerWhileWaiting })], ["b", "service", serves(10)]],
       edges: [
         ["client", "a"],
@@ -119,9 +119,9 @@ describe("settings shared by all serving component types", () => {
       ratePerSecond: 20,
     });
     // Service a has one thread, so its calls never queue at b. Each request blocks it for 5 + 5 + 10 ms.
-    expect(reportOf(behind(true)).node("a").utilization).toBeCloseTo(0.02 * 20, 6);
-    expect(reportOf(behind(false)).node("a").utilization).toBeCloseTo(0.02 * 5, 12);
-    expect(present(reportOf(behind(true)).report.maxLoad) * 20).toBeCloseTo(1000 / 20, 6);
+    expect(reportOf(withBlocking(true)).node("a").utilization).toBeCloseTo(0.02 * 20, 6);
+    expect(reportOf(withBlocking(false)).node("a").utilization).toBeCloseTo(0.02 * 5, 12);
+    expect(present(reportOf(withBlocking(true)).report.maxLoad) * 20).toBeCloseTo(1000 / 20, 6);
   });
 
   it("occupies a thread during the fixed delay if I/O is blocking, which capacityPerSecond doesn't include", () => {

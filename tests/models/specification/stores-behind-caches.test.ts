@@ -51,7 +51,7 @@ function expectArrivals(text: DesignText, expected: Readonly<Record<string, numb
   const { node } = reportOf(text);
   for (const [id, rate] of Object.entries(expected)) {
     expect(node(id).arrivalsPerSecond, id).toBeCloseTo(rate, 9);
-    const counted = simulated.find((part) => part.id === id)?.arrivalsPerSecond ?? Number.NaN;
+    const counted = simulated.find((candidate) => candidate.id === id)?.arrivalsPerSecond ?? Number.NaN;
     expect(Math.abs(counted - rate), `${id}, simulated`).toBeLessThanOrEqual(4 * Math.sqrt(rate / seconds));
   }
 }
@@ -115,9 +115,9 @@ describe("a database behind a cache-aside cache", () => {
 
   it("gets every read once during a cache outage", () => {
     const text = design([pagesOnly, ["s", "db"]]);
-    const lost = reportOf(text, { scenario: "lost" });
-    expect(lost.node("db").arrivalsPerSecond).toBeCloseTo(160, 9);
-    expect(lost.journey("export").errorRate).toBe(0);
+    const outage = reportOf(text, { scenario: "lost" });
+    expect(outage.node("db").arrivalsPerSecond).toBeCloseTo(160, 9);
+    expect(outage.journey("export").errorRate).toBe(0);
   });
 
   it("gets every read once if the cache is removed, even if the caller uses another cache", () => {

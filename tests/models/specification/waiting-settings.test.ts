@@ -34,15 +34,15 @@ describe("patienceMs", () => {
 
   it("has no effect if queueLimit is 0, and combines with a larger queueLimit", () => {
     const none = reportOf(service(serves(1000, 3, { queueLimit: 0, patienceMs: 1000 }), 2.4));
-    const loss = reportOf(service(serves(1000, 3, { queueLimit: 0 }), 2.4));
-    expect(none.journey().errorRate).toBeCloseTo(present(loss.journey().errorRate), 9);
+    const noQueue = reportOf(service(serves(1000, 3, { queueLimit: 0 }), 2.4));
+    expect(none.journey().errorRate).toBeCloseTo(present(noQueue.journey().errorRate), 9);
     const both = reportOf(service(serves(1000, 3, { queueLimit: 5, patienceMs: 5000 }), 2.4));
-    const places = reportOf(service(serves(1000, 3, { queueLimit: 5 }), 2.4));
+    const queueLimitOnly = reportOf(service(serves(1000, 3, { queueLimit: 5 }), 2.4));
     const patience = reportOf(service(serves(1000, 3, { patienceMs: 5000 }), 2.4));
     expect(both.journey().errorRate).toBeGreaterThan(
-      Math.max(present(places.journey().errorRate), present(patience.journey().errorRate)),
+      Math.max(present(queueLimitOnly.journey().errorRate), present(patience.journey().errorRate)),
     );
-    expect(present(both.node("a").waitMs.mean)).toBeLessThan(present(places.node("a").waitMs.mean));
+    expect(present(both.node("a").waitMs.mean)).toBeLessThan(present(queueLimitOnly.node("a").waitMs.mean));
   });
 
   it("fails an abandoned request after its wait and then calls the fallback", () => {
@@ -73,9 +73,9 @@ describe("discipline", () => {
     const { node, journey } = reportOf(service(serves(10, 1, { discipline: "processor-sharing" }), 80));
     expect(node("a").exactness).toMatchObject({ kind: "exact", model: "M/M/c processor sharing" });
     expect(present(journey().latencyMs.mean)).toBeCloseTo(50, 6);
-    const line = reportOf(service(serves(10, 1), 80));
-    expect(present(journey().latencyMs.p50)).toBeLessThan(present(line.journey().latencyMs.p50));
-    expect(present(journey().latencyMs.p99)).toBeGreaterThan(present(line.journey().latencyMs.p99));
+    const fifo = reportOf(service(serves(10, 1), 80));
+    expect(present(journey().latencyMs.p50)).toBeLessThan(present(fifo.journey().latencyMs.p50));
+    expect(present(journey().latencyMs.p99)).toBeGreaterThan(present(fifo.journey().latencyMs.p99));
   });
 
   it("processor sharing has the same mean for any variability", () => {
@@ -117,13 +117,13 @@ describe("contention and coherency", () => {
 
   it("increase the service time under load, with a breakdown that sums to the latency", () => {
     const { node, journey } = reportOf(service(serves(10, 16, contended), 500));
-    const alone = reportOf(service(serves(10, 16), 500));
-    expect(node("a").utilization).toBeGreaterThan(alone.node("a").utilization);
+    const uncontended = reportOf(service(serves(10, 16), 500));
+    expect(node("a").utilization).toBeGreaterThan(uncontended.node("a").utilization);
     const mean = present(journey().latencyMs.mean);
-    const [part] = journey().breakdown.filter(({ node: id }) => id === "a");
-    expect(((part?.serviceMs ?? 0) + (part?.waitMs ?? 0)) / mean).toBeCloseTo(1, 6);
+    const [entry] = journey().breakdown.filter(({ node: id }) => id === "a");
+    expect(((entry?.serviceMs ?? 0) + (entry?.waitMs ?? 0)) / mean).toBeCloseTo(1, 6);
     // By Little's law, the service time is the number of busy servers divided by the throughput.
-    expect(part?.serviceMs ?? 0).toBeCloseTo((node("a").utilization * 16 * 1000) / 500, 6);
+    expect(entry?.serviceMs ?? 0).toBeCloseTo((node("a").utilization * 16 * 1000) / 500, 6);
   });
 
   it("reduce capacity beyond the optimal concurrency", () => {
@@ -136,9 +136,9 @@ describe("contention and coherency", () => {
       reportOf(service(serves(10, servers, contended), 100)).report.risks.map(({ rule }) => rule);
     expect(rulesAt(20)).not.toContain("node.retrograde");
     expect(rulesAt(60)).toContain("node.retrograde");
-    const over = reportOf(service(serves(10, 60, contended), relative(22) * 100 * 0.99));
-    expect(over.node("a").saturated).toBe(true);
-    expect(over.node("a").completedPerSecond).toBeCloseTo(relative(60) * 100, 6);
+    const overloaded = reportOf(service(serves(10, 60, contended), relative(22) * 100 * 0.99));
+    expect(overloaded.node("a").saturated).toBe(true);
+    expect(overloaded.node("a").completedPerSecond).toBeCloseTo(relative(60) * 100, 6);
   });
 
   it("apply per instance, even with a shared queue", () => {

@@ -3,7 +3,7 @@ import { catalog } from "#library/catalog.ts";
 import { type RandomDesign, randomDesignOf } from "../random-designs.ts";
 
 /** A random design and its index in the sample, which determines its load and seed. */
-export interface PlacedDesign {
+export interface IndexedDesign {
   readonly index: number;
   readonly design: RandomDesign;
 }
@@ -30,14 +30,14 @@ const kinds = `
       throw new Error(`Unknown component type ${id}. Remove it from this list and run npm run fidelity.`);
     return kind;
   });
-const DRAWN = 480;
-const PLAIN = 150;
+const SAMPLE_SIZE = 480;
+const MAX_PLAIN_DESIGNS = 150;
 
 /** Returns a deterministic sample: every design that has a special feature, plus a limited number of plain ones. */
-export function comparedDesigns(): readonly PlacedDesign[] {
+export function comparedDesigns(): readonly IndexedDesign[] {
   let plain = 0;
   return fc
-    .sample(randomDesignOf(kinds), { seed: 4000, numRuns: DRAWN })
+    .sample(randomDesignOf(kinds), { seed: 4000, numRuns: SAMPLE_SIZE })
     .map((design, index) => ({ index, design }))
-    .filter(({ design }) => !design.constructs.includes("style:plain") || plain++ < PLAIN);
+    .filter(({ design }) => !design.constructs.includes("style:plain") || plain++ < MAX_PLAIN_DESIGNS);
 }

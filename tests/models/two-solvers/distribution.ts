@@ -1,8 +1,8 @@
 import type { SolverDifferenceRow, SolverDifferences } from "#src/core/metrics/accuracy/solver-differences.ts";
 import type { SimulatedMetricName } from "#src/core/metrics/simulation/simulation-comparison.ts";
-import { ALLOWED_PERCENT, ALLOWED_TYPICAL_ERRORS, type SolvedTwice, type SolverFigure } from "./solve-twice.ts";
+import { ALLOWED_PERCENT, ALLOWED_TYPICAL_ERRORS, type SolverComparison, type SolverMetric } from "./solve-twice.ts";
 
-const figureNames: readonly (readonly [name: string, figures: readonly SimulatedMetricName[]])[] = [
+const metricGroups: readonly (readonly [name: string, figures: readonly SimulatedMetricName[]])[] = [
   ["Throughput", ["offeredPerSecond", "completedPerSecond"]],
   ["Arrival and call rates", ["arrivalsPerSecond", "callsPerSecond"]],
   ["Error rate", ["errorRate"]],
@@ -36,91 +36,91 @@ const styleNames: Readonly<Record<string, string>> = {
 
 export interface NamedSolution {
   readonly name: string;
-  readonly solved: SolvedTwice;
+  readonly solved: SolverComparison;
   /** Behavior in the design that the analysis doesn't model. */
-  readonly leftOut: readonly string[];
+  readonly unmodeled: readonly string[];
 }
 
-interface Found {
+interface DesignMetric {
   readonly design: string;
   readonly style: string;
-  readonly figure: SolverFigure;
+  readonly metric: SolverMetric;
 }
 
 /** Returns percentiles of the solver differences by metric and by style, and the designs that exceed the tolerance. */
-export function distributionOf(solutions: readonly NamedSolution[]): SolverDifferences {
-  const compared = solutions.filter(({ solved }) => solved.figures.length > 0);
-  const named = new Set<SimulatedMetricName>(figureNames.flatMap(([, figures]) => figures));
-  const found = compared.flatMap(({ name, solved: { style, figures } }) =>
-    figures.filter(({ figure }) => named.has(figure)).map((figure): Found => ({ design: name, style, figure })),
+export function summarizeSolverDifferences(solutions: readonly NamedSolution[]): SolverDifferences {
+  const compared = solutions.filter(({ solved }) => solved.metrics.length > 0);
+  const named = new Set<SimulatedMetricName>(metricGroups.flatMap(([, metrics]) => metrics));
+  const found = compared.flatMap(({ name, solved: { style, metrics } }) =>
+    metrics.filter(({ metric }) => named.has(metric)).map((metric): DesignMetric => ({ design: name, style, metric })),
   );
   return {
     designs: compared.length,
     cases: found.length,
     allowedTypicalErrors: ALLOWED_TYPICAL_ERRORS,
     allowedPercent: ALLOWED_PERCENT,
-    allowedCases: found.filter(({ figure }) => figure.isAllowed).length,
-    beyond: compared.flatMap(({ name, solved, leftOut }) => {
-      const [worst] = solved.figures
+    allowedCases: found.filter(({ metric }) => metric.isAllowed).length,
+    beyond: compared.flatMap(({ name, solved, unmodeled }) => {
+      const [worst] = solved.metrics
         .filter(({ isAllowed }) => !isAllowed)
         .sort((first, second) => second.differencePercent - first.differencePercent);
       if (worst === undefined) return [];
       return [
         {
           design: name,
-          worstPercent: short(worst.differencePercent),
-          where: `${wordsOf(worst.figure)} of ${worst.part} (${formatResults(worst)})`,
-          leftOut,
+          worstPercent: roundToThreeDigits(worst.differencePercent),
+          where: `${metricLabel(worst.metric)} of ${worst.subject} (${formatResults(worst)})`,
+          leftOut: unmodeled,
         },
       ];
     }),
-    byFigure: figureNames.flatMap(([name, figures]) =>
+    byFigure: metricGroups.flatMap(([name, metrics]) =>
       rowOf(
         name,
-        found.filter(({ figure }) => figures.includes(figure.figure)),
+        found.filter(({ metric }) => metrics.includes(metric.metric)),
       ),
     ),
     byStyle: Object.entries(styleNames).flatMap(([style, name]) =>
       rowOf(
         name,
-        found.filter((one) => one.style === style),
+        found.filter((entry) => entry.style === style),
       ),
     ),
   };
 }
 
-function rowOf(name: string, found: readonly Found[]): readonly SolverDifferenceRow[] {
-  const sorted = [...found].sort((first, second) => first.figure.differencePercent - second.figure.differencePercent);
+function rowOf(name: string, found: readonly DesignMetric[]): readonly SolverDifferenceRow[] {
+  const sorted = [...found].sort((first, second) => first.metric.differencePercent - second.metric.differencePercent);
   const last = sorted[sorted.length - 1];
   if (last === undefined) return [];
-  const at = (fraction: number): number =>
-    short(sorted[Math.floor(fraction * (sorted.length - 1))]?.figure.differencePercent ?? Number.NaN);
+  const percentileAt = (fraction: number): number =>
+    roundToThreeDigits(sorted[Math.floor(fraction * (sorted.length - 1))]?.metric.differencePercent ?? Number.NaN);
 
   return [
     {
       name,
       cases: sorted.length,
-      withinIntervalPercent: short(
-        (100 * found.filter(({ figure }) => figure.beyondPercent === 0).length) / found.length,
+      withinIntervalPercent: roundToThreeDigits(
+        (100 * found.filter(({ metric }) => metric.beyondPercent === 0).length) / found.length,
       ),
-      medianPercent: at(0.5),
-      p90Percent: at(0.9),
-      p99Percent: at(0.99),
-      worstPercent: at(1),
-      worstCase: `${last.design}, ${last.figure.part} (${formatResults(last.figure)})`,
+      medianPercent: percentileAt(0.5),
+      p90Percent: percentileAt(0.9),
+      p99Percent: percentileAt(0.99),
+      worstPercent: percentileAt(1),
+      worstCase: `${last.design}, ${last.metric.subject} (${formatResults(last.metric)})`,
     },
   ];
 }
 
-function formatResults({ theory, measured }: SolverFigure): string {
+function formatResults({ theory, measured }: SolverMetric): string {
   const format = (value: number): string => value.toLocaleString("en-US", { maximumSignificantDigits: 3 });
   return `analysis ${format(theory)}, simulation ${format(measured)}`;
 }
 
-function wordsOf(figure: SimulatedMetricName): string {
-  return (figureNames.find(([, figures]) => figures.includes(figure))?.[0] ?? figure).toLowerCase();
+function metricLabel(metric: SimulatedMetricName): string {
+  return (metricGroups.find(([, metrics]) => metrics.includes(metric))?.[0] ?? metric).toLowerCase();
 }
 
-function short(value: number): number {
+function roundToThreeDigits(value: number): number {
   return Number(value.toPrecision(3));
 }

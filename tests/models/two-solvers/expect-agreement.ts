@@ -6,6 +6,6 @@ import { compareSolvers } from "./solve-twice.ts";
 export function expectSolversAgree(text: DesignText): void {
   const compared = compareSolvers(designOf(text), { load: 1, seed: 1, seconds: 30, sliceEvents: 1_000_000 });
   if (typeof compared === "string") throw new Error(`The simulation gave no result: ${compared}`);
-  expect(compared.figures.length).toBeGreaterThan(0);
-  expect(compared.figures.filter(({ isAllowed }) => !isAllowed)).toEqual([]);
+  expect(compared.metrics.length).toBeGreaterThan(0);
+  expect(compared.metrics.filter(({ isAllowed }) => !isAllowed)).toEqual([]);
 }

@@ -8,17 +8,17 @@ const text = v.looseObject({ journeys: v.array(v.looseObject({})), nodes: v.arra
 /**
  * Describes the behavior in a design that the analytic model doesn't capture. Returns an empty list if there's none.
  */
-export function leftOutOf(file: string): readonly string[] {
+export function describeUnmodeledBehavior(file: string): readonly string[] {
   const { journeys, nodes, edges } = v.parse(text, JSON.parse(file));
-  const isSent = ({ settings: { mode } }: (typeof edges)[number]): boolean =>
+  const isAsync = ({ settings: { mode } }: (typeof edges)[number]): boolean =>
     mode === "asynchronous" || mode === "replication";
-  const meets = edges.some(
+  const hasSimultaneousCalls = edges.some(
     (edge) =>
-      isSent(edge) &&
+      isAsync(edge) &&
       (!(edge.settings["calls"] === undefined || Number(edge.settings["calls"]) <= 1) ||
         edges.some((other) => other !== edge && other.source === edge.source && other.target === edge.target)),
   );
-  const hasRoomFor = nodes.some(
+  const hasLimit = nodes.some(
     ({ settings: { queueLimit, rateLimitPerSecond } }) => queueLimit !== undefined || rateLimitPerSecond !== undefined,
   );
   const has = (name: string, ...values: readonly unknown[]): boolean =>
@@ -26,16 +26,16 @@ export function leftOutOf(file: string): readonly string[] {
       values.length === 0 ? all[name] !== undefined : values.includes(all[name]),
     );
   return [
-    ...(meets ? ["simultaneous async calls to one component"] : []),
-    ...(has("condition", "fallback") && hasRoomFor ? ["bursts of fallback calls after correlated failures"] : []),
+    ...(hasSimultaneousCalls ? ["simultaneous async calls to one component"] : []),
+    ...(has("condition", "fallback") && hasLimit ? ["bursts of fallback calls after correlated failures"] : []),
     ...(has("retries") || has("hedgeAfterMs") ? ["correlation between successive attempts"] : []),
     ...(has("policy", "least-connections", "power-of-two")
       ? ["load-aware routing across unequal components (approximated by weights)"]
       : []),
-    ...(has("dispatch", "round-robin") && hasRoomFor ? ["round robin across instances with full queues"] : []),
+    ...(has("dispatch", "round-robin") && hasLimit ? ["round robin across instances with full queues"] : []),
     ...(has("discipline", "processor-sharing") ? ["queueing delay under processor sharing"] : []),
-    ...(hasRoomFor && has("variability", 0, 0.5, 2) ? ["percentiles near a queue or rate limit"] : []),
-    ...(nodes.some(({ kind }) => kind === "queue" || kind === "pub-sub" || kind === "stream") && hasRoomFor
+    ...(hasLimit && has("variability", 0, 0.5, 2) ? ["percentiles near a queue or rate limit"] : []),
+    ...(nodes.some(({ kind }) => kind === "queue" || kind === "pub-sub" || kind === "stream") && hasLimit
       ? ["message redelivery"]
       : []),
     ...(nodes.some(({ kind }) => kind === "serverless-function" || kind === "auto-scaling-group")

@@ -4,14 +4,14 @@ import type { Design, Journey } from "#src/core/design/document.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import { InteractiveRun } from "#src/core/engine/simulation/results/interactive-run.ts";
 import { planDesignRun } from "#src/core/metrics/simulation/simulate-design.ts";
-import { compareSolvers, type SolverFigure } from "./solve-twice.ts";
+import { compareSolvers, type SolverMetric } from "./solve-twice.ts";
 
 const PILOT_EVENTS = 20_000;
 /** Low enough that requests complete during the pilot run. */
 const PILOT_LOAD = 0.01;
 const REPLICATIONS_WITH_WARM_UP = 15;
 /** Run length as a multiple of the design's longest mean latency. */
-const TIMES_SLOWEST = 20;
+const RUN_LENGTH_FACTOR = 20;
 /** Autoscaling takes minutes to settle. */
 const SCALING_SECONDS = 600;
 const SEED = 5;
@@ -20,17 +20,17 @@ const SEED = 5;
  * Compares a template's metrics in both solvers within a budget of about `events` events. Reduces the load if the
  * template needs more, such as at a million req/s. Throws if either solver fails.
  */
-export function solveTemplate(file: string, events: number): readonly SolverFigure[] {
+export function solveTemplate(file: string, events: number): readonly SolverMetric[] {
   const read = readDesignFile(file, kindDirectory);
   if (!read.ok) throw new Error(JSON.stringify(read.problem));
-  const design = steady(read.value);
-  const compared = compareSolvers(design, { ...lengthOf(design, events), seed: SEED, sliceEvents: events / 5 });
+  const design = withoutDailyCycle(read.value);
+  const compared = compareSolvers(design, { ...chooseRunLength(design, events), seed: SEED, sliceEvents: events / 5 });
   if (typeof compared === "string") throw new Error(`Can't compare the solvers for this template: ${compared}`);
-  return compared.figures.filter(({ part }) => !resolversAnswer(design, part));
+  return compared.metrics.filter(({ subject }) => !isCachedDns(design, subject));
 }
 
 /** Removes daily traffic cycles, which don't reach a steady state within a run. */
-function steady(design: Design): Design {
+function withoutDailyCycle(design: Design): Design {
   const journeys = [...design.journeys].map(([id, { arrivals, ...journey }]): [string, Journey] => [
     id,
     arrivals?.pattern === "daily" || arrivals === undefined ? journey : { ...journey, arrivals },
@@ -42,12 +42,12 @@ function steady(design: Design): Design {
  * Identifies DNS nodes with resolver caching. The simulation counts cached lookups at the node, but the analysis
  * doesn't.
  */
-function resolversAnswer(design: Design, part: string): boolean {
-  const node = design.nodes.get(part.replace(/^node /, ""));
+function isCachedDns(design: Design, subject: string): boolean {
+  const node = design.nodes.get(subject.replace(/^node /, ""));
   return node?.kind === "dns" && node.settings?.["cachedRatio"] !== undefined;
 }
 
-function lengthOf(design: Design, events: number): { readonly load: number; readonly seconds: number } {
+function chooseRunLength(design: Design, events: number): { readonly load: number; readonly seconds: number } {
   const prepared = prepareAnalysis(design, catalog);
   const pilot = planDesignRun(design, catalog, {
     load: PILOT_LOAD,
@@ -64,10 +64,10 @@ function lengthOf(design: Design, events: number): { readonly load: number; read
     ...report.journeys.map(({ latencyMs }) => latencyMs.mean ?? 0),
   ];
   const isScaling = [...design.nodes.values()].some(({ settings }) => settings?.["maxInstances"] !== undefined);
-  const seconds = Math.max((TIMES_SLOWEST * Math.max(...times)) / 1000, isScaling ? SCALING_SECONDS : 0);
-  const watched = new InteractiveRun(pilot.value.plan);
-  watched.advance(1e9, PILOT_EVENTS);
-  const eventsPerSecond = (1000 * watched.progress.events) / watched.progress.timeMs / PILOT_LOAD;
+  const seconds = Math.max((RUN_LENGTH_FACTOR * Math.max(...times)) / 1000, isScaling ? SCALING_SECONDS : 0);
+  const pilotRun = new InteractiveRun(pilot.value.plan);
+  pilotRun.advance(1e9, PILOT_EVENTS);
+  const eventsPerSecond = (1000 * pilotRun.progress.events) / pilotRun.progress.timeMs / PILOT_LOAD;
   const affordable = events / REPLICATIONS_WITH_WARM_UP / eventsPerSecond;
   return affordable >= seconds ? { load: 1, seconds: affordable } : { load: affordable / seconds, seconds };
 }

@@ -10,12 +10,12 @@ import type { ComparisonRow, SimulatedMetricName } from "#src/core/metrics/simul
 import type { RandomDesign } from "../random-designs.ts";
 
 /** Reason that a design was skipped. */
-export type NotCompared = "refused" | "nothing-happens" | "no-steady-state" | "too-slow" | "grows";
+export type SkipReason = "refused" | "nothing-happens" | "no-steady-state" | "too-slow" | "grows";
 
 /** One metric of a design, as computed by both solvers. */
-export interface SolverFigure {
-  readonly part: string;
-  readonly figure: SimulatedMetricName;
+export interface SolverMetric {
+  readonly subject: string;
+  readonly metric: SimulatedMetricName;
   readonly theory: number;
   readonly measured: number;
   /**
@@ -37,11 +37,11 @@ export interface SolverFigure {
   readonly isAllowed: boolean;
 }
 
-export interface SolvedTwice {
+export interface SolverComparison {
   readonly style: string;
   readonly load: number;
-  readonly notCompared: NotCompared | null;
-  readonly figures: readonly SolverFigure[];
+  readonly skipReason: SkipReason | null;
+  readonly metrics: readonly SolverMetric[];
   readonly events: number;
 }
 
@@ -53,52 +53,52 @@ export const ALLOWED_PERCENT = 2;
  * Cap on the error that other components add to a rate, set by the least accurate network model. A rate with a larger
  * error reports it directly.
  */
-const MOST_FLOW_PERCENT = 12;
+const MAX_FLOW_ERROR_PERCENT = 12;
 const REPLICATIONS = 10;
 const FAMILY_CONFIDENCE = 0.999;
 /** Load levels, as fractions of the design's max load. */
-const shares = [0.3, 0.5, 0.7, 0.85];
+const loadFractions = [0.3, 0.5, 0.7, 0.85];
 const PILOT_EVENTS = 10_000;
 const PILOT_SECONDS = 1e5;
-const WARM_UP_PART = 0.5;
+const WARM_UP_FRACTION = 0.5;
 /** A design with slow dynamics may use up to this multiple of the event budget. */
-const MOST_STRETCH = 6;
+const MAX_BUDGET_FACTOR = 6;
 /** Run length as a multiple of the design's longest time setting. */
-const SLOWEST_TIMES = 20;
+const RUN_LENGTH_FACTOR = 20;
 /** A rate isn't compared if both solvers count fewer events than this. */
-const FEWEST_HAPPENINGS = 200;
+const MIN_EVENT_COUNT = 200;
 
 /** Compares the analysis and the simulation of a random design at a load determined by its index. */
-export function solveTwice({ file, constructs }: RandomDesign, index: number, wantedEvents: number): SolvedTwice {
+export function compareRandomDesign({ file, constructs }: RandomDesign, index: number, wantedEvents: number): SolverComparison {
   const style = constructs.find((construct) => construct.startsWith("style:"))?.slice("style:".length) ?? "";
-  const left = (notCompared: NotCompared, load = 0): SolvedTwice => ({
+  const skip = (notCompared: SkipReason, load = 0): SolverComparison => ({
     style,
     load,
-    notCompared,
-    figures: [],
+    skipReason: notCompared,
+    metrics: [],
     events: 0,
   });
   const read = readDesignFile(file, kindDirectory);
-  if (!read.ok) return left("refused");
+  if (!read.ok) return skip("refused");
   const prepared = prepareAnalysis(read.value, catalog);
-  if (!prepared.ok) return left("refused");
+  if (!prepared.ok) return skip("refused");
   const load = loadOf(prepared.value, style, index);
   const theory = reportAt(prepared.value, load, { mayBePending: true });
   const isSteady = [...theory.journeys, ...theory.nodes].every(({ saturated }) => !saturated);
   if (!isSteady || theory.edges.some(({ connections, link }) => connections?.saturated || link?.saturated))
-    return left("no-steady-state", load);
-  const length = lengthOf(read.value, file, load, index, wantedEvents);
-  if (typeof length === "string") return left(length, load);
+    return skip("no-steady-state", load);
+  const length = chooseRunLength(read.value, file, load, index, wantedEvents);
+  if (typeof length === "string") return skip(length, load);
   const compared = compareSolvers(read.value, {
     load,
     seed: index,
     seconds: length.seconds,
     sliceEvents: wantedEvents,
   });
-  return typeof compared === "string" ? left(compared, load) : { style, load, notCompared: null, ...compared };
+  return typeof compared === "string" ? skip(compared, load) : { style, load, skipReason: null, ...compared };
 }
 
-interface Comparison {
+interface ComparisonOptions {
   readonly load: number;
   readonly seed: number;
   /** Measured time per replication, after a warm-up of half this length. */
@@ -110,35 +110,35 @@ interface Comparison {
 /** Returns a design's metrics from both solvers, or the reason that they can't be compared. */
 export function compareSolvers(
   design: Design,
-  { load, seed, seconds, sliceEvents }: Comparison,
-): { readonly figures: readonly SolverFigure[]; readonly events: number } | "refused" | "grows" {
+  { load, seed, seconds, sliceEvents }: ComparisonOptions,
+): { readonly metrics: readonly SolverMetric[]; readonly events: number } | "refused" | "grows" {
   const run = planDesignRun(design, catalog, {
     ...settings(load, seed),
     seconds,
-    warmUpSeconds: seconds * WARM_UP_PART,
+    warmUpSeconds: seconds * WARM_UP_FRACTION,
   });
   if (!run.ok) return "refused";
   const simulation = new SimulationRun(run.value.plan, REPLICATIONS);
   while (!simulation.advance(sliceEvents)) {
-    if (simulation.progress.events > 4 * MOST_STRETCH * sliceEvents) return "grows";
+    if (simulation.progress.events > 4 * MAX_BUDGET_FACTOR * sliceEvents) return "grows";
   }
   const { comparison, report } = reportDesignRun(run.value, simulation.result, null);
-  const known = comparison.rows.filter(
+  const comparable = comparison.rows.filter(
     ({ theory: value, measured }) => value !== null && measured.value !== null && measured.halfWidth95 !== null,
   );
-  const freedom = REPLICATIONS - 1;
-  const factor = studentTFactor(1 - (1 - FAMILY_CONFIDENCE) / known.length, freedom) / studentTFactor(0.95, freedom);
+  const degreesOfFreedom = REPLICATIONS - 1;
+  const factor = studentTFactor(1 - (1 - FAMILY_CONFIDENCE) / comparable.length, degreesOfFreedom) / studentTFactor(0.95, degreesOfFreedom);
   const simulatedSeconds = report.seconds * REPLICATIONS;
   // If only the simulator reports a residence time, it still sets the scale for that node's queueing delay.
   const scales = [
-    ...known,
+    ...comparable,
     ...comparison.rows.filter(({ theory, figure }) => theory === null && figure.startsWith("residence")),
   ];
-  const figures = known.flatMap((row) => {
-    const found = solverFigure(row, scales, factor, simulatedSeconds);
+  const metrics = comparable.flatMap((row) => {
+    const found = compareMetric(row, scales, factor, simulatedSeconds);
     return found === null ? [] : [found];
   });
-  return { figures, events: report.events };
+  return { metrics, events: report.events };
 }
 
 function settings(load: number, index: number) {
@@ -149,10 +149,10 @@ function settings(load: number, index: number) {
 function loadOf(prepared: PreparedAnalysis, style: string, index: number): number {
   const limit = prepared.breaksFirst[0]?.load ?? null;
   if (limit === null || style === "crowded") return 1;
-  return (shares[index % shares.length] ?? 0.5) * limit;
+  return (loadFractions[index % loadFractions.length] ?? 0.5) * limit;
 }
 
-function lengthOf(
+function chooseRunLength(
   design: Design,
   file: string,
   load: number,
@@ -169,52 +169,52 @@ function lengthOf(
   pilot.advance(1e9, PILOT_EVENTS);
   const { events, timeMs } = pilot.progress;
   if (events < PILOT_EVENTS / 10) return "nothing-happens";
-  const wantedMs = (wantedEvents * timeMs) / events / REPLICATIONS / (1 + WARM_UP_PART);
-  const neededMs = SLOWEST_TIMES * slowestMs(file);
-  if (neededMs > MOST_STRETCH * wantedMs) return "too-slow";
+  const wantedMs = (wantedEvents * timeMs) / events / REPLICATIONS / (1 + WARM_UP_FRACTION);
+  const neededMs = RUN_LENGTH_FACTOR * slowestMs(file);
+  if (neededMs > MAX_BUDGET_FACTOR * wantedMs) return "too-slow";
   return { seconds: Number((Math.max(wantedMs, neededMs) / 1000).toPrecision(3)) };
 }
 
 const slowSettings = /"(windowMs|openMs|ttlMs|recordTtlMs|patienceMs|thinkTimeMs|lingerMs|flushMs)":(\d+)/g;
 
 /** Assumed time scale of a circuit breaker that has no explicit window. */
-const USUAL_BREAKER_MS = 10_000;
+const DEFAULT_BREAKER_MS = 10_000;
 /** Autoscaling takes minutes to settle. */
-const USUAL_SCALING_MS = 300_000;
+const DEFAULT_SCALING_MS = 300_000;
 
 /** Returns the longest time setting in the design. */
 function slowestMs(file: string): number {
-  const stated = [...file.matchAll(slowSettings)].map(([, , ms]) => Number(ms));
-  if (file.includes('"auto-scaling-group"')) stated.push(USUAL_SCALING_MS);
-  if (file.includes('"circuitBreaker":')) stated.push(USUAL_BREAKER_MS);
-  return Math.max(0, ...stated);
+  const durationsMs = [...file.matchAll(slowSettings)].map(([, , ms]) => Number(ms));
+  if (file.includes('"auto-scaling-group"')) durationsMs.push(DEFAULT_SCALING_MS);
+  if (file.includes('"circuitBreaker":')) durationsMs.push(DEFAULT_BREAKER_MS);
+  return Math.max(0, ...durationsMs);
 }
 
-function solverFigure(
+function compareMetric(
   row: ComparisonRow,
   rows: readonly ComparisonRow[],
   factor: number,
   simulatedSeconds: number,
-): SolverFigure | null {
-  const { theory, measured, figure, part, exactness } = row;
+): SolverMetric | null {
+  const { theory, measured, figure, part: subject, exactness } = row;
   const { value, halfWidth95 } = measured;
   if (theory === null || value === null || halfWidth95 === null) return null;
-  if (row.unit === "perSecond" && Math.max(theory, value) * simulatedSeconds < FEWEST_HAPPENINGS) return null;
-  if (part.type === "node" && row.unit !== "perSecond") {
-    const visits = largerOf(rows, part.id, "arrivalsPerSecond") * simulatedSeconds;
-    if (visits < FEWEST_HAPPENINGS) return null;
+  if (row.unit === "perSecond" && Math.max(theory, value) * simulatedSeconds < MIN_EVENT_COUNT) return null;
+  if (subject.type === "node" && row.unit !== "perSecond") {
+    const visits = largerOf(rows, subject.id, "arrivalsPerSecond") * simulatedSeconds;
+    if (visits < MIN_EVENT_COUNT) return null;
   }
   const scale = scaleOf(row, rows);
   if (scale === 0) return null;
-  const statedPercent = exactness?.typicalErrorPercent ?? 0;
+  const reportedPercent = exactness?.typicalErrorPercent ?? 0;
   const typicalPercent = isFlow(row)
-    ? Math.max(statedPercent, Math.min(MOST_FLOW_PERCENT, largestStated(rows)))
-    : statedPercent;
+    ? Math.max(reportedPercent, Math.min(MAX_FLOW_ERROR_PERCENT, maxTypicalError(rows)))
+    : reportedPercent;
   const differencePercent = (100 * Math.abs(theory - value)) / scale;
   const intervalPercent = (100 * halfWidth95 * factor) / scale;
   return {
-    part: `${part.type} ${part.id}`,
-    figure,
+    subject: `${subject.type} ${subject.id}`,
+    metric: figure,
     theory,
     measured: value,
     intervalPercent,
@@ -226,7 +226,7 @@ function solverFigure(
   };
 }
 
-function largestStated(rows: readonly ComparisonRow[]): number {
+function maxTypicalError(rows: readonly ComparisonRow[]): number {
   return Math.max(0, ...rows.map((other) => other.exactness?.typicalErrorPercent ?? 0));
 }
 
@@ -240,29 +240,29 @@ function isFlow({ unit, figure }: ComparisonRow): boolean {
  * fractions. Queueing delay uses the node's latency, queue length uses the requests at the node, and rejections use
  * arrivals. This keeps a large relative error in a negligible wait from failing the comparison.
  */
-function scaleOf({ figure, part, theory, measured }: ComparisonRow, rows: readonly ComparisonRow[]): number {
-  const itself = Math.max(Math.abs(theory ?? 0), Math.abs(measured.value ?? 0));
-  const arrivals = largerOf(rows, part.id, "arrivalsPerSecond");
-  const residence = largerOf(rows, part.id, "residenceMean");
+function scaleOf({ figure, part: subject, theory, measured }: ComparisonRow, rows: readonly ComparisonRow[]): number {
+  const magnitude = Math.max(Math.abs(theory ?? 0), Math.abs(measured.value ?? 0));
+  const arrivals = largerOf(rows, subject.id, "arrivalsPerSecond");
+  const residence = largerOf(rows, subject.id, "residenceMean");
   switch (figure) {
     case "errorRate":
     case "utilization":
     case "hitRatio":
       return 1;
     case "waitMean":
-      return Math.max(itself, residence);
+      return Math.max(magnitude, residence);
     case "waitP99":
-      return Math.max(itself, largerOf(rows, part.id, "residenceP99"));
+      return Math.max(magnitude, largerOf(rows, subject.id, "residenceP99"));
     case "queueLength":
-      return Math.max(itself, (arrivals * residence) / 1000);
+      return Math.max(magnitude, (arrivals * residence) / 1000);
     case "rejectedPerSecond":
-      return Math.max(itself, arrivals);
+      return Math.max(magnitude, arrivals);
     default:
-      return itself;
+      return magnitude;
   }
 }
 
 function largerOf(rows: readonly ComparisonRow[], id: string, figure: SimulatedMetricName): number {
-  const row = rows.find((one) => one.part.id === id && one.figure === figure);
+  const row = rows.find((candidate) => candidate.part.id === id && candidate.figure === figure);
   return Math.max(row?.theory ?? 0, row?.measured.value ?? 0);
 }

@@ -31,83 +31,83 @@ interface Write {
 /**
  * These nodes are never removed, so a lost write to them is always a bug. Editors often write the same field of them.
  */
-const lasting = ["a", "b", "c"];
-const mostParts = 30;
+const permanentIds = ["a", "b", "c"];
+const maxItems = 30;
 
-export const atRest = { behind: 0, waiting: 0, boards: 1 };
+export const convergedState = { behind: 0, waiting: 0, boards: 1 };
 
 function writesOf({ nodes, edges }: Change): readonly Write[] {
   const fields = ({ settings, ...rest }: DesignNode | DesignEdge) => new Map(Object.entries({ ...rest, ...settings }));
   return [...(nodes?.records ?? []), ...(edges?.records ?? [])].flatMap(({ id, before, after }): Write[] => {
     if (before === undefined || after === undefined) return [{ id, before, after }];
-    const [was, is] = [fields(before), fields(after)];
-    return [...new Set([...was.keys(), ...is.keys()])]
-      .map((field) => ({ id, field, before: was.get(field), after: is.get(field) }))
+    const [oldFields, newFields] = [fields(before), fields(after)];
+    return [...new Set([...oldFields.keys(), ...newFields.keys()])]
+      .map((field) => ({ id, field, before: oldFields.get(field), after: newFields.get(field) }))
       .filter((write) => !sameJson(write.before, write.after));
   });
 }
 
 /** Makes one random edit. Every written value includes `serial`, so all writes are distinct. */
-function drawOnce(session: Session, random: Random, serial: number): void {
+function editRandomly(session: Session, random: Random, serial: number): void {
   const { design } = session.store.getState();
-  const among = (ids: readonly string[]) => ids[random.below(ids.length)] ?? "";
-  const part = () => among(random.below(2) === 0 ? lasting : [...design.nodes.keys()]);
+  const pick = (ids: readonly string[]) => ids[random.below(ids.length)] ?? "";
+  const pickNodeId = () => pick(random.below(2) === 0 ? permanentIds : [...design.nodes.keys()]);
   const remove = (ids: readonly string[]) =>
-    ids.length > 0 && session.run("Remove", removeItems, { ids: [among(ids)] });
-  const removePart = () => remove([...design.nodes.keys()].filter((id) => !lasting.includes(id)));
-  const removeArrow = () => remove([...design.edges.keys()]);
-  const set = (key: string, value: number) => session.run("Set", setSetting, { id: part(), key, value, kinds });
+    ids.length > 0 && session.run("Remove", removeItems, { ids: [pick(ids)] });
+  const removeNode = () => remove([...design.nodes.keys()].filter((id) => !permanentIds.includes(id)));
+  const removeEdge = () => remove([...design.edges.keys()]);
+  const set = (key: string, value: number) => session.run("Set", setSetting, { id: pickNodeId(), key, value, kinds });
   const node = { id: nextId(design, "service"), kind: "service", name: `New ${serial}`, position: { x: 0, y: serial } };
-  const edge = { id: nextId(design, "arrow"), name: `Edge ${serial}`, source: part(), target: part() };
-  const deeds = [
-    () => (design.nodes.size < mostParts ? session.run("Add", addNode, { node, kinds }) : removePart()),
-    () => (design.edges.size < mostParts ? session.run("Connect", addEdge, { edge }) : removeArrow()),
-    () => session.run("Move", moveNodes, { positions: new Map([[part(), { x: serial, y: 0 }]]) }),
-    () => session.run("Rename", renameNode, { id: part(), name: `Name ${serial}` }),
+  const edge = { id: nextId(design, "arrow"), name: `Edge ${serial}`, source: pickNodeId(), target: pickNodeId() };
+  const edits = [
+    () => (design.nodes.size < maxItems ? session.run("Add", addNode, { node, kinds }) : removeNode()),
+    () => (design.edges.size < maxItems ? session.run("Connect", addEdge, { edge }) : removeEdge()),
+    () => session.run("Move", moveNodes, { positions: new Map([[pickNodeId(), { x: serial, y: 0 }]]) }),
+    () => session.run("Rename", renameNode, { id: pickNodeId(), name: `Name ${serial}` }),
     () => set("latencyMs", serial),
     () => set("instances", serial / 100),
-    () => [removePart, removeArrow, session.redo][random.below(3)]?.(),
-    () => session.run("Order", reorderEdge, { id: among([...design.edges.keys()]), index: 0 }),
+    () => [removeNode, removeEdge, session.redo][random.below(3)]?.(),
+    () => session.run("Order", reorderEdge, { id: pick([...design.edges.keys()]), index: 0 }),
     session.undo,
     session.undo,
     session.redo,
   ];
-  deeds[random.below(deeds.length)]?.();
+  edits[random.below(edits.length)]?.();
 }
 
 /**
  * Connects real sessions to one design, with the first as the host. A protocol-independent checker records each
  * session's local writes and the writes that the host applied.
  */
-export function drawingPeople([holderLine, ...guestLines]: readonly [Transport, ...Transport[]]) {
-  const first = openSession(designWith(...lasting)).session;
-  const sessions = [first, ...guestLines.map(() => followSession(emptyDesign(), "Joining").session)];
-  const done = sessions.map((): Write[] => []);
-  const happened: (Write & { readonly by: number })[] = [];
+export function createEditingHarness([hostTransport, ...guestTransports]: readonly [Transport, ...Transport[]]) {
+  const first = openSession(designWith(...permanentIds)).session;
+  const sessions = [first, ...guestTransports.map(() => followSession(emptyDesign(), "Joining").session)];
+  const localWrites = sessions.map((): Write[] => []);
+  const appliedWrites: (Write & { readonly by: number })[] = [];
   const counts = { steps: 0, undos: 0, refusals: 0 };
-  let seats: readonly GuestRecord[] = [];
+  let guestRecords: readonly GuestRecord[] = [];
   let proposer = 0;
   let serial = 0;
 
-  function keep(now: readonly GuestRecord[]): void {
-    proposer = Number(now.find((seat) => !seats.includes(seat))?.token);
-    counts.refusals += now.filter(({ refusal }) => refusal && !seats.some((seat) => seat.refusal === refusal)).length;
-    seats = now;
+  function persist(now: readonly GuestRecord[]): void {
+    proposer = Number(now.find((record) => !guestRecords.includes(record))?.token);
+    counts.refusals += now.filter(({ refusal }) => refusal && !guestRecords.some((record) => record.refusal === refusal)).length;
+    guestRecords = now;
   }
-  const holder = startHost({
+  const host = startHost({
     session: first,
-    transport: holderLine,
+    transport: hostTransport,
     kinds,
     name: "Ada",
     epoch: "1",
     defaultAccess: "draw",
-    persist: keep,
+    persist,
   });
-  const guests = guestLines.map((line, at) => {
+  const guests = guestTransports.map((transport, at) => {
     const session = sessions[at + 1] ?? first;
     return startGuest({
       session,
-      transport: line,
+      transport,
       kinds,
       name: "Ben",
       token: `${at + 1}`,
@@ -118,38 +118,38 @@ export function drawingPeople([holderLine, ...guestLines]: readonly [Transport, 
   for (const [at, session] of sessions.entries()) {
     session.onChange((change, source, isUndo) => {
       if (source === "user") counts[isUndo ? "undos" : "steps"] += 1;
-      if (source === "user" && !isUndo) done[at]?.push(...writesOf(change));
+      if (source === "user" && !isUndo) localWrites[at]?.push(...writesOf(change));
       if (at === 0)
-        happened.push(...writesOf(change).map((write) => ({ ...write, by: source === "user" ? 0 : proposer })));
+        appliedWrites.push(...writesOf(change).map((write) => ({ ...write, by: source === "user" ? 0 : proposer })));
     });
   }
-  const boards = () => sessions.map(({ store }) => printDesignFile(store.getState().design));
-  const isAt = (one: Write, other: Write) => one.id === other.id && one.field === other.field;
+  const printDesigns = () => sessions.map(({ store }) => printDesignFile(store.getState().design));
+  const isSameField = (one: Write, other: Write) => one.id === other.id && one.field === other.field;
 
   /** Returns writes that never reached the host, although their target existed the whole time. */
-  function lost(): readonly Write[] {
-    const removed = new Set(happened.filter(({ field, after }) => !field && !after).map(({ id }) => id));
+  function findLostWrites(): readonly Write[] {
+    const removed = new Set(appliedWrites.filter(({ field, after }) => !field && !after).map(({ id }) => id));
     const isExcused = ({ id, field, before, after }: Write) => {
       const { source = "", target = "" } = field === undefined ? ((after ?? before) as Partial<DesignEdge>) : {};
-      const wasThere = lasting.includes(id) || happened.some((write) => write.id === id);
+      const existed = permanentIds.includes(id) || appliedWrites.some((write) => write.id === id);
       // A removal can be dropped if an edge was connected to the node concurrently, or if the item never reached the
       // host.
       if (field === undefined && after === undefined)
-        return !wasThere || removed.has(id) || isJoined(before as DesignEdge);
+        return !existed || removed.has(id) || hasNewEdge(before as DesignEdge);
       return [id, source, target].some((one) => removed.has(one));
     };
-    const isJoined = ({ id, source, target }: DesignEdge) =>
-      happened.some(({ field, after }) => {
+    const hasNewEdge = ({ id, source, target }: DesignEdge) =>
+      appliedWrites.some(({ field, after }) => {
         const edge = field === undefined ? (after as DesignEdge | undefined) : undefined;
         return (
           edge?.source !== undefined &&
-          [id, source, target].some((one) => !lasting.includes(one) && (one === edge.source || one === edge.target))
+          [id, source, target].some((one) => !permanentIds.includes(one) && (one === edge.source || one === edge.target))
         );
       });
-    return done.flatMap((writes, by) =>
+    return localWrites.flatMap((writes, by) =>
       writes.filter(
         (write) =>
-          !happened.some((one) => one.by === by && isAt(one, write) && sameJson(one.after, write.after)) &&
+          !appliedWrites.some((one) => one.by === by && isSameField(one, write) && sameJson(one.after, write.after)) &&
           !isExcused(write),
       ),
     );
@@ -158,40 +158,40 @@ export function drawingPeople([holderLine, ...guestLines]: readonly [Transport, 
   /**
    * Returns applied writes that are neither the first delivery of their author's edit nor an exact undo or redo of one.
    */
-  function foreign(): readonly Write[] {
+  function findUnexplainedWrites(): readonly Write[] {
     const arrived = new Set<Write>();
-    return happened.filter((write) => {
-      const own = done[write.by]?.filter((one) => isAt(one, write)) ?? [];
+    return appliedWrites.filter((write) => {
+      const own = localWrites[write.by]?.filter((one) => isSameField(one, write)) ?? [];
       const fresh = own.find((one) => !arrived.has(one) && sameJson(one.after, write.after));
       if (fresh !== undefined) return !arrived.add(fresh);
-      const ways = [
+      const directions = [
         [write.before, write.after],
         [write.after, write.before],
       ];
-      return !own.some(({ before, after }) => ways.some((way) => sameJson([before, after], way)));
+      return !own.some(({ before, after }) => directions.some((direction) => sameJson([before, after], direction)));
     });
   }
 
   return {
     counts,
-    boards,
-    draw(person: number, random: Random): void {
+    boards: printDesigns,
+    draw(editorIndex: number, random: Random): void {
       serial += 1;
-      drawOnce(sessions[person] ?? first, random, serial);
+      editRandomly(sessions[editorIndex] ?? first, random, serial);
     },
     /** Equals `convergedState` after all messages are delivered. */
     standing: () => ({
       behind: guests.filter(({ store }) => !store.getState().isInSync).length,
       waiting: guests.reduce((sum, { store }) => sum + store.getState().pendingCount, 0),
-      boards: new Set(boards()).size,
+      boards: new Set(printDesigns()).size,
     }),
     faults: () => ({
-      lost: lost(),
-      foreign: foreign(),
-      unsound: boards().filter((board) => !readDesignFile(board, kinds).ok),
+      lost: findLostWrites(),
+      foreign: findUnexplainedWrites(),
+      unsound: printDesigns().filter((text) => !readDesignFile(text, kinds).ok),
     }),
     async close(): Promise<void> {
-      for (const side of [holder, ...guests]) side.close();
+      for (const peer of [host, ...guests]) peer.close();
       await Promise.all(sessions.map((session) => session.close()));
     },
   };

@@ -1,14 +1,14 @@
 import type { RoomMember, RoomState } from "#src/editor/session/encrypted-room.ts";
 import type { Transport } from "#src/features/collaboration/state/transport.ts";
 
-interface End {
+interface Endpoint {
   readonly member: RoomMember;
-  isAway: boolean;
+  isOffline: boolean;
   /** Messages in flight to this member. */
   inbox: { readonly channel: string; readonly text: string; readonly from: RoomMember }[];
-  readonly hearing: Set<(channel: string, data: unknown, from: RoomMember) => void>;
-  readonly watching: Set<(state: RoomState) => void>;
-  readonly meeting: Set<(member: RoomMember) => void>;
+  readonly messageListeners: Set<(channel: string, data: unknown, from: RoomMember) => void>;
+  readonly stateListeners: Set<(state: RoomState) => void>;
+  readonly memberListeners: Set<(member: RoomMember) => void>;
 }
 
 function add<Listener>(listeners: Set<Listener>, listener: Listener): () => void {
@@ -21,63 +21,63 @@ function add<Listener>(listeners: Set<Listener>, listener: Listener): () => void
  * `EncryptedRoom`.
  */
 export function testRoom() {
-  const ends = new Map<string, End>();
+  const endpoints = new Map<string, Endpoint>();
   /** Every message sent so far. */
   const sent: string[] = [];
-  const othersOf = (end: End) => [...ends.values()].filter((other) => other !== end && !other.isAway);
-  const stateOf = (end: End): RoomState =>
-    end.isAway
+  const othersOf = (endpoint: Endpoint) => [...endpoints.values()].filter((other) => other !== endpoint && !other.isOffline);
+  const stateOf = (endpoint: Endpoint): RoomState =>
+    endpoint.isOffline
       ? { is: "away", why: { reason: "unreachable", message: "Disconnected." } }
-      : { is: "in", me: end.member.id, others: othersOf(end).map(({ member }) => member) };
+      : { is: "in", me: endpoint.member.id, others: othersOf(endpoint).map(({ member }) => member) };
 
-  function setAway(id: string, isAway: boolean): void {
-    const end = ends.get(id);
-    if (end === undefined || end.isAway === isAway) return;
-    end.isAway = isAway;
-    for (const other of ends.values()) {
-      if (isAway) other.inbox = other === end ? [] : other.inbox.filter(({ from }) => from.id !== id);
-      for (const listener of other.watching) listener(stateOf(other));
+  function setOffline(id: string, isAway: boolean): void {
+    const endpoint = endpoints.get(id);
+    if (endpoint === undefined || endpoint.isOffline === isAway) return;
+    endpoint.isOffline = isAway;
+    for (const other of endpoints.values()) {
+      if (isAway) other.inbox = other === endpoint ? [] : other.inbox.filter(({ from }) => from.id !== id);
+      for (const listener of other.stateListeners) listener(stateOf(other));
     }
-    for (const other of isAway ? [] : othersOf(end)) {
-      for (const listener of other.meeting) listener(end.member);
-      for (const listener of end.meeting) listener(other.member);
+    for (const other of isAway ? [] : othersOf(endpoint)) {
+      for (const listener of other.memberListeners) listener(endpoint.member);
+      for (const listener of endpoint.memberListeners) listener(other.member);
     }
   }
 
   function deliver(id: string): boolean {
-    const end = ends.get(id);
-    const next = end?.inbox.shift();
-    if (end === undefined || next === undefined) return false;
-    for (const listener of end.hearing) listener(next.channel, JSON.parse(next.text), next.from);
+    const endpoint = endpoints.get(id);
+    const next = endpoint?.inbox.shift();
+    if (endpoint === undefined || next === undefined) return false;
+    for (const listener of endpoint.messageListeners) listener(next.channel, JSON.parse(next.text), next.from);
     return true;
   }
 
   return {
     sent,
     deliver,
-    disconnect: (id: string) => setAway(id, true),
-    connect: (id: string) => setAway(id, false),
+    disconnect: (id: string) => setOffline(id, true),
+    connect: (id: string) => setOffline(id, false),
     deliverAll(): void {
-      while ([...ends.keys()].filter(deliver).length > 0);
+      while ([...endpoints.keys()].filter(deliver).length > 0);
     },
     /** The transport stays disconnected until `connect` is called. */
     createTransport(id: string, isOwner = false): Transport {
       const member = { id, isOwner };
-      const end: End = { member, isAway: true, inbox: [], hearing: new Set(), watching: new Set(), meeting: new Set() };
-      ends.set(id, end);
+      const endpoint: Endpoint = { member, isOffline: true, inbox: [], messageListeners: new Set(), stateListeners: new Set(), memberListeners: new Set() };
+      endpoints.set(id, endpoint);
       return {
-        state: () => stateOf(end),
-        onState: (listener) => add(end.watching, listener),
-        onMemberConnected: (listener) => add(end.meeting, listener),
+        state: () => stateOf(endpoint),
+        onState: (listener) => add(endpoint.stateListeners, listener),
+        onMemberConnected: (listener) => add(endpoint.memberListeners, listener),
         channel: (channel, read) => ({
           send(message, { to } = {}) {
             const text = JSON.stringify(message);
             sent.push(text);
-            for (const other of end.isAway ? [] : othersOf(end))
+            for (const other of endpoint.isOffline ? [] : othersOf(endpoint))
               if ((to ?? other.member.id) === other.member.id) other.inbox.push({ channel, text, from: member });
           },
           listen: (listener) =>
-            add(end.hearing, (name, data, from) => {
+            add(endpoint.messageListeners, (name, data, from) => {
               const message = name === channel ? read(data) : null;
               if (message !== null) listener(message, from, false);
             }),

@@ -2,7 +2,7 @@ import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import { findEntries, splitWords } from "#src/core/component-api/names/name-table.ts";
 import { serviceTimeMs } from "#src/core/component-api/serving-settings.ts";
 import { byDefinition, type SettingField, type SettingSource } from "#src/core/design/settings.ts";
-import { costFaults } from "./cost-conformance.ts";
+import { checkCost } from "./cost-conformance.ts";
 import { recordVisit } from "./recording-visit.ts";
 
 /** The contents of one component type's folder in component-library/. */
@@ -15,17 +15,17 @@ export interface KindFolder {
   readonly test: string;
   readonly icon: string;
   /** The icon's markup as the editor renders it. */
-  readonly drawnIcon: string;
+  readonly renderedIcon: string;
   readonly kind: ComponentKind;
 }
 
 export interface ConformanceRule {
   readonly name: string;
   /** Returns one message per violation, or an empty array if the folder conforms. */
-  readonly faults: (folder: KindFolder) => readonly string[];
+  readonly check: (folder: KindFolder) => readonly string[];
 }
 
-const rule = (name: string, faults: ConformanceRule["faults"]): ConformanceRule => ({ name, faults });
+const rule = (name: string, check: ConformanceRule["check"]): ConformanceRule => ({ name, check });
 
 /** Rules that every component type must meet. The fixture in `invalid-kind.ts` must violate each one. */
 export const conformanceRules: readonly ConformanceRule[] = [
@@ -45,7 +45,7 @@ export const conformanceRules: readonly ConformanceRule[] = [
       ? []
       : ["In definition.ts, start the summary with a capital letter and end it with a period."]),
     ...(kind.keywords.length > 0 ? [] : ["Add at least one keyword in definition.ts."]),
-    ...statedSettings(kind).flatMap((raw) =>
+    ...defaultAndPresetSettings(kind).flatMap((raw) =>
       kind.caption(raw).trim() === ""
         ? [`In definition.ts, caption returns an empty string for ${JSON.stringify(raw)}.`]
         : [],
@@ -60,10 +60,10 @@ export const conformanceRules: readonly ConformanceRule[] = [
 
   rule("has valid defaults that survive a JSON round trip", ({ kind }) => {
     const defaults = kind.resolve({});
-    const throughJson: unknown = JSON.parse(JSON.stringify(defaults));
-    const again = kind.check(throughJson);
-    if (again.length > 0) return again.map((fault) => `A default in settings.ts is invalid: ${fault.message}`);
-    const resolvedAgain = kind.resolve(throughJson);
+    const roundTripped: unknown = JSON.parse(JSON.stringify(defaults));
+    const errors = kind.check(roundTripped);
+    if (errors.length > 0) return errors.map((error) => `A default in settings.ts is invalid: ${error.message}`);
+    const resolvedAgain = kind.resolve(roundTripped);
     return Object.keys({ ...defaults, ...resolvedAgain })
       .filter((name) => !Object.is(defaults[name], resolvedAgain[name]))
       .map((name) => `In settings.ts, the default of ${name} changes in a JSON round trip. Use a JSON value.`);
@@ -76,16 +76,16 @@ export const conformanceRules: readonly ConformanceRule[] = [
       ...Object.keys(defaults)
         .filter((name) => !names.has(name))
         .map((name) => `${name} has a default but no form field. Declare it in settings.ts.`),
-      ...kind.form.flatMap((field) => fieldFaults(field, defaults)),
+      ...kind.form.flatMap((field) => checkField(field, defaults)),
     ];
   }),
 
   rule("gives a dated source for every default and preset", ({ kind }) => [
     ...kind.form.flatMap((field) => [
-      ...sourceFaults(field.name, "settings.ts", field.source),
-      ...unexplainedFaults(field),
+      ...checkSource(field.name, "settings.ts", field.source),
+      ...checkDefaultIsExplained(field),
     ]),
-    ...kind.presets.flatMap(({ title, source }) => sourceFaults(`the preset "${title}"`, "definition.ts", source)),
+    ...kind.presets.flatMap(({ title, source }) => checkSource(`the preset "${title}"`, "definition.ts", source)),
   ]),
 
   rule("has valid presets with unique titles", ({ kind }) => [
@@ -96,7 +96,7 @@ export const conformanceRules: readonly ConformanceRule[] = [
       kind
         .check(preset.settings)
         .map(
-          (fault) => `Fix ${fault.path.join(".")} in the preset "${preset.title}" in definition.ts: ${fault.message}`,
+          (error) => `Fix ${error.path.join(".")} in the preset "${preset.title}" in definition.ts: ${error.message}`,
         ),
     ),
   ]),
@@ -109,15 +109,15 @@ export const conformanceRules: readonly ConformanceRule[] = [
   ),
 
   rule("has a finite latency that's at least its service time", ({ kind }) =>
-    statedSettings(kind).flatMap((raw) => servingFaults(kind, raw)),
+    defaultAndPresetSettings(kind).flatMap((raw) => checkServing(kind, raw)),
   ),
 
   rule("has a visit program that matches its role", ({ kind }) =>
-    statedSettings(kind).flatMap((raw) => [...visitFaults(kind, raw, "read"), ...visitFaults(kind, raw, "write")]),
+    defaultAndPresetSettings(kind).flatMap((raw) => [...checkVisit(kind, raw, "read"), ...checkVisit(kind, raw, "write")]),
   ),
 
   rule("has a hit ratio only if it's a cache, and a routing policy only if it's a router", ({ kind }) =>
-    statedSettings(kind).flatMap((raw) => {
+    defaultAndPresetSettings(kind).flatMap((raw) => {
       const ratio = kind.hitRatio(raw);
       const inRange = ratio !== null && ratio >= 0 && ratio <= 1;
       return [
@@ -134,7 +134,7 @@ export const conformanceRules: readonly ConformanceRule[] = [
   ),
 
   rule("has valid reliability data with a source", ({ kind }) =>
-    statedSettings(kind).flatMap((raw) => {
+    defaultAndPresetSettings(kind).flatMap((raw) => {
       const { mtbfHours, mttrMinutes, units, unitsNeeded, source } = kind.reliability(raw);
       const availability = mtbfHours / (mtbfHours + mttrMinutes / 60);
       return [
@@ -152,7 +152,7 @@ export const conformanceRules: readonly ConformanceRule[] = [
   ),
 
   rule("has an explained cost that never decreases as usage grows", ({ kind }) =>
-    statedSettings(kind).flatMap((raw) => costFaults(kind, raw)),
+    defaultAndPresetSettings(kind).flatMap((raw) => checkCost(kind, raw)),
   ),
 
   rule("has the required README sections", ({ readme }) =>
@@ -166,7 +166,7 @@ export const conformanceRules: readonly ConformanceRule[] = [
       ...(/^[a-z]+(-[a-z]+)*\.[a-z]+(-[a-z]+)*$/.test(id)
         ? []
         : [`definition.ts lists a rule with the invalid ID "${id}". Use the form "family.rule-name".`]),
-      ...([title, firesWhen, source].every((words) => words !== "")
+      ...([title, firesWhen, source].every((text) => text !== "")
         ? []
         : [`definition.ts lists the rule ${id}, which needs a title, firesWhen, and source.`]),
     ]),
@@ -179,10 +179,10 @@ export const conformanceRules: readonly ConformanceRule[] = [
       : [`Add a top-level proveRules("${name}", …) call to ${name}.test.ts.`]),
   ]),
 
-  rule("has a plain SVG icon that the editor renders completely", ({ icon, drawnIcon }) => iconFaults(icon, drawnIcon)),
+  rule("has a plain SVG icon that the editor renders completely", ({ icon, renderedIcon }) => checkIcon(icon, renderedIcon)),
 
   rule("rejects invalid values with the setting's name and the expected value", ({ kind }) => [
-    ...kind.form.flatMap((field) => badValuesOf(field).flatMap((bad) => faultFaults(kind, field, bad))),
+    ...kind.form.flatMap((field) => invalidValuesFor(field).flatMap((invalidValue) => checkInvalidValue(kind, field, invalidValue))),
     ...(kind.check("text").length > 0 && kind.check([]).length > 0
       ? []
       : ["Settings that aren't an object are accepted. Use defineKind in definition.ts."]),
@@ -203,12 +203,12 @@ export const conformanceRules: readonly ConformanceRule[] = [
   }),
 ];
 
-function statedSettings(kind: ComponentKind): readonly unknown[] {
+function defaultAndPresetSettings(kind: ComponentKind): readonly unknown[] {
   return [{}, ...kind.presets.map((preset) => preset.settings)];
 }
 
 /** The `byDefinition` source justifies only 0, 1, and non-numeric defaults. Other numbers need their own source. */
-function unexplainedFaults({ name, defaultValue, source }: SettingField): readonly string[] {
+function checkDefaultIsExplained({ name, defaultValue, source }: SettingField): readonly string[] {
   const isPlain = typeof defaultValue !== "number" || defaultValue === 0 || defaultValue === 1;
   return isPlain || source.text !== byDefinition.text
     ? []
@@ -216,16 +216,16 @@ function unexplainedFaults({ name, defaultValue, source }: SettingField): readon
 }
 
 /** Requires a date unless the value is true by definition. */
-function sourceFaults(of: string, file: string, { text, confidence, date }: SettingSource): readonly string[] {
+function checkSource(subject: string, file: string, { text, confidence, date }: SettingSource): readonly string[] {
   return [
-    ...(text.trim() === "" ? [`Add a source for ${of} in ${file}.`] : []),
+    ...(text.trim() === "" ? [`Add a source for ${subject} in ${file}.`] : []),
     ...(confidence === "definition" || /^\d{4}(-\d{2})?$/.test(date ?? "")
       ? []
-      : [`Add a date (YYYY or YYYY-MM) to the source of ${of} in ${file}.`]),
+      : [`Add a date (YYYY or YYYY-MM) to the source of ${subject} in ${file}.`]),
   ];
 }
 
-const unitOfEnding: readonly (readonly [ending: RegExp, unit: string])[] = [
+const unitsBySuffix: readonly (readonly [ending: RegExp, unit: string])[] = [
   [/Ms$/, "ms"],
   [/PerSecond$/, "per second"],
   [/Bytes$/, "bytes"],
@@ -234,9 +234,9 @@ const unitOfEnding: readonly (readonly [ending: RegExp, unit: string])[] = [
   [/Ratio$/, "ratio"],
 ];
 
-function fieldFaults(field: SettingField, defaults: Readonly<Record<string, unknown>>): readonly string[] {
+function checkField(field: SettingField, defaults: Readonly<Record<string, unknown>>): readonly string[] {
   const numeric = field.input === "number" || field.input === "integer";
-  const wanted = unitOfEnding.find(([ending]) => ending.test(field.name))?.[1];
+  const expectedUnit = unitsBySuffix.find(([suffix]) => suffix.test(field.name))?.[1];
   const { defaultValue, minimum, maximum, name } = field;
   return [
     ...(field.title === "" || field.help === "" || field.group === ""
@@ -245,9 +245,9 @@ function fieldFaults(field: SettingField, defaults: Readonly<Record<string, unkn
     ...(numeric === (field.unit !== "")
       ? []
       : [`In settings.ts, ${name} has the unit "${field.unit}". Give a unit to all numeric settings and no others.`]),
-    ...(wanted === undefined || wanted === field.unit
+    ...(expectedUnit === undefined || expectedUnit === field.unit
       ? []
-      : [`In settings.ts, set the unit of ${name} to "${wanted}" to match its suffix.`]),
+      : [`In settings.ts, set the unit of ${name} to "${expectedUnit}" to match its suffix.`]),
     ...(Object.hasOwn(defaults, name) && defaults[name] === defaultValue
       ? []
       : [`In settings.ts, the form's default for ${name} differs from the resolved default.`]),
@@ -263,7 +263,7 @@ function fieldFaults(field: SettingField, defaults: Readonly<Record<string, unkn
   ];
 }
 
-function servingFaults(kind: ComponentKind, raw: unknown): readonly string[] {
+function checkServing(kind: ComponentKind, raw: unknown): readonly string[] {
   const serving = kind.serving(raw);
   const servesNothing = kind.role === "container" || kind.role === "source";
   // A server can have no station if it only forwards calls.
@@ -273,14 +273,14 @@ function servingFaults(kind: ComponentKind, raw: unknown): readonly string[] {
       : [`In definition.ts, serving must not return null for the role "${kind.role}".`];
   if (servesNothing) return [`In definition.ts, serving must return null for the role "${kind.role}".`];
   const positive = [serving.instances, serving.concurrency, serving.capacityPerSecond, serving.mtbfHours];
-  const others = [serving.latencyMs, serving.variability, serving.mttrMinutes, serving.queueLimit ?? 0];
+  const nonnegative = [serving.latencyMs, serving.variability, serving.mttrMinutes, serving.queueLimit ?? 0];
   return [
     ...(positive.every((amount) => Number.isFinite(amount) && amount > 0)
       ? []
       : [
           "In definition.ts, serving must return finite, positive instances, concurrency, capacityPerSecond, and mtbfHours.",
         ]),
-    ...(others.every((amount) => Number.isFinite(amount) && amount >= 0)
+    ...(nonnegative.every((amount) => Number.isFinite(amount) && amount >= 0)
       ? []
       : [
           "In definition.ts, serving must return finite, nonnegative latencyMs, variability, mttrMinutes, and queueLimit.",
@@ -291,12 +291,12 @@ function servingFaults(kind: ComponentKind, raw: unknown): readonly string[] {
   ];
 }
 
-function visitFaults(kind: ComponentKind, raw: unknown, operation: "read" | "write"): readonly string[] {
+function checkVisit(kind: ComponentKind, raw: unknown, operation: "read" | "write"): readonly string[] {
   const visit = recordVisit(kind, raw, { operation });
   if (kind.role === "container")
     return visit === null ? [] : ["In definition.ts, visit must return null for a container."];
   if (visit === null) return [`In definition.ts, visit returns null for a ${operation}. Return a program.`];
-  const demands: readonly string[] = {
+  const requiredSteps: readonly string[] = {
     source: ["calls in order"],
     server: kind.serving(raw) === null ? [] : ["serve("],
     external: ["serve(", "calls in order"],
@@ -307,19 +307,19 @@ function visitFaults(kind: ComponentKind, raw: unknown, operation: "read" | "wri
     broker: ["serve()", "deliver "],
   }[kind.role];
   // A server must call its dependencies in order, call them all in parallel, or route to one of them.
-  if (kind.role === "server" && !["calls in order", "call all", "route "].some((part) => visit.includes(part)))
+  if (kind.role === "server" && !["calls in order", "call all", "route "].some((step) => visit.includes(step)))
     return [`A ${operation} runs "${visit}", which makes no calls. Fix visit in definition.ts or behavior.ts.`];
-  return demands
-    .filter((part) => !visit.includes(part))
-    .map((part) => `A ${operation} runs "${visit}", which lacks "${part}". Fix visit in definition.ts or behavior.ts.`);
+  return requiredSteps
+    .filter((step) => !visit.includes(step))
+    .map((step) => `A ${operation} runs "${visit}", which lacks "${step}". Fix visit in definition.ts or behavior.ts.`);
 }
 
 const shapes = ["path", "circle", "rect", "line", "polyline", "ellipse"];
 
-function iconFaults(icon: string, drawnIcon: string): readonly string[] {
+function checkIcon(icon: string, renderedIcon: string): readonly string[] {
   const elements = [...icon.matchAll(/<\s*([a-zA-Z:!?]+)/g)].map((match) => match[1] ?? "");
-  const drawn = elements.filter((element) => shapes.includes(element)).length;
-  const drawnOnScreen = [...drawnIcon.matchAll(/<([a-z]+)/g)].filter((match) => shapes.includes(match[1] ?? "")).length;
+  const shapeCount = elements.filter((element) => shapes.includes(element)).length;
+  const renderedShapeCount = [...renderedIcon.matchAll(/<([a-z]+)/g)].filter((match) => shapes.includes(match[1] ?? "")).length;
   return [
     ...(icon.startsWith("<svg ") && icon.includes('viewBox="0 0 24 24"')
       ? []
@@ -333,15 +333,15 @@ function iconFaults(icon: string, drawnIcon: string): readonly string[] {
     ...(/\son[a-z]+\s*=|href|url\(|javascript:|data:|<!/i.test(icon)
       ? ["Remove scripts, event handlers, references, and comments from icon.svg."]
       : []),
-    ...(drawn > 0 && drawn <= 8 ? [] : [`icon.svg has ${drawn} shapes. Use 1 to 8.`]),
-    ...(drawn === drawnOnScreen
+    ...(shapeCount > 0 && shapeCount <= 8 ? [] : [`icon.svg has ${shapeCount} shapes. Use 1 to 8.`]),
+    ...(shapeCount === renderedShapeCount
       ? []
-      : [`The editor renders ${drawnOnScreen} of the ${drawn} shapes in icon.svg. Simplify the markup.`]),
+      : [`The editor renders ${renderedShapeCount} of the ${shapeCount} shapes in icon.svg. Simplify the markup.`]),
   ];
 }
 
 /** Returns values that the field must reject. */
-function badValuesOf(field: SettingField): readonly unknown[] {
+function invalidValuesFor(field: SettingField): readonly unknown[] {
   switch (field.input) {
     case "number":
     case "integer":
@@ -365,17 +365,17 @@ function badValuesOf(field: SettingField): readonly unknown[] {
   }
 }
 
-function faultFaults(kind: ComponentKind, field: SettingField, bad: unknown): readonly string[] {
-  const found = kind.check({ [field.name]: bad }).filter((fault) => fault.path[0] === field.name);
-  const [fault] = found;
-  if (fault === undefined) return [`In settings.ts, ${field.name} accepts the invalid value ${String(bad)}.`];
+function checkInvalidValue(kind: ComponentKind, field: SettingField, invalidValue: unknown): readonly string[] {
+  const errors = kind.check({ [field.name]: invalidValue }).filter((error) => error.path[0] === field.name);
+  const [error] = errors;
+  if (error === undefined) return [`In settings.ts, ${field.name} accepts the invalid value ${String(invalidValue)}.`];
   return [
-    ...(found.length === 1
+    ...(errors.length === 1
       ? []
-      : [`In settings.ts, ${field.name} reports ${found.length} errors for one value. Report only one.`]),
-    ...(fault.message.includes(field.title)
+      : [`In settings.ts, ${field.name} reports ${errors.length} errors for one value. Report only one.`]),
+    ...(error.message.includes(field.title)
       ? []
       : [`In settings.ts, the error for ${field.name} must include the setting's title.`]),
-    ...(fault.expected === "" ? [`In settings.ts, the error for ${field.name} must give the expected value.`] : []),
+    ...(error.expected === "" ? [`In settings.ts, the error for ${field.name} must give the expected value.`] : []),
   ];
 }

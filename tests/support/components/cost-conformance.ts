@@ -1,15 +1,15 @@
 import type { ComponentCost, MonthlyUsage } from "#src/core/component-api/cost.ts";
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
 
-const quiet: MonthlyUsage = { instances: 1, reads: 0, writes: 0, bytes: 0, busySeconds: 0, storedBytes: 0 };
+const idleUsage: MonthlyUsage = { instances: 1, reads: 0, writes: 0, bytes: 0, busySeconds: 0, storedBytes: 0 };
 
 /** Monthly usage levels in increasing order. No quantity decreases from one level to the next. */
-const growing: readonly MonthlyUsage[] = [
-  quiet,
-  { ...quiet, reads: 1e6 },
-  { ...quiet, reads: 1e6, writes: 1e6, busySeconds: 1e4 },
-  { ...quiet, reads: 1e6, writes: 1e6, busySeconds: 1e4, bytes: 1e12 },
-  { ...quiet, reads: 1e6, writes: 1e6, busySeconds: 1e4, bytes: 1e12, storedBytes: 1e12 },
+const usageLevels: readonly MonthlyUsage[] = [
+  idleUsage,
+  { ...idleUsage, reads: 1e6 },
+  { ...idleUsage, reads: 1e6, writes: 1e6, busySeconds: 1e4 },
+  { ...idleUsage, reads: 1e6, writes: 1e6, busySeconds: 1e4, bytes: 1e12 },
+  { ...idleUsage, reads: 1e6, writes: 1e6, busySeconds: 1e4, bytes: 1e12, storedBytes: 1e12 },
   { instances: 2, reads: 1e6, writes: 1e6, busySeconds: 1e4, bytes: 1e12, storedBytes: 1e12 },
   { instances: 7, reads: 1e9, writes: 1e8, busySeconds: 1e7, bytes: 1e13, storedBytes: 1e13 },
 ];
@@ -17,30 +17,30 @@ const growing: readonly MonthlyUsage[] = [
 /**
  * Checks that a component type's cost is finite, has an explanation, and never decreases as instances or usage grow.
  */
-export function costFaults(kind: ComponentKind, raw: unknown): readonly string[] {
-  const statements = growing.map((use) => kind.cost(raw, use));
+export function checkCost(kind: ComponentKind, raw: unknown): readonly string[] {
+  const costs = usageLevels.map((use) => kind.cost(raw, use));
   return [
     ...new Set(
-      statements.flatMap((statement, index) => [
-        ...(/^[A-Z].*\.$/.test(statement.explanation)
+      costs.flatMap((cost, index) => [
+        ...(/^[A-Z].*\.$/.test(cost.explanation)
           ? []
           : [
               "In cost.ts or definition.ts, the cost explanation must start with a capital letter and end with a period.",
             ]),
-        ...statement.uses.flatMap(({ resource, quantity }) =>
+        ...cost.uses.flatMap(({ resource, quantity }) =>
           quantity === null || (Number.isFinite(quantity) && quantity >= 0)
             ? []
             : [
                 `In cost.ts or definition.ts, the quantity of ${resource} is ${quantity}. It must be finite and nonnegative.`,
               ],
         ),
-        ...fallen(statements[index - 1], statement),
+        ...checkNoDecrease(costs[index - 1], cost),
       ]),
     ),
   ];
 }
 
-function fallen(before: ComponentCost | undefined, after: ComponentCost): readonly string[] {
+function checkNoDecrease(before: ComponentCost | undefined, after: ComponentCost): readonly string[] {
   return (before?.uses ?? []).flatMap(({ resource, quantity }) => {
     const now = after.uses.find((use) => use.resource === resource)?.quantity ?? null;
     return quantity === null || (now !== null && now >= quantity)

@@ -1,13 +1,13 @@
 import type { KindFolder } from "./conformance.ts";
 
 /** A component type that violates every conformance rule. It isn't in the catalog. */
-export const badKind: KindFolder = {
+export const invalidKind: KindFolder = {
   name: "bad-kind",
   files: ["definition.ts"],
   readme: "# Bad kind\n",
   test: "",
   icon: '<svg viewBox="0 0 16 16" onload="run()"><script>run()</script><image href="https://example.com/logo.png" /><path d="M0 0" /></svg>',
-  drawnIcon: "<svg></svg>",
+  renderedIcon: "<svg></svg>",
   kind: {
     id: "other-kind",
     title: "",

@@ -24,15 +24,15 @@ export const testKinds: KindDirectory = {
   suggest: (kind) =>
     kind === "store" ? ["cache", "database"] : [findClosestMatch(kind, kindTable.keys()) ?? []].flat(),
   findByAlias: (word) => {
-    const plain = word.toLowerCase();
-    return plain === "store" ? ["cache", "database"] : kindTable.has(plain) ? [plain] : [];
+    const lowercase = word.toLowerCase();
+    return lowercase === "store" ? ["cache", "database"] : kindTable.has(lowercase) ? [lowercase] : [];
   },
   allKinds: () => [...kindTable.keys()],
   numberOf: (kind, settings, name) => {
     const known = kindTable.get(kind)?.settings ?? {};
     if (!Object.hasOwn(known, name)) return undefined;
-    const stated = isPlainRecord(settings) && Object.hasOwn(settings, name) ? settings[name] : 1;
-    return typeof stated === "number" ? stated : null;
+    const value = isPlainRecord(settings) && Object.hasOwn(settings, name) ? settings[name] : 1;
+    return typeof value === "number" ? value : null;
   },
   numericSettings: (kind) => Object.keys(kindTable.get(kind)?.settings ?? {}),
   checkSettings: (kind, settings) => {
@@ -40,12 +40,12 @@ export const testKinds: KindDirectory = {
     if (!isPlainRecord(settings))
       return [{ path: [], message: "The settings must be an object.", expected: "an object" }];
     return Object.entries(settings).flatMap(([key, value]): SettingError[] => {
-      const most = known[key];
-      if (!Object.hasOwn(known, key) || most === undefined) {
+      const max = known[key];
+      if (!Object.hasOwn(known, key) || max === undefined) {
         return [{ path: [key], message: `"${key}" is not a setting of "${kind}".`, expected: "another key" }];
       }
-      if (typeof value === "number" && value >= 0 && value <= most) return [];
-      return [{ path: [key], message: `"${key}" is out of range.`, expected: `a number from 0 to ${most}` }];
+      if (typeof value === "number" && value >= 0 && value <= max) return [];
+      return [{ path: [key], message: `"${key}" is out of range.`, expected: `a number from 0 to ${max}` }];
     });
   },
 };
@@ -72,30 +72,30 @@ export function design(...lines: readonly string[]): Design {
     const found = nodes.get(id);
     if (found !== undefined) return found;
     const word = id.replace(/-?\d+$/, "");
-    const made = { id, kind: aliases.get(word) ?? word, position: { x: 100 * nodes.size, y: 0 } };
-    nodes.set(id, made);
-    return made;
+    const current = { id, kind: aliases.get(word) ?? word, position: { x: 100 * nodes.size, y: 0 } };
+    nodes.set(id, current);
+    return current;
   };
   for (const line of lines) {
     const [container, members] = line.split(":");
     if (container !== undefined && members !== undefined) {
-      const holder = node(container.trim());
-      for (const id of members.trim().split(/\s+/)) nodes.set(id, { ...node(id), parent: holder.id });
+      const group = node(container.trim());
+      for (const id of members.trim().split(/\s+/)) nodes.set(id, { ...node(id), parent: group.id });
       continue;
     }
     let previous: string | null = null;
-    for (const part of line.split("->")) {
-      const match = /^\s*([\w-]+)(?:\(([^)]*)\))?(?:\s+(\d+)\/s)?\s*$/.exec(part);
+    for (const segment of line.split("->")) {
+      const match = /^\s*([\w-]+)(?:\(([^)]*)\))?(?:\s+(\d+)\/s)?\s*$/.exec(segment);
       const id = match?.[1];
-      if (id === undefined) throw new Error(`Not a node: ${part}`);
-      const made = node(id);
+      if (id === undefined) throw new Error(`Not a node: ${segment}`);
+      const current = node(id);
       const settings = match?.[2];
       if (settings !== undefined) {
         const pairs = settings.split(",").map((pair): [string, number] => {
           const [key = "", value = ""] = pair.trim().split(/\s+/);
           return [key, Number(value)];
         });
-        nodes.set(id, { ...made, settings: Object.fromEntries(pairs) });
+        nodes.set(id, { ...current, settings: Object.fromEntries(pairs) });
       }
       const rate = match?.[3];
       if (rate !== undefined) journeys.set(id, { id, source: id, ratePerSecond: Number(rate) });

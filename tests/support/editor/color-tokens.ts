@@ -2,8 +2,8 @@ type Theme = "light" | "dark";
 
 /** Resolves a stylesheet's light and dark value pairs for one theme. */
 export function cssIn(theme: Theme, css: string): string {
-  const ofBothThemes = /var\(--in-light,\s*([^;]+?)\)\s*var\(--in-dark,\s*([^;]+)\);/g;
-  return css.replace(ofBothThemes, (_, light: string, dark: string) => `${theme === "light" ? light : dark};`);
+  const themePair = /var\(--in-light,\s*([^;]+?)\)\s*var\(--in-dark,\s*([^;]+)\);/g;
+  return css.replace(themePair, (_, light: string, dark: string) => `${theme === "light" ? light : dark};`);
 }
 
 /** Returns a stylesheet's custom properties for one theme. */

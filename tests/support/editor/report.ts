@@ -6,7 +6,7 @@ import { fullReportAt } from "#src/core/metrics/full-report.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 
 /** Parses a design file object and analyzes it at the given load, as the app does. */
-export function computed(
+export function analyzeFile(
   file: Readonly<Record<string, unknown>>,
   load = 1,
 ): { readonly design: Design; readonly report: AnalysisReport } {

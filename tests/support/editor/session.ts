@@ -36,9 +36,9 @@ class MemoryStorage {
   /** Editing state saved with the design. */
   editing: string | null = null;
   /** The `replacesPreviousVersion` flag of each save. */
-  readonly goingOn: boolean[] = [];
+  readonly replacedVersions: boolean[] = [];
   listener: (designs: readonly []) => void = () => {};
-  refusal: StorageError | null = null;
+  writeError: StorageError | null = null;
   gate: Promise<void> = Promise.resolve();
 
   constructor(design: Design) {
@@ -73,7 +73,7 @@ class MemoryStorage {
       loadEditingState: async () => succeed(null),
       loadSnapshot: unused,
       create: async (design) => {
-        if (this.refusal !== null) return fail(this.refusal);
+        if (this.writeError !== null) return fail(this.writeError);
         this.created.push(design);
         this.stored = { design, revision: 1 };
         return succeed(this.summary("copy"));
@@ -98,13 +98,13 @@ class MemoryStorage {
       ): Promise<Result<ReturnType<MemoryStorage["summary"]>, StorageError>> => {
         this.saves.push(design.name);
         await this.gate;
-        if (this.refusal !== null) return fail(this.refusal);
+        if (this.writeError !== null) return fail(this.writeError);
         if (this.stored === null) return fail({ code: "not-found", message: "gone" });
         const storedRevision = this.stored.revision;
         if (storedRevision !== expected) return fail({ code: "conflict", message: "stale", storedRevision });
         this.stored = { design, revision: expected + 1 };
         this.editing = extras?.editing ?? null;
-        this.goingOn.push(extras?.replacesPreviousVersion === true);
+        this.replacedVersions.push(extras?.replacesPreviousVersion === true);
         return succeed(this.summary(id));
       },
     };
@@ -114,14 +114,14 @@ class MemoryStorage {
 class RecordingEngine implements AnalysisEngine {
   readonly requests: AnalysisRequest[] = [];
   readonly loads: number[] = [];
-  listener: (answer: AnalysisResponse) => void = () => {};
+  listener: (response: AnalysisResponse) => void = () => {};
   analyze(request: AnalysisRequest): void {
     this.requests.push(request);
   }
   changeLoad(_revision: number, load: number): void {
     this.loads.push(load);
   }
-  onResponse(listener: (answer: AnalysisResponse) => void): () => void {
+  onResponse(listener: (response: AnalysisResponse) => void): () => void {
     this.listener = listener;
     return () => {};
   }
@@ -132,12 +132,12 @@ class RecordingEngine implements AnalysisEngine {
   }
 }
 
-class RecordingStudies implements BackgroundAnalysisEngine {
+class RecordingBackgroundEngine implements BackgroundAnalysisEngine {
   readonly requests: BackgroundAnalysisRequest[] = [];
   /** Number of analyses stopped before they finished. */
   stopped = 0;
-  listener: (answer: BackgroundAnalysisResponse) => void = () => {};
-  start(request: BackgroundAnalysisRequest, listener: (answer: BackgroundAnalysisResponse) => void): () => void {
+  listener: (response: BackgroundAnalysisResponse) => void = () => {};
+  start(request: BackgroundAnalysisRequest, listener: (response: BackgroundAnalysisResponse) => void): () => void {
     this.requests.push(request);
     this.listener = listener;
     return () => {
@@ -150,20 +150,20 @@ class RecordingStudies implements BackgroundAnalysisEngine {
 class RecordingSimulator implements SimulationEngine {
   readonly requests: SimulationRequest[] = [];
   /** Log of the commands sent to running simulations. */
-  readonly orders: string[] = [];
-  listener: (answer: SimulationResponse) => void = () => {};
-  start(request: SimulationRequest, listener: (answer: SimulationResponse) => void): RunningSimulation {
+  readonly commands: string[] = [];
+  listener: (response: SimulationResponse) => void = () => {};
+  start(request: SimulationRequest, listener: (response: SimulationResponse) => void): RunningSimulation {
     this.requests.push(request);
     this.listener = listener;
-    const note = (order: string) => () => void this.orders.push(order);
+    const logCommand = (command: string) => () => void this.commands.push(command);
     return {
-      pause: note("pause"),
-      resume: note("resume"),
-      setSpeed: (speed) => this.orders.push(`speed ${speed}`),
-      injectFailure: ({ type, target }) => this.orders.push(`${type} ${target}`),
-      recover: (target) => this.orders.push(`recover ${target}`),
-      finish: note("finish"),
-      stop: note("stop"),
+      pause: logCommand("pause"),
+      resume: logCommand("resume"),
+      setSpeed: (speed) => this.commands.push(`speed ${speed}`),
+      injectFailure: ({ type, target }) => this.commands.push(`${type} ${target}`),
+      recover: (target) => this.commands.push(`recover ${target}`),
+      finish: logCommand("finish"),
+      stop: logCommand("stop"),
     };
   }
   dispose(): void {}
@@ -174,13 +174,13 @@ export interface TestLock {
   lose: () => void;
 }
 
-const engines = () => ({
+const createFakeEngines = () => ({
   engine: new RecordingEngine(),
-  backgroundAnalysisEngine: new RecordingStudies(),
+  backgroundAnalysisEngine: new RecordingBackgroundEngine(),
   simulator: new RecordingSimulator(),
 });
 
-const surroundings = {
+const baseOptions = {
   designId: "d",
   revision: 1,
   kinds: testKinds,
@@ -190,23 +190,23 @@ const surroundings = {
 
 /** Creates a read-only follower session that has no storage. */
 export function followSession(design: Design, follows: string) {
-  const used = engines();
-  const session = createSession({ ...surroundings, ...used, design, follows });
-  return { ...used, session, state: session.store.getState };
+  const fakes = createFakeEngines();
+  const session = createSession({ ...baseOptions, ...fakes, design, follows });
+  return { ...fakes, session, state: session.store.getState };
 }
 
 export function openSession(
   design: Design,
   lock: TestLock = { held: false, lose: () => {} },
   editing: string | null = null,
-  layout: LayoutEngine = surroundings.layout,
+  layout: LayoutEngine = baseOptions.layout,
   unsaved?: UnsavedEdits,
 ) {
   const storage = new MemoryStorage(design);
-  const used = engines();
+  const fakes = createFakeEngines();
   const session = createSession({
-    ...surroundings,
-    ...used,
+    ...baseOptions,
+    ...fakes,
     layout,
     design,
     savedAtMs: 0,
@@ -223,5 +223,5 @@ export function openSession(
       },
     },
   });
-  return { storage, ...used, session, state: session.store.getState };
+  return { storage, ...fakes, session, state: session.store.getState };
 }

@@ -6,12 +6,12 @@ import { parseTextSyntax } from "#src/io/text-syntax/parse-text-syntax.ts";
 import { planText, type TextPlan } from "#src/io/text-syntax/plan-text.ts";
 
 /** Applies quick add text to a design, which is empty by default. */
-export function typed(
+export function applyQuickAdd(
   text: string,
   design: Design = emptyDesign("Typed"),
 ): { readonly plan: TextPlan; readonly design: Design } {
   const plan = planText(parseTextSyntax(text), { design });
-  const drawn = upsertRecords(design, { records: plan.drawn, kinds: kindDirectory });
-  if (!drawn.ok) throw new Error(drawn.problem.message);
-  return { plan, design: drawn.value };
+  const updated = upsertRecords(design, { records: plan.drawn, kinds: kindDirectory });
+  if (!updated.ok) throw new Error(updated.problem.message);
+  return { plan, design: updated.value };
 }

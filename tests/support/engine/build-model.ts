@@ -85,9 +85,9 @@ export class ModelBuilder {
   }
 
   define(routine: number, program: Program): void {
-    const before = this.routines[routine];
-    if (before === undefined) throw new RangeError(`Routine ${routine} doesn't exist`);
-    this.routines[routine] = { ...before, program };
+    const existing = this.routines[routine];
+    if (existing === undefined) throw new RangeError(`Routine ${routine} doesn't exist`);
+    this.routines[routine] = { ...existing, program };
   }
 
   /**

@@ -32,18 +32,18 @@ import { assertWeights } from "#src/core/engine/simulation/write-stations.ts";
 
 // Builds individual kernel mechanisms by serializing their settings, the same way that a plan does.
 
-function told(write: (plan: PlanWriter) => void): PlanReader {
+function serializeSettings(write: (plan: PlanWriter) => void): PlanReader {
   const plan = new PlanWriter({ seed: 0, replication: 0 });
   write(plan);
   return new PlanReader(plan.values);
 }
 
 export function breakerOf(settings: CircuitBreaker): BreakerState {
-  return new BreakerState(told((plan) => writeBreaker(plan, settings)));
+  return new BreakerState(serializeSettings((plan) => writeBreaker(plan, settings)));
 }
 
 export function rateLimiterOf(limiter: Limiter): RateLimiter {
-  return new RateLimiter(told((plan) => writeLimiter(plan, limiter)));
+  return new RateLimiter(serializeSettings((plan) => writeLimiter(plan, limiter)));
 }
 
 export function autoscalerOf(
@@ -51,38 +51,38 @@ export function autoscalerOf(
   timing: { readonly metricWindowMs: number; readonly startUpMs: number },
   startInstances: number,
 ): AutoscalerState {
-  return new AutoscalerState(told((plan) => writeAutoscaler(plan, settings, timing, startInstances)));
+  return new AutoscalerState(serializeSettings((plan) => writeAutoscaler(plan, settings, timing, startInstances)));
 }
 
-export function keyCacheOf(content: CacheConfig, stream: RandomStream): KeyCache {
+export function keyCacheOf(config: CacheConfig, stream: RandomStream): KeyCache {
   return new KeyCache(
-    told((plan) => writeKeyCache(plan, content)),
+    serializeSettings((plan) => writeKeyCache(plan, config)),
     stream,
   );
 }
 
 export function arrivalsOf(pattern: ArrivalPattern, ratePerSecond: number, stream: RandomStream): ArrivalProcess {
   return createArrivalProcess(
-    told((plan) => writeArrivals(plan, pattern, ratePerSecond)),
+    serializeSettings((plan) => writeArrivals(plan, pattern, ratePerSecond)),
     stream,
   );
 }
 
-export function samplerOf(law: TimeDistribution): TimeSampler {
-  return new TimeSampler(told((plan) => writeTimeDistribution(plan, law)));
+export function samplerOf(distribution: TimeDistribution): TimeSampler {
+  return new TimeSampler(serializeSettings((plan) => writeTimeDistribution(plan, distribution)));
 }
 
 /** @param weights Pass null for equal weights. */
 export function dispatcherOf(
   policy: Dispatch | RoutingPolicy,
-  shares: readonly number[] | null,
+  weights: readonly number[] | null,
   count: number,
   stream: RandomStream,
 ): Dispatcher {
   const dispatcher = new Dispatcher(policyCodes[policy], count, stream);
-  if (shares !== null) {
-    assertWeights(shares, count);
-    dispatcher.setWeights(Float64Array.from(shares));
+  if (weights !== null) {
+    assertWeights(weights, count);
+    dispatcher.setWeights(Float64Array.from(weights));
   }
   return dispatcher;
 }

@@ -19,7 +19,7 @@ import { Replication } from "#src/core/engine/simulation/replication.ts";
 import { assertConserved } from "#src/core/engine/simulation/results/conservation.ts";
 
 /** A partial simulation plan for tests. Omitted fields get defaults. */
-export interface PlanParts {
+export interface PartialPlan {
   readonly nodes: readonly Partial<NodeBehavior>[];
   readonly stations?: readonly (Partial<Station> & { readonly node: number })[];
   readonly edges?: readonly (Partial<EdgeBehavior> & { readonly source: number; readonly target: number })[];
@@ -34,7 +34,7 @@ export interface PlanParts {
   readonly intervalMs?: number;
 }
 
-const plainNode: NodeBehavior = {
+const defaultNode: NodeBehavior = {
   instances: 1,
   queueDiscipline: "first-come",
   shedAfterMs: null,
@@ -45,7 +45,7 @@ const plainNode: NodeBehavior = {
   delivery: null,
 };
 
-const plainStation: Omit<Station, "node"> = {
+const defaultStation: Omit<Station, "node"> = {
   edge: null,
   servers: 1,
   queues: 1,
@@ -58,7 +58,7 @@ const plainStation: Omit<Station, "node"> = {
   scalability: null,
 };
 
-const plainCall: Omit<CallSite, "edge" | "routine"> = {
+const defaultCall: Omit<CallSite, "edge" | "routine"> = {
   networkMs: 0,
   payloadBytes: 0,
   timeoutMs: null,
@@ -69,17 +69,17 @@ const plainCall: Omit<CallSite, "edge" | "routine"> = {
   circuitBreaker: null,
 };
 
-export function planOf(parts: PlanParts): SimulationPlan {
+export function planOf(partial: PartialPlan): SimulationPlan {
   return {
     model: {
-      nodeIds: parts.nodes.map((_, index) => `node ${index}`),
-      edgeIds: (parts.edges ?? []).map((_, index) => `edge ${index}`),
-      journeyIds: parts.journeys.map((_, index) => `journey ${index}`),
-      stations: (parts.stations ?? []).map((station) => ({ ...plainStation, ...station })),
-      limiters: parts.limiters ?? [],
-      routines: parts.routines.map((routine) => ({ edge: null, journey: 0, outcome: null, ...routine })),
-      calls: (parts.calls ?? []).map((call) => ({ ...plainCall, ...call })),
-      journeys: parts.journeys.map(({ ratePerSecond = 0, closed = null, routine = 0, latencyTargets = [] }) => ({
+      nodeIds: partial.nodes.map((_, index) => `node ${index}`),
+      edgeIds: (partial.edges ?? []).map((_, index) => `edge ${index}`),
+      journeyIds: partial.journeys.map((_, index) => `journey ${index}`),
+      stations: (partial.stations ?? []).map((station) => ({ ...defaultStation, ...station })),
+      limiters: partial.limiters ?? [],
+      routines: partial.routines.map((routine) => ({ edge: null, journey: 0, outcome: null, ...routine })),
+      calls: (partial.calls ?? []).map((call) => ({ ...defaultCall, ...call })),
+      journeys: partial.journeys.map(({ ratePerSecond = 0, closed = null, routine = 0, latencyTargets = [] }) => ({
         ratePerSecond,
         closed,
         routine,
@@ -87,25 +87,25 @@ export function planOf(parts: PlanParts): SimulationPlan {
       })),
     },
     behavior: {
-      nodes: parts.nodes.map((node) => ({ ...plainNode, ...node })),
-      edges: (parts.edges ?? []).map((edge) => ({
+      nodes: partial.nodes.map((node) => ({ ...defaultNode, ...node })),
+      edges: (partial.edges ?? []).map((edge) => ({
         isReplication: false,
         cancelsOnTimeout: false,
         retryBudgetRatio: null,
         ...edge,
       })),
-      journeys: parts.journeys.map(({ arrivals = { type: "poisson" }, operation = "read" }) => ({
+      journeys: partial.journeys.map(({ arrivals = { type: "poisson" }, operation = "read" }) => ({
         arrivals,
         operation,
       })),
     },
     load: 1,
-    seed: parts.seed ?? 1,
+    seed: partial.seed ?? 1,
     durationMs: 1000,
     warmUpMs: 0,
-    timeline: parts.timeline ?? [],
-    intervalMs: parts.intervalMs ?? 1000,
-    tracedRequests: parts.tracedRequests ?? 0,
+    timeline: partial.timeline ?? [],
+    intervalMs: partial.intervalMs ?? 1000,
+    tracedRequests: partial.tracedRequests ?? 0,
   };
 }
 
@@ -127,17 +127,17 @@ export function requestsAt(...timesMs: readonly number[]) {
 }
 
 /** Runs the plan on the JavaScript kernel, whose state tests can inspect. */
-export function scriptOf(plan: SimulationPlan): Replication {
+export function createScriptReplication(plan: SimulationPlan): Replication {
   return new Replication(plan, 0, (numbers) => new ScriptRun(numbers));
 }
 
-export function replicationOf(parts: PlanParts): Replication {
-  return scriptOf(planOf(parts));
+export function replicationOf(partial: PartialPlan): Replication {
+  return createScriptReplication(planOf(partial));
 }
 
 /** Runs a plan and returns the record measured after the warm-up. Throws if a conservation check fails. */
-export function recordAfter(parts: PlanParts, timeMs: number, warmUpMs = 0) {
-  const run = replicationOf(parts);
+export function recordAfter(partial: PartialPlan, timeMs: number, warmUpMs = 0) {
+  const run = replicationOf(partial);
   if (warmUpMs > 0) {
     run.advance(warmUpMs);
     run.startMeasuring();
@@ -149,8 +149,8 @@ export function recordAfter(parts: PlanParts, timeMs: number, warmUpMs = 0) {
 }
 
 /** Returns each traced request's latency in arrival order, or its outcome if it didn't complete. */
-export function latenciesOf(parts: PlanParts, timeMs: number): readonly (number | string)[] {
-  return recordAfter({ ...parts, tracedRequests: 1000 }, timeMs).traces.map(({ arrivedMs, endedMs, outcome }) =>
+export function latenciesOf(partial: PartialPlan, timeMs: number): readonly (number | string)[] {
+  return recordAfter({ ...partial, tracedRequests: 1000 }, timeMs).traces.map(({ arrivedMs, endedMs, outcome }) =>
     outcome === "completed" && endedMs !== null ? Number((endedMs - arrivedMs).toFixed(9)) : outcome,
   );
 }
@@ -159,7 +159,7 @@ export function latenciesOf(parts: PlanParts, timeMs: number): readonly (number 
  * Counts the resources that a run has in use: frames, pending records, cancel tokens, busy servers, queued requests,
  * and messages.
  */
-export function heldBy(replication: Replication) {
+export function resourcesInUse(replication: Replication) {
   const run: unknown = Reflect.get(replication, "run");
   if (!(run instanceof ScriptRun)) throw new Error("Only a run on the JavaScript kernel can be inspected");
   const { frames, pending, tokens, stations, nodes } = run.kernel.machine;

@@ -4,16 +4,16 @@ import { CompensatedSum } from "#src/core/engine/simulation/kernel/compensated-s
 export class TimeAverage {
   private readonly area = new CompensatedSum();
   private level: number;
-  private from: number;
-  private since: number;
+  private startTime: number;
+  private lastChangeTime: number;
 
   /**
    * @param time The start time, in any unit.
    * @param value The initial value.
    */
   constructor(time: number, value: number) {
-    this.from = time;
-    this.since = time;
+    this.startTime = time;
+    this.lastChangeTime = time;
     this.level = value;
   }
 
@@ -23,9 +23,9 @@ export class TimeAverage {
 
   /** Sets the value from `time` on. Throws a RangeError if `time` is before the last change. */
   change(time: number, value: number): void {
-    if (!(time >= this.since)) throw new RangeError(`TimeAverage: ${time} is before ${this.since}`);
-    this.area.addProduct(this.level, time - this.since);
-    this.since = time;
+    if (!(time >= this.lastChangeTime)) throw new RangeError(`TimeAverage: ${time} is before ${this.lastChangeTime}`);
+    this.area.addProduct(this.level, time - this.lastChangeTime);
+    this.lastChangeTime = time;
     this.level = value;
   }
 
@@ -33,7 +33,7 @@ export class TimeAverage {
   restart(time: number): void {
     this.change(time, this.level);
     this.area.clear();
-    this.from = time;
+    this.startTime = time;
   }
 
   /** Returns the integral from the start to `time`, which must not be before the last change. */
@@ -46,7 +46,7 @@ export class TimeAverage {
    * Returns the time average up to `time`, which must not be before the last change. Returns NaN if no time has passed.
    */
   meanUntil(time: number): number {
-    return this.integralUntil(time) / (time - this.from);
+    return this.integralUntil(time) / (time - this.startTime);
   }
 }
 
@@ -59,6 +59,6 @@ export class TimeAverage {
  * @param meanTime W, the mean time per visit, in the same unit.
  */
 export function littlesLawGap(meanNumber: number, arrivalRate: number, meanTime: number): number {
-  const other = arrivalRate * meanTime;
-  return meanNumber === other ? 0 : Math.abs(meanNumber - other) / Math.max(Math.abs(meanNumber), Math.abs(other));
+  const predicted = arrivalRate * meanTime;
+  return meanNumber === predicted ? 0 : Math.abs(meanNumber - predicted) / Math.max(Math.abs(meanNumber), Math.abs(predicted));
 }

@@ -9,7 +9,7 @@ import { lastDesign } from "#src/features/interview/model/recording/replay.ts";
 import { pendingDisclosures } from "#src/features/interview/model/round/disclosures.ts";
 import type { InterviewEventData } from "#src/features/interview/model/round/events.ts";
 import { roundOf } from "#src/features/interview/model/round/interview-round.ts";
-import { begun, continued } from "./recording.ts";
+import { startRecording, appendSteps } from "./recording.ts";
 
 export function withSettings(design: Design, id: string, settings: Settings): Design {
   const changed = (node: DesignNode) =>
@@ -17,7 +17,7 @@ export function withSettings(design: Design, id: string, settings: Settings): De
   return { ...design, nodes: byId([...design.nodes.values()].map(changed)) };
 }
 
-const cacheDies: FollowUpQuestion = {
+const cacheFailureQuestion: FollowUpQuestion = {
   id: "cache-dies link-cache",
   dimension: "failure",
   text: "Suppose Link cache dies right now. What do people notice?",
@@ -30,55 +30,55 @@ const cacheDies: FollowUpQuestion = {
 };
 
 /** Returns the question's reference design at the question's load. */
-export async function goodBoard(recording: Recording): Promise<Design> {
-  const board = applySpec(await loadReferenceDesign(recording.question), specOf(recording));
-  return { ...board, name: recording.start.name, scenarios: new Map(), decisions: new Map(), annotations: new Map() };
+export async function referenceDesignFor(recording: Recording): Promise<Design> {
+  const design = applySpec(await loadReferenceDesign(recording.question), specOf(recording));
+  return { ...design, name: recording.start.name, scenarios: new Map(), decisions: new Map(), annotations: new Map() };
 }
 
 /** Records a URL shortener interview with all six phases, one event per minute, and an interviewer's private note. */
-export async function wholeInterview(): Promise<Recording> {
-  let recording = await begun();
-  const good = await goodBoard(recording);
-  const weak = withSettings(good, "redirect-api", { instances: 1 });
-  const say = (...happenings: readonly InterviewEventData[]) => {
-    for (const happening of happenings) {
-      recording = continued(recording, happening);
+export async function completeInterview(): Promise<Recording> {
+  let recording = await startRecording();
+  const reference = await referenceDesignFor(recording);
+  const undersized = withSettings(reference, "redirect-api", { instances: 1 });
+  const record = (...eventData: readonly InterviewEventData[]) => {
+    for (const event of eventData) {
+      recording = appendSteps(recording, event);
       for (const { apply, label, cause } of pendingDisclosures(recording, roundOf(recording.events)))
-        draw(apply(lastDesign(recording)), { label, cause });
+        recordDesign(apply(lastDesign(recording)), { label, cause });
     }
   };
-  function draw(design: Design, told?: { readonly label: string; readonly cause: string }): void {
-    const { events } = continued(recording, design);
+  function recordDesign(design: Design, disclosure?: { readonly label: string; readonly cause: string }): void {
+    const { events } = appendSteps(recording, design);
     const step = events.at(-1);
     if (step?.type !== "design") return;
-    const words =
-      told === undefined
+    const labelFields =
+      disclosure === undefined
         ? { label: describeInterviewChange(step.change, design) }
-        : { ...told, atMs: step.atMs - 60_000 };
-    recording = { ...recording, events: [...recording.events, { ...step, ...words }] };
+        : { ...disclosure, atMs: step.atMs - 60_000 };
+    recording = { ...recording, events: [...recording.events, { ...step, ...labelFields }] };
   }
-  const drawAll = (design: Design, without = /^$/) =>
-    draw({
+  const recordDesignWithout = (design: Design, without = /^$/) =>
+    recordDesign({
       ...design,
       annotations: lastDesign(recording).annotations,
       nodes: new Map([...design.nodes].filter(([id]) => !without.test(id))),
       edges: new Map([...design.edges].filter(([, edge]) => !without.test(edge.source) && !without.test(edge.target))),
     });
 
-  say(...(["users", "load", "latency"] as const).map((topic) => ({ type: "topic", topic }) as const));
-  say({ type: "phase", phase: "numbers" });
+  record(...(["users", "load", "latency"] as const).map((topic) => ({ type: "topic", topic }) as const));
+  record({ type: "phase", phase: "numbers" });
   for (const [number, value] of Object.entries({ reads: 35_000, writes: 3000, disk: 9e13 }))
-    say({ type: "number", number, value });
-  say({ type: "phase", phase: "draw" });
-  for (const without of [/^link|^click|^id-/, /^link-cache|^click/, /^click/, /^$/]) drawAll(weak, without);
-  say({ type: "phase", phase: "deepen" }, { type: "asked", asked: cacheDies });
-  say({ type: "answered", asked: cacheDies.id, value: [1] }, { type: "revealed", asked: cacheDies.id });
-  drawAll(good);
-  say({ type: "phase", phase: "break" });
-  for (const ball of recording.question.curveBalls.slice(0, 1))
-    say({ type: "curve-ball", ball, effects: [{ type: "traffic", amount: 10 }] }, { type: "over", ball: ball.id });
-  say({ type: "phase", phase: "close" });
-  say(
+    record({ type: "number", number, value });
+  record({ type: "phase", phase: "draw" });
+  for (const without of [/^link|^click|^id-/, /^link-cache|^click/, /^click/, /^$/]) recordDesignWithout(undersized, without);
+  record({ type: "phase", phase: "deepen" }, { type: "asked", asked: cacheFailureQuestion });
+  record({ type: "answered", asked: cacheFailureQuestion.id, value: [1] }, { type: "revealed", asked: cacheFailureQuestion.id });
+  recordDesignWithout(reference);
+  record({ type: "phase", phase: "break" });
+  for (const curveball of recording.question.curveBalls.slice(0, 1))
+    record({ type: "curve-ball", ball: curveball, effects: [{ type: "traffic", amount: 10 }] }, { type: "over", ball: curveball.id });
+  record({ type: "phase", phase: "close" });
+  record(
     { type: "note", id: "closing-weak", text: "The shards need the cache.", at: [], isPrivate: false },
     { type: "end" },
   );

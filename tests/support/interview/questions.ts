@@ -12,9 +12,9 @@ export async function questionOf(id: string): Promise<Question> {
 }
 
 /** Returns the conditions whose result for the reference design contradicts the question's `reference.misses` list. */
-export async function wrongOfReference(question: Question): Promise<readonly EvaluatedCondition[]> {
-  const judged = evaluateConditions(await loadReferenceDesign(question), question, await loadSpec(question));
-  return judged
+export async function findReferenceMismatches(question: Question): Promise<readonly EvaluatedCondition[]> {
+  const evaluated = evaluateConditions(await loadReferenceDesign(question), question, await loadSpec(question));
+  return evaluated
     .slice(0, question.expects.length)
     .filter(({ id, result }) => result.holds !== !question.reference?.misses.includes(id));
 }
@@ -23,25 +23,25 @@ export async function wrongOfReference(question: Question): Promise<readonly Eva
  * For a design question, returns the fraction of conditions up to senior level that a minimal design misses. For a
  * repair question, returns the number of conditions that the initial design misses.
  */
-export async function missedByLittle(question: Question): Promise<number> {
-  const stated = await loadSpec(question);
-  const board = question.kind === "design" ? threeBoxes(stated) : stated;
+export async function countBaselineMisses(question: Question): Promise<number> {
+  const spec = await loadSpec(question);
+  const design = question.kind === "design" ? buildMinimalDesign(spec) : spec;
   // A staff-only question has no conditions at lower levels.
   const level = question.levels[0] === "staff" ? "staff" : "senior";
-  const wanted = question.expects.filter(({ from }) => levels.indexOf(from) <= levels.indexOf(level));
-  const judged = evaluateConditions(board, question, stated, level).slice(0, wanted.length);
-  const missed = judged.filter(({ result }) => result.holds === false).length;
-  return question.kind === "design" ? missed / wanted.length : missed;
+  const applicable = question.expects.filter(({ from }) => levels.indexOf(from) <= levels.indexOf(level));
+  const evaluated = evaluateConditions(design, question, spec, level).slice(0, applicable.length);
+  const missed = evaluated.filter(({ result }) => result.holds === false).length;
+  return question.kind === "design" ? missed / applicable.length : missed;
 }
 
 /** Adds a service and a relational database behind the spec's clients. */
-export function threeBoxes(stated: Design): Design {
-  const parts = ["service", "relational-database"].map((kind) => [kind, { id: kind, kind }] as const);
-  const clients = [...stated.nodes.keys()].map((client) => [client, "service"] as const);
+export function buildMinimalDesign(spec: Design): Design {
+  const nodes = ["service", "relational-database"].map((kind) => [kind, { id: kind, kind }] as const);
+  const clients = [...spec.nodes.keys()].map((client) => [client, "service"] as const);
   const edges = [...clients, ["service", "relational-database"] as const];
   return {
-    ...stated,
-    nodes: new Map([...stated.nodes, ...parts]),
+    ...spec,
+    nodes: new Map([...spec.nodes, ...nodes]),
     edges: new Map(edges.map(([source, target], at) => [`e${at}`, { id: `e${at}`, source, target }])),
   };
 }

@@ -8,7 +8,7 @@ import type { InterviewEventData } from "#src/features/interview/model/round/eve
 import { minuteMs } from "#src/features/interview/model/round/phases.ts";
 import { questionOf } from "./questions.ts";
 
-export async function begun(id = "url-shortener", level: Level = "senior"): Promise<Recording> {
+export async function startRecording(id = "url-shortener", level: Level = "senior"): Promise<Recording> {
   const question = await questionOf(id);
   const people = [{ id: candidate, name: "", role: "candidate" }] as const;
   return {
@@ -24,15 +24,15 @@ export async function begun(id = "url-shortener", level: Level = "senior"): Prom
 }
 
 /** Appends one event per minute. A step that is a design becomes a design change event. */
-export function continued(recording: Recording, ...steps: readonly (InterviewEventData | Design)[]): Recording {
+export function appendSteps(recording: Recording, ...steps: readonly (InterviewEventData | Design)[]): Recording {
   const events = [...recording.events];
   for (const step of steps) {
     const seq = events.length + 1;
-    const happening: InterviewEventData =
+    const eventData: InterviewEventData =
       "type" in step
         ? step
         : { type: "design", label: "Drew", change: diffDesigns(lastDesign({ ...recording, events }), step) };
-    events.push({ atMs: seq * minuteMs, by: candidate, seq, ...happening });
+    events.push({ atMs: seq * minuteMs, by: candidate, seq, ...eventData });
   }
   return { ...recording, events };
 }

@@ -11,60 +11,60 @@ import { edgeAppearance, indexReports } from "#src/core/metrics/appearance/edge-
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 
 /** A visible element, with the ID of its component or connection. */
-interface Thing {
-  readonly what: "node" | "badge" | "title" | "label" | "note";
+interface LayoutElement {
+  readonly type: "node" | "badge" | "title" | "label" | "note";
   readonly id: string;
   readonly box: Box;
 }
 
 /** Half the width of the thickest line. */
-const halfLine = 2.5;
+const halfLineWidth = 2.5;
 
 /**
  * Returns the layout errors of a diagram as the canvas renders it at a zoom of 85% or more: lines through elements,
  * overlapping elements or lines, and labels that are missing, truncated, or cover an arrowhead. Also returns the line
  * crossings. Assumes that every node has a badge.
  */
-export function drawingFaults(design: Design, report: AnalysisReport, zoom: number) {
+export function findLayoutErrors(design: Design, report: AnalysisReport, zoom: number) {
   const scene = sceneOf(design, (kind) => catalog.get(kind)?.isContainer === true);
   const routes = routeEdges(scene.obstacles, [...design.edges.values()]);
   const lines = new Map([...routes].map(([id, { points }]) => [id, points]));
-  const things: Thing[] = [
-    ...[...scene.obstacles].map(([id, box]): Thing => ({ what: scene.nodeBoxes.has(id) ? "node" : "note", id, box })),
-    ...[...scene.nodeBoxes].map(([id, box]): Thing => ({ what: "badge", id, box: badgeBox(box) })),
-    ...scene.containers.map(({ id, box }): Thing => {
+  const elements: LayoutElement[] = [
+    ...[...scene.obstacles].map(([id, box]): LayoutElement => ({ type: scene.nodeBoxes.has(id) ? "node" : "note", id, box })),
+    ...[...scene.nodeBoxes].map(([id, box]): LayoutElement => ({ type: "badge", id, box: badgeBox(box) })),
+    ...scene.containers.map(({ id, box }): LayoutElement => {
       const title = titleBox(box, design.nodes.get(id)?.name ?? id, titleSizes.whole, lines.values());
-      return { what: "title", id, box: withBadge(title) };
+      return { type: "title", id, box: withBadge(title) };
     }),
   ];
   const shapes = shapesOfLabels(design, report, Math.max(1, Math.ceil(50 / zoom) / 50));
-  const places = placeLabels(
+  const placements = placeLabels(
     lines,
     shapes,
-    things.map(({ box }) => box),
+    elements.map(({ box }) => box),
     "leave-out",
   );
-  const errors = [...shapes.keys()].filter((id) => !places.has(id)).map((id) => `label ${id} doesn't fit`);
-  for (const [id, { center, shape }] of places) {
+  const errors = [...shapes.keys()].filter((id) => !placements.has(id)).map((id) => `label ${id} doesn't fit`);
+  for (const [id, { center, shape }] of placements) {
     const { width, height } = shape;
     const box = { x: center.x - width / 2, y: center.y - height / 2, width, height };
-    things.push({ what: "label", id, box });
+    elements.push({ type: "label", id, box });
     if (shape.lines.at(-1)?.endsWith("…")) errors.push(`label ${id} is truncated`);
-    if (overlaps(box, headOf(lines.get(id) ?? []))) errors.push(`label ${id} covers its arrowhead`);
+    if (overlaps(box, arrowheadBox(lines.get(id) ?? []))) errors.push(`label ${id} covers its arrowhead`);
   }
-  for (const [one, other] of pairsOf(things))
+  for (const [one, other] of pairsOf(elements))
     if (one.id !== other.id && overlaps(one.box, other.box))
-      errors.push(`${other.what} ${other.id} overlaps ${one.what} ${one.id}`);
-  const stretches = [...lines].flatMap(([id, points]) =>
-    points.slice(1).map((to, index) => ({ id, ...stretch(points[index] ?? to, to) })),
+      errors.push(`${other.type} ${other.id} overlaps ${one.type} ${one.id}`);
+  const segments = [...lines].flatMap(([id, points]) =>
+    points.slice(1).map((to, index) => ({ id, ...segmentOf(points[index] ?? to, to) })),
   );
-  for (const line of stretches)
-    for (const { what, id, box } of things)
-      if (line.id !== id && overlaps(line.box, box)) errors.push(`line ${line.id} crosses ${what} ${id}`);
+  for (const line of segments)
+    for (const { type, id, box } of elements)
+      if (line.id !== id && overlaps(line.box, box)) errors.push(`line ${line.id} crosses ${type} ${id}`);
   const crossings: string[] = [];
-  for (const [one, other] of pairsOf(stretches)) {
+  for (const [one, other] of pairsOf(segments)) {
     if (one.id === other.id) continue;
-    if (one.isLevel === other.isLevel && overlaps(prolonged(one), other.box))
+    if (one.isHorizontal === other.isHorizontal && overlaps(extendSegment(one), other.box))
       errors.push(`lines ${one.id} and ${other.id} look like one line`);
     else if (overlaps(one.box, other.box)) crossings.push(`${one.id} × ${other.id}`);
   }
@@ -82,26 +82,26 @@ function shapesOfLabels(design: Design, report: AnalysisReport, scale: number) {
   );
 }
 
-function stretch(from: Position, to: Position): { readonly box: Box; readonly isLevel: boolean } {
+function segmentOf(from: Position, to: Position): { readonly box: Box; readonly isHorizontal: boolean } {
   const [x, y] = [Math.min(from.x, to.x), Math.min(from.y, to.y)];
-  const isLevel = from.y === to.y;
-  const box = isLevel
-    ? { x, y: y - halfLine, width: Math.abs(to.x - from.x), height: 2 * halfLine }
-    : { x: x - halfLine, y, width: 2 * halfLine, height: Math.abs(to.y - from.y) };
-  return { box, isLevel };
+  const isHorizontal = from.y === to.y;
+  const box = isHorizontal
+    ? { x, y: y - halfLineWidth, width: Math.abs(to.x - from.x), height: 2 * halfLineWidth }
+    : { x: x - halfLineWidth, y, width: 2 * halfLineWidth, height: Math.abs(to.y - from.y) };
+  return { box, isHorizontal };
 }
 
 /** Extends a segment, because two segments with a small gap look like one line. */
-function prolonged({ box, isLevel }: ReturnType<typeof stretch>): Box {
+function extendSegment({ box, isHorizontal }: ReturnType<typeof segmentOf>): Box {
   const gap = 12;
-  return isLevel
+  return isHorizontal
     ? { ...box, x: box.x - gap, width: box.width + 2 * gap }
     : { ...box, y: box.y - gap, height: box.height + 2 * gap };
 }
 
-function headOf(points: readonly Position[]): Box {
+function arrowheadBox(points: readonly Position[]): Box {
   const [from = { x: 0, y: 0 }, tip = from] = points.slice(-2);
-  return stretch({ x: tip.x + 10 * Math.sign(from.x - tip.x), y: tip.y + 10 * Math.sign(from.y - tip.y) }, tip).box;
+  return segmentOf({ x: tip.x + 10 * Math.sign(from.x - tip.x), y: tip.y + 10 * Math.sign(from.y - tip.y) }, tip).box;
 }
 
 function pairsOf<Item>(items: readonly Item[]): readonly (readonly [Item, Item])[] {

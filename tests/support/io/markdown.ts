@@ -2,7 +2,7 @@
 export const cellsOf = (line: string): readonly string[] => line.slice(1, -1).split(/(?<!(?:^|[^\\])(?:\\\\)*\\)\|/);
 
 /** Returns the rows whose cell count differs from their table's header. */
-export function unsoundRows(markdown: string): readonly string[] {
+export function findMalformedRows(markdown: string): readonly string[] {
   let columns = 0;
   return markdown.split("\n").filter((line) => {
     if (!line.startsWith("|")) columns = 0;

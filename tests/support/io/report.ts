@@ -10,8 +10,8 @@ import { writeMarkdown } from "#src/io/report/write-markdown.ts";
 import { reportOf } from "./sample-designs.ts";
 
 /** Returns the report context for a design at peak load. */
-export function contextOf(design: Design, more: Partial<ReportContext> = {}): ReportContext {
-  const report = more.report ?? reportOf(design);
+export function contextOf(design: Design, overrides: Partial<ReportContext> = {}): ReportContext {
+  const report = overrides.report ?? reportOf(design);
   return {
     design,
     catalog,
@@ -20,16 +20,16 @@ export function contextOf(design: Design, more: Partial<ReportContext> = {}): Re
     whatIf: null,
     whatIfEffects: [],
     writtenOn: "2026-12-22",
-    ...more,
+    ...overrides,
   };
 }
 
 /** Returns the report context, including the impact of every outage. */
-export function contextWithLosses(design: Design, options: Partial<WhatIfOptions> = {}): ReportContext {
+export function contextWithOutages(design: Design, options: Partial<WhatIfOptions> = {}): ReportContext {
   const prepared = prepareAnalysis(design, catalog);
   if (!prepared.ok) throw new Error(JSON.stringify(prepared.problem));
-  const losses = whatIf(prepared.value, catalog, { load: 1, ...options });
-  return contextOf(design, { whatIf: withStressedStates(prepared.value, catalog, losses) });
+  const outages = whatIf(prepared.value, catalog, { load: 1, ...options });
+  return contextOf(design, { whatIf: withStressedStates(prepared.value, catalog, outages) });
 }
 
 /** Renders blocks as Markdown, with no-break spaces replaced by regular spaces. */

@@ -114,7 +114,7 @@ export function manyScriptsDesign(): Design {
 }
 
 /** Returns the designs for export tests: designs with hostile names, and every template. */
-export async function designsToHandOver(): Promise<readonly Design[]> {
+export async function exportTestDesigns(): Promise<readonly Design[]> {
   const commands = ["end", 'a "b" ] c', "%% x", "click href javascript:1", "=1+1", "$(x)", '] #panic("no") \\'];
   return [
     manyScriptsDesign(),

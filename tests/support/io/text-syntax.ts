@@ -10,7 +10,7 @@ import { parseTextSyntax } from "#src/io/text-syntax/parse-text-syntax.ts";
 import { type PlanContext, planText } from "#src/io/text-syntax/plan-text.ts";
 
 /** Applies text syntax to a design and runs inference. Returns the design and the warnings. */
-export function drawnLines(
+export function applyTextSyntax(
   text: string,
   context: Partial<PlanContext> = {},
 ): { readonly design: Design; readonly warnings: readonly string[] } {
@@ -18,13 +18,13 @@ export function drawnLines(
   const plan = planText(parseTextSyntax(text), { maxNodes: limits.nodes, ...context, design: before });
   const outcome = upsertRecords(before, { records: plan.drawn, kinds: kindDirectory });
   if (!outcome.ok) throw new Error(outcome.problem.message);
-  return { design: inferTraffic(outcome.value), warnings: plan.warnings.map((remark) => remark.text) };
+  return { design: inferTraffic(outcome.value), warnings: plan.warnings.map((warning) => warning.text) };
 }
 
-export function signOf(edge: DesignEdge): string {
+export function arrowSymbolOf(edge: DesignEdge): string {
   if (isExplicitlyDisplayOnly(edge)) return "⋯>";
-  const signs: Readonly<Record<string, string>> = { asynchronous: "⇢", replication: "⇒" };
-  return signs[String(userSettings(edge)["mode"])] ?? "→";
+  const symbols: Readonly<Record<string, string>> = { asynchronous: "⇢", replication: "⇒" };
+  return symbols[String(userSettings(edge)["mode"])] ?? "→";
 }
 
 const nodeKeys = "instances latencyMs hitRatio promisedAvailability shards partitions replicasPerShard standbys".split(
@@ -60,7 +60,7 @@ export function contentOf({ nodes, edges, journeys, annotations }: Design): read
     }),
     ...[...edges.values()].map((edge) => {
       const values = isExplicitlyDisplayOnly(edge) ? "" : valuesOf(edge, edgeKeys);
-      return `${nameOf(edge.source)}${signOf(edge)}${nameOf(edge.target)}: ${edge.name ?? ""} ${values}`;
+      return `${nameOf(edge.source)}${arrowSymbolOf(edge)}${nameOf(edge.target)}: ${edge.name ?? ""} ${values}`;
     }),
     ...[...annotations.values()].flatMap(({ type, text = "", pinnedTo }) =>
       type === "note" || type === "text" ? [`${nameOf(pinnedTo)} # ${text.trim()}`] : [],

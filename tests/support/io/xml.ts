@@ -25,20 +25,20 @@ export function readXml(source: string): readonly XmlElement[] {
   encodeURIComponent(source);
   const elements: { name: string; attributes: Map<string, string>; text: string }[] = [];
   const open: (typeof elements)[number][] = [];
-  let at = 0;
+  let offset = 0;
   let roots = 0;
-  while (at < source.length) {
-    const next = source.indexOf("<", at);
-    const text = source.slice(at, next < 0 ? source.length : next);
-    const holder = open.at(-1);
-    if (holder === undefined && text.trim() !== "") throw new Error(`Text outside the root: ${text}`);
+  while (offset < source.length) {
+    const next = source.indexOf("<", offset);
+    const text = source.slice(offset, next < 0 ? source.length : next);
+    const parent = open.at(-1);
+    if (parent === undefined && text.trim() !== "") throw new Error(`Text outside the root: ${text}`);
     if (text.includes("]]>")) throw new Error("]]> in text");
-    if (holder !== undefined) holder.text += resolved(text);
+    if (parent !== undefined) parent.text += decodeReferences(text);
     if (next < 0) break;
     const end = /^<\/([A-Za-z][\w:.-]*)\s*>/.exec(source.slice(next));
     if (end !== null) {
       if (open.pop()?.name !== end[1]) throw new Error(`Mismatched closing tag </${end[1]}>`);
-      at = next + end[0].length;
+      offset = next + end[0].length;
       continue;
     }
     const start = /^<([A-Za-z][\w:.-]*)((?:\s+[A-Za-z][\w:.-]*="[^"<]*")*)\s*(\/?)>/.exec(source.slice(next));
@@ -47,19 +47,19 @@ export function readXml(source: string): readonly XmlElement[] {
     const attributes = new Map<string, string>();
     for (const [, key = "", value = ""] of list.matchAll(/([A-Za-z][\w:.-]*)="([^"<]*)"/g)) {
       if (attributes.has(key)) throw new Error(`Duplicate attribute ${key}`);
-      attributes.set(key, resolved(value));
+      attributes.set(key, decodeReferences(value));
     }
     const element = { name, attributes, text: "" };
     if (open.length === 0) roots += 1;
     elements.push(element);
     if (isEmpty === "") open.push(element);
-    at = next + whole.length;
+    offset = next + whole.length;
   }
   if (open.length > 0 || roots !== 1) throw new Error(`${roots} roots, ${open.length} open elements`);
   return elements;
 }
 
-function resolved(text: string): string {
+function decodeReferences(text: string): string {
   const known = /&(?:(\w+)|#(\d+));/g;
   if (text.replace(known, "").includes("&")) throw new Error(`Unescaped ampersand: ${text}`);
   return text.replace(known, (reference, name: string | undefined, code: string | undefined) => {

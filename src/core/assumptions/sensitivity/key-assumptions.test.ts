@@ -8,45 +8,45 @@ import { analysisWithEffects } from "#src/core/what-if/scenario-analysis.ts";
 import { describeKeyAssumption } from "./describe-key-assumption.ts";
 import { findKeyAssumptions } from "./key-assumptions.ts";
 
-interface Drawn {
+interface DesignSpec {
   readonly journeys: readonly object[];
   readonly nodes: readonly object[];
   readonly edges: readonly string[];
   readonly requirements?: object;
 }
 
-function solved({ edges, nodes, ...rest }: Drawn, supposed: readonly ScenarioEffect[] = []): SolvedState {
+function solve({ edges, nodes, ...rest }: DesignSpec, effects: readonly ScenarioEffect[] = []): SolvedState {
   const file = {
     ...{ format: "plimsoll", version: 1, ...rest },
     nodes: [{ id: "client", kind: "client" }, ...nodes],
     edges: edges.map((id) => ({ id, source: id.split("-")[0], target: id.split("-")[1] })),
   };
   const read = readDesignFile(JSON.stringify(file), kindDirectory);
-  const prepared = read.ok ? analysisWithEffects(read.value, catalog, supposed) : read;
+  const prepared = read.ok ? analysisWithEffects(read.value, catalog, effects) : read;
   if (!read.ok || !prepared.ok) throw new Error(JSON.stringify(prepared));
   return {
     design: read.value,
     catalog,
-    whatIfEffects: supposed,
+    whatIfEffects: effects,
     analysis: prepared.value,
     report: reportAt(prepared.value, 1),
   };
 }
 
-const named = (state: SolvedState) => findKeyAssumptions(state).map(({ id, setting }) => `${id}.${setting}`);
-const usualCapacity = Number(catalog.get("service")?.resolve({})["capacityPerSecond"]);
+const keyAssumptionIds = (state: SolvedState) => findKeyAssumptions(state).map(({ id, setting }) => `${id}.${setting}`);
+const defaultCapacity = Number(catalog.get("service")?.resolve({})["capacityPerSecond"]);
 
 /** Builds a design with one service at the given utilization of its default capacity. */
-const service = (share: number, settings: object = {}): Drawn => ({
-  journeys: [{ id: "j", source: "client", ratePerSecond: share * usualCapacity }],
+const service = (utilization: number, settings: object = {}): DesignSpec => ({
+  journeys: [{ id: "j", source: "client", ratePerSecond: utilization * defaultCapacity }],
   nodes: [{ id: "api", kind: "service", settings }],
   edges: ["client-api"],
 });
 
 test("ranks the bottleneck's capacity first, and reports the load limit at half that capacity", () => {
-  const state = solved(service(0.8));
+  const state = solve(service(0.8));
   const [first] = findKeyAssumptions(state);
-  expect(first).toMatchObject({ id: "api", setting: "capacityPerSecond", tried: usualCapacity / 2 });
+  expect(first).toMatchObject({ id: "api", setting: "capacityPerSecond", tried: defaultCapacity / 2 });
   expect(first?.after?.value).toBeCloseTo(0.5 / 0.8, 9);
   expect(first && describeKeyAssumption(state.design, catalog, first)?.outcome).toMatch(
     /the design saturates at 0\.625×, not 1\.25×, so it's overloaded\.$/,
@@ -54,25 +54,25 @@ test("ranks the bottleneck's capacity first, and reports the load limit at half 
 });
 
 test("tries a value that would fix an overloaded design", () => {
-  const [first] = findKeyAssumptions(solved(service(1.6)));
-  expect(first).toMatchObject({ setting: "capacityPerSecond", tried: usualCapacity * 2 });
+  const [first] = findKeyAssumptions(solve(service(1.6)));
+  expect(first).toMatchObject({ setting: "capacityPerSecond", tried: defaultCapacity * 2 });
   expect(first?.after?.value).toBeCloseTo(2 / 1.6, 9);
 });
 
 test("omits values that the user set, and values derived from them", () => {
-  expect(named(solved(service(0.1, { capacityPerSecond: usualCapacity / 4 })))).toEqual(["api.variability"]);
-  expect(named(solved(service(0.1, { capacityPerSecond: usualCapacity / 4, variability: 1 })))).toEqual([]);
+  expect(keyAssumptionIds(solve(service(0.1, { capacityPerSecond: defaultCapacity / 4 })))).toEqual(["api.variability"]);
+  expect(keyAssumptionIds(solve(service(0.1, { capacityPerSecond: defaultCapacity / 4, variability: 1 })))).toEqual([]);
 });
 
 test("treats a value changed by a scenario as a default, and tries the alternative under that scenario", () => {
-  const [first] = findKeyAssumptions(solved(service(0.2), [{ type: "slow", target: "api", amount: 4 }]));
-  expect(first).toMatchObject({ setting: "capacityPerSecond", value: usualCapacity });
+  const [first] = findKeyAssumptions(solve(service(0.2), [{ type: "slow", target: "api", amount: 4 }]));
+  expect(first).toMatchObject({ setting: "capacityPerSecond", value: defaultCapacity });
   expect(first?.after?.value).toBeCloseTo(0.5 / 0.8, 9);
 });
 
 test("reports the hit ratio and the call-on-miss condition for a database behind a cache", () => {
-  const found = findKeyAssumptions(
-    solved({
+  const assumptions = findKeyAssumptions(
+    solve({
       journeys: [{ id: "j", source: "client", ratePerSecond: 400 }],
       nodes: [
         { id: "api", kind: "service", settings: { instances: 9 } },
@@ -82,24 +82,24 @@ test("reports the hit ratio and the call-on-miss condition for a database behind
       edges: ["client-api", "api-cache", "api-db"],
     }),
   );
-  expect(found.slice(0, 2)).toMatchObject([
+  expect(assumptions.slice(0, 2)).toMatchObject([
     { id: "cache", setting: "hitRatio", tried: 0.6, after: { value: expect.closeTo(100 / 160, 6) } },
     { id: "api-db", setting: "condition", tried: "always", after: { value: expect.closeTo(100 / 400, 6) } },
   ]);
 });
 
 test("reports the peak factor if traffic is derived from the requirements", () => {
-  const requirements = { dailyActiveUsers: 864 * usualCapacity, requestsPerUserPerDay: 20 };
-  const drawn = { ...service(0, { capacityPerSecond: usualCapacity }), journeys: [{ id: "j", source: "client" }] };
-  const [first] = findKeyAssumptions(solved({ ...drawn, requirements }));
+  const requirements = { dailyActiveUsers: 864 * defaultCapacity, requestsPerUserPerDay: 20 };
+  const spec = { ...service(0, { capacityPerSecond: defaultCapacity }), journeys: [{ id: "j", source: "client" }] };
+  const [first] = findKeyAssumptions(solve({ ...spec, requirements }));
   expect(first).toMatchObject({ of: "requirements", value: 3, tried: 6, after: { value: expect.closeTo(1 / 1.2, 6) } });
 });
 
 test("solves only the affected subgraph, but still applies the load limit of the rest", () => {
   const [first] = findKeyAssumptions(
-    solved({
+    solve({
       journeys: [
-        { id: "j", source: "client", ratePerSecond: 1.6 * usualCapacity },
+        { id: "j", source: "client", ratePerSecond: 1.6 * defaultCapacity },
         { id: "k", source: "other", ratePerSecond: 90 },
       ],
       nodes: [
@@ -114,12 +114,12 @@ test("solves only the affected subgraph, but still applies the load limit of the
 });
 
 test("skips solving a large design in quick mode and ranks the same value first", () => {
-  const behind = Array.from({ length: 60 }, (_, place) => `s${place}`);
+  const downstreamIds = Array.from({ length: 60 }, (_, index) => `s${index}`);
   const { journeys, nodes, edges } = service(0.8);
-  const state = solved({
+  const state = solve({
     journeys,
-    nodes: [...nodes, ...behind.map((id) => ({ id, kind: "service", settings: { instances: 9 } }))],
-    edges: [...edges, ...behind.map((id) => `api-${id}`)],
+    nodes: [...nodes, ...downstreamIds.map((id) => ({ id, kind: "service", settings: { instances: 9 } }))],
+    edges: [...edges, ...downstreamIds.map((id) => `api-${id}`)],
   });
   const first = { id: "api", setting: "capacityPerSecond" };
   expect(findKeyAssumptions(state, true)[0]).toMatchObject({ ...first, after: null });
@@ -127,7 +127,7 @@ test("skips solving a large design in quick mode and ranks the same value first"
 });
 
 test("affectedSubgraph includes journeys whose components share a machine with the changed one", () => {
-  const state = solved({
+  const state = solve({
     journeys: ["client", "other"].map((source) => ({ id: `of-${source}`, source, ratePerSecond: 100 })),
     nodes: [
       { id: "other", kind: "client" },

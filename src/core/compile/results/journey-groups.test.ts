@@ -38,17 +38,17 @@ test("subdesignFor returns journeys that share components, with their nodes and 
   const analysis = prepareAnalysis(read.value, catalog);
   if (!analysis.ok) throw new Error(JSON.stringify(analysis.problem));
   const groups = new JourneyGroups(analysis.value);
-  const places = [...read.value.nodes.keys()];
-  const around = (...ids: readonly string[]) => groups.subdesignFor(ids.map((id) => places.indexOf(id)));
-  const spoken = (...ids: readonly string[]) => {
-    const part = around(...ids);
-    return [part.nodes, part.edges, part.journeys].map((table) => [...table.keys()].join(" "));
+  const nodeIds = [...read.value.nodes.keys()];
+  const subdesignFor = (...ids: readonly string[]) => groups.subdesignFor(ids.map((id) => nodeIds.indexOf(id)));
+  const idsInSubdesign = (...ids: readonly string[]) => {
+    const subdesign = subdesignFor(...ids);
+    return [subdesign.nodes, subdesign.edges, subdesign.journeys].map((table) => [...table.keys()].join(" "));
   };
-  expect(spoken("a")).toEqual(["zone c1 a b", "e1 e2", "one"]);
-  expect(around("c1")).toBe(around("a"));
-  expect(spoken("d")).toEqual(["zone c2 d c3", "e3 e4", "two three"]);
-  expect(spoken("alone")).toEqual(["alone", "", ""]);
-  expect(spoken("a", "d")[2]).toBe("one two three");
+  expect(idsInSubdesign("a")).toEqual(["zone c1 a b", "e1 e2", "one"]);
+  expect(subdesignFor("c1")).toBe(subdesignFor("a"));
+  expect(idsInSubdesign("d")).toEqual(["zone c2 d c3", "e3 e4", "two three"]);
+  expect(idsInSubdesign("alone")).toEqual(["alone", "", ""]);
+  expect(idsInSubdesign("a", "d")[2]).toBe("one two three");
   // 86,400 × 10 / 86,400 × 3 = 30 req/s, split across three journeys.
-  expect(around("d").journeys.get("two")?.ratePerSecond).toBeCloseTo(10, 12);
+  expect(subdesignFor("d").journeys.get("two")?.ratePerSecond).toBeCloseTo(10, 12);
 });

@@ -5,7 +5,7 @@ import { priceLists } from "./price-lists.ts";
 import { resources } from "./resources.ts";
 
 /** Validates a price. It needs either a value and its source, or the reason that it has no value. */
-function faultsOf({ value, region, date, source, confidence }: Price): readonly string[] {
+function validatePrice({ value, region, date, source, confidence }: Price): readonly string[] {
   return [
     ...((value === null) === (confidence === "none")
       ? []
@@ -27,17 +27,17 @@ describe.each(priceListNames)("price list %s", (name) => {
     expect(title).not.toBe("");
     expect(Object.keys(prices).sort()).toEqual([...pricedResources].sort());
     expect(Object.keys(resources).sort()).toEqual([...pricedResources].sort());
-    for (const resource of pricedResources) expect(faultsOf(prices[resource]), resource).toEqual([]);
+    for (const resource of pricedResources) expect(validatePrice(prices[resource]), resource).toEqual([]);
   });
 });
 
 test("validation rejects a price whose confidence doesn't match its source or value", () => {
   const { remembered } = priceSources("us-east-1");
   const price = remembered(1, "2024", "Something");
-  expect(faultsOf(price)).toEqual([]);
-  expect(faultsOf({ ...price, confidence: "published" })).not.toEqual([]);
-  expect(faultsOf({ ...price, value: null })).not.toEqual([]);
-  expect(faultsOf({ ...thirdPartyCallPrice, value: 0 })).not.toEqual([]);
+  expect(validatePrice(price)).toEqual([]);
+  expect(validatePrice({ ...price, confidence: "published" })).not.toEqual([]);
+  expect(validatePrice({ ...price, value: null })).not.toEqual([]);
+  expect(validatePrice({ ...thirdPartyCallPrice, value: 0 })).not.toEqual([]);
 });
 
 test("the neutral list uses the median of the three providers", () => {

@@ -8,16 +8,16 @@ import { acceptFinding } from "./accept-finding.ts";
 import { removeDecisions } from "./remove-decisions.ts";
 
 const before = design("client 100/s -> cache(hitRatio 0.9) -> db");
-const lost: FindingRef = { rule: "cache.down", at: ["cache"] };
+const cacheDown: FindingRef = { rule: "cache.down", at: ["cache"] };
 
-function changed<Args>(from: Design, command: Command<Args>, args: Args): Design {
+function applyCommand<Args>(from: Design, command: Command<Args>, args: Args): Design {
   const outcome = command(from, args);
   if (!outcome.ok) throw new Error(JSON.stringify(outcome.problem));
   return outcome.value;
 }
 
-const accepted = changed(before, acceptFinding, {
-  finding: lost,
+const accepted = applyCommand(before, acceptFinding, {
+  finding: cacheDown,
   title: "Cache outage",
   reason: " Low traffic. ",
 });
@@ -25,7 +25,7 @@ const accepted = changed(before, acceptFinding, {
 describe("acceptFinding", () => {
   test("records a decision that survives a file round trip", () => {
     expect([...accepted.decisions.values()]).toEqual([
-      { id: "accepted", title: "Cache outage", text: "Low traffic.", accepts: lost },
+      { id: "accepted", title: "Cache outage", text: "Low traffic.", accepts: cacheDown },
     ]);
     const text = printDesignFile(accepted);
     const read = readDesignFile(text, testKinds);
@@ -37,22 +37,22 @@ describe("acceptFinding", () => {
     const difference = diffDesigns(before, accepted);
     expect(Object.keys(difference)).toEqual(["decisions"]);
     expect(applyChange(accepted, invertChange(difference))).toEqual(before);
-    expect(changed(accepted, removeDecisions, { ids: ["accepted"] })).toEqual(before);
+    expect(applyCommand(accepted, removeDecisions, { ids: ["accepted"] })).toEqual(before);
   });
 
   test("updates the reason of an accepted risk, and adds a separate decision for another risk", () => {
-    const reworded = changed(accepted, acceptFinding, { finding: lost, title: "Lost", reason: "Until spring" });
+    const reworded = applyCommand(accepted, acceptFinding, { finding: cacheDown, title: "Lost", reason: "Until spring" });
     expect([...reworded.decisions.values()].map(({ text }) => text)).toEqual(["Until spring"]);
     const other = { rule: "cache.stale", at: ["cache"] };
-    expect(changed(accepted, acceptFinding, { finding: other, title: "Old", reason: "News" }).decisions.size).toBe(2);
+    expect(applyCommand(accepted, acceptFinding, { finding: other, title: "Old", reason: "News" }).decisions.size).toBe(2);
   });
 
   test("requires a reason and valid IDs", () => {
-    expect(acceptFinding(before, { finding: lost, title: "", reason: " \n" })).toMatchObject({
+    expect(acceptFinding(before, { finding: cacheDown, title: "", reason: " \n" })).toMatchObject({
       problem: { code: "bad-value", path: "$.decisions[0].text", expected: "a reason for accepting the risk" },
     });
-    const nowhere = { rule: "cache.down", at: ["a b"] };
-    expect(acceptFinding(before, { finding: nowhere, title: "", reason: "x" })).toMatchObject({
+    const invalidRef = { rule: "cache.down", at: ["a b"] };
+    expect(acceptFinding(before, { finding: invalidRef, title: "", reason: "x" })).toMatchObject({
       problem: { path: "$.decisions[0].accepts.at[0]" },
     });
     expect(removeDecisions(before, { ids: ["accepted"] })).toMatchObject({ problem: { code: "missing-reference" } });

@@ -19,8 +19,8 @@ export function hasOptedOutRecords({ nodes, edges, journeys }: Design): boolean 
   return [nodes, edges, journeys].some((table) => [...table.values()].some(({ guessed }) => guessed === undefined));
 }
 
-function optIn<Item extends Guessable>(table: Table<Item>, marks: (item: Item) => Guesses): Table<Item> {
-  return new Map([...table].map(([id, item]) => [id, item.guessed ? item : { ...item, guessed: marks(item) }]));
+function optIn<Item extends Guessable>(table: Table<Item>, guessesOf: (item: Item) => Guesses): Table<Item> {
+  return new Map([...table].map(([id, item]) => [id, item.guessed ? item : { ...item, guessed: guessesOf(item) }]));
 }
 
 /** Returns true if the journey is its source's only one and has a rate but no name or operation. */

@@ -26,7 +26,7 @@ describe("dropItems", () => {
 
   it("pins a dropped note to the component below its existing notes, and unpins it if dragged away", () => {
     const note = (id: string) => ({ id, type: "note", text: "Once", position: { x: 300, y: 0 } }) as const;
-    const noted = { ...design, annotations: new Map([note("n1"), note("n2")].map((item) => [item.id, item])) };
+    const withNotes = { ...design, annotations: new Map([note("n1"), note("n2")].map((item) => [item.id, item])) };
     const drop = (before: Design, id: string, at: Position, onto?: string) => {
       const positions = new Map([[id, at]]);
       const outcome = dropItems(before, {
@@ -38,11 +38,11 @@ describe("dropItems", () => {
       if (!outcome.ok) throw new Error(outcome.problem.message);
       return outcome.value;
     };
-    const pinned = drop(drop(noted, "n1", { x: 20, y: 10 }, "api"), "n2", { x: 20, y: 10 }, "api");
+    const pinned = drop(drop(withNotes, "n1", { x: 20, y: 10 }, "api"), "n2", { x: 20, y: 10 }, "api");
     const [first, second] = ["n1", "n2"].map((id) => pinned.annotations.get(id));
     expect([first?.pinnedTo, second?.pinnedTo]).toEqual(["api", "api"]);
     expect(second?.position?.y).toBeGreaterThan(first?.position?.y ?? 0);
-    const freed = drop(pinned, "n1", { x: 120, y: 120 });
-    expect(freed.annotations.get("n1")).toMatchObject({ parent: "box", position: { x: 20, y: 20 } });
+    const unpinned = drop(pinned, "n1", { x: 120, y: 120 });
+    expect(unpinned.annotations.get("n1")).toMatchObject({ parent: "box", position: { x: 20, y: 20 } });
   });
 });

@@ -7,8 +7,8 @@ const orders = (of: ReturnType<typeof design>) => [...of.edges.values()].map((ed
 test("makeCallsParallel gives two calls the same order and leaves the others unchanged", () => {
   const start = design("api -> cache", "api -> db", "api -> service2");
   expect(orders(start)).toEqual([0, 1, 2]);
-  const joined = makeCallsParallel(start, { id: "e3", with: "e2" });
-  expect(joined.ok && orders(joined.value)).toEqual([0, 1, 1]);
+  const parallel = makeCallsParallel(start, { id: "e3", with: "e2" });
+  expect(parallel.ok && orders(parallel.value)).toEqual([0, 1, 1]);
 });
 
 test("makeCallsParallel rejects calls from different components", () => {
@@ -17,9 +17,9 @@ test("makeCallsParallel rejects calls from different components", () => {
 
 test("makeCallSequential moves a call after the calls that it was parallel to", () => {
   const start = design("api -> cache", "api -> db", "api -> service2");
-  const joined = makeCallsParallel(start, { id: "e1", with: "e2" });
-  if (!joined.ok) throw new Error(joined.problem.message);
-  expect(orders(joined.value)).toEqual([1, 1, 2]);
-  const parted = makeCallSequential(joined.value, { id: "e1" });
-  expect(parted.ok && orders(parted.value)).toEqual([1, 0, 2]);
+  const parallel = makeCallsParallel(start, { id: "e1", with: "e2" });
+  if (!parallel.ok) throw new Error(parallel.problem.message);
+  expect(orders(parallel.value)).toEqual([1, 1, 2]);
+  const sequential = makeCallSequential(parallel.value, { id: "e1" });
+  expect(sequential.ok && orders(sequential.value)).toEqual([1, 0, 2]);
 });

@@ -6,8 +6,8 @@ test("pasteStyle applies the color to all items, and the settings only to compon
   const start = design("cache(hitRatio 0.9) -> db", "api -> cache2(hitRatio 0.2)");
   const [from, other] = [...start.nodes.values()].filter(({ kind }) => kind === "cache");
   if (from === undefined || other === undefined) throw new Error("Expected two caches");
-  const look = { kind: from.kind, settings: from.settings ?? {}, color: "violet" as const };
-  const pasted = pasteStyle(start, { ids: [other.id, "db"], style: look, kinds: testKinds });
+  const style = { kind: from.kind, settings: from.settings ?? {}, color: "violet" as const };
+  const pasted = pasteStyle(start, { ids: [other.id, "db"], style, kinds: testKinds });
   if (!pasted.ok) throw new Error(pasted.problem.message);
   expect(pasted.value.nodes.get(other.id)).toEqual({ ...other, settings: from.settings, highlight: "violet" });
   expect(pasted.value.nodes.get("db")).toEqual({ ...start.nodes.get("db"), highlight: "violet" });

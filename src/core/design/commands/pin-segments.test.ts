@@ -10,8 +10,8 @@ test("pinning and unpinning segments affects only the diagram", () => {
   if (!pinned.ok) throw new Error(pinned.problem.message);
   expect(pinned.value.edges.get("e1")?.route).toEqual([{ x: 140 }, { y: -60 }]);
   expect(changeScopeOf(diffDesigns(start, pinned.value))).toBe("drawing");
-  const free = pinSegments(pinned.value, { id: "e1", route: [] });
-  expect(free.ok && free.value).toEqual(start);
+  const unpinned = pinSegments(pinned.value, { id: "e1", route: [] });
+  expect(unpinned.ok && unpinned.value).toEqual(start);
 });
 
 test("pinSegments rejects a NaN coordinate", () => {

@@ -9,7 +9,7 @@ import { type SetFailureAnswerArgs, setFailureAnswer } from "./set-failure-answe
 
 const shop = design("client 100/s -> api -> db");
 
-function answered(from: Design, args: SetFailureAnswerArgs): Design {
+function withAnswer(from: Design, args: SetFailureAnswerArgs): Design {
   const outcome = setFailureAnswer(from, args);
   if (!outcome.ok) throw new Error(outcome.problem.message);
   return outcome.value;
@@ -22,14 +22,14 @@ const answers: readonly SetFailureAnswerArgs[] = [
 ];
 
 test("answers survive a file round trip in step order, and each can be undone in one step", () => {
-  const full = answers.reduce((now, answer) => {
-    const next = answered(now, answer);
-    const change = diffDesigns(now, next);
+  const withAllAnswers = answers.reduce((current, answer) => {
+    const next = withAnswer(current, answer);
+    const change = diffDesigns(current, next);
     expect(change.nodes?.records.map(({ id }) => id)).toEqual(["db"]);
-    expect(applyChange(next, invertChange(change))).toEqual(now);
+    expect(applyChange(next, invertChange(change))).toEqual(current);
     return next;
   }, shop);
-  const text = printDesignFile(answered(full, { id: "db", of: "whole", question: "acknowledge", text: "It is gone." }));
+  const text = printDesignFile(withAnswer(withAllAnswers, { id: "db", of: "whole", question: "acknowledge", text: "It is gone." }));
   expect(text).toContain('"whole": { "acknowledge": "It is gone.", "detect": "The pager rings after 30 s." }');
   const read = readDesignFile(text, kinds);
   if (!read.ok) throw new Error(JSON.stringify(read.problem));
@@ -38,8 +38,8 @@ test("answers survive a file round trip in step order, and each can be undone in
 });
 
 test("clearing all answers restores the original file", () => {
-  const full = answers.reduce(answered, shop);
-  const emptied = answers.reduce((now, answer) => answered(now, { ...answer, text: "  " }), full);
+  const withAllAnswers = answers.reduce(withAnswer, shop);
+  const emptied = answers.reduce((current, answer) => withAnswer(current, { ...answer, text: "  " }), withAllAnswers);
   expect(printDesignFile(emptied)).toBe(printDesignFile(shop));
 });
 

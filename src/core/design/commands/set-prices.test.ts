@@ -9,7 +9,7 @@ import { setPrices } from "./set-prices.ts";
 
 const shop = design("client 100/s -> api -> db");
 
-function made(outcome: ReturnType<typeof setPrices>): Design {
+function unwrap(outcome: ReturnType<typeof setPrices>): Design {
   if (!outcome.ok) throw new Error(outcome.problem.message);
   return outcome.value;
 }
@@ -20,25 +20,25 @@ test("the price list, custom prices, and component costs survive a file round tr
     (from: Design) => setPrices(from, { prices: { list: "aws", own: { "machine-cpu": 0.02 } } }),
     (from: Design) => setMonthlyCost(from, { id: "api", monthlyCost: 120 }),
   ];
-  let now = shop;
+  let current = shop;
   for (const step of steps) {
-    const next = made(step(now));
-    const change = diffDesigns(now, next);
+    const next = unwrap(step(current));
+    const change = diffDesigns(current, next);
     expect(Object.keys(change)).toHaveLength(1);
-    expect(applyChange(next, invertChange(change))).toEqual(now);
-    now = next;
+    expect(applyChange(next, invertChange(change))).toEqual(current);
+    current = next;
   }
-  const read = readDesignFile(printDesignFile(now), kinds);
-  expect(read).toEqual({ ok: true, value: now });
-  expect(now.prices).toEqual({ list: "aws", own: { "machine-cpu": 0.02 } });
-  expect(now.nodes.get("api")?.monthlyCost).toBe(120);
+  const read = readDesignFile(printDesignFile(current), kinds);
+  expect(read).toEqual({ ok: true, value: current });
+  expect(current.prices).toEqual({ list: "aws", own: { "machine-cpu": 0.02 } });
+  expect(current.nodes.get("api")?.monthlyCost).toBe(120);
 });
 
 test("clearing prices and costs restores the original design", () => {
-  const priced = made(setPrices(shop, { prices: { list: "azure", own: { "dns-zone": 1 } } }));
-  expect(made(setPrices(priced, { prices: { own: {} } }))).toEqual(shop);
-  const stated = made(setMonthlyCost(shop, { id: "api", monthlyCost: 0 }));
-  expect(made(setMonthlyCost(stated, { id: "api", monthlyCost: null }))).toEqual(shop);
+  const priced = unwrap(setPrices(shop, { prices: { list: "azure", own: { "dns-zone": 1 } } }));
+  expect(unwrap(setPrices(priced, { prices: { own: {} } }))).toEqual(shop);
+  const withCost = unwrap(setMonthlyCost(shop, { id: "api", monthlyCost: 0 }));
+  expect(unwrap(setMonthlyCost(withCost, { id: "api", monthlyCost: null }))).toEqual(shop);
 });
 
 test("rejects an invalid price and reports its path", () => {

@@ -3,11 +3,11 @@ import { design, testKinds } from "#tests/support/design/sample-designs.ts";
 import { limits } from "../limits.ts";
 import { type RecordBatch, upsertRecords } from "./upsert-records.ts";
 
-const nothing: RecordBatch = { nodes: [], edges: [], journeys: [], annotations: [] };
+const emptyBatch: RecordBatch = { nodes: [], edges: [], journeys: [], annotations: [] };
 const before = design("client 10/s -> api");
 
 test("upsertRecords inserts new records and replaces existing ones in one step", () => {
-  const drawn: RecordBatch = {
+  const batch: RecordBatch = {
     nodes: [
       { id: "api", kind: "service", name: "API", settings: { instances: 4 } },
       { id: "zone", kind: "zone" },
@@ -17,7 +17,7 @@ test("upsertRecords inserts new records and replaces existing ones in one step",
     journeys: [{ id: "client", source: "client", ratePerSecond: 20 }],
     annotations: [{ id: "note", type: "note", text: "No seat is sold twice", parent: "zone" }],
   };
-  const outcome = upsertRecords(before, { records: drawn, kinds: testKinds });
+  const outcome = upsertRecords(before, { records: batch, kinds: testKinds });
   if (!outcome.ok) throw new Error(outcome.problem.message);
   const after = outcome.value;
   expect([...after.nodes.keys()]).toEqual(["client", "api", "zone", "db"]);
@@ -38,7 +38,7 @@ test.each<readonly [string, Partial<RecordBatch>, string]>([
     { nodes: Array.from({ length: limits.nodes }, (_, index) => ({ id: `n${index}`, kind: "service" })) },
     "too-large",
   ],
-])("upsertRecords rejects the whole batch if it has %s", (_name, drawn, code) => {
-  const outcome = upsertRecords(before, { records: { ...nothing, ...drawn }, kinds: testKinds });
+])("upsertRecords rejects the whole batch if it has %s", (_name, batch, code) => {
+  const outcome = upsertRecords(before, { records: { ...emptyBatch, ...batch }, kinds: testKinds });
   expect(outcome).toMatchObject({ ok: false, problem: { code } });
 });

@@ -12,7 +12,7 @@ const text = printDesignFile(shop);
  * Asserts that the input either survives a round trip or is rejected with located errors. Returns true if it's
  * accepted.
  */
-function expectSound(source: string): boolean {
+function expectValidResult(source: string): boolean {
   const read = readDesignFile(source, testKinds);
   if (read.ok) {
     expect(readDesignFile(printDesignFile(read.value), testKinds)).toEqual({ ok: true, value: read.value });
@@ -31,23 +31,23 @@ function expectSound(source: string): boolean {
 
 describe("[FILE7] the reader never throws", () => {
   test("on a valid file with a random span replaced", () => {
-    let refused = 0;
+    let rejectedCount = 0;
     fc.assert(
-      fc.property(fc.nat(text.length), fc.nat(20), fc.string({ maxLength: 6 }), (at, length, piece) => {
-        if (!expectSound(text.slice(0, at) + piece + text.slice(at + length))) refused += 1;
+      fc.property(fc.nat(text.length), fc.nat(20), fc.string({ maxLength: 6 }), (at, length, replacement) => {
+        if (!expectValidResult(text.slice(0, at) + replacement + text.slice(at + length))) rejectedCount += 1;
       }),
       { numRuns: 1000 },
     );
-    expect(refused).toBeGreaterThan(500);
+    expect(rejectedCount).toBeGreaterThan(500);
   });
 
   test("on arbitrary JSON as the file, a field, or a record", () => {
     const tables = fc.constantFrom("nodes", "edges", "journeys", "annotations", "scenarios", "requirements", "name");
     fc.assert(
       fc.property(fc.jsonValue({ maxDepth: 5 }), tables, (value, table) => {
-        expectSound(JSON.stringify(value));
-        expectSound(JSON.stringify({ format: "plimsoll", version: 1, [table]: value }));
-        expectSound(JSON.stringify({ format: "plimsoll", version: 1, [table]: [value] }));
+        expectValidResult(JSON.stringify(value));
+        expectValidResult(JSON.stringify({ format: "plimsoll", version: 1, [table]: value }));
+        expectValidResult(JSON.stringify({ format: "plimsoll", version: 1, [table]: [value] }));
       }),
       { numRuns: 500 },
     );
@@ -72,9 +72,9 @@ describe("[FILE8] strings and numbers round-trip exactly", () => {
   test("preserves names, reasons, notes, and positions", () => {
     const label = fc.string({ unit: "binary", maxLength: 90 });
     const name = label.filter((text) => text.trim() !== "");
-    const place = fc.double({ min: -1e7, max: 1e7, noNaN: true }).map((value) => value + 0);
+    const coordinate = fc.double({ min: -1e7, max: 1e7, noNaN: true }).map((value) => value + 0);
     fc.assert(
-      fc.property(name, label, label, place, place, (name, reason, note, x, y) => {
+      fc.property(name, label, label, coordinate, coordinate, (name, reason, note, x, y) => {
         const node = { id: "a", kind: "cache", name, reason, position: { x, y } };
         const annotation = { id: "n", type: "text", text: note, points: [x, y] } as const;
         const before: Design = {

@@ -19,26 +19,26 @@ const reference = `{
 }`;
 
 function read(text: string) {
-  const reading = readDesignFile(text, testKinds);
-  if (!reading.ok) throw new Error(reading.problem.map(({ message, line }) => `${line}: ${message}`).join("\n"));
-  const notes = (reading.notes ?? []).map((note) => `${pieceAt(text, note)} ${note.path} ${note.message}`);
-  return { text: printDesignFile(reading.value), notes };
+  const result = readDesignFile(text, testKinds);
+  if (!result.ok) throw new Error(result.problem.map(({ message, line }) => `${line}: ${message}`).join("\n"));
+  const notes = (result.notes ?? []).map((note) => `${tokenAt(text, note)} ${note.path} ${note.message}`);
+  return { text: printDesignFile(result.value), notes };
 }
 
 /** Returns the token at a line and column, or an empty string if the warning has no location. */
-function pieceAt(text: string, { line, column }: Pick<ParseWarning, "line" | "column">): string {
+function tokenAt(text: string, { line, column }: Pick<ParseWarning, "line" | "column">): string {
   const from = text.split("\n")[(line ?? 0) - 1]?.slice((column ?? 0) - 1) ?? "";
   return /^(?:["'][^"']*["']|[\d.]+|.)/.exec(from)?.[0] ?? "";
 }
 
-const meant = read(reference);
+const canonical = read(reference);
 
 test("a canonical file causes no warnings", () => {
-  expect(meant.notes).toEqual([]);
+  expect(canonical.notes).toEqual([]);
 });
 
 describe("accepts nonstandard JSON if it's unambiguous", () => {
-  const spelling = (liberties: string) => ` $ Accepted nonstandard JSON: ${liberties}.`;
+  const expectedWarning = (deviations: string) => ` $ Accepted nonstandard JSON: ${deviations}.`;
   const replaced = (from: string | RegExp, to: string) => reference.replaceAll(from, to);
 
   test.each<readonly [what: string, text: string, liberties: string]>([
@@ -65,16 +65,16 @@ describe("accepts nonstandard JSON if it's unambiguous", () => {
     ],
     ["surrounding text", `Here you are: ${reference}\nEnjoy.`, "surrounding text"],
     ["a script", `const design = ${reference};\n`, "surrounding text"],
-  ])("%s", (_what, text, liberties) => {
+  ])("%s", (_label, text, deviations) => {
     expect(text).not.toBe(reference);
-    expect(read(text)).toEqual({ text: meant.text, notes: [spelling(liberties)] });
+    expect(read(text)).toEqual({ text: canonical.text, notes: [expectedWarning(deviations)] });
   });
 
   test("reports an error's position in the original text", () => {
     const text = `Here:\n\`\`\`json\n${replaced('"', "'").replace("'client'", "'clown'")}\n\`\`\``;
-    const reading = readDesignFile(text, testKinds);
-    expect(reading).toMatchObject({ ok: false, problem: [{ line: 11, path: "$.nodes[0].kind" }] });
-    expect(reading.ok ? [] : reading.problem.map((problem) => pieceAt(text, problem))).toEqual(["'clown'"]);
+    const result = readDesignFile(text, testKinds);
+    expect(result).toMatchObject({ ok: false, problem: [{ line: 11, path: "$.nodes[0].kind" }] });
+    expect(result.ok ? [] : result.problem.map((problem) => tokenAt(text, problem))).toEqual(["'clown'"]);
   });
 
   test.each([
@@ -83,7 +83,7 @@ describe("accepts nonstandard JSON if it's unambiguous", () => {
     ["a string with two closing quotes", reference.replace('"client"', "“a”, b”")],
     ["a number that might be octal", reference.replace("50", "050")],
     ["a design that's truncated at the start", reference.slice(20)],
-  ])("rejects %s", (_what, text) => {
+  ])("rejects %s", (_label, text) => {
     expect(readDesignFile(text, testKinds)).toMatchObject({ ok: false, problem: [{ code: "syntax" }] });
   });
 });
@@ -120,7 +120,7 @@ describe("normalizes unambiguous alternative spellings", () => {
     ['"kind": "client"', '"kind": "client", "name": "  ", "position": null'],
   ])("accepts %s written as %s", (from, to, ...notes) => {
     expect(reference).toContain(from);
-    expect(read(reference.replace(from, to))).toEqual({ text: meant.text, notes });
+    expect(read(reference.replace(from, to))).toEqual({ text: canonical.text, notes });
   });
 
   test("accepts a connection written as a pair of IDs", () => {
@@ -148,7 +148,7 @@ describe("normalizes unambiguous alternative spellings", () => {
     ["an ambiguous component type", '"kind": "client"', '"kind": "store"'],
     ["an ambiguous number", "50", '"1,234"'],
     ["an alias key together with the canonical key", '"kind": "client"', '"kind": "client", "type": "cache"'],
-  ])("rejects %s", (_what, from, to) => {
+  ])("rejects %s", (_label, from, to) => {
     expect(readDesignFile(reference.replace(from, to), testKinds)).toMatchObject({
       ok: false,
       problem: [{ path: expect.stringMatching(/kind|type|ratePerSecond/) }],

@@ -17,16 +17,16 @@ const unitsBySuffix: readonly (readonly [ending: RegExp, unit: string])[] = [
 export function parseFieldNumber(name: string, text: string): number | null {
   const number = Number(text);
   if (text.trim() !== "" && Number.isFinite(number)) return number;
-  if (name === "percentile") return valueIn(text, { measure: "percentile" });
+  if (name === "percentile") return parseFieldAmount(text, { measure: "percentile" });
   const unit = unitsBySuffix.find(([suffix]) => suffix.test(name))?.[1];
   if (unit === undefined && /[%٪％]/.test(text)) {
-    const percent = valueIn(text, { unit: "%" });
+    const percent = parseFieldAmount(text, { unit: "%" });
     return percent === null ? null : Number((percent / 100).toPrecision(15));
   }
-  return valueIn(text, { unit });
+  return parseFieldAmount(text, { unit });
 }
 
-function valueIn(text: string, field: Parameters<typeof parseAmount>[1]): number | null {
+function parseFieldAmount(text: string, field: Parameters<typeof parseAmount>[1]): number | null {
   const result = parseAmount(text, field);
   return result.kind === "value" ? result.value : null;
 }

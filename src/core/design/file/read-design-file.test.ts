@@ -10,7 +10,7 @@ function problemsOf(text: string): readonly Problem[] {
 }
 
 /** Formats each error as one line: position, path, code, message, and expected value. */
-function told(text: string): string[] {
+function formatErrors(text: string): string[] {
   return problemsOf(text).map(
     ({ line, column, path, code, message, expected }) => `${line}:${column} ${path} ${code} | ${message} | ${expected}`,
   );
@@ -267,32 +267,32 @@ describe("[FILE2] reports each error's position, cause, and expected value", () 
       file('"nodes": [{ "id": "\\u001b[31m\\u009b", "kind": "cache" }]'),
       `2:21 $.nodes[0].id bad-id | "id" is the string "\\u001b[31m\\u009b". | 1 to 64 characters (letters, digits, periods, colons, hyphens, or underscores)`,
     ],
-  ])("%s", (_what, text, ...problems) => {
+  ])("%s", (_label, text, ...problems) => {
     expect(problems).not.toEqual([]);
-    expect(told(text)).toEqual(problems);
+    expect(formatErrors(text)).toEqual(problems);
   });
 });
 
 describe("[FILE3] rejects malicious input quickly and without side effects", () => {
   test("rejects deep nesting before recursing", () => {
-    expect(told("[".repeat(1_000_000))).toEqual([
+    expect(formatErrors("[".repeat(1_000_000))).toEqual([
       "1:65 $ too-large | The JSON is nested more than 64 levels deep. | at most 64 levels",
     ]);
   });
 
   test("doesn't parse input above the size limit", () => {
     const text = file(`"name": "${"x".repeat(limits.textLength)}"`);
-    expect(told(text)).toEqual([expect.stringMatching(/^undefined:undefined \$ too-large/)]);
+    expect(formatErrors(text)).toEqual([expect.stringMatching(/^undefined:undefined \$ too-large/)]);
   });
 
   test("rejects input with too many values", () => {
-    expect(told(`[${"1,".repeat(2_100_000)}1]`)).toEqual([expect.stringContaining("too-large")]);
+    expect(formatErrors(`[${"1,".repeat(2_100_000)}1]`)).toEqual([expect.stringContaining("too-large")]);
   });
 
   test("rejects circular references and exponentially shared values", () => {
-    const round: Record<string, unknown> = { format: "plimsoll", version: 1 };
-    round["nodes"] = [round];
-    expect(readDesignValue(round, testKinds)).toMatchObject({ ok: false, problem: [{ code: "too-large" }] });
+    const circular: Record<string, unknown> = { format: "plimsoll", version: 1 };
+    circular["nodes"] = [circular];
+    expect(readDesignValue(circular, testKinds)).toMatchObject({ ok: false, problem: [{ code: "too-large" }] });
     let bomb: unknown[] = ["x"];
     for (let level = 0; level < 12; level += 1) bomb = Array.from({ length: 9 }, () => bomb);
     expect(readDesignValue(bomb, testKinds)).toMatchObject({ ok: false, problem: [{ code: "too-large" }] });
@@ -306,7 +306,7 @@ describe("[FILE3] rejects malicious input quickly and without side effects", () 
     const edges = `{ "id": "e", "source": "constructor", "target": "toString", "settings": { "calls": { ${calls} } } }`;
     const text = file(`"nodes": [${nodes}]`, `"journeys": [${journeys}]`, `"edges": [${edges}]`);
     const read = readDesignFile(text, testKinds);
-    expect(told(text)).toEqual([]);
+    expect(formatErrors(text)).toEqual([]);
     if (!read.ok) return;
     expect([...read.value.nodes.keys()]).toEqual(ids);
     expect(read.value.edges.get("e")?.settings).toEqual({ calls: Object.fromEntries(ids.map((id) => [id, 2])) });
@@ -315,7 +315,7 @@ describe("[FILE3] rejects malicious input quickly and without side effects", () 
 
   test("reports one error if the node count exceeds the limit", () => {
     const nodes = Array.from({ length: limits.nodes + 1 }, (_, index) => `{ "id": "n${index}", "kind": "cache" }`);
-    expect(told(file(`"nodes": [${nodes.join(",")}]`))).toEqual([
+    expect(formatErrors(file(`"nodes": [${nodes.join(",")}]`))).toEqual([
       '2:12 $.nodes too-large | "nodes" has 5001 entries. | at most 5000 entries',
     ]);
   });

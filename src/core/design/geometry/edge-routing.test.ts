@@ -6,11 +6,11 @@ import type { Box } from "./box.ts";
 import type { EdgeEnds } from "./edge-ports.ts";
 import { roundedPath, routeEdges } from "./edge-routing.ts";
 
-const card = (x: number, y: number): Box => ({ x, y, ...nodeSize });
+const nodeBox = (x: number, y: number): Box => ({ x, y, ...nodeSize });
 const edge = (source: string, target: string): EdgeEnds => ({ id: `${source}-${target}`, source, target });
 
 /** Generates diagrams of up to 12 nodes and 20 edges, on a grid with space for routes. */
-const drawings = fc
+const diagrams = fc
   .record({
     places: fc.uniqueArray(
       fc.tuple(fc.integer({ min: 0, max: 5 }), fc.integer({ min: 0, max: 5 }), fc.integer({ min: -20, max: 20 })),
@@ -18,18 +18,18 @@ const drawings = fc
     ),
     ends: fc.array(fc.tuple(fc.nat(11), fc.nat(11)), { maxLength: 20 }),
   })
-  .map(({ places, ends }) => ({
+  .map(({ places: cells, ends }) => ({
     boxes: new Map(
-      places.map(([column, row, off], index): [string, Box] => [`n${index}`, card(column * 320, row * 140 + off)]),
+      cells.map(([column, row, offset], index): [string, Box] => [`n${index}`, nodeBox(column * 320, row * 140 + offset)]),
     ),
     edges: ends.map(([from, to], index) => ({
       id: `e${index}`,
-      source: `n${from % places.length}`,
-      target: `n${to % places.length}`,
+      source: `n${from % cells.length}`,
+      target: `n${to % cells.length}`,
     })),
   }));
 
-function isOnRim({ x, y }: Position, box: Box): boolean {
+function isOnBorder({ x, y }: Position, box: Box): boolean {
   const within = x >= box.x && x <= box.x + box.width && y >= box.y && y <= box.y + box.height;
   return within && (x === box.x || x === box.x + box.width || y === box.y || y === box.y + box.height);
 }
@@ -37,7 +37,7 @@ function isOnRim({ x, y }: Position, box: Box): boolean {
 describe("routeEdges invariants", () => {
   test("routes end on box borders, are orthogonal, and have finite coordinates", () => {
     fc.assert(
-      fc.property(drawings, ({ boxes, edges }) => {
+      fc.property(diagrams, ({ boxes, edges }) => {
         const routes = routeEdges(boxes, edges);
         expect(routes.size).toBe(edges.length);
         for (const { id, source, target } of edges) {
@@ -47,8 +47,8 @@ describe("routeEdges invariants", () => {
           const [first, last] = [points[0], points.at(-1)];
           const [from, to] = [boxes.get(source), boxes.get(target)];
           if (!first || !last || !from || !to) throw new Error("Missing endpoint");
-          expect(isOnRim(first, from)).toBe(true);
-          expect(isOnRim(last, to)).toBe(true);
+          expect(isOnBorder(first, from)).toBe(true);
+          expect(isOnBorder(last, to)).toBe(true);
           for (const [index, point] of points.slice(1).entries()) {
             const before = points[index];
             expect(point.x === before?.x || point.y === before?.y).toBe(true);
@@ -60,7 +60,7 @@ describe("routeEdges invariants", () => {
 
   test("routes are deterministic", () => {
     fc.assert(
-      fc.property(drawings, ({ boxes, edges }) => {
+      fc.property(diagrams, ({ boxes, edges }) => {
         expect([...routeEdges(new Map(boxes), [...edges])]).toEqual([...routeEdges(boxes, edges)]);
       }),
     );
@@ -68,7 +68,7 @@ describe("routeEdges invariants", () => {
 
   test("moving a box doesn't affect distant, unconnected routes", () => {
     fc.assert(
-      fc.property(drawings, fc.nat(11), fc.integer({ min: -90, max: 90 }), ({ boxes, edges }, which, by) => {
+      fc.property(diagrams, fc.nat(11), fc.integer({ min: -90, max: 90 }), ({ boxes, edges }, boxIndex, distance) => {
         // Add a distant duplicate of the diagram that isn't connected to the original.
         const both = new Map(boxes);
         for (const [id, box] of boxes) both.set(`far-${id}`, { ...box, y: box.y + 5000 });
@@ -78,10 +78,10 @@ describe("routeEdges invariants", () => {
           target: `far-${target}`,
         }));
         const before = routeEdges(both, [...edges, ...far]);
-        const moved = `n${which % boxes.size}`;
+        const moved = `n${boxIndex % boxes.size}`;
         const box = both.get(moved);
         if (box === undefined) throw new Error("Missing box");
-        const after = routeEdges(new Map([...both, [moved, { ...box, x: box.x + by, y: box.y + by }]]), [
+        const after = routeEdges(new Map([...both, [moved, { ...box, x: box.x + distance, y: box.y + distance }]]), [
           ...edges,
           ...far,
         ]);
@@ -92,7 +92,7 @@ describe("routeEdges invariants", () => {
 
   test("routes don't depend on the order of the boxes", () => {
     fc.assert(
-      fc.property(drawings, ({ boxes, edges }) => {
+      fc.property(diagrams, ({ boxes, edges }) => {
         expect([...routeEdges(new Map([...boxes].reverse()), edges)]).toEqual([...routeEdges(boxes, edges)]);
       }),
     );
@@ -101,12 +101,12 @@ describe("routeEdges invariants", () => {
 
 test("routes around a box between the endpoints", () => {
   const boxes = new Map([
-    ["a", card(0, 0)],
-    ["wall", card(300, 0)],
-    ["b", card(600, 0)],
+    ["a", nodeBox(0, 0)],
+    ["wall", nodeBox(300, 0)],
+    ["b", nodeBox(600, 0)],
   ]);
   const { points } = routeEdges(boxes, [edge("a", "b")]).get("a-b") ?? { points: [] };
-  const wall = card(300, 0);
+  const wall = nodeBox(300, 0);
   for (const [index, to] of points.slice(1).entries()) {
     const from = points[index] ?? to;
     const passes =
@@ -119,13 +119,13 @@ test("routes around a box between the endpoints", () => {
 });
 
 test.each([
-  ["below", card(100, 90)],
-  ["above", card(100, -90)],
-  ["right", card(208, 30)],
-  ["left", card(-208, 30)],
+  ["below", nodeBox(100, 90)],
+  ["above", nodeBox(100, -90)],
+  ["right", nodeBox(208, 30)],
+  ["left", nodeBox(-208, 30)],
 ])("routes to a nearby node (%s) through the gap between the nodes", (_name, near) => {
   const boxes = new Map([
-    ["from", card(0, 0)],
+    ["from", nodeBox(0, 0)],
     ["to", near],
   ]);
   const points = routeEdges(boxes, [edge("from", "to")]).get("from-to")?.points ?? [];
@@ -143,13 +143,13 @@ test.each([
 test("gives edges between the same two columns separate lanes", () => {
   const boxes = new Map<string, Box>();
   for (const row of [0, 1, 2, 3]) {
-    boxes.set(`l${row}`, card(0, row * 110));
-    boxes.set(`r${row}`, card(320, row * 110));
+    boxes.set(`l${row}`, nodeBox(0, row * 110));
+    boxes.set(`r${row}`, nodeBox(320, row * 110));
   }
   const edges = [edge("l0", "r2"), edge("l1", "r3"), edge("l2", "r0"), edge("l3", "r1"), edge("l0", "r3")];
-  const stretches = [...routeEdges(boxes, edges).values()].map(({ points }) => points.slice(1, 3));
-  for (const [index, [from, to]] of stretches.entries()) {
-    for (const [otherFrom, otherTo] of stretches.slice(index + 1)) {
+  const segments = [...routeEdges(boxes, edges).values()].map(({ points }) => points.slice(1, 3));
+  for (const [index, [from, to]] of segments.entries()) {
+    for (const [otherFrom, otherTo] of segments.slice(index + 1)) {
       if (!from || !to || !otherFrom || !otherTo) throw new Error("Expected a route with a bend");
       const overlap =
         Math.min(Math.max(from.y, to.y), Math.max(otherFrom.y, otherTo.y)) -
@@ -160,25 +160,25 @@ test("gives edges between the same two columns separate lanes", () => {
 });
 
 test("edges that fan out from one side don't cross", () => {
-  const boxes = new Map([["hub", card(0, 165)]]);
-  for (const row of [0, 1, 2, 3]) boxes.set(`t${row}`, card(320, row * 110));
+  const boxes = new Map([["hub", nodeBox(0, 165)]]);
+  for (const row of [0, 1, 2, 3]) boxes.set(`t${row}`, nodeBox(320, row * 110));
   const lines = [
     ...routeEdges(
       boxes,
       [0, 1, 2, 3].map((row) => edge("hub", `t${row}`)),
     ).values(),
   ];
-  const level: { y: number; left: number; right: number; line: number }[] = [];
-  const upright: { x: number; top: number; bottom: number; line: number }[] = [];
+  const horizontal: { y: number; left: number; right: number; line: number }[] = [];
+  const vertical: { x: number; top: number; bottom: number; line: number }[] = [];
   for (const [line, { points }] of lines.entries()) {
     for (const [index, to] of points.slice(1).entries()) {
       const from = points[index] ?? to;
-      if (from.y === to.y) level.push({ y: to.y, left: Math.min(from.x, to.x), right: Math.max(from.x, to.x), line });
-      else upright.push({ x: to.x, top: Math.min(from.y, to.y), bottom: Math.max(from.y, to.y), line });
+      if (from.y === to.y) horizontal.push({ y: to.y, left: Math.min(from.x, to.x), right: Math.max(from.x, to.x), line });
+      else vertical.push({ x: to.x, top: Math.min(from.y, to.y), bottom: Math.max(from.y, to.y), line });
     }
   }
-  const crossings = level.flatMap((one) =>
-    upright.filter(
+  const crossings = horizontal.flatMap((one) =>
+    vertical.filter(
       (other) =>
         one.line !== other.line &&
         other.x > one.left &&
@@ -192,14 +192,14 @@ test("edges that fan out from one side don't cross", () => {
 
 test("uses a straight line if the endpoints are nearly aligned", () => {
   const boxes = new Map([
-    ["a", card(0, 0)],
-    ["b", card(300, 12)],
+    ["a", nodeBox(0, 0)],
+    ["b", nodeBox(300, 12)],
   ]);
   expect(routeEdges(boxes, [edge("a", "b")]).get("a-b")?.points).toHaveLength(2);
 });
 
 test("skips edges to missing boxes", () => {
-  expect(routeEdges(new Map([["a", card(0, 0)]]), [edge("a", "gone")]).size).toBe(0);
+  expect(routeEdges(new Map([["a", nodeBox(0, 0)]]), [edge("a", "gone")]).size).toBe(0);
 });
 
 test("routing time grows less than quadratically with diagram size", () => {
@@ -208,7 +208,7 @@ test("routing time grows less than quadratically with diagram size", () => {
     const edges: EdgeEnds[] = [];
     for (let column = 0; column < columns; column++) {
       for (let row = 0; row < 10; row++) {
-        boxes.set(`${column}.${row}`, card(column * 300, row * 110));
+        boxes.set(`${column}.${row}`, nodeBox(column * 300, row * 110));
         if (column > 0) edges.push(edge(`${column - 1}.${row}`, `${column}.${(row * 7 + column) % 10}`));
         if (column > 1) edges.push(edge(`${column - 2}.${row}`, `${column}.${(row * 3 + 1) % 10}`));
       }

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { noteLeaderLine } from "./note-leader-line.ts";
 
-const part = { x: 0, y: 0, width: 194, height: 76 };
+const nodeBox = { x: 0, y: 0, width: 194, height: 76 };
 const size = { width: 194, height: 37 };
 
 test.each([
@@ -10,10 +10,10 @@ test.each([
   ["right of", { x: 207, y: 0 }, { x: 207, y: 18.5 }, { x: 194, y: 18.5 }],
   ["left of", { x: -207, y: 0 }, { x: -13, y: 18.5 }, { x: 0, y: 18.5 }],
   ["diagonally below", { x: 220, y: 100 }, { x: 220, y: 100 }, { x: 194, y: 76 }],
-])("connects the nearest borders if the note is %s its component", (_name, at, from, to) => {
-  expect(noteLeaderLine({ ...at, ...size }, part)).toEqual([from, to]);
+])("connects the nearest borders if the note is %s its component", (_name, position, from, to) => {
+  expect(noteLeaderLine({ ...position, ...size }, nodeBox)).toEqual([from, to]);
 });
 
 test("returns null if the note overlaps its component", () => {
-  expect(noteLeaderLine({ x: 10, y: 10, ...size }, part)).toBeNull();
+  expect(noteLeaderLine({ x: 10, y: 10, ...size }, nodeBox)).toBeNull();
 });

@@ -7,8 +7,8 @@ import { routeEdges } from "./edge-routing.ts";
 const size = { width: 200, height: 80 };
 const boxes = (...corners: readonly (readonly [x: number, y: number])[]) =>
   new Map(corners.map(([x, y], index): [string, Box] => [`n${index}`, { x, y, ...size }]));
-const route = (places: ReadonlyMap<string, Box>, pins: readonly PinnedSegment[]) =>
-  routeEdges(places, [{ id: "e", source: "n0", target: "n1", route: pins }]).get("e")?.points;
+const route = (nodeBoxes: ReadonlyMap<string, Box>, pins: readonly PinnedSegment[]) =>
+  routeEdges(nodeBoxes, [{ id: "e", source: "n0", target: "n1", route: pins }]).get("e")?.points;
 
 describe("pinned segments", () => {
   // The box centers are (100, 40) and (700, 340).
@@ -34,8 +34,8 @@ describe("pinned segments", () => {
     const blocked = boxes([0, 0], [600, 300], [380, 130]);
     expect(route(blocked, [{ x: 350 }])).toEqual(route(blocked, []));
     // Only the last segment is blocked, so the others still apply.
-    const kept = route(blocked, [{ x: 130 }, { y: 60 }, { x: 450 }]);
-    expect(kept?.slice(0, 3)).toEqual([
+    const points = route(blocked, [{ x: 130 }, { y: 60 }, { x: 450 }]);
+    expect(points?.slice(0, 3)).toEqual([
       { x: 200, y: 40 },
       { x: 230, y: 40 },
       { x: 230, y: 100 },
@@ -43,17 +43,17 @@ describe("pinned segments", () => {
   });
 
   test("stay fixed and displace nearby routes", () => {
-    const places = boxes([0, 0], [600, 300], [0, 100], [600, 400]);
+    const nodeBoxes = boxes([0, 0], [600, 300], [0, 100], [600, 400]);
     const edges = [
       { id: "e", source: "n0", target: "n1", route: [{ x: 300 }] },
       { id: "other", source: "n2", target: "n3" },
       { id: "third", source: "n2", target: "n1" },
     ];
-    const routes = routeEdges(places, edges);
-    const uprightOf = (id: string) => routes.get(id)?.points[1]?.x ?? Number.NaN;
-    expect(uprightOf("e")).toBe(400);
-    expect(Math.abs(uprightOf("other") - 400)).toBeGreaterThanOrEqual(3);
-    expect(Math.abs(uprightOf("third") - 400)).toBeGreaterThanOrEqual(3);
+    const routes = routeEdges(nodeBoxes, edges);
+    const verticalX = (id: string) => routes.get(id)?.points[1]?.x ?? Number.NaN;
+    expect(verticalX("e")).toBe(400);
+    expect(Math.abs(verticalX("other") - 400)).toBeGreaterThanOrEqual(3);
+    expect(Math.abs(verticalX("third") - 400)).toBeGreaterThanOrEqual(3);
   });
 
   test("always produce a continuous, orthogonal route with the default endpoints", () => {

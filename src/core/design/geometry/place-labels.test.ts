@@ -14,24 +14,24 @@ describe("placeLabels", () => {
   const size = { width: 60, height: 19 };
 
   test("places every label without overlapping a box or another label", () => {
-    const cards = fc.uniqueArray(fc.tuple(fc.nat(4), fc.nat(4)), {
+    const cells = fc.uniqueArray(fc.tuple(fc.nat(4), fc.nat(4)), {
       minLength: 2,
       maxLength: 10,
       selector: ([column, row]) => `${column},${row}`,
     });
     const ends = fc.array(fc.tuple(fc.nat(9), fc.nat(9)), { maxLength: 15 });
     fc.assert(
-      fc.property(cards, ends, (places, pairs) => {
+      fc.property(cells, ends, (positions, pairs) => {
         const obstacles = new Map(
-          places.map(([column, row], index): [string, Box] => [
+          positions.map(([column, row], index): [string, Box] => [
             `n${index}`,
             { x: column * 290, y: row * 110, width: 194, height: 76 },
           ]),
         );
         const edges = pairs.map(([from, to], index) => ({
           id: `e${index}`,
-          source: `n${from % places.length}`,
-          target: `n${to % places.length}`,
+          source: `n${from % positions.length}`,
+          target: `n${to % positions.length}`,
         }));
         const lines = new Map([...routeEdges(obstacles, edges)].map(([id, { points }]) => [id, points]));
         const placed = placeLabels(lines, new Map(edges.map(({ id }) => [id, [size]])), obstacles.values());
@@ -47,7 +47,7 @@ describe("placeLabels", () => {
     );
   });
 
-  const line = (length: number) =>
+  const straightRoute = (length: number) =>
     new Map([
       [
         "e",
@@ -57,35 +57,35 @@ describe("placeLabels", () => {
         ],
       ],
     ]);
-  const only = (shapes: readonly { readonly width: number; readonly height: number }[]) => new Map([["e", shapes]]);
+  const shapesOf = (shapes: readonly { readonly width: number; readonly height: number }[]) => new Map([["e", shapes]]);
 
   test("centers a label on its edge, or shifts it along the edge to avoid an obstacle", () => {
-    expect(placeLabels(line(400), only([size]), []).get("e")?.center).toEqual({ x: 194, y: 0 });
-    const beside = placeLabels(line(400), only([size]), [{ x: 180, y: -10, width: 40, height: 20 }]).get("e");
-    expect(Math.abs((beside?.center.x ?? 194) - 194)).toBeGreaterThan(40);
-    expect(beside?.center.y).toBe(0);
+    expect(placeLabels(straightRoute(400), shapesOf([size]), []).get("e")?.center).toEqual({ x: 194, y: 0 });
+    const shifted = placeLabels(straightRoute(400), shapesOf([size]), [{ x: 180, y: -10, width: 40, height: 20 }]).get("e");
+    expect(Math.abs((shifted?.center.x ?? 194) - 194)).toBeGreaterThan(40);
+    expect(shifted?.center.y).toBe(0);
   });
 
   test("on a short edge, uses a shape that fits or else places the label next to the edge", () => {
     const narrow = { width: 36, height: 32 };
-    expect(placeLabels(line(72), only([size, narrow]), []).get("e")).toEqual({
+    expect(placeLabels(straightRoute(72), shapesOf([size, narrow]), []).get("e")).toEqual({
       center: { x: 30, y: 0 },
       shape: narrow,
     });
-    const beside = placeLabels(line(50), only([size]), []).get("e")?.center;
-    expect(Math.abs(beside?.y ?? 0)).toBeGreaterThan(size.height / 2);
-    expect(Math.abs(beside?.y ?? 0)).toBeLessThan(size.height);
+    const shifted = placeLabels(straightRoute(50), shapesOf([size]), []).get("e")?.center;
+    expect(Math.abs(shifted?.y ?? 0)).toBeGreaterThan(size.height / 2);
+    expect(Math.abs(shifted?.y ?? 0)).toBeLessThan(size.height);
   });
 
   test("moves a label off its edge to avoid covering an adjacent edge", () => {
     const next = [0, 400].map((x) => ({ x, y: 8 }));
-    const place = placeLabels(new Map([...line(400), ["next", next]]), only([size]), []).get("e");
-    expect(place?.center.y).toBeLessThan(-size.height / 2);
-    expect(place?.center.y).toBeGreaterThan(-size.height);
+    const placement = placeLabels(new Map([...straightRoute(400), ["next", next]]), shapesOf([size]), []).get("e");
+    expect(placement?.center.y).toBeLessThan(-size.height / 2);
+    expect(placement?.center.y).toBeGreaterThan(-size.height);
   });
 
   test("places a label even if there's no free space", () => {
     const everywhere = { x: -1000, y: -1000, width: 2000, height: 2000 };
-    expect(placeLabels(line(50), only([size]), [everywhere]).get("e")?.center.y).toBe(0);
+    expect(placeLabels(straightRoute(50), shapesOf([size]), [everywhere]).get("e")?.center.y).toBe(0);
   });
 });

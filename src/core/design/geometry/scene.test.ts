@@ -70,8 +70,8 @@ test("an empty design has an empty scene", () => {
 });
 
 test("routes connections around notes but not around text annotations", () => {
-  const between: Box = { x: 300, y: -40, width: 200, height: 160 };
-  const { x, y, ...size } = between;
+  const annotationBox: Box = { x: 300, y: -40, width: 200, height: 160 };
+  const { x, y, ...size } = annotationBox;
   const pointsWith = (type: "note" | "text") => {
     const design = designOf(
       [
@@ -83,12 +83,12 @@ test("routes connections around notes but not around text annotations", () => {
     const routes = routeEdges(sceneOf(design, isContainer).obstacles, [{ id: "call", source: "api", target: "db" }]);
     return routes.get("call")?.points ?? [];
   };
-  const isThrough = (points: readonly Position[]) =>
+  const crossesAnnotation = (points: readonly Position[]) =>
     points.slice(1).some((to, index) => {
       const from = points[index] ?? to;
-      return overlaps(between, boundingBoxOf([from, to].map((at) => ({ ...at, width: 0, height: 0 }))));
+      return overlaps(annotationBox, boundingBoxOf([from, to].map((at) => ({ ...at, width: 0, height: 0 }))));
     });
   expect(pointsWith("text")).toHaveLength(2);
   expect(pointsWith("note").length).toBeGreaterThan(2);
-  expect(isThrough(pointsWith("note"))).toBe(false);
+  expect(crossesAnnotation(pointsWith("note"))).toBe(false);
 });

@@ -3,10 +3,10 @@ import { nodeSize } from "../quick-layout.ts";
 import type { Box } from "./box.ts";
 import { routeEdges } from "./edge-routing.ts";
 
-const card = (x: number, y: number): Box => ({ x, y, ...nodeSize });
+const nodeBox = (x: number, y: number): Box => ({ x, y, ...nodeSize });
 
 /** Returns the length over which the first two routes overlap, in canvas units. */
-function shared(boxes: Readonly<Record<string, Box>>, calls: readonly (readonly [string, string])[]): number {
+function overlapLength(boxes: Readonly<Record<string, Box>>, calls: readonly (readonly [string, string])[]): number {
   const edges = calls.map(([source, target]) => ({ id: `${source}-${target}`, source, target }));
   const [one = [], other = []] = [...routeEdges(new Map(Object.entries(boxes)), edges).values()].map(({ points }) =>
     points.slice(1).map((to, index) => [points[index] ?? to, to] as const),
@@ -18,8 +18,8 @@ function shared(boxes: Readonly<Record<string, Box>>, calls: readonly (readonly 
         ["x", "y"],
         ["y", "x"],
       ] as const) {
-        const isBeside = from[across] === to[across] && start[across] === end[across];
-        if (!isBeside || Math.abs(from[across] - start[across]) >= 6) continue;
+        const isParallel = from[across] === to[across] && start[across] === end[across];
+        if (!isParallel || Math.abs(from[across] - start[across]) >= 6) continue;
         const low = Math.max(Math.min(from[along], to[along]), Math.min(start[along], end[along]));
         const high = Math.min(Math.max(from[along], to[along]), Math.max(start[along], end[along]));
         sum += Math.max(0, high - low);
@@ -30,9 +30,9 @@ function shared(boxes: Readonly<Record<string, Box>>, calls: readonly (readonly 
 }
 
 test("routes from two callers to one component don't overlap", () => {
-  const boxes = { shop: card(906, 132), till: card(282, 372), orders: card(-24, 372), stock: card(-24, 550) };
+  const boxes = { shop: nodeBox(906, 132), till: nodeBox(282, 372), orders: nodeBox(-24, 372), stock: nodeBox(-24, 550) };
   expect(
-    shared(boxes, [
+    overlapLength(boxes, [
       ["shop", "orders"],
       ["till", "orders"],
       ["till", "stock"],
@@ -41,9 +41,9 @@ test("routes from two callers to one component don't overlap", () => {
 });
 
 test("routes don't overlap if one ends at the height where another starts", () => {
-  const boxes = { one: card(0, 372), up: card(600, 228), other: card(-200, 0), down: card(600, 372) };
+  const boxes = { one: nodeBox(0, 372), up: nodeBox(600, 228), other: nodeBox(-200, 0), down: nodeBox(600, 372) };
   expect(
-    shared(boxes, [
+    overlapLength(boxes, [
       ["one", "up"],
       ["other", "down"],
     ]),

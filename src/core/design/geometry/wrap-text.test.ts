@@ -3,8 +3,8 @@ import { describe, expect, test } from "vitest";
 import { textWidth } from "./text-width.ts";
 import { isRightToLeft, truncateToWidth, wrapText } from "./wrap-text.ts";
 
-const type = { size: 12 };
-const linesOf = (text: string, width: number) => wrapText(text, type, width).flatMap(({ lines }) => lines);
+const font = { size: 12 };
+const linesOf = (text: string, width: number) => wrapText(text, font, width).flatMap(({ lines }) => lines);
 
 describe("wrapText", () => {
   test("preserves all text and never exceeds the width", () => {
@@ -12,7 +12,7 @@ describe("wrapText", () => {
       fc.property(fc.string({ unit: "grapheme", maxLength: 60 }), fc.integer({ min: 40, max: 300 }), (text, width) => {
         const lines = linesOf(text, width);
         expect(lines.join("").replace(/\s/g, "")).toBe(text.replace(/\s/g, ""));
-        for (const line of lines) expect(textWidth(line, type.size)).toBeLessThanOrEqual(width + 1e-9);
+        for (const line of lines) expect(textWidth(line, font.size)).toBeLessThanOrEqual(width + 1e-9);
       }),
     );
   });
@@ -44,7 +44,7 @@ test("isRightToLeft uses the first letter's direction", () => {
 });
 
 test("truncateToWidth preserves the start and end, and never splits a grapheme", () => {
-  expect(truncateToWidth("Region eu-west-1, zone a", type, 90)).toMatch(/^Region.*….*one a$/);
-  expect(truncateToWidth("👩‍💻".repeat(9), type, 60)).toMatch(/^(👩‍💻)+…(👩‍💻)+$/u);
-  expect(truncateToWidth("short", type, 90)).toBe("short");
+  expect(truncateToWidth("Region eu-west-1, zone a", font, 90)).toMatch(/^Region.*….*one a$/);
+  expect(truncateToWidth("👩‍💻".repeat(9), font, 60)).toMatch(/^(👩‍💻)+…(👩‍💻)+$/u);
+  expect(truncateToWidth("short", font, 90)).toBe("short");
 });

@@ -8,17 +8,17 @@ const storedDesigns = new URL("../../../../tests/stored-designs/", import.meta.u
 describe("file version upgrades", () => {
   test("[UPG1] has one step for each older version, in order", () => {
     expect(upgradeSteps.map((step) => step.from)).toEqual(
-      Array.from({ length: currentVersion - 1 }, (_, at) => at + 1),
+      Array.from({ length: currentVersion - 1 }, (_, index) => index + 1),
     );
   });
 
   test("[UPG2] has a stored design for every released version, so that every step is tested", () => {
     const files = readdirSync(storedDesigns).filter((name) => name.endsWith(".plimsoll.json"));
     const versions = new Set(files.map((name) => Number(/^v(\d+)-/.exec(name)?.[1])));
-    expect([...versions].sort((a, b) => a - b)).toEqual(Array.from({ length: currentVersion }, (_, at) => at + 1));
+    expect([...versions].sort((a, b) => a - b)).toEqual(Array.from({ length: currentVersion }, (_, index) => index + 1));
   });
 
-  const threeRungs: UpgradeChain = {
+  const threeVersionChain: UpgradeChain = {
     current: 3,
     steps: [
       { from: 1, upgrade: ({ title, ...file }) => ({ ...file, name: title }) },
@@ -32,12 +32,12 @@ describe("file version upgrades", () => {
     [3, { format: "plimsoll", version: 3, title: "A" }, { format: "plimsoll", version: 3, title: "A" }],
   ])("[UPG3] applies the remaining steps to a version %d file without mutating it", (_version, file, expected) => {
     const before = structuredClone(file);
-    expect(upgradeToCurrent(file, threeRungs)).toEqual({ ok: true, value: expected });
+    expect(upgradeToCurrent(file, threeVersionChain)).toEqual({ ok: true, value: expected });
     expect(file).toEqual(before);
   });
 
   test("[UPG4] rejects a file from a newer release", () => {
-    expect(upgradeToCurrent({ format: "plimsoll", version: 4 }, threeRungs)).toMatchObject({
+    expect(upgradeToCurrent({ format: "plimsoll", version: 4 }, threeVersionChain)).toMatchObject({
       ok: false,
       problem: { code: "unsupported-version", path: ["version"] },
     });

@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { type CacheConfig, computeCache } from "./cache-config.ts";
 import { equivalentCacheConfig } from "./equivalent-cache-config.ts";
 
-const stated: CacheConfig = {
+const baseConfig: CacheConfig = {
   hitRatio: 0.8,
   capacityKeys: 1000,
   keys: null,
@@ -19,7 +19,7 @@ const stated: CacheConfig = {
   flushMs: null,
 };
 
-const hits = (content: CacheConfig): number => computeCache(content, null, null).cache.hitRatio;
+const hitRatioOf = (config: CacheConfig): number => computeCache(config, null, null).cache.hitRatio;
 
 describe("equivalentCacheConfig", () => {
   it("reproduces the configured hit ratio to within one key", () => {
@@ -30,9 +30,9 @@ describe("equivalentCacheConfig", () => {
         fc.constantFrom(50, 1000),
         fc.double({ min: 0, max: 0.9, noNaN: true }),
         (eviction, hitRatio, capacityKeys, skew) => {
-          const content = equivalentCacheConfig({ ...stated, eviction, hitRatio, capacityKeys, skew });
-          if (content === null) throw new Error("Expected an equivalent cache config");
-          expect(content).toMatchObject({
+          const config = equivalentCacheConfig({ ...baseConfig, eviction, hitRatio, capacityKeys, skew });
+          if (config === null) throw new Error("Expected an equivalent cache config");
+          expect(config).toMatchObject({
             hitRatio: null,
             capacityKeys,
             skew,
@@ -42,9 +42,9 @@ describe("equivalentCacheConfig", () => {
           });
           // One more key drops the hit ratio below the target. With very many keys, the drop is below the rounding
           // error.
-          expect(hits(content)).toBeGreaterThanOrEqual(hitRatio);
-          expect(hits({ ...content, keys: content.keys + 1 })).toBeLessThan(hitRatio + 1e-12);
-          expect(hits({ ...content, keys: Math.ceil(content.keys * 1.001) })).toBeLessThan(hitRatio);
+          expect(hitRatioOf(config)).toBeGreaterThanOrEqual(hitRatio);
+          expect(hitRatioOf({ ...config, keys: config.keys + 1 })).toBeLessThan(hitRatio + 1e-12);
+          expect(hitRatioOf({ ...config, keys: Math.ceil(config.keys * 1.001) })).toBeLessThan(hitRatio);
         },
       ),
       { seed: 5, numRuns: 8 },
@@ -52,24 +52,24 @@ describe("equivalentCacheConfig", () => {
   });
 
   it("derives 10,000 keys from a 43.666% hit ratio, capacity 1,000, and skew 0.8", () => {
-    const hitRatio = hits({ ...stated, hitRatio: null, keys: 10_000, ttlMs: null });
+    const hitRatio = hitRatioOf({ ...baseConfig, hitRatio: null, keys: 10_000, ttlMs: null });
     expect(hitRatio).toBeCloseTo(0.43666, 5);
-    expect(equivalentCacheConfig({ ...stated, hitRatio })?.keys).toBe(10_000);
+    expect(equivalentCacheConfig({ ...baseConfig, hitRatio })?.keys).toBe(10_000);
   });
 
   it("returns a key count equal to the capacity at a 100% hit ratio, and null if no read can hit", () => {
-    expect(equivalentCacheConfig({ ...stated, hitRatio: 1 })?.keys).toBe(1000);
-    expect(equivalentCacheConfig({ ...stated, hitRatio: 0 })).toBeNull();
-    expect(equivalentCacheConfig({ ...stated, capacityKeys: 0 })).toBeNull();
+    expect(equivalentCacheConfig({ ...baseConfig, hitRatio: 1 })?.keys).toBe(1000);
+    expect(equivalentCacheConfig({ ...baseConfig, hitRatio: 0 })).toBeNull();
+    expect(equivalentCacheConfig({ ...baseConfig, capacityKeys: 0 })).toBeNull();
   });
 
   it("reduces the capacity if the hot keys alone exceed the hit ratio", () => {
-    const content = equivalentCacheConfig({ ...stated, skew: 1.5, hitRatio: 0.5 });
-    if (content === null) throw new Error("Expected an equivalent cache config");
-    expect(content.capacityKeys).toBeLessThan(1000);
-    const away = Math.abs(hits(content) - 0.5);
-    expect(away).toBeLessThanOrEqual(Math.abs(hits({ ...content, capacityKeys: content.capacityKeys - 1 }) - 0.5));
-    expect(away).toBeLessThanOrEqual(Math.abs(hits({ ...content, capacityKeys: content.capacityKeys + 1 }) - 0.5));
-    expect(away).toBeLessThan(0.05);
+    const config = equivalentCacheConfig({ ...baseConfig, skew: 1.5, hitRatio: 0.5 });
+    if (config === null) throw new Error("Expected an equivalent cache config");
+    expect(config.capacityKeys).toBeLessThan(1000);
+    const error = Math.abs(hitRatioOf(config) - 0.5);
+    expect(error).toBeLessThanOrEqual(Math.abs(hitRatioOf({ ...config, capacityKeys: config.capacityKeys - 1 }) - 0.5));
+    expect(error).toBeLessThanOrEqual(Math.abs(hitRatioOf({ ...config, capacityKeys: config.capacityKeys + 1 }) - 0.5));
+    expect(error).toBeLessThan(0.05);
   });
 });

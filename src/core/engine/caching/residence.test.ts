@@ -16,26 +16,26 @@ const steps = 400;
  * q·λ·∫₀^(t − gap) P(T > u) du with q = e^(−λ·gap), because an entry that's evicted at t was last requested at t − gap.
  * The results are the integrals of 1, a, and e^(−ωa) over the distribution.
  */
-function exactStay(rate: number, gap: number, age: number, writeRate: number) {
+function exactResidence(rate: number, gap: number, age: number, writeRate: number) {
   const step = gap / steps;
   const missed = Math.exp(-rate * gap);
   const integrals: number[] = [0];
-  let before = 1;
-  let ofAge = 0;
-  let unwritten = 0;
+  let previous = 1;
+  let ageIntegral = 0;
+  let freshIntegral = 0;
   const count = Math.round(age / step);
   for (let k = 1; k <= count; k++) {
-    const now = k <= steps ? 1 : 1 - missed * (1 + rate * (integrals[k - steps] ?? 0));
+    const current = k <= steps ? 1 : 1 - missed * (1 + rate * (integrals[k - steps] ?? 0));
     // The distribution jumps at t = gap, so the preceding panel ends at 1.
-    const left = k === steps + 1 ? 1 - missed : before;
+    const left = k === steps + 1 ? 1 - missed : previous;
     const from = (k - 1) * step;
-    integrals.push((integrals[k - 1] ?? 0) + (step * (left + now)) / 2);
-    ofAge += (step * (left * from + now * (from + step))) / 2;
-    unwritten += (step * (left * Math.exp(-writeRate * from) + now * Math.exp(-writeRate * (from + step)))) / 2;
-    before = now;
+    integrals.push((integrals[k - 1] ?? 0) + (step * (left + current)) / 2);
+    ageIntegral += (step * (left * from + current * (from + step))) / 2;
+    freshIntegral += (step * (left * Math.exp(-writeRate * from) + current * Math.exp(-writeRate * (from + step)))) / 2;
+    previous = current;
   }
   const mean = integrals.at(-1) ?? 0;
-  return { mean, age: ofAge / mean, stale: 1 - unwritten / mean };
+  return { mean, age: ageIntegral / mean, stale: 1 - freshIntegral / mean };
 }
 
 describe("cache residence time", () => {
@@ -49,28 +49,28 @@ describe("cache residence time", () => {
   const cases = [0.05, 0.3, 1, 2, 4].flatMap((rate) => [1.2, 1.5, 2, 4, 10, 40].map((age) => [rate, age] as const));
 
   it.each(cases)("approximates the exact delay equation at λ·gap = %d and a max age of %d gaps", (rate, age) => {
-    const exact = exactStay(rate, 1, age, 0.5);
-    const stay = boundedResidence(rate, 1, age);
-    expect(Math.abs(meanResidence(stay) / exact.mean - 1)).toBeLessThan(0.04);
+    const exact = exactResidence(rate, 1, age, 0.5);
+    const residence = boundedResidence(rate, 1, age);
+    expect(Math.abs(meanResidence(residence) / exact.mean - 1)).toBeLessThan(0.04);
     expect(
-      Math.abs(hitRatioFromResidence(rate, meanResidence(stay)) / hitRatioFromResidence(rate, exact.mean) - 1),
+      Math.abs(hitRatioFromResidence(rate, meanResidence(residence)) / hitRatioFromResidence(rate, exact.mean) - 1),
     ).toBeLessThan(0.012);
-    expect(Math.abs(meanAgeAtHit(stay) / exact.age - 1)).toBeLessThan(0.06);
-    expect(Math.abs(staleHitFraction(stay, 0.5) - exact.stale)).toBeLessThan(0.015);
+    expect(Math.abs(meanAgeAtHit(residence) / exact.age - 1)).toBeLessThan(0.06);
+    expect(Math.abs(staleHitFraction(residence, 0.5) - exact.stale)).toBeLessThan(0.015);
   });
 });
 
 describe("entry age at a cache hit", () => {
   it("has mean D / 2 and stale fraction 1 − (1 − e^(−ωD)) / (ωD) for a constant residence time D", () => {
-    const stay = boundedResidence(3, Number.POSITIVE_INFINITY, 4);
-    expect(meanAgeAtHit(stay)).toBe(2);
-    expect(staleHitFraction(stay, 0.5)).toBeCloseTo(1 - -Math.expm1(-2) / 2, 12);
+    const residence = boundedResidence(3, Number.POSITIVE_INFINITY, 4);
+    expect(meanAgeAtHit(residence)).toBe(2);
+    expect(staleHitFraction(residence, 0.5)).toBeCloseTo(1 - -Math.expm1(-2) / 2, 12);
   });
 
   it("has mean m and stale fraction ωm / (1 + ωm) for an exponential residence time with mean m", () => {
-    const stay = exponentialResidence(4, Number.POSITIVE_INFINITY);
-    expect(meanAgeAtHit(stay)).toBeCloseTo(4, 12);
-    expect(staleHitFraction(stay, 0.5)).toBeCloseTo(2 / 3, 12);
+    const residence = exponentialResidence(4, Number.POSITIVE_INFINITY);
+    expect(meanAgeAtHit(residence)).toBeCloseTo(4, 12);
+    expect(staleHitFraction(residence, 0.5)).toBeCloseTo(2 / 3, 12);
     expect(meanResidence(exponentialResidence(4, 4))).toBeCloseTo(4 * -Math.expm1(-1), 12);
   });
 

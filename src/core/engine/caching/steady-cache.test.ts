@@ -35,9 +35,9 @@ describe.each(evictions)("%s", (eviction) => {
     const capacities = [1, 2, 5, 10, 50, 100, 500, 900, 999];
     const ratios = capacities.map(hitRatio);
     expect(ratios).toEqual([...ratios].sort((first, second) => first - second));
-    capacities.forEach((capacity, place) => {
+    capacities.forEach((capacity, index) => {
       const best = solveSteadyCache(demand, rulesFor(capacity, "lfu")).hitRatio;
-      expect(ratios[place]).toBeLessThanOrEqual(best * (1 + 1e-12));
+      expect(ratios[index]).toBeLessThanOrEqual(best * (1 + 1e-12));
     });
   });
 
@@ -46,7 +46,7 @@ describe.each(evictions)("%s", (eviction) => {
       for (const time of [10, 300, 1e6]) {
         const cache = solveSteadyCache(demand, rulesFor(100, eviction, { time, renewedByHits }));
         const occupied = cache.states.reduce(
-          (sum, state, place) => sum + (demand[place]?.keys ?? 0) * state.occupancy,
+          (sum, state, index) => sum + (demand[index]?.keys ?? 0) * state.occupancy,
           0,
         );
         expect(occupied).toBeLessThan(100 * (1 + 1e-9));
@@ -62,8 +62,8 @@ describe.each(evictions)("%s", (eviction) => {
         (time) => solveSteadyCache(demand, rulesFor(100, eviction, { time, renewedByHits })).hitRatio,
       );
       const mayFall = renewedByHits && (eviction === "fifo" || eviction === "random");
-      for (const [place, ratio] of ratios.entries())
-        if (!mayFall) expect(ratio).toBeGreaterThanOrEqual((ratios[place - 1] ?? 0) * (1 - 1e-12));
+      for (const [index, ratio] of ratios.entries())
+        if (!mayFall) expect(ratio).toBeGreaterThanOrEqual((ratios[index - 1] ?? 0) * (1 - 1e-12));
       expect(ratios.at(-1)).toBeCloseTo(hitRatio(100), 6);
     }
   });
@@ -77,26 +77,26 @@ describe.each(evictions)("%s", (eviction) => {
 });
 
 describe("TTL expiration", () => {
-  const one = [{ keys: 1, rate: 1, minInterarrival: 0 }];
+  const singleKey = [{ keys: 1, rate: 1, minInterarrival: 0 }];
 
   it("gives a 90% hit ratio if 9 requests arrive per fixed TTL", () => {
     for (const eviction of evictions) {
-      const cache = solveSteadyCache(one, rulesFor(1, eviction, { time: 9, renewedByHits: false }));
+      const cache = solveSteadyCache(singleKey, rulesFor(1, eviction, { time: 9, renewedByHits: false }));
       expect(cache.hitRatio, eviction).toBeCloseTo(0.9, 12);
     }
   });
 
   it("gives a hit ratio of 1 − e^(−λD) for a sliding TTL D", () => {
     for (const eviction of evictions) {
-      const cache = solveSteadyCache(one, rulesFor(1, eviction, { time: 2, renewedByHits: true }));
+      const cache = solveSteadyCache(singleKey, rulesFor(1, eviction, { time: 2, renewedByHits: true }));
       expect(cache.hitRatio, eviction).toBeCloseTo(-Math.expm1(-2), 12);
     }
   });
 
   it("uses the shorter of the sliding TTL and the characteristic time under LRU", () => {
     const demand = zipfDemand(1000, 0.9);
-    const free = solveSteadyCache(demand, rulesFor(100));
-    const { characteristicTime: time, hitRatio } = free;
+    const withoutTtl = solveSteadyCache(demand, rulesFor(100));
+    const { characteristicTime: time, hitRatio } = withoutTtl;
     const longer = solveSteadyCache(demand, rulesFor(100, "lru", { time: 1.01 * time, renewedByHits: true }));
     expect(longer.hitRatio).toBeCloseTo(hitRatio, 12);
     const shorter = solveSteadyCache(demand, rulesFor(100, "lru", { time: time / 2, renewedByHits: true }));
@@ -124,18 +124,18 @@ describe("refresh-ahead", () => {
 describe("second-level cache", () => {
   it("never hits if it's smaller than the first level, because it evicts each key before the next miss", () => {
     const demand = zipfDemand(10_000, 0.8);
-    const behind = missDemand(demand, solveSteadyCache(demand, rulesFor(200, "lru")));
-    expect(solveSteadyCache(behind, rulesFor(100, "lru")).hitRatio).toBe(0);
-    expect(solveSteadyCache(behind, rulesFor(100, "fifo")).hitRatio).toBe(0);
+    const secondLevelDemand = missDemand(demand, solveSteadyCache(demand, rulesFor(200, "lru")));
+    expect(solveSteadyCache(secondLevelDemand, rulesFor(100, "lru")).hitRatio).toBe(0);
+    expect(solveSteadyCache(secondLevelDemand, rulesFor(100, "fifo")).hitRatio).toBe(0);
   });
 
   it("always hits if all keys fit, and acts as a single cache if the first level has no capacity", () => {
     const demand = zipfDemand(1000, 0.8);
-    const behind = missDemand(demand, solveSteadyCache(demand, rulesFor(100)));
+    const secondLevelDemand = missDemand(demand, solveSteadyCache(demand, rulesFor(100)));
     for (const eviction of evictions)
-      expect(solveSteadyCache(behind, rulesFor(1000, eviction)).hitRatio).toBeCloseTo(1, 12);
-    const alone = missDemand(demand, solveSteadyCache(demand, rulesFor(0)));
-    expect(solveSteadyCache(alone, rulesFor(50)).hitRatio).toBeCloseTo(
+      expect(solveSteadyCache(secondLevelDemand, rulesFor(1000, eviction)).hitRatio).toBeCloseTo(1, 12);
+    const unfilteredDemand = missDemand(demand, solveSteadyCache(demand, rulesFor(0)));
+    expect(solveSteadyCache(unfilteredDemand, rulesFor(50)).hitRatio).toBeCloseTo(
       solveSteadyCache(demand, rulesFor(50)).hitRatio,
       12,
     );
@@ -172,8 +172,8 @@ describe("large key spaces", () => {
 
 describe("warmUpTime", () => {
   it("equals the wait for the first request if there is only one key", () => {
-    const one = [{ keys: 1, rate: 2, minInterarrival: 0 }];
-    expect(warmUpTime(one, 1, 1, 0.9)).toBeCloseTo(Math.log(10) / 2, 10);
+    const singleKey = [{ keys: 1, rate: 2, minInterarrival: 0 }];
+    expect(warmUpTime(singleKey, 1, 1, 0.9)).toBeCloseTo(Math.log(10) / 2, 10);
   });
 
   it("reaches the steady-state LRU hit ratio at the characteristic time", () => {

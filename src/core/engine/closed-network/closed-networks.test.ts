@@ -10,7 +10,7 @@ import { type ClosedStation, maxCyclesPerMs, solveClosedNetwork } from "./produc
 import { computeClosedBounds } from "./throughput-bounds.ts";
 
 /** Returns the throughput, residence time, and mean queue length per station, in the units of the service times. */
-function figures(users: number, delayMs: number, stations: readonly ClosedStation[]) {
+function stationMetrics(users: number, delayMs: number, stations: readonly ClosedStation[]) {
   const { cyclesPerMs, arrivalTails } = solveClosedNetwork({ users, delayMs, stations });
   return stations.map(({ visits, serviceMs, servers }, index) => {
     const time =
@@ -22,10 +22,10 @@ function figures(users: number, delayMs: number, stations: readonly ClosedStatio
 
 const station = (visits: number, serviceMs: number, servers = 1): ClosedStation => ({ visits, serviceMs, servers });
 
-function close(found: readonly number[], printed: readonly number[], within = 1e-3): void {
-  expect(found.length).toBe(printed.length);
-  found.forEach((value, index) => {
-    expect(Math.abs(value - (printed[index] ?? Number.NaN))).toBeLessThanOrEqual(within);
+function expectClose(actual: readonly number[], expected: readonly number[], tolerance = 1e-3): void {
+  expect(actual.length).toBe(expected.length);
+  actual.forEach((value, index) => {
+    expect(Math.abs(value - (expected[index] ?? Number.NaN))).toBeLessThanOrEqual(tolerance);
   });
 }
 
@@ -33,13 +33,13 @@ describe("single-class product-form network", () => {
   const jain = [station(16, 0.125), station(10, 0.3), station(5, 0.2)];
 
   it("matches Jain 1991, example 34.2 (N = 20, Z = 4)", () => {
-    const found = figures(20, 4, jain);
-    close(
-      found.map(({ time }) => time),
+    const actual = stationMetrics(20, 4, jain);
+    expectClose(
+      actual.map(({ time }) => time),
       [0.373, 4.854, 0.3],
     );
-    close(
-      found.map(({ number }) => number),
+    expectClose(
+      actual.map(({ number }) => number),
       [1.991, 16.177, 0.5],
     );
     const { cyclesPerMs } = solveClosedNetwork({ users: 20, delayMs: 4, stations: jain });
@@ -48,22 +48,22 @@ describe("single-class product-form network", () => {
   });
 
   it("matches Bolch et al. 2006, examples 8.3 (single servers) and 8.4 (two processors and a delay)", () => {
-    const devices = figures(6, 0, [station(1, 0.02), station(0.4, 0.2), station(0.2, 0.4), station(0.1, 0.6)]);
-    close(
+    const devices = stationMetrics(6, 0, [station(1, 0.02), station(0.4, 0.2), station(0.2, 0.4), station(0.1, 0.6)]);
+    expectClose(
       devices.map(({ rate }) => rate),
       [9.92, 3.968, 1.984, 0.992],
     );
-    close(
+    expectClose(
       devices.map(({ number }) => number),
       [0.244, 2.261, 2.261, 1.234],
     );
-    const several = figures(3, 1, [station(1, 0.5, 2), station(0.5, 0.6), station(0.5, 0.8)]);
-    close(
-      several.map(({ rate }) => rate),
+    const multiserver = stationMetrics(3, 1, [station(1, 0.5, 2), station(0.5, 0.6), station(0.5, 0.8)]);
+    expectClose(
+      multiserver.map(({ rate }) => rate),
       [1.218, 0.609, 0.609],
     );
-    close(
-      several.map(({ number }) => number),
+    expectClose(
+      multiserver.map(({ number }) => number),
       [0.624, 0.473, 0.686],
     );
   });
@@ -102,11 +102,11 @@ describe("single-class product-form network", () => {
   it("gives an exponential mixture as the queueing delay in a cycle of two exponential servers", () => {
     // With two users and two servers, an arriving user is equally likely to find the other user at either server.
     const { arrivalTails } = solveClosedNetwork({ users: 2, delayMs: 0, stations: [station(1, 1), station(1, 1)] });
-    const law = waitDistributionFromTail(arrivalTails[0] ?? new Float64Array(0), 1);
-    expect(law.meanMs).toBeCloseTo(0.5, 12);
-    const alone = exponentialDistribution(1);
-    for (const ms of [0.1, 1, 3]) expect(tailProbability(law, ms)).toBeCloseTo(0.5 * tailProbability(alone, ms), 9);
-    const [p75, p99] = quantiles(law, [0.75, 0.99]);
+    const distribution = waitDistributionFromTail(arrivalTails[0] ?? new Float64Array(0), 1);
+    expect(distribution.meanMs).toBeCloseTo(0.5, 12);
+    const exponential = exponentialDistribution(1);
+    for (const ms of [0.1, 1, 3]) expect(tailProbability(distribution, ms)).toBeCloseTo(0.5 * tailProbability(exponential, ms), 9);
+    const [p75, p99] = quantiles(distribution, [0.75, 0.99]);
     expect(p75).toBeCloseTo(Math.log(2), 6);
     expect(p99).toBeCloseTo(Math.log(50), 6);
   });
@@ -118,9 +118,9 @@ describe("multiclass network", () => {
       { users: 1, thinkTimeMs: 0, demandMs: [1, 3] },
       { users: 1, thinkTimeMs: 0, demandMs: [2, 4] },
     ]);
-    close(queue.flat(), [4 / 19, 15 / 19, 5 / 19, 14 / 19], 1e-9);
-    close(residenceMs.flat(), [4 / 3, 5, 5 / 2, 7], 1e-9);
-    close(cyclesPerMs, [3 / 19, 2 / 19], 1e-9);
+    expectClose(queue.flat(), [4 / 19, 15 / 19, 5 / 19, 14 / 19], 1e-9);
+    expectClose(residenceMs.flat(), [4 / 3, 5, 5 / 2, 7], 1e-9);
+    expectClose(cyclesPerMs, [3 / 19, 2 / 19], 1e-9);
   });
 
   it("matches Schwetman 1982 (15 and 5 users with think times 1 and 15)", () => {
@@ -128,8 +128,8 @@ describe("multiclass network", () => {
       { users: 15, thinkTimeMs: 1, demandMs: [0.025] },
       { users: 5, thinkTimeMs: 15, demandMs: [0.5] },
     ]);
-    close(queue.flat(), [0.677, 0.293]);
-    close(cyclesPerMs, [14.323, 0.314]);
+    expectClose(queue.flat(), [0.677, 0.293]);
+    expectClose(cyclesPerMs, [14.323, 0.314]);
   });
 
   it("matches JMVA for 40 batch jobs and 4 heavy jobs at six stations", () => {
@@ -139,9 +139,9 @@ describe("multiclass network", () => {
       { users: 40, thinkTimeMs: 5, demandMs: [0.01, ...drives].map((demand) => demand * (light ?? 0)) },
       { users: 4, thinkTimeMs: 10, demandMs: [0.1, ...drives].map((demand) => demand * (heavy ?? 0)) },
     ]);
-    close(cyclesPerMs, [7.891588, 0.27727], 1e-5);
-    close([queue[0]?.[0] ?? 0, queue[1]?.[0] ?? 0], [0.192262, 1.008198], 1e-5);
-    close([queue[0]?.[1] ?? 0, queue[1]?.[1] ?? 0], [0.087449, 0.054775], 1e-5);
+    expectClose(cyclesPerMs, [7.891588, 0.27727], 1e-5);
+    expectClose([queue[0]?.[0] ?? 0, queue[1]?.[0] ?? 0], [0.192262, 1.008198], 1e-5);
+    expectClose([queue[0]?.[1] ?? 0, queue[1]?.[1] ?? 0], [0.087449, 0.054775], 1e-5);
   });
 
   it("matches Bolch et al. 2006, example 8.6 (two open and two closed classes)", () => {
@@ -157,15 +157,15 @@ describe("multiclass network", () => {
       ],
       busy,
     );
-    close(queue.flat(), [0.582, 0.418, 0.624, 0.376]);
+    expectClose(queue.flat(), [0.582, 0.418, 0.624, 0.376]);
     // Convert to times per visit. The visit ratios are 1 and 0.5, and 1 and 0.4.
-    close([residenceMs[0]?.[0] ?? 0, (residenceMs[0]?.[1] ?? 0) / 0.5], [4.829, 6.951]);
-    close([residenceMs[1]?.[0] ?? 0, (residenceMs[1]?.[1] ?? 0) / 0.4], [7.727, 11.636]);
-    close(cyclesPerMs, [0.12, 0.081]);
-    const there = [0, 1].map((index) => queue.reduce((sum, row) => sum + (row[index] ?? 0), 0));
-    const met = open.map(({ demand }) => demand.map((own, at) => openResidence(own, there[at] ?? 0, busy[at] ?? 0)));
-    close(met[0] ?? [], [2 * 8.822, 10.766]);
-    close(met[1] ?? [], [2.5 * 17.645, 1.5 * 28.71], 2e-3);
+    expectClose([residenceMs[0]?.[0] ?? 0, (residenceMs[0]?.[1] ?? 0) / 0.5], [4.829, 6.951]);
+    expectClose([residenceMs[1]?.[0] ?? 0, (residenceMs[1]?.[1] ?? 0) / 0.4], [7.727, 11.636]);
+    expectClose(cyclesPerMs, [0.12, 0.081]);
+    const closedQueueLengths = [0, 1].map((index) => queue.reduce((sum, row) => sum + (row[index] ?? 0), 0));
+    const openResidences = open.map(({ demand }) => demand.map((ownDemand, position) => openResidence(ownDemand, closedQueueLengths[position] ?? 0, busy[position] ?? 0)));
+    expectClose(openResidences[0] ?? [], [2 * 8.822, 10.766]);
+    expectClose(openResidences[1] ?? [], [2.5 * 17.645, 1.5 * 28.71], 2e-3);
   });
 
   it("matches Schweitzer's approximation in Lazowska et al. 1984, p. 117", () => {
@@ -186,16 +186,16 @@ describe("multiclass network", () => {
     const [cycles = 0] = cyclesPerMs;
     expect(cycles).toBeCloseTo(0.151, 3);
     expect(3 / cycles - 15).toBeCloseTo(4.87, 2);
-    close(
+    expectClose(
       services.map((service, index) => cycles * (service + (waitMs[0]?.[index] ?? 0))),
       [0.0973, 0.4021, 0.2359],
     );
   });
 
   it("approximates the exact throughput within 0.5% with Linearizer and 6% with Schweitzer–Bard", () => {
-    let worst = 0;
-    let worstOfSchweitzer = 0;
-    for (const [one, other] of [
+    let worstError = 0;
+    let worstSchweitzerError = 0;
+    for (const [firstUsers, secondUsers] of [
       [2, 1],
       [5, 5],
       [15, 5],
@@ -207,22 +207,22 @@ describe("multiclass network", () => {
         [1, 3, 1],
       ];
       const thinkTimes = [20, 5];
-      const users = [one, other];
+      const users = [firstUsers, secondUsers];
       const exact = exactMeanValues(
-        users.map((count, at) => ({
+        users.map((count, position) => ({
           users: count,
-          thinkTimeMs: thinkTimes[at] ?? 0,
-          demandMs: services.map((service, index) => service * (visits[at]?.[index] ?? 0)),
+          thinkTimeMs: thinkTimes[position] ?? 0,
+          demandMs: services.map((service, index) => service * (visits[position]?.[index] ?? 0)),
         })),
       );
       const network = {
-        classes: users.map((count, at) => ({
+        classes: users.map((count, position) => ({
           users: count,
           delayMs: services.reduce(
-            (sum, service, index) => sum + service * (visits[at]?.[index] ?? 0),
-            thinkTimes[at] ?? 0,
+            (sum, service, index) => sum + service * (visits[position]?.[index] ?? 0),
+            thinkTimes[position] ?? 0,
           ),
-          visits: visits[at] ?? [],
+          visits: visits[position] ?? [],
         })),
         stations: services.map((serviceMs) => ({
           serviceMs,
@@ -232,14 +232,14 @@ describe("multiclass network", () => {
           maxUsers: null,
         })),
       };
-      const off = (cycles: readonly number[]): number =>
-        Math.max(...cycles.map((value, at) => Math.abs(value / (exact.cyclesPerMs[at] ?? 1) - 1)));
-      worst = Math.max(worst, off(solveLinearizer(network).cyclesPerMs));
-      worstOfSchweitzer = Math.max(worstOfSchweitzer, off(solveLinearizer(network, 0).cyclesPerMs));
+      const maxRelativeError = (cycles: readonly number[]): number =>
+        Math.max(...cycles.map((value, position) => Math.abs(value / (exact.cyclesPerMs[position] ?? 1) - 1)));
+      worstError = Math.max(worstError, maxRelativeError(solveLinearizer(network).cyclesPerMs));
+      worstSchweitzerError = Math.max(worstSchweitzerError, maxRelativeError(solveLinearizer(network, 0).cyclesPerMs));
     }
-    expect(worst).toBeLessThan(0.005);
-    expect(worstOfSchweitzer).toBeLessThan(0.06);
-    expect(worst).toBeLessThan(worstOfSchweitzer);
+    expect(worstError).toBeLessThan(0.005);
+    expect(worstSchweitzerError).toBeLessThan(0.06);
+    expect(worstError).toBeLessThan(worstSchweitzerError);
   });
 });
 
@@ -274,11 +274,11 @@ describe("closed-network bounds", () => {
         const rate = (cyclesPerMs[0] ?? Number.NaN) * 1000;
         const { asymptotic, balancedJob, saturationUsers } = computeClosedBounds(users, think, think + 5.5, list);
         expect(saturationUsers).toBeCloseTo((think + 5.5) / 2.4, 9);
-        for (const found of [asymptotic, balancedJob]) {
-          if (found === null) throw new Error("Expected balanced-job bounds for single-server stations");
-          expect(found.throughputPerSecond.least).toBeLessThanOrEqual(rate * (1 + 1e-9));
-          expect(found.throughputPerSecond.most).toBeGreaterThanOrEqual(rate * (1 - 1e-9));
-          expect(found.responseMs.least).toBeLessThanOrEqual((users / rate) * 1000 - think + 1e-9);
+        for (const actual of [asymptotic, balancedJob]) {
+          if (actual === null) throw new Error("Expected balanced-job bounds for single-server stations");
+          expect(actual.throughputPerSecond.least).toBeLessThanOrEqual(rate * (1 + 1e-9));
+          expect(actual.throughputPerSecond.most).toBeGreaterThanOrEqual(rate * (1 - 1e-9));
+          expect(actual.responseMs.least).toBeLessThanOrEqual((users / rate) * 1000 - think + 1e-9);
         }
         expect(balancedJob?.throughputPerSecond.most).toBeLessThanOrEqual(asymptotic.throughputPerSecond.most + 1e-9);
         expect(

@@ -16,7 +16,7 @@ describe("findCallLoops", () => {
   });
 
   it("accepts a loop only if its gain is below 1", () => {
-    const gain = (probability: number) => {
+    const findLoopsAt = (probability: number) => {
       const builder = new ModelBuilder();
       const [a, b] = [builder.routine("a"), builder.routine("b")];
       builder.define(a, repeated(2, builder.call(b)));
@@ -24,9 +24,9 @@ describe("findCallLoops", () => {
       builder.journey(1, a);
       return findCallLoops(builder.build());
     };
-    expect(gain(0.4999)).toEqual({ ok: true, value: [{ nodeIds: ["a", "b"] }] });
-    expect(gain(0.5).ok).toBe(false);
-    expect(gain(0.6).ok).toBe(false);
+    expect(findLoopsAt(0.4999)).toEqual({ ok: true, value: [{ nodeIds: ["a", "b"] }] });
+    expect(findLoopsAt(0.5).ok).toBe(false);
+    expect(findLoopsAt(0.6).ok).toBe(false);
   });
 
   it("detects a loop of async messages", () => {

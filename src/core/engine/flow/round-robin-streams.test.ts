@@ -5,7 +5,7 @@ import { solveModel } from "../solve/solve-model.ts";
 import { FlowVariability } from "./flow-variability.ts";
 import { roundRobinStreams } from "./round-robin-streams.ts";
 
-function routed(policy: "round-robin" | "random", targets: number, utilization: number) {
+function buildRoutedModel(policy: "round-robin" | "random", targets: number, utilization: number) {
   const builder = new ModelBuilder();
   const options = Array.from({ length: targets }, (_, index) => ({
     fraction: 1 / targets,
@@ -20,44 +20,44 @@ describe("arrivals downstream of a router", () => {
     const rho = 0.8;
     let sigma = 0.5;
     for (let round = 0; round < 200; round++) sigma = ((2 * rho) / (2 * rho + 1 - sigma)) ** 2;
-    const model = routed("round-robin", 2, rho);
+    const model = buildRoutedModel("round-robin", 2, rho);
     expect([...roundRobinStreams(model).values()]).toEqual([
       [{ calls: [0], fraction: 0.5 }],
       [{ calls: [1], fraction: 0.5 }],
     ]);
-    const ready = prepareModel(model);
-    if (!ready.ok) throw new Error("unbounded");
-    const solution = solveModel(ready.value, 1);
-    const truth = 10 / (1 - sigma);
-    expect(Math.abs((solution.journeys[0]?.distribution?.meanMs ?? 0) / truth - 1)).toBeLessThan(0.02);
+    const prepared = prepareModel(model);
+    if (!prepared.ok) throw new Error("unbounded");
+    const solution = solveModel(prepared.value, 1);
+    const exactMeanMs = 10 / (1 - sigma);
+    expect(Math.abs((solution.journeys[0]?.distribution?.meanMs ?? 0) / exactMeanMs - 1)).toBeLessThan(0.02);
   });
 
   it("are Poisson under random routing", () => {
-    const ready = prepareModel(routed("random", 2, 0.8));
-    if (!ready.ok) throw new Error("unbounded");
-    expect(solveModel(ready.value, 1).journeys[0]?.distribution?.meanMs).toBeCloseTo(50, 9);
+    const prepared = prepareModel(buildRoutedModel("random", 2, 0.8));
+    if (!prepared.ok) throw new Error("unbounded");
+    expect(solveModel(prepared.value, 1).journeys[0]?.distribution?.meanMs).toBeCloseTo(50, 9);
   });
 
   it("have an SCV between Erlang and Poisson if merged with other arrivals", () => {
     const flows = new FlowVariability([], { into: [], order: [], loopOf: [], routerInflows: new Map() });
-    const turns = (arrivalShare: number) => [{ fraction: 0.25, arrivalFraction: arrivalShare, inflows: [] }];
-    expect(flows.arrivalScv(0, 0.7, turns(1))).toBeCloseTo(0.25, 12);
+    const roundRobinInflows = (arrivalFraction: number) => [{ fraction: 0.25, arrivalFraction, inflows: [] }];
+    expect(flows.arrivalScv(0, 0.7, roundRobinInflows(1))).toBeCloseTo(0.25, 12);
     expect(flows.arrivalScv(0, 0.7, [])).toBe(1);
-    const mixed = flows.arrivalScv(0, 0.7, turns(0.7));
+    const mixed = flows.arrivalScv(0, 0.7, roundRobinInflows(0.7));
     expect(mixed).toBeGreaterThan(0.3 + 0.7 * 0.25);
     expect(mixed).toBeLessThan(1);
   });
 
   it("give well-defined metrics at zero load", () => {
-    const ready = prepareModel(routed("round-robin", 3, 0.5));
-    if (!ready.ok) throw new Error("unbounded");
-    const solution = solveModel(ready.value, 0);
+    const prepared = prepareModel(buildRoutedModel("round-robin", 3, 0.5));
+    if (!prepared.ok) throw new Error("unbounded");
+    const solution = solveModel(prepared.value, 0);
     expect(solution.journeys[0]?.distribution?.meanMs).toBeCloseTo(10, 9);
     expect(solution.stations.map(({ utilization, meanWaitMs }) => [utilization, meanWaitMs])).toEqual([
       [0, 0],
       [0, 0],
       [0, 0],
     ]);
-    expect(() => solveModel(ready.value, Number.NaN)).toThrow(RangeError);
+    expect(() => solveModel(prepared.value, Number.NaN)).toThrow(RangeError);
   });
 });

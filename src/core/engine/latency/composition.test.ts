@@ -17,24 +17,24 @@ import { uniformDistribution } from "./uniform-distribution.ts";
 /** Ranges from 1 µs to 1 hour. */
 const meanMs = fc.integer({ min: -300, max: 650 }).map((hundredths) => 10 ** (hundredths / 100));
 const variability = fc.constantFrom(0, 0.1, 0.5, 0.9, 1, 1.5, 4);
-const share = fc.integer({ min: 0, max: 1000 }).map((thousandths) => thousandths / 1000);
+const fraction = fc.integer({ min: 0, max: 1000 }).map((thousandths) => thousandths / 1000);
 
-const withoutBend: fc.Arbitrary<LatencyDistribution> = fc.oneof(
+const withoutKink: fc.Arbitrary<LatencyDistribution> = fc.oneof(
   fc.tuple(meanMs, variability).map(([mean, v]) => serviceTimeDistribution(mean, v)),
   meanMs.map(constantDistribution),
 );
-const leaf = fc.oneof({ weight: 2, arbitrary: withoutBend }, { weight: 1, arbitrary: meanMs.map(uniformDistribution) });
+const leaf = fc.oneof({ weight: 2, arbitrary: withoutKink }, { weight: 1, arbitrary: meanMs.map(uniformDistribution) });
 
-const anyLaw: fc.Arbitrary<LatencyDistribution> = fc.letrec<{ tree: LatencyDistribution }>((tie) => ({
+const anyDistribution: fc.Arbitrary<LatencyDistribution> = fc.letrec<{ tree: LatencyDistribution }>((tie) => ({
   tree: fc.oneof(
     { maxDepth: 3, depthSize: "small" },
     { weight: 3, arbitrary: leaf },
     { weight: 3, arbitrary: fc.array(tie("tree"), { minLength: 1, maxLength: 3 }).map(sequence) },
     {
       weight: 2,
-      arbitrary: fc.tuple(share, tie("tree"), tie("tree")).map(([probability, law, other]) =>
+      arbitrary: fc.tuple(fraction, tie("tree"), tie("tree")).map(([probability, distribution, other]) =>
         mixture([
-          { probability, distribution: law },
+          { probability, distribution },
           { probability: 1 - probability, distribution: other },
         ]),
       ),
@@ -43,15 +43,15 @@ const anyLaw: fc.Arbitrary<LatencyDistribution> = fc.letrec<{ tree: LatencyDistr
       weight: 1,
       arbitrary: fc
         .tuple(fc.double({ min: 0, max: 4, noNaN: true }), tie("tree"))
-        .map(([calls, law]) => repeat(calls, law)),
+        .map(([calls, distribution]) => repeat(calls, distribution)),
     },
-    { weight: 1, arbitrary: fc.array(tie("tree"), { minLength: 1, maxLength: 3 }).map((laws) => slowestOf(laws)) },
+    { weight: 1, arbitrary: fc.array(tie("tree"), { minLength: 1, maxLength: 3 }).map((distributions) => slowestOf(distributions)) },
     {
       weight: 1,
-      arbitrary: fc.array(fc.tuple(tie("tree"), share), { minLength: 2, maxLength: 3 }).map((branches) =>
+      arbitrary: fc.array(fc.tuple(tie("tree"), fraction), { minLength: 2, maxLength: 3 }).map((branches) =>
         kthFastest(
           1,
-          branches.map(([law]) => law),
+          branches.map(([distribution]) => distribution),
           branches.map(([, p]) => p),
         ),
       ),
@@ -60,31 +60,31 @@ const anyLaw: fc.Arbitrary<LatencyDistribution> = fc.letrec<{ tree: LatencyDistr
       weight: 1,
       arbitrary: fc
         .tuple(tie("tree"), fc.double({ min: 0.1, max: 4, noNaN: true }))
-        .map(([law, times]) => completedWithin(law, times * law.meanMs).distribution),
+        .map(([distribution, times]) => completedWithin(distribution, times * distribution.meanMs).distribution),
     },
   ),
 })).tree;
 
 const RUNS = { numRuns: 60, seed: 20261121 };
 /** Absolute error that inversion and grids may add to a probability, away from kinks. */
-const NOISE = 2e-7;
+const TOLERANCE = 2e-7;
 
-function timesOf(law: LatencyDistribution): number[] {
-  const spread = Math.sqrt(law.varianceMs2) + law.meanMs * 1e-3;
-  const around = [0, 0.01, 0.1, 0.5, 0.9, 1, 1.1, 2, 3, 6, 12].map((times) => law.meanMs + (times - 1) * spread);
-  return [...around, ...law.pieces.map(({ shiftMs }) => shiftMs)].filter((ms) => ms >= 0).sort((a, b) => a - b);
+function sampleTimes(distribution: LatencyDistribution): number[] {
+  const spread = Math.sqrt(distribution.varianceMs2) + distribution.meanMs * 1e-3;
+  const around = [0, 0.01, 0.1, 0.5, 0.9, 1, 1.1, 2, 3, 6, 12].map((times) => distribution.meanMs + (times - 1) * spread);
+  return [...around, ...distribution.pieces.map(({ shiftMs }) => shiftMs)].filter((ms) => ms >= 0).sort((a, b) => a - b);
 }
 
 describe("a random composition of distributions", () => {
   test("has a total mass of 1, ascending shifts, and moments that match its pieces", () => {
     fc.assert(
-      fc.property(anyLaw, (law) => {
-        expect(law.pieces.length).toBeGreaterThan(0);
-        expect(law.pieces.length).toBeLessThanOrEqual(MAX_PIECES);
+      fc.property(anyDistribution, (distribution) => {
+        expect(distribution.pieces.length).toBeGreaterThan(0);
+        expect(distribution.pieces.length).toBeLessThanOrEqual(MAX_PIECES);
         let mass = 0;
         let last = -1;
         let mean = 0;
-        for (const piece of law.pieces) {
+        for (const piece of distribution.pieces) {
           expect(piece.shiftMs).toBeGreaterThan(last);
           last = piece.shiftMs;
           mass += piece.atom + piece.smoothMass;
@@ -92,8 +92,8 @@ describe("a random composition of distributions", () => {
           expect(piece.smooth === null).toBe(piece.smoothMass === 0);
         }
         expect(mass).toBeCloseTo(1, 8);
-        expect(Math.abs(law.meanMs - mean)).toBeLessThanOrEqual(1e-9 * mean);
-        expect(law.varianceMs2).toBeGreaterThanOrEqual(0);
+        expect(Math.abs(distribution.meanMs - mean)).toBeLessThanOrEqual(1e-9 * mean);
+        expect(distribution.varianceMs2).toBeGreaterThanOrEqual(0);
       }),
       RUNS,
     );
@@ -101,11 +101,11 @@ describe("a random composition of distributions", () => {
 
   test("has finite quantiles that never decrease with p", () => {
     fc.assert(
-      fc.property(anyLaw, (law) => {
-        const found = quantiles(law, [0, 0.01, 0.1, 0.5, 0.9, 0.95, 0.99, 0.999, 0.9999]);
-        for (const [i, ms] of found.entries()) {
+      fc.property(anyDistribution, (distribution) => {
+        const values = quantiles(distribution, [0, 0.01, 0.1, 0.5, 0.9, 0.95, 0.99, 0.999, 0.9999]);
+        for (const [i, ms] of values.entries()) {
           expect(Number.isFinite(ms)).toBe(true);
-          expect(ms).toBeGreaterThanOrEqual(found[i - 1] ?? 0);
+          expect(ms).toBeGreaterThanOrEqual(values[i - 1] ?? 0);
         }
       }),
       RUNS,
@@ -114,13 +114,13 @@ describe("a random composition of distributions", () => {
 
   test("has a nonincreasing tail probability between 0 and 1", () => {
     fc.assert(
-      fc.property(smoothCompound, (law) => {
-        let before = 1;
-        for (const ms of timesOf(law)) {
-          const now = tailProbability(law, ms);
-          expect(now).toBeGreaterThanOrEqual(0);
-          expect(now).toBeLessThanOrEqual(before + NOISE);
-          before = now;
+      fc.property(smoothCompound, (distribution) => {
+        let previous = 1;
+        for (const ms of sampleTimes(distribution)) {
+          const current = tailProbability(distribution, ms);
+          expect(current).toBeGreaterThanOrEqual(0);
+          expect(current).toBeLessThanOrEqual(previous + TOLERANCE);
+          previous = current;
         }
       }),
       RUNS,
@@ -128,21 +128,21 @@ describe("a random composition of distributions", () => {
   });
 
   test("has the exact mean and variance for sums, and the exact mean for mixtures", () => {
-    const parts = fc.tuple(anyLaw, anyLaw, share);
+    const inputs = fc.tuple(anyDistribution, anyDistribution, fraction);
     fc.assert(
-      fc.property(parts, ([a, b, p]) => {
+      fc.property(inputs, ([a, b, p]) => {
         const sum = sequence([a, b]);
         const mean = a.meanMs + b.meanMs;
         expect(Math.abs(sum.meanMs - mean)).toBeLessThanOrEqual(1e-7 * mean);
         expect(Math.abs(sum.varianceMs2 - a.varianceMs2 - b.varianceMs2)).toBeLessThanOrEqual(
           1e-6 * (sum.varianceMs2 + sum.meanMs ** 2),
         );
-        const either = mixture([
+        const mixed = mixture([
           { probability: p, distribution: a },
           { probability: 1 - p, distribution: b },
         ]);
         const weighted = p * a.meanMs + (1 - p) * b.meanMs;
-        expect(Math.abs(either.meanMs - weighted)).toBeLessThanOrEqual(1e-7 * weighted);
+        expect(Math.abs(mixed.meanMs - weighted)).toBeLessThanOrEqual(1e-7 * weighted);
       }),
       RUNS,
     );
@@ -150,15 +150,15 @@ describe("a random composition of distributions", () => {
 
   test("has a mixture tail equal to the weighted sum of the tails", () => {
     fc.assert(
-      fc.property(smoothCompound, smoothCompound, share, (a, b, p) => {
-        const either = mixture([
+      fc.property(smoothCompound, smoothCompound, fraction, (a, b, p) => {
+        const mixed = mixture([
           { probability: p, distribution: a },
           { probability: 1 - p, distribution: b },
         ]);
-        for (const ms of timesOf(either)) {
+        for (const ms of sampleTimes(mixed)) {
           expect(
-            Math.abs(tailProbability(either, ms) - p * tailProbability(a, ms) - (1 - p) * tailProbability(b, ms)),
-          ).toBeLessThanOrEqual(NOISE);
+            Math.abs(tailProbability(mixed, ms) - p * tailProbability(a, ms) - (1 - p) * tailProbability(b, ms)),
+          ).toBeLessThanOrEqual(TOLERANCE);
         }
       }),
       RUNS,
@@ -167,14 +167,14 @@ describe("a random composition of distributions", () => {
 
   test("gives the conditional distribution if truncated at a timeout", () => {
     fc.assert(
-      fc.property(smoothCompound, fc.double({ min: 0.05, max: 3, noNaN: true }), (law, times) => {
-        const timeoutMs = times * law.meanMs;
-        const { probability, distribution: within } = completedWithin(law, timeoutMs);
-        expect(probability).toBeCloseTo(1 - tailProbability(law, timeoutMs), 9);
+      fc.property(smoothCompound, fc.double({ min: 0.05, max: 3, noNaN: true }), (distribution, times) => {
+        const timeoutMs = times * distribution.meanMs;
+        const { probability, distribution: within } = completedWithin(distribution, timeoutMs);
+        expect(probability).toBeCloseTo(1 - tailProbability(distribution, timeoutMs), 9);
         expect(within.meanMs).toBeLessThanOrEqual(timeoutMs * (1 + 1e-9));
         if (probability > 1e-3) {
-          for (const ms of timesOf(law).filter((time) => time < timeoutMs)) {
-            expect(1 - tailProbability(within, ms)).toBeCloseTo((1 - tailProbability(law, ms)) / probability, 5);
+          for (const ms of sampleTimes(distribution).filter((time) => time < timeoutMs)) {
+            expect(1 - tailProbability(within, ms)).toBeCloseTo((1 - tailProbability(distribution, ms)) / probability, 5);
           }
         }
       }),
@@ -188,10 +188,10 @@ const smoothLeaf = fc
   .tuple(meanMs, fc.constantFrom(0.1, 0.5, 1, 1.5, 4))
   .map(([mean, v]) => serviceTimeDistribution(mean, v));
 const smoothCompound: fc.Arbitrary<LatencyDistribution> = fc.oneof(
-  withoutBend,
+  withoutKink,
   fc.array(smoothLeaf, { minLength: 1, maxLength: 4 }).map(sequence),
-  fc.array(withoutBend, { minLength: 1, maxLength: 4 }).map((laws) => slowestOf(laws)),
+  fc.array(withoutKink, { minLength: 1, maxLength: 4 }).map((distributions) => slowestOf(distributions)),
   fc
     .tuple(fc.array(smoothLeaf, { minLength: 1, maxLength: 3 }), meanMs)
-    .map(([laws, ms]) => sequence([...laws, constantDistribution(ms)])),
+    .map(([distributions, ms]) => sequence([...distributions, constantDistribution(ms)])),
 );

@@ -6,34 +6,34 @@ import { exponentialDistribution } from "./exponential-distribution.ts";
 import { sequence } from "./sequence.ts";
 
 test("composeDistribution builds lazily, only once, and returns the same object for the same inputs", () => {
-  let made = 0;
-  const make = (): LatencyDistribution => {
-    made += 1;
+  let buildCount = 0;
+  const build = (): LatencyDistribution => {
+    buildCount += 1;
     return exponentialDistribution(7);
   };
-  const parts = [constantDistribution(3), exponentialDistribution(4)];
-  const law = composeDistribution("lazy test", parts, make);
-  expect(composeDistribution("lazy test", [...parts], make)).toBe(law);
-  expect(made).toBe(0);
-  expect([law.meanMs, law.varianceMs2, law.pieces.length]).toEqual([7, 49, 1]);
-  expect(made).toBe(1);
-  expect(composeDistribution("another lazy test", parts, make)).not.toBe(law);
-  expect(composeDistribution("lazy test", parts.toReversed(), make)).not.toBe(law);
+  const inputs = [constantDistribution(3), exponentialDistribution(4)];
+  const distribution = composeDistribution("lazy test", inputs, build);
+  expect(composeDistribution("lazy test", [...inputs], build)).toBe(distribution);
+  expect(buildCount).toBe(0);
+  expect([distribution.meanMs, distribution.varianceMs2, distribution.pieces.length]).toEqual([7, 49, 1]);
+  expect(buildCount).toBe(1);
+  expect(composeDistribution("another lazy test", inputs, build)).not.toBe(distribution);
+  expect(composeDistribution("lazy test", inputs.toReversed(), build)).not.toBe(distribution);
 });
 
 test("composeDistribution throws the same error on every read if the build fails", () => {
-  const law = composeDistribution("failure test", [], () => {
+  const distribution = composeDistribution("failure test", [], () => {
     throw new RangeError("invalid distribution");
   });
-  expect(() => law.meanMs).toThrow("invalid distribution");
-  expect(() => law.pieces).toThrow("invalid distribution");
+  expect(() => distribution.meanMs).toThrow("invalid distribution");
+  expect(() => distribution.pieces).toThrow("invalid distribution");
 });
 
 test("a long chain of unevaluated compositions doesn't overflow the stack", () => {
   const step = exponentialDistribution(1);
-  let law: LatencyDistribution = constantDistribution(0);
-  for (let length = 1; length <= 20_000; length++) law = sequence([law, constantDistribution(1)]);
-  expect(law.meanMs).toBe(20_000);
-  for (let length = 1; length <= 1000; length++) law = sequence([law, step]);
-  expect(law.varianceMs2).toBeCloseTo(1000, 6);
+  let distribution: LatencyDistribution = constantDistribution(0);
+  for (let length = 1; length <= 20_000; length++) distribution = sequence([distribution, constantDistribution(1)]);
+  expect(distribution.meanMs).toBe(20_000);
+  for (let length = 1; length <= 1000; length++) distribution = sequence([distribution, step]);
+  expect(distribution.varianceMs2).toBeCloseTo(1000, 6);
 });

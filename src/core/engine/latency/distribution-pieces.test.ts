@@ -8,7 +8,7 @@ import { quantile } from "./quantile.ts";
 import { sequence } from "./sequence.ts";
 import { tailProbability } from "./tail-probability.ts";
 
-function either(probability: number, ms: number, otherMs: number): LatencyDistribution {
+function twoPointMixture(probability: number, ms: number, otherMs: number): LatencyDistribution {
   return mixture([
     { probability, distribution: constantDistribution(ms) },
     { probability: 1 - probability, distribution: constantDistribution(otherMs) },
@@ -37,21 +37,21 @@ function erlangTail(ms: number): number {
 }
 
 describe("a distribution with more than MAX_PIECES shifts", () => {
-  const law = sequence(DETOURS.flatMap((ms) => [either(0.9, 0.5, ms), exponentialDistribution(1)]));
+  const distribution = sequence(DETOURS.flatMap((ms) => [twoPointMixture(0.9, 0.5, ms), exponentialDistribution(1)]));
   const exact = (ms: number): number =>
     shifts().reduce((sum, shift) => sum + shift.probability * erlangTail(ms - shift.ms), 0);
 
   test("merges the lightest pieces and preserves the mean and variance", () => {
-    expect(law.pieces.length).toBe(MAX_PIECES);
+    expect(distribution.pieces.length).toBe(MAX_PIECES);
     const mean = shifts().reduce((sum, { ms, probability }) => sum + probability * ms, 0);
-    expect(law.meanMs).toBeCloseTo(mean + HOPS, 10);
+    expect(distribution.meanMs).toBeCloseTo(mean + HOPS, 10);
     const variance = shifts().reduce((sum, { ms, probability }) => sum + probability * (ms - mean) ** 2, 0);
-    expect(law.varianceMs2).toBeCloseTo(variance + HOPS, 8);
+    expect(distribution.varianceMs2).toBeCloseTo(variance + HOPS, 8);
   });
 
   test("matches the percentiles of the exact mixture within 1e-4", () => {
     for (const p of [0.5, 0.9, 0.95, 0.99, 0.999]) {
-      const ms = quantile(law, p);
+      const ms = quantile(distribution, p);
       const slope = (exact(ms * 0.9999) - exact(ms * 1.0001)) / (0.0002 * ms);
       expect(Math.abs((exact(ms) - (1 - p)) / (slope * ms))).toBeLessThan(1e-4);
     }
@@ -60,11 +60,11 @@ describe("a distribution with more than MAX_PIECES shifts", () => {
 
 describe("constant delays", () => {
   test("add exactly, and equal sums merge into one shift", () => {
-    const law = sequence([either(0.5, 0.1, 0.2), either(0.5, 0.3, 0.2), constantDistribution(1)]);
+    const distribution = sequence([twoPointMixture(0.5, 0.1, 0.2), twoPointMixture(0.5, 0.3, 0.2), constantDistribution(1)]);
     // 1.3 occurs once, 1.4 twice (0.1 + 0.3 and 0.2 + 0.2), and 1.5 once.
-    expect(law.pieces.map(({ shiftMs }) => Number(shiftMs.toFixed(9)))).toEqual([1.3, 1.4, 1.5]);
-    expect(law.pieces.map(({ atom }) => atom)).toEqual([0.25, 0.5, 0.25]);
-    expect(tailProbability(law, 1.45)).toBe(0.25);
+    expect(distribution.pieces.map(({ shiftMs }) => Number(shiftMs.toFixed(9)))).toEqual([1.3, 1.4, 1.5]);
+    expect(distribution.pieces.map(({ atom }) => atom)).toEqual([0.25, 0.5, 0.25]);
+    expect(tailProbability(distribution, 1.45)).toBe(0.25);
   });
 
   test("preserve a station's closed-form tail if added before or after it", () => {

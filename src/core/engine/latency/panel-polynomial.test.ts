@@ -8,20 +8,20 @@ import {
   TRANSFORM_WEIGHTS,
 } from "./panel-polynomial.ts";
 
-const values = (f: (y: number) => number): Float64Array =>
+const samplePanel = (f: (y: number) => number): Float64Array =>
   Float64Array.from({ length: DEGREE + 1 }, (_, j) => f((2 * j) / DEGREE - 1));
 
-function dot(weights: Float64Array, at: Float64Array): number {
-  return at.reduce((sum, value, j) => sum + value * (weights[j] ?? 0), 0);
+function dot(weights: Float64Array, samples: Float64Array): number {
+  return samples.reduce((sum, value, j) => sum + value * (weights[j] ?? 0), 0);
 }
 
 it("panel integration and interpolation are exact for polynomials up to degree 8", () => {
   for (let n = 0; n <= DEGREE; n++) {
-    const power = values((y) => y ** n);
+    const power = samplePanel((y) => y ** n);
     expect(dot(integralWeights, power)).toBeCloseTo(n % 2 === 0 ? 2 / (n + 1) : 0, 12);
     expect(dot(firstMomentWeights, power)).toBeCloseTo(n % 2 === 1 ? 2 / (n + 2) : 0, 12);
-    for (const place of [0, 0.3, 4, 5.5, 7.9])
-      expect(interpolatePanel(power, place)).toBeCloseTo((place / 4 - 1) ** n, 11);
+    for (const position of [0, 0.3, 4, 5.5, 7.9])
+      expect(interpolatePanel(power, position)).toBeCloseTo((position / 4 - 1) ** n, 11);
   }
 });
 
@@ -38,7 +38,7 @@ it("fillTransformWeights integrates e^(−p(1 + y)) times a polynomial on both s
     const weights = new Float64Array(TRANSFORM_WEIGHTS);
     fillTransformWeights(weights, 0, re, im);
     for (const n of [0, 1, 5, 8]) {
-      const power = values((y) => y ** n);
+      const power = samplePanel((y) => y ** n);
       let real = 0;
       let imaginary = 0;
       for (let j = 0; j <= DEGREE; j++) {
@@ -46,7 +46,7 @@ it("fillTransformWeights integrates e^(−p(1 + y)) times a polynomial on both s
         imaginary += (power[j] ?? 0) * (weights[3 + 2 * j] ?? 0);
       }
       // Compute the same integral with the midpoint rule and Richardson extrapolation.
-      const rule = (steps: number): readonly [number, number] => {
+      const midpointRule = (steps: number): readonly [number, number] => {
         let [a, b] = [0, 0];
         for (let i = 0; i < steps; i++) {
           const y = (2 * i + 1) / steps - 1;
@@ -56,8 +56,8 @@ it("fillTransformWeights integrates e^(−p(1 + y)) times a polynomial on both s
         }
         return [a, b];
       };
-      const coarse = rule(10_000);
-      const fine = rule(20_000);
+      const coarse = midpointRule(10_000);
+      const fine = midpointRule(20_000);
       expect(real).toBeCloseTo((4 * fine[0] - coarse[0]) / 3, 9);
       expect(imaginary).toBeCloseTo((4 * fine[1] - coarse[1]) / 3, 9);
     }

@@ -13,21 +13,21 @@ import { tailProbability } from "./tail-probability.ts";
 const PERCENTILES = [0.5, 0.9, 0.95, 0.99, 0.999];
 
 /** Returns the largest relative error of the computed percentiles, compared with the exact tail. */
-function worstQuantile(law: Parameters<typeof quantiles>[0], exactTail: (ms: number) => number): number {
+function maxQuantileError(distribution: Parameters<typeof quantiles>[0], exactTail: (ms: number) => number): number {
   let worst = 0;
-  for (const [i, ms] of quantiles(law, PERCENTILES).entries()) {
+  for (const [i, ms] of quantiles(distribution, PERCENTILES).entries()) {
     const exact = bisect(exactTail, 1 - (PERCENTILES[i] ?? 0), ms);
     worst = Math.max(worst, Math.abs(ms / exact - 1));
   }
   return worst;
 }
 
-function bisect(exactTail: (ms: number) => number, wanted: number, near: number): number {
-  let low = near / 2;
-  let high = near * 2;
+function bisect(exactTail: (ms: number) => number, target: number, guess: number): number {
+  let low = guess / 2;
+  let high = guess * 2;
   for (let i = 0; i < 80; i++) {
     const middle = (low + high) / 2;
-    if (exactTail(middle) > wanted) low = middle;
+    if (exactTail(middle) > target) low = middle;
     else high = middle;
   }
   return high;
@@ -37,29 +37,29 @@ function bisect(exactTail: (ms: number) => number, wanted: number, near: number)
  * Builds the textbook M/M/c sojourn time distribution for a mean service time of 1 ms. The closed-form tail is
  * optional.
  */
-function sojournMMc(servers: number, rho: number, closed: boolean) {
+function sojournMMc(servers: number, rho: number, withClosedFormTail: boolean) {
   const offered = servers * rho;
   let blocking = 1;
   for (let k = 1; k <= servers; k++) blocking = (offered * blocking) / (k + offered * blocking);
-  const wait = blocking / (1 - rho + rho * blocking);
+  const waitProbability = blocking / (1 - rho + rho * blocking);
   const d = servers - offered;
-  const transform = memoizeTransform((points, answer) => {
-    for (let k = 0; k < answer.re.length; k++) {
+  const transform = memoizeTransform((points, result) => {
+    for (let k = 0; k < result.re.length; k++) {
       const x = points.re[k] ?? 0;
       const y = points.im[k] ?? 0;
       // [(1 − C) + C d/(d + s)] / (1 + s)
-      const w = (wait * d) / ((d + x) ** 2 + y * y);
-      const aRe = 1 - wait + w * (d + x);
+      const w = (waitProbability * d) / ((d + x) ** 2 + y * y);
+      const aRe = 1 - waitProbability + w * (d + x);
       const aIm = -w * y;
       const size = (1 + x) ** 2 + y * y;
-      answer.re[k] = (aRe * (1 + x) + aIm * y) / size;
-      answer.im[k] = (aIm * (1 + x) - aRe * y) / size;
+      result.re[k] = (aRe * (1 + x) + aIm * y) / size;
+      result.im[k] = (aIm * (1 + x) - aRe * y) / size;
     }
   });
   const exact = (t: number): number =>
-    (1 - wait) * Math.exp(-t) + (wait * (d * Math.exp(-t) - Math.exp(-d * t))) / (d - 1);
-  const parts = { meanMs: wait / d + 1, varianceMs2: (2 * wait) / d ** 2 - (wait / d) ** 2 + 1, transform };
-  return { law: smoothDistribution(closed ? { ...parts, tail: exact } : parts), exact };
+    (1 - waitProbability) * Math.exp(-t) + (waitProbability * (d * Math.exp(-t) - Math.exp(-d * t))) / (d - 1);
+  const fields = { meanMs: waitProbability / d + 1, varianceMs2: (2 * waitProbability) / d ** 2 - (waitProbability / d) ** 2 + 1, transform };
+  return { law: smoothDistribution(withClosedFormTail ? { ...fields, tail: exact } : fields), exact };
 }
 
 describe("quantiles of a single distribution", () => {
@@ -80,21 +80,21 @@ describe("quantiles of a single distribution", () => {
       [50, 0.5],
     ] as const) {
       const closed = sojournMMc(servers, rho, true);
-      expect(worstQuantile(closed.law, closed.exact)).toBeLessThan(1e-9);
-      const open = sojournMMc(servers, rho, false);
-      expect(worstQuantile(open.law, open.exact)).toBeLessThan(1e-7);
+      expect(maxQuantileError(closed.law, closed.exact)).toBeLessThan(1e-9);
+      const inverted = sojournMMc(servers, rho, false);
+      expect(maxQuantileError(inverted.law, inverted.exact)).toBeLessThan(1e-7);
     }
   });
 
   test("match the closed forms for balanced hyperexponential and gamma distributions", () => {
     const scv = 4;
-    const often = (1 + Math.sqrt((scv - 1) / (scv + 1))) / 2;
+    const fastProbability = (1 + Math.sqrt((scv - 1) / (scv + 1))) / 2;
     const exact = (t: number): number =>
-      often * Math.exp(-2 * often * t) + (1 - often) * Math.exp(-2 * (1 - often) * t);
-    expect(worstQuantile(hyperexponentialDistribution(1, scv), exact)).toBeLessThan(1e-9);
+      fastProbability * Math.exp(-2 * fastProbability * t) + (1 - fastProbability) * Math.exp(-2 * (1 - fastProbability) * t);
+    expect(maxQuantileError(hyperexponentialDistribution(1, scv), exact)).toBeLessThan(1e-9);
     // A gamma distribution with shape 4 is Erlang-4.
     const erlang = (t: number): number => Math.exp(-4 * t) * (1 + 4 * t + 8 * t * t + (32 * t * t * t) / 3);
-    expect(worstQuantile(gammaDistribution(1, 0.25), erlang)).toBeLessThan(1e-9);
+    expect(maxQuantileError(gammaDistribution(1, 0.25), erlang)).toBeLessThan(1e-9);
   });
 
   test("equal the value of a constant distribution for every p", () => {
@@ -115,15 +115,15 @@ describe("quantiles of a sum", () => {
       [0.001, 3.6e6],
       [5, 5.001],
     ] as const) {
-      const law = sequence([exponentialDistribution(a), exponentialDistribution(b)]);
+      const distribution = sequence([exponentialDistribution(a), exponentialDistribution(b)]);
       const exact = (t: number): number => (b * Math.exp(-t / b) - a * Math.exp(-t / a)) / (b - a);
-      expect(worstQuantile(law, exact)).toBeLessThan(1e-6);
+      expect(maxQuantileError(distribution, exact)).toBeLessThan(1e-6);
     }
   });
 
   test("match the Erlang distribution for 2 to 1,000 phases", () => {
     for (const phases of [2, 5, 20, 100, 1000]) {
-      const law = sequence(new Array(phases).fill(exponentialDistribution(1)));
+      const distribution = sequence(new Array(phases).fill(exponentialDistribution(1)));
       const exact = (t: number): number => {
         let sum = 0;
         for (let j = 0, logTerm = -t; j < phases; j++) {
@@ -132,34 +132,34 @@ describe("quantiles of a sum", () => {
         }
         return sum;
       };
-      expect(worstQuantile(law, exact)).toBeLessThan(1e-6);
+      expect(maxQuantileError(distribution, exact)).toBeLessThan(1e-6);
     }
   });
 
   test("match the hypoexponential distribution for five different means", () => {
     const means = [1, 2, 4, 7, 11];
-    const law = sequence(means.map(exponentialDistribution));
+    const distribution = sequence(means.map(exponentialDistribution));
     const exact = (t: number): number =>
       means.reduce((sum, m) => {
         const others = means.filter((other) => other !== m);
         return sum + Math.exp(-t / m) * others.reduce((product, other) => product * (m / (m - other)), 1);
       }, 0);
-    expect(worstQuantile(law, exact)).toBeLessThan(1e-6);
+    expect(maxQuantileError(distribution, exact)).toBeLessThan(1e-6);
   });
 
   test("match the closed form for Erlang-3 with mean 3 plus an exponential with mean 2", () => {
-    const law = sequence([gammaDistribution(3, 1 / 3), exponentialDistribution(2)]);
+    const distribution = sequence([gammaDistribution(3, 1 / 3), exponentialDistribution(2)]);
     // Partial fractions of 1/((1 + s)³(1 + 2s)) give the tail 8 e^(−t/2) − e^(−t)(7 + 3t + t²/2).
     const exact = (t: number): number => 8 * Math.exp(-t / 2) - Math.exp(-t) * (7 + 3 * t + (t * t) / 2);
     expect(exact(0)).toBeCloseTo(1, 12);
-    expect(worstQuantile(law, exact)).toBeLessThan(1e-6);
+    expect(maxQuantileError(distribution, exact)).toBeLessThan(1e-6);
   });
 
   test("match reference values for M/M/4, M/M/8, and M/M/2 in tandem at ρ = 0.8", () => {
     // With λ = 0.8 per ms and ρ = λS/c = 0.8, the mean service time is c ms. The expected values were computed
     // independently. Simulation gives 20.74, 45.48, 59.79, and 79.09.
-    const law = sequence([4, 8, 2].map((servers) => timesFactor(sojournMMc(servers, 0.8, false).law, servers)));
-    expect(quantiles(law, [0.5, 0.95, 0.99, 0.999]).map((ms) => ms.toFixed(3))).toEqual([
+    const distribution = sequence([4, 8, 2].map((servers) => scaleDistribution(sojournMMc(servers, 0.8, false).law, servers)));
+    expect(quantiles(distribution, [0.5, 0.95, 0.99, 0.999]).map((ms) => ms.toFixed(3))).toEqual([
       "20.786",
       "45.495",
       "59.729",
@@ -168,57 +168,57 @@ describe("quantiles of a sum", () => {
   });
 });
 
-function timesFactor(law: ReturnType<typeof exponentialDistribution>, factor: number) {
-  const [piece] = law.pieces;
+function scaleDistribution(distribution: ReturnType<typeof exponentialDistribution>, factor: number) {
+  const [piece] = distribution.pieces;
   const smooth = piece?.smooth;
   if (smooth === undefined || smooth === null) throw new Error("Expected a continuous distribution");
   return smoothDistribution({
-    meanMs: law.meanMs * factor,
-    varianceMs2: law.varianceMs2 * factor * factor,
+    meanMs: distribution.meanMs * factor,
+    varianceMs2: distribution.varianceMs2 * factor * factor,
     transform: ({ re, im }) => smooth({ re: re.map((x) => x * factor), im: im.map((y) => y * factor) }),
   });
 }
 
 describe("quantiles of a mixture", () => {
   test("match the closed form if 1% of requests are 100 times slower", () => {
-    const law = mixture([
+    const distribution = mixture([
       { probability: 0.99, distribution: sequence([exponentialDistribution(1), exponentialDistribution(0.5)]) },
       { probability: 0.01, distribution: sequence([exponentialDistribution(100), exponentialDistribution(0.5)]) },
     ]);
-    const two = (a: number, b: number, t: number): number => (a * Math.exp(-t / a) - b * Math.exp(-t / b)) / (a - b);
-    expect(worstQuantile(law, (t) => 0.99 * two(1, 0.5, t) + 0.01 * two(100, 0.5, t))).toBeLessThan(1e-6);
+    const hypoexponentialTail = (a: number, b: number, t: number): number => (a * Math.exp(-t / a) - b * Math.exp(-t / b)) / (a - b);
+    expect(maxQuantileError(distribution, (t) => 0.99 * hypoexponentialTail(1, 0.5, t) + 0.01 * hypoexponentialTail(100, 0.5, t))).toBeLessThan(1e-6);
   });
 
   test("return the exact shift if p falls within an atom at the start", () => {
-    const law = sequence([
+    const distribution = sequence([
       constantDistribution(5),
       mixture([
         { probability: 0.3, distribution: constantDistribution(0) },
         { probability: 0.7, distribution: exponentialDistribution(10) },
       ]),
     ]);
-    expect(quantiles(law, [0.1, 0.29999])).toEqual([5, 5]);
-    expect(quantile(law, 0.99)).toBeCloseTo(5 - 10 * Math.log(0.01 / 0.7), 8);
-    expect(tailProbability(law, 4.999)).toBe(1);
-    expect(tailProbability(law, 5)).toBeCloseTo(0.7, 15);
+    expect(quantiles(distribution, [0.1, 0.29999])).toEqual([5, 5]);
+    expect(quantile(distribution, 0.99)).toBeCloseTo(5 - 10 * Math.log(0.01 / 0.7), 8);
+    expect(tailProbability(distribution, 4.999)).toBe(1);
+    expect(tailProbability(distribution, 5)).toBeCloseTo(0.7, 15);
   });
 
   test("handle an atom in the middle of a continuous distribution", () => {
-    const law = mixture([
+    const distribution = mixture([
       { probability: 0.5, distribution: sequence([exponentialDistribution(1), exponentialDistribution(2)]) },
       { probability: 0.5, distribution: constantDistribution(3) },
     ]);
     const smoothTail = (t: number): number => 2 * Math.exp(-t / 2) - Math.exp(-t);
     const below = 0.5 * (1 - smoothTail(3));
-    expect(quantile(law, below + 1e-6)).toBe(3);
-    expect(quantile(law, below + 0.5 - 1e-6)).toBe(3);
-    expect(quantile(law, below - 1e-3)).toBeLessThan(3);
-    expect(0.5 * smoothTail(quantile(law, below + 0.5 + 0.01))).toBeCloseTo(0.5 * smoothTail(3) - 0.01, 9);
+    expect(quantile(distribution, below + 1e-6)).toBe(3);
+    expect(quantile(distribution, below + 0.5 - 1e-6)).toBe(3);
+    expect(quantile(distribution, below - 1e-3)).toBeLessThan(3);
+    expect(0.5 * smoothTail(quantile(distribution, below + 0.5 + 0.01))).toBeCloseTo(0.5 * smoothTail(3) - 0.01, 9);
   });
 
   test("stay exact if branches with different constant delays precede more hops", () => {
     // A network delay of 5 or 50 ms plus two exponentials gives a mixture of shifted Erlang-2 tails.
-    const law = sequence([
+    const distribution = sequence([
       mixture([
         { probability: 0.8, distribution: constantDistribution(5) },
         { probability: 0.2, distribution: constantDistribution(50) },
@@ -227,6 +227,6 @@ describe("quantiles of a mixture", () => {
       exponentialDistribution(2),
     ]);
     const erlang2 = (t: number): number => (t <= 0 ? 1 : (1 + t / 2) * Math.exp(-t / 2));
-    expect(worstQuantile(law, (t) => 0.8 * erlang2(t - 5) + 0.2 * erlang2(t - 50))).toBeLessThan(1e-6);
+    expect(maxQuantileError(distribution, (t) => 0.8 * erlang2(t - 5) + 0.2 * erlang2(t - 50))).toBeLessThan(1e-6);
   });
 });

@@ -5,14 +5,14 @@ import { slowestQuantile } from "./slowest-quantile.ts";
 
 it("slowestQuantile is −m ln(1 − p^(1/n)) for n identical exponentials", () => {
   for (const n of [1, 2, 10, 100]) {
-    const laws = new Array(n).fill(exponentialDistribution(5));
-    expect(slowestQuantile(laws, 0.99) / (-5 * Math.log(1 - 0.99 ** (1 / n)))).toBeCloseTo(1, 6);
+    const distributions = new Array(n).fill(exponentialDistribution(5));
+    expect(slowestQuantile(distributions, 0.99) / (-5 * Math.log(1 - 0.99 ** (1 / n)))).toBeCloseTo(1, 6);
   }
 });
 
 it("slowestQuantile inverts the product of the CDFs for different distributions", () => {
-  const [quick, slow] = [exponentialDistribution(1), exponentialDistribution(4)];
-  const time = slowestQuantile([quick, slow], 0.5);
+  const [fast, slow] = [exponentialDistribution(1), exponentialDistribution(4)];
+  const time = slowestQuantile([fast, slow], 0.5);
   expect((1 - Math.exp(-time)) * (1 - Math.exp(-time / 4))).toBeCloseTo(0.5, 6);
   expect(time).toBeGreaterThan(quantile(slow, 0.5));
 });

@@ -2,19 +2,19 @@ import { expect, test } from "vitest";
 import type { ComplexVector, Transform } from "../model/latency-distribution.ts";
 import { memoizeTransform, toMemoized, uncachedProduct } from "./laplace-transform.ts";
 
-const pointsAt = (place: number): ComplexVector => ({
-  re: new Float64Array(1000).fill(place),
-  im: new Float64Array(1000).fill(place / 2),
+const pointsAt = (value: number): ComplexVector => ({
+  re: new Float64Array(1000).fill(value),
+  im: new Float64Array(1000).fill(value / 2),
 });
 
 /** Creates the transform φ(s) = rate · s and counts its evaluations. */
-function counted(rate: number): { readonly transform: Transform; readonly count: () => number } {
+function createCountingTransform(rate: number): { readonly transform: Transform; readonly count: () => number } {
   let count = 0;
-  const transform = memoizeTransform((points, answer) => {
+  const transform = memoizeTransform((points, result) => {
     count += 1;
-    for (let k = 0; k < answer.re.length; k++) {
-      answer.re[k] = rate * (points.re[k] ?? 0);
-      answer.im[k] = rate * (points.im[k] ?? 0);
+    for (let k = 0; k < result.re.length; k++) {
+      result.re[k] = rate * (points.re[k] ?? 0);
+      result.im[k] = rate * (points.im[k] ?? 0);
     }
   });
   return { transform, count: () => count };
@@ -23,19 +23,19 @@ function counted(rate: number): { readonly transform: Transform; readonly count:
 test("the transform cache bounds its memory and recomputes an evicted result with the same values", () => {
   const points = pointsAt(3);
   const before = process.memoryUsage().arrayBuffers;
-  const many = Array.from({ length: 20_000 }, (_, place) => counted(place));
-  for (const { transform } of many) transform(points);
+  const transforms = Array.from({ length: 20_000 }, (_, index) => createCountingTransform(index));
+  for (const { transform } of transforms) transform(points);
   // Caching all results would take 320 MB.
   expect(process.memoryUsage().arrayBuffers - before).toBeLessThan(100e6);
-  expect(many[7]?.transform(points).re[0]).toBe(21);
-  expect(many[7]?.transform(points).im[999]).toBe(10.5);
-  expect(many[7]?.count()).toBe(2);
-  expect(many.at(-1)?.count()).toBe(1);
+  expect(transforms[7]?.transform(points).re[0]).toBe(21);
+  expect(transforms[7]?.transform(points).im[999]).toBe(10.5);
+  expect(transforms[7]?.count()).toBe(2);
+  expect(transforms.at(-1)?.count()).toBe(1);
 });
 
 test("the transform cache evicts nothing during an evaluation, so a shared factor is computed once", () => {
-  const shared = counted(1);
-  const wholes = Array.from({ length: 10_000 }, () =>
+  const shared = createCountingTransform(1);
+  const products = Array.from({ length: 10_000 }, () =>
     toMemoized(
       uncachedProduct([
         { atom: 0, smooth: shared.transform },
@@ -43,12 +43,12 @@ test("the transform cache evicts nothing during an evaluation, so a shared facto
       ]),
     ),
   );
-  const all = memoizeTransform((points, answer) => {
-    answer.re.fill(0);
-    answer.im.fill(0);
-    for (const whole of wholes) answer.re[0] = (answer.re[0] ?? 0) + (whole(points).re[0] ?? 0);
-  }, wholes);
+  const total = memoizeTransform((points, result) => {
+    result.re.fill(0);
+    result.im.fill(0);
+    for (const product of products) result.re[0] = (result.re[0] ?? 0) + (product(points).re[0] ?? 0);
+  }, products);
   // The real part of (2 + i)² is 3.
-  expect(all(pointsAt(2)).re[0]).toBe(30_000);
+  expect(total(pointsAt(2)).re[0]).toBe(30_000);
   expect(shared.count()).toBe(1);
 });

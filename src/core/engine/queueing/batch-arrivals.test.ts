@@ -7,7 +7,7 @@ import { erlangB } from "./erlang-b.ts";
 import { solveMMcK } from "./mmck.ts";
 import { solveStation } from "./solve-station.ts";
 
-const alone = [{ size: 1, fraction: 1 }];
+const singleRequests = [{ size: 1, fraction: 1 }];
 
 describe("batch arrivals", () => {
   test.each([
@@ -15,23 +15,23 @@ describe("batch arrivals", () => {
     [3, 2.4, 5],
     [10, 9.9, 20],
     [400, 390, 10],
-  ])("match M/M/c/K for batch size 1: c = %d, a = %d, max queue length %d", (servers, load, places) => {
-    const found = solveBatchArrivalQueue(servers, load, places, alone);
-    const known = solveMMcK(servers, load, places);
-    expect(found?.rejectedFraction).toBeCloseTo(known.rejectedFraction, 12);
-    const mean = waitMomentsFromTail(found?.seen ?? new Float64Array()).mean / servers;
-    expect(mean).toBeCloseTo(known.waitProbability * known.conditionalMeanWait, 10);
+  ])("match M/M/c/K for batch size 1: c = %d, a = %d, max queue length %d", (servers, load, queueLimit) => {
+    const actual = solveBatchArrivalQueue(servers, load, queueLimit, singleRequests);
+    const expected = solveMMcK(servers, load, queueLimit);
+    expect(actual?.rejectedFraction).toBeCloseTo(expected.rejectedFraction, 12);
+    const mean = waitMomentsFromTail(actual?.seen ?? new Float64Array()).mean / servers;
+    expect(mean).toBeCloseTo(expected.waitProbability * expected.conditionalMeanWait, 10);
   });
 
   it("add half the rest of the batch, divided by 1 − ρ, to the queueing delay", () => {
-    const groups = [
+    const batchSizes = [
       { size: 2, fraction: 0.4 },
       { size: 3, fraction: 0.6 },
     ];
     // The mean number of other requests in the batch is E[X²]/E[X] − 1 = 0.4 · 1 + 0.6 · 2.
     const others = 1.6;
     for (const load of [0.01, 0.5, 0.9]) {
-      const { seen = new Float64Array() } = solveBatchArrivalQueue(1, load, null, groups) ?? {};
+      const { seen = new Float64Array() } = solveBatchArrivalQueue(1, load, null, batchSizes) ?? {};
       expect(waitMomentsFromTail(seen).mean).toBeCloseTo((load + others / 2) / (1 - load), 8);
     }
   });
@@ -44,15 +44,15 @@ describe("batch arrivals", () => {
   });
 
   it("are split across queues by round robin or at random", () => {
-    const five = [{ size: 5, fraction: 1 }];
-    const inTurn = batchSizesPerQueue(five, 2, "in turn");
-    expect(inTurn).toEqual([
+    const batchesOfFive = [{ size: 5, fraction: 1 }];
+    const roundRobin = batchSizesPerQueue(batchesOfFive, 2, "in turn");
+    expect(roundRobin).toEqual([
       { size: 3, fraction: 3 / 5 },
       { size: 2, fraction: 2 / 5 },
     ]);
-    const drawn = batchSizesPerQueue(five, 4, 1 / 4);
-    expect(drawn.reduce((sum, { fraction }) => sum + fraction, 0)).toBeCloseTo(1, 12);
-    expect(drawn.reduce((sum, { fraction, size }) => sum + fraction * (size - 1), 0)).toBeCloseTo(4 / 4, 12);
+    const random = batchSizesPerQueue(batchesOfFive, 4, 1 / 4);
+    expect(random.reduce((sum, { fraction }) => sum + fraction, 0)).toBeCloseTo(1, 12);
+    expect(random.reduce((sum, { fraction, size }) => sum + fraction * (size - 1), 0)).toBeCloseTo(4 / 4, 12);
   });
 
   it("give the exact mean queueing delay at a station with constant service times", () => {
@@ -84,7 +84,7 @@ describe("erlangArrivalsBlocking", () => {
     expect(erlangArrivalsBlocking(3, 1, 0.2, 1)).toBeCloseTo((0.6 / 1.6) ** 3, 12);
     const constant = erlangArrivalsBlocking(200, 1, 0.5, 0);
     expect(constant).toBeLessThan(1e-6);
-    const losses = [1, 2, 4, 8].map((phases) => erlangArrivalsBlocking(phases, 1, 0.5, 2));
-    expect(losses).toEqual([...losses].sort((first, second) => second - first));
+    const rejectionRates = [1, 2, 4, 8].map((phases) => erlangArrivalsBlocking(phases, 1, 0.5, 2));
+    expect(rejectionRates).toEqual([...rejectionRates].sort((first, second) => second - first));
   });
 });

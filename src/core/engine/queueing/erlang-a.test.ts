@@ -8,9 +8,9 @@ import { erlangC, meanWaitMMc } from "./erlang-c.ts";
 import { solveMMcK } from "./mmck.ts";
 
 /** Returns the stationary probabilities of a birth–death chain with death rate `deathAt(n)`, up to `maxState`. */
-function birthDeath(arrival: number, deathAt: (n: number) => number, most: number): readonly number[] {
+function birthDeath(arrival: number, deathAt: (n: number) => number, maxState: number): readonly number[] {
   const logs = [0];
-  for (let n = 1; n <= most; n += 1) logs.push((logs[n - 1] ?? 0) + Math.log(arrival / deathAt(n)));
+  for (let n = 1; n <= maxState; n += 1) logs.push((logs[n - 1] ?? 0) + Math.log(arrival / deathAt(n)));
   const largest = Math.max(...logs);
   const weights = logs.map((log) => Math.exp(log - largest));
   const total = weights.reduce((sum, weight) => sum + weight, 0);
@@ -40,22 +40,22 @@ const cases = [
 
 describe.each(cases)(
   "Erlang A with $servers servers, $offeredLoad erlangs, max queue length $queueLimit, patience $patience",
-  (line) => {
-    const { servers, offeredLoad, queueLimit, patience } = line;
-    const queue = solveErlangA(line);
-    const room = servers + (queueLimit ?? 2000);
-    const states = birthDeath(offeredLoad, (n) => Math.min(n, servers) + Math.max(0, n - servers) / patience, room);
+  (config) => {
+    const { servers, offeredLoad, queueLimit, patience } = config;
+    const queue = solveErlangA(config);
+    const systemCapacity = servers + (queueLimit ?? 2000);
+    const states = birthDeath(offeredLoad, (n) => Math.min(n, servers) + Math.max(0, n - servers) / patience, systemCapacity);
     const waiting = states.reduce((sum, p, n) => sum + p * Math.max(0, n - servers), 0);
-    const full = queueLimit === null ? 0 : (states.at(-1) ?? 0);
+    const blockingProbability = queueLimit === null ? 0 : (states.at(-1) ?? 0);
 
     test("matches the birth–death chain", () => {
-      expect(queue.rejectedFraction).toBeCloseTo(full, 12);
+      expect(queue.rejectedFraction).toBeCloseTo(blockingProbability, 12);
       expect(queue.abandonedFraction / (waiting / patience / offeredLoad)).toBeCloseTo(1, 9);
-      const found = states.reduce((sum, p, n) => sum + (n >= servers && n < room ? p : 0), 0);
-      expect(queue.accepted.waitProbability / (found / (1 - full))).toBeCloseTo(1, 9);
+      const queuedProbability = states.reduce((sum, p, n) => sum + (n >= servers && n < systemCapacity ? p : 0), 0);
+      expect(queue.accepted.waitProbability / (queuedProbability / (1 - blockingProbability))).toBeCloseTo(1, 9);
       // Little's law: the mean wait is the queue length divided by the accepted rate.
       const meanWait = queue.accepted.waitProbability * queue.accepted.conditionalMean;
-      expect(meanWait / (waiting / (offeredLoad * (1 - full)))).toBeCloseTo(1, 9);
+      expect(meanWait / (waiting / (offeredLoad * (1 - blockingProbability)))).toBeCloseTo(1, 9);
       const busy = states.reduce((sum, p, n) => sum + p * Math.min(n, servers), 0);
       expect(queue.busy / busy).toBeCloseTo(1, 9);
       // Every request that isn't rejected or abandoned is served.
@@ -66,49 +66,49 @@ describe.each(cases)(
      * Computes the wait tails of a tagged request by uniformization. With i requests ahead, it advances at rate servers +
      * i/patience and abandons at rate 1/patience.
      */
-    const waitLaws = (t: number): { readonly accepted: number; readonly served: number } => {
-      const most = queueLimit ?? 500;
+    const exactWaitTails = (t: number): { readonly accepted: number; readonly served: number } => {
+      const maxState = queueLimit ?? 500;
       const rateAt = (ahead: number): number => servers + ahead / patience;
-      const uniform = rateAt(most) + 1 / patience;
+      const uniform = rateAt(maxState) + 1 / patience;
       // Probability that a request is eventually served if `ahead` requests are queued before it.
-      const reach = (ahead: number): number => servers / (servers + (ahead + 1) / patience);
-      let now = Array.from({ length: most }, (_, ahead) => states[servers + ahead] ?? 0);
-      const accepted = states.slice(0, room).reduce((sum, p) => sum + p, 0);
-      const servedInAll =
+      const serviceProbability = (ahead: number): number => servers / (servers + (ahead + 1) / patience);
+      let current = Array.from({ length: maxState }, (_, ahead) => states[servers + ahead] ?? 0);
+      const accepted = states.slice(0, systemCapacity).reduce((sum, p) => sum + p, 0);
+      const totalServed =
         states.slice(0, servers).reduce((sum, p) => sum + p, 0) +
-        now.reduce((sum, p, ahead) => sum + p * reach(ahead), 0);
+        current.reduce((sum, p, ahead) => sum + p * serviceProbability(ahead), 0);
       let poisson = Math.exp(-uniform * t);
-      let [there, serve] = [0, 0];
+      let [acceptedTail, servedTail] = [0, 0];
       for (let k = 0; k < uniform * t + 12 * Math.sqrt(uniform * t) + 60; k += 1) {
-        there += poisson * now.reduce((sum, p) => sum + p, 0);
-        serve += poisson * now.reduce((sum, p, ahead) => sum + p * reach(ahead), 0);
-        now = now.map((p, ahead) => {
+        acceptedTail += poisson * current.reduce((sum, p) => sum + p, 0);
+        servedTail += poisson * current.reduce((sum, p, ahead) => sum + p * serviceProbability(ahead), 0);
+        current = current.map((p, ahead) => {
           const leaving = (rateAt(ahead) + 1 / patience) / uniform;
-          return p * (1 - leaving) + (now[ahead + 1] ?? 0) * (rateAt(ahead + 1) / uniform);
+          return p * (1 - leaving) + (current[ahead + 1] ?? 0) * (rateAt(ahead + 1) / uniform);
         });
         poisson *= (uniform * t) / (k + 1);
       }
-      return { accepted: there / accepted, served: serve / servedInAll };
+      return { accepted: acceptedTail / accepted, served: servedTail / totalServed };
     };
 
     test("matches the wait distributions of the tagged-request chain", () => {
-      const laws = erlangAWaitDistributions(queue, 1);
-      for (const share of [0.2, 1, 2.5]) {
-        const t = share * queue.accepted.conditionalMean;
+      const distributions = erlangAWaitDistributions(queue, 1);
+      for (const multiple of [0.2, 1, 2.5]) {
+        const t = multiple * queue.accepted.conditionalMean;
         if ((servers + 500 / patience) * t > 600) continue;
-        const expected = waitLaws(t);
-        expect(tailProbability(laws.accepted, t) / expected.accepted).toBeCloseTo(1, 7);
-        expect(tailProbability(laws.served, t) / expected.served).toBeCloseTo(1, 7);
+        const expected = exactWaitTails(t);
+        expect(tailProbability(distributions.accepted, t) / expected.accepted).toBeCloseTo(1, 7);
+        expect(tailProbability(distributions.served, t) / expected.served).toBeCloseTo(1, 7);
       }
-      expect(laws.accepted.meanMs / (queue.accepted.waitProbability * queue.accepted.conditionalMean)).toBeCloseTo(
+      expect(distributions.accepted.meanMs / (queue.accepted.waitProbability * queue.accepted.conditionalMean)).toBeCloseTo(
         1,
         6,
       );
-      expect(laws.served.meanMs / (queue.served.waitProbability * queue.served.conditionalMean)).toBeCloseTo(1, 6);
+      expect(distributions.served.meanMs / (queue.served.waitProbability * queue.served.conditionalMean)).toBeCloseTo(1, 6);
       const { conditionalMean, conditionalScv } = queue.abandoned;
-      expect((laws.abandoned?.meanMs ?? 0) / conditionalMean).toBeCloseTo(1, 6);
-      expect((laws.abandoned?.varianceMs2 ?? 0) / (conditionalScv * conditionalMean ** 2)).toBeCloseTo(1, 5);
-      const [p50 = Number.NaN, p99 = Number.NaN] = quantiles(laws.served, [0.5, 0.99]);
+      expect((distributions.abandoned?.meanMs ?? 0) / conditionalMean).toBeCloseTo(1, 6);
+      expect((distributions.abandoned?.varianceMs2 ?? 0) / (conditionalScv * conditionalMean ** 2)).toBeCloseTo(1, 5);
+      const [p50 = Number.NaN, p99 = Number.NaN] = quantiles(distributions.served, [0.5, 0.99]);
       expect(p50).toBeLessThanOrEqual(p99);
     });
   },
@@ -116,9 +116,9 @@ describe.each(cases)(
 
 describe("limiting cases of Erlang A", () => {
   test("are M/M/c for infinite patience, and M/M/c/K with a bounded queue", () => {
-    const endless = solveErlangA({ servers: 5, offeredLoad: 4.5, queueLimit: null, patience: 1e9 });
-    expect(endless.accepted.waitProbability / erlangC(5, 4.5)).toBeCloseTo(1, 6);
-    expect((endless.accepted.waitProbability * endless.accepted.conditionalMean) / meanWaitMMc(5, 4.5)).toBeCloseTo(
+    const patient = solveErlangA({ servers: 5, offeredLoad: 4.5, queueLimit: null, patience: 1e9 });
+    expect(patient.accepted.waitProbability / erlangC(5, 4.5)).toBeCloseTo(1, 6);
+    expect((patient.accepted.waitProbability * patient.accepted.conditionalMean) / meanWaitMMc(5, 4.5)).toBeCloseTo(
       1,
       6,
     );
@@ -129,8 +129,8 @@ describe("limiting cases of Erlang A", () => {
   });
 
   test("are Erlang B for zero patience or no queue", () => {
-    const hasty = solveErlangA({ servers: 10, offeredLoad: 12, queueLimit: null, patience: 1e-9 });
-    expect(hasty.abandonedFraction / erlangB(10, 12)).toBeCloseTo(1, 6);
+    const impatient = solveErlangA({ servers: 10, offeredLoad: 12, queueLimit: null, patience: 1e-9 });
+    expect(impatient.abandonedFraction / erlangB(10, 12)).toBeCloseTo(1, 6);
     expect(solveErlangA({ servers: 10, offeredLoad: 12, queueLimit: 0, patience: 1 }).rejectedFraction).toBeCloseTo(
       erlangB(10, 12),
       12,
@@ -147,8 +147,8 @@ describe("limiting cases of Erlang A", () => {
       expect(queue.abandonedFraction).toBeCloseTo(1 - servers / offeredLoad, 5);
       expect(queue.busy / servers).toBeCloseTo(1, 9);
       expect(queue.accepted.conditionalMean / (queue.abandonedFraction * patience)).toBeCloseTo(1, 9);
-      const laws = erlangAWaitDistributions(queue, 1);
-      expect(laws.served.meanMs / queue.served.conditionalMean).toBeCloseTo(1, 6);
+      const distributions = erlangAWaitDistributions(queue, 1);
+      expect(distributions.served.meanMs / queue.served.conditionalMean).toBeCloseTo(1, 6);
     }
   });
 });

@@ -7,9 +7,9 @@ import { waitDistributionMMcK } from "./mmck-wait-distribution.ts";
 import { truncatedGeometricMean, truncatedGeometricVariance } from "./truncated-geometric.ts";
 
 /** Solves M/M/c/K by summing the birth–death weights directly. */
-function directMMcK(servers: number, load: number, places: number) {
+function directMMcK(servers: number, load: number, queueLimit: number) {
   const weights = [1];
-  for (let n = 1; n <= servers + places; n += 1) {
+  for (let n = 1; n <= servers + queueLimit; n += 1) {
     weights.push(((weights[n - 1] ?? 0) * load) / Math.min(n, servers));
   }
   const total = weights.reduce((sum, weight) => sum + weight, 0);
@@ -17,7 +17,7 @@ function directMMcK(servers: number, load: number, places: number) {
   let waiting = 0;
   let stages = 0;
   let squares = 0;
-  for (let n = 0; n < places; n += 1) {
+  for (let n = 0; n < queueLimit; n += 1) {
     const weight = (weights[servers + n] ?? 0) / total;
     waiting += weight;
     stages += weight * (n + 1);
@@ -42,11 +42,11 @@ describe("M/M/c/K", () => {
     [4, 7, 40],
     [10, 9.99, 200],
     [50, 55, 30],
-  ])("matches the birth–death chain for c = %d, a = %d, max queue length %d", (servers, load, places) => {
-    const found = solveMMcK(servers, load, places);
-    const expected = directMMcK(servers, load, places);
+  ])("matches the birth–death chain for c = %d, a = %d, max queue length %d", (servers, load, queueLimit) => {
+    const actual = solveMMcK(servers, load, queueLimit);
+    const expected = directMMcK(servers, load, queueLimit);
     for (const key of ["rejectedFraction", "waitProbability", "conditionalMeanWait", "conditionalScv"] as const) {
-      expect(Math.abs(found[key] / expected[key] - 1)).toBeLessThan(1e-9);
+      expect(Math.abs(actual[key] / expected[key] - 1)).toBeLessThan(1e-9);
     }
   });
 
@@ -70,9 +70,9 @@ describe("M/M/c/K", () => {
   });
 
   test("has a full queue and the fluid-limit rejection rate under heavy overload", () => {
-    const full = solveMMcK(5, 50, 100_000);
-    expect(full.rejectedFraction).toBeCloseTo(0.9, 12);
-    expect(full.conditionalMeanWait).toBeCloseTo(20_000, 0);
+    const overloaded = solveMMcK(5, 50, 100_000);
+    expect(overloaded.rejectedFraction).toBeCloseTo(0.9, 12);
+    expect(overloaded.conditionalMeanWait).toBeCloseTo(20_000, 0);
   });
 
   test.each([
@@ -82,27 +82,27 @@ describe("M/M/c/K", () => {
     [4, 3.9, 400],
   ])(
     "has an Erlang mixture as its wait distribution for c = %d, a = %d, max queue length %d",
-    (servers, load, places) => {
-      const queue = solveMMcK(servers, load, places);
-      const law = waitDistributionMMcK(queue, servers, load, places, 1);
-      const weights = Array.from({ length: places }, (_, n) => (load / servers) ** n);
+    (servers, load, queueLimit) => {
+      const queue = solveMMcK(servers, load, queueLimit);
+      const distribution = waitDistributionMMcK(queue, servers, load, queueLimit, 1);
+      const weights = Array.from({ length: queueLimit }, (_, n) => (load / servers) ** n);
       const total = weights.reduce((sum, weight) => sum + weight, 0);
       const tail = (t: number): number => {
-        let pass = Math.exp(-servers * t);
+        let poissonTerm = Math.exp(-servers * t);
         let cumulative = 0;
         let sum = 0;
-        for (let n = 0; n < places; n += 1) {
-          cumulative += pass;
+        for (let n = 0; n < queueLimit; n += 1) {
+          cumulative += poissonTerm;
           sum += (weights[n] ?? 0) * cumulative;
-          pass *= (servers * t) / (n + 1);
+          poissonTerm *= (servers * t) / (n + 1);
         }
         return (queue.waitProbability * sum) / total;
       };
-      const shares = [0.5, 0.9, 0.99, 0.999];
-      for (const [k, found] of quantiles(law, shares).entries()) {
-        const share = 1 - (shares[k] ?? 0);
-        if (found === 0) expect(queue.waitProbability).toBeLessThanOrEqual(share);
-        else expect(Math.abs(tail(found) / share - 1)).toBeLessThan(1e-6);
+      const levels = [0.5, 0.9, 0.99, 0.999];
+      for (const [k, actual] of quantiles(distribution, levels).entries()) {
+        const tailLevel = 1 - (levels[k] ?? 0);
+        if (actual === 0) expect(queue.waitProbability).toBeLessThanOrEqual(tailLevel);
+        else expect(Math.abs(tail(actual) / tailLevel - 1)).toBeLessThan(1e-6);
       }
     },
   );
@@ -117,17 +117,17 @@ describe("M/G/1/K", () => {
     [1.1, 5, 0.149679],
     [1.5, 10, 0.333397],
     [0.9, 20, 0.001853],
-  ])("rejects like a token bucket for constant service times at ρ = %d and K = %d", (rho, room, rejected) => {
-    expect(solveMG1K(rho, 0, room - 1)?.rejectedFraction).toBeCloseTo(rejected, 5);
+  ])("rejects like a token bucket for constant service times at ρ = %d and K = %d", (rho, systemCapacity, rejected) => {
+    expect(solveMG1K(rho, 0, systemCapacity - 1)?.rejectedFraction).toBeCloseTo(rejected, 5);
     // Compute 1 − V/(ρV + 1) with V from the alternating sum, which loses half its digits at K = 20.
-    const x = room - 1;
+    const x = systemCapacity - 1;
     let v = 0;
     let factorial = 1;
     for (let j = 0; j <= x; j += 1) {
       if (j > 0) factorial *= j;
       v += ((-rho * (x - j)) ** j / factorial) * Math.exp(rho * (x - j));
     }
-    expect(solveMG1K(rho, 0, x)?.rejectedFraction).toBeCloseTo(1 - v / (rho * v + 1), room > 10 ? 7 : 9);
+    expect(solveMG1K(rho, 0, x)?.rejectedFraction).toBeCloseTo(1 - v / (rho * v + 1), systemCapacity > 10 ? 7 : 9);
   });
 
   test.each([
@@ -139,20 +139,20 @@ describe("M/G/1/K", () => {
     [0.999, 500],
     [20, 30],
     [0.001, 3],
-  ])("matches M/M/1/K for exponential service at ρ = %d and max queue length %d", (rho, places) => {
-    const found = solveMG1K(rho, 1, places);
-    const expected = solveMMcK(1, rho, places);
-    if (found === null) throw new Error("Expected an M/G/1/K solution");
-    expect(Math.abs(found.rejectedFraction / expected.rejectedFraction - 1)).toBeLessThan(1e-11);
-    expect(Math.abs(found.waitProbability / expected.waitProbability - 1)).toBeLessThan(1e-10);
-    expect(Math.abs(found.conditionalMeanWait / expected.conditionalMeanWait - 1)).toBeLessThan(1e-6);
+  ])("matches M/M/1/K for exponential service at ρ = %d and max queue length %d", (rho, queueLimit) => {
+    const actual = solveMG1K(rho, 1, queueLimit);
+    const expected = solveMMcK(1, rho, queueLimit);
+    if (actual === null) throw new Error("Expected an M/G/1/K solution");
+    expect(Math.abs(actual.rejectedFraction / expected.rejectedFraction - 1)).toBeLessThan(1e-11);
+    expect(Math.abs(actual.waitProbability / expected.waitProbability - 1)).toBeLessThan(1e-10);
+    expect(Math.abs(actual.conditionalMeanWait / expected.conditionalMeanWait - 1)).toBeLessThan(1e-6);
   });
 
   test("converges to the Pollaczek–Khinchine mean for a very long queue", () => {
     for (const variability of [0, 0.4, 1.5, 3]) {
-      const found = solveMG1K(0.8, variability, 100_000);
-      if (found === null) throw new Error("Expected an M/G/1/K solution");
-      const wait = found.waitProbability * found.conditionalMeanWait;
+      const actual = solveMG1K(0.8, variability, 100_000);
+      if (actual === null) throw new Error("Expected an M/G/1/K solution");
+      const wait = actual.waitProbability * actual.conditionalMeanWait;
       expect(wait).toBeCloseTo((0.8 * (1 + variability ** 2)) / 0.4, 6);
     }
   });

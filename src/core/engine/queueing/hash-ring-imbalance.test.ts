@@ -10,10 +10,10 @@ test.each([
 ])(
   "hashRingImbalance gives the standard error and 99%% range for %d points per target",
   (points, variation, low, high) => {
-    const law = hashRingImbalance(1000, points);
-    expect(law.variation).toBeCloseTo(variation, 4);
-    expect(Math.abs(law.range99[0] - low)).toBeLessThan(0.0006);
-    expect(Math.abs(law.range99[1] - high)).toBeLessThan(high > 2 ? 0.006 : 0.0006 * 10);
+    const imbalance = hashRingImbalance(1000, points);
+    expect(imbalance.variation).toBeCloseTo(variation, 4);
+    expect(Math.abs(imbalance.range99[0] - low)).toBeLessThan(0.0006);
+    expect(Math.abs(imbalance.range99[1] - high)).toBeLessThan(high > 2 ? 0.006 : 0.0006 * 10);
   },
 );
 

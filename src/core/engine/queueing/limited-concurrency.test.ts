@@ -2,9 +2,9 @@ import { expect, it } from "vitest";
 import { erlangC } from "./erlang-c.ts";
 import { type LimitedConcurrency, solveLimitedConcurrency } from "./limited-concurrency.ts";
 
-const waits = (steady: LimitedConcurrency | null): number =>
+const totalWaitMs = (steady: LimitedConcurrency | null): number =>
   steady === null ? Number.NaN : steady.tokenWaitMs + steady.serverWaitMs;
-const wait = (rate: number, servers: number): number => erlangC(servers, rate) / (servers - rate);
+const mmcWaitMs = (rate: number, servers: number): number => erlangC(servers, rate) / (servers - rate);
 
 it("solveLimitedConcurrency matches M/M/c if there is no delay and at least one token per server", () => {
   for (const [rate, tokens, servers] of [
@@ -15,21 +15,21 @@ it("solveLimitedConcurrency matches M/M/c if there is no delay and at least one 
   ] as const) {
     const { steady, capacityPerMs } = solveLimitedConcurrency(rate, tokens, servers, 1, 0);
     expect(capacityPerMs).toBeCloseTo(servers, 9);
-    expect(waits(steady)).toBeCloseTo(wait(rate, servers), 9);
+    expect(totalWaitMs(steady)).toBeCloseTo(mmcWaitMs(rate, servers), 9);
   }
 });
 
 it("solveLimitedConcurrency treats tokens as servers that also cover the delay if tokens are the bottleneck", () => {
   const { steady, capacityPerMs } = solveLimitedConcurrency(0.4, 5, 100, 4, 6);
   expect(capacityPerMs).toBeCloseTo(0.5, 9);
-  expect(waits(steady)).toBeCloseTo(10 * wait(4, 5), 9);
+  expect(totalWaitMs(steady)).toBeCloseTo(10 * mmcWaitMs(4, 5), 9);
   expect(steady?.busyTokens).toBeCloseTo(4, 9);
   expect(steady?.waitProbability).toBeCloseTo(erlangC(5, 4), 9);
 });
 
 it("solveLimitedConcurrency adds no queueing delay if tokens never run out", () => {
   const { steady } = solveLimitedConcurrency(0.9, 120, 1, 1, 3);
-  expect(waits(steady)).toBeCloseTo(wait(0.9, 1), 4);
+  expect(totalWaitMs(steady)).toBeCloseTo(mmcWaitMs(0.9, 1), 4);
   expect(steady?.busyTokens).toBeCloseTo(0.9 * (1 + 9 + 3), 3);
 });
 
@@ -41,13 +41,13 @@ it("solveLimitedConcurrency has no steady state above the max throughput of the 
 });
 
 it("solveLimitedConcurrency treats each token pool as its own M/M/c queue if pools never compete for servers", () => {
-  for (const [rate, tokens, sets] of [
+  for (const [rate, tokens, pools] of [
     [2.8, 2, 2],
     [12.8, 4, 4],
     [6.4, 2, 4],
   ] as const) {
-    const { steady } = solveLimitedConcurrency(rate, tokens, sets * tokens, 1, 0, sets);
-    expect(steady?.tokenWaitMs).toBeCloseTo(wait(rate / sets, tokens), 6);
+    const { steady } = solveLimitedConcurrency(rate, tokens, pools * tokens, 1, 0, pools);
+    expect(steady?.tokenWaitMs).toBeCloseTo(mmcWaitMs(rate / pools, tokens), 6);
     expect(steady?.serverWaitMs).toBeCloseTo(0, 9);
   }
 });
@@ -55,7 +55,7 @@ it("solveLimitedConcurrency treats each token pool as its own M/M/c queue if poo
 it("solveLimitedConcurrency matches M/M/c if no token pool ever runs out", () => {
   const { steady } = solveLimitedConcurrency(2.8, 60, 4, 1, 0, 2);
   expect(steady?.tokenWaitMs).toBeLessThan(1e-6);
-  expect(steady?.serverWaitMs).toBeCloseTo(wait(2.8, 4), 6);
+  expect(steady?.serverWaitMs).toBeCloseTo(mmcWaitMs(2.8, 4), 6);
 });
 
 // Each row is [tokens per pool, pools, servers, rate, token wait, server wait]. The waits come from simulating 300,000
@@ -71,12 +71,12 @@ it.each([
   [8, 2, 4, 3.6, 0.588, 1.3153],
 ] as const)(
   "solveLimitedConcurrency approximates simulated waits for %i tokens in each of %i pools and %i servers",
-  (tokens, sets, servers, rate, token, server) => {
-    const { steady } = solveLimitedConcurrency(rate, tokens, servers, 1, 0, sets);
+  (tokens, pools, servers, rate, simulatedTokenWait, simulatedServerWait) => {
+    const { steady } = solveLimitedConcurrency(rate, tokens, servers, 1, 0, pools);
     const tokenWait = steady?.tokenWaitMs ?? Number.NaN;
-    expect(tokenWait / token).toBeGreaterThan(0.75);
-    expect(tokenWait / token).toBeLessThan(1.06);
-    const whole = 1 + tokenWait + (steady?.serverWaitMs ?? Number.NaN);
-    expect(Math.abs(whole / (1 + token + server) - 1)).toBeLessThan(0.05);
+    expect(tokenWait / simulatedTokenWait).toBeGreaterThan(0.75);
+    expect(tokenWait / simulatedTokenWait).toBeLessThan(1.06);
+    const responseTime = 1 + tokenWait + (steady?.serverWaitMs ?? Number.NaN);
+    expect(Math.abs(responseTime / (1 + simulatedTokenWait + simulatedServerWait) - 1)).toBeLessThan(0.05);
   },
 );

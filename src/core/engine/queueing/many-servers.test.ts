@@ -23,9 +23,9 @@ function phasesOf(scv: number) {
 }
 
 /** Computes P(T > ms) by transform inversion, ignoring the closed-form tail. */
-function invertedTail(law: LatencyDistribution, ms: number): number {
-  const pieces = law.pieces.map(({ smoothTail: _, ...piece }) => piece);
-  return tailProbability({ ...law, pieces }, ms);
+function invertedTail(distribution: LatencyDistribution, ms: number): number {
+  const pieces = distribution.pieces.map(({ smoothTail: _, ...piece }) => piece);
+  return tailProbability({ ...distribution, pieces }, ms);
 }
 
 describe("M/PH/c", () => {
@@ -41,11 +41,11 @@ describe("M/PH/c", () => {
 
   test.each([0.5, 4])("matches the M/G/1 wait distribution for one server and c² = %d", (scv) => {
     const queue = solveMPHc(1, 0.8, phasesOf(scv));
-    const law = waitDistributionMPHc(queue, () => waitTermsMPHc(1, 0.8, phasesOf(scv), queue), 10);
+    const distribution = waitDistributionMPHc(queue, () => waitTermsMPHc(1, 0.8, phasesOf(scv), queue), 10);
     const expected = waitDistributionMG1(0.8, Math.sqrt(scv), 10);
     for (const ms of [1, 10, 50, 200]) {
-      expect(Math.abs(tailProbability(law, ms) - tailProbability(expected, ms))).toBeLessThan(1e-8);
-      expect(Math.abs(invertedTail(law, ms) - tailProbability(law, ms))).toBeLessThan(1e-8);
+      expect(Math.abs(tailProbability(distribution, ms) - tailProbability(expected, ms))).toBeLessThan(1e-8);
+      expect(Math.abs(invertedTail(distribution, ms) - tailProbability(distribution, ms))).toBeLessThan(1e-8);
     }
   });
 
@@ -103,7 +103,7 @@ describe("M/D/c", () => {
     [64, 0.999],
   ])("has a consistent tail, transform, and mean for %d servers at ρ = %d", (servers, rho) => {
     const queue = solveMDc(servers, rho);
-    const law = waitDistributionMDc(queue, 1);
+    const distribution = waitDistributionMDc(queue, 1);
     const end = 40 / (servers * (1 - rho)) + 3;
     const steps = 20_000;
     let integral = 0;
@@ -116,7 +116,7 @@ describe("M/D/c", () => {
     }
     expect(Math.abs(integral / queue.meanWait - 1)).toBeLessThan(1e-4);
     for (const t of [0.1, 0.4, 0.8, 1.3, 2.6]) {
-      expect(Math.abs(invertedTail(law, t) - tailProbability(law, t))).toBeLessThan(1e-6);
+      expect(Math.abs(invertedTail(distribution, t) - tailProbability(distribution, t))).toBeLessThan(1e-6);
     }
   });
 });
@@ -136,15 +136,15 @@ test("solveMGcNumerically gives valid moments and a monotone tail for any load a
       expect(queue.waitProbability).toBeLessThanOrEqual(1);
       expect(queue.meanWait).toBeGreaterThan(0);
       expect(queue.secondMomentOfWait).toBeGreaterThan(queue.meanWait * queue.meanWait);
-      const law = queue.waitDistribution?.(1) ?? null;
-      if (law === null) return;
+      const distribution = queue.waitDistribution?.(1) ?? null;
+      if (distribution === null) return;
       let last = queue.waitProbability * (1 + 1e-6);
       for (let k = 0; k <= 40; k += 1) {
-        const value = tailProbability(law, (k * k * law.meanMs) / 50);
+        const value = tailProbability(distribution, (k * k * distribution.meanMs) / 50);
         expect(value).toSatisfy((n: number) => n >= 0 && n <= last + 1e-12);
         last = value;
       }
-      const [p50 = Number.NaN, p999 = Number.NaN] = quantiles(law, [0.5, 0.999]);
+      const [p50 = Number.NaN, p999 = Number.NaN] = quantiles(distribution, [0.5, 0.999]);
       expect(p50).toBeLessThanOrEqual(p999);
     }),
     { numRuns: 150 },
@@ -178,11 +178,11 @@ test.each([3, 4, 5])(
       for (const rho of [0.3, 0.5, 0.7, 0.9]) {
         const exact = solveMPHc(servers, rho, erlangPhases(phases));
         // Use a slightly noninteger shape to bypass the exact Erlang solver.
-        const found = solveMGcNumerically(servers, rho, Math.sqrt((1 + 1e-6) / phases));
-        expect(found?.exactness.model).toContain("interpolated from");
-        expect(Math.abs((found?.meanWait ?? 0) / exact.meanWait - 1)).toBeLessThan(0.004);
-        expect(Math.abs((found?.waitProbability ?? 0) / exact.waitProbability - 1)).toBeLessThan(0.005);
-        expect(Math.abs((found?.secondMomentOfWait ?? 0) / exact.secondMomentOfWait - 1)).toBeLessThan(0.015);
+        const actual = solveMGcNumerically(servers, rho, Math.sqrt((1 + 1e-6) / phases));
+        expect(actual?.exactness.model).toContain("interpolated from");
+        expect(Math.abs((actual?.meanWait ?? 0) / exact.meanWait - 1)).toBeLessThan(0.004);
+        expect(Math.abs((actual?.waitProbability ?? 0) / exact.waitProbability - 1)).toBeLessThan(0.005);
+        expect(Math.abs((actual?.secondMomentOfWait ?? 0) / exact.secondMomentOfWait - 1)).toBeLessThan(0.015);
       }
     }
   },
@@ -214,8 +214,8 @@ describe("switch from numerical solution to approximation", () => {
         const formula = station(17, rho, v);
         const solved = solveMGcNumerically(17, rho, v, 32);
         expect(solved?.exactness.model).not.toBe(formula.exactness.model);
-        const apart = Math.abs((formula.meanWaitMs ?? 0) / (1000 * (solved?.meanWait ?? 1)) - 1);
-        expect(apart * 100).toBeLessThan(percent);
+        const relativeError = Math.abs((formula.meanWaitMs ?? 0) / (1000 * (solved?.meanWait ?? 1)) - 1);
+        expect(relativeError * 100).toBeLessThan(percent);
         const fewer = station(16, (rho * 16.5) / 17, v);
         const more = station(17, (rho * 16 * 16.5) / 17 / 17, v);
         expect(more.meanWaitMs ?? 0).toBeLessThan(fewer.meanWaitMs ?? 0);
@@ -227,8 +227,8 @@ describe("switch from numerical solution to approximation", () => {
     expect(station(64, 0.9, 0).exactness).toMatchObject({ kind: "exact", model: "M/D/c" });
     const formula = station(65, 0.9, 0);
     expect(formula.exactness.kind).toBe("approximation");
-    const apart = Math.abs((formula.meanWaitMs ?? 0) / (solveMDc(65, 0.9).meanWait * 1000) - 1);
-    expect(apart).toBeLessThan(0.01);
+    const relativeError = Math.abs((formula.meanWaitMs ?? 0) / (solveMDc(65, 0.9).meanWait * 1000) - 1);
+    expect(relativeError).toBeLessThan(0.01);
   });
 });
 
@@ -252,8 +252,8 @@ describe("E_N/M/c", () => {
   test("keeps the wait probability between 0 and Erlang C at very low load", () => {
     for (const rho of [1e-20, 1e-12, 1e-6, 1e-3, 0.05]) {
       for (const phases of [2, 22, 1000]) {
-        const found = waitProbabilityErlangMMc(phases, 3, rho);
-        expect(found).toSatisfy((n: number) => n >= 0 && n <= erlangC(3, 3 * rho));
+        const actual = waitProbabilityErlangMMc(phases, 3, rho);
+        expect(actual).toSatisfy((n: number) => n >= 0 && n <= erlangC(3, 3 * rho));
       }
     }
   });

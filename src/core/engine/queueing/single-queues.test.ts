@@ -17,8 +17,8 @@ test("erlangB matches the recursive formula for large server counts", () => {
       const load = servers * ratio;
       let blocking = 1;
       for (let k = 1; k <= servers; k += 1) blocking = (load * blocking) / (k + load * blocking);
-      const found = erlangB(servers, load);
-      expect(Math.abs(found - blocking)).toBeLessThanOrEqual(1e-11 * blocking);
+      const actual = erlangB(servers, load);
+      expect(Math.abs(actual - blocking)).toBeLessThanOrEqual(1e-11 * blocking);
     }
   }
   expect(erlangB(10, 6)).toBeCloseTo(0.0431418, 7);
@@ -129,26 +129,26 @@ describe("M/G/1", () => {
   test.each([0, 0.2, 0.5, 0.9, 1, 1.0001, 1.5, 4])(
     "has a wait distribution with the exact moments at variability %d",
     (variability) => {
-      const law = waitDistributionMG1(0.8, variability, 10);
+      const distribution = waitDistributionMG1(0.8, variability, 10);
       const mean = meanWaitMG1(0.8, variability) * 10;
-      expect(law.meanMs / mean).toBeCloseTo(1, 9);
+      expect(distribution.meanMs / mean).toBeCloseTo(1, 9);
       const second = secondMomentOfWaitMG1(0.8, variability) * 100;
-      expect((law.varianceMs2 + law.meanMs ** 2) / second).toBeCloseTo(1, 8);
-      const [p50 = 0, p99 = 0] = quantiles(law, [0.5, 0.99]);
+      expect((distribution.varianceMs2 + distribution.meanMs ** 2) / second).toBeCloseTo(1, 8);
+      const [p50 = 0, p99 = 0] = quantiles(distribution, [0.5, 0.99]);
       expect(p50).toBeLessThan(p99);
     },
   );
 
   test("matches the Pollaczek–Khinchine transform for hyperexponential service", () => {
     const [rho, variability] = [0.7, 2];
-    const law = waitDistributionMG1(rho, variability, 1);
+    const distribution = waitDistributionMG1(rho, variability, 1);
     const { probabilities, means } = balancedHyperexponential(variability ** 2);
     for (const s of [0.1, 1, 5]) {
       const service = probabilities[0] / (1 + s * means[0]) + probabilities[1] / (1 + s * means[1]);
       const expected = ((1 - rho) * s) / (s - rho + rho * service);
       const points = { re: new Float64Array([s]), im: new Float64Array([0]) };
-      const found = law.pieces.reduce((sum, piece) => sum + piece.atom + (piece.smooth?.(points).re[0] ?? 0), 0);
-      expect(found).toBeCloseTo(expected, 12);
+      const actual = distribution.pieces.reduce((sum, piece) => sum + piece.atom + (piece.smooth?.(points).re[0] ?? 0), 0);
+      expect(actual).toBeCloseTo(expected, 12);
     }
   });
 });
@@ -171,10 +171,10 @@ test("meanFieldWaitTwoChoices matches the predictions of Mitzenmacher 2001", () 
 });
 
 test("exponentialSojournDistribution stays accurate if the wait and service rates are nearly equal", () => {
-  for (const apart of [0, 1e-14, 1e-9, 1e-6, 1e-3]) {
-    const law = exponentialSojournDistribution(0.6, 1 / (1 + apart), 1);
-    const [p99 = 0] = quantiles(law, [0.99]);
+  for (const rateDifference of [0, 1e-14, 1e-9, 1e-6, 1e-3]) {
+    const distribution = exponentialSojournDistribution(0.6, 1 / (1 + rateDifference), 1);
+    const [p99 = 0] = quantiles(distribution, [0.99]);
     const gamma = (t: number): number => 0.4 * Math.exp(-t) + 0.6 * (1 + t) * Math.exp(-t);
-    expect(Math.abs(gamma(p99) / 0.01 - 1)).toBeLessThan(1e-9 + 5 * apart);
+    expect(Math.abs(gamma(p99) / 0.01 - 1)).toBeLessThan(1e-9 + 5 * rateDifference);
   }
 });

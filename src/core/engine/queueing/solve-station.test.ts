@@ -17,13 +17,13 @@ const anyLoad: fc.Arbitrary<StationLoad> = fc.record({
 });
 
 /** Returns the same station at the given utilization. Random rates almost never give a utilization near 1. */
-function at(load: StationLoad, utilization: number): StationLoad {
+function atUtilization(load: StationLoad, utilization: number): StationLoad {
   const serviceTimeMs = load.serviceTimeMs === 0 ? 1 : load.serviceTimeMs;
   const servers = load.servers * load.queues;
   return { ...load, serviceTimeMs, arrivalRatePerSecond: (utilization * servers * 1000) / serviceTimeMs };
 }
 
-function figuresOf(solution: StationSolution): readonly number[] {
+function metricsOf(solution: StationSolution): readonly number[] {
   const { waitDistribution, sojournDistribution } = solution;
   return [
     solution.offeredUtilization,
@@ -43,22 +43,22 @@ function figuresOf(solution: StationSolution): readonly number[] {
 }
 
 function expectConsistent(load: StationLoad, solution: StationSolution): void {
-  for (const figure of figuresOf(solution)) expect(figure).toSatisfy((n: number) => Number.isFinite(n) && n >= 0);
-  for (const share of [solution.utilization, solution.waitProbability, solution.rejectedFraction]) {
-    expect(share).toBeLessThanOrEqual(1);
+  for (const metric of metricsOf(solution)) expect(metric).toSatisfy((n: number) => Number.isFinite(n) && n >= 0);
+  for (const fraction of [solution.utilization, solution.waitProbability, solution.rejectedFraction]) {
+    expect(fraction).toBeLessThanOrEqual(1);
   }
   const { saturated, meanWaitMs, meanQueueLength, waitDistribution, sojournDistribution } = solution;
   expect(
-    [meanWaitMs, meanQueueLength, waitDistribution, sojournDistribution].every((part) => (part === null) === saturated),
+    [meanWaitMs, meanQueueLength, waitDistribution, sojournDistribution].every((value) => (value === null) === saturated),
   ).toBe(true);
-  const close = 1e-9 * Math.max(1e-300, load.arrivalRatePerSecond);
+  const rateTolerance = 1e-9 * Math.max(1e-300, load.arrivalRatePerSecond);
   const rejected = load.arrivalRatePerSecond * solution.rejectedFraction;
-  expect(Math.abs(load.arrivalRatePerSecond - rejected - solution.acceptedPerSecond)).toBeLessThanOrEqual(close);
-  const grown = solution.completedPerSecond + solution.backlogGrowthPerSecond;
-  expect(Math.abs(solution.acceptedPerSecond - grown)).toBeLessThanOrEqual(close);
+  expect(Math.abs(load.arrivalRatePerSecond - rejected - solution.acceptedPerSecond)).toBeLessThanOrEqual(rateTolerance);
+  const completedOrQueued = solution.completedPerSecond + solution.backlogGrowthPerSecond;
+  expect(Math.abs(solution.acceptedPerSecond - completedOrQueued)).toBeLessThanOrEqual(rateTolerance);
   if (meanWaitMs === null || waitDistribution === null || sojournDistribution === null) return;
-  const near = 1e-7 * meanWaitMs + 1e-13 * load.serviceTimeMs;
-  expect(Math.abs(waitDistribution.meanMs - meanWaitMs)).toBeLessThanOrEqual(near);
+  const waitTolerance = 1e-7 * meanWaitMs + 1e-13 * load.serviceTimeMs;
+  expect(Math.abs(waitDistribution.meanMs - meanWaitMs)).toBeLessThanOrEqual(waitTolerance);
   const sojourn = meanWaitMs + load.serviceTimeMs;
   expect(Math.abs(sojournDistribution.meanMs - sojourn)).toBeLessThanOrEqual(1e-7 * sojourn);
   expect(meanQueueLength).toBeCloseTo((solution.acceptedPerSecond * meanWaitMs) / 1000, 6);
@@ -73,14 +73,14 @@ describe("solveStation returns finite, consistent metrics", () => {
   });
 
   test("near saturation", () => {
-    const near = fc.oneof(
+    const nearSaturation = fc.oneof(
       fc.constant(1),
       fc.double({ min: 0.5, max: 1.5, noNaN: true }),
       fc.constantFrom(1 - 1e-9, 1 + 1e-9),
     );
     fc.assert(
-      fc.property(anyLoad, near, (load, utilization) => {
-        const station = at(load, utilization);
+      fc.property(anyLoad, nearSaturation, (load, utilization) => {
+        const station = atUtilization(load, utilization);
         expectConsistent(station, solveStation(station));
       }),
       { numRuns: 400 },
@@ -95,8 +95,8 @@ describe("solveStation returns finite, consistent metrics", () => {
         anyWeights,
         fc.double({ min: 0.01, max: 1.2, noNaN: true }),
         (load, weights, utilization) => {
-          const some = weights.map((weight, k) => (k === 0 ? weight + 1 : weight));
-          const station = at({ ...load, queues: some.length, dispatch: "hash", shares: some }, utilization);
+          const fractions = weights.map((weight, k) => (k === 0 ? weight + 1 : weight));
+          const station = atUtilization({ ...load, queues: fractions.length, dispatch: "hash", shares: fractions }, utilization);
           expectConsistent(station, solveStation(station));
         },
       ),
@@ -111,8 +111,8 @@ test("utilization, rejection rate, and mean queueing delay never decrease with l
   fc.assert(
     fc.property(anyLoad, anyUtilization, anyUtilization, (base, one, other) => {
       const load = { ...base, serviceVariability: Math.min(6, base.serviceVariability) };
-      const low = solveStation(at(load, Math.min(one, other)));
-      const high = solveStation(at(load, Math.max(one, other)));
+      const low = solveStation(atUtilization(load, Math.min(one, other)));
+      const high = solveStation(atUtilization(load, Math.max(one, other)));
       const slack = 1 + 1e-6;
       expect(low.utilization).toBeLessThanOrEqual(high.utilization * slack + 1e-12);
       expect(low.rejectedFraction).toBeLessThanOrEqual(high.rejectedFraction * slack + 1e-12);
@@ -129,14 +129,14 @@ test("adding a server or a queue never increases the queueing delay of a stable,
   fc.assert(
     fc.property(anyLoad, anyUtilization, fc.boolean(), (load, utilization, byServers) => {
       // Use Poisson arrivals, because splitting a more regular stream over more queues makes it less regular.
-      const before = at({ ...load, arrivalScv: 1, queueLimit: null }, utilization);
-      const more = byServers ? { servers: before.servers + 1 } : { queues: before.queues + 1 };
-      const less = solveStation(before);
-      const after = solveStation({ ...before, ...more });
-      if (less.saturated) return;
+      const before = atUtilization({ ...load, arrivalScv: 1, queueLimit: null }, utilization);
+      const increase = byServers ? { servers: before.servers + 1 } : { queues: before.queues + 1 };
+      const original = solveStation(before);
+      const after = solveStation({ ...before, ...increase });
+      if (original.saturated) return;
       expect(after.saturated).toBe(false);
       expect(after.meanWaitMs ?? 0).toBeLessThanOrEqual(
-        (less.meanWaitMs ?? 0) * (1 + 1e-6) + 1e-5 * before.serviceTimeMs,
+        (original.meanWaitMs ?? 0) * (1 + 1e-6) + 1e-5 * before.serviceTimeMs,
       );
     }),
     { numRuns: 400 },
@@ -146,13 +146,13 @@ test("adding a server or a queue never increases the queueing delay of a stable,
 test("sojourn and wait percentiles are finite and ascending", () => {
   fc.assert(
     fc.property(anyLoad, fc.double({ min: 0.05, max: 1.3, noNaN: true }), (load, utilization) => {
-      const { sojournDistribution, waitDistribution } = solveStation(at(load, utilization));
-      for (const law of [sojournDistribution, waitDistribution]) {
-        if (law === null) continue;
-        const found = quantiles(law, [0.5, 0.9, 0.99]);
-        for (const [k, value] of found.entries()) {
+      const { sojournDistribution, waitDistribution } = solveStation(atUtilization(load, utilization));
+      for (const distribution of [sojournDistribution, waitDistribution]) {
+        if (distribution === null) continue;
+        const percentiles = quantiles(distribution, [0.5, 0.9, 0.99]);
+        for (const [k, value] of percentiles.entries()) {
           expect(Number.isFinite(value)).toBe(true);
-          expect(value).toBeGreaterThanOrEqual(k === 0 ? 0 : (found[k - 1] ?? 0));
+          expect(value).toBeGreaterThanOrEqual(k === 0 ? 0 : (percentiles[k - 1] ?? 0));
         }
       }
     }),
@@ -194,9 +194,9 @@ describe("solveStation in limiting cases", () => {
   test.each([...DISPATCHES])("treats a very long queue as unbounded under %s dispatch", (dispatch) => {
     for (const serviceVariability of [0, 0.5, 1, 2]) {
       const base = { ...load, dispatch, servers: 2, queues: 3, arrivalRatePerSecond: 4.5, serviceVariability };
-      const free = solveStation(base);
+      const unbounded = solveStation(base);
       const limited = solveStation({ ...base, queueLimit: 1_000_000 });
-      expect((limited.meanWaitMs ?? 0) / (free.meanWaitMs ?? 1)).toBeCloseTo(1, 3);
+      expect((limited.meanWaitMs ?? 0) / (unbounded.meanWaitMs ?? 1)).toBeCloseTo(1, 3);
       expect(limited.rejectedFraction).toBeLessThan(1e-12);
     }
   });
@@ -230,7 +230,7 @@ describe("solveStation in limiting cases", () => {
   });
 
   test("throws a RangeError for out-of-range inputs", () => {
-    for (const wrong of [
+    for (const invalid of [
       { arrivalRatePerSecond: -1 },
       { serviceTimeMs: Number.NaN },
       { servers: 0 },
@@ -238,7 +238,7 @@ describe("solveStation in limiting cases", () => {
       { queueLimit: -1 },
       { shares: [1, 2] },
     ]) {
-      expect(() => solveStation({ ...load, ...wrong })).toThrow(RangeError);
+      expect(() => solveStation({ ...load, ...invalid })).toThrow(RangeError);
     }
   });
 });

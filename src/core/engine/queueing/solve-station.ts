@@ -210,7 +210,7 @@ function summarize(load: StationLoad, groups: readonly SolvedQueues[]): StationS
     abandonedWaitDistribution: distributions?.abandoned ?? null,
     serviceStretch: saturated || served === 0 || load.scalability == null ? 1 : Math.max(1, busy / served),
     isProcessorSharing: load.discipline === "processor-sharing",
-    exactness: leastExact(groups),
+    exactness: lowestAccuracy(groups),
   };
 }
 
@@ -267,7 +267,7 @@ function ratesOf({ ratePerSecond, solution }: SolvedQueues) {
 }
 
 /** Returns the exactness of the queue group with the largest typical error. Unstable groups count as exact. */
-function leastExact(groups: readonly SolvedQueues[]): Accuracy {
+function lowestAccuracy(groups: readonly SolvedQueues[]): Accuracy {
   let worst: Accuracy = SATURATED;
   for (const { solution } of groups) {
     const exactness = solution?.exactness;

@@ -35,7 +35,7 @@ test("relativeCapacity reduces to Amdahl's law, with limit 1/α, if there is no 
   expect(relativeCapacity({ contention: 1, coherency: 0 }, 64)).toBe(1);
 });
 
-const unit = {
+const baseStation = {
   serviceTimeMs: 1000,
   serviceVariability: 1,
   servers: 8,
@@ -53,9 +53,9 @@ describe("a station under the Universal Scalability Law", () => {
     for (let n = 1; n < 4000; n += 1)
       weights.push(((weights[n - 1] ?? 0) * arrivals) / relativeCapacity(scalability, Math.min(n, 8)));
     const total = weights.reduce((sum, weight) => sum + weight, 0);
-    const mean = (of: (n: number) => number): number =>
-      weights.reduce((sum, weight, n) => sum + weight * of(n), 0) / total;
-    const solution = solveStation({ ...unit, arrivalRatePerSecond: arrivals, scalability });
+    const mean = (valueAt: (n: number) => number): number =>
+      weights.reduce((sum, weight, n) => sum + weight * valueAt(n), 0) / total;
+    const solution = solveStation({ ...baseStation, arrivalRatePerSecond: arrivals, scalability });
     expect(solution.meanQueueLength).toBeCloseTo(
       mean((n) => Math.max(0, n - 8)),
       9,
@@ -71,18 +71,18 @@ describe("a station under the Universal Scalability Law", () => {
 
   test("reduces to M/M/c if both coefficients are 0", () => {
     const none = { contention: 0, coherency: 0 };
-    const solution = solveStation({ ...unit, arrivalRatePerSecond: 7, scalability: none });
+    const solution = solveStation({ ...baseStation, arrivalRatePerSecond: 7, scalability: none });
     expect((solution.meanWaitMs ?? 0) / 1000).toBeCloseTo(meanWaitMMc(8, 7), 9);
     expect(solution.serviceStretch).toBeCloseTo(1, 9);
   });
 
   test("saturates above its capacity, with throughput equal to the capacity", () => {
     const capacity = sustainedServers({ servers: 8, queues: 1, scalability });
-    const solution = solveStation({ ...unit, arrivalRatePerSecond: capacity * 1.1, scalability });
+    const solution = solveStation({ ...baseStation, arrivalRatePerSecond: capacity * 1.1, scalability });
     expect(solution).toMatchObject({ saturated: true, utilization: 1 });
     expect(solution.completedPerSecond).toBeCloseTo(capacity, 12);
     expect(solution.offeredUtilization).toBeCloseTo(1.1, 12);
-    const limited = solveStation({ ...unit, arrivalRatePerSecond: 50, queueLimit: 100, scalability });
+    const limited = solveStation({ ...baseStation, arrivalRatePerSecond: 50, queueLimit: 100, scalability });
     expect(limited.completedPerSecond).toBeCloseTo(capacity, 6);
     expect(limited.saturated).toBe(false);
   });
@@ -90,9 +90,9 @@ describe("a station under the Universal Scalability Law", () => {
   test("doesn't overflow with 1,000 or more servers", () => {
     for (const servers of [1000, 100_000]) {
       for (const load of [1e-9, 0.5, 0.999]) {
-        const gentle = { contention: 1e-5, coherency: 1e-12 };
-        const arrivals = load * relativeCapacity(gentle, servers);
-        const solution = solveStation({ ...unit, servers, arrivalRatePerSecond: arrivals, scalability: gentle });
+        const lowContention = { contention: 1e-5, coherency: 1e-12 };
+        const arrivals = load * relativeCapacity(lowContention, servers);
+        const solution = solveStation({ ...baseStation, servers, arrivalRatePerSecond: arrivals, scalability: lowContention });
         expect(solution.utilization).toSatisfy((u: number) => u > 0 && u <= 1);
         expect(solution.meanWaitMs).toSatisfy((ms: number) => ms >= 0);
       }

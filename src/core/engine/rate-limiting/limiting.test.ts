@@ -19,10 +19,10 @@ function* arrivals(rate: number, count: number, seed: number): Generator<number>
 const COUNT = 400_000;
 
 /** Returns the fraction of simulated arrivals that `admits` rejects. */
-function simulated(rate: number, passes: (time: number) => boolean, seed = 11): number {
-  let refused = 0;
-  for (const time of arrivals(rate, COUNT, seed)) if (!passes(time)) refused++;
-  return refused / COUNT;
+function simulateRejectionRate(rate: number, admits: (time: number) => boolean, seed = 11): number {
+  let rejected = 0;
+  for (const time of arrivals(rate, COUNT, seed)) if (!admits(time)) rejected++;
+  return rejected / COUNT;
 }
 
 describe("token bucket", () => {
@@ -34,8 +34,8 @@ describe("token bucket", () => {
     [1.1, 5, 0.149679, 6],
     [1.5, 10, 0.333397, 6],
     [0.9, 20, 0.001853, 6],
-  ])("at ρ = %s with burst size %s has a rejection rate of %s", (utilization, burst, loss, digits) => {
-    expect(tokenBucketRejectionRate(utilization, burst)).toBeCloseTo(loss, digits);
+  ])("at ρ = %s with burst size %s has a rejection rate of %s", (utilization, burst, rejectionRate, digits) => {
+    expect(tokenBucketRejectionRate(utilization, burst)).toBeCloseTo(rejectionRate, digits);
   });
 
   it("matches the closed form of Berger and Whitt within 1e-12", () => {
@@ -59,14 +59,14 @@ describe("token bucket", () => {
   it("matches a simulated bucket", () => {
     let tokens = 5;
     let last = 0;
-    const loss = simulated(0.9, (time) => {
+    const rejectionRate = simulateRejectionRate(0.9, (time) => {
       tokens = Math.min(5, tokens + time - last);
       last = time;
       if (tokens < 1) return false;
       tokens -= 1;
       return true;
     });
-    expect(Math.abs(loss - tokenBucketRejectionRate(0.9, 5))).toBeLessThan(0.002);
+    expect(Math.abs(rejectionRate - tokenBucketRejectionRate(0.9, 5))).toBeLessThan(0.002);
   });
 
   it("converges to the expected limits at extreme burst sizes and loads", () => {
@@ -90,15 +90,15 @@ describe("fixed window", () => {
 
   it("matches a simulated window", () => {
     let window = 0;
-    let passed = 0;
-    const loss = simulated(10, (time) => {
+    let admitted = 0;
+    const rejectionRate = simulateRejectionRate(10, (time) => {
       if (Math.floor(time) !== window) {
         window = Math.floor(time);
-        passed = 0;
+        admitted = 0;
       }
-      return ++passed <= 10;
+      return ++admitted <= 10;
     });
-    expect(Math.abs(loss / fixedWindowRejectionRate(10, 10) - 1)).toBeLessThan(0.015);
+    expect(Math.abs(rejectionRate / fixedWindowRejectionRate(10, 10) - 1)).toBeLessThan(0.015);
   });
 });
 
@@ -106,13 +106,13 @@ describe("sliding log", () => {
   it("matches a simulated log", () => {
     const log: number[] = [];
     let oldest = 0;
-    const loss = simulated(9, (time) => {
+    const rejectionRate = simulateRejectionRate(9, (time) => {
       while (oldest < log.length && (log[oldest] ?? 0) <= time - 1) oldest++;
       if (log.length - oldest >= 10) return false;
       log.push(time);
       return true;
     });
-    expect(Math.abs(loss / slidingLogRejectionRate(9, 10) - 1)).toBeLessThan(0.015);
+    expect(Math.abs(rejectionRate / slidingLogRejectionRate(9, 10) - 1)).toBeLessThan(0.015);
   });
 });
 
@@ -130,13 +130,13 @@ describe("rate limiters", () => {
 
   it("reject more as load rises, and never exceed their configured rate", () => {
     for (const policy of ["token-bucket", "fixed-window", "sliding-log", "sliding-counter"] as const) {
-      let before = 0;
+      let previous = 0;
       for (const rate of [0.1, 1, 5, 9, 10, 11, 20, 100, 1e4, 1e7]) {
-        const loss = limiterRejectionRate({ ...limiter, policy }, rate);
-        expect(loss).toBeGreaterThanOrEqual(before);
-        expect(loss).toBeLessThanOrEqual(1);
-        expect(rate * (1 - loss)).toBeLessThanOrEqual(10.0001);
-        before = loss;
+        const rejectionRate = limiterRejectionRate({ ...limiter, policy }, rate);
+        expect(rejectionRate).toBeGreaterThanOrEqual(previous);
+        expect(rejectionRate).toBeLessThanOrEqual(1);
+        expect(rate * (1 - rejectionRate)).toBeLessThanOrEqual(10.0001);
+        previous = rejectionRate;
       }
     }
   });

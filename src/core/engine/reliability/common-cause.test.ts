@@ -15,16 +15,16 @@ describe("withCommonCause", () => {
   });
 
   test("equals a single unit if there is only one unit or all failures have a common cause", () => {
-    const one = kOfNFailureMetrics({ ...sensor, units: 1, needed: 1 });
-    expect(withCommonCause({ ...sensor, units: 1, needed: 1 }, 0.3)).toEqual(one);
-    expect(withCommonCause({ ...sensor, units: 5, needed: 1 }, 1)).toEqual(one);
+    const singleUnit = kOfNFailureMetrics({ ...sensor, units: 1, needed: 1 });
+    expect(withCommonCause({ ...sensor, units: 1, needed: 1 }, 0.3)).toEqual(singleUnit);
+    expect(withCommonCause({ ...sensor, units: 5, needed: 1 }, 1)).toEqual(singleUnit);
   });
 
   test("never falls below the common-cause unavailability, regardless of the unit count", () => {
-    const shared = 0.1 * 1e-3;
-    const down = [2, 3, 10, 1000].map((units) => withCommonCause({ ...sensor, units, needed: 1 }, 0.1).unavailability);
-    for (const unavailability of down) expect(unavailability / shared).toBeGreaterThan(0.999);
-    expect((down.at(-1) ?? 0) / shared).toBeCloseTo(1, 2);
+    const commonCauseUnavailability = 0.1 * 1e-3;
+    const unavailabilities = [2, 3, 10, 1000].map((units) => withCommonCause({ ...sensor, units, needed: 1 }, 0.1).unavailability);
+    for (const unavailability of unavailabilities) expect(unavailability / commonCauseUnavailability).toBeGreaterThan(0.999);
+    expect((unavailabilities.at(-1) ?? 0) / commonCauseUnavailability).toBeCloseTo(1, 2);
   });
 
   test("adds the common-cause outage rate to the independent outage rate", () => {

@@ -2,12 +2,12 @@ import { describe, expect, it } from "vitest";
 import { eitherDown, failoverMetrics, kOfNFailureMetrics } from "./repairable-units.ts";
 
 /** Computes the unavailability by summing the binomial terms directly. */
-function byTerms(up: number, units: number, needed: number): number {
+function binomialUnavailability(up: number, units: number, needed: number): number {
   let sum = 0;
   for (let count = 0; count < needed; count++) {
-    let ways = 1;
-    for (let place = 1; place <= count; place++) ways *= (units - count + place) / place;
-    sum += ways * up ** count * (1 - up) ** (units - count);
+    let combinations = 1;
+    for (let index = 1; index <= count; index++) combinations *= (units - count + index) / index;
+    sum += combinations * up ** count * (1 - up) ** (units - count);
   }
   return sum;
 }
@@ -19,8 +19,8 @@ describe("k-of-n repairable units", () => {
     [2, 3, 0.999702],
     [3, 5, 0.9999901494],
     [1, 2, 0.9999],
-  ])("with %d of %d units at 0.99 have availability %d", (needed, units, wanted) => {
-    expect(1 - kOfNFailureMetrics({ ...atAvailability(0.99), units, needed }).unavailability).toBeCloseTo(wanted, 10);
+  ])("with %d of %d units at 0.99 have availability %d", (needed, units, expected) => {
+    expect(1 - kOfNFailureMetrics({ ...atAvailability(0.99), units, needed }).unavailability).toBeCloseTo(expected, 10);
   });
 
   it("match the direct binomial sum for every number of spares", () => {
@@ -28,7 +28,7 @@ describe("k-of-n repairable units", () => {
       for (const units of [1, 2, 7, 40])
         for (let needed = 1; needed <= units; needed++) {
           const { unavailability } = kOfNFailureMetrics({ ...atAvailability(up), units, needed });
-          expect(Math.abs(unavailability - byTerms(up, units, needed))).toBeLessThan(1e-13);
+          expect(Math.abs(unavailability - binomialUnavailability(up, units, needed))).toBeLessThan(1e-13);
         }
   });
 
@@ -54,14 +54,14 @@ describe("k-of-n repairable units", () => {
 
   it("match a primary-standby Markov chain within 1% if the failover time is added", () => {
     for (const mttrHours of [0.5, 2]) {
-      const [failure, repair, takeOver] = [1 / 4380, 1 / mttrHours, 60];
-      const truth = downShare(failure, repair, takeOver);
+      const [failure, repair, failoverRate] = [1 / 4380, 1 / mttrHours, 60];
+      const exact = solveFailoverChain(failure, repair, failoverRate);
       const unit = { mtbfHours: 1 / failure, mttrHours };
       const units = kOfNFailureMetrics({ ...unit, units: 2, needed: 1 });
-      const lost = kOfNFailureMetrics({ ...unit, units: 1, needed: 1 });
-      const figures = eitherDown(units, failoverMetrics(lost, 1 / takeOver));
-      expect(Math.abs(figures.unavailability / truth.down - 1)).toBeLessThan(0.01);
-      expect(Math.abs(figures.failuresPerHour / truth.losses - 1)).toBeLessThan(0.01);
+      const primaryFailures = kOfNFailureMetrics({ ...unit, units: 1, needed: 1 });
+      const metrics = eitherDown(units, failoverMetrics(primaryFailures, 1 / failoverRate));
+      expect(Math.abs(metrics.unavailability / exact.down - 1)).toBeLessThan(0.01);
+      expect(Math.abs(metrics.failuresPerHour / exact.outagesPerHour - 1)).toBeLessThan(0.01);
     }
   });
 });
@@ -71,15 +71,15 @@ describe("k-of-n repairable units", () => {
  * failover in progress, 2 standby serving alone, 3 primary serving alone, and 4 both down. The system is down in states
  * 1 and 4. An outage is a transition from an up state to a down state.
  */
-function downShare(
+function solveFailoverChain(
   failure: number,
   repair: number,
-  takeOver: number,
-): { readonly down: number; readonly losses: number } {
+  failoverRate: number,
+): { readonly down: number; readonly outagesPerHour: number } {
   const rates: readonly (readonly [number, number, number])[] = [
     [0, 1, failure],
     [0, 3, failure],
-    [1, 2, takeOver],
+    [1, 2, failoverRate],
     [1, 0, repair],
     [1, 4, failure],
     // After a failover, the standby becomes the primary.
@@ -89,20 +89,20 @@ function downShare(
     [3, 0, repair],
     [4, 3, 2 * repair],
   ];
-  let share = [1, 0, 0, 0, 0];
+  let probabilities = [1, 0, 0, 0, 0];
   // Iterate the uniformized chain until it converges.
-  const most = 2 * (takeOver + 2 * repair + 2 * failure);
+  const uniformRate = 2 * (failoverRate + 2 * repair + 2 * failure);
   for (let step = 0; step < 2_000_000; step++) {
-    const next = [...share];
+    const next = [...probabilities];
     for (const [from, to, rate] of rates) {
-      const moved = ((share[from] ?? 0) * rate) / most;
+      const moved = ((probabilities[from] ?? 0) * rate) / uniformRate;
       next[from] = (next[from] ?? 0) - moved;
       next[to] = (next[to] ?? 0) + moved;
     }
-    const change = Math.max(...next.map((value, state) => Math.abs(value - (share[state] ?? 0))));
-    share = next;
+    const change = Math.max(...next.map((value, state) => Math.abs(value - (probabilities[state] ?? 0))));
+    probabilities = next;
     if (change < 1e-17) break;
   }
-  const [both = 0, waiting = 0, alone = 0, primary = 0, none = 0] = share;
-  return { down: waiting + none, losses: both * failure + (alone + primary) * failure };
+  const [both = 0, failingOver = 0, standbyOnly = 0, primaryOnly = 0, bothDown = 0] = probabilities;
+  return { down: failingOver + bothDown, outagesPerHour: both * failure + (standbyOnly + primaryOnly) * failure };
 }

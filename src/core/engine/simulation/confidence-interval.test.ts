@@ -3,8 +3,8 @@ import { type Estimate, meanInterval, quantileInterval } from "./confidence-inte
 import { QuantileSketch } from "./kernel/quantile-sketch.ts";
 import { randomStream } from "./random-streams.ts";
 
-const covers = (estimate: Estimate, truth: number): boolean =>
-  estimate.kind === "interval" && Math.abs(estimate.value - truth) <= estimate.halfWidth;
+const covers = (estimate: Estimate, trueValue: number): boolean =>
+  estimate.kind === "interval" && Math.abs(estimate.value - trueValue) <= estimate.halfWidth;
 
 function exponentialSample(count: number, seed: number, replication: number): QuantileSketch {
   const stream = randomStream({ seed, replication, owner: "sample", purpose: "exponential" });
@@ -53,9 +53,9 @@ describe("quantileInterval", () => {
     [0.99, 10_000],
   ])("covers the true %f quantile with %i observations per replication", (probability, count) => {
     let covered = 0;
-    const truth = -Math.log(1 - probability);
+    const trueValue = -Math.log(1 - probability);
     for (let seed = 0; seed < 60; seed++) {
-      if (covers(quantileInterval(replicationsOf(count, seed), probability), truth)) covered++;
+      if (covers(quantileInterval(replicationsOf(count, seed), probability), trueValue)) covered++;
     }
     expect(covered).toBeGreaterThanOrEqual(52);
   });

@@ -9,7 +9,7 @@ function namesOf(codes: Readonly<Record<string, number>>): readonly string[] {
   return Object.entries(codes)
     .filter(([name]) => name !== "COUNT")
     .sort(([, one], [, other]) => one - other)
-    .map(([name]) => name.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`));
+    .map(([name]) => name.replace(/[A-Z]/g, (char) => `-${char.toLowerCase()}`));
 }
 
 it("the kernel's numeric codes match the names in the simulation record", () => {

@@ -3,7 +3,7 @@ import { randomStream, type StreamKey } from "./random-streams.ts";
 
 const key: StreamKey = { seed: 1, replication: 0, owner: "node", purpose: "service time" };
 
-function drawn(count: number, change: Partial<StreamKey> = {}): number[] {
+function drawUniforms(count: number, change: Partial<StreamKey> = {}): number[] {
   const stream = randomStream({ ...key, ...change });
   return Array.from({ length: count }, () => stream.uniform());
 }
@@ -11,16 +11,16 @@ function drawn(count: number, change: Partial<StreamKey> = {}): number[] {
 /** Returns the Pearson correlation of two samples of equal length. */
 function correlation(first: readonly number[], second: readonly number[]): number {
   const mean = (values: readonly number[]) => values.reduce((sum, value) => sum + value, 0) / values.length;
-  const [atFirst, atSecond] = [mean(first), mean(second)];
-  let [both, one, other] = [0, 0, 0];
+  const [firstMean, secondMean] = [mean(first), mean(second)];
+  let [sumXY, sumXX, sumYY] = [0, 0, 0];
   for (const [index, value] of first.entries()) {
-    const x = value - atFirst;
-    const y = (second[index] ?? 0) - atSecond;
-    both += x * y;
-    one += x * x;
-    other += y * y;
+    const x = value - firstMean;
+    const y = (second[index] ?? 0) - secondMean;
+    sumXY += x * y;
+    sumXX += x * x;
+    sumYY += y * y;
   }
-  return both / Math.sqrt(one * other);
+  return sumXY / Math.sqrt(sumXX * sumYY);
 }
 
 describe("randomStream", () => {
@@ -40,12 +40,12 @@ describe("randomStream", () => {
       { seed: 2 ** 52 + 5, replication: 12, owner: "ab", purpose: "c" },
       [0.795299487381012, 0.7100566737123265, 0.3037218250692657],
     ],
-  ])("produces the reference values for key %#", (of, expected) => {
-    expect(drawn(3, of)).toEqual(expected);
+  ])("produces the reference values for key %#", (streamKey, expected) => {
+    expect(drawUniforms(3, streamKey)).toEqual(expected);
   });
 
   it("is uniform by the Kolmogorov–Smirnov test and in its lowest bit", () => {
-    const values = drawn(100_000).sort((a, b) => a - b);
+    const values = drawUniforms(100_000).sort((a, b) => a - b);
     let distance = 0;
     for (const [index, value] of values.entries()) {
       distance = Math.max(distance, (index + 1) / values.length - value, value - index / values.length);
@@ -59,7 +59,7 @@ describe("randomStream", () => {
   });
 
   it("is uncorrelated with streams whose keys differ in one field", () => {
-    const base = drawn(40_000);
+    const base = drawUniforms(40_000);
     const others: Partial<StreamKey>[] = [
       { seed: 2 },
       { seed: 1 + 2 ** 32 },
@@ -71,7 +71,7 @@ describe("randomStream", () => {
       { owner: "nodeservice time", purpose: "" },
     ];
     for (const change of others) {
-      const other = drawn(40_000, change);
+      const other = drawUniforms(40_000, change);
       expect(Math.abs(correlation(base, other)) * Math.sqrt(base.length)).toBeLessThan(4);
       const next = other.slice(1);
       expect(Math.abs(correlation(base.slice(0, -1), next)) * Math.sqrt(next.length)).toBeLessThan(4);
@@ -81,7 +81,7 @@ describe("randomStream", () => {
   it("has unique, uniformly distributed first values across thousands of adjacent keys", () => {
     const firsts: number[] = [];
     for (let replication = 0; replication < 64; replication++) {
-      for (let node = 0; node < 512; node++) firsts.push(...drawn(1, { replication, owner: `node-${node}` }));
+      for (let node = 0; node < 512; node++) firsts.push(...drawUniforms(1, { replication, owner: `node-${node}` }));
     }
     expect(new Set(firsts).size).toBe(firsts.length);
     const cells = new Float64Array(256);

@@ -7,7 +7,7 @@ function noise(count: number, replication: number): number[] {
   return Array.from({ length: count }, () => stream.normal());
 }
 
-const discarded = (found: WarmUp): number => (found.kind === "settled" ? found.discardedObservations : -1);
+const discarded = (warmUp: WarmUp): number => (warmUp.kind === "settled" ? warmUp.discardedObservations : -1);
 
 /** Evaluates White's MSER-5 criterion directly at every truncation point. */
 function byDefinition(observations: readonly number[]): number {
@@ -35,9 +35,9 @@ describe("findWarmUp", () => {
   it("truncates at the end of a transient", () => {
     for (let replication = 0; replication < 20; replication++) {
       const series = noise(2000, replication).map((value, time) => value + (time < 300 ? 20 : 0));
-      const found = discarded(findWarmUp(series));
-      expect(found).toBeGreaterThanOrEqual(300);
-      expect(found).toBeLessThan(500);
+      const count = discarded(findWarmUp(series));
+      expect(count).toBeGreaterThanOrEqual(300);
+      expect(count).toBeLessThan(500);
     }
   });
 
@@ -60,15 +60,15 @@ describe("findWarmUp", () => {
 
 describe("findCommonWarmUp", () => {
   it("uses the average of the replications, up to the length of the shortest", () => {
-    const parts = [noise(1000, 1), noise(1003, 2), noise(1010, 3)].map((series) =>
+    const replications = [noise(1000, 1), noise(1003, 2), noise(1010, 3)].map((series) =>
       series.map((value, time) => value + (time < 100 ? 5 : 0)),
     );
     const average = Array.from(
       { length: 1000 },
-      (_, time) => parts.reduce((sum, part) => sum + (part[time] ?? 0), 0) / 3,
+      (_, time) => replications.reduce((sum, replicationSeries) => sum + (replicationSeries[time] ?? 0), 0) / 3,
     );
-    expect(findCommonWarmUp(parts)).toEqual(findWarmUp(average));
-    expect(discarded(findCommonWarmUp(parts))).toBeGreaterThanOrEqual(100);
+    expect(findCommonWarmUp(replications)).toEqual(findWarmUp(average));
+    expect(discarded(findCommonWarmUp(replications))).toBeGreaterThanOrEqual(100);
   });
 
   it("detects a transient that noise hides in individual replications", () => {

@@ -9,14 +9,14 @@ import { writeAutoscaler } from "./write-mechanisms.ts";
 /** Serializes the initial state of a plan's stations. */
 export function writeStations(plan: PlanWriter, { model, behavior }: SimulationPlan, code: Code): void {
   const nodesSeen = new Set<number>();
-  const held = heldStations(code);
+  const blockingStationIds = findBlockingStations(code);
   plan.putEach(model.stations, (station, index) => {
     const isMain = station.edge === null && station.isMachine !== true && !nodesSeen.has(station.node);
     if (station.edge === null) nodesSeen.add(station.node);
     const owner = station.edge === null ? model.nodeIds[station.node] : model.edgeIds[station.edge];
     const node = isMain ? behavior.nodes[station.node] : undefined;
     plan.put(station.node, station.edge ?? -1, isMain);
-    writeServers(plan, station, held.has(index));
+    writeServers(plan, station, blockingStationIds.has(index));
     plan.put(node?.queueDiscipline === "last-come", node?.shedAfterMs ?? Number.POSITIVE_INFINITY);
     plan.put(station.priorities?.ranks ?? 0);
     plan.putList(station.priorities?.rankOfJourney ?? []);
@@ -43,14 +43,14 @@ function streamSuffixOf({ edge, servers }: Station): string {
   return servers > 1 ? " of connections" : " of the link";
 }
 
-function writeServers(plan: PlanWriter, station: Station, isHeld: boolean): void {
+function writeServers(plan: PlanWriter, station: Station, isBlocking: boolean): void {
   const { queues, servers, queueLimit, patienceMs, scalability } = station;
   const isProcessorSharing = station.discipline === "processor-sharing";
   plan.put(queues, servers, queueCountOf(station), queueLimit ?? Number.POSITIVE_INFINITY);
   plan.put(patienceMs ?? Number.POSITIVE_INFINITY, isProcessorSharing, isProcessorSharing || scalability !== null);
   plan.put(scalability?.contention ?? 0, scalability?.coherency ?? 0);
   // Batching doesn't apply to stations that use blocking I/O or processor sharing.
-  const batch = isHeld || isProcessorSharing ? undefined : station.batch;
+  const batch = isBlocking || isProcessorSharing ? undefined : station.batch;
   plan.put(batch?.size ?? 0, batch?.lingerMs ?? 0, batch?.fixedMs ?? 0);
 }
 
@@ -81,8 +81,8 @@ export function assertWeights(shares: readonly number[], count: number): void {
   throw new RangeError(`Expected ${count} non-negative weights, got ${shares.join(", ")}`);
 }
 
-function heldStations({ operation: operations, a }: Code): ReadonlySet<number> {
-  const held = new Set<number>();
-  for (const [address, opcode] of operations.entries()) if (opcode === operation.hold) held.add(a[address] ?? -1);
-  return held;
+function findBlockingStations({ operation: operations, a }: Code): ReadonlySet<number> {
+  const blockingStationIds = new Set<number>();
+  for (const [address, opcode] of operations.entries()) if (opcode === operation.hold) blockingStationIds.add(a[address] ?? -1);
+  return blockingStationIds;
 }

@@ -9,16 +9,16 @@ describe("storedAfter", () => {
   });
 
   it("levels off at the daily volume times the retention period", () => {
-    const kept = { ...steady, retentionDays: 30 };
-    expect(storedAfter(kept, 10)).toBe(500e9);
-    expect(storedAfter(kept, 30)).toBe(1500e9);
-    expect(storedAfter(kept, 3000)).toBe(1500e9);
+    const withRetention = { ...steady, retentionDays: 30 };
+    expect(storedAfter(withRetention, 10)).toBe(500e9);
+    expect(storedAfter(withRetention, 30)).toBe(1500e9);
+    expect(storedAfter(withRetention, 3000)).toBe(1500e9);
   });
 
   it("expires the initial data evenly over the retention period", () => {
-    const moved = { ...steady, storedBytes: 3e12, retentionDays: 30 };
-    expect(storedAfter(moved, 15)).toBeCloseTo(1.5e12 + 750e9, 0);
-    expect(storedAfter(moved, 40)).toBe(1500e9);
+    const withInitialData = { ...steady, storedBytes: 3e12, retentionDays: 30 };
+    expect(storedAfter(withInitialData, 15)).toBeCloseTo(1.5e12 + 750e9, 0);
+    expect(storedAfter(withInitialData, 40)).toBe(1500e9);
   });
 
   it("is b · 365 / ln 2 after one year if traffic doubles annually", () => {
@@ -63,8 +63,8 @@ describe("daysUntilStored", () => {
     for (const growthPerYear of [0, 1e-300, 1, 1e300]) {
       for (const retentionDays of [null, 1e-9, 1e300]) {
         for (const bytesPerDay of [0, 1e-300, 1e300]) {
-          const found = daysUntilStored({ storedBytes: 0, bytesPerDay, growthPerYear, retentionDays }, 1e12);
-          expect(Number.isNaN(found)).toBe(false);
+          const days = daysUntilStored({ storedBytes: 0, bytesPerDay, growthPerYear, retentionDays }, 1e12);
+          expect(Number.isNaN(days)).toBe(false);
         }
       }
     }

@@ -44,14 +44,14 @@ import {
 import { averageRatePerSecond, compoundGrowth, peakRatePerSecond, splitByOperation } from "./traffic-rates.ts";
 
 const average = averageRatePerSecond(1_000_000, 5);
-const keptYears = retainedBytes(bytesPerDay(100e6, 500), 5 * 365, 3);
+const fiveYearBytes = retainedBytes(bytesPerDay(100e6, 500), 5 * 365, 3);
 
 /** Each row is [name, computed value, published value, decimal places to compare]. */
 const examples: readonly (readonly [name: string, actual: number, expected: number, decimals: number])[] = [
   ["average req/s for 1M users with 5 requests/day each", average, 57.87, 2],
   ["peak req/s at 3× the rounded average", peakRatePerSecond(Math.round(average), 3), 174, 9],
   ["bytes/day for 100M records of 500 B", bytesPerDay(100e6, 500), 50e9, 3],
-  ["storage in TB for 5 years with 3 replicas", keptYears / 1e12, 273.75, 9],
+  ["storage in TB for 5 years with 3 replicas", fiveYearBytes / 1e12, 273.75, 9],
   ["bandwidth in MB/s for 100 req/s of 10 kB", bandwidthBitsPerSecond(100, 10_000) / 8e6, 1, 9],
   ["bandwidth in Mbit/s for 100 req/s of 10 kB", bandwidthBitsPerSecond(100, 10_000) / 1e6, 8, 9],
   ["server count for 3,000 req/s at 500 req/s each with 1.5× headroom", serversByCapacity(3000, 500, 1.5), 9, 9],
@@ -99,8 +99,8 @@ const examples: readonly (readonly [name: string, actual: number, expected: numb
   ["Little's law for 100 req/s and 250 ms", meanInSystem(100, 250), 25, 9],
 ];
 
-test.each(examples)("%s", (_, actual, printed, decimals) => {
-  expect(actual).toBeCloseTo(printed, decimals);
+test.each(examples)("%s", (_, actual, expected, decimals) => {
+  expect(actual).toBeCloseTo(expected, decimals);
 });
 
 test("quorums overlap if R + W > N", () => {
@@ -150,9 +150,9 @@ describe("hot keys", () => {
 
   test("have key and request fractions that are inverse functions", () => {
     for (const skew of [0, 0.5, 0.8, 1, 1.3]) {
-      for (const share of [0.05, 0.2, 0.5, 0.9]) {
-        const requests = hotKeyRequestFraction(100_000, skew, share);
-        expect(hotKeyFraction(100_000, skew, requests)).toBeCloseTo(share, 6);
+      for (const fraction of [0.05, 0.2, 0.5, 0.9]) {
+        const requests = hotKeyRequestFraction(100_000, skew, fraction);
+        expect(hotKeyFraction(100_000, skew, requests)).toBeCloseTo(fraction, 6);
       }
     }
     expect(hotKeyFraction(1000, 1, 1)).toBeCloseTo(1, 9);
@@ -171,10 +171,10 @@ describe("ID generation", () => {
   });
 
   test("Snowflake IDs last 69 years on 1,024 machines at 4,096 IDs/ms", () => {
-    const reach = snowflakeCapacity(snowflake);
-    expect(reach.years).toBeCloseTo(69.68, 2);
-    expect(reach.machines).toBe(1024);
-    expect(reach.idsPerSecondPerMachine).toBe(4_096_000);
+    const capacity = snowflakeCapacity(snowflake);
+    expect(capacity.years).toBeCloseTo(69.68, 2);
+    expect(capacity.machines).toBe(1024);
+    expect(capacity.idsPerSecondPerMachine).toBe(4_096_000);
   });
 
   test("the collision formulas give about 50% for the 23-person birthday problem", () => {

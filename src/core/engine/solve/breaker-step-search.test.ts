@@ -2,35 +2,35 @@ import { expect, it } from "vitest";
 import { searchFractionsBySteps } from "./breaker-step-search.ts";
 
 /** Builds test equations whose flows are the admitted fractions themselves. */
-function equations(admittedAt: (shares: readonly number[]) => readonly number[]) {
+function equations(admittedAt: (fractions: readonly number[]) => readonly number[]) {
   return {
-    flowsAt: (shares: readonly number[]) => ({ values: shares, converged: true, rounds: 1 }),
-    admittedBy: ({ values }: { values: number[] }) => admittedAt(values),
+    flowsAt: (fractions: readonly number[]) => ({ values: fractions, converged: true, rounds: 1 }),
+    admittedBy: ({ values }: { values: readonly number[] }) => admittedAt(values),
   };
 }
 
 it("searchFractionsBySteps solves coupled fractions, including one for a breaker that never opens", () => {
-  const found = searchFractionsBySteps(
-    equations((shares) => {
-      const [first = 1, second = 1] = shares;
-      return [1 / (1 + 3 * first + second), Math.min(1, 2 - first), 1 / (1 + 500 * (shares[2] ?? 1) * first)];
+  const result = searchFractionsBySteps(
+    equations((fractions) => {
+      const [first = 1, second = 1] = fractions;
+      return [1 / (1 + 3 * first + second), Math.min(1, 2 - first), 1 / (1 + 500 * (fractions[2] ?? 1) * first)];
     }),
     [1, 0.3, 0.9],
   );
   // With the second fraction at 1, x (2 + 3 x) = 1 and z (1 + 500 x z) = 1.
   const x = 1 / 3;
   const z = (-1 + Math.sqrt(1 + 2000 * x)) / (1000 * x);
-  expect(found?.terminations).toEqual(["steady", "steady", "steady"]);
-  for (const [index, share] of [x, 1, z].entries()) expect(found?.fractions[index]).toBeCloseTo(share, 6);
+  expect(result?.terminations).toEqual(["steady", "steady", "steady"]);
+  for (const [index, fraction] of [x, 1, z].entries()) expect(result?.fractions[index]).toBeCloseTo(fraction, 6);
 });
 
 it("searchFractionsBySteps stops just below a discontinuity and solves the other fractions there", () => {
-  const found = searchFractionsBySteps(
+  const result = searchFractionsBySteps(
     equations(([first = 1, second = 1]) => [first > 0.6 ? 1e-4 : 0.9, 1 / (1 + second + first)]),
     [1, 1],
   );
-  const [first = 0, second = 0] = found?.fractions ?? [];
-  expect(found?.terminations).toEqual(["jump", "steady"]);
+  const [first = 0, second = 0] = result?.fractions ?? [];
+  expect(result?.terminations).toEqual(["jump", "steady"]);
   expect(first).toBeLessThanOrEqual(0.6);
   expect(first).toBeGreaterThan(0.6 * (1 - 4e-3));
   expect(second * (1 + second + first)).toBeCloseTo(1, 6);
@@ -41,11 +41,11 @@ it("searchFractionsBySteps returns null if the flows don't converge or it reache
     searchFractionsBySteps({ flowsAt: () => ({ converged: false, rounds: 80 }), admittedBy: () => [0.5] }, [1]),
   ).toBeNull();
   let solutions = 0;
-  const restless = equations(([first = 1]) => {
+  const oscillating = equations(([first = 1]) => {
     solutions += 1;
     // The admitted fraction changes on every call, so there is neither a solution nor a discontinuity.
     return [solutions % 3 === 0 ? first * 1.01 : first * 0.99];
   });
-  expect(searchFractionsBySteps(restless, [0.5])).toBeNull();
+  expect(searchFractionsBySteps(oscillating, [0.5])).toBeNull();
   expect(solutions).toBeLessThanOrEqual(40);
 });

@@ -1,13 +1,13 @@
 import { describe, expect, it } from "vitest";
 import { BroydenSearch } from "./broyden.ts";
 
-function search(gapsAt: (point: readonly number[]) => readonly number[], figures: number) {
+function search(residualsAt: (point: readonly number[]) => readonly number[], dimensions: number) {
   const broyden = new BroydenSearch();
-  let point: readonly number[] = new Array<number>(figures).fill(0);
+  let point: readonly number[] = new Array<number>(dimensions).fill(0);
   for (let tries = 1; tries <= 60; tries++) {
-    const gaps = gapsAt(point);
-    if (gaps.every((gap) => Math.abs(gap) <= 1e-10)) return { point, tries };
-    const next = broyden.next(point, gaps);
+    const residuals = residualsAt(point);
+    if (residuals.every((residual) => Math.abs(residual) <= 1e-10)) return { point, tries };
+    const next = broyden.next(point, residuals);
     if (next === null) return null;
     point = next;
   }
@@ -17,7 +17,7 @@ function search(gapsAt: (point: readonly number[]) => readonly number[], figures
 describe("BroydenSearch", () => {
   it("solves coupled equations", () => {
     // Each fraction decreases with its own load and with half of the next one's load.
-    const found = search(
+    const result = search(
       (point) =>
         point.map((value, index) => {
           const other = point[(index + 1) % point.length] ?? 0;
@@ -27,8 +27,8 @@ describe("BroydenSearch", () => {
     );
     // By symmetry, every fraction is the root of x (1 + 4.5 x) = 1.
     const root = (-1 + Math.sqrt(1 + 18)) / 9;
-    for (const value of found?.point ?? [0]) expect(Math.exp(value)).toBeCloseTo(root, 9);
-    expect(found?.tries).toBeLessThan(12);
+    for (const value of result?.point ?? [0]) expect(Math.exp(value)).toBeCloseTo(root, 9);
+    expect(result?.tries).toBeLessThan(12);
   });
 
   it("converges in one step if the target doesn't depend on the variables", () => {

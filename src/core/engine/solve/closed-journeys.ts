@@ -319,11 +319,11 @@ function visitedStations(iterationState: IterationState): readonly VisitedStatio
   });
   return candidates.map(({ index, station, state, openPerMs }): VisitedStation => {
     const bound = bounds[index] ?? Number.POSITIVE_INFINITY;
-    const held = visitsWhileBlocked(iterationState, index);
+    const blockedVisits = visitsWhileBlocked(iterationState, index);
     const waiting = candidates.reduce(
       (sum, { index: other, state: { meanServiceMs } }) =>
         sum +
-        (held?.[other] ?? 0) * ((waits.get(other)?.all.meanWaitMs ?? 0) + slowdownMs(waits, other, meanServiceMs)),
+        (blockedVisits?.[other] ?? 0) * ((waits.get(other)?.all.meanWaitMs ?? 0) + slowdownMs(waits, other, meanServiceMs)),
       0,
     );
     const isShared = station.discipline !== "first-come";
@@ -332,11 +332,11 @@ function visitedStations(iterationState: IterationState): readonly VisitedStatio
       index,
       queueGroups: queueGroupsOf(station),
       serviceMs: Math.max(state.meanServiceMs - waiting, 1e-6 * state.meanServiceMs),
-      nestedVisits: held === null ? null : candidates.map((other) => held[other.index] ?? 0),
+      nestedVisits: blockedVisits === null ? null : candidates.map((other) => blockedVisits[other.index] ?? 0),
       serviceScv: prepared.stations[index]?.uniformDemand?.variability === 1 ? 1 : state.serviceScv,
       openPerMs,
       maxUsers: bound < total ? bound : null,
-      needsApproximation: held !== null || bound < total || isPooled(station) || isShared,
+      needsApproximation: blockedVisits !== null || bound < total || isPooled(station) || isShared,
       contention: scalability === null ? null : { scalability, instanceServers },
     };
   });

@@ -11,10 +11,10 @@ function solve(model: AnalysisModel, load = 1) {
   return solveModel(result.value, load);
 }
 
-function lawOf(solution: ReturnType<typeof solve>, journey = 0) {
-  const law = solution.journeys[journey]?.distribution;
-  if (law === null || law === undefined) throw new Error("Expected a latency distribution");
-  return law;
+function distributionOf(solution: ReturnType<typeof solve>, journey = 0) {
+  const latency = solution.journeys[journey]?.distribution;
+  if (latency === null || latency === undefined) throw new Error("Expected a latency distribution");
+  return latency;
 }
 
 const reject = (probability: number): Program => ({ op: "reject", probability });
@@ -25,8 +25,8 @@ describe("an overloaded station", () => {
     const builder = new ModelBuilder();
     const front = builder.station("front", { serviceMs: 10 });
     const entries = [0, 1].map((journey) => {
-      const behind = builder.server(`behind-${journey}`, { serviceMs: 1 }, undefined, journey);
-      return builder.routine("front", sequence(work(front, 10), builder.call(behind)), journey);
+      const downstream = builder.server(`behind-${journey}`, { serviceMs: 1 }, undefined, journey);
+      return builder.routine("front", sequence(work(front, 10), builder.call(downstream)), journey);
     });
     builder.journey(150, entries[0] ?? 0);
     builder.journey(50, entries[1] ?? 0);
@@ -67,7 +67,7 @@ describe("an overloaded station", () => {
     // In steady state, every attempt times out after 100 ms and falls back to an M/M/1 station (1 ms, ρ = 0.2).
     expect(solution.stations[0]?.saturated).toBe(true);
     expect(solution.stations[1]?.arrivalsPerSecond).toBeCloseTo(200, 9);
-    expect(lawOf(solution).meanMs).toBeCloseTo(100 + 1 / 0.8, 9);
+    expect(distributionOf(solution).meanMs).toBeCloseTo(100 + 1 / 0.8, 9);
     expect(solution.journeys[0]?.errorRate).toBe(0);
     expect(solution.journeys[0]?.completedPerSecond).toBeCloseTo(200, 9);
   });
@@ -76,20 +76,20 @@ describe("an overloaded station", () => {
 describe("a bounded queue", () => {
   it("rejects at the M/M/1/K rate, and each rejection fails the request", () => {
     const builder = new ModelBuilder();
-    const behind = builder.server("behind", { serviceMs: 1 });
+    const downstream = builder.server("behind", { serviceMs: 1 });
     const limited = builder.server("limited", { serviceMs: 10, queueLimit: 4 });
-    const api = builder.routine("api", sequence(builder.call(limited), builder.call(behind)));
+    const api = builder.routine("api", sequence(builder.call(limited), builder.call(downstream)));
     builder.journey(120, api);
     const solution = solve(builder.build());
     const rho = 1.2;
-    const blocked = ((1 - rho) * rho ** 5) / (1 - rho ** 6);
+    const rejectionRate = ((1 - rho) * rho ** 5) / (1 - rho ** 6);
     const limitedResult = solution.stations[1];
     expect(limitedResult?.saturated).toBe(false);
-    expect(limitedResult?.rejectedPerSecond).toBeCloseTo(120 * blocked, 6);
-    expect(limitedResult?.completedPerSecond).toBeCloseTo(120 * (1 - blocked), 6);
+    expect(limitedResult?.rejectedPerSecond).toBeCloseTo(120 * rejectionRate, 6);
+    expect(limitedResult?.completedPerSecond).toBeCloseTo(120 * (1 - rejectionRate), 6);
     expect(limitedResult?.arrivalsPerSecond).toBeCloseTo(120, 9);
-    expect(solution.stations[0]?.arrivalsPerSecond).toBeCloseTo(120 * (1 - blocked), 6);
-    expect(solution.journeys[0]?.errorRate).toBeCloseTo(blocked, 8);
+    expect(solution.stations[0]?.arrivalsPerSecond).toBeCloseTo(120 * (1 - rejectionRate), 6);
+    expect(solution.journeys[0]?.errorRate).toBeCloseTo(rejectionRate, 8);
     expect(solution.journeys[0]?.distribution).not.toBeNull();
   });
 
@@ -138,34 +138,34 @@ describe("timeouts and retries", () => {
     const late = Math.exp(-1.8);
     const inTime = 1 - late;
     const truncated = 2 + 10 - (18 * late) / inTime;
-    const answered = inTime * (1 + late);
+    const succeeded = inTime * (1 + late);
     expect(solution.journeys[0]?.errorRate).toBeCloseTo(late ** 2, 7);
     expect(solution.calls[0]?.attemptsPerSecond).toBeCloseTo(1 + late, 7);
-    const mean = (inTime * truncated + late * inTime * (25 + truncated)) / answered;
-    expect(lawOf(solution).meanMs).toBeCloseTo(mean, 4);
+    const mean = (inTime * truncated + late * inTime * (25 + truncated)) / succeeded;
+    expect(distributionOf(solution).meanMs).toBeCloseTo(mean, 4);
     // Only the first attempt can finish within 20 ms.
-    expect(quantile(lawOf(solution), inTime / answered - 1e-6)).toBeLessThan(20.001);
-    expect(quantile(lawOf(solution), inTime / answered + 1e-6)).toBeGreaterThan(26.99);
+    expect(quantile(distributionOf(solution), inTime / succeeded - 1e-6)).toBeLessThan(20.001);
+    expect(quantile(distributionOf(solution), inTime / succeeded + 1e-6)).toBeGreaterThan(26.99);
   });
 
   it("give the low-load equilibrium of M/M/1 with retries, and warn if it's metastable", () => {
-    const solved = (rate: number) => {
+    const solveAtRate = (rate: number) => {
       const builder = new ModelBuilder();
       const server = builder.server("server", { serviceMs: 1 });
       builder.journey(rate * 1000, builder.routine("api", builder.call(server, { timeoutMs: 10, retries: 3 })));
       return solve(builder.build());
     };
-    const half = solved(0.5);
+    const half = solveAtRate(0.5);
     // The lower root of x = λ(1 + f + f² + f³) with f = e^(−(1 − x)10) is 0.5035.
     const x = (half.stations[0]?.arrivalsPerSecond ?? 0) / 1000;
     const f = Math.exp(-(1 - x) * 10);
     expect(x).toBeCloseTo(0.5 * (1 + f + f ** 2 + f ** 3), 7);
     expect(x).toBeCloseTo(0.5035, 4);
     expect(half.warnings.join(" ")).toContain("server may not recover from a brief stall");
-    expect(solved(0.2).warnings).toEqual([]);
+    expect(solveAtRate(0.2).warnings).toEqual([]);
     // The low-load equilibrium ends at 0.6937. Above it, every request times out and is attempted four times.
-    expect(solved(0.69).stations[0]?.saturated).toBe(false);
-    const collapsed = solved(0.7);
+    expect(solveAtRate(0.69).stations[0]?.saturated).toBe(false);
+    const collapsed = solveAtRate(0.7);
     expect(collapsed.stations[0]?.saturated).toBe(true);
     expect(collapsed.stations[0]?.arrivalsPerSecond).toBeCloseTo(2800, 6);
     expect(collapsed.journeys[0]?.errorRate).toBeCloseTo(1, 9);
@@ -179,7 +179,7 @@ describe("timeouts and retries", () => {
     const started = Math.exp(-2);
     expect(solution.calls[0]?.attemptsPerSecond).toBeCloseTo(1 + started, 8);
     // E[min(T, 20 + T')] = 10(1 − e⁻²) + e⁻² · 5.
-    expect(lawOf(solution).meanMs).toBeCloseTo(10 * (1 - started) + started * 5, 4);
+    expect(distributionOf(solution).meanMs).toBeCloseTo(10 * (1 - started) + started * 5, 4);
   });
 
   it.each([
@@ -192,7 +192,7 @@ describe("timeouts and retries", () => {
     builder.journey(100, builder.routine("api", builder.call(target, { hedgeAfterMs: afterMs })));
     const solution = solve(builder.build());
     expect((solution.calls[0]?.attemptsPerSecond ?? 0) - 100).toBeCloseTo(percent, 2);
-    expect(quantile(lawOf(solution), 0.999)).toBeCloseTo(p999, 2);
+    expect(quantile(distributionOf(solution), 0.999)).toBeCloseTo(p999, 2);
   });
 
   it("are unaffected by a circuit breaker that never opens", () => {
@@ -215,7 +215,7 @@ describe("timeouts and retries", () => {
 });
 
 describe("composite calls", () => {
-  function group(needed: number | null, ...branches: readonly Program[]) {
+  function solveParallel(needed: number | null, ...branches: readonly Program[]) {
     const builder = new ModelBuilder();
     builder.journey(1, builder.routine("api", parallel(needed, ...branches)));
     return solve(builder.build());
@@ -223,20 +223,20 @@ describe("composite calls", () => {
   const exponential = delay(10, 1);
 
   it("wait for the slowest branch, with a harmonic-sum mean for exponentials", () => {
-    expect(lawOf(group(null, exponential, exponential, exponential)).meanMs).toBeCloseTo(10 * (1 + 1 / 2 + 1 / 3), 4);
+    expect(distributionOf(solveParallel(null, exponential, exponential, exponential)).meanMs).toBeCloseTo(10 * (1 + 1 / 2 + 1 / 3), 4);
   });
 
   it("take (H₃ − H₁)/μ for a 2-of-3 quorum", () => {
-    expect(lawOf(group(2, exponential, exponential, exponential)).meanMs).toBeCloseTo(8.3333333, 4);
+    expect(distributionOf(solveParallel(2, exponential, exponential, exponential)).meanMs).toBeCloseTo(8.3333333, 4);
   });
 
   it("fail if the quorum can no longer be met", () => {
-    const risky = sequence(reject(0.1), exponential);
-    const solution = group(2, risky, risky, risky);
+    const flaky = sequence(reject(0.1), exponential);
+    const solution = solveParallel(2, flaky, flaky, flaky);
     expect(solution.journeys[0]?.errorRate).toBeCloseTo(3 * 0.1 ** 2 * 0.9 + 0.1 ** 3, 12);
     // All three branches succeed with probability 0.729, and exactly two with probability 3 · 0.081.
     const mean = (0.729 * 10 * (1 / 2 + 1 / 3) + 0.243 * 10 * (1 + 1 / 2)) / 0.972;
-    expect(lawOf(solution).meanMs).toBeCloseTo(mean, 4);
+    expect(distributionOf(solution).meanMs).toBeCloseTo(mean, 4);
   });
 
   it("fail if one required branch fails, while the other branches still run", () => {
@@ -257,7 +257,7 @@ describe("composite calls", () => {
     builder.journey(100, builder.routine("api", sequence(delay(4), builder.send(consumer, { retries: 2 }))));
     const solution = solve(builder.build());
     expect(solution.stations[0]?.arrivalsPerSecond).toBeCloseTo(100 * (1 + 0.25 + 0.0625), 9);
-    expect(lawOf(solution).meanMs).toBe(4);
+    expect(distributionOf(solution).meanMs).toBe(4);
     expect(solution.journeys[0]?.errorRate).toBe(0);
   });
 
@@ -268,7 +268,7 @@ describe("composite calls", () => {
     const solution = solve(builder.build());
     expect(solution.stations[0]?.arrivalsPerSecond).toBeCloseTo(10, 9);
     expect(solution.journeys[0]?.errorRate).toBe(0);
-    expect(lawOf(solution).meanMs).toBeCloseTo(4 + 0.2 * (10 / 0.9), 9);
+    expect(distributionOf(solution).meanMs).toBeCloseTo(4 + 0.2 * (10 / 0.9), 9);
     expect(solution.journeys[0]?.paths.map(({ fraction }) => fraction)).toEqual([0.8, 0.2]);
   });
 });

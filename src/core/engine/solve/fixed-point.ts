@@ -110,9 +110,9 @@ function iterateFlows(
   let best = Number.POSITIVE_INFINITY;
   let sinceBest = 0;
   for (let round = 0; ; round++) {
-    const { next, residual: gap } = computeNextConditions(prepared, conditions, traffic, evaluation, admissions);
+    const { next, residual: conditionsResidual } = computeNextConditions(prepared, conditions, traffic, evaluation, admissions);
     const before = copyOutcomes(conditions);
-    const residual = Math.max(gap, relaxToward(conditions, next, weight));
+    const residual = Math.max(conditionsResidual, relaxToward(conditions, next, weight));
     const converged = residual <= TOLERANCE;
     if (!converged) mixing?.improve(conditions, before, next, residual);
     const isOscillating = weight === MIN_WEIGHT && sinceBest === MAX_STALLED_ROUNDS - 1 && residual > MIXING_THRESHOLD;

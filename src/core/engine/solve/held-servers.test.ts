@@ -8,7 +8,7 @@ import { computeSaturationLoads, findMaxLoad } from "./saturation-loads.ts";
 import { findMaxLoadWithinSlos } from "./slo-load-limit.ts";
 import { solveModel } from "./solve-model.ts";
 
-function prepared(model: AnalysisModel): PreparedModel {
+function prepareOrThrow(model: AnalysisModel): PreparedModel {
   const result = prepareModel(model);
   if (!result.ok) throw new Error(`Unbounded call loop: ${result.problem.nodeIds.join(" ")}`);
   return result.value;
@@ -18,11 +18,11 @@ function prepared(model: AnalysisModel): PreparedModel {
  * Builds a worker pool that computes for `ownMs` and then blocks on a single-server database with exponential service
  * times.
  */
-function workersOverStore(ratePerSecond: number, workers: number, ownMs: number, storeMs: number): AnalysisModel {
+function workersOverDatabase(ratePerSecond: number, workers: number, ownMs: number, databaseMs: number): AnalysisModel {
   const builder = new ModelBuilder();
-  const store = builder.server("store", { serviceMs: storeMs });
+  const database = builder.server("store", { serviceMs: databaseMs });
   const pool = builder.station("api", { serviceMs: ownMs, servers: workers });
-  builder.journey(ratePerSecond, builder.routine("api", hold(pool, delay(ownMs, 1), builder.call(store))));
+  builder.journey(ratePerSecond, builder.routine("api", hold(pool, delay(ownMs, 1), builder.call(database))));
   return builder.build();
 }
 
@@ -30,26 +30,26 @@ function workersOverStore(ratePerSecond: number, workers: number, ownMs: number,
  * Returns the machine-repair throughput in requests per ms. The database is idle with the Erlang B probability for the
  * load `ownMs / databaseMs`.
  */
-function throughputOfPool(workers: number, ownMs: number, storeMs: number): number {
-  return (1 - erlangB(workers, ownMs / storeMs)) / storeMs;
+function throughputOfPool(workers: number, ownMs: number, databaseMs: number): number {
+  return (1 - erlangB(workers, ownMs / databaseMs)) / databaseMs;
 }
 
 describe("servers that block during calls", () => {
   it("match a plain M/M/c station if they make no calls", () => {
     const builder = new ModelBuilder();
-    const held = builder.station("held", { serviceMs: 10, servers: 4 });
+    const blocking = builder.station("held", { serviceMs: 10, servers: 4 });
     const plain = builder.station("plain", { serviceMs: 10, servers: 4 });
-    builder.journey(300, builder.routine("held", hold(held, delay(10, 1))));
+    builder.journey(300, builder.routine("held", hold(blocking, delay(10, 1))));
     builder.journey(300, builder.routine("plain", work(plain, 10), 1));
-    const [first, second] = solveModel(prepared(builder.build()), 1).journeys;
+    const [first, second] = solveModel(prepareOrThrow(builder.build()), 1).journeys;
     expect(first?.distribution?.meanMs).toBeCloseTo(second?.distribution?.meanMs ?? 0, 9);
     expect(first?.breakdown[0]?.serviceMs).toBeCloseTo(10, 9);
   });
 
   it("are occupied for their own service time plus the callee's sojourn time", () => {
-    const solution = solveModel(prepared(workersOverStore(50, 4, 20, 10)), 1);
-    const [store, pool] = solution.stations;
-    const holdingMs = 20 + (store?.sojournDistribution?.meanMs ?? Number.NaN);
+    const solution = solveModel(prepareOrThrow(workersOverDatabase(50, 4, 20, 10)), 1);
+    const [database, pool] = solution.stations;
+    const holdingMs = 20 + (database?.sojournDistribution?.meanMs ?? Number.NaN);
     // At most three requests are ahead at the database, so the sojourn time is below M/M/1's 20 ms.
     expect(holdingMs).toBeGreaterThan(36);
     expect(holdingMs).toBeLessThan(38);
@@ -59,25 +59,25 @@ describe("servers that block during calls", () => {
   });
 
   it("only split the M/M/1 queue between pool and database if they have no service time", () => {
-    const { stations, journeys } = solveModel(prepared(workersOverStore(80, 4, 0, 10)), 1);
-    const [store, pool] = stations;
+    const { stations, journeys } = solveModel(prepareOrThrow(workersOverDatabase(80, 4, 0, 10)), 1);
+    const [database, pool] = stations;
     // P(more than k requests in the system) = ρ^(k + 1).
-    expect(store?.meanQueueLength).toBeCloseTo(0.8 ** 2 + 0.8 ** 3 + 0.8 ** 4, 5);
+    expect(database?.meanQueueLength).toBeCloseTo(0.8 ** 2 + 0.8 ** 3 + 0.8 ** 4, 5);
     expect(pool?.meanQueueLength).toBeCloseTo(0.8 ** 5 / 0.2, 5);
     expect(journeys[0]?.distribution?.meanMs).toBeCloseTo(50, 4);
   });
 
   it("act as one M/G/1 queue, with no queueing at the database, if there is only one worker", () => {
-    const [store, pool] = solveModel(prepared(workersOverStore(20, 1, 20, 10)), 1).stations;
-    expect(store?.meanWaitMs).toBe(0);
+    const [database, pool] = solveModel(prepareOrThrow(workersOverDatabase(20, 1, 20, 10)), 1).stations;
+    expect(database?.meanWaitMs).toBe(0);
     expect(pool?.meanWaitMs).toBeCloseTo((0.02 * (900 + 400 + 100)) / (2 * (1 - 0.6)), 6);
   });
 
   it("leave the database an exact open queue if the pool is almost never exhausted", () => {
     for (const workers of [100, 1000]) {
-      const [store] = solveModel(prepared(workersOverStore(50, workers, 20, 10)), 1).stations;
-      expect(store?.meanWaitMs).toBeCloseTo(10, 12);
-      expect(store?.accuracy.kind).toBe("exact");
+      const [database] = solveModel(prepareOrThrow(workersOverDatabase(50, workers, 20, 10)), 1).stations;
+      expect(database?.meanWaitMs).toBeCloseTo(10, 12);
+      expect(database?.accuracy.kind).toBe("exact");
     }
   });
 
@@ -86,45 +86,45 @@ describe("servers that block during calls", () => {
     const pool = builder.station("api", { serviceMs: 2 });
     builder.journey(150, builder.routine("api", hold(pool, delay(2, 1))));
     builder.journey(20, builder.routine("api", hold(pool, delay(10, 1)), 1));
-    expect(findMaxLoad(prepared(builder.build()))).toBeCloseTo(2, 9);
+    expect(findMaxLoad(prepareOrThrow(builder.build()))).toBeCloseTo(2, 9);
   });
 
   it("saturate and build a backlog behind a slow database that stays below 100% utilization", () => {
-    const { stations, journeys, warnings } = solveModel(prepared(workersOverStore(150, 8, 20, 10)), 1);
-    const [store, pool] = stations;
-    const truth = 1000 * throughputOfPool(8, 20, 10);
+    const { stations, journeys, warnings } = solveModel(prepareOrThrow(workersOverDatabase(150, 8, 20, 10)), 1);
+    const [database, pool] = stations;
+    const expected = 1000 * throughputOfPool(8, 20, 10);
     expect(pool?.saturated).toBe(true);
     expect(pool?.utilization).toBe(1);
-    expect(pool?.completedPerSecond).toBeCloseTo(truth, 4);
-    expect(pool?.backlogGrowthPerSecond).toBeCloseTo(150 - truth, 4);
-    expect(store?.saturated).toBe(false);
-    expect(store?.arrivalsPerSecond).toBeCloseTo(truth, 4);
+    expect(pool?.completedPerSecond).toBeCloseTo(expected, 4);
+    expect(pool?.backlogGrowthPerSecond).toBeCloseTo(150 - expected, 4);
+    expect(database?.saturated).toBe(false);
+    expect(database?.arrivalsPerSecond).toBeCloseTo(expected, 4);
     expect(journeys[0]?.distribution).toBeNull();
-    expect(journeys[0]?.completedPerSecond).toBeCloseTo(truth, 4);
+    expect(journeys[0]?.completedPerSecond).toBeCloseTo(expected, 4);
     expect(pool?.offeredUtilization).toBeGreaterThan(1);
     expect(warnings).toEqual([]);
   });
 
   it("saturate together if two pools share a database", () => {
     const builder = new ModelBuilder();
-    const store = builder.station("store", { serviceMs: 10 });
+    const database = builder.station("store", { serviceMs: 10 });
     const entries = [4, 12].map((workers, journey) => {
-      const visit = builder.routine("store", work(store, 10), journey);
+      const visit = builder.routine("store", work(database, 10), journey);
       const pool = builder.station(`api-${journey}`, { serviceMs: 5, servers: workers });
       return builder.routine(`api-${journey}`, hold(pool, delay(5, 1), builder.call(visit)), journey);
     });
     for (const entry of entries) builder.journey(100, entry);
-    const { stations, warnings } = solveModel(prepared(builder.build()), 1);
+    const { stations, warnings } = solveModel(prepareOrThrow(builder.build()), 1);
     expect(warnings).toEqual([]);
-    const [store0, small, large] = stations;
+    const [databaseResult, small, large] = stations;
     expect(small?.saturated && large?.saturated).toBe(true);
     const x = (small?.completedPerSecond ?? 0) + (large?.completedPerSecond ?? 0);
-    expect(store0?.arrivalsPerSecond).toBeCloseTo(x, 6);
+    expect(databaseResult?.arrivalsPerSecond).toBeCloseTo(x, 6);
     // Both pools have the same hold time H, so throughput is proportional to the worker count: xᵢ = mᵢ / H.
     expect((large?.completedPerSecond ?? 0) / (small?.completedPerSecond ?? 1)).toBeCloseTo(3, 4);
     // With all 16 workers busy, the database is never idle.
     expect(x).toBeCloseTo(100, 4);
-    expect((x / 1000) * (15 + (store0?.meanWaitMs ?? 0))).toBeCloseTo(16, 1);
+    expect((x / 1000) * (15 + (databaseResult?.meanWaitMs ?? 0))).toBeCloseTo(16, 1);
   });
 
   it("converge to a fixed point if two pools block on each other", () => {
@@ -136,8 +136,8 @@ describe("servers that block during calls", () => {
     const outerB = builder.routine("b", hold(b, delay(10, 1), builder.call(innerA)), 1);
     builder.journey(150, outerA);
     builder.journey(150, outerB);
-    const ready = prepared(builder.build());
-    const { stations, warnings } = solveModel(ready, 1);
+    const preparedModel = prepareOrThrow(builder.build());
+    const { stations, warnings } = solveModel(preparedModel, 1);
     expect(warnings).toEqual([]);
     const [first, second] = stations;
     expect(first?.meanWaitMs).toBeCloseTo(second?.meanWaitMs ?? Number.NaN, 9);
@@ -145,7 +145,7 @@ describe("servers that block during calls", () => {
     expect(first?.meanServiceMs).toBeCloseTo(15 + (second?.meanWaitMs ?? Number.NaN) / 2, 8);
     expect(first?.meanWaitMs).toBeGreaterThan(0);
     // At twice the load, the pools wait on each other. The solver warns about deadlock and still conserves flow.
-    const overload = solveModel(ready, 2);
+    const overload = solveModel(preparedModel, 2);
     expect(overload.warnings.join(" ")).toContain("can deadlock");
     for (const station of overload.stations) {
       const out = station.completedPerSecond + station.rejectedPerSecond + station.backlogGrowthPerSecond;
@@ -155,10 +155,10 @@ describe("servers that block during calls", () => {
 
   it("reject requests beyond the pool's max queue length", () => {
     const builder = new ModelBuilder();
-    const store = builder.server("store", { serviceMs: 10 });
+    const database = builder.server("store", { serviceMs: 10 });
     const pool = builder.station("api", { serviceMs: 5, servers: 4, queueLimit: 2 });
-    builder.journey(150, builder.routine("api", hold(pool, delay(5, 1), builder.call(store))));
-    const { stations, journeys, warnings } = solveModel(prepared(builder.build()), 1);
+    builder.journey(150, builder.routine("api", hold(pool, delay(5, 1), builder.call(database))));
+    const { stations, journeys, warnings } = solveModel(prepareOrThrow(builder.build()), 1);
     expect(warnings).toEqual([]);
     const api = stations[1];
     expect(api?.saturated).toBe(false);
@@ -171,10 +171,10 @@ describe("servers that block during calls", () => {
 
 describe("saturation loads", () => {
   it("match the closed-network throughput of a blocking pool within 1e-9", () => {
-    const [first, second] = computeSaturationLoads(prepared(workersOverStore(1, 8, 20, 10)));
-    const truth = 1000 * throughputOfPool(8, 20, 10);
+    const [first, second] = computeSaturationLoads(prepareOrThrow(workersOverDatabase(1, 8, 20, 10)));
+    const expected = 1000 * throughputOfPool(8, 20, 10);
     expect(first?.node).toBe(1);
-    expect(Math.abs((first?.load ?? 0) / truth - 1)).toBeLessThan(1e-9);
+    expect(Math.abs((first?.load ?? 0) / expected - 1)).toBeLessThan(1e-9);
     expect(second).toMatchObject({ node: 0, load: 100, edge: null });
   });
 
@@ -182,27 +182,27 @@ describe("saturation loads", () => {
     const builder = new ModelBuilder();
     const ring = builder.station("ring", { serviceMs: 10, queues: 2, dispatch: "hash", shares: [0.6, 0.4] });
     builder.journey(1, builder.routine("ring", work(ring, 10)));
-    expect(findMaxLoad(prepared(builder.build()))).toBeCloseTo(100 / 0.6, 9);
+    expect(findMaxLoad(prepareOrThrow(builder.build()))).toBeCloseTo(100 / 0.6, 9);
   });
 
   it("omit components that never saturate", () => {
     const builder = new ModelBuilder();
     builder.journey(1, builder.routine("client", delay(5)));
-    expect(computeSaturationLoads(prepared(builder.build()))).toEqual([]);
-    expect(findMaxLoad(prepared(builder.build()))).toBeNull();
+    expect(computeSaturationLoads(prepareOrThrow(builder.build()))).toEqual([]);
+    expect(findMaxLoad(prepareOrThrow(builder.build()))).toBeNull();
   });
 
   it("within SLOs end at the load where the M/M/1 p99 latency reaches the SLO", () => {
-    const withTarget = (ms: number) => {
+    const withSlo = (ms: number) => {
       const builder = new ModelBuilder();
       const api = builder.server("api", { serviceMs: 10 });
       builder.journey(10, builder.routine("client", sequence(builder.call(api))), [{ percentile: 99, ms }]);
-      return prepared(builder.build());
+      return prepareOrThrow(builder.build());
     };
     // p99 = −ln(0.01) · S/(1 − ρ) = 200 at ρ = 1 − 0.2302585.
-    const truth = (1 - (Math.log(100) * 10) / 200) / 0.1;
-    expect(Math.abs((findMaxLoadWithinSlos(withTarget(200)) ?? 0) / truth - 1)).toBeLessThan(1.5e-4);
-    expect(findMaxLoadWithinSlos(withTarget(40))).toBe(0);
-    expect(findMaxLoadWithinSlos(prepared(workersOverStore(1, 8, 20, 10)))).toBeNull();
+    const expected = (1 - (Math.log(100) * 10) / 200) / 0.1;
+    expect(Math.abs((findMaxLoadWithinSlos(withSlo(200)) ?? 0) / expected - 1)).toBeLessThan(1.5e-4);
+    expect(findMaxLoadWithinSlos(withSlo(40))).toBe(0);
+    expect(findMaxLoadWithinSlos(prepareOrThrow(workersOverDatabase(1, 8, 20, 10)))).toBeNull();
   });
 });

@@ -8,14 +8,14 @@ import { solveModel } from "./solve-model.ts";
  * Solves a chain in which each service also calls a side service with the given probability, in sequence or in
  * parallel.
  */
-function journeyOf(levels: number, probability: number, isJoined: boolean) {
+function journeyOf(levels: number, probability: number, isParallel: boolean) {
   const builder = new ModelBuilder();
   let next: Program | null = null;
   for (let level = levels; level >= 1; level--) {
     const side = builder.call(builder.server(`side-${level}`, { serviceMs: 2, servers: 2 }), { networkMs: 0.5 });
     const station = builder.station(`level-${level}`, { serviceMs: 3, servers: 2 });
     const calls: Program[] = [repeated(probability, side), ...(next === null ? [] : [next])];
-    const after: Program = isJoined ? parallel(null, ...calls) : sequence(...calls);
+    const after: Program = isParallel ? parallel(null, ...calls) : sequence(...calls);
     next = builder.call(builder.routine(`level-${level}`, sequence(work(station, 3), after)), { networkMs: 0.5 });
   }
   builder.journey(100, builder.routine("client", next ?? sequence()));
@@ -43,19 +43,19 @@ describe("journey paths", () => {
     const { paths, distribution } = journeyOf(12, 0.1, false);
     expect(paths.length).toBe(16);
     expect(paths.map(({ isRest }) => isRest)).toEqual([...new Array(15).fill(false), true]);
-    const shares = paths.map(({ fraction }) => Number(fraction.toFixed(12)));
+    const fractions = paths.map(({ fraction }) => Number(fraction.toFixed(12)));
     // The paths make zero side calls, then one of the 12, then two.
-    expect(shares[0]).toBeCloseTo(0.9 ** 12, 12);
-    for (const share of shares.slice(1, 13)) expect(share).toBeCloseTo(0.1 * 0.9 ** 11, 12);
-    for (const share of shares.slice(13, 15)) expect(share).toBeCloseTo(0.01 * 0.9 ** 10, 12);
+    expect(fractions[0]).toBeCloseTo(0.9 ** 12, 12);
+    for (const value of fractions.slice(1, 13)) expect(value).toBeCloseTo(0.1 * 0.9 ** 11, 12);
+    for (const value of fractions.slice(13, 15)) expect(value).toBeCloseTo(0.01 * 0.9 ** 10, 12);
     expect(paths.reduce((sum, { fraction }) => sum + fraction, 0)).toBeCloseTo(1, 12);
     const mean = paths.reduce((sum, path) => sum + path.fraction * (path.distribution?.meanMs ?? Number.NaN), 0);
     expect(mean).toBeCloseTo(distribution?.meanMs ?? Number.NaN, 8);
   });
 
   it("sum to 100% for a 200-level sequential chain and a 9-level parallel one", () => {
-    for (const isJoined of [false, true]) {
-      const { paths } = journeyOf(isJoined ? 9 : 200, 0.3, isJoined);
+    for (const isParallel of [false, true]) {
+      const { paths } = journeyOf(isParallel ? 9 : 200, 0.3, isParallel);
       expect(paths.length).toBeLessThanOrEqual(16);
       expect(paths.reduce((sum, { fraction }) => sum + fraction, 0)).toBeCloseTo(1, 9);
     }

@@ -95,13 +95,13 @@ export class LoopEquations {
   }
 
   /** Other kinds of composition are treated as constants that use the members' placeholders. */
-  private emit(distribution: LatencyDistribution, { operator, operands: parts, parameters }: Composition): void {
+  private emit(distribution: LatencyDistribution, { operator, operands: operandDistributions, parameters }: Composition): void {
     if (
       (operator !== "+" && operator !== "|" && operator !== "*") ||
-      !parts.some((operand) => this.variables.has(operand))
+      !operandDistributions.some((operand) => this.variables.has(operand))
     )
       return;
-    const operands = parts.map((operand) => this.offsetOf(operand));
+    const operands = operandDistributions.map((operand) => this.offsetOf(operand));
     this.instructions.push({
       operator,
       target: this.allocate(this.variables, distribution),

@@ -25,7 +25,7 @@ interface NodePlan {
   readonly variability: number;
   readonly servers: number;
   readonly queueLimit: number | null;
-  readonly held: boolean;
+  readonly isBlocking: boolean;
   readonly shape: number;
   readonly calls: readonly { readonly target: number; readonly mean: number; readonly settings: Partial<CallSite> }[];
 }
@@ -53,7 +53,7 @@ function planArbitrary(count: number): fc.Arbitrary<readonly NodePlan[]> {
         variability: fc.constantFrom(0, 0.5, 1, 1, 2),
         servers: fc.integer({ min: 1, max: 8 }),
         queueLimit: fc.constantFrom(null, null, null, 0, 5),
-        held: fc.integer({ min: 0, max: 4 }).map((die) => die === 0),
+        isBlocking: fc.integer({ min: 0, max: 4 }).map((die) => die === 0),
         shape: fc.integer({ min: 0, max: 3 }),
         calls:
           index === 0
@@ -83,7 +83,7 @@ function modelOf(plans: readonly NodePlan[], ratePerSecond: number): AnalysisMod
       return mean === 1 ? step : repeated(mean, step);
     });
     const after = combine(plan.shape, calls);
-    const program = plan.held
+    const program = plan.isBlocking
       ? hold(station, delay(serviceMs, variability), after)
       : sequence(work(station, serviceMs, variability), after);
     routines.push(builder.routine(`n${index}`, program));
@@ -116,7 +116,7 @@ describe("random models", () => {
     .chain((count) => fc.record({ plans: planArbitrary(count), rate: fc.constantFrom(1, 10, 50, 200) }));
 
   it("give the same metrics with incremental and full evaluation", () => {
-    const figuresOf = ({ routines, calls, stations }: Evaluation) => [
+    const metricsOf = ({ routines, calls, stations }: Evaluation) => [
       routines.map((outcome) => ({
         ...outcome,
         distribution: outcome?.distribution?.meanMs,
@@ -125,7 +125,7 @@ describe("random models", () => {
       calls.map((call) => [call?.attempts, call?.outcome.succeeded]),
       stations.map(({ completedFraction, solution }) => [completedFraction, solution?.meanWaitMs]),
     ];
-    let takenOver = 0;
+    let reusedCount = 0;
     fc.assert(
       fc.property(models, ({ plans, rate }) => {
         const result = prepareModel(modelOf(plans, rate));
@@ -137,14 +137,14 @@ describe("random models", () => {
           const { next } = computeNextConditions(prepared, conditions, traffic, before, []);
           traffic = solveTraffic(prepared.model, prepared.graph, next, 1);
           const after = before.advance(traffic, next, conditions);
-          expect(figuresOf(after)).toEqual(figuresOf(new Evaluation(prepared, traffic, next).run()));
-          takenOver += after.routines.filter((outcome, routine) => outcome === before.routines[routine]).length;
+          expect(metricsOf(after)).toEqual(metricsOf(new Evaluation(prepared, traffic, next).run()));
+          reusedCount += after.routines.filter((outcome, routine) => outcome === before.routines[routine]).length;
           [before, conditions] = [after, next];
         }
       }),
       cases,
     );
-    expect(takenOver).toBeGreaterThan(cases.numRuns);
+    expect(reusedCount).toBeGreaterThan(cases.numRuns);
   });
 
   it("conserve flow, complete no more than the offered load, and produce no NaN", () => {
@@ -201,7 +201,7 @@ describe("random models", () => {
   it("solve deterministically", () => {
     fc.assert(
       fc.property(models, ({ plans, rate }) => {
-        const figures = () => {
+        const serializeMetrics = () => {
           const { stations, journeys, warnings } = solveAt(modelOf(plans, rate), 1);
           return JSON.stringify([
             stations.map(({ arrivalsPerSecond, meanWaitMs }) => [arrivalsPerSecond, meanWaitMs]),
@@ -209,7 +209,7 @@ describe("random models", () => {
             warnings,
           ]);
         };
-        expect(figures()).toBe(figures());
+        expect(serializeMetrics()).toBe(serializeMetrics());
       }),
       { ...cases, numRuns: 15 },
     );
@@ -219,18 +219,18 @@ describe("random models", () => {
     fc.assert(
       fc.property(models, ({ plans, rate }) => {
         // Remove all failures, because they reduce downstream load.
-        const calm = plans.map((plan) => ({
+        const failureFree = plans.map((plan) => ({
           ...plan,
           queueLimit: null,
           calls: plan.calls.map((call) => ({ ...call, settings: {} })),
         }));
-        const model = modelOf(calm, rate);
+        const model = modelOf(failureFree, rate);
         const result = prepareModel(model);
         if (!result.ok) throw new Error("unbounded");
         const first = computeSaturationLoads(result.value)[0]?.load ?? 1;
         let before: readonly number[] = [];
-        for (const share of [0.1, 0.4, 0.7, 0.95]) {
-          const { stations } = solveModel(result.value, share * first);
+        for (const fraction of [0.1, 0.4, 0.7, 0.95]) {
+          const { stations } = solveModel(result.value, fraction * first);
           const utilizations = stations.map(({ utilization }) => utilization);
           utilizations.forEach((value, index) => {
             expect(value).toBeGreaterThanOrEqual((before[index] ?? 0) - 1e-9);

@@ -4,7 +4,7 @@ import { prepareModel } from "./prepare-model.ts";
 import type { PreparedModel } from "./prepared-model.ts";
 import { type RetryStability, retryAmplification, retrySafeLoads, searchRetryStability } from "./retry-stability.ts";
 
-function prepared(builder: ModelBuilder): PreparedModel {
+function prepareOrThrow(builder: ModelBuilder): PreparedModel {
   const result = prepareModel(builder.build());
   if (!result.ok) throw new Error("Failed to prepare the model");
   return result.value;
@@ -19,11 +19,11 @@ function stability(model: PreparedModel): RetryStability | null {
 }
 
 /** Builds an M/M/1 station with a 1 s mean service time, called at 0.1 req/s. `timeout` is in seconds. */
-function retried(timeout: number, retries: number, more: object = {}): PreparedModel {
+function buildRetryModel(timeout: number, retries: number, overrides: object = {}): PreparedModel {
   const builder = new ModelBuilder();
   const server = builder.server("server", { serviceMs: 1000 });
-  builder.journey(0.1, builder.routine("api", builder.call(server, { timeoutMs: timeout * 1000, retries, ...more })));
-  return prepared(builder);
+  builder.journey(0.1, builder.routine("api", builder.call(server, { timeoutMs: timeout * 1000, retries, ...overrides })));
+  return prepareOrThrow(builder);
 }
 
 /**
@@ -51,7 +51,7 @@ describe("retry stability", () => {
     (...row) => {
       const [timeout, retries, limit] = row;
       expect(lowBranchLimit(timeout, retries)).toBeCloseTo(limit, 4);
-      const model = retried(timeout, retries);
+      const model = buildRetryModel(timeout, retries);
       const found = stability(model);
       expect(found?.nodes).toEqual([0]);
       expect(Math.abs((found?.load ?? 0) / 10 / limit - 1)).toBeLessThan(5e-4);
@@ -63,14 +63,14 @@ describe("retry stability", () => {
     const builder = new ModelBuilder();
     const server = builder.server("server", { serviceMs: 1000, variability: 0 });
     builder.journey(0.1, builder.routine("api", builder.call(server, { timeoutMs: 1e9, retries: 3 })));
-    const found = stability(prepared(builder));
+    const found = stability(prepareOrThrow(builder));
     expect(found?.load).toBeCloseTo(10, 2);
     expect(found?.nodes).toEqual([]);
   });
 
   it("is null if there are no timeouts or no retries", () => {
-    for (const more of [{ timeoutMs: null }, { retries: 0 }]) {
-      const model = retried(10, 3, more);
+    for (const overrides of [{ timeoutMs: null }, { retries: 0 }]) {
+      const model = buildRetryModel(10, 3, overrides);
       expect(stability(model)).toBeNull();
       expect(retrySafeLoads(model).size).toBe(0);
     }
@@ -85,7 +85,7 @@ describe("retry amplification", () => {
       routine = builder.routine(`layer ${layer}`, builder.call(routine, { retries }));
     }
     builder.journey(1, routine);
-    return retryAmplification(prepared(builder))[0];
+    return retryAmplification(prepareOrThrow(builder))[0];
   }
 
   it("multiplies across layers: 4³ = 64 and 3⁵ = 243", () => {

@@ -5,7 +5,7 @@ import type { Solution } from "../model/solution.ts";
 import { prepareModel } from "./prepare-model.ts";
 import { solveModel } from "./solve-model.ts";
 
-function solved(model: AnalysisModel): Solution {
+function solveOrThrow(model: AnalysisModel): Solution {
   const prepared = prepareModel(model);
   if (!prepared.ok) throw new Error("unbounded");
   return solveModel(prepared.value, 1);
@@ -18,7 +18,7 @@ describe("overloaded models on which fixed-point iteration oscillates", () => {
     const lookup = builder.call(builder.routine("cache", work(cache, 1)));
     const caller = builder.station("caller", { serviceMs: 1, servers: 100 });
     builder.journey(600, builder.routine("caller", sequence(work(caller, 1), repeated(30, lookup))));
-    const solution = solved(builder.build());
+    const solution = solveOrThrow(builder.build());
     // The cache serves 10,000 req/s in FIFO order. Each call succeeds with the probability x that solves 600·(x + x² +
     // … + x³⁰) = 10,000.
     let [low, high] = [0.5, 1];
@@ -43,14 +43,14 @@ describe("overloaded models on which fixed-point iteration oscillates", () => {
       builder.journey(200, builder.routine(`caller ${index}`, hold(station, delay(1), access)));
       return station;
     });
-    const solution = solved(builder.build());
-    const at = (station: number | undefined) => solution.stations[station ?? -1];
+    const solution = solveOrThrow(builder.build());
+    const stationAt = (station: number | undefined) => solution.stations[station ?? -1];
     expect(solution.warnings).toEqual([]);
     // Every disk request comes through one of the callers and blocks a worker equally long, so throughput splits 5:8.
-    const [one, other] = [at(first)?.completedPerSecond ?? 0, at(second)?.completedPerSecond ?? 0];
-    expect(one + other).toBeCloseTo(at(disk)?.arrivalsPerSecond ?? 0, 4);
-    expect(one / other).toBeCloseTo(5 / 8, 5);
-    expect(at(disk)?.saturated).toBe(false);
-    expect(at(disk)?.utilization).toBeGreaterThan(0.9);
+    const [firstRate, secondRate] = [stationAt(first)?.completedPerSecond ?? 0, stationAt(second)?.completedPerSecond ?? 0];
+    expect(firstRate + secondRate).toBeCloseTo(stationAt(disk)?.arrivalsPerSecond ?? 0, 4);
+    expect(firstRate / secondRate).toBeCloseTo(5 / 8, 5);
+    expect(stationAt(disk)?.saturated).toBe(false);
+    expect(stationAt(disk)?.utilization).toBeGreaterThan(0.9);
   });
 });

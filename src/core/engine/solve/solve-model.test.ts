@@ -7,23 +7,23 @@ import type { PreparedModel } from "./prepared-model.ts";
 import { findMaxLoad } from "./saturation-loads.ts";
 import { solveModel } from "./solve-model.ts";
 
-function prepared(model: AnalysisModel): PreparedModel {
+function prepareOrThrow(model: AnalysisModel): PreparedModel {
   const result = prepareModel(model);
   if (!result.ok) throw new Error(`Unbounded call loop: ${result.problem.nodeIds.join(" ")}`);
   return result.value;
 }
 
-function relativeError(value: number | null | undefined, truth: number): number {
+function relativeError(value: number | null | undefined, expected: number): number {
   if (value === null || value === undefined) throw new Error("Expected a value");
-  return Math.abs(value / truth - 1);
+  return Math.abs(value / expected - 1);
 }
 
 describe("solveModel with one M/M/c station", () => {
-  function single(networkMs: number) {
+  function solveSingleStation(networkMs: number) {
     const builder = new ModelBuilder();
     const api = builder.server("api", { serviceMs: 4, servers: 8 });
     builder.journey(1600, builder.routine("client", builder.call(api, { networkMs })));
-    return solveModel(prepared(builder.build()), 1);
+    return solveModel(prepareOrThrow(builder.build()), 1);
   }
 
   it("matches the Erlang C mean", () => {
@@ -31,9 +31,9 @@ describe("solveModel with one M/M/c station", () => {
     const offered = 6.4;
     let blocking = 1;
     for (let k = 1; k <= 8; k++) blocking = (offered * blocking) / (k + offered * blocking);
-    const waits = blocking / (1 - 0.8 + 0.8 * blocking);
-    const mean = 4 + (waits * 4) / (8 - offered);
-    const solution = single(0);
+    const waitProbability = blocking / (1 - 0.8 + 0.8 * blocking);
+    const mean = 4 + (waitProbability * 4) / (8 - offered);
+    const solution = solveSingleStation(0);
     expect(relativeError(solution.journeys[0]?.distribution?.meanMs, mean)).toBeLessThan(1e-9);
     expect(solution.stations[0]?.utilization).toBeCloseTo(0.8, 12);
     expect(solution.journeys[0]?.accuracy.kind).toBe("exact");
@@ -41,8 +41,8 @@ describe("solveModel with one M/M/c station", () => {
   });
 
   it("shifts every percentile by the network time", () => {
-    const near = single(0).journeys[0]?.distribution;
-    const far = single(7.5).journeys[0]?.distribution;
+    const near = solveSingleStation(0).journeys[0]?.distribution;
+    const far = solveSingleStation(7.5).journeys[0]?.distribution;
     if (near === null || near === undefined || far === null || far === undefined)
       throw new Error("Expected a latency distribution");
     const ps = [0.5, 0.9, 0.95, 0.99, 0.999];
@@ -72,12 +72,12 @@ describe("solveModel with textbook networks", () => {
     const second = builder.server("second", { serviceMs: 8, servers: 8 }, builder.call(third));
     const first = builder.server("first", { serviceMs: 4, servers: 4 }, builder.call(second));
     builder.journey(800, first);
-    const law = solveModel(prepared(builder.build()), 1).journeys[0]?.distribution;
-    if (law === null || law === undefined) throw new Error("Expected a latency distribution");
+    const distribution = solveModel(prepareOrThrow(builder.build()), 1).journeys[0]?.distribution;
+    if (distribution === null || distribution === undefined) throw new Error("Expected a latency distribution");
     // The values come from an independent implementation and are within 0.25% of a simulation of 20 million requests.
-    const truth = [20.786, 45.495, 59.729, 78.964];
-    quantiles(law, [0.5, 0.95, 0.99, 0.999]).forEach((value, index) => {
-      expect(Math.abs(value - (truth[index] ?? 0))).toBeLessThan(6e-4);
+    const expected = [20.786, 45.495, 59.729, 78.964];
+    quantiles(distribution, [0.5, 0.95, 0.99, 0.999]).forEach((value, index) => {
+      expect(Math.abs(value - (expected[index] ?? 0))).toBeLessThan(6e-4);
     });
   });
 
@@ -91,7 +91,7 @@ describe("solveModel with textbook networks", () => {
     builder.define(one, sequence(work(s1, 40), choice([0.5, builder.call(two)], [0.5, builder.call(three)])));
     const four = builder.routine("node-4", sequence(work(s4, 50), builder.call(one)));
     builder.journey(4, four);
-    const solution = solveModel(prepared(builder.build()), 1);
+    const solution = solveModel(prepareOrThrow(builder.build()), 1);
     const visits = [20, 10, 10, 4];
     const utilizations = [0.8, 0.3, 0.6, 0.2];
     const residence = [0.2, 0.03 / 0.7, 0.15, 0.0625];
@@ -101,16 +101,16 @@ describe("solveModel with textbook networks", () => {
       expect(relativeError(station.sojournDistribution?.meanMs, (residence[index] ?? 0) * 1000)).toBeLessThan(1e-9);
     });
     const customers = 4 + 0.3 / 0.7 + 1.5 + 0.25;
-    const law = solution.journeys[0]?.distribution;
-    expect(relativeError(law?.meanMs, (1000 * customers) / 4)).toBeLessThan(1e-8);
-    if (law === null || law === undefined) throw new Error("Expected a latency distribution");
-    const [p50 = 0, p99 = 0] = quantiles(law, [0.5, 0.99]);
-    expect(p50).toBeGreaterThan(0.4 * law.meanMs);
-    expect(p99).toBeLessThan(7 * law.meanMs);
+    const distribution = solution.journeys[0]?.distribution;
+    expect(relativeError(distribution?.meanMs, (1000 * customers) / 4)).toBeLessThan(1e-8);
+    if (distribution === null || distribution === undefined) throw new Error("Expected a latency distribution");
+    const [p50 = 0, p99 = 0] = quantiles(distribution, [0.5, 0.99]);
+    expect(p50).toBeGreaterThan(0.4 * distribution.meanMs);
+    expect(p99).toBeLessThan(7 * distribution.meanMs);
     // The breakdown adds up to the mean.
     const rows = solution.journeys[0]?.breakdown ?? [];
     const total = rows.reduce((sum, row) => sum + row.serviceMs + (row.waitMs ?? Number.NaN) + row.networkMs, 0);
-    expect(relativeError(total, law.meanMs)).toBeLessThan(1e-8);
+    expect(relativeError(total, distribution.meanMs)).toBeLessThan(1e-8);
   });
 
   it("matches Lazowska et al., p. 113 (121, 70, and 50 visits at 0.3 req/s)", () => {
@@ -130,7 +130,7 @@ describe("solveModel with textbook networks", () => {
       ),
     );
     builder.journey(0.3, client);
-    const solution = solveModel(prepared(builder.build()), 1);
+    const solution = solveModel(prepareOrThrow(builder.build()), 1);
     expect(solution.stations[0]?.utilization).toBeCloseTo(0.1815, 9);
     expect(solution.stations[0]?.arrivalsPerSecond).toBeCloseTo(36.3, 9);
     const customers =
@@ -152,7 +152,7 @@ describe("solveModel with textbook networks", () => {
       ),
     );
     builder.journey(3, client);
-    const solution = solveModel(prepared(builder.build()), 1);
+    const solution = solveModel(prepareOrThrow(builder.build()), 1);
     expect(solution.stations.map(({ utilization }) => Number(utilization.toFixed(9)))).toEqual([0.48, 0.42, 0.72]);
     expect(relativeError(solution.journeys[0]?.distribution?.meanMs, 1406.21448)).toBeLessThan(1e-6);
   });
@@ -175,7 +175,7 @@ describe("solveModel with textbook networks", () => {
     });
     builder.journey(3 / 19, entries[0] ?? 0);
     builder.journey(2 / 19, entries[1] ?? 0);
-    const solution = solveModel(prepared(builder.build()), 1);
+    const solution = solveModel(prepareOrThrow(builder.build()), 1);
     const [cpuResult, diskResult] = solution.stations;
     const classA = solution.routines[0]?.visitsPerSecond ?? 0;
     expect(relativeError(classA, 30 / 19)).toBeLessThan(1e-9);
@@ -203,7 +203,7 @@ describe("solveModel with textbook networks", () => {
       sequence(work(s1, 1000), choice([0.3, builder.call(left)], [0.5, builder.call(right)], [0.2, delay(0)])),
     );
     builder.journey(0.15, center);
-    const solution = solveModel(prepared(builder.build()), 1);
+    const solution = solveModel(prepareOrThrow(builder.build()), 1);
     expect(relativeError(solution.stations[0]?.arrivalsPerSecond, 0.15 * 5)).toBeLessThan(1e-9);
     expect(relativeError(solution.stations[1]?.arrivalsPerSecond, 0.15 * 1.5)).toBeLessThan(1e-9);
     expect(relativeError(solution.stations[2]?.arrivalsPerSecond, 0.15 * 2.5)).toBeLessThan(1e-9);
@@ -225,7 +225,7 @@ describe("a station downstream of a saturated one with the same capacity", () =>
         builder.call(second),
       );
       builder.journey(ratePerSecond, first);
-      const { stations, journeys } = solveModel(prepared(builder.build()), load);
+      const { stations, journeys } = solveModel(prepareOrThrow(builder.build()), load);
       expect(stations.map(({ saturated, meanWaitMs }) => [saturated, meanWaitMs])).toEqual([
         [true, null],
         [true, null],
@@ -238,7 +238,7 @@ describe("a station downstream of a saturated one with the same capacity", () =>
 describe("findMaxLoad", () => {
   it("is five times the database's capacity behind a cache with an 80% hit ratio", () => {
     const builder = new ModelBuilder();
-    const store = builder.server("store", { serviceMs: 1, servers: 10 });
+    const database = builder.server("store", { serviceMs: 1, servers: 10 });
     const cache = builder.station("cache", { serviceMs: 0.01, servers: 1 });
     const hitVisit = builder.routine("cache", work(cache, 0.01), 0, "hit");
     const missVisit = builder.routine("cache", work(cache, 0.01), 0, "miss");
@@ -248,12 +248,12 @@ describe("findMaxLoad", () => {
       callOnHit: builder.callIndex(hitVisit),
       callOnMiss: builder.callIndex(missVisit),
       hit: sequence(),
-      miss: builder.call(store),
+      miss: builder.call(database),
     });
     builder.journey(1000, api);
-    const ready = prepared(builder.build());
-    expect(relativeError(findMaxLoad(ready), 50)).toBeLessThan(1e-12);
-    const solution = solveModel(ready, 1);
+    const preparedModel = prepareOrThrow(builder.build());
+    expect(relativeError(findMaxLoad(preparedModel), 50)).toBeLessThan(1e-12);
+    const solution = solveModel(preparedModel, 1);
     expect(solution.stations[0]?.arrivalsPerSecond).toBeCloseTo(200, 9);
     expect(solution.journeys[0]?.paths.map(({ fraction }) => Number(fraction.toFixed(9)))).toEqual([0.8, 0.2]);
   });

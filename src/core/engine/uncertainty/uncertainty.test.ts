@@ -61,11 +61,11 @@ describe("latinHypercube", () => {
 });
 
 describe("triangularQuantile", () => {
-  const law = (x: number): number => (x <= 3 ? (x - 1) ** 2 / (9 * 2) : 1 - (10 - x) ** 2 / (9 * 7));
+  const cdf = (x: number): number => (x <= 3 ? (x - 1) ** 2 / (9 * 2) : 1 - (10 - x) ** 2 / (9 * 7));
 
   it("inverts the CDF", () => {
     for (const probability of [0, 0.01, 0.2, 2 / 9, 0.5, 0.95, 1]) {
-      expect(law(triangularQuantile(1, 3, 10, probability))).toBeCloseTo(probability, 12);
+      expect(cdf(triangularQuantile(1, 3, 10, probability))).toBeCloseTo(probability, 12);
     }
   });
 
@@ -127,22 +127,22 @@ describe("rankCorrelation", () => {
 });
 
 describe("elasticity", () => {
-  const free = { integer: false, minimum: 0, maximum: Number.POSITIVE_INFINITY };
+  const unconstrained = { integer: false, minimum: 0, maximum: Number.POSITIVE_INFINITY };
 
   it.each([0.1, 0.5, 0.8, 0.9])(
     "of the mean time in an M/M/1 queue with respect to λ is ρ / (1 − ρ) at ρ = %d",
     (rho) => {
-      const points = elasticityPoints(rho, free);
+      const points = elasticityPoints(rho, unconstrained);
       const time = (lambda: number): number => 1 / (1 - lambda);
-      const found = elasticityFrom(points, time(points.below), time(points.above));
-      expect(Math.abs((found ?? 0) - rho / (1 - rho))).toBeLessThan(1e-6 * Math.max(1, rho / (1 - rho)));
+      const elasticity = elasticityFrom(points, time(points.below), time(points.above));
+      expect(Math.abs((elasticity ?? 0) - rho / (1 - rho))).toBeLessThan(1e-6 * Math.max(1, rho / (1 - rho)));
     },
   );
 
   it("of a power function is its exponent, even with integer or one-sided steps", () => {
-    const whole = elasticityPoints(4, { integer: true, minimum: 1, maximum: 100 });
-    expect(whole).toEqual({ below: 3, above: 5 });
-    expect(elasticityFrom(whole, 3 ** -2, 5 ** -2)).toBeCloseTo(-2, 12);
+    const integerPoints = elasticityPoints(4, { integer: true, minimum: 1, maximum: 100 });
+    expect(integerPoints).toEqual({ below: 3, above: 5 });
+    expect(elasticityFrom(integerPoints, 3 ** -2, 5 ** -2)).toBeCloseTo(-2, 12);
     const first = elasticityPoints(1, { integer: true, minimum: 1, maximum: 100 });
     expect(first).toEqual({ below: 1, above: 2 });
     expect(elasticityFrom(first, 1, 8)).toBeCloseTo(3, 12);
@@ -152,7 +152,7 @@ describe("elasticity", () => {
   });
 
   it("is null if the metric is infinite or zero, or if the step is empty", () => {
-    const points = elasticityPoints(2, free);
+    const points = elasticityPoints(2, unconstrained);
     expect(elasticityFrom(points, 1, Number.POSITIVE_INFINITY)).toBeNull();
     expect(elasticityFrom(points, 0, 1)).toBeNull();
     expect(elasticityFrom({ below: 1, above: 1 }, 1, 1)).toBeNull();

@@ -74,16 +74,16 @@ function editsReplicaSet({ edit }: Fix): boolean {
 }
 
 /** Computes the fraction used of the worst-affected journey's error budget, or of the monthly cost budget. */
-function computeBudgetUse(harm: FailureImpact, design: DesignFacts, component: NodeFacts | null): BudgetUse {
+function computeBudgetUse(failureImpact: FailureImpact, design: DesignFacts, component: NodeFacts | null): BudgetUse {
   const affectedJourneys =
-    harm.journeys ?? new Map((component?.visits ?? []).map(({ journey, share: fraction }) => [journey.id, fraction]));
-  let overall = Math.max(0, harm.overspent ?? 0);
+    failureImpact.journeys ?? new Map((component?.visits ?? []).map(({ journey, share: fraction }) => [journey.id, fraction]));
+  let overall = Math.max(0, failureImpact.overspent ?? 0);
   let userSet = overall;
   for (const [id, fraction] of affectedJourneys) {
     const definition = itemById(design.journeys, id)?.definition;
     if (definition === undefined) continue;
     const slo = availabilityTargetOf(design, definition) ?? null;
-    const used = budgetShare(harm, fraction, slo ?? defaultAvailabilityTarget);
+    const used = budgetShare(failureImpact, fraction, slo ?? defaultAvailabilityTarget);
     overall = Math.max(overall, used);
     if (slo !== null) userSet = Math.max(userSet, used);
   }

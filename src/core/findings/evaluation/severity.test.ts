@@ -17,10 +17,10 @@ interface Options {
 
 /** A client that writes through a chain of components with the IDs a, b, c, and so on. */
 function chain(ratePerSecond: number, components: readonly object[], { requirements, lastEdge }: Options = {}): Design {
-  const nodes = [{ id: "client", kind: "client" }, ...components.map((node, at) => ({ id: "abcdefg"[at], ...node }))];
+  const nodes = [{ id: "client", kind: "client" }, ...components.map((node, index) => ({ id: "abcdefg"[index], ...node }))];
   const edges = nodes
     .slice(1)
-    .map(({ id }, at) => ({ source: nodes[at]?.id, target: id, ...(at === components.length - 1 && lastEdge) }));
+    .map(({ id }, index) => ({ source: nodes[index]?.id, target: id, ...(index === components.length - 1 && lastEdge) }));
   const journeys = [{ id: "j", source: "client", operation: "write", ratePerSecond }];
   const file = JSON.stringify({ format: "plimsoll", version: 1, requirements, nodes, edges, journeys });
   const design = readDesignFile(file, kindDirectory);
@@ -38,18 +38,18 @@ function riskOf(design: Design, rule: string): Risk | undefined {
   return analyze(design).risks.find((risk) => risk.rule === rule);
 }
 
-const drawn = (kind: string, settings: object = {}, guessed: object = {}): object => ({ kind, settings, guessed });
+const newComponent = (kind: string, settings: object = {}, guessed: object = {}): object => ({ kind, settings, guessed });
 const saturated = "structure.saturated";
 
 describe("overload severity", () => {
   it("is at most low if the component is auto-sized", () => {
-    const { risks, verdict } = analyze(chain(68_000, [drawn("api-gateway"), drawn("worker")]));
+    const { risks, verdict } = analyze(chain(68_000, [newComponent("api-gateway"), newComponent("worker")]));
     expect(verdict.overloaded).toBe(false);
     expect(risks.filter(({ severity }) => severity !== "low")).toEqual([]);
   });
 
   it("is medium if the count is set and the capacity is assumed, and still fails the check", () => {
-    const design = chain(500, [drawn("worker", { instances: 1 })]);
+    const design = chain(500, [newComponent("worker", { instances: 1 })]);
     const report = analyze(design);
     expect(report.risks[0]).toMatchObject({
       rule: saturated,
@@ -64,7 +64,7 @@ describe("overload severity", () => {
 
   it.each([
     ["a component from a saved design", { kind: "worker" }],
-    ["a confirmed capacity", drawn("worker", { instances: 1, capacityPerSecond: 100 })],
+    ["a confirmed capacity", newComponent("worker", { instances: 1, capacityPerSecond: 100 })],
   ])("is critical for %s", (_, node) => {
     const design = chain(500, [node]);
     expect(riskOf(design, saturated)?.severity).toBe("critical");
@@ -72,30 +72,30 @@ describe("overload severity", () => {
   });
 
   it("isn't critical if the capacity comes from a product name, or if only an SLO is set", () => {
-    const product = drawn("worker", { instances: 1, capacityPerSecond: 100 }, { capacityPerSecond: "product" });
+    const product = newComponent("worker", { instances: 1, capacityPerSecond: 100 }, { capacityPerSecond: "product" });
     const requirements = { availabilityTarget: 0.999 };
     expect(riskOf(chain(500, [product], { requirements }), saturated)?.severity).toBe("medium");
   });
 
   it("isn't critical if a scenario slows down an assumed capacity", () => {
-    const { risks } = analyze(chain(50, [drawn("worker", { instances: 1 })]), [{ type: "slow", target: "a" }]);
+    const { risks } = analyze(chain(50, [newComponent("worker", { instances: 1 })]), [{ type: "slow", target: "a" }]);
     expect(risks[0]).toMatchObject({ severity: "medium", impact: expect.stringContaining("it handles 10 req/s") });
   });
 
   it("is high if the component can't scale out", () => {
-    expect(riskOf(chain(50_000, [drawn("relational-database")]), saturated)).toMatchObject({
+    expect(riskOf(chain(50_000, [newComponent("relational-database")]), saturated)).toMatchObject({
       severity: "high",
       title: expect.stringContaining("a typical instance handles"),
     });
   });
 
   it("is high if an auto-sized consumer runs out of the partitions that the user set", () => {
-    const design = chain(5000, [drawn("stream", { partitions: 12 }), drawn("worker")]);
+    const design = chain(5000, [newComponent("stream", { partitions: 12 }), newComponent("worker")]);
     expect(riskOf(design, saturated)).toMatchObject({ severity: "high" });
   });
 
   it("is medium for a vendor quota until the user confirms it", () => {
-    const provider = (guessed: object) => chain(300, [drawn("payment-provider", { rateLimitPerSecond: 100 }, guessed)]);
+    const provider = (guessed: object) => chain(300, [newComponent("payment-provider", { rateLimitPerSecond: 100 }, guessed)]);
     expect(riskOf(provider({ rateLimitPerSecond: "product" }), "external.rate-limited")).toMatchObject({
       severity: "medium",
       title: "a gets 300 req/s; the default quota is 100",
@@ -104,7 +104,7 @@ describe("overload severity", () => {
   });
 
   it("is high if the capacity is set and the traffic is guessed", () => {
-    const nodes = [drawn("service"), drawn("worker", { instances: 1, capacityPerSecond: 100 })];
+    const nodes = [newComponent("service"), newComponent("worker", { instances: 1, capacityPerSecond: 100 })];
     const lastEdge = { settings: { condition: "write" }, guessed: { condition: "side-effect" } };
     expect(riskOf(chain(500, nodes, { lastEdge }), saturated)).toMatchObject({
       severity: "high",
@@ -164,7 +164,7 @@ describe("related risks", () => {
   });
 
   it("don't flag an inferred idle fallback as unneeded", () => {
-    const nodes = [drawn("queue"), drawn("dead-letter-queue")];
+    const nodes = [newComponent("queue"), newComponent("dead-letter-queue")];
     expect(riskOf(chain(10, nodes, { lastEdge: { guessed: {} } }), "structure.unneeded-part")).toBeUndefined();
     expect(riskOf(chain(10, nodes), "structure.unneeded-part")?.nodes).toEqual(["b"]);
   });
@@ -175,13 +175,13 @@ describe("related risks", () => {
     });
     const whatIf: readonly ScenarioEffect[] = [{ type: "slow", target: "b", amount: 50 }];
     const [before, after] = [analyze(design), analyze(design, whatIf)];
-    const story = diffFindings(
+    const diff = diffFindings(
       { design, report: before, whatIfEffects: [] },
       { design, report: after, whatIfEffects: whatIf },
       catalog,
     );
     const critical = after.risks.filter(({ severity }) => severity === "critical");
     expect(critical).toMatchObject([{ rule: "gateway.aggressive-timeout", waitsForReview: true }]);
-    expect(story?.came.map(({ risk }) => risk)).toEqual(critical);
+    expect(diff?.came.map(({ risk }) => risk)).toEqual(critical);
   });
 });

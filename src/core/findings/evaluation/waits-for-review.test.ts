@@ -11,8 +11,8 @@ const rules = new Map(
 );
 
 test("the canvas marks only risks that a metric confirms at the current load", () => {
-  const proved = [...rules.values()].filter(({ waitsForReview }) => !waitsForReview).map(({ id }) => id);
-  expect(proved.sort()).toEqual(
+  const markedRuleIds = [...rules.values()].filter(({ waitsForReview }) => !waitsForReview).map(({ id }) => id);
+  expect(markedRuleIds.sort()).toEqual(
     [
       // Load exceeds a capacity or limit.
       "cache.hot-key",

@@ -28,8 +28,8 @@ const singleZone: StructuralRule = {
     return design.nodes
       .filter((node) => node.role === "store" && node.visits.length > 0)
       .flatMap((node) => {
-        const copies = [node, ...node.callees.flatMap(({ mode, to }) => (mode === "replication" ? [to] : []))];
-        const [zone, ...others] = new Set(copies.map(zoneOf));
+        const replicaNodes = [node, ...node.callees.flatMap(({ mode, to }) => (mode === "replication" ? [to] : []))];
+        const [zone, ...others] = new Set(replicaNodes.map(zoneOf));
         if (zone === undefined || zone === null || others.length > 0) return [];
         const zoneAvailability = availabilities.get(zone) ?? 1;
         return [
@@ -37,8 +37,8 @@ const singleZone: StructuralRule = {
             nodes: [node.id, zone],
             budgetImpact: { lost: 1, minutesPerYear: (1 - zoneAvailability) * minutesPerAverageYear },
             title: `${node.name} runs only in ${nameOf(zone)}`,
-            evidence: { copies: copies.length, zonesInUse: zones.size, zoneAvailability },
-            impact: `The design spans ${formatQuantity(zones.size, "zone")}, but ${copies.length > 1 ? `all ${copies.length} replicas of this data are` : "this data is"} in one. If ${nameOf(zone)} goes down, all requests that need the data fail (${formatDurationMs((1 - zoneAvailability) * minutesPerAverageYear * 60_000)} per year).`,
+            evidence: { copies: replicaNodes.length, zonesInUse: zones.size, zoneAvailability },
+            impact: `The design spans ${formatQuantity(zones.size, "zone")}, but ${replicaNodes.length > 1 ? `all ${replicaNodes.length} replicas of this data are` : "this data is"} in one. If ${nameOf(zone)} goes down, all requests that need the data fail (${formatDurationMs((1 - zoneAvailability) * minutesPerAverageYear * 60_000)} per year).`,
             detection: `Monitor the overall health of ${nameOf(zone)}.`,
             response: "Wait for the zone to recover, or restore a backup in another zone.",
             prevention: "Add a standby or replica in another zone.",

@@ -66,8 +66,8 @@ test("returns a known type or null for any text", () => {
     fc.constant("用户😀ß"),
   );
   const name = fc.array(fc.tuple(word, fc.constantFrom(" ", " (", "\n", " - ", " for ", "")), { maxLength: 40 });
-  const property = fc.property(name, (parts) => {
-    const { kind } = recognizeName(parts.flat().join(""));
+  const property = fc.property(name, (segments) => {
+    const { kind } = recognizeName(segments.flat().join(""));
     expect(kind === null || catalog.has(kind)).toBe(true);
   });
   fc.assert(property, { seed: 1, numRuns: 100 });

@@ -55,7 +55,7 @@ function guessPrimaries(visit: Visit): void {
     if (edge.target.role === "store" && isPrimary(edge.target)) restrict(visit, edge, "write", "primary");
 }
 
-const separateDataWords = tokenize(
+const separateDataKeywords = tokenize(
   "session presence lock limit limiter ratelimit dedup dedupe idempotency leaderboard counter token",
 );
 
@@ -66,10 +66,10 @@ const separateDataWords = tokenize(
 function guessSeparateCaches({ node, calls, hasReads }: Visit): void {
   const caches = calls.filter(({ target }) => target.role === "cache");
   if (!hasReads || node.role !== "server" || caches.length === 0) return;
-  if (!caches.every(({ target, label }) => hasAny(target.name, separateDataWords) || hasAny(label, separateDataWords)))
+  if (!caches.every(({ target, label }) => hasAny(target.name, separateDataKeywords) || hasAny(label, separateDataKeywords)))
     return;
   for (const edge of calls) {
-    if (isStore(edge.target) && !hasAny(edge.target.name, separateDataWords) && isUndecided(edge))
+    if (isStore(edge.target) && !hasAny(edge.target.name, separateDataKeywords) && isUndecided(edge))
       guess(edge, "condition", "always", "separate-cache");
   }
 }

@@ -21,7 +21,7 @@ function designAt(ratePerSecond: number, edges: readonly Partial<DesignEdge>[] =
     { id: "store", kind: "relational-database" },
     { id: "copy", kind: "read-replica" },
   ];
-  const drawn: readonly DesignEdge[] = [
+  const baseEdges: readonly DesignEdge[] = [
     { id: "in", source: "user", target: "api" },
     { id: "ask", source: "api", target: "cache" },
     { id: "miss", source: "api", target: "store" },
@@ -31,11 +31,11 @@ function designAt(ratePerSecond: number, edges: readonly Partial<DesignEdge>[] =
     ...emptyDesign("Shop"),
     journeys: new Map([["j", { id: "j", source: "user", ratePerSecond }]]),
     nodes: new Map(nodes.map((node) => [node.id, node])),
-    edges: new Map(drawn.map((edge, index) => [edge.id, { ...edge, ...edges[index] }])),
+    edges: new Map(baseEdges.map((edge, index) => [edge.id, { ...edge, ...edges[index] }])),
   };
 }
 
-function looksOf(design: Design) {
+function appearancesOf(design: Design) {
   const prepared = prepareAnalysis(design, catalog);
   if (!prepared.ok) throw new Error(JSON.stringify(prepared.problem));
   const index = indexReports(fullReportAt(prepared.value, catalog, 1));
@@ -57,9 +57,9 @@ function looksOf(design: Design) {
 
 describe("nodeAppearance", () => {
   test("shows the metrics from the analysis", () => {
-    const look = looksOf(designAt(100)).node("api");
-    expect(look).toMatchObject({ name: "api", state: "ok", utilizationText: `50%`, rateText: "100/s" });
-    expect(look.latencyText).toMatch(/^p99 /);
+    const appearance = appearancesOf(designAt(100)).node("api");
+    expect(appearance).toMatchObject({ name: "api", state: "ok", utilizationText: `50%`, rateText: "100/s" });
+    expect(appearance.latencyText).toMatch(/^p99 /);
   });
 
   test.each([
@@ -68,17 +68,17 @@ describe("nodeAppearance", () => {
     [199, "near"],
     [201, "over"],
   ])("at %i of 200 req/s, has the state %s", (rate, state) => {
-    expect(looksOf(designAt(rate)).node("api").state).toBe(state);
+    expect(appearancesOf(designAt(rate)).node("api").state).toBe(state);
   });
 
   test('shows "overloaded" instead of a latency if load exceeds capacity', () => {
-    const look = looksOf(designAt(300)).node("api");
-    expect(look.latencyText).toBe("overloaded");
-    expect(look.utilization).toBeCloseTo(1.5, 6);
+    const appearance = appearancesOf(designAt(300)).node("api");
+    expect(appearance.latencyText).toBe("overloaded");
+    expect(appearance.utilization).toBeCloseTo(1.5, 6);
   });
 
   test("shows a rate but no utilization for a client", () => {
-    expect(looksOf(designAt(100)).node("user")).toMatchObject({
+    expect(appearancesOf(designAt(100)).node("user")).toMatchObject({
       utilization: null,
       rateText: "100/s",
       latencyText: "",
@@ -105,8 +105,8 @@ describe("nodeAppearance", () => {
 
 describe("edgeAppearance", () => {
   test("is solid, dashed, or double, depending on the mode", () => {
-    const looks = looksOf(designAt(100, [{}, {}, { settings: { mode: "asynchronous" } }]));
-    expect([looks.edge("in").strokeStyle, looks.edge("miss").strokeStyle, looks.edge("apply").strokeStyle]).toEqual([
+    const appearances = appearancesOf(designAt(100, [{}, {}, { settings: { mode: "asynchronous" } }]));
+    expect([appearances.edge("in").strokeStyle, appearances.edge("miss").strokeStyle, appearances.edge("apply").strokeStyle]).toEqual([
       "solid",
       "dashed",
       "double",
@@ -115,14 +115,14 @@ describe("edgeAppearance", () => {
 
   test("is dotted and shows only its name if it's diagram-only", () => {
     const change = { drawnOnly: true, name: "pushes", settings: { timeoutMs: 200 } };
-    const look = looksOf(designAt(300, [change])).edge("in");
-    expect(look).toEqual({ width: 1.5, strokeStyle: "dotted", state: "unknown", label: "pushes" });
+    const appearance = appearancesOf(designAt(300, [change])).edge("in");
+    expect(appearance).toEqual({ width: 1.5, strokeStyle: "dotted", state: "unknown", label: "pushes" });
   });
 
   test("has the load state of its target", () => {
-    const looks = looksOf(designAt(300));
-    expect(looks.edge("in").state).toBe("over");
-    expect(looks.edge("ask").state).toBe("ok");
+    const appearances = appearancesOf(designAt(300));
+    expect(appearances.edge("in").state).toBe("over");
+    expect(appearances.edge("ask").state).toBe("ok");
   });
 
   test("has a width that's logarithmic in the rate, within bounds", () => {
@@ -138,27 +138,27 @@ describe("edgeAppearance", () => {
     [{ settings: { condition: "always", timeoutMs: 200, retries: 1 } }, `timeout 200${UNIT_SPACE}ms, 1 retry`],
     [{ settings: { condition: "write", retries: 2 } }, "writes, 2 retries"],
   ] as const)("with %j, has the label %j", (change, label) => {
-    expect(looksOf(designAt(100, [{}, {}, change])).edge("miss").label).toBe(label);
+    expect(appearancesOf(designAt(100, [{}, {}, change])).edge("miss").label).toBe(label);
   });
 
   test("names the journeys that bypass the cache", () => {
     const design = designAt(100, [{}, { settings: { calls: { j: 1 } } }]);
     const journeys = new Map(design.journeys).set("x", { id: "x", name: "Export", source: "user", ratePerSecond: 1 });
-    expect(looksOf({ ...design, journeys }).edge("miss").label).toBe(`miss 20%, always for Export`);
+    expect(appearancesOf({ ...design, journeys }).edge("miss").label).toBe(`miss 20%, always for Export`);
   });
 
   test("shows no miss rate behind a proxy that doesn't cache", () => {
     const design = designAt(100, [{}, {}, { source: "cache" }]);
-    const behind = (settings: DesignNode["settings"] = {}) =>
-      looksOf({
+    const labelBehindProxy = (settings: DesignNode["settings"] = {}) =>
+      appearancesOf({
         ...design,
         nodes: new Map([...design.nodes, ["cache", { id: "cache", kind: "reverse-proxy", settings }]]),
       }).edge("miss").label;
-    expect(behind()).toBe("");
-    expect(behind({ hitRatio: 0.4 })).toBe(`miss 60%`);
+    expect(labelBehindProxy()).toBe("");
+    expect(labelBehindProxy({ hitRatio: 0.4 })).toBe(`miss 60%`);
   });
 
   test("has no label by default", () => {
-    expect(looksOf(designAt(100)).edge("in").label).toBe("");
+    expect(appearancesOf(designAt(100)).edge("in").label).toBe("");
   });
 });

@@ -21,17 +21,17 @@ export interface NameSegment {
 
 type AreasByLevel = Readonly<Record<NodeDetailLevel, NameArea>>;
 
-const { besideIcon: medium, alone: small, aloneLarge: least, sketched } = nameAreas;
+const { besideIcon: medium, alone: small, aloneLarge: smallest, sketched } = nameAreas;
 
 /** Segments the name of a node that shows metrics. `metricText` is the utilization shown next to it at full detail. */
 export function segmentNameWithMetrics(name: string, metricText: string | null) {
   const { lines, metricLine } = layoutNodeName(name, metricText);
-  const whole = areaNextToMetric(metricText, metricLine);
-  return { pieces: segmentName(name, { whole, medium, small, least }), figureLine: metricLine, lines: lines.length };
+  const fullArea = areaNextToMetric(metricText, metricLine);
+  return { pieces: segmentName(name, { whole: fullArea, medium, small, least: smallest }), figureLine: metricLine, lines: lines.length };
 }
 
 export function segmentPlainName(name: string): readonly NameSegment[] {
-  return segmentName(name, { whole: sketched, medium: sketched, small, least });
+  return segmentName(name, { whole: sketched, medium: sketched, small, least: smallest });
 }
 
 /** Returns true if the name is truncated at this detail level. */
@@ -42,17 +42,17 @@ export function isNameTruncated(segments: readonly NameSegment[], level: NodeDet
 const detailLevels = ["whole", "medium", "small", "least"] as const;
 
 function segmentName(name: string, areas: AreasByLevel): readonly NameSegment[] {
-  const whole = new Map(detailLevels.map((level) => [level, tryWrapName(name, areas[level])]));
-  const truncatedLevels = detailLevels.filter((level) => whole.get(level) === null);
+  const fullArea = new Map(detailLevels.map((level) => [level, tryWrapName(name, areas[level])]));
+  const truncatedLevels = detailLevels.filter((level) => fullArea.get(level) === null);
   const truncated = truncateMiddle(name, (text) =>
     truncatedLevels.every((level) => tryWrapName(text, areas[level]) !== null),
   );
   const gap = truncatedLevels.length === 0 ? null : findTruncatedRange(name, truncated);
   const ends = new Map<number, NodeDetailLevel[]>();
   for (const level of detailLevels) {
-    const lines = whole.get(level) ?? tryWrapName(truncated, areas[level]);
+    const lines = fullArea.get(level) ?? tryWrapName(truncated, areas[level]);
     if (lines === null || lines === undefined || lines.length < 2) continue;
-    const text = whole.get(level) === null ? truncated : name;
+    const text = fullArea.get(level) === null ? truncated : name;
     const end = endOfLine(text, lines[0] ?? "");
     const at = text === name || gap === null || end <= gap.from ? end : name.length - (text.length - end);
     ends.set(at, [...(ends.get(at) ?? []), level]);

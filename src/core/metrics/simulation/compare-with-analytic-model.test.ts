@@ -9,7 +9,7 @@ const unmeasured: Measured = { value: null, halfWidth95: null, reason: "Too shor
 
 /** Compares a journey's analytic mean latency, `mean`, with a simulated 100 ± 2 ms from eight replications. */
 function rowsFor(mean: number | null, exactness: typeof approximate | typeof exact) {
-  const theory = {
+  const analytic = {
     journeys: [
       {
         id: "j",
@@ -46,7 +46,7 @@ function rowsFor(mean: number | null, exactness: typeof approximate | typeof exa
     nodes: [],
     edges: [{ id: "e", callsPerSecond: 0, intervals: { callsPerSecond: 0 } }],
   };
-  return compareWithAnalyticModel(theory as unknown as AnalysisReport, measured as unknown as SimulationReport);
+  return compareWithAnalyticModel(analytic as unknown as AnalysisReport, measured as unknown as SimulationReport);
 }
 
 const verdictOnMean = (mean: number | null, exactness: typeof approximate | typeof exact) =>
@@ -87,7 +87,7 @@ test("deterministic metrics agree if they're within a microsecond", () => {
 });
 
 test("zero observed events agree only with a low predicted rate", () => {
-  const rejected = (theory: number): string | undefined => {
+  const rejected = (analytic: number): string | undefined => {
     const exactness = exact;
     const waits = { mean: 0, p99: 0 };
     const node = { id: "n", arrivalsPerSecond: 50, capacityPerSecond: 100, utilization: 0.5, queueLength: 0 };
@@ -97,7 +97,7 @@ test("zero observed events agree only with a low predicted rate", () => {
       {
         journeys: [],
         edges: [],
-        nodes: [{ ...node, rejectedPerSecond: theory, waitMs: waits, residenceMs: waits, exactness }],
+        nodes: [{ ...node, rejectedPerSecond: analytic, waitMs: waits, residenceMs: waits, exactness }],
       } as unknown as AnalysisReport,
       {
         seconds: 10,

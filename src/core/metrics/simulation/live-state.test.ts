@@ -12,13 +12,13 @@ const point = (second: number, utilization: number): SeriesPoint => ({
   ],
 });
 const points = [point(0, 0.1), point(1, 0.2), point(2, 0.3)];
-const happening = (atSeconds: number, part: Partial<SimulationLogEntry>): SimulationLogEntry => ({
+const logEntry = (atSeconds: number, overrides: Partial<SimulationLogEntry>): SimulationLogEntry => ({
   atSeconds,
   type: "down",
   node: null,
   edge: null,
   amount: 0,
-  ...part,
+  ...overrides,
 });
 
 describe("live simulation state", () => {
@@ -41,20 +41,20 @@ describe("live simulation state", () => {
   });
 
   test("liveStateAt tracks outages and partitions up to the given time", () => {
-    const happenings = [
-      happening(0.5, { node: "a" }),
-      happening(0.7, { node: "b", amount: 1 }),
-      happening(0.9, { type: "partition", edge: "e" }),
-      happening(1.5, { type: "up", node: "a" }),
-      happening(1.8, { type: "ended", edge: "e" }),
+    const events = [
+      logEntry(0.5, { node: "a" }),
+      logEntry(0.7, { node: "b", amount: 1 }),
+      logEntry(0.9, { type: "partition", edge: "e" }),
+      logEntry(1.5, { type: "up", node: "a" }),
+      logEntry(1.8, { type: "ended", edge: "e" }),
     ];
-    expect(liveStateAt(points, happenings, 400).nodes.get("a")?.isDown).toBe(false);
-    const broken = liveStateAt(points, happenings, 1000);
-    expect(broken.nodes.get("a")?.isDown).toBe(true);
-    expect(broken.nodes.get("b")?.isDown).toBe(false);
-    expect([...broken.cutEdges]).toEqual(["e"]);
-    const mended = liveStateAt(points, happenings, 2000);
-    expect(mended.nodes.get("a")?.isDown).toBe(false);
-    expect(mended.cutEdges.size).toBe(0);
+    expect(liveStateAt(points, events, 400).nodes.get("a")?.isDown).toBe(false);
+    const duringOutage = liveStateAt(points, events, 1000);
+    expect(duringOutage.nodes.get("a")?.isDown).toBe(true);
+    expect(duringOutage.nodes.get("b")?.isDown).toBe(false);
+    expect([...duringOutage.cutEdges]).toEqual(["e"]);
+    const recovered = liveStateAt(points, events, 2000);
+    expect(recovered.nodes.get("a")?.isDown).toBe(false);
+    expect(recovered.cutEdges.size).toBe(0);
   });
 });

@@ -22,9 +22,9 @@ describe("request dot position", () => {
 
   test("is in a row on the node's top border while queued, and on its bottom border while served", () => {
     const waiting = new Map<string, number>();
-    const wait = leg({ type: "node", id: "a", isWaiting: true });
-    expect(positionDot(wait, 0.5, routes, boxes, waiting)).toMatchObject({ x: 110, y: 50, isWaiting: true });
-    expect(positionDot(wait, 0.5, routes, boxes, waiting)).toMatchObject({ x: 119, y: 50 });
+    const queued = leg({ type: "node", id: "a", isWaiting: true });
+    expect(positionDot(queued, 0.5, routes, boxes, waiting)).toMatchObject({ x: 110, y: 50, isWaiting: true });
+    expect(positionDot(queued, 0.5, routes, boxes, waiting)).toMatchObject({ x: 119, y: 50 });
     const served = leg({ type: "node", id: "a", isWaiting: false });
     expect(positionDot(served, 0.5, routes, boxes, waiting)).toMatchObject({ x: 200, y: 130, isWaiting: false });
   });

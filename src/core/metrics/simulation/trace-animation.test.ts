@@ -14,7 +14,7 @@ function traceOf(spans: readonly Step[], endedMs: number): SimulatedTrace {
   };
 }
 
-const between = (source: string, target: string) => `${source}-${target}`;
+const edgeIdBetween = (source: string, target: string) => `${source}-${target}`;
 
 const oneCall = traceOf(
   [
@@ -31,7 +31,7 @@ const oneCall = traceOf(
 describe("buildAnimationLegs", () => {
   test("uses the simulated request, queueing, service, and response times if playback is slow enough", () => {
     // At 0.01× speed, 5 ms of simulated time takes 0.5 s to play.
-    const legs = buildAnimationLegs(oneCall, 0.01, between);
+    const legs = buildAnimationLegs(oneCall, 0.01, edgeIdBetween);
     expect(legs.map(({ at, from, until }) => [at.type, at.id, from, until])).toEqual([
       ["edge", "e", 0, 5],
       ["node", "b", 5, 15],
@@ -42,14 +42,14 @@ describe("buildAnimationLegs", () => {
   });
 
   test("stretches legs that are too short to see, in order and without gaps", () => {
-    const legs = buildAnimationLegs(oneCall, 1, between);
+    const legs = buildAnimationLegs(oneCall, 1, edgeIdBetween);
     expect(legs.map(({ from, until }) => until - from)).toEqual([260, 90, 90, 260]);
     for (const [index, leg] of legs.entries()) expect(leg.from).toBe(index === 0 ? 0 : legs[index - 1]?.until);
     expect(animationLengthMs(legs)).toBe(700);
   });
 
   test("gives zero-duration spans a visible length", () => {
-    const atOnce = traceOf(
+    const instant = traceOf(
       [
         { parent: -1, type: "attempt", edge: "e", startMs: 1000, endMs: 1000 },
         { parent: 0, type: "visit", node: "b", startMs: 1000, endMs: 1000 },
@@ -57,7 +57,7 @@ describe("buildAnimationLegs", () => {
       ],
       1000,
     );
-    expect(buildAnimationLegs(atOnce, 2, between).map(({ from, until }) => [from, until])).toEqual([
+    expect(buildAnimationLegs(instant, 2, edgeIdBetween).map(({ from, until }) => [from, until])).toEqual([
       [0, 520],
       [520, 700],
       [700, 1220],
@@ -65,7 +65,7 @@ describe("buildAnimationLegs", () => {
   });
 
   test("starts parallel calls at the same time", () => {
-    const aside = traceOf(
+    const parallel = traceOf(
       [
         { parent: -1, type: "visit", startMs: 1000, endMs: 1010 },
         { parent: 0, type: "attempt", edge: "e", startMs: 1000, endMs: 1008 },
@@ -75,7 +75,7 @@ describe("buildAnimationLegs", () => {
       ],
       1010,
     );
-    const starts = buildAnimationLegs(aside, 1, between).filter(({ at }) => at.type === "edge" && !at.isReturn);
+    const starts = buildAnimationLegs(parallel, 1, edgeIdBetween).filter(({ at }) => at.type === "edge" && !at.isReturn);
     expect(starts.map(({ from }) => from)).toEqual([0, 0]);
   });
 
@@ -87,7 +87,7 @@ describe("buildAnimationLegs", () => {
       ],
       1020,
     );
-    expect(buildAnimationLegs(late, 1, between).map(({ at, failed }) => [at.type, failed])).toEqual([["edge", true]]);
+    expect(buildAnimationLegs(late, 1, edgeIdBetween).map(({ at, failed }) => [at.type, failed])).toEqual([["edge", true]]);
   });
 
   test("infers the edges of plain calls and splits the network time between request and response", () => {
@@ -101,7 +101,7 @@ describe("buildAnimationLegs", () => {
       ],
       1016,
     );
-    const legs = buildAnimationLegs(plain, 0.001, between);
+    const legs = buildAnimationLegs(plain, 0.001, edgeIdBetween);
     expect(legs.map(({ at, from, until }) => [at.id, from, until])).toEqual([
       ["a-b", 0, 2],
       ["b", 2, 6],
@@ -110,7 +110,7 @@ describe("buildAnimationLegs", () => {
       ["c", 11, 13],
       ["a-c", 13, 16],
     ]);
-    const quick = buildAnimationLegs(plain, 1, between);
+    const quick = buildAnimationLegs(plain, 1, edgeIdBetween);
     for (const [index, leg] of quick.entries()) expect(leg.from).toBe(index === 0 ? 0 : quick[index - 1]?.until);
   });
 
@@ -124,7 +124,7 @@ describe("buildAnimationLegs", () => {
       ],
       1002,
     );
-    const service = buildAnimationLegs(sent, 1, between).find(({ at }) => at.type === "node" && at.id === "a");
+    const service = buildAnimationLegs(sent, 1, edgeIdBetween).find(({ at }) => at.type === "node" && at.id === "a");
     expect(service?.from).toBeLessThan(300);
   });
 });

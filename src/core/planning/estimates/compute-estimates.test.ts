@@ -35,14 +35,14 @@ const shortener: Requirements = {
 };
 
 function rowsOf(requirements: Requirements, design: Design | null = null): ReadonlyMap<string, EstimateRow> {
-  let drawn = null;
+  let capacity = null;
   if (design !== null) {
     const analysis = prepareAnalysis(design, catalog);
     if (!analysis.ok) throw new Error("The design can't be analyzed");
-    drawn = summarizeDesignCapacity(design, catalog, reportAt(analysis.value, 1));
+    capacity = summarizeDesignCapacity(design, catalog, reportAt(analysis.value, 1));
   }
   return new Map(
-    computeEstimates(requirements, drawn).flatMap(({ rows }) => rows.map((row) => [row.id, row] as const)),
+    computeEstimates(requirements, capacity).flatMap(({ rows }) => rows.map((row) => [row.id, row] as const)),
   );
 }
 
@@ -97,8 +97,8 @@ test("the estimates for a URL shortener match independently computed values", ()
   const rows = rowsOf(shortener);
   for (const [id, value] of Object.entries(expected)) expect((rows.get(id)?.value ?? 0) / value, id).toBeCloseTo(1, 5);
   // Euler-Maclaurin gives (5 · 0.2^0.2 · n^0.2 + ζ(0.8)) / (5 · n^0.2 + ζ(0.8)), with n = 182.5e9 and ζ(0.8) = −4.4375.
-  const whole = 5 * 182.5e9 ** 0.2;
-  const hot = (whole * 0.2 ** 0.2 - 4.4375) / (whole - 4.4375);
+  const total = 5 * 182.5e9 ** 0.2;
+  const hot = (total * 0.2 ** 0.2 - 4.4375) / (total - 4.4375);
   expect(rows.get("hot-reads")?.value).toBeCloseTo(hot, 4);
   expect(rows.get("access-time")?.value).toBeCloseTo(hot * 1 + (1 - hot) * 10, 3);
   expect((rows.get("store-reads")?.value ?? 0) / ((1 - hot) * 34_722.22)).toBeCloseTo(1, 3);
@@ -119,15 +119,15 @@ test("returns no rows without requirements, and says which inputs each group nee
 
 test("uses defaults for missing inputs and marks them", () => {
   const rows = rowsOf({ dailyActiveUsers: 1_000_000, requestsPerUserPerDay: 5, recordsPerDay: 1000, recordBytes: 100 });
-  const usualOf = (id: string) =>
+  const defaultedInputs = (id: string) =>
     rows
       .get(id)
       ?.inputs.filter(({ isUsual }) => isUsual)
       .map(({ meaning }) => meaning);
-  expect(usualOf("average-rate")).toEqual([]);
+  expect(defaultedInputs("average-rate")).toEqual([]);
   expect(rows.get("peak-rate")?.value).toBeCloseTo(173.61, 2);
-  expect(usualOf("peak-rate")).toEqual(["peak-to-average ratio"]);
-  expect(usualOf("bytes-kept")).toEqual(["retention", "replication factor"]);
+  expect(defaultedInputs("peak-rate")).toEqual(["peak-to-average ratio"]);
+  expect(defaultedInputs("bytes-kept")).toEqual(["retention", "replication factor"]);
   expect(rows.get("bytes-kept")?.value).toBe(36_500_000);
 });
 

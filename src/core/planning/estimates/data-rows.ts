@@ -116,18 +116,18 @@ function writeShardsRow(
 function shardsRow(
   dimension: "volume" | "writes",
   value: number,
-  { isUsual }: Amount,
+  { isDefault }: Amount,
   capacity: DesignCapacity | null,
   { source, ...formula }: Pick<EstimateRowSpec, "formula" | "substituted" | "inputs" | "source">,
 ): EstimateRowSpec {
-  const compare = isUsual ? compareLeniently : compareWithMin;
+  const compare = isDefault ? compareLeniently : compareWithMin;
   return {
     id: `shards-by-${dimension}`,
     title: `Shards needed for ${dimension === "volume" ? "data volume" : "writes"}`,
     value,
     unit: "count",
     ...formula,
-    source: isUsual ? `${ruleOfThumb}: ${source}` : byDefinition,
+    source: isDefault ? `${ruleOfThumb}: ${source}` : byDefinition,
     drawn: compare(capacity?.storeInstances ?? null, value, (instances) => `${formatCount(instances)} configured`),
   };
 }

@@ -16,19 +16,19 @@ export interface Term {
 export interface Amount extends Term {
   readonly value: number;
   /** True if the value is a default instead of user input. */
-  readonly isUsual: boolean;
+  readonly isDefault: boolean;
 }
 
-function amount(label: string, text: string, value: number, isUsual: boolean): Amount {
-  return { label, text, value, isUsual, inputs: [{ meaning: label, text, isUsual }] };
+function amount(label: string, text: string, value: number, isDefault: boolean): Amount {
+  return { label, text, value, isDefault, inputs: [{ meaning: label, text, isUsual: isDefault }] };
 }
 
 const fields = new Map(requirementFields.map((field) => [field.name, field]));
 
 /** Creates a term for a requirement, with the label and unit of its form field. */
-export function requirementTerm(name: RequirementField["name"], value: number, isUsual = false): Amount {
+export function requirementTerm(name: RequirementField["name"], value: number, isDefault = false): Amount {
   const { title = name, unit = "" } = fields.get(name) ?? {};
-  return amount(inSentence(title), formatSetting(value, unit), value, isUsual);
+  return amount(inSentence(title), formatSetting(value, unit), value, isDefault);
 }
 
 /** Creates a term for a requirement, using the default if it isn't set. */

@@ -60,8 +60,8 @@ export function limitGroup(requirements: Requirements, rates: RequiredRates | nu
 /** Estimates how many requests three rate-limiting algorithms allow per window. The limit defaults to the peak rate. */
 function limitRows(requirements: Requirements, peakPerSecond: number): readonly EstimateRowSpec[] {
   const { limitRequests, lastWindowRequests } = requirements;
-  const { value: windowMs, isUsual } = requirementOrDefault(requirements, "limitWindowMs");
-  const windowLabel = isUsual ? "1 s" : formatDurationMs(windowMs);
+  const { value: windowMs, isDefault } = requirementOrDefault(requirements, "limitWindowMs");
+  const windowLabel = isDefault ? "1 s" : formatDurationMs(windowMs);
   const allowed =
     limitRequests === undefined
       ? derivedTerm("limit (peak requests per window)", "count", (peakPerSecond * windowMs) / 1000)

@@ -61,7 +61,7 @@ export function trafficGroup(
         value: peak.value,
         unit: "per second",
         ...buildFormula`${average} × ${factor}`,
-        source: factor.isUsual
+        source: factor.isDefault
           ? `${ruleOfThumb}: peaks are 2× to 3× the average, or 10× for spiky traffic`
           : byDefinition,
         drawn: compareWithMin(capacity?.ratePerSecond ?? null, peak.value, formatJourneyRate),

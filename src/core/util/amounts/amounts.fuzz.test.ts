@@ -17,7 +17,7 @@ const seeded = { seed: 20_261_222, numRuns: 500 };
 const amount = fc.double({ min: 1e-3, max: 1e14, noNaN: true });
 
 /** Each row has a formatter, the field that parses its output, and the factor that converts to the field's unit. */
-const writers: readonly (readonly [name: string, write: (value: number) => string, AmountField, perValue: number])[] = [
+const formatters: readonly (readonly [name: string, write: (value: number) => string, AmountField, perValue: number])[] = [
   ["a number", (value) => formatNumber(value), {}, 1],
   ["a count", (value) => formatCount(value), {}, 1],
   ["a rate", (value) => formatRate(value), { unit: "/s" }, 1],
@@ -29,15 +29,15 @@ const writers: readonly (readonly [name: string, write: (value: number) => strin
   ["money", (value) => formatMoney(value), { unit: "$" }, 1],
 ];
 
-test.each(writers)("parses %s from its formatted text", (_name, write, field, perValue) => {
+test.each(formatters)("parses %s from its formatted text", (_name, format, field, scale) => {
   fc.assert(
     fc.property(amount, (raw) => {
       const value = Number(raw.toPrecision(3));
-      const read = parseAmount(write(value), field);
+      const read = parseAmount(format(value), field);
       expect(read).toMatchObject({ kind: "value" });
       if (read.kind !== "value") return;
       // Formatting rounds to three significant digits, so the relative error is at most 0.5%.
-      expect(Math.abs(read.value / (value * perValue) - 1)).toBeLessThanOrEqual(0.005 + 1e-9);
+      expect(Math.abs(read.value / (value * scale) - 1)).toBeLessThanOrEqual(0.005 + 1e-9);
     }),
     seeded,
   );
@@ -65,8 +65,8 @@ test("parses the editable text of any finite number back to the same number", ()
 });
 
 test("never throws or returns a value outside the field's constraints", () => {
-  const signs = fc.constantFrom(..."0123456789.,' _-+kMGTh%$€x×/^esmindBi\u202f\u0661\uff15\u00b2");
-  const text = fc.oneof(fc.string({ unit: "binary" }), fc.string({ unit: signs, maxLength: 12 }));
+  const chars = fc.constantFrom(..."0123456789.,' _-+kMGTh%$€x×/^esmindBi\u202f\u0661\uff15\u00b2");
+  const text = fc.oneof(fc.string({ unit: "binary" }), fc.string({ unit: chars, maxLength: 12 }));
   const field = fc.record({
     unit: fc.constantFrom(undefined, "ms", "min", "/s", "B", "%", "×", "$"),
     min: fc.constantFrom(undefined, 0, 1),
@@ -75,15 +75,15 @@ test("never throws or returns a value outside the field's constraints", () => {
   });
   let values = 0;
   fc.assert(
-    fc.property(text, field, (typed, rule) => {
-      const read = parseAmount(typed, rule);
+    fc.property(text, field, (input, constraints) => {
+      const read = parseAmount(input, constraints);
       if (read.kind === "problem") expect(read.message).toMatch(/^[A-Z].*\.$/);
-      const found = read.kind === "problem" ? [] : read.kind === "value" ? [read.value] : read.values;
-      for (const value of found) {
+      const parsedValues = read.kind === "problem" ? [] : read.kind === "value" ? [read.value] : read.values;
+      for (const value of parsedValues) {
         values += 1;
-        expect(value).toBeGreaterThanOrEqual(rule.min ?? Number.NEGATIVE_INFINITY);
-        expect(value).toBeLessThanOrEqual(rule.max ?? Number.POSITIVE_INFINITY);
-        expect(Number.isFinite(value) && (!rule.integer || Number.isInteger(value))).toBe(true);
+        expect(value).toBeGreaterThanOrEqual(constraints.min ?? Number.NEGATIVE_INFINITY);
+        expect(value).toBeLessThanOrEqual(constraints.max ?? Number.POSITIVE_INFINITY);
+        expect(Number.isFinite(value) && (!constraints.integer || Number.isInteger(value))).toBe(true);
       }
     }),
     { ...seeded, numRuns: 5000 },

@@ -17,7 +17,7 @@ const fields: Readonly<Record<string, AmountField>> = {
  * invalid input. "least", "most", and "whole" mark input that violates the field's minimum, maximum, or integer
  * constraint.
  */
-const spellings = String.raw`
+const inputTable = String.raw`
 typed                    | ms                | min                    | /s                | B                       | %             | count         | $               | plain
 0                        | 0                 | 0                      | 0                 | 0                       | 0             | least         | 0               | 0
 250                      | 250               | 250                    | 250               | 250                     | most          | 250           | 250             | 250
@@ -149,32 +149,32 @@ Infinity                 | –                 | –                      | – 
 `;
 
 /** Parses the text and returns the result in the table's notation. */
-function told(text: string, field: AmountField): string {
-  const read = parseAmount(text, field);
-  if (read.kind === "value") return String(read.value);
-  if (read.kind === "choice") return read.values.join(" or ");
-  return /^(?:Must be at (least|most)|Enter a (whole) number)/.exec(read.message)?.slice(1).join("") || "–";
+function parseToCell(text: string, field: AmountField): string {
+  const result = parseAmount(text, field);
+  if (result.kind === "value") return String(result.value);
+  if (result.kind === "choice") return result.values.join(" or ");
+  return /^(?:Must be at (least|most)|Enter a (whole) number)/.exec(result.message)?.slice(1).join("") || "–";
 }
 
-const [heads = [], ...rows] = spellings
+const [headers = [], ...rows] = inputTable
   .trim()
   .split("\n")
   .map((line) => line.split("|").map((cell) => cell.trim()));
-const measured = heads.slice(1);
+const fieldNames = headers.slice(1);
 
-function unescaped(text: string): string {
+function decodeEscapes(text: string): string {
   return text.replace(/\\u(.{4})/g, (_, code: string) => String.fromCharCode(Number.parseInt(code, 16)));
 }
 
 describe("parseAmount for each field type", () => {
   test("the table covers every field type and has more than 100 inputs", () => {
-    expect(measured).toEqual(Object.keys(fields));
+    expect(fieldNames).toEqual(Object.keys(fields));
     expect(rows.length).toBeGreaterThan(100);
   });
 
-  test.each(rows)("%s", (typed = "", ...meanings) => {
-    const text = unescaped(typed);
-    expect(measured.map((name) => told(text, fields[name] ?? {}))).toEqual(meanings);
+  test.each(rows)("%s", (input = "", ...expectedCells) => {
+    const text = decodeEscapes(input);
+    expect(fieldNames.map((name) => parseToCell(text, fields[name] ?? {}))).toEqual(expectedCells);
   });
 });
 
@@ -197,8 +197,8 @@ test.each<readonly [text: string, field: AmountField, meaning: string]>([
   ["1,234", { unit: "ms", min: 10 }, "1234"],
   ["1,000", { integer: true, max: 100 }, "most"],
   ["0.5", { unit: "%", min: 1 }, "50"],
-])("parses %s in the field %o as %s", (text, field, meaning) => {
-  expect(told(text, field)).toBe(meaning);
+])("parses %s in the field %o as %s", (text, field, expected) => {
+  expect(parseToCell(text, field)).toBe(expected);
 });
 
 test("returns the exact current value if the field's text is unchanged", () => {
@@ -210,8 +210,8 @@ test("returns the exact current value if the field's text is unchanged", () => {
 
 test("flags input as converted if the field will display it differently", () => {
   const isConverted = (text: string) => {
-    const read = parseAmount(text, { unit: "min" });
-    return read.kind === "value" && read.isConverted;
+    const result = parseAmount(text, { unit: "min" });
+    return result.kind === "value" && result.isConverted;
   };
   expect(["2h", "1,200", "5k"].map(isConverted)).toEqual([true, true, true]);
   expect(["5", "5 min", "1 200", "1,5"].map(isConverted)).toEqual([false, false, false, false]);
@@ -219,8 +219,8 @@ test("flags input as converted if the field will display it differently", () => 
 
 test("an error says what to enter, and formats the bound in the field's unit", () => {
   const message = (text: string, field: AmountField) => {
-    const read = parseAmount(text, field);
-    return read.kind === "problem" ? read.message : null;
+    const result = parseAmount(text, field);
+    return result.kind === "problem" ? result.message : null;
   };
   expect(message("2 GB", { unit: "min" })).toBe("Enter a duration, such as 5 ms, 90 minutes, or 1h 30m.");
   expect(message("soon", {})).toBe("Enter a number, such as 250, 10k, or 1.5M.");

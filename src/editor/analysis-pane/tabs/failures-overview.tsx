@@ -69,13 +69,13 @@ function Results({ design, report }: { readonly design: Design; readonly report:
       }
       isWarning={worst?.severity === "critical" && !worst.waitsForReview}
     >
-      <TopRisks topRisks={topRisks} more={confirmed.length + potential.length - topRisks.length} />
+      <TopRisks topRisks={topRisks} hiddenCount={confirmed.length + potential.length - topRisks.length} />
       <FailureDetails design={design} report={report} rest={rest} />
     </TabFrame>
   );
 }
 
-function TopRisks({ topRisks, more }: { readonly topRisks: readonly Risk[]; readonly more: number }) {
+function TopRisks({ topRisks, hiddenCount }: { readonly topRisks: readonly Risk[]; readonly hiddenCount: number }) {
   const confirmed = topRisks.filter(({ waitsForReview }) => !waitsForReview);
   const potential = topRisks.slice(confirmed.length);
   return (
@@ -91,7 +91,7 @@ function TopRisks({ topRisks, more }: { readonly topRisks: readonly Risk[]; read
           <RiskList risks={potential} headlineRisk={topRisks[0]} />
         </SectionBlock>
       )}
-      {more === 0 ? null : <p className={styles["quiet"]}>{more} more under Other risks.</p>}
+      {hiddenCount === 0 ? null : <p className={styles["quiet"]}>{hiddenCount} more under Other risks.</p>}
     </>
   );
 }
@@ -122,7 +122,7 @@ interface FailureDetailsProps {
 }
 
 function FailureDetails({ design, report, rest }: FailureDetailsProps) {
-  const { summary: answer, details: dataDetails } = dataHeadline(design, report.data);
+  const { summary: dataSummary, details: dataDetails } = dataHeadline(design, report.data);
   return (
     <>
       <RecentRiskChanges />
@@ -133,7 +133,7 @@ function FailureDetails({ design, report, rest }: FailureDetailsProps) {
         <p className={styles["quiet"]}>
           {report.data.stores.length === 0
             ? "The design has no data stores."
-            : [answer, dataDetails[0]].filter(Boolean).join(". ")}
+            : [dataSummary, dataDetails[0]].filter(Boolean).join(". ")}
         </p>
       </SectionBlock>
       {rest.length === 0 ? null : (

@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
-import { clientApiStore, computed } from "#tests/support/editor/report.ts";
+import { clientApiStore, analyzeFile } from "#tests/support/editor/report.ts";
 import { formatHeadroom } from "./format-headroom.ts";
 
 function headroomOf(file: Readonly<Record<string, unknown>>, load = 1): ReturnType<typeof formatHeadroom> {
-  const { design, report } = computed(file, load);
+  const { design, report } = analyzeFile(file, load);
   return formatHeadroom(design, report);
 }
 

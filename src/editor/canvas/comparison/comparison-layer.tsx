@@ -37,7 +37,7 @@ function ComparisonMarkers({ comparison }: { readonly comparison: CanvasComparis
   useFitOnce(removed.items.length > 0 && (boxes.size === 0 || removed.isMovedBelow));
   const highlightedIds = useRevealHighlighted(comparison);
   const marked = [
-    ...[...comparison.marks].flatMap(([id, { changeType, text }]) => {
+    ...[...comparison.markers].flatMap(([id, { changeType, text }]) => {
       const box = boxes.get(id);
       return box === undefined || changeType === "gone" ? [] : [{ id, sign: changeType, text, box }];
     }),

@@ -29,16 +29,16 @@ export interface RemovedItems {
  * @param notes Boxes of the current notes.
  */
 export function layoutRemovedItems(
-  { earlier, marks }: CanvasComparison,
-  cards: ReadonlyMap<string, Box>,
+  { earlier, markers }: CanvasComparison,
+  currentBoxes: ReadonlyMap<string, Box>,
   notes: readonly Box[],
 ): RemovedItems {
-  const isRemoved = (id: string) => marks.get(id)?.changeType === "gone";
+  const isRemoved = (id: string) => markers.get(id)?.changeType === "gone";
   const earlierScene = sceneOf(earlier, isContainerKind);
-  const sharedCount = [...cards.keys()].filter((id) => earlier.nodes.has(id)).length;
-  const offset = computeOffsetBelow(earlierScene, isRemoved, [...cards.values(), ...notes], sharedCount);
+  const sharedCount = [...currentBoxes.keys()].filter((id) => earlier.nodes.has(id)).length;
+  const offset = computeOffsetBelow(earlierScene, isRemoved, [...currentBoxes.values(), ...notes], sharedCount);
   const scene = offset === null ? earlierScene : translateScene(earlierScene, offset);
-  const occupied = new Map(cards);
+  const occupied = new Map(currentBoxes);
   const removedNodes = [...scene.nodeBoxes].flatMap(([id, box]): readonly RemovedItem[] => {
     if (!isRemoved(id)) return [];
     const free = findFreePosition(box, [...occupied.values(), ...notes]);
@@ -82,11 +82,11 @@ function computeOffsetBelow(
   occupied: readonly Box[],
   sharedCount: number,
 ): Offset | null {
-  const gone = [...nodeBoxes].flatMap(([id, box]) => (isRemoved(id) ? [box] : []));
-  if (gone.length <= maxInlineRemovals || 2 * sharedCount > gone.length) return null;
+  const removedBoxes = [...nodeBoxes].flatMap(([id, box]) => (isRemoved(id) ? [box] : []));
+  if (removedBoxes.length <= maxInlineRemovals || 2 * sharedCount > removedBoxes.length) return null;
   const containerBoxes = containers.flatMap(({ id, box }) => (isRemoved(id) ? [box] : []));
   const annotationBoxes = annotations.flatMap(({ annotation, box }) => (isRemoved(annotation.id) ? [box] : []));
-  const all = [...gone, ...containerBoxes, ...annotationBoxes];
+  const all = [...removedBoxes, ...containerBoxes, ...annotationBoxes];
   if (!all.some((box) => occupied.some((other) => overlaps(box, other)))) return null;
   const [from, currentBounds] = [boundingBoxOf(all), boundingBoxOf(occupied)];
   return { x: currentBounds.x - from.x, y: currentBounds.y + currentBounds.height + diagramGap - from.y };

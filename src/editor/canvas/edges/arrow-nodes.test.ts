@@ -36,14 +36,14 @@ test("the box of an arrow annotation spans from the border of its attached node 
 test("withArrowBoxes reuses an unchanged arrow and omits one attached to a missing node", () => {
   const before = new Map(nodesOf(arrow).map((node) => [node.id, node]));
   expect(nodesOf(arrow, before).find(({ id }) => id === "arrow")).toBe(before.get("arrow"));
-  const lost = { ...arrow, ends: [{ at: "gone" }, { x: 0, y: 0 }] };
-  expect(nodesOf(lost).map(({ id }) => id)).toEqual(["api"]);
+  const dangling = { ...arrow, ends: [{ at: "gone" }, { x: 0, y: 0 }] };
+  expect(nodesOf(dangling).map(({ id }) => id)).toEqual(["api"]);
 });
 
 test("storedPositionAfterMove offsets an arrow by the drag distance and returns a node's new position", () => {
-  const [api, drawn] = nodesOf(arrow);
-  if (api === undefined || drawn === undefined) throw new Error("The component or the arrow is missing");
-  const to = { x: drawn.position.x + 7, y: drawn.position.y - 3 };
-  expect(storedPositionAfterMove(drawn, drawn.position, to)).toEqual({ x: 307, y: 97 });
+  const [api, arrowNode] = nodesOf(arrow);
+  if (api === undefined || arrowNode === undefined) throw new Error("The component or the arrow is missing");
+  const to = { x: arrowNode.position.x + 7, y: arrowNode.position.y - 3 };
+  expect(storedPositionAfterMove(arrowNode, arrowNode.position, to)).toEqual({ x: 307, y: 97 });
   expect(storedPositionAfterMove(api, { x: 0, y: 0 }, { x: 5, y: 6 })).toEqual({ x: 5, y: 6 });
 });

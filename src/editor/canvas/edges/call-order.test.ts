@@ -5,11 +5,11 @@ import { numberCalls } from "./call-numbers.ts";
 
 function designOf(kind: string, edges: readonly Partial<DesignEdge>[]): Design {
   const targets = edges.map((_, index) => ({ id: `t${index}`, kind: "service" }));
-  const drawn = edges.map((edge, index) => ({ id: `e${index}`, source: "from", target: `t${index}`, ...edge }));
+  const fullEdges = edges.map((edge, index) => ({ id: `e${index}`, source: "from", target: `t${index}`, ...edge }));
   return {
     ...emptyDesign("Shop"),
     nodes: new Map([{ id: "from", kind }, ...targets].map((node) => [node.id, node])),
-    edges: new Map(drawn.map((edge) => [edge.id, edge])),
+    edges: new Map(fullEdges.map((edge) => [edge.id, edge])),
   };
 }
 

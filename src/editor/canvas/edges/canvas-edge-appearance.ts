@@ -68,7 +68,7 @@ export function splitLabel(
 
 /** An edge counts as unchanged only if its target is also unchanged. */
 export function isUnchangedEdge(comparison: CanvasComparison | null, id: string, target: string): boolean {
-  return comparison !== null && !comparison.marks.has(id) && !comparison.marks.has(target);
+  return comparison !== null && !comparison.markers.has(id) && !comparison.markers.has(target);
 }
 
 export function isEdgeOffSlide(slide: Presentation | null, source: string, target: string): boolean {

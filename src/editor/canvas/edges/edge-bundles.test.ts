@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { type BundleStyle, groupIntoBundles, headsPath, linesPath } from "./edge-bundles.ts";
 
-const route = (...places: (readonly [number, number])[]) => ({
-  points: places.map(([x, y]) => ({ x, y })),
+const route = (...coordinates: (readonly [number, number])[]) => ({
+  points: coordinates.map(([x, y]) => ({ x, y })),
   label: { x: 0, y: 0 },
 });
 const right = route([0, 0], [200, 0]);
@@ -10,7 +10,7 @@ const down = route([0, 50], [100, 50], [100, 300]);
 const plain: BundleStyle = { strokeStyle: "solid", width: 2, state: "ok", isDimmed: false, isSelected: false };
 
 test("groupIntoBundles merges nearby edges with the same style", () => {
-  const looks = Object.entries<BundleStyle>({
+  const styles = Object.entries<BundleStyle>({
     plain,
     wider: { ...plain, width: 2.2 },
     over: { ...plain, state: "over" },
@@ -19,8 +19,8 @@ test("groupIntoBundles merges nearby edges with the same style", () => {
     selected: { ...plain, isSelected: true },
     away: plain,
   });
-  const routes = new Map(looks.map(([id]) => [id, id === "away" ? route([9000, 0], [9200, 0]) : right]));
-  expect(groupIntoBundles(looks, routes).map(({ ids }) => ids.join())).toEqual([
+  const routes = new Map(styles.map(([id]) => [id, id === "away" ? route([9000, 0], [9200, 0]) : right]));
+  expect(groupIntoBundles(styles, routes).map(({ ids }) => ids.join())).toEqual([
     "plain,wider",
     "over",
     "dashed",

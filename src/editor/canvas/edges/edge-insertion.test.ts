@@ -41,10 +41,10 @@ test("findFreeCenterInColumn moves a node up or down to avoid overlapping others
     { x: 0, y: 0, ...size },
     { x: 294, y: 0, ...size },
   ];
-  const wanted = { x: 244, y: 38 };
-  const { x, y } = findFreeCenterInColumn(others, wanted, size);
-  expect(x).toBe(wanted.x);
-  expect(Math.abs(y - wanted.y)).toBeGreaterThanOrEqual(76);
-  expect(Math.abs(y - wanted.y)).toBeLessThan(200);
-  expect(findFreeCenterInColumn([], wanted, size)).toBe(wanted);
+  const preferred = { x: 244, y: 38 };
+  const { x, y } = findFreeCenterInColumn(others, preferred, size);
+  expect(x).toBe(preferred.x);
+  expect(Math.abs(y - preferred.y)).toBeGreaterThanOrEqual(76);
+  expect(Math.abs(y - preferred.y)).toBeLessThan(200);
+  expect(findFreeCenterInColumn([], preferred, size)).toBe(preferred);
 });

@@ -3,7 +3,7 @@ import type { Design } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
 import { suggestEdgeLabels } from "./edge-label-suggestions.ts";
 
-const offered = (from: string, to: string) => {
+const suggestionsFor = (from: string, to: string) => {
   const nodes = new Map([
     ["a", { id: "a", kind: from }],
     ["b", { id: "b", kind: to }],
@@ -20,6 +20,6 @@ test.each([
   ["service", "cache", ["GET", "SET"]],
   ["service", "queue", ["publish"]],
   ["stream", "worker", ["consume"]],
-])("the label suggestions for an edge from a %s to a %s are %j", (from, to, words) => {
-  expect(offered(from, to)).toEqual(words);
+])("the label suggestions for an edge from a %s to a %s are %j", (from, to, labels) => {
+  expect(suggestionsFor(from, to)).toEqual(labels);
 });

@@ -32,9 +32,9 @@ describe("routeMoved", () => {
     const earlier = new Map(boxes);
     boxes.set("n50", { x: 15_000, y: 200, width: 194, height: 76 });
     const after = routeMoved(design, boxes, earlier, before);
-    const whole = routeAll(design.edges.values(), boxes, new Map());
+    const allRoutes = routeAll(design.edges.values(), boxes, new Map());
     for (const [id, route] of after) {
-      if (id === "e50" || id === "e51") expect(route.points).toEqual(whole.get(id)?.points);
+      if (id === "e50" || id === "e51") expect(route.points).toEqual(allRoutes.get(id)?.points);
       else expect(route).toBe(before.get(id));
     }
     expect(after.get("e50")).not.toBe(before.get("e50"));
@@ -68,8 +68,8 @@ describe("routeMoved", () => {
     const after = routeMoved(design, boxes, earlier, before);
     expect(findRouteTranslation(before.get("e42"), after.get("e42"))).toEqual({ x: 24, y: 160 });
     expect(findRouteTranslation(before.get("e40"), after.get("e40"))).toBeNull();
-    const whole = routeAll(design.edges.values(), boxes, new Map());
-    for (const [id, route] of whole) expect(after.get(id)?.points).toEqual(route.points);
+    const allRoutes = routeAll(design.edges.values(), boxes, new Map());
+    for (const [id, route] of allRoutes) expect(after.get(id)?.points).toEqual(route.points);
   });
 });
 

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { middleSegments } from "./middle-segments.ts";
 
 test("middleSegments skips the end segments and marks pinned ones", () => {
-  const line = [
+  const points = [
     { x: 0, y: 0 },
     { x: 40, y: 0 },
     { x: 40, y: 60 },
@@ -10,10 +10,10 @@ test("middleSegments skips the end segments and marks pinned ones", () => {
     { x: 90, y: 20 },
     { x: 120, y: 20 },
   ];
-  expect(middleSegments(line, [{ axis: "y", at: 60 }])).toEqual([
+  expect(middleSegments(points, [{ axis: "y", at: 60 }])).toEqual([
     { axis: "x", at: 40, ordinal: 1, center: { x: 40, y: 30 }, isPinned: false },
     { axis: "y", at: 60, ordinal: 2, center: { x: 65, y: 60 }, isPinned: true },
     { axis: "x", at: 90, ordinal: 3, center: { x: 90, y: 40 }, isPinned: false },
   ]);
-  expect(middleSegments(line.slice(0, 2), [])).toEqual([]);
+  expect(middleSegments(points.slice(0, 2), [])).toEqual([]);
 });

@@ -10,6 +10,6 @@ test.each([
   ["just above", { x: 150, y: -60 }, { x: 150, y: -76 }],
   ["to the left", { x: -120, y: 38 }, { x: -197, y: 38 }],
   ["diagonally below", { x: 300, y: 260 }, { x: 300, y: 260 }],
-])("positions the new node if a connection is dropped %s", (_name, released, middle) => {
-  expect(computeNewNodeCenter(caller, released)).toEqual(middle);
+])("positions the new node if a connection is dropped %s", (_name, released, center) => {
+  expect(computeNewNodeCenter(caller, released)).toEqual(center);
 });

@@ -3,23 +3,23 @@ import { expect, test } from "vitest";
 import type { Position } from "#src/core/design/document.ts";
 import { simplifyStroke, toStoredStroke } from "./stroke.ts";
 
-const place = fc.record({ x: fc.integer({ min: -500, max: 500 }), y: fc.integer({ min: -500, max: 500 }) });
+const positionArbitrary = fc.record({ x: fc.integer({ min: -500, max: 500 }), y: fc.integer({ min: -500, max: 500 }) });
 
 function distance(point: Position, line: readonly Position[]): number {
-  const to = ([from, end]: readonly [Position, Position]) => {
+  const distanceToSegment = ([from, end]: readonly [Position, Position]) => {
     const [dx, dy] = [end.x - from.x, end.y - from.y];
     const square = dx ** 2 + dy ** 2;
     const at = square === 0 ? 0 : ((point.x - from.x) * dx + (point.y - from.y) * dy) / square;
-    const near = Math.max(0, Math.min(1, at));
-    return Math.hypot(from.x + near * dx - point.x, from.y + near * dy - point.y);
+    const clamped = Math.max(0, Math.min(1, at));
+    return Math.hypot(from.x + clamped * dx - point.x, from.y + clamped * dy - point.y);
   };
-  return Math.min(...line.slice(1).map((end, index) => to([line[index] ?? end, end])));
+  return Math.min(...line.slice(1).map((end, index) => distanceToSegment([line[index] ?? end, end])));
 }
 
 test("a simplified stroke stays within the tolerance of every input point", () => {
   fc.assert(
     fc.property(
-      fc.array(place, { minLength: 2, maxLength: 60 }),
+      fc.array(positionArbitrary, { minLength: 2, maxLength: 60 }),
       fc.integer({ min: 1, max: 40 }),
       (points, tolerance) => {
         const line = simplifyStroke(points, tolerance);

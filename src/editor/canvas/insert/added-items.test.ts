@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
-import { typed } from "#tests/support/editor/typed-design.ts";
+import { applyQuickAdd } from "#tests/support/editor/typed-design.ts";
 import { findAddedItems } from "./added-items.ts";
 
 test("findAddedItems returns only new nodes and edges, at their final positions", () => {
-  const before = typed("api -> redis").design;
-  const { design: after } = typed("api ~> kafka; eu-west { worker }", before);
+  const before = applyQuickAdd("api -> redis").design;
+  const { design: after } = applyQuickAdd("api ~> kafka; eu-west { worker }", before);
   const { nodes, containers, edges } = findAddedItems(before, after);
   expect(nodes.map(({ node }) => node.name)).toEqual(["Kafka", "Worker"]);
   expect(containers.map(({ node }) => node.name)).toEqual(["eu-west"]);
@@ -15,12 +15,12 @@ test("findAddedItems returns only new nodes and edges, at their final positions"
 });
 
 test("findAddedItems includes new notes and nodes that move into a group", () => {
-  const before = typed("web -> api -> pg\nvpc { redis }").design;
-  const { design: after } = typed("vpc { api } # private\npg # ten years of bookings", before);
+  const before = applyQuickAdd("web -> api -> pg\nvpc { redis }").design;
+  const { design: after } = applyQuickAdd("vpc { api } # private\npg # ten years of bookings", before);
   const { nodes, notes } = findAddedItems(before, after);
   expect(notes.map(({ note }) => note.text)).toEqual(["private", "ten years of bookings"]);
   expect(nodes.map(({ node }) => node.name)).toEqual(["API"]);
   // If a new group surrounds nodes that don't move, only the group is previewed.
-  const around = findAddedItems(before, typed("eu { web, api }", before).design);
+  const around = findAddedItems(before, applyQuickAdd("eu { web, api }", before).design);
   expect([around.nodes, around.containers.map(({ node }) => node.name)]).toEqual([[], ["EU"]]);
 });

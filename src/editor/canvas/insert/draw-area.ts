@@ -1,6 +1,6 @@
 import type { Box } from "#src/core/design/geometry/box.ts";
 import { describeItems } from "#src/editor/session/describe-items.ts";
-import { componentToPlace } from "#src/editor/shared/node-creation.ts";
+import { pendingComponent } from "#src/editor/shared/node-creation.ts";
 import { plainKind } from "#src/editor/shared/node-suggestions.ts";
 import type { CanvasTools } from "../canvas-context.ts";
 import { isContainerKind } from "../canvas-store.ts";
@@ -34,7 +34,7 @@ export function drawArea(tools: CanvasTools, box: Box): void {
     addAnnotationAt(tools, tool.write, center, isLarge ? box : undefined);
     return;
   }
-  const nodeSpec = componentToPlace(tool);
+  const nodeSpec = pendingComponent(tool);
   if (nodeSpec === null) return;
   const inside = outermost(design, findEnclosedNodes(tools, box));
   const isContainer = isContainerKind(nodeSpec.kind) || (nodeSpec.kind === plainKind && inside.length > 0);

@@ -7,9 +7,9 @@ import { findSpaceForText, moveBelowText } from "./drop-positions.ts";
 const size = { width: 200, height: 100 };
 
 /** Fakes a 1,000 × 600 viewport at the origin, with nodes and notes in the given boxes. */
-function toolsWith(cards: readonly Box[], notes: readonly Box[] = []): CanvasTools {
+function toolsWith(nodeBoxes: readonly Box[], notes: readonly Box[] = []): CanvasTools {
   const boxes = new Map([
-    ...cards.map((box, index) => [`node-${index}`, box] as const),
+    ...nodeBoxes.map((box, index) => [`node-${index}`, box] as const),
     ...notes.map((box, index) => [`note-${index}`, box] as const),
   ]);
   const design = {
@@ -33,9 +33,9 @@ describe("findSpaceForText", () => {
   });
 
   it("returns a free position in the viewport if there is one", () => {
-    const card = { x: 400, y: 200, width: 194, height: 200 };
-    const at = findSpaceForText(toolsWith([card]), size);
-    expect(overlaps(at, card)).toBe(false);
+    const nodeBox = { x: 400, y: 200, width: 194, height: 200 };
+    const at = findSpaceForText(toolsWith([nodeBox]), size);
+    expect(overlaps(at, nodeBox)).toBe(false);
     expect(Math.abs(at.x - 500)).toBeLessThanOrEqual(400);
     expect(Math.abs(at.y - 300)).toBeLessThanOrEqual(250);
   });

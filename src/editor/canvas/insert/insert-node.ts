@@ -31,7 +31,7 @@ export function insertNewNode(tools: CanvasTools, nodeSpec: ComponentChoice, cen
       tools,
       id,
       { center: findFreeCenterInColumn(getObstacleBoxes(tools), center, nodeSize) },
-      { part: nodeSpec },
+      { component: nodeSpec },
     )
   );
 }
@@ -69,7 +69,7 @@ export function insertChoice(
       args,
     );
   }
-  const node = createConnectedNode(tools, design.edges.get(id)?.source ?? "", choice.part, placement, choice.name);
+  const node = createConnectedNode(tools, design.edges.get(id)?.source ?? "", choice.component, placement, choice.name);
   if (node === null) return false;
   const args = { id, node, secondId: secondHalfId(design, id, node.id), kinds: kindDirectory };
   if (!session.runOrNotify(formatInsertionLabel(design, node.name ?? node.id, id), addBetween, args)) return false;
@@ -92,7 +92,7 @@ export function previewInsertion(
     const inserted = insertInEdge(design, { id, node: choice.existingId, secondId, kinds: kindDirectory });
     return inserted.ok ? inserted.value : null;
   }
-  const node = createConnectedNode(tools, design.edges.get(id)?.source ?? "", choice.part, placement, choice.name);
+  const node = createConnectedNode(tools, design.edges.get(id)?.source ?? "", choice.component, placement, choice.name);
   if (node === null) return null;
   const added = addBetween(design, { id, node, secondId: secondHalfId(design, id, node.id), kinds: kindDirectory });
   return added.ok ? added.value : null;

@@ -33,13 +33,13 @@ export function KindPicker() {
       <NodeSuggestionList
         heading={`Change ${name} to`}
         find={(query) =>
-          suggestNextNodes(design, caller, query).filter(({ selection }) => "part" in selection && !selection.name)
+          suggestNextNodes(design, caller, query).filter(({ selection }) => "component" in selection && !selection.name)
         }
         onHighlight={() => undefined}
         onSelect={({ title, selection }) => {
           close();
-          if ("part" in selection)
-            session.runOrNotify(`Change ${name} to ${title}`, changeNodeKind, { id, nodeSpec: selection.part });
+          if ("component" in selection)
+            session.runOrNotify(`Change ${name} to ${title}`, changeNodeKind, { id, nodeSpec: selection.component });
         }}
       />
     </AnchoredPopover>

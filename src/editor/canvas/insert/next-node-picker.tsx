@@ -36,7 +36,7 @@ function OpenNextNodePicker({ step }: { readonly step: NextNodeRequest }) {
     close();
     if (step.insertEdgeId !== undefined) insertChoice(tools, step.insertEdgeId, step.placement, selection);
     else if ("existingId" in selection) connect(session, { from }, selection.existingId);
-    else placeConnectedNode(tools, from, selection.part, step.placement, selection.name);
+    else placeConnectedNode(tools, from, selection.component, step.placement, selection.name);
   }
 
   return (
@@ -80,7 +80,7 @@ function previewChoice(
     const connected = connectNodes(design, { edge: newEdge(design, from, selection.existingId), kinds: kindDirectory });
     return connected.ok ? connected.value : null;
   }
-  const node = createConnectedNode(tools, from, selection.part, placement, selection.name);
+  const node = createConnectedNode(tools, from, selection.component, placement, selection.name);
   const added = node === null ? null : addConnectedNode(design, { node, source: from });
   return added?.ok === true ? added.value : null;
 }

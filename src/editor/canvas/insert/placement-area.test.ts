@@ -18,18 +18,18 @@ function toolsWith(frame: Pick<Box, "width" | "height">, boxes: ReadonlyMap<stri
 }
 
 /** Adds nodes one by one, each next to the caller that `callerOf` returns. */
-function added(
+function addNodes(
   frame: Pick<Box, "width" | "height">,
-  parts: number,
-  callerOf: (part: number) => number,
+  count: number,
+  callerOf: (index: number) => number,
 ): readonly Box[] {
   const boxes = new Map<string, Box>([["0", { x: 0, y: 0, ...nodeSize }]]);
-  for (let part = 1; part < parts; part += 1) {
-    const caller = String(callerOf(part));
+  for (let index = 1; index < count; index += 1) {
+    const caller = String(callerOf(index));
     const from = boxes.get(caller);
     if (from === undefined) throw new Error(`Node ${caller} doesn't exist`);
-    const way = chooseNextDirection(toolsWith(frame, boxes), caller);
-    boxes.set(String(part), { ...findFreePositionNextTo([...boxes.values()], from, way, nodeSize), ...nodeSize });
+    const direction = chooseNextDirection(toolsWith(frame, boxes), caller);
+    boxes.set(String(index), { ...findFreePositionNextTo([...boxes.values()], from, direction, nodeSize), ...nodeSize });
   }
   return [...boxes.values()];
 }
@@ -39,11 +39,11 @@ const widthOf = (boxes: readonly Box[]) =>
 
 describe("placing the next node", () => {
   it("extends the row to the right on a landscape canvas", () => {
-    expect(added(laptop, 12, (part) => part - 1).map(({ y }) => y)).toEqual(Array.from({ length: 12 }, () => 0));
+    expect(addNodes(laptop, 12, (index) => index - 1).map(({ y }) => y)).toEqual(Array.from({ length: 12 }, () => 0));
   });
 
   it("continues downward on a portrait canvas once names would become too small", () => {
-    const boxes = added(tablet, 6, (part) => part - 1);
+    const boxes = addNodes(tablet, 6, (index) => index - 1);
     expect(boxes.map(({ x, y }) => [x / 294, y / 114])).toEqual([
       [0, 0],
       [1, 0],
@@ -55,11 +55,11 @@ describe("placing the next node", () => {
   });
 
   it("places the node below its caller if the positions to the right are taken", () => {
-    expect(added(laptop, 5, () => 0).at(-1)).toMatchObject({ x: 0, y: 114 });
+    expect(addNodes(laptop, 5, () => 0).at(-1)).toMatchObject({ x: 0, y: 114 });
   });
 
   it("keeps the diagram narrow on a portrait canvas if one node calls many", () => {
-    const boxes = added(tablet, 10, (part) => Math.min(part - 1, 3));
+    const boxes = addNodes(tablet, 10, (index) => Math.min(index - 1, 3));
     expect(widthOf(boxes) * 0.65).toBeLessThanOrEqual(tablet.width);
     expect(new Set(boxes.map(({ x, y }) => `${x} ${y}`)).size).toBe(10);
   });

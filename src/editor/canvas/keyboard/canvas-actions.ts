@@ -1,7 +1,7 @@
 import { useMemo } from "react";
 import { type Action, alwaysEnabled } from "#src/editor/session/actions.ts";
 import type { SessionState } from "#src/editor/session/session.ts";
-import { componentToPlace, isCallable, selectedCaller } from "#src/editor/shared/node-creation.ts";
+import { pendingComponent, isCallable, selectedCaller } from "#src/editor/shared/node-creation.ts";
 import { showFindingsOf } from "#src/editor/ui-store/pane-slices.ts";
 import { useRegisteredActions } from "#src/editor/ui-store/use-session.ts";
 import type { CanvasTools } from "../canvas-context.ts";
@@ -32,7 +32,7 @@ const requireRenamable = ({ design, selectedNodes, selectedEdges }: SessionState
     : null;
 };
 const requireChosenComponent = ({ tool }: SessionState) =>
-  componentToPlace(tool) === null ? "Choose a component in the component palette first." : null;
+  pendingComponent(tool) === null ? "Choose a component in the component palette first." : null;
 
 /** Registers the canvas actions for menus, the command palette, and keyboard shortcuts. */
 export function useCanvasActions(tools: CanvasTools): void {
@@ -220,7 +220,7 @@ function canvasActions(tools: CanvasTools): readonly Action[] {
       shortcuts: [],
       disabledReason: requireChosenComponent,
       run: () => {
-        const nodeSpec = componentToPlace(state().tool);
+        const nodeSpec = pendingComponent(state().tool);
         if (nodeSpec !== null) placeNodeInView(tools, nodeSpec);
       },
     },
@@ -231,7 +231,7 @@ function canvasActions(tools: CanvasTools): readonly Action[] {
       shortcuts: [],
       disabledReason: requireChosenComponent,
       run: () => {
-        const nodeSpec = componentToPlace(state().tool);
+        const nodeSpec = pendingComponent(state().tool);
         if (nodeSpec === null) return;
         const caller = selectedCaller(state());
         if (caller === null || !isCallable(nodeSpec.kind)) {

@@ -1,5 +1,5 @@
 import { useLayoutEffect } from "react";
-import { componentToPlace } from "#src/editor/shared/node-creation.ts";
+import { pendingComponent } from "#src/editor/shared/node-creation.ts";
 import { isComposing } from "#src/editor/widgets/composing.ts";
 import type { CanvasTools } from "../canvas-context.ts";
 import { itemIdAt } from "../focus.ts";
@@ -106,7 +106,7 @@ function handleEscape({ canvas, session }: CanvasTools): boolean {
 function handleEnter(tools: CanvasTools, event: KeyboardEvent): boolean {
   const { session } = tools;
   const { design, selectedNodes, selectedEdges, tool } = session.store.getState();
-  const nodeSpec = componentToPlace(tool);
+  const nodeSpec = pendingComponent(tool);
   if (nodeSpec !== null) {
     if (event.key === "Enter") placeNodeInView(tools, nodeSpec);
     return event.key === "Enter";

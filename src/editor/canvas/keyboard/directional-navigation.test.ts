@@ -3,14 +3,14 @@ import type { Design } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
 import { findFreePositionNextTo, findNeighborInDirection } from "./directional-navigation.ts";
 
-const card = (x: number, y: number) => ({ x, y, width: 194, height: 76 });
+const nodeBox = (x: number, y: number) => ({ x, y, width: 194, height: 76 });
 
 describe("findNeighborInDirection", () => {
   const boxes = new Map([
-    ["a", card(0, 0)],
-    ["near", card(250, 0)],
-    ["called", card(500, 20)],
-    ["below", card(0, 200)],
+    ["a", nodeBox(0, 0)],
+    ["near", nodeBox(250, 0)],
+    ["called", nodeBox(500, 20)],
+    ["below", nodeBox(0, 200)],
   ]);
   const design: Design = {
     ...emptyDesign("Walk"),
@@ -37,19 +37,19 @@ describe("findFreePositionNextTo", () => {
   const size = { width: 194, height: 76 };
 
   it("places the box next to the source in the given direction", () => {
-    expect(findFreePositionNextTo([], card(0, 0), "right", size)).toEqual({ x: 294, y: 0 });
-    expect(findFreePositionNextTo([], card(0, 0), "up", size)).toEqual({ x: 0, y: -114 });
+    expect(findFreePositionNextTo([], nodeBox(0, 0), "right", size)).toEqual({ x: 294, y: 0 });
+    expect(findFreePositionNextTo([], nodeBox(0, 0), "up", size)).toEqual({ x: 0, y: -114 });
   });
 
   it("never overlaps another node", () => {
-    const taken = [card(0, 0)];
+    const taken = [nodeBox(0, 0)];
     for (let count = 0; count < 12; count += 1) {
-      const place = findFreePositionNextTo(taken, card(0, 0), "right", size);
+      const position = findFreePositionNextTo(taken, nodeBox(0, 0), "right", size);
       for (const box of taken) {
-        const isApart = Math.abs(box.x - place.x) >= 194 || Math.abs(box.y - place.y) >= 76;
+        const isApart = Math.abs(box.x - position.x) >= 194 || Math.abs(box.y - position.y) >= 76;
         expect(isApart).toBe(true);
       }
-      taken.push(card(place.x, place.y));
+      taken.push(nodeBox(position.x, position.y));
     }
   });
 });

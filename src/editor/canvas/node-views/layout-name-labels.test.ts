@@ -1,19 +1,19 @@
 import { expect, test } from "vitest";
 import { layoutNameLabels } from "./layout-name-labels.ts";
 
-const card = (x: number, y: number) => ({ x, y, width: 194, height: 76 });
+const nodeBox = (x: number, y: number) => ({ x, y, width: 194, height: 76 });
 const boxes = new Map([
   ["eu", { x: 0, y: 0, width: 900, height: 600 }],
   ["tiny", { x: 0, y: 2000, width: 120, height: 80 }],
-  ["a", card(100, 200)],
-  ["b", card(300, 200)],
-  ["c", card(100, 900)],
+  ["a", nodeBox(100, 200)],
+  ["b", nodeBox(300, 200)],
+  ["c", nodeBox(100, 900)],
 ]);
-const name = (id: string, isWanted = false) => ({
+const name = (id: string, isRequired = false) => ({
   id,
   name: `Node ${id}`,
   anchor: "card" as const,
-  isRequired: isWanted,
+  isRequired,
 });
 const idsOf = (placed: ReturnType<typeof layoutNameLabels>) => placed.map(({ id }) => id);
 

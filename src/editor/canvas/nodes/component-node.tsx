@@ -29,7 +29,7 @@ export const ComponentNode = memo(function ComponentNode({ data, selected, dragg
   const { id } = data.record;
   const hasMetrics = useSession((state) => state.redaction?.includes(id) ?? shouldShowMetrics(state));
   const isOutlined = useUi(outlinesSlice, (lists) => lists.at(-1)?.includes(id) ?? false);
-  const remark = useUi(nodeNotesSlice, (remarks) => remarks?.get(id));
+  const note = useUi(nodeNotesSlice, (notes) => notes?.get(id));
   const risks = useSession((state) => (hasMetrics ? getRiskSummary(state.report, id) : undefined));
   const caption = useSession(({ design, whatIfEffects }) =>
     hasMetrics ? whatIfCaption(design, catalog, whatIfEffects, id) : null,
@@ -42,7 +42,7 @@ export const ComponentNode = memo(function ComponentNode({ data, selected, dragg
   const isTarget = useCanvas((state) => state.connection?.hoveredNodeId === id);
   const isRenaming = useCanvas((state) => state.renaming === id);
   const isHighlighted = isTarget || isOutlined;
-  const displayProps = { hasMetrics, caption, remark, risks, live, impact, isDimmed, isFar, isHighlighted, isRenaming };
+  const displayProps = { hasMetrics, caption, note, risks, live, impact, isDimmed, isFar, isHighlighted, isRenaming };
   return <NodeBody record={data.record} selected={selected} dragging={dragging} {...displayProps} />;
 }, areRenderPropsEqual);
 
@@ -51,7 +51,7 @@ interface NodeBodyProps extends Pick<NodeProps<DesignFlowNode>, "selected" | "dr
   readonly hasMetrics: boolean;
   /** Replaces the usual caption while a what-if changes the component. */
   readonly caption: string | null;
-  readonly remark: string | undefined;
+  readonly note: string | undefined;
   readonly risks: RiskSummary | undefined;
   readonly live: Parameters<typeof simulatedNodeAppearance>[1] | undefined;
   readonly impact: Parameters<typeof blastRadiusAppearance>[1] | undefined;
@@ -71,7 +71,7 @@ function NodeBody(props: NodeBodyProps) {
     selected,
     dragging,
     hasMetrics,
-    remark,
+    note,
     risks,
     live,
     impact,
@@ -121,7 +121,7 @@ function NodeBody(props: NodeBodyProps) {
           kind={kind.id}
           name={appearance.name}
           caption={appearance.caption}
-          instancesText={remark ?? formatInstanceCount(record, kind)}
+          instancesText={note ?? formatInstanceCount(record, kind)}
           isRenaming={isRenaming}
         />
       ) : (

@@ -14,8 +14,8 @@ function withFrames(...frames: readonly Annotation[]): Design {
 }
 
 test("slidesOf returns an overview and one slide per journey if the design has no frames", () => {
-  const [whole, read, write] = slidesOf(shop, boxes);
-  expect([whole?.name, whole?.shown]).toEqual([shop.name, null]);
+  const [overview, read, write] = slidesOf(shop, boxes);
+  expect([overview?.name, overview?.shown]).toEqual([shop.name, null]);
   expect([...(read?.fitIds ?? [])].sort()).toEqual(["api", "cache", "db", "reader"]);
   expect(read?.shown?.has("zone")).toBe(true);
   expect(write?.shown?.has("reader")).toBe(false);
@@ -28,14 +28,14 @@ test("slidesOf sorts frames by explicit order, then row by row", () => {
     text: id,
     ...(order === undefined ? {} : { order }),
   });
-  const places = new Map<string, Box>([
+  const frameBoxes = new Map<string, Box>([
     ...boxes,
     ["below", { x: -20, y: 400, width: 300, height: 200 }],
     ["right", { x: 600, y: -40, width: 300, height: 200 }],
     ["left", { x: -20, y: -20, width: 300, height: 200 }],
     ["first", { x: 900, y: 900, width: 300, height: 200 }],
   ]);
-  const slides = slidesOf(withFrames(frame("below"), frame("right"), frame("left"), frame("first", 0)), places);
+  const slides = slidesOf(withFrames(frame("below"), frame("right"), frame("left"), frame("first", 0)), frameBoxes);
   expect(slides.map(({ name }) => name)).toEqual(["first", "left", "right", "below"]);
   expect(slides[1]?.shown?.has("reader")).toBe(true);
   expect(slides[1]?.shown?.has("db")).toBe(false);

@@ -2,20 +2,20 @@ import { expect, test } from "vitest";
 import { kindDirectory } from "#library/catalog.ts";
 import type { Annotation } from "#src/core/design/document.ts";
 import { sceneOf } from "#src/core/design/geometry/scene.ts";
-import { drawnLines } from "#tests/support/io/text-syntax.ts";
+import { applyTextSyntax } from "#tests/support/io/text-syntax.ts";
 import { listOutlineEntries } from "./outline-entries.ts";
 
 test("listOutlineEntries describes every item in reading order, including edge endpoints and labels", () => {
-  const { design: drawn } = drawnLines(
+  const { design: base } = applyTextSyntax(
     "fans -> eu-west { api x4 -> pg: reserve }\napi ~> mail worker\nmail worker ..> fans\npg # no seat is sold twice",
   );
-  const more: readonly Annotation[] = [
+  const extraAnnotations: readonly Annotation[] = [
     { id: "map", type: "image", text: "Seat map", position: { x: 0, y: 900 } },
     { id: "free", type: "arrow", text: "later?", ends: [{ at: "map" }, { at: "fans" }], position: { x: 0, y: 950 } },
   ];
   const design = {
-    ...drawn,
-    annotations: new Map([...drawn.annotations, ...more.map((item) => [item.id, item] as const)]),
+    ...base,
+    annotations: new Map([...base.annotations, ...extraAnnotations.map((item) => [item.id, item] as const)]),
   };
   const { nodeBoxes, containers, annotations } = sceneOf(design, kindDirectory.isContainer);
   const boxes = new Map([
@@ -23,9 +23,9 @@ test("listOutlineEntries describes every item in reading order, including edge e
     ...nodeBoxes,
     ...annotations.map(({ annotation, box }) => [annotation.id, box] as const),
   ]);
-  const words = listOutlineEntries(design, boxes).map((thing) => thing.description);
-  expect(words).toHaveLength(design.nodes.size + design.edges.size + design.annotations.size);
-  expect(words).toEqual(
+  const descriptions = listOutlineEntries(design, boxes).map((entry) => entry.description);
+  expect(descriptions).toHaveLength(design.nodes.size + design.edges.size + design.annotations.size);
+  expect(descriptions).toEqual(
     expect.arrayContaining([
       "Fans, client",
       "Fans to API, synchronous",
@@ -39,5 +39,5 @@ test("listOutlineEntries describes every item in reading order, including edge e
       "Arrow from image Seat map to Fans: later?",
     ]),
   );
-  expect(words.indexOf("Fans to API, synchronous")).toBe(words.indexOf("Fans, client") + 1);
+  expect(descriptions.indexOf("Fans to API, synchronous")).toBe(descriptions.indexOf("Fans, client") + 1);
 });

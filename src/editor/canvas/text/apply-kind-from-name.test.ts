@@ -1,21 +1,21 @@
 import { expect, test } from "vitest";
 import { renameNode } from "#src/core/design/commands/rename-node.ts";
 import { openSession } from "#tests/support/editor/session.ts";
-import { typed } from "#tests/support/editor/typed-design.ts";
+import { applyQuickAdd } from "#tests/support/editor/typed-design.ts";
 import { applyKindFromName } from "./apply-kind-from-name.ts";
 
 /** Builds a design from quick add text, renames one node, and applies the kind that the name implies. */
-function named(line: string, id: string, name: string, isNew = true) {
-  const { session } = openSession(typed(line).design);
+function sessionAfterRename(text: string, id: string, name: string, isNew = true) {
+  const { session } = openSession(applyQuickAdd(text).design);
   session.run("Rename", renameNode, { id, name });
   applyKindFromName(session, id, isNew);
   return session;
 }
 
-const kindOf = (session: ReturnType<typeof named>, id: string) => session.store.getState().design.nodes.get(id)?.kind;
+const kindOf = (session: ReturnType<typeof sessionAfterRename>, id: string) => session.store.getState().design.nodes.get(id)?.kind;
 
 test("sets a new component's type from its name, and undo keeps the name", () => {
-  const session = named("service (service)", "service", "seat cache");
+  const session = sessionAfterRename("service (service)", "service", "seat cache");
   expect(kindOf(session, "service")).toBe("cache");
   expect(session.store.getState().undoLabel).toBe("Change to Seat cache");
   session.undo();
@@ -24,24 +24,24 @@ test("sets a new component's type from its name, and undo keeps the name", () =>
 
 test("only suggests the type if the component already has a name or settings", () => {
   for (const session of [
-    named("api (service)", "api", "postgres", false),
-    named("api (service) x4", "api", "postgres"),
+    sessionAfterRename("api (service)", "api", "postgres", false),
+    sessionAfterRename("api (service) x4", "api", "postgres"),
   ]) {
     expect(kindOf(session, "api")).toBe("service");
-    const offer = session.store.getState().notice?.action;
-    expect(offer?.label).toBe("Change to PostgreSQL");
-    offer?.run();
+    const suggestion = session.store.getState().notice?.action;
+    expect(suggestion?.label).toBe("Change to PostgreSQL");
+    suggestion?.run();
     expect(kindOf(session, "api")).toBe("relational-database");
   }
 });
 
 test("ignores guessed settings when it decides whether a new component has settings", () => {
-  const session = named("worker (worker)", "worker", "postgres");
+  const session = sessionAfterRename("worker (worker)", "worker", "postgres");
   expect(kindOf(session, "worker")).toBe("relational-database");
 });
 
 test("gives a plain box the product's spelling, and leaves its type guessed", () => {
-  const { design, notice } = named("foo", "foo", "postgres", false).store.getState();
+  const { design, notice } = sessionAfterRename("foo", "foo", "postgres", false).store.getState();
   expect(design.nodes.get("foo")).toMatchObject({
     name: "PostgreSQL",
     kind: "relational-database",
@@ -51,7 +51,7 @@ test("gives a plain box the product's spelling, and leaves its type guessed", ()
 });
 
 test("doesn't turn a component with callers into a client", () => {
-  expect(kindOf(named('fans -> "checkout"', "checkout", "web"), "checkout")).toBe("undecided");
-  expect(kindOf(named("service (service)", "service", "Web"), "service")).toBe("service");
-  expect(kindOf(named("checkout", "checkout", "web"), "checkout")).toBe("client");
+  expect(kindOf(sessionAfterRename('fans -> "checkout"', "checkout", "web"), "checkout")).toBe("undecided");
+  expect(kindOf(sessionAfterRename("service (service)", "service", "Web"), "service")).toBe("service");
+  expect(kindOf(sessionAfterRename("checkout", "checkout", "web"), "checkout")).toBe("client");
 });

@@ -20,13 +20,13 @@ interface DiagramPreviewProps {
 
 export function DiagramPreview({ design, theme = "light", withVerdict = false }: DiagramPreviewProps) {
   const report = useSession((state) => state.report);
-  const figures = useSession((state) => state.metricsVisibility);
+  const visibility = useSession((state) => state.metricsVisibility);
   const canPreview = design.nodes.size <= maxPreviewNodes;
   const url = useSvgUrl(
     useMemo(
       () =>
-        renderDiagramSvg({ design: canPreview ? design : emptyDesign(), report, metricsVisibility: figures }, theme),
-      [design, canPreview, report, figures, theme],
+        renderDiagramSvg({ design: canPreview ? design : emptyDesign(), report, metricsVisibility: visibility }, theme),
+      [design, canPreview, report, visibility, theme],
     ),
   );
   return (

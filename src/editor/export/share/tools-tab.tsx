@@ -35,7 +35,7 @@ export function ToolsTab() {
         <SegmentedControl label="Tool" value={extension} options={tools} onChange={setExtension} />
         {extension === "csv" && <SegmentedControl label="Table" value={table} options={tables} onChange={setTable} />}
       </div>
-      <p>{format.keeps}</p>
+      <p>{format.preserves}</p>
       <TextExport {...output} />
     </>
   );

@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import type { SeriesPoint } from "#src/core/results/simulation-report.ts";
 import { errorSeries, latencySeries, nodeSeries, TimeGrid, throughputSeries, truncateName } from "./chart-series.ts";
 
-function point(second: number, part: Partial<SeriesPoint["journeys"][number]> = {}, queueLength = 0): SeriesPoint {
+function point(second: number, overrides: Partial<SeriesPoint["journeys"][number]> = {}, queueLength = 0): SeriesPoint {
   return {
     second,
     isWarmUp: false,
@@ -14,7 +14,7 @@ function point(second: number, part: Partial<SeriesPoint["journeys"][number]> = 
         failedPerSecond: 10,
         failedPerSecondByCause: { timeout: 8, down: 2 },
         latencyMs: { mean: 5, p50: 4, p99: 20 + second },
-        ...part,
+        ...overrides,
       },
     ],
     nodes: [
@@ -46,14 +46,14 @@ describe("simulation chart series", () => {
     expect(series.map(({ label }) => label)).toEqual(["p99", "p50", "analytic p99"]);
     expect(series[0]?.values.slice(0, 2)).toEqual([22, 25]);
     expect(series[1]?.values[0]).toBe(4);
-    const silent = point(0, { latencyMs: { mean: null, p50: null, p99: null } });
-    expect(latencySeries({ points: [silent], earlier: null }, "j", null).series[0]?.values).toEqual([null]);
+    const withoutLatency = point(0, { latencyMs: { mean: null, p50: null, p99: null } });
+    expect(latencySeries({ points: [withoutLatency], earlier: null }, "j", null).series[0]?.values).toEqual([null]);
   });
 
   test("use a subsecond step if the points do", () => {
     const grid = new TimeGrid([0, 0.1, 0.2, 0.30000000000000004].map((second) => point(second)));
     expect(grid.x.length).toBe(4);
-    const points = [0, 0.1, 0.2, 0.30000000000000004].map((second, place) => point(second, {}, place));
+    const points = [0, 0.1, 0.2, 0.30000000000000004].map((second, index) => point(second, {}, index));
     expect(grid.values(points, ({ nodes }) => nodes[0]?.queueLength ?? null)).toEqual([0, 1, 2, 3]);
   });
 
@@ -64,16 +64,16 @@ describe("simulation chart series", () => {
       ["component down", "ink"],
     ]);
     expect(series[0]?.values).toEqual([8, 8]);
-    const sound = point(0, { failedPerSecond: 0, failedPerSecondByCause: {} });
-    expect(errorSeries({ points: [sound], earlier: null }, "j").series).toEqual([]);
+    const withoutErrors = point(0, { failedPerSecond: 0, failedPerSecondByCause: {} });
+    expect(errorSeries({ points: [withoutErrors], earlier: null }, "j").series).toEqual([]);
   });
 
   test("include the nodes with the highest values, and omit idle nodes", () => {
     const points = [point(0, {}, 3), point(1, {}, 7)];
-    const named = (id: string) => `Node ${id}`;
-    expect(nodeSeries(points, "queueLength", named).series.map(({ label }) => label)).toEqual(["Node a"]);
-    expect(nodeSeries(points, "utilization", named).series.map(({ label }) => label)).toEqual(["Node a", "Node cache"]);
-    expect(nodeSeries(points, "hitRatio", named).series[0]?.values).toEqual([0.8, 0.8]);
+    const nameOf = (id: string) => `Node ${id}`;
+    expect(nodeSeries(points, "queueLength", nameOf).series.map(({ label }) => label)).toEqual(["Node a"]);
+    expect(nodeSeries(points, "utilization", nameOf).series.map(({ label }) => label)).toEqual(["Node a", "Node cache"]);
+    expect(nodeSeries(points, "hitRatio", nameOf).series[0]?.values).toEqual([0.8, 0.8]);
   });
 
   test("have long names truncated", () => {

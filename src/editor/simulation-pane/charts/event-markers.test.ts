@@ -30,14 +30,14 @@ test("buildEventMarkers marks failures and recoveries, with text labels if there
 });
 
 test("simultaneous events on many components share one marker and one log line", () => {
-  const parts = ["a", "b", "c", "d", "e"];
+  const nodeIds = ["a", "b", "c", "d", "e"];
   const wide = {
     ...emptyDesign("Design"),
-    nodes: new Map(parts.map((id) => [id, { id, kind: "service", name: `Server ${id}` }])),
+    nodes: new Map(nodeIds.map((id) => [id, { id, kind: "service", name: `Server ${id}` }])),
   };
-  const lost = parts.map((node) => ({ atSeconds: 5, type: "down" as const, node, edge: null, amount: 0 }));
-  expect(buildEventMarkers(wide, lost).labeled.map(({ label }) => label)).toEqual(["5 components down"]);
-  const groups = groupEvents(lost);
+  const failures = nodeIds.map((node) => ({ atSeconds: 5, type: "down" as const, node, edge: null, amount: 0 }));
+  expect(buildEventMarkers(wide, failures).labeled.map(({ label }) => label)).toEqual(["5 components down"]);
+  const groups = groupEvents(failures);
   expect(groups.map((group) => describeEventGroup(wide, group))).toEqual([
     "Server a, Server b, Server c, and 2 more: down",
   ]);

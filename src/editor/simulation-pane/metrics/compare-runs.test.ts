@@ -76,7 +76,7 @@ function report(journeys: readonly SimulatedJourney[], nodes: readonly Simulated
 
 test("compareRuns reports a difference only if the confidence intervals don't overlap", () => {
   const rows = compareRuns(report([journey(measured(100, 5))]), report([journey(measured(120, 6), 0.2)]));
-  const row = (figure: string) => rows.find((each) => each.metric === figure);
+  const row = (metric: string) => rows.find((each) => each.metric === metric);
   expect(row("p99")).toMatchObject({ difference: 20, verdict: "apart", unit: "ms" });
   expect(row("p50")).toMatchObject({ difference: 0, verdict: "overlap" });
   expect(row("error rate")).toMatchObject({ difference: 0.2, verdict: "apart", unit: "ratio" });

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { formatAnalyticValue, formatDeviation, formatMeasurement } from "./format-measurement.ts";
 
-const plain = (text: string) => text.replace(/[\u00a0\u202f]/g, " ");
+const normalizeSpaces = (text: string) => text.replace(/[\u00a0\u202f]/g, " ");
 const measured = (value: number | null, halfWidth95: number | null) => ({ value, halfWidth95 });
 
 describe("measurement formatting", () => {
@@ -18,7 +18,7 @@ describe("measurement formatting", () => {
     [3.2, null, "count", "3.2"],
     [null, null, "ms", "–"],
   ] as const)("formats %s ± %s (%s) as %s", (value, half, unit, text) => {
-    expect(plain(formatMeasurement(measured(value, half), unit))).toBe(text);
+    expect(normalizeSpaces(formatMeasurement(measured(value, half), unit))).toBe(text);
   });
 
   test.each([
@@ -28,14 +28,14 @@ describe("measurement formatting", () => {
     [40.1, 40.04, 0.013, "40.1 ms"],
     [40.1, 40.04, null, "40.1 ms"],
     [null, 40.04, 0.1, "–"],
-  ] as const)("formats the analytic value %s next to %s ± %s as %s", (theory, value, half, text) => {
-    expect(plain(formatAnalyticValue(theory, measured(value, half), "ms"))).toBe(text);
+  ] as const)("formats the analytic value %s next to %s ± %s as %s", (analytic, value, half, text) => {
+    expect(normalizeSpaces(formatAnalyticValue(analytic, measured(value, half), "ms"))).toBe(text);
   });
 
   test("formats the deviation from the analytic model as a signed percentage", () => {
-    expect(plain(formatDeviation(0.0213))).toBe("+2.1%");
-    expect(plain(formatDeviation(-0.4))).toBe("−40%");
-    expect(plain(formatDeviation(0.0001))).toBe("0%");
+    expect(normalizeSpaces(formatDeviation(0.0213))).toBe("+2.1%");
+    expect(normalizeSpaces(formatDeviation(-0.4))).toBe("−40%");
+    expect(normalizeSpaces(formatDeviation(0.0001))).toBe("0%");
     expect(formatDeviation(null)).toBe("");
   });
 });

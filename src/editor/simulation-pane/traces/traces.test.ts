@@ -3,13 +3,13 @@ import type { SimulatedSpan, SimulatedTrace } from "#src/core/results/simulation
 import { pickTraces } from "./pick-traces.ts";
 import { traceRows } from "./trace-rows.ts";
 
-function trace(part: Partial<SimulatedTrace>, spans: readonly Partial<SimulatedSpan>[] = []): SimulatedTrace {
+function trace(overrides: Partial<SimulatedTrace>, spans: readonly Partial<SimulatedSpan>[] = []): SimulatedTrace {
   return {
     journey: "j",
     arrivedMs: 0,
     endedMs: 10,
     outcome: "completed",
-    ...part,
+    ...overrides,
     spans: spans.map((span) => ({
       parent: -1,
       type: "visit",

@@ -17,7 +17,7 @@ export function createRpcWorker(workerUrl: string, title: string) {
   }
 
   return {
-    ask: (name: string, request: unknown, onPartialResult?: (partialResult: never) => void) =>
+    call: (name: string, request: unknown, onPartialResult?: (partialResult: never) => void) =>
       new Promise<never>((resolve) => {
         client.post({ name, request });
         pendingCallbacks.push((message) =>

@@ -6,8 +6,8 @@ import { nodeSize } from "#src/core/design/quick-layout.ts";
 import { createLayoutEngine } from "./layout-engine.ts";
 
 /** ELK's in-process fake worker, for environments without Web Workers. */
-const kernel: { readonly Worker: new () => Worker } = createRequire(import.meta.url)("elkjs/lib/elk-worker.min.js");
-const startWorker = () => Object.assign(new kernel.Worker(), { terminate: () => {} });
+const elk: { readonly Worker: new () => Worker } = createRequire(import.meta.url)("elkjs/lib/elk-worker.min.js");
+const startWorker = () => Object.assign(new elk.Worker(), { terminate: () => {} });
 
 function designOf(nodes: readonly DesignNode[], edges: readonly (readonly [string, string])[]): Design {
   return {

@@ -10,11 +10,11 @@ import { templateDesign } from "#tests/support/io/sample-designs.ts";
 import { sampleOf } from "#tests/support/sample-size.ts";
 import { createLayoutEngine } from "./layout-engine.ts";
 
-const kernel: { readonly Worker: new () => Worker } = createRequire(import.meta.url)("elkjs/lib/elk-worker.min.js");
-const engine = createLayoutEngine(() => Object.assign(new kernel.Worker(), { terminate: () => {} }));
+const elk: { readonly Worker: new () => Worker } = createRequire(import.meta.url)("elkjs/lib/elk-worker.min.js");
+const engine = createLayoutEngine(() => Object.assign(new elk.Worker(), { terminate: () => {} }));
 const isContainer = (kind: string) => catalog.get(kind)?.isContainer === true;
 
-async function tidy(design: Design, selected: readonly string[] = []): Promise<Design> {
+async function autoLayout(design: Design, selected: readonly string[] = []): Promise<Design> {
   const { signal } = new AbortController();
   const placement = await computeAutoLayout(design, new Set(selected), isContainer, (subject) =>
     engine.layout(subject, signal),
@@ -24,7 +24,7 @@ async function tidy(design: Design, selected: readonly string[] = []): Promise<D
   return outcome.value;
 }
 
-const placesOf = (design: Design) => {
+const boxesById = (design: Design) => {
   const { nodeBoxes, containers } = sceneOf(design, isContainer);
   return Object.fromEntries([...nodeBoxes, ...containers.map(({ id, box }) => [id, box] as const)]);
 };
@@ -32,9 +32,9 @@ const placesOf = (design: Design) => {
 test("auto layout is idempotent on the templates", async () => {
   const moved: string[] = [];
   for (const { id } of sampleOf(templates, 3)) {
-    const once = await tidy(await templateDesign(id));
-    const twice = await tidy(once);
-    if (JSON.stringify(placesOf(twice)) !== JSON.stringify(placesOf(once))) moved.push(id);
+    const once = await autoLayout(await templateDesign(id));
+    const twice = await autoLayout(once);
+    if (JSON.stringify(boxesById(twice)) !== JSON.stringify(boxesById(once))) moved.push(id);
   }
   expect(moved).toEqual([]);
 }, 120_000);
@@ -53,7 +53,7 @@ test("auto layout of a selection leaves the other nodes unchanged", async () => 
       ]),
     ),
   };
-  const after = await tidy(scattered, [first, ...others.slice(0, 1)]);
+  const after = await autoLayout(scattered, [first, ...others.slice(0, 1)]);
   for (const id of others.slice(1)) expect(after.nodes.get(id)).toBe(scattered.nodes.get(id));
 });
 
@@ -63,25 +63,25 @@ test("auto layout doesn't move or overlap unconnected nodes and notes", async ()
   const [[id = "", box] = []] = nodeBoxes;
   if (box === undefined) throw new Error("The template has no nodes");
   const note: Annotation = { id: "free", type: "note", text: "Later", position: { x: box.x + 300, y: box.y } };
-  const lonely = { id: "lonely", kind: "service", position: { x: box.x + 100, y: box.y + 10 } };
-  const crowded: Design = {
+  const unconnected = { id: "lonely", kind: "service", position: { x: box.x + 100, y: box.y + 10 } };
+  const withExtras: Design = {
     ...before,
-    nodes: new Map([...before.nodes, ["lonely", lonely]]),
+    nodes: new Map([...before.nodes, ["lonely", unconnected]]),
     annotations: new Map([[note.id, note]]),
   };
-  const after = await tidy(crowded);
-  expect([after.nodes.get("lonely"), after.annotations.get("free")]).toEqual([lonely, note]);
+  const after = await autoLayout(withExtras);
+  expect([after.nodes.get("lonely"), after.annotations.get("free")]).toEqual([unconnected, note]);
   const scene = sceneOf(after, isContainer);
-  const staying = [scene.nodeBoxes.get("lonely"), scene.annotations[0]?.box];
-  for (const [other, card] of scene.nodeBoxes) {
-    for (const fixed of staying) {
+  const fixedBoxes = [scene.nodeBoxes.get("lonely"), scene.annotations[0]?.box];
+  for (const [other, nodeBox] of scene.nodeBoxes) {
+    for (const fixed of fixedBoxes) {
       if (fixed === undefined || other === "lonely") continue;
-      const meets =
-        card.x < fixed.x + fixed.width &&
-        fixed.x < card.x + card.width &&
-        card.y < fixed.y + fixed.height &&
-        fixed.y < card.y + card.height;
-      expect([other, id, meets]).toEqual([other, id, false]);
+      const overlaps =
+        nodeBox.x < fixed.x + fixed.width &&
+        fixed.x < nodeBox.x + nodeBox.width &&
+        nodeBox.y < fixed.y + fixed.height &&
+        fixed.y < nodeBox.y + nodeBox.height;
+      expect([other, id, overlaps]).toEqual([other, id, false]);
     }
   }
 });

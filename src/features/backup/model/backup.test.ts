@@ -8,21 +8,21 @@ import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import type { StoredDesign } from "#src/core/design/file/stored-design.ts";
 import { testKinds } from "#tests/support/design/sample-designs.ts";
-import { testPhoto, testPicture, withPictures } from "#tests/support/design/sample-images.ts";
+import { testJpeg, testPng, designWithImages } from "#tests/support/design/sample-images.ts";
 import { maxBackupBytes } from "./backup-format.ts";
 import { isBackup, openBackup } from "./read-backup.ts";
 import { createBackupWriter } from "./write-backup.ts";
 
 function backupOf(designs: readonly StoredDesign[]): Uint8Array {
-  const pieces: Uint8Array[] = [];
-  const writer = createBackupWriter(designs.length, (piece) => pieces.push(piece));
+  const chunks: Uint8Array[] = [];
+  const writer = createBackupWriter(designs.length, (chunk) => chunks.push(chunk));
   for (const design of designs) expect(writer.add(design)).toBe(true);
   expect(writer.finish().skippedVersions).toBe(0);
-  const bytes = new Uint8Array(pieces.reduce((sum, piece) => sum + piece.length, 0));
+  const bytes = new Uint8Array(chunks.reduce((sum, chunk) => sum + chunk.length, 0));
   let at = 0;
-  for (const piece of pieces) {
-    bytes.set(piece, at);
-    at += piece.length;
+  for (const chunk of chunks) {
+    bytes.set(chunk, at);
+    at += chunk.length;
   }
   return bytes;
 }
@@ -34,7 +34,7 @@ function readAll(bytes: Uint8Array) {
   return opened.value.map((entry) => ({ name: entry.name, read: entry.read() }));
 }
 
-function kept(id: string, name: string): StoredDesign {
+function storedDesign(id: string, name: string): StoredDesign {
   const text = printDesignFile(emptyDesign(name));
   const savedAtMs = Date.UTC(2026, 10, 3);
   return {
@@ -81,17 +81,17 @@ describe("a backup archive", () => {
   test("round-trips any set of designs", () => {
     void fc.assert(
       fc.property(designs, (all) => {
-        const back = readAll(backupOf(all)).map(({ read }) => read);
-        expect(back).toEqual(all.map((row) => ({ ok: true, value: { ...row, nodeCount: 0, edgeCount: 0 } })));
+        const restored = readAll(backupOf(all)).map(({ read }) => read);
+        expect(restored).toEqual(all.map((row) => ({ ok: true, value: { ...row, nodeCount: 0, edgeCount: 0 } })));
       }),
       { seed: 7, numRuns: 60 },
     );
   });
 
   test("reports a corrupt design and still reads the others", () => {
-    const broken = { ...kept("b", "Broken"), text: '{"format":"plims' };
-    const back = readAll(backupOf([kept("a", "First"), broken, kept("c", "Last")]));
-    expect(back.map(({ name: shown, read }) => [shown, read.ok])).toEqual([
+    const broken = { ...storedDesign("b", "Broken"), text: '{"format":"plims' };
+    const restored = readAll(backupOf([storedDesign("a", "First"), broken, storedDesign("c", "Last")]));
+    expect(restored.map(({ name: entryName, read }) => [entryName, read.ok])).toEqual([
       ["First", true],
       ["Broken", false],
       ["Last", true],
@@ -99,34 +99,34 @@ describe("a backup archive", () => {
   });
 
   test("recovers a corrupt design from its latest valid version", () => {
-    const whole = { savedAtMs: Date.UTC(2026, 9, 2), name: "Before the review" };
+    const intact = { savedAtMs: Date.UTC(2026, 9, 2), name: "Before the review" };
     const versions = [
-      { revision: 1, savedAtMs: null, name: null, text: kept("b", "First state").text },
-      { revision: 2, ...whole, text: kept("b", "Second state").text },
+      { revision: 1, savedAtMs: null, name: null, text: storedDesign("b", "First state").text },
+      { revision: 2, ...intact, text: storedDesign("b", "Second state").text },
       { revision: 3, savedAtMs: null, name: null, text: "{" },
     ];
     for (const text of ["", '{"format":"plims']) {
-      const [back] = readAll(backupOf([{ ...kept("b", "Broken"), revision: 3, text, versions }]));
-      expect(back?.read).toMatchObject({
+      const [restored] = readAll(backupOf([{ ...storedDesign("b", "Broken"), revision: 3, text, versions }]));
+      expect(restored?.read).toMatchObject({
         ok: true,
-        value: { name: "Second state", isRecovered: true, savedAtMs: whole.savedAtMs, revision: 3, versions },
+        value: { name: "Second state", isRecovered: true, savedAtMs: intact.savedAtMs, revision: 3, versions },
       });
     }
   });
 
   test("embeds images in the design file, and stores the images of earlier versions once", () => {
-    const now = withPictures(testPicture());
-    const before = withPictures(testPicture(), testPhoto());
-    const named = (board: Design) => printDesignFile(replaceImagesWithRefs(board));
-    const versions = [1, 2].map((revision) => ({ revision, savedAtMs: null, name: null, text: named(before) }));
+    const now = designWithImages(testPng());
+    const before = designWithImages(testPng(), testJpeg());
+    const printWithImageRefs = (source: Design) => printDesignFile(replaceImagesWithRefs(source));
+    const versions = [1, 2].map((revision) => ({ revision, savedAtMs: null, name: null, text: printWithImageRefs(before) }));
     const pictures = imageDataByRef(before.images.values());
-    const design = { ...kept("a", "Design"), name: now.name, text: named(now), versions, pictures };
+    const design = { ...storedDesign("a", "Design"), name: now.name, text: printWithImageRefs(now), versions, pictures };
     const bytes = backupOf([design]);
     const files = unzipSync(bytes);
-    const whole = readDesignFile(strFromU8(files["designs/a.plimsoll.json"] ?? new Uint8Array()), testKinds);
-    expect(whole).toEqual({ ok: true, value: now });
-    const beside = Object.keys(files).filter((name) => name.startsWith("pictures/"));
-    expect(beside.map((name) => name.split(".").at(-1))).toEqual(["png", "jpg"]);
+    const intact = readDesignFile(strFromU8(files["designs/a.plimsoll.json"] ?? new Uint8Array()), testKinds);
+    expect(intact).toEqual({ ok: true, value: now });
+    const imageFiles = Object.keys(files).filter((name) => name.startsWith("pictures/"));
+    expect(imageFiles.map((name) => name.split(".").at(-1))).toEqual(["png", "jpg"]);
     expect(readAll(bytes)).toMatchObject([{ read: { ok: true, value: design } }]);
   });
 
@@ -134,7 +134,7 @@ describe("a backup archive", () => {
     const row = { id: "a", name: "Packed" };
     const bytes = zipSync({
       "my backup/backup.json": strToU8(JSON.stringify({ format: "plimsoll-backup", version: 1, designs: [row, 7] })),
-      "my backup/designs/a.plimsoll.json": strToU8(kept("a", "Packed").text),
+      "my backup/designs/a.plimsoll.json": strToU8(storedDesign("a", "Packed").text),
     });
     expect(readAll(bytes)).toMatchObject([{ name: "Packed", read: { ok: true, value: { revision: 1 } } }]);
   });
@@ -143,28 +143,28 @@ describe("a backup archive", () => {
     const text = "x".repeat(1000);
     const versions = [1, 2, 3].map((revision) => ({ revision, savedAtMs: null, name: null, text }));
     const writer = createBackupWriter(2, () => {}, 10_000);
-    expect(writer.add({ ...kept("a", "Large"), versions })).toBe(true);
-    expect(writer.add({ ...kept("b", "Large"), versions })).toBe(true);
-    expect(writer.add({ ...kept("c", "Too much"), text: "x".repeat(9000) })).toBe(false);
+    expect(writer.add({ ...storedDesign("a", "Large"), versions })).toBe(true);
+    expect(writer.add({ ...storedDesign("b", "Large"), versions })).toBe(true);
+    expect(writer.add({ ...storedDesign("c", "Too much"), text: "x".repeat(9000) })).toBe(false);
     expect(writer.finish()).toEqual({ skippedVersions: 2 });
   });
 
   test.each([
     ["is truncated", (bytes: Uint8Array) => bytes.subarray(0, bytes.length - 30)],
     ["isn't a backup", () => zipSync({ "word/document.xml": strToU8("<w/>") })],
-    ["declares too large a size", bomb],
+    ["declares too large a size", withHugeDeclaredSizes],
   ])("is rejected with an error message if the ZIP file %s", (_, change) => {
-    const bytes = change(backupOf([kept("a", "First")]));
+    const bytes = change(backupOf([storedDesign("a", "First")]));
     expect(isBackup(bytes)).toBe(true);
     expect(openBackup(bytes, testKinds)).toMatchObject({ ok: false, problem: [{ message: expect.any(String) }] });
   });
 
   test("never throws when it's read with a corrupt byte", () => {
-    const whole = backupOf([kept("a", "First"), kept("b", "Second")]);
+    const intact = backupOf([storedDesign("a", "First"), storedDesign("b", "Second")]);
     void fc.assert(
-      fc.property(fc.nat(whole.length - 1), fc.nat(255), (place, byte) => {
-        const bytes = whole.slice();
-        bytes[place] = byte;
+      fc.property(fc.nat(intact.length - 1), fc.nat(255), (offset, byte) => {
+        const bytes = intact.slice();
+        bytes[offset] = byte;
         const opened = openBackup(bytes, testKinds);
         if (opened.ok) for (const entry of opened.value) entry.read();
       }),
@@ -174,7 +174,7 @@ describe("a backup archive", () => {
 });
 
 /** Rewrites a small ZIP file's headers to declare huge uncompressed sizes. */
-function bomb(bytes: Uint8Array): Uint8Array {
+function withHugeDeclaredSizes(bytes: Uint8Array): Uint8Array {
   const large = bytes.slice();
   const view = new DataView(large.buffer);
   for (let at = 0; at + 28 < large.length; at += 1) {
@@ -197,12 +197,12 @@ describe("the recovery page's export", () => {
   const bytes = strToU8(JSON.stringify(records, null, 2));
 
   test("is read with its versions and local backups", () => {
-    const [two, damaged, lost] = readAll(bytes);
+    const [two, damaged, fromLocalBackup] = readAll(bytes);
     const versions = [{ revision: 1, savedAtMs: 4, name: null, text: text1 }];
     expect(two?.read).toMatchObject({ ok: true, value: { id: "a", name: "Two", revision: 2, text: text2, versions } });
     expect(two?.read).toMatchObject({ value: { pictures: new Map([["picture:3-1", "abc"]]) } });
     expect(damaged).toMatchObject({ name: "Damaged", read: { ok: false } });
-    expect(lost?.read).toMatchObject({ ok: true, value: { id: "c", revision: 9 } });
+    expect(fromLocalBackup?.read).toMatchObject({ ok: true, value: { id: "c", revision: 9 } });
   });
 
   test("is rejected if it's truncated", () => {

@@ -8,9 +8,9 @@ class MemoryFile implements FileHandle {
   readonly name = "All.zip";
   content = "previous content";
   permission: PermissionState = "granted";
-  isGivenOnRequest = true;
+  grantsOnRequest = true;
   /** If set, writes fail with this message. */
-  refusal: string | null = null;
+  writeError: string | null = null;
   writes = 0;
 
   async queryPermission(): Promise<PermissionState> {
@@ -18,19 +18,19 @@ class MemoryFile implements FileHandle {
   }
 
   async requestPermission(): Promise<PermissionState> {
-    if (this.isGivenOnRequest) this.permission = "granted";
+    if (this.grantsOnRequest) this.permission = "granted";
     return this.permission;
   }
 
   async createWritable() {
-    let waiting = "";
+    let buffered = "";
     return {
       write: async (file: Blob) => {
-        waiting = await file.text();
-        if (this.refusal !== null) throw new Error(this.refusal);
+        buffered = await file.text();
+        if (this.writeError !== null) throw new Error(this.writeError);
       },
       close: async () => {
-        this.content = waiting;
+        this.content = buffered;
         this.writes += 1;
       },
       abort: async () => {},
@@ -121,10 +121,10 @@ test("nothing is written after permission is revoked until the user grants it ag
   file.permission = "prompt";
   await backupFile.update();
   expect(state()).toEqual({ state: "forbidden", name: "All.zip" });
-  file.isGivenOnRequest = false;
+  file.grantsOnRequest = false;
   await backupFile.resume();
   expect([state()?.state, file.content]).toEqual(["forbidden", "a1"]);
-  file.isGivenOnRequest = true;
+  file.grantsOnRequest = true;
   await backupFile.resume();
   expect([state()?.state, file.content]).toEqual(["kept", "a2"]);
 });
@@ -135,11 +135,11 @@ test("a failed write is reported, leaves the file unchanged, and is retried on t
   const backupFile = open();
   await backupFile.choose();
   browser.designs = [design("a", 2)];
-  file.refusal = "the disk is full";
+  file.writeError = "the disk is full";
   await backupFile.update();
   expect(state()).toEqual({ state: "failed", name: "All.zip", message: "the disk is full" });
   expect([file.content, browser.written]).toEqual(["a1", 1]);
-  file.refusal = null;
+  file.writeError = null;
   await backupFile.update();
   expect([state()?.state, file.content]).toEqual(["kept", "a2"]);
 });

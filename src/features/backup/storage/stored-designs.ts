@@ -29,14 +29,14 @@ export async function openStoredDesigns(factory: IDBFactory): Promise<StoredDesi
       : await promisifyRequest(database.transaction("designs").objectStore("designs").getAllKeys());
   const ids = new Set(keys.map(String));
   for (const id of folder === null ? [] : await listLocalBackupIds(folder).catch(() => [])) {
-    if (!ids.has(id) && (await copyOf(folder, id)) !== null) ids.add(id);
+    if (!ids.has(id) && (await findLocalBackup(folder, id)) !== null) ids.add(id);
   }
   return {
     ids: [...ids],
     async read(id) {
       // The browser can lose an individual record.
       const stored = database === null ? null : await readStored(database, id).catch(() => null);
-      const localBackup = await copyOf(folder, id);
+      const localBackup = await findLocalBackup(folder, id);
       if (localBackup === null || (stored !== null && stored.revision >= localBackup.revision)) return stored;
       return {
         name: id,
@@ -51,7 +51,7 @@ export async function openStoredDesigns(factory: IDBFactory): Promise<StoredDesi
 }
 
 /** Returns null if the local backup is missing or the design was permanently deleted. */
-async function copyOf(
+async function findLocalBackup(
   folder: FileSystemDirectoryHandle | null,
   id: string,
 ): Promise<Omit<StoredDesign, "name" | "versions"> | null> {

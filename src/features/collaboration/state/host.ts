@@ -124,11 +124,11 @@ export function startHost(options: HostOptions): Host {
     // Ignore duplicate and out-of-order proposals. The guest resends its pending proposals in order when it reconnects.
     if (number !== from.settled + 1) return;
     const before = design();
-    const { design: next, says } =
+    const { design: next, says: rejectionMessage } =
       from.right === "draw"
         ? mergeChange(before, change, isUndo, kinds)
         : { design: before, says: "Your change was reverted because you don't have edit access." };
-    const refusal = says === null ? null : { number, says };
+    const refusal = rejectionMessage === null ? null : { number, says: rejectionMessage };
     saveGuest({ ...from, settled: number, refusal: refusal ?? from.refusal });
     const diff = diffDesigns(before, next);
     if (refusal === null || !isEmpty(diff)) publish(from.number, number, diff);

@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { guidePages } from "./contents.ts";
 import { findStrongGuideMatches, searchGuide } from "./search-guide.ts";
 
-const first = (words: string) => searchGuide(words)[0]?.page.id;
+const topPageId = (query: string) => searchGuide(query)[0]?.page.id;
 
 test.each([
   ["Queue or pub/sub?", "queue pub/sub", "messaging"],
@@ -31,8 +31,8 @@ test.each([
   ["Security group vs. NACL", "nacl", "firewalls"],
   ["Token bucket or sliding window?", "token bucket", "limiters"],
   ["Blue-green or canary?", "canary", "releases"],
-])("the question “%s” and the keywords “%s” find the same page", (question, words, page) => {
-  expect([first(question), first(words)]).toEqual([page, page]);
+])("the question “%s” and the keywords “%s” find the same page", (question, query, page) => {
+  expect([topPageId(question), topPageId(query)]).toEqual([page, page]);
 });
 
 test.each(
@@ -66,15 +66,15 @@ test.each(
     git: "configuration",
     "linux commands": "not-here",
   }),
-)("%s is a strong match for its guide page", (words, page) => {
-  expect(findStrongGuideMatches(words)[0]?.page.id).toBe(page);
+)("%s is a strong match for its guide page", (query, page) => {
+  expect(findStrongGuideMatches(query)[0]?.page.id).toBe(page);
 });
 
 test("every page ranks in the top 3 for its title and in the top 6 for each keyword", () => {
   for (const { id, title, keywords } of guidePages) {
-    const found = (query: string, most: number) =>
+    const found = (query: string, limit: number) =>
       searchGuide(query)
-        .slice(0, most)
+        .slice(0, limit)
         .map(({ page }) => page.id);
     expect.soft(found(title, 3), title).toContain(id);
     for (const name of keywords.split(", ")) expect.soft(found(name, 6), name).toContain(id);
@@ -82,16 +82,16 @@ test("every page ranks in the top 3 for its title and in the top 6 for each keyw
 });
 
 test("search matches prefixes and tolerates typos", () => {
-  for (const words of ["cach", "cachi", "cachin", "ＣＡＣＨＥＳ", "cahcing"]) expect(first(words), words).toBe("cache");
-  expect(first("pubsub")).toBe("pub-sub");
-  expect(first("monolyth")).toBe("monolith");
+  for (const query of ["cach", "cachi", "cachin", "ＣＡＣＨＥＳ", "cahcing"]) expect(topPageId(query), query).toBe("cache");
+  expect(topPageId("pubsub")).toBe("pub-sub");
+  expect(topPageId("monolyth")).toBe("monolith");
   expect(findStrongGuideMatches("monolyth")).toEqual([]);
 });
 
 test("search returns nothing for nonsense, and ignores surrounding spaces and punctuation", () => {
-  for (const words of ["", " ?", "zzzz", "x".repeat(1e6)]) expect(searchGuide(words)).toEqual([]);
+  for (const query of ["", " ?", "zzzz", "x".repeat(1e6)]) expect(searchGuide(query)).toEqual([]);
   fc.assert(
-    fc.property(fc.string({ unit: "binary" }), (text) => first(text) === first(` ${text} ?`)),
+    fc.property(fc.string({ unit: "binary" }), (text) => topPageId(text) === topPageId(` ${text} ?`)),
     { seed: 1 },
   );
 });

@@ -10,8 +10,8 @@ test.each([
   [workedExamples.windows.describeResult(100, 25, 40, 80), /= 100, so the next request is rejected/],
   [workedExamples.chain.describeResult(5, 99.9), /99\.5%/],
   [workedExamples.polling.describeResult(1e6, 2), /500,000.req\/s with a mean delay of 1.s/],
-])("a worked example matches the expected values: %s", (said, expected) => {
-  expect(said).toMatch(expected);
+])("a worked example matches the expected values: %s", (result, expected) => {
+  expect(result).toMatch(expected);
 });
 
 test("worked examples give finite numbers for their minimum and maximum inputs", () => {

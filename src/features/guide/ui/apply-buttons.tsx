@@ -1,7 +1,7 @@
 import { useEffect, useState } from "react";
 import { catalog } from "#library/catalog.ts";
 import { inSentence } from "#src/core/util/format.ts";
-import type { RemedyExperiment } from "#src/core/what-if/remedy-experiment.ts";
+import type { OptimizationExperiment } from "#src/core/what-if/remedy-experiment.ts";
 import { setPreview } from "#src/editor/ui-store/canvas-slices.ts";
 import { useAction, useIsReadOnly, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
@@ -32,7 +32,7 @@ export function ApplyExperimentButton({
   experiment,
   isCurrent,
 }: {
-  readonly experiment: RemedyExperiment;
+  readonly experiment: OptimizationExperiment;
   readonly isCurrent: boolean;
 }) {
   const session = useSessionCommands();
@@ -46,7 +46,7 @@ export function ApplyExperimentButton({
     return () => setPreview(session, null);
   }, [session, design, experiment, isPreviewing, canApply]);
   const name = formatExperimentName(design, experiment);
-  const verb = experiment.drawn.edges.length === 0 ? "Apply" : "Add to design";
+  const verb = experiment.additions.edges.length === 0 ? "Apply" : "Add to design";
   return (
     <Button
       variant={experiment.verdict === "pays" ? "primary" : "default"}

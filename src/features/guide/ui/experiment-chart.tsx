@@ -1,6 +1,6 @@
 import { utilizationTarget } from "#src/core/results/analysis-report.ts";
 import { formatUtilization } from "#src/core/util/format.ts";
-import type { RemedyExperiment } from "#src/core/what-if/remedy-experiment.ts";
+import type { OptimizationExperiment } from "#src/core/what-if/remedy-experiment.ts";
 import { explainExperiment } from "#src/features/guide/model/experiments/describe-experiment.ts";
 import { optimizations } from "#src/features/guide/model/experiments/optimizations.ts";
 import styles from "./experiment-chart.module.css";
@@ -10,9 +10,9 @@ const top = 18;
 const bottom = 88;
 
 /** Plots a component's utilization from its current configuration to the largest amount that the experiment tested. */
-export function ExperimentChart({ experiment }: { readonly experiment: RemedyExperiment }) {
+export function ExperimentChart({ experiment }: { readonly experiment: OptimizationExperiment }) {
   const { curve, amount, before, after } = experiment;
-  const { formatAmount } = optimizations[experiment.remedy];
+  const { formatAmount } = optimizations[experiment.optimization];
   const amounts = curve.map((point) => point.amount);
   const [minAmount, maxAmount] = [Math.min(...amounts), Math.max(...amounts)];
   const maxUtilization = Math.max(utilizationTarget, ...curve.map(({ utilization }) => utilization));

@@ -1,7 +1,7 @@
 import { type ReactNode, useEffect } from "react";
 import { nodeName } from "#src/core/design/names.ts";
 import { capitalize, formatUtilization } from "#src/core/util/format.ts";
-import type { ExperimentOptions, RemedyExperiment } from "#src/core/what-if/remedy-experiment.ts";
+import type { ExperimentOptions, OptimizationExperiment } from "#src/core/what-if/remedy-experiment.ts";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Skeleton } from "#src/editor/widgets/skeleton.tsx";
 import {
@@ -131,7 +131,7 @@ function HelpfulOptimizations({
   experiments,
   isCurrent,
 }: {
-  readonly experiments: readonly RemedyExperiment[];
+  readonly experiments: readonly OptimizationExperiment[];
   readonly isCurrent: boolean;
 }) {
   const design = useSession((state) => state.design);
@@ -143,7 +143,7 @@ function HelpfulOptimizations({
       </h3>
       {helpful.length === 0 ? <p>Increase the load to see which optimization helps first.</p> : null}
       {helpful.map((experiment) => (
-        <div key={experiment.remedy} className={styles["offer"]}>
+        <div key={experiment.optimization} className={styles["offer"]}>
           <p>
             <b>{formatExperimentName(design, experiment)}</b>
             <br />

@@ -50,7 +50,7 @@ export function startAutomatedInterviewer(
     if (cached?.revision === revision) return cached.prompts;
     const { recording, round } = state();
     const spec = currentSpec(specOf(recording), round);
-    const request = engine.ask("provoke", { design: withoutImages(design), question: recording.question, spec });
+    const request = engine.call("provoke", { design: withoutImages(design), question: recording.question, spec });
     cached = { revision, prompts: request.then((answer) => (answer.ok ? answer.value : answer.problem)) };
     return cached.prompts;
   }
@@ -122,7 +122,7 @@ export function startAutomatedInterviewer(
       if (isWrappingUp && !round.isLed && canWrite(session)) {
         dismissQuestion();
         const thrown = findActiveCurveball(round);
-        if (thrown !== null) log.add({ type: "over", ball: thrown.ball.id });
+        if (thrown !== null) log.add({ type: "over", ball: thrown.curveball.id });
       }
       if (nowMs !== before.nowMs || round.phase !== before.round.phase) void actIfDue();
     }),

@@ -21,26 +21,26 @@ import {
 } from "#src/features/interview/model/round/prompt-state.ts";
 import { interviewTasks } from "#src/features/interview/model/worker-tasks.ts";
 import { node, openSession } from "#tests/support/editor/session.ts";
-import { threeBoxes } from "#tests/support/interview/questions.ts";
-import { begun } from "#tests/support/interview/recording.ts";
+import { buildMinimalDesign } from "#tests/support/interview/questions.ts";
+import { startRecording } from "#tests/support/interview/recording.ts";
 import { startCandidateSession } from "./candidate-session.ts";
 import { openInterviewLog } from "./interview-log.ts";
 import type { InterviewEngine } from "./ports.ts";
 
-const shortLinks = await begun();
-const all = await Promise.all(questionEntries.map(({ id }) => begun(id)));
+const shortLinks = await startRecording();
+const recordings = await Promise.all(questionEntries.map(({ id }) => startRecording(id)));
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
 /** Runs the real interview tasks in-process instead of in a worker. */
 const engine: InterviewEngine = {
-  ask: async (name, request) => succeed(interviewTasks[name](request as never) as never),
+  call: async (name, request) => succeed(interviewTasks[name](request as never) as never),
   dispose() {},
 };
 
-function practise(recording: Recording = shortLinks, board: Design = lastDesign(recording)) {
-  const { session, state } = openSession(board);
+function startPractice(recording: Recording = shortLinks, design: Design = lastDesign(recording)) {
+  const { session, state } = openSession(design);
   const disk = { isFull: false, events: [] as InterviewEvent[] };
   const log = openInterviewLog({
     stored: { recording, me: candidate, boardId: "board", elapsedMs: 0 },
@@ -61,7 +61,7 @@ function practise(recording: Recording = shortLinks, board: Design = lastDesign(
 }
 
 /** Adds or renames a node. An empty name removes it. */
-const put: Command<readonly [string, string]> = (design, [id, name]) => {
+const putNode: Command<readonly [string, string]> = (design, [id, name]) => {
   const nodes = new Map(design.nodes);
   if (name === "") nodes.delete(id);
   else nodes.set(id, { ...node(id), name });
@@ -73,33 +73,33 @@ test("the log replays forward and backward for any sequence of edits, undos, and
   const step = fc.oneof(edit, edit, fc.constantFrom("undo", "redo", "load", "latency"), fc.nat(1500));
   fc.assert(
     fc.property(fc.array(step, { maxLength: 30, size: "max" }), (steps) => {
-      const { session, state, add, logged, practice } = practise();
-      for (const one of steps) {
-        if (typeof one === "number") vi.advanceTimersByTime(one);
-        else if (one === "undo" || one === "redo") session[one]();
-        else if (typeof one === "string") add({ type: "topic", topic: one });
-        else session.run("Edit", put, one, one[0]);
+      const { session, state, add, logged, practice } = startPractice();
+      for (const action of steps) {
+        if (typeof action === "number") vi.advanceTimersByTime(action);
+        else if (action === "undo" || action === "redo") session[action]();
+        else if (typeof action === "string") add({ type: "topic", topic: action });
+        else session.run("Edit", putNode, action, action[0]);
       }
       practice.close();
       vi.clearAllTimers();
       const { recording } = logged();
       expect(printDesignFile(lastDesign(recording))).toBe(printDesignFile(state().design));
-      const back = eventsOf(recording.events, "design").reduceRight(
+      const rewound = eventsOf(recording.events, "design").reduceRight(
         (design, { change }) => applyChange(design, invertChange(change)),
         state().design,
       );
-      expect(back).toEqual(recording.start);
+      expect(rewound).toEqual(recording.start);
     }),
     { seed: 17, numRuns: 40 },
   );
 });
 
 test("keystrokes within a second merge into one event, and edits that a crash left unlogged are logged on reopen", () => {
-  const { session, logged, state } = practise();
-  for (const name of ["L", "Li", "Lin", "Links"]) session.run("Edit", put, ["a", name]);
+  const { session, logged, state } = startPractice();
+  for (const name of ["L", "Li", "Lin", "Links"]) session.run("Edit", putNode, ["a", name]);
   const crashed = logged().recording;
   vi.advanceTimersByTime(1000);
-  for (const { recording } of [logged(), practise(crashed, state().design).logged()]) {
+  for (const { recording } of [logged(), startPractice(crashed, state().design).logged()]) {
     expect(eventsOf(recording.events, "design").map(({ label }) => label)).toEqual([
       "Added L",
       "Renamed a component to Links",
@@ -108,8 +108,8 @@ test("keystrokes within a second merge into one event, and edits that a crash le
 });
 
 test("no topic reveals a request rate before the Draw phase, and the design stays valid", () => {
-  for (const recording of all) {
-    const { add, state, practice } = practise(recording);
+  for (const recording of recordings) {
+    const { add, state, practice } = startPractice(recording);
     for (const topic of topics) add({ type: "topic", topic });
     expect(hasTraffic(state().design), recording.question.id).toBe(recording.question.kind === "repair");
     add({ type: "phase", phase: "draw" });
@@ -121,7 +121,7 @@ test("no topic reveals a request rate before the Draw phase, and the design stay
 });
 
 test("only the interview can reveal hidden metrics", () => {
-  const { add, session, state } = practise();
+  const { add, session, state } = startPractice();
   add({ type: "phase", phase: "draw" });
   session.setMetricsVisibility("shown");
   expect([shouldShowMetrics(state()), state().notice?.text]).toEqual([false, expect.stringContaining("Shift+R")]);
@@ -130,15 +130,15 @@ test("only the interview can reveal hidden metrics", () => {
 });
 
 test("pauses don't count toward elapsed time, and a phase's time sums all its visits", () => {
-  const { add, logged } = practise();
-  for (const happening of [
+  const { add, logged } = startPractice();
+  for (const event of [
     { type: "phase", phase: "draw" },
     { type: "pause" },
     { type: "resume" },
     { type: "phase", phase: "ask" },
     { type: "phase", phase: "draw" },
   ] as const) {
-    add(happening);
+    add(event);
     vi.advanceTimersByTime(10_000);
   }
   const { round, nowMs } = logged();
@@ -148,7 +148,7 @@ test("pauses don't count toward elapsed time, and a phase's time sums all its vi
 });
 
 test("a save that fails on a full disk is reported and retried", async () => {
-  const { add, disk, logged } = practise();
+  const { add, disk, logged } = startPractice();
   disk.isFull = true;
   add({ type: "topic", topic: "load" });
   await vi.advanceTimersByTimeAsync(0);
@@ -158,15 +158,15 @@ test("a save that fails on a full disk is reported and retried", async () => {
   expect([logged().saveError, disk.events]).toEqual([null, logged().recording.events]);
 });
 
-const little = threeBoxes(specOf(shortLinks));
+const minimalDesign = buildMinimalDesign(specOf(shortLinks));
 const seconds = (count: number) => vi.advanceTimersByTimeAsync(count * 1000);
 
 test("a question appears in the Deepen phase once editing pauses, and the next one two minutes later", async () => {
-  const { add, logged, session, practice, state } = practise(shortLinks, little);
+  const { add, logged, session, practice, state } = startPractice(shortLinks, minimalDesign);
   const open = () => findOpenQuestion(logged().round);
   add({ type: "phase", phase: "draw" });
   await seconds(20);
-  session.run("Edit", put, ["a", "x"]);
+  session.run("Edit", putNode, ["a", "x"]);
   add({ type: "phase", phase: "deepen" });
   await seconds(7);
   expect(open()).toBeNull();
@@ -188,10 +188,10 @@ test("a question appears in the Deepen phase once editing pauses, and the next o
 });
 
 test("a curveball applies after the prediction, survives undo, and records the recovery time", async () => {
-  const { add, logged, session, practice, state } = practise(shortLinks, little);
+  const { add, logged, session, practice, state } = startPractice(shortLinks, minimalDesign);
   add({ type: "phase", phase: "break" });
   await seconds(4);
-  expect([findActiveCurveball(logged().round)?.ball.id, state().whatIfEffects]).toEqual(["viral", []]);
+  expect([findActiveCurveball(logged().round)?.curveball.id, state().whatIfEffects]).toEqual(["viral", []]);
   practice.interviewer.answer(null);
   session.undo();
   expect(state().whatIfEffects).toEqual([{ type: "traffic", amount: 10 }]);
@@ -199,7 +199,7 @@ test("a curveball applies after the prediction, survives undo, and records the r
   const enlarge: Command<null> = (design) => {
     const settings = { capacityPerSecond: 1_000_000 };
     const nodes = [...design.nodes].map(
-      ([id, part]) => [id, id === "browsers" ? part : { ...part, settings }] as const,
+      ([id, original]) => [id, id === "browsers" ? original : { ...original, settings }] as const,
     );
     return succeed({ ...design, nodes: new Map(nodes) });
   };
@@ -207,7 +207,7 @@ test("a curveball applies after the prediction, survives undo, and records the r
   await seconds(2);
   expect([...logged().round.curveballs.values()].map(formatRecovery)).toEqual(["recovered after 1 min 41 s"]);
   await seconds(140);
-  expect([findActiveCurveball(logged().round)?.ball.id, state().whatIfEffects]).toEqual(["no-stale", []]);
+  expect([findActiveCurveball(logged().round)?.curveball.id, state().whatIfEffects]).toEqual(["no-stale", []]);
   session.undo();
   expect(state().design.journeys.get("redirect")?.consistency).toBe("strong");
   add({ type: "topic", topic: "consistency" });

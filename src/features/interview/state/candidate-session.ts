@@ -93,19 +93,19 @@ export function startCandidateSession(session: Session, log: InterviewLog, engin
 function watchRecovery(session: Session, log: InterviewLog, evaluator: LiveEvaluator, flush: () => void): () => void {
   const cleanups = [
     log.store.subscribe(({ round }, before) => {
-      const id = findActiveCurveball(round)?.ball.id;
-      if (id !== undefined && id !== findActiveCurveball(before.round)?.ball.id) evaluator.refresh();
+      const id = findActiveCurveball(round)?.curveball.id;
+      if (id !== undefined && id !== findActiveCurveball(before.round)?.curveball.id) evaluator.refresh();
     }),
     evaluator.store.subscribe(({ evaluation, isFresh }) => {
       const { round } = log.store.getState();
       const thrown = findActiveCurveball(round);
       if (!isFresh || thrown === null || thrown.recoveredAtMs !== null || round.endedAtMs !== null) return;
-      if (evaluation?.curveball?.id !== thrown.ball.id || evaluation.curveball.holds !== true || !canWrite(session))
+      if (evaluation?.curveball?.id !== thrown.curveball.id || evaluation.curveball.holds !== true || !canWrite(session))
         return;
       flush();
       const edits = eventsOf(log.store.getState().recording.events, "design");
       const sinceMs = edits.findLast(({ cause }) => cause === undefined)?.atMs ?? 0;
-      log.add({ type: "recovered", ball: thrown.ball.id, sinceMs: Math.max(sinceMs, thrown.atMs) });
+      log.add({ type: "recovered", ball: thrown.curveball.id, sinceMs: Math.max(sinceMs, thrown.atMs) });
     }),
   ];
   return () => {

@@ -27,7 +27,7 @@ export function startCanvasSync(session: Session, log: InterviewLog): CanvasSync
     const answer =
       !isOver && question?.revealedAtMs != null && question.asked.id === store.getState() ? question.asked : null;
     const thrown = isOver ? null : findActiveCurveball(round);
-    const curveball = thrown === null || awaitsPrediction(round, thrown.ball) ? null : thrown;
+    const curveball = thrown === null || awaitsPrediction(round, thrown.curveball) ? null : thrown;
     const visibleIds = answer?.shows ?? (curveball === null ? [] : [...session.store.getState().design.nodes.keys()]);
     session.setRedaction(round.showsMetrics || isOver ? null : visibleIds);
     const nextEffects = answer?.supposed ?? curveball?.effects ?? [];
@@ -49,7 +49,7 @@ export function startCanvasSync(session: Session, log: InterviewLog): CanvasSync
     if (missing.length === 0) return;
     if (state.whatIfEffects.length > 0) session.setWhatIfEffects([...missing, ...state.whatIfEffects]);
     else if (store.getState() !== null) store.setState(null, true);
-    else if (thrown !== null) log.add({ type: "over", ball: thrown.ball.id });
+    else if (thrown !== null) log.add({ type: "over", ball: thrown.curveball.id });
   }
 
   const cleanups = [

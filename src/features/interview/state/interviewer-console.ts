@@ -44,7 +44,7 @@ export function startConsole(session: Session, log: InterviewLog, engine: Interv
   const spec = specOf(state().recording);
   const store = createStore<ConsoleState>(() => ({ prompts: null, analysis: null }));
   /** The candidate gets no credit for conditions that the starting design already meets. */
-  const initialAnalysis = engine.ask("study", { ...state().recording, events: [] });
+  const initialAnalysis = engine.call("study", { ...state().recording, events: [] });
 
   let designOverride: Design | null = null;
 
@@ -81,7 +81,7 @@ export function startConsole(session: Session, log: InterviewLog, engine: Interv
       },
     });
     const request = { design: withoutImages(design), question, spec: currentSpec(spec, state().round) };
-    const response = await engine.ask("provoke", request);
+    const response = await engine.call("provoke", request);
     if (response.ok && modelRevision === session.store.getState().modelRevision)
       store.setState({ prompts: response.value });
   }

@@ -34,7 +34,7 @@ export function startLiveEvaluator(
 
   async function evaluate(requestId: number): Promise<void> {
     if (requestId !== latestRequestId) return;
-    const response = await engine.ask("look", {
+    const response = await engine.call("look", {
       ...getRequest(),
       design: withoutImages(session.store.getState().design),
     });

@@ -11,8 +11,8 @@ import {
 
 /** Runs the on-call simulation in a dedicated worker. */
 export interface OnCallEngine {
-  ask(name: "open", request: { readonly design: Design; readonly seed: number }): Promise<Result<OnCallView, string>>;
-  ask(name: "make", request: OnCallAction): Promise<Result<OnCallView, string>>;
+  call(name: "open", request: { readonly design: Design; readonly seed: number }): Promise<Result<OnCallView, string>>;
+  call(name: "make", request: OnCallAction): Promise<Result<OnCallView, string>>;
   dispose(): void;
 }
 
@@ -57,16 +57,16 @@ export function startOnCall(design: Design, seed: number, engine: OnCallEngine):
   const tickTimer = setInterval(() => {
     const state = store.getState();
     if (pendingRequests === 0 && isActive(state) && !state.isPaused)
-      void applyResponse(engine.ask("make", { type: "wait" }), null);
+      void applyResponse(engine.call("make", { type: "wait" }), null);
   }, tickMs / exerciseSpeed);
-  void applyResponse(engine.ask("open", { design: withoutImages(design), seed }), null);
+  void applyResponse(engine.call("open", { design: withoutImages(design), seed }), null);
 
   return {
     store,
     perform(action) {
       if (!isActive(store.getState())) return;
       store.setState({ pendingAction: action });
-      void applyResponse(engine.ask("make", action), action);
+      void applyResponse(engine.call("make", action), action);
     },
     pause: (isPaused) => store.setState({ isPaused }),
     close() {

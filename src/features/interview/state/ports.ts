@@ -34,7 +34,7 @@ export interface InterviewStorage {
 
 /** Runs evaluations in a dedicated worker. */
 export interface InterviewEngine {
-  ask<Name extends InterviewTaskName>(
+  call<Name extends InterviewTaskName>(
     name: Name,
     request: RequestOf<Name>,
     onProgress?: (response: ResponseOf<Name>) => void,

@@ -4,16 +4,16 @@ import { candidate } from "#src/features/interview/model/recording/recording.ts"
 import { lastDesign } from "#src/features/interview/model/recording/replay.ts";
 import { minuteMs } from "#src/features/interview/model/round/phases.ts";
 import { openSession } from "#tests/support/editor/session.ts";
-import { wholeInterview } from "#tests/support/interview/interview.ts";
+import { completeInterview } from "#tests/support/interview/interview.ts";
 import { openInterviewLog } from "./interview-log.ts";
 import { startReview } from "./review.ts";
 
-const whole = await wholeInterview();
+const complete = await completeInterview();
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
-function lookBack(recording = whole) {
+function openReview(recording = complete) {
   const { session, state } = openSession(lastDesign(recording));
   const log = openInterviewLog({
     stored: { recording, me: candidate, boardId: "board", elapsedMs: 0 },
@@ -24,12 +24,12 @@ function lookBack(recording = whole) {
     room: { send() {}, listen() {}, close() {} },
     storage: { save: async () => succeed(null) },
   });
-  const review = startReview(session, log, { ask: async () => fail("not used in this test"), dispose() {} });
+  const review = startReview(session, log, { call: async () => fail("not used in this test"), dispose() {} });
   return { review, log, sessionState: state, reviewState: review.store.getState };
 }
 
 test("review playback starts at the beginning, skips idle time after five seconds, and stops at the end", () => {
-  const { review, sessionState, reviewState } = lookBack();
+  const { review, sessionState, reviewState } = openReview();
   review.store.setState({ speed: 1 });
   review.playOrPause();
   vi.advanceTimersByTime(5000);
@@ -38,11 +38,11 @@ test("review playback starts at the beginning, skips idle time after five second
   expect(reviewState().atMs).toBe(minuteMs);
   vi.advanceTimersByTime(5 * minuteMs);
   expect(reviewState()).toMatchObject({ atMs: reviewState().endMs, isPlaying: false });
-  expect([...sessionState().design.nodes]).toEqual([...lastDesign(whole).nodes]);
+  expect([...sessionState().design.nodes]).toEqual([...lastDesign(complete).nodes]);
 });
 
 test("review applies a curveball's effects only while it was active", () => {
-  const { review, sessionState } = lookBack();
+  const { review, sessionState } = openReview();
   review.step(-1, "curve ball");
   expect(sessionState().whatIfEffects).toEqual([{ type: "traffic", amount: 10 }]);
   review.step(1);
@@ -50,7 +50,7 @@ test("review applies a curveball's effects only while it was active", () => {
 });
 
 test("reviewing an unfinished interview doesn't advance its clock", () => {
-  const { log } = lookBack({ ...whole, events: whole.events.slice(0, 1) });
+  const { log } = openReview({ ...complete, events: complete.events.slice(0, 1) });
   vi.advanceTimersByTime(10 * minuteMs);
   expect(log.store.getState().nowMs).toBe(minuteMs);
 });

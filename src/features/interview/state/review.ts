@@ -102,7 +102,7 @@ export function startReview(session: Session, log: InterviewLog, engine: Intervi
   }
 
   async function analyze(): Promise<void> {
-    const response = await engine.ask("study", getState().recording, (partial) => setState({ analysis: partial }));
+    const response = await engine.call("study", getState().recording, (partial) => setState({ analysis: partial }));
     setState(response.ok ? { analysis: response.value, failure: null } : { failure: response.problem });
   }
 

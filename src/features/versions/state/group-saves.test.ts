@@ -7,21 +7,21 @@ const minute = 60_000;
 const noon = new Date(2026, 10, 20, 12).getTime();
 
 interface Save {
-  readonly sign?: ChangeType;
-  readonly lines?: number;
+  readonly changeType?: ChangeType;
+  readonly changeCount?: number;
   readonly name?: string;
   /** Minutes since the previous save. */
-  readonly after?: number;
+  readonly minutesAfter?: number;
 }
 
 /** Returns the revisions in each row. Saves are listed newest first. */
 function rows(saves: readonly Save[]): readonly (readonly number[])[] {
   let at = noon;
-  const versions = saves.map(({ sign = "changed", lines = 1, name, after = 1 }, place): Version => {
+  const versions = saves.map(({ changeType = "changed", changeCount = 1, name, minutesAfter = 1 }, index): Version => {
     const savedAtMs = at;
-    at -= after * minute;
-    const done = Array.from({ length: lines }, (_, line) => ({ changeType: sign, text: `${line}`, elementIds: [] }));
-    return { revision: place, savedAtMs, name: name ?? null, changes: done, analysis: null, problem: null };
+    at -= minutesAfter * minute;
+    const changes = Array.from({ length: changeCount }, (_, changeIndex) => ({ changeType, text: `${changeIndex}`, elementIds: [] }));
+    return { revision: index, savedAtMs, name: name ?? null, changes, analysis: null, problem: null };
   });
   return groupSaves(versions, noon).map((row) => row.map(({ revision }) => revision));
 }
@@ -36,10 +36,10 @@ describe("groupSaves", () => {
 
   it("doesn't group a named save, a deletion, a large change, or saves separated by a pause", () => {
     const between = (save: Save) => rows([...small(5), save, ...small(4)]);
-    const apart = [[0], [1], [2, 3, 4], [5], [6, 7, 8], [9]];
-    expect(between({ name: "Before the review" })).toEqual(apart);
-    expect(between({ sign: "gone" })).toEqual(apart);
-    expect(between({ lines: 3 })).toEqual(apart);
-    expect(rows([...small(4), { after: 30 }, ...small(4)])).toEqual([[0], [1], [2, 3, 4], [5, 6, 7], [8]]);
+    const ungrouped = [[0], [1], [2, 3, 4], [5], [6, 7, 8], [9]];
+    expect(between({ name: "Before the review" })).toEqual(ungrouped);
+    expect(between({ changeType: "gone" })).toEqual(ungrouped);
+    expect(between({ changeCount: 3 })).toEqual(ungrouped);
+    expect(rows([...small(4), { minutesAfter: 30 }, ...small(4)])).toEqual([[0], [1], [2, 3, 4], [5, 6, 7], [8]]);
   });
 });

@@ -7,20 +7,20 @@ import { designWith, followSession, openSession } from "#tests/support/editor/se
 import { createVersionHistory, type VersionHistory } from "./version-history.ts";
 
 /** Analysis engine that responds only when the test tells it to. */
-class PatientEngine implements AnalysisEngine {
+class ManualEngine implements AnalysisEngine {
   readonly requests: AnalysisRequest[] = [];
-  readonly listeners = new Set<(answer: AnalysisResponse) => void>();
+  readonly listeners = new Set<(response: AnalysisResponse) => void>();
   analyze(request: AnalysisRequest): void {
     this.requests.push(request);
   }
   changeLoad(): void {}
-  onResponse(listener: (answer: AnalysisResponse) => void): () => void {
+  onResponse(listener: (response: AnalysisResponse) => void): () => void {
     this.listeners.add(listener);
     return () => this.listeners.delete(listener);
   }
   dispose(): void {}
   /** Reports the last requested design as invalid. */
-  refuse(): void {
+  respondInvalid(): void {
     const revision = this.requests.at(-1)?.revision ?? -1;
     for (const listener of this.listeners) listener({ type: "problem", revision, problems: [] });
   }
@@ -29,12 +29,12 @@ class PatientEngine implements AnalysisEngine {
 /** Takes the stored designs, newest first. Null stands for an unreadable version. */
 function open(stored: readonly (Design | null)[]) {
   const names = new Map<number, string>();
-  const revisionOf = (place: number) => stored.length - place;
+  const revisionOf = (index: number) => stored.length - index;
   const [now] = stored;
   if (now === null || now === undefined) throw new Error("The current design must be readable");
   const { session: live, state } = openSession(now);
   const { session: follower } = followSession(now, "now");
-  const engine = new PatientEngine();
+  const engine = new ManualEngine();
   const reads: number[] = [];
   const versions = createVersionHistory({
     live,
@@ -44,8 +44,8 @@ function open(stored: readonly (Design | null)[]) {
     storage: {
       snapshots: async () =>
         succeed(
-          stored.map((_, place): SavedVersion => {
-            const revision = revisionOf(place);
+          stored.map((_, index): SavedVersion => {
+            const revision = revisionOf(index);
             return { revision, savedAtMs: 0, name: names.get(revision) ?? null };
           }),
         ),
@@ -67,7 +67,7 @@ function open(stored: readonly (Design | null)[]) {
 }
 
 const settled = () => new Promise((resolve) => setTimeout(resolve));
-const shown = (versions: VersionHistory) => versions.store.getState();
+const stateOf = (versions: VersionHistory) => versions.store.getState();
 
 describe("version history", () => {
   let history: ReturnType<typeof open>;
@@ -78,8 +78,8 @@ describe("version history", () => {
 
   test("starts by comparing the previous version with the current design", () => {
     const { versions, follower } = history;
-    expect(shown(versions)).toMatchObject({ selectedRevision: 3, side: "both" });
-    expect(shown(versions).comparison?.headline.summary).toBe("All components removed");
+    expect(stateOf(versions)).toMatchObject({ selectedRevision: 3, side: "both" });
+    expect(stateOf(versions).comparison?.headline.summary).toBe("All components removed");
     expect(follower.store.getState().design.nodes.size).toBe(0);
     versions.show("before");
     expect([...follower.store.getState().design.nodes.keys()]).toEqual(["a", "b"]);
@@ -93,11 +93,11 @@ describe("version history", () => {
   test("reports an unreadable version and still opens the others", async () => {
     const { versions } = history;
     await versions.select(2);
-    expect(shown(versions)).toMatchObject({ selectedRevision: 2, earlier: null, comparison: null });
-    expect(shown(versions).versions?.[2]?.problem).toBe("It was damaged.");
+    expect(stateOf(versions)).toMatchObject({ selectedRevision: 2, earlier: null, comparison: null });
+    expect(stateOf(versions).versions?.[2]?.problem).toBe("It was damaged.");
     void versions.select(1);
     await settled();
-    expect(shown(versions).earlier?.nodes.size).toBe(1);
+    expect(stateOf(versions).earlier?.nodes.size).toBe(1);
   });
 
   test("restores a version as one undo step and keeps the design's name", () => {
@@ -117,16 +117,16 @@ describe("version history", () => {
 
   test("loads the changes of the visible versions, reading each version once", async () => {
     const { versions, reads } = history;
-    expect(shown(versions).versions?.map(({ changes }) => changes)).toEqual([null, null, null, null]);
+    expect(stateOf(versions).versions?.map(({ changes }) => changes)).toEqual([null, null, null, null]);
     await versions.loadChanges(1);
-    expect(shown(versions).versions?.map(({ changes }) => changes?.map(({ text }) => text))).toEqual([
+    expect(stateOf(versions).versions?.map(({ changes }) => changes?.map(({ text }) => text))).toEqual([
       ["a and b: service, 1 × 16"],
       undefined,
       undefined,
       undefined,
     ]);
     await versions.loadChanges(10);
-    expect(shown(versions).versions?.every(({ changes }) => changes !== null)).toBe(true);
+    expect(stateOf(versions).versions?.every(({ changes }) => changes !== null)).toBe(true);
     expect(reads.filter((revision) => revision === 1)).toHaveLength(1);
   });
 
@@ -137,35 +137,35 @@ describe("version history", () => {
     await settled();
     void versions.select(3);
     await settled();
-    engine.refuse();
+    engine.respondInvalid();
     await settled();
     expect(engine.requests.map(({ design }) => design.nodes.size)).toEqual([0, 2]);
-    engine.refuse();
+    engine.respondInvalid();
     await settled();
-    expect(shown(versions).versions?.map(({ analysis }) => analysis !== null)).toEqual([true, true, false, false]);
-    const cost = shown(versions).comparison?.metrics.find(({ id }) => id === "cost");
+    expect(stateOf(versions).versions?.map(({ analysis }) => analysis !== null)).toEqual([true, true, false, false]);
+    const cost = stateOf(versions).comparison?.metrics.find(({ id }) => id === "cost");
     expect(cost?.before.unavailableReason).toBe("the design can't be analyzed");
   });
 
   test("sets and clears a version's name, and reports a rejection", async () => {
     const { versions } = history;
     expect(await versions.name(3, " Before the review ")).toBeNull();
-    expect(shown(versions).versions?.[1]?.name).toBe("Before the review");
+    expect(stateOf(versions).versions?.[1]?.name).toBe("Before the review");
     expect(await versions.name(3, "refused")).toMatchObject({ message: "Too many." });
     expect(await versions.name(3, "")).toBeNull();
-    expect(shown(versions).versions?.[1]?.name).toBeNull();
+    expect(stateOf(versions).versions?.[1]?.name).toBeNull();
   });
 });
 
 test("version history shows unsaved edits as the current design, and the last save as a version", async () => {
   const { storage, session: live } = openSession(designWith("a"));
-  storage.refusal = { code: "quota", message: "The disk is full." };
+  storage.writeError = { code: "quota", message: "The disk is full." };
   live.select(["a"], []);
   live.removeSelection();
   const versions = createVersionHistory({
     live,
     viewer: followSession(designWith(), "now").session,
-    engine: new PatientEngine(),
+    engine: new ManualEngine(),
     clock: { nowMs: () => 0 },
     storage: {
       snapshots: async () => succeed([{ revision: 1, savedAtMs: 0, name: null }]),
@@ -175,31 +175,31 @@ test("version history shows unsaved edits as the current design, and the last sa
   });
   await settled();
   await settled();
-  expect(shown(versions).versions).toHaveLength(2);
-  expect(shown(versions)).toMatchObject({
+  expect(stateOf(versions).versions).toHaveLength(2);
+  expect(stateOf(versions)).toMatchObject({
     selectedRevision: 1,
     comparison: { headline: { summary: "All components removed" } },
   });
   live.store.setState({ saveState: { state: "saved", atMs: 0 } });
-  storage.refusal = null;
+  storage.writeError = null;
   await live.close();
 });
 
 test("version history summarizes consecutive small saves as one group", async () => {
   const names = ["a", "b", "c", "d", "e", "f", "g"];
-  const { versions } = open(names.map((_, place) => designWith(...names.slice(place))));
+  const { versions } = open(names.map((_, index) => designWith(...names.slice(index))));
   await settled();
   await versions.loadChanges(20);
-  const told = [...shown(versions).groupedChanges.values()].map((lines) =>
-    lines.flatMap(({ elementIds }) => elementIds),
+  const groupedIds = [...stateOf(versions).groupedChanges.values()].map((changes) =>
+    changes.flatMap(({ elementIds }) => elementIds),
   );
-  expect(told).toEqual([["c", "d", "e", "f"]]);
+  expect(groupedIds).toEqual([["c", "d", "e", "f"]]);
 });
 
 test("version history selects nothing if the design has no earlier version", async () => {
   const { versions } = open([designWith("a")]);
   await settled();
-  expect(shown(versions)).toMatchObject({ selectedRevision: null, problem: null, comparison: null });
-  expect(shown(versions).versions).toHaveLength(1);
+  expect(stateOf(versions)).toMatchObject({ selectedRevision: null, problem: null, comparison: null });
+  expect(stateOf(versions).versions).toHaveLength(1);
   expect(versions.restore()).toBe(false);
 });

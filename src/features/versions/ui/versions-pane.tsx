@@ -53,11 +53,11 @@ export function VersionsPane({ analysis }: { readonly analysis: ReactNode }) {
 /** Highlights the differences on the canvas while it shows both versions. */
 function useDiffHighlights(): void {
   const session = useSessionCommands();
-  const marks = useVersions(({ side, comparison }) => (side === "both" ? comparison?.markers : undefined));
+  const changeMarkers = useVersions(({ side, comparison }) => (side === "both" ? comparison?.markers : undefined));
   const earlier = useVersions((state) => state.earlier);
   useEffect(() => {
-    const isMarked = marks !== undefined && marks.size > 0 && earlier !== null;
-    uiStore(session).set(comparisonSlice, isMarked ? { marks, earlier } : null);
+    const isMarked = changeMarkers !== undefined && changeMarkers.size > 0 && earlier !== null;
+    uiStore(session).set(comparisonSlice, isMarked ? { markers: changeMarkers, earlier } : null);
     return () => uiStore(session).set(comparisonSlice, null);
-  }, [session, marks, earlier]);
+  }, [session, changeMarkers, earlier]);
 }

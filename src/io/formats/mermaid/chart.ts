@@ -73,12 +73,12 @@ export class Chart {
   }
 
   /** Sets a component's parent, unless it already has one or the result would be a cycle. */
-  setParent(component: ChartNode, holder: string | undefined): void {
+  setParent(component: ChartNode, parentKey: string | undefined): void {
     if (component.parentId !== undefined) return;
-    for (let ancestor = holder; ancestor !== undefined; ancestor = this.nodes.get(ancestor)?.parentId) {
+    for (let ancestor = parentKey; ancestor !== undefined; ancestor = this.nodes.get(ancestor)?.parentId) {
       if (ancestor === component.id) return;
     }
-    if (holder !== undefined) component.parentId = holder;
+    if (parentKey !== undefined) component.parentId = parentKey;
   }
 
   /**

@@ -6,9 +6,9 @@ import { emptyDesign } from "#src/core/design/empty-design.ts";
 import { planText } from "../../text-syntax/plan-text.ts";
 import { readMermaid } from "./read.ts";
 
-const heads = ["flowchart LR", "architecture-beta", "C4Container"];
+const headers = ["flowchart LR", "architecture-beta", "C4Container"];
 
-const words = [
+const tokens = [
   ...'a b c-d api [Users] [(Users)] ((web)) --> -- -.- ==> |no| & ; { } ( ) [ ] " , : $x= end subgraph in %%'.split(
     " ",
   ),
@@ -24,13 +24,13 @@ const words = [
 ];
 
 test("any Mermaid input is parsed into a valid design", () => {
-  const charts = fc.tuple(fc.constantFrom(...heads), fc.array(fc.constantFrom(...words), { maxLength: 40 }));
+  const charts = fc.tuple(fc.constantFrom(...headers), fc.array(fc.constantFrom(...tokens), { maxLength: 40 }));
   fc.assert(
-    fc.property(charts, ([head, body]) => {
-      const written = readMermaid(`${head}\n${body.join(" ")}`);
-      if (written === null) throw new Error("No chart was found");
+    fc.property(charts, ([header, body]) => {
+      const parsed = readMermaid(`${header}\n${body.join(" ")}`);
+      if (parsed === null) throw new Error("No chart was found");
       const design = emptyDesign();
-      const { drawn } = planText(written, { design });
+      const { drawn } = planText(parsed, { design });
       const outcome = upsertRecords(design, { records: drawn, kinds: kindDirectory });
       expect(outcome.ok ? "" : outcome.problem.message).toBe("");
     }),
@@ -57,10 +57,10 @@ describe("parses 100,000 characters in one pass", () => {
     "junction j\n",
   ];
 
-  test.each(heads.flatMap((head) => units.map((unit) => [head, unit] as const)))(
+  test.each(headers.flatMap((header) => units.map((unit) => [header, unit] as const)))(
     "%s with %j repeated",
-    (head, unit) => {
-      const text = `${head}\n${unit.repeat(100_000 / unit.length)}!`;
+    (header, unit) => {
+      const text = `${header}\n${unit.repeat(100_000 / unit.length)}!`;
       expect(readMermaid(text)?.notes).toEqual([]);
     },
   );

@@ -9,10 +9,10 @@ import { writeTextSyntax } from "../../text-syntax/write-text-syntax.ts";
 import { readMermaid } from "./read.ts";
 
 function toTextSyntax(chart: string): string {
-  const written = readMermaid(chart);
-  if (written === null) throw new Error("No flowchart was found");
+  const parsed = readMermaid(chart);
+  if (parsed === null) throw new Error("No flowchart was found");
   const before = emptyDesign();
-  const outcome = upsertRecords(before, { records: planText(written, { design: before }).drawn, kinds: kindDirectory });
+  const outcome = upsertRecords(before, { records: planText(parsed, { design: before }).drawn, kinds: kindDirectory });
   if (!outcome.ok) throw new Error(outcome.problem.message);
   return writeTextSyntax(outcome.value);
 }
@@ -82,14 +82,14 @@ test.each([
   expect(toTextSyntax(plantUml)).toBe(lines);
 });
 
-function imported(chart: string) {
+function importChart(chart: string) {
   const read = openText("chart.mmd", `flowchart LR\n${chart}`);
   if (read?.ok !== true) throw new Error("The chart wasn't read");
   return { ...read.value, notes: read.notes?.map(({ message }) => message) };
 }
 
 test.each(["-->", "-.->", "==>", "---"])("guesses that a %s back to the caller is a reply", (link) => {
-  const { edges } = imported(`u[Customer] --> api -->|query| db[(Postgres)]\ndb ${link}|rows| api`);
+  const { edges } = importChart(`u[Customer] --> api -->|query| db[(Postgres)]\ndb ${link}|rows| api`);
   expect([...edges.values()].map(({ drawnOnly, guessed }) => [drawnOnly, guessed])).toEqual([
     [undefined, {}],
     [undefined, {}],
@@ -98,18 +98,18 @@ test.each(["-->", "-.->", "==>", "---"])("guesses that a %s back to the caller i
 });
 
 test("guesses replication for a dotted line between databases of one type", () => {
-  const [edge] = imported("a[(MySQL east)] -.-> b[(MySQL west)]").edges.values();
+  const [edge] = importChart("a[(MySQL east)] -.-> b[(MySQL west)]").edges.values();
   expect(edge).toMatchObject({ settings: { mode: "replication" }, guessed: { mode: "replication" } });
 });
 
 test("connects to every server of a subgraph, and adds a note", () => {
-  const { edges, notes } = imported("lb --> pool\nsubgraph pool [Servers]\na[Server A]\nb[Server B]\nc[Server C]\nend");
+  const { edges, notes } = importChart("lb --> pool\nsubgraph pool [Servers]\na[Server A]\nb[Server B]\nc[Server C]\nend");
   expect([...edges.values()].map(({ target }) => target)).toEqual(["server-a", "server-b", "server-c"]);
   expect(notes).toEqual(["The connection to Servers applies to 3 members: Server A, Server B, and Server C."]);
 });
 
 test("doesn't infer the type from a product name on a label's second line", () => {
-  const [node] = imported("a[Booking Service<br/>MySQL]").nodes.values();
+  const [node] = importChart("a[Booking Service<br/>MySQL]").nodes.values();
   expect(node).toMatchObject({ kind: "service", guessed: { kind: "name" } });
 });
 
@@ -118,8 +118,8 @@ test("creates two components for two IDs with the same label", () => {
 });
 
 test("reports all ignored styling lines in one warning", () => {
-  const remarks = readMermaid("flowchart LR\na-->b\nclassDef x fill:#fff\nclass a x")?.warnings;
-  expect(remarks?.map(({ text }) => text)).toEqual(["Ignored 2 lines with styling or click handlers."]);
+  const warnings = readMermaid("flowchart LR\na-->b\nclassDef x fill:#fff\nclass a x")?.warnings;
+  expect(warnings?.map(({ text }) => text)).toEqual(["Ignored 2 lines with styling or click handlers."]);
 });
 
 describe("chart detection", () => {
@@ -151,7 +151,7 @@ describe("chart detection", () => {
 
 test("source ranges are relative to the whole text", () => {
   const text = "```mermaid\nflowchart\n  web --> api\n```";
-  const written = readMermaid(text);
-  expect(written?.nodes.map(({ at }) => text.slice(at.from, at.to))).toEqual(["web", "api"]);
+  const parsed = readMermaid(text);
+  expect(parsed?.nodes.map(({ at }) => text.slice(at.from, at.to))).toEqual(["web", "api"]);
   expect(contentOf(emptyDesign())).toEqual([]);
 });

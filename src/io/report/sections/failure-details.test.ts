@@ -1,13 +1,13 @@
 import { expect, test } from "vitest";
 import { setFailureAnswer } from "#src/core/design/commands/set-failure-answer.ts";
-import { contextWithLosses, markdownOf } from "#tests/support/io/report.ts";
+import { contextWithOutages, markdownOf } from "#tests/support/io/report.ts";
 import { templateDesign } from "#tests/support/io/sample-designs.ts";
 import { availabilitySection } from "./availability.ts";
 import { failureAppendix } from "./failure-details.ts";
 
 test("the appendix has failure drills for the worst outages and for outages with a user's answer", async () => {
   const design = await templateDesign("order-saga");
-  const before = markdownOf(failureAppendix(contextWithLosses(design)));
+  const before = markdownOf(failureAppendix(contextWithOutages(design)));
   expect(before.match(/^### Failure drill: .*$/gm)).toHaveLength(3);
   expect(before).not.toContain("### Failure drill: Mail");
   const answered = setFailureAnswer(design, {
@@ -17,14 +17,14 @@ test("the appendix has failure drills for the worst outages and for outages with
     text: "Somebody <b>calls</b>.",
   });
   if (!answered.ok) throw new Error(answered.problem.message);
-  const after = markdownOf(failureAppendix(contextWithLosses(answered.value)));
+  const after = markdownOf(failureAppendix(contextWithOutages(answered.value)));
   expect(after.match(/^### Failure drill: .*$/gm)).toHaveLength(4);
   expect(after).toContain("- **Detect:** Somebody \\<b\\>calls\\</b\\>.");
 });
 
 test("the appendix lists the design's scenarios and whether each component can be removed", async () => {
   const text = markdownOf(
-    failureAppendix(contextWithLosses(await templateDesign("url-shortener"), { withSpared: true })),
+    failureAppendix(contextWithOutages(await templateDesign("url-shortener"), { withSpared: true })),
   );
   // The scenario multiplies 34,722 req/s by 10.
   expect(text).toContain("- **10× redirects (100:1):** Follow a link is down (347,000 req/s fail).");
@@ -34,7 +34,7 @@ test("the appendix lists the design's scenarios and whether each component can b
 });
 
 test("the availability section shows the frequency, impact, duration, detection, and response for likely outages", async () => {
-  const text = markdownOf(availabilitySection(contextWithLosses(await templateDesign("url-shortener"))));
+  const text = markdownOf(availabilitySection(contextWithOutages(await templateDesign("url-shortener"))));
   // The region has one four-hour outage per 175,320 hours.
   expect(text).toMatch(
     /\| Region eu-west \| once every 20 years \| Follow a link is down .* \| 4 h \| It has no health check.* \| Route users to another zone or region/,

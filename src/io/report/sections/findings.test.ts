@@ -17,7 +17,7 @@ function read(text: string): Design {
 }
 
 /** Returns a design with two services that each have a capacity of 100 req/s and receive `ratePerSecond`. */
-const overloaded = (ratePerSecond: number, decisions: readonly object[] = []): string =>
+const designFile = (ratePerSecond: number, decisions: readonly object[] = []): string =>
   JSON.stringify({
     format: "plimsoll",
     version: 1,
@@ -44,15 +44,15 @@ function reportOf(design: Design) {
 }
 
 test("the report groups risks by rule, names the fix, and lists accepted risks separately", () => {
-  const design = read(overloaded(90));
-  const found = reportOf(design).risks.filter(({ rule }) => rule === "node.above-safe-line");
-  expect(found.map(({ at }) => at)).toEqual([["first"], ["second"]]);
+  const design = read(designFile(90));
+  const risks = reportOf(design).risks.filter(({ rule }) => rule === "node.above-safe-line");
+  expect(risks.map(({ at }) => at)).toEqual([["first"], ["second"]]);
   const text = markdownOf(findingAppendix(contextOf(design)));
   expect(text).toContain("### High utilization (2 risks)\n\n- **High: first is above");
   expect(text).toContain("Fix: Run 2 instances of first");
   expect(decisionSection(contextOf(design))).toEqual([]);
 
-  const [first] = found;
+  const [first] = risks;
   if (first === undefined) throw new Error("No risk was found");
   const args = { finding: first, title: first.title, reason: "Replaced in spring" };
   const accepted = acceptFinding(design, args);
@@ -68,7 +68,7 @@ test("a risk stays accepted after its metrics change and the file is saved and r
   const accepts = { rule: "node.above-safe-line", at: ["first"] };
   const decisions = [{ id: "d", title: "Known", text: "Replaced in spring", accepts }];
   for (const rate of [75, 95]) {
-    const design = read(printDesignFile(read(overloaded(rate, decisions))));
+    const design = read(printDesignFile(read(designFile(rate, decisions))));
     const states = reportOf(design)
       .risks.filter(({ rule }) => rule === accepts.rule)
       .map(({ at, acknowledged }) => [at[0], acknowledged]);

@@ -5,7 +5,7 @@ import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import { markdownOf } from "#tests/support/io/report.ts";
 import { sensitivitySection } from "./sensitivity.ts";
 
-function sections(ranges: object): string {
+function renderSection(ranges: object): string {
   const read = readDesignFile(
     JSON.stringify({
       format: "plimsoll",
@@ -26,7 +26,7 @@ function sections(ranges: object): string {
 }
 
 test("the sensitivity section shows intervals, their input ranges, and the most influential input", () => {
-  const text = sections({ ranges: { capacityPerSecond: [80, 240], mtbfHours: [1000, 9000] } });
+  const text = renderSection({ ranges: { capacityPerSecond: [80, 240], mtbfHours: [1000, 9000] } });
   expect(text).toContain("## Sensitivity");
   expect(text).toMatch(/Results of 200 samples .*triangular.*seed 1/);
   expect(text).toMatch(/\| Max throughput \| 2× \| 1\.\d+× to 2\.\d+× \|/);
@@ -37,5 +37,5 @@ test("the sensitivity section shows intervals, their input ranges, and the most 
 });
 
 test("the sensitivity section is omitted if the design has no ranges", () => {
-  expect(sections({}).trim()).toBe("");
+  expect(renderSection({}).trim()).toBe("");
 });

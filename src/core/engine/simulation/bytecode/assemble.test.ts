@@ -22,10 +22,10 @@ function codeOf(program: Program) {
 }
 
 /** Lists instruction names from the address `from` through the first `done`. */
-function listed(code: ReturnType<typeof codeOf>, from: number): string[] {
+function listInstructions(code: ReturnType<typeof codeOf>, from: number): string[] {
   const list: string[] = [];
-  for (let at = from; ; at++) {
-    const name = names.get(code.operation[at] ?? -1) ?? "none";
+  for (let pc = from; ; pc++) {
+    const name = names.get(code.operation[pc] ?? -1) ?? "none";
     list.push(name);
     if (name === "done" || name === "none") return list;
   }
@@ -36,12 +36,12 @@ describe("assemble", () => {
     const code = codeOf(
       sequenceOf(workOf(0, 5), delayOf(2), workOf(1, 5), { op: "call", call: 0 }, { op: "send", call: 0 }),
     );
-    expect(listed(code, code.entries[0] ?? 0)).toEqual(["enter", "work", "delay", "work", "call", "send", "done"]);
+    expect(listInstructions(code, code.entries[0] ?? 0)).toEqual(["enter", "work", "delay", "work", "call", "send", "done"]);
     expect(code.distributions).toEqual([
       { meanMs: 5, variability: 1 },
       { meanMs: 2, variability: 0 },
     ]);
-    expect(listed(code, code.attempts[0] ?? 0)).toEqual(["call", "done"]);
+    expect(listInstructions(code, code.attempts[0] ?? 0)).toEqual(["call", "done"]);
   });
 
   it("routes a failure through the server's release to the fallback, and then to the failure exit", () => {
@@ -49,30 +49,30 @@ describe("assemble", () => {
     const code = codeOf({ op: "fallback", attempt, otherwise: delayOf(7) });
     const entry = code.entries[0] ?? 0;
     const addressOf = (name: string): number => {
-      const place = code.operation.findIndex((operation, index) => index >= entry && names.get(operation) === name);
-      if (place < 0) throw new Error(`Instruction not found: ${name}`);
-      return place;
+      const address = code.operation.findIndex((operation, index) => index >= entry && names.get(operation) === name);
+      if (address < 0) throw new Error(`Instruction not found: ${name}`);
+      return address;
     };
-    const failsTo = (place: number) => names.get(code.operation[code.onFail[place] ?? -1] ?? -1);
-    expect(failsTo(addressOf("call"))).toBe("releaseFailed");
-    expect(failsTo(addressOf("releaseFailed"))).toBe("caught");
-    expect(failsTo(addressOf("hold"))).toBe("caught");
-    expect(failsTo(addressOf("caught"))).toBe("failed");
+    const failureTarget = (address: number) => names.get(code.operation[code.onFail[address] ?? -1] ?? -1);
+    expect(failureTarget(addressOf("call"))).toBe("releaseFailed");
+    expect(failureTarget(addressOf("releaseFailed"))).toBe("caught");
+    expect(failureTarget(addressOf("hold"))).toBe("caught");
+    expect(failureTarget(addressOf("caught"))).toBe("failed");
     // Only the delay inside the hold counts as service time. The fallback's delay doesn't.
     const services = [...code.operation.keys()].filter(
-      (place) => code.operation[place] === instruction.delay && code.b[place] === 1,
+      (address) => code.operation[address] === instruction.delay && code.b[address] === 1,
     );
-    expect(services.map((place) => code.distributions[code.a[place] ?? -1]?.meanMs)).toEqual([1]);
+    expect(services.map((address) => code.distributions[code.a[address] ?? -1]?.meanMs)).toEqual([1]);
   });
 
   it("runs nested holds and nested repeats in separate frames", () => {
     const inner: Program = { op: "hold", station: 1, body: delayOf(1) };
     const held = codeOf({ op: "hold", station: 0, body: sequenceOf(delayOf(2), inner) });
-    const outer = listed(held, held.entries[0] ?? 0);
+    const outer = listInstructions(held, held.entries[0] ?? 0);
     expect(outer.filter((name) => name === "hold")).toHaveLength(1);
     expect(outer).toContain("block");
-    const twice: Program = { op: "repeat", meanCalls: 2, step: { op: "repeat", meanCalls: 3, step: delayOf(1) } };
-    expect(listed(codeOf(twice), codeOf(twice).entries[0] ?? 0)).toEqual([
+    const nestedRepeat: Program = { op: "repeat", meanCalls: 2, step: { op: "repeat", meanCalls: 3, step: delayOf(1) } };
+    expect(listInstructions(codeOf(nestedRepeat), codeOf(nestedRepeat).entries[0] ?? 0)).toEqual([
       "enter",
       "repeat",
       "block",
@@ -92,12 +92,12 @@ describe("assemble", () => {
     ];
     const code = codeOf({ op: "hold", station: 0, body: { op: "choice", options } });
     const last = code.operation.length;
-    for (let at = 0; at < last; at++) {
-      expect(names.has(code.operation[at] ?? -1)).toBe(true);
-      expect(code.onFail[at]).toBeLessThan(last);
-      if (code.operation[at] === instruction.jump || code.operation[at] === instruction.block) {
-        expect(code.a[at]).toBeGreaterThan(0);
-        expect(code.a[at]).toBeLessThan(last);
+    for (let pc = 0; pc < last; pc++) {
+      expect(names.has(code.operation[pc] ?? -1)).toBe(true);
+      expect(code.onFail[pc]).toBeLessThan(last);
+      if (code.operation[pc] === instruction.jump || code.operation[pc] === instruction.block) {
+        expect(code.a[pc]).toBeGreaterThan(0);
+        expect(code.a[pc]).toBeLessThan(last);
       }
     }
     for (const { targets } of [...code.options, ...code.branches]) {

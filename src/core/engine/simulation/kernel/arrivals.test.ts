@@ -16,15 +16,15 @@ function windowCounts(
   process: ArrivalProcess,
   windows: number,
   windowMs: number,
-  askedEveryMs = Number.POSITIVE_INFINITY,
+  requeryEveryMs = Number.POSITIVE_INFINITY,
 ): number[] {
   const counts = new Array<number>(windows).fill(0);
-  let askMs = askedEveryMs;
+  let requeryMs = requeryEveryMs;
   let next = process.next(0, 1);
   for (;;) {
-    const now = Math.min(next, askMs);
+    const now = Math.min(next, requeryMs);
     if (now >= windows * windowMs) return counts;
-    if (now === askMs) askMs += askedEveryMs;
+    if (now === requeryMs) requeryMs += requeryEveryMs;
     else counts[Math.floor(now / windowMs)] = (counts[Math.floor(now / windowMs)] ?? 0) + 1;
     next = process.next(now, 1);
   }
@@ -35,11 +35,11 @@ function mean(values: readonly number[]): number {
 }
 
 /** Expects the 99.9% confidence interval of the batch means to contain the true value. */
-function expectTruth(batches: readonly number[], truth: number): void {
+function expectMean(batches: readonly number[], trueMean: number): void {
   const estimate = meanInterval(batches, 0.999);
   if (estimate.kind !== "interval") throw new Error(estimate.reason);
-  expect(Math.abs(estimate.value - truth)).toBeLessThan(estimate.halfWidth);
-  expect(estimate.halfWidth).toBeLessThan(0.15 * truth);
+  expect(Math.abs(estimate.value - trueMean)).toBeLessThan(estimate.halfWidth);
+  expect(estimate.halfWidth).toBeLessThan(0.15 * trueMean);
 }
 
 function batchesOf(counts: readonly number[], batches: number): number[][] {
@@ -48,16 +48,16 @@ function batchesOf(counts: readonly number[], batches: number): number[][] {
 }
 
 /** Returns the index of dispersion (variance / mean) of each batch, using the known mean. */
-function dispersions(counts: readonly number[], truth: number): number[] {
-  return batchesOf(counts, 20).map((batch) => mean(batch.map((count) => (count - truth) ** 2)) / truth);
+function dispersions(counts: readonly number[], trueMean: number): number[] {
+  return batchesOf(counts, 20).map((batch) => mean(batch.map((count) => (count - trueMean) ** 2)) / trueMean);
 }
 
 describe("Poisson arrivals", () => {
   it("have Poisson-distributed counts, even if requeried between arrivals", () => {
-    for (const askedEveryMs of [Number.POSITIVE_INFINITY, 7]) {
-      const counts = windowCounts(arrivalsOf({ type: "poisson" }, 50, stream("poisson")), 10_000, 100, askedEveryMs);
-      expectTruth(batchesOf(counts, 20).map(mean), 5);
-      expectTruth(dispersions(counts, 5), 1);
+    for (const requeryEveryMs of [Number.POSITIVE_INFINITY, 7]) {
+      const counts = windowCounts(arrivalsOf({ type: "poisson" }, 50, stream("poisson")), 10_000, 100, requeryEveryMs);
+      expectMean(batchesOf(counts, 20).map(mean), 5);
+      expectMean(dispersions(counts, 5), 1);
     }
   });
 
@@ -106,7 +106,7 @@ describe("bursty arrivals", () => {
 
   it.each([Number.POSITIVE_INFINITY, 60])(
     "have the mean and dispersion of an MMPP-2 if requeried every %f ms",
-    (askedEveryMs) => {
+    (requeryEveryMs) => {
       // The dispersion of the count over time t is from Fischer and Meier-Hellstern 1993, equation 19.
       const t = 500;
       const both = leaveBurst + leaveQuiet;
@@ -116,28 +116,28 @@ describe("bursty arrivals", () => {
         ((2 * (high - low) ** 2 * leaveBurst * leaveQuiet) / (both ** 2 * (high * leaveQuiet + low * leaveBurst))) *
           relaxed;
       expect(dispersion).toBeGreaterThan(5);
-      const counts = windowCounts(arrivalsOf(pattern, 50, stream("bursty")), 40_000, t, askedEveryMs);
-      expectTruth(batchesOf(counts, 20).map(mean), 25);
-      expectTruth(dispersions(counts, 25), dispersion);
+      const counts = windowCounts(arrivalsOf(pattern, 50, stream("bursty")), 40_000, t, requeryEveryMs);
+      expectMean(batchesOf(counts, 20).map(mean), 25);
+      expectMean(dispersions(counts, 25), dispersion);
     },
   );
 
   it("stop between bursts if the bursts carry all traffic", () => {
     const process = arrivalsOf({ ...pattern, burstFactor: 5 }, 50, stream("on and off"));
     const counts = windowCounts(process, 40_000, 50, 20);
-    expectTruth(batchesOf(counts, 20).map(mean), 2.5);
+    expectMean(batchesOf(counts, 20).map(mean), 2.5);
     // A window is empty at least if it falls between bursts, which has probability 0.8·e^(−50/800).
     expect(counts.filter((count) => count === 0).length / 40_000).toBeGreaterThan(0.72);
   });
 
   it("start in the steady state", () => {
-    let inFirst = 0;
+    let firstWindowCount = 0;
     for (let run = 0; run < 4000; run++) {
       const process = arrivalsOf(pattern, 50, stream(`run ${run}`));
-      inFirst += windowCounts(process, 1, 40)[0] ?? 0;
+      firstWindowCount += windowCounts(process, 1, 40)[0] ?? 0;
     }
     // The count has mean 2 and a standard deviation below 3.6.
-    expect(Math.abs(inFirst / 4000 - 2)).toBeLessThan((4 * 3.6) / Math.sqrt(4000));
+    expect(Math.abs(firstWindowCount / 4000 - 2)).toBeLessThan((4 * 3.6) / Math.sqrt(4000));
   });
 });
 
@@ -146,17 +146,17 @@ describe("daily arrivals", () => {
     [2, Number.POSITIVE_INFINITY],
     [1.5, 37],
     [1, Number.POSITIVE_INFINITY],
-  ])("follow a sine wave that peaks at %f times the mean", (peakFactor, askedEveryMs) => {
+  ])("follow a sine wave that peaks at %f times the mean", (peakFactor, requeryEveryMs) => {
     const process = arrivalsOf({ type: "daily", peakFactor, periodMs: 24_000 }, 20, stream(`daily ${peakFactor}`));
-    const counts = windowCounts(process, 24 * 250, 1000, askedEveryMs);
+    const counts = windowCounts(process, 24 * 250, 1000, requeryEveryMs);
     let statistic = 0;
     for (let hour = 0; hour < 24; hour++) {
-      const found = counts.filter((_, index) => index % 24 === hour).reduce((sum, count) => sum + count, 0);
+      const observed = counts.filter((_, index) => index % 24 === hour).reduce((sum, count) => sum + count, 0);
       // Integrate the rate over the hour.
       const wave =
         (Math.sin((2 * Math.PI * (hour + 1)) / 24) - Math.sin((2 * Math.PI * hour) / 24)) * (24 / (2 * Math.PI));
       const expected = 250 * 20 * (1 - (peakFactor - 1) * wave);
-      statistic += (found - expected) ** 2 / expected;
+      statistic += (observed - expected) ** 2 / expected;
     }
     // A chi-squared statistic with 24 degrees of freedom lies between 6.1 and 51.2 with probability 99.8%.
     expect(statistic).toBeLessThan(51.2);
@@ -174,7 +174,7 @@ describe("daily arrivals", () => {
 
 describe("trace arrivals", () => {
   const trace: ArrivalPattern = { type: "trace", timesMs: [0, 10, 10, 35], periodMs: 50 };
-  const taken = (process: ArrivalProcess, count: number, factor: number): number[] => {
+  const takeArrivals = (process: ArrivalProcess, count: number, factor: number): number[] => {
     const times: number[] = [];
     for (let now = 0; times.length < count; ) {
       now = process.next(now, factor);
@@ -184,13 +184,13 @@ describe("trace arrivals", () => {
   };
 
   it("replay the recorded times in a loop", () => {
-    expect(taken(arrivalsOf(trace, 999, stream("trace")), 9, 1)).toEqual([0, 10, 10, 35, 50, 60, 60, 85, 100]);
+    expect(takeArrivals(arrivalsOf(trace, 999, stream("trace")), 9, 1)).toEqual([0, 10, 10, 35, 50, 60, 60, 85, 100]);
   });
 
   it("are repeated by the integer part of the load factor and thinned by its fractional part", () => {
-    expect(taken(arrivalsOf(trace, 0, stream("trace")), 9, 2)).toEqual([0, 0, 10, 10, 10, 10, 35, 35, 50]);
+    expect(takeArrivals(arrivalsOf(trace, 0, stream("trace")), 9, 2)).toEqual([0, 0, 10, 10, 10, 10, 35, 35, 50]);
     for (const factor of [0.3, 2.25]) {
-      const times = taken(arrivalsOf(trace, 0, stream("thinned")), 40_000, factor);
+      const times = takeArrivals(arrivalsOf(trace, 0, stream("thinned")), 40_000, factor);
       // Each 50 ms period has 4 · factor arrivals.
       expect(Math.abs((times.at(-1) ?? 0) / (10_000 / factor) / 50 - 1)).toBeLessThan(0.02);
       expect(new Set(times.map((time) => time % 50))).toEqual(new Set([0, 10, 35]));

@@ -51,13 +51,13 @@ describe("autoscaler", () => {
     expect(decisions(scaler, [30])).toEqual([15]);
     // From here on, 10 instances are enough. A brief spike to 12 starts its own five-minute stabilization window.
     const busy = [...new Array<number>(10).fill(20), 24, ...new Array<number>(40).fill(20)];
-    const wanted = decisions(scaler, busy, 15_000);
-    expect(wanted.slice(0, 20)).toEqual(new Array<number>(20).fill(15));
+    const desired = decisions(scaler, busy, 15_000);
+    expect(desired.slice(0, 20)).toEqual(new Array<number>(20).fill(15));
     // The spike is in the 12th period overall, so it's the highest recommendation from 315 s to 480 s.
-    expect(wanted[20]).toBe(12);
-    expect(wanted.slice(20, 31)).toEqual(new Array<number>(11).fill(12));
-    expect(wanted[31]).toBe(10);
-    expect(wanted.at(-1)).toBe(10);
+    expect(desired[20]).toBe(12);
+    expect(desired.slice(20, 31)).toEqual(new Array<number>(11).fill(12));
+    expect(desired[31]).toBe(10);
+    expect(desired.at(-1)).toBe(10);
   });
 
   it("averages utilization over the metric window", () => {

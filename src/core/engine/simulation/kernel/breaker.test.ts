@@ -71,8 +71,8 @@ describe("circuit breaker", () => {
           windowMs: fc.integer({ min: 1, max: 400 }),
         }),
         fc.array(fc.tuple(fc.integer({ min: 0, max: 20 }), fc.boolean(), fc.boolean()), { maxLength: 400 }),
-        (drawn, results) => {
-          const breaker = breakerOf({ ...settings, ...drawn });
+        (overrides, results) => {
+          const breaker = breakerOf({ ...settings, ...overrides });
           const list: { at: number; failed: boolean }[] = [];
           let now = 0;
           for (const [gap, first, second] of results) {
@@ -80,10 +80,10 @@ describe("circuit breaker", () => {
             // A quarter of the calls fail.
             const failed = first && second;
             list.push({ at: now, failed });
-            const window = list.filter(({ at }) => at > now - drawn.windowMs);
+            const window = list.filter(({ at }) => at > now - overrides.windowMs);
             const failures = window.filter((result) => result.failed).length;
             breaker.record(now, failed, now);
-            const opens = window.length >= drawn.minimumCalls && failures >= drawn.failureRatio * window.length - 1e-9;
+            const opens = window.length >= overrides.minimumCalls && failures >= overrides.failureRatio * window.length - 1e-9;
             expect(breaker.state === breakerState.open).toBe(opens);
             if (opens) return;
           }
@@ -105,11 +105,11 @@ describe("circuit breaker", () => {
     ],
   ])(
     "admits the long-run fraction that circuitBreakerCycle predicts (%#)",
-    (breakerSettings, ratePerSecond, failure, error) => {
+    (breakerSettings, ratePerSecond, failure, tolerance) => {
       const stream = randomStream({ seed: 4, replication: 0, owner: "breaker", purpose: "calls" });
       const breaker = breakerOf(breakerSettings);
       let now = 0;
-      const shares = Array.from({ length: 20 }, () => {
+      const admittedFractions = Array.from({ length: 20 }, () => {
         let admitted = 0;
         for (let call = 0; call < 60_000; call++) {
           now += (1000 / ratePerSecond) * stream.exponential();
@@ -119,11 +119,11 @@ describe("circuit breaker", () => {
         }
         return admitted / 60_000;
       });
-      const estimate = meanInterval(shares, 0.999);
+      const estimate = meanInterval(admittedFractions, 0.999);
       if (estimate.kind !== "interval") throw new Error(estimate.reason);
       const cycle = circuitBreakerCycle(breakerSettings, { ratePerSecond, failureRatio: failure, meanResultMs: 0 });
       expect(Math.abs(estimate.value - cycle.admittedFraction)).toBeLessThan(
-        estimate.halfWidth + error * cycle.admittedFraction,
+        estimate.halfWidth + tolerance * cycle.admittedFraction,
       );
       expect(estimate.halfWidth).toBeLessThan(0.1 * cycle.admittedFraction);
       expect(cycle.admittedFraction).toBeLessThan(0.9);

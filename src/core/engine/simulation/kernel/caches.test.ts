@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import {
   delayOf,
   latenciesOf,
-  type PlanParts,
+  type PartialPlan,
   recordAfter,
   replicationOf,
   requestsAt,
@@ -28,7 +28,7 @@ const content: CacheConfig = {
   flushMs: null,
 };
 
-const empty: CacheBehavior = {
+const coldCache: CacheBehavior = {
   content,
   startsWarm: false,
   coalesces: false,
@@ -36,7 +36,7 @@ const empty: CacheBehavior = {
   writes: "invalidate",
 };
 
-interface Aside {
+interface CacheAsideOptions {
   readonly cache?: Partial<CacheBehavior> | null;
   readonly content?: Partial<CacheConfig>;
   readonly hitRatio?: number;
@@ -49,12 +49,12 @@ interface Aside {
  * Builds a cache-aside plan. Reads call the cache (1 ms) and, on a miss, the database (10 ms). The second journey sends
  * writes to the cache node.
  */
-function aside(timesMs: readonly number[], options: Aside = {}): PlanParts {
+function cacheAside(timesMs: readonly number[], options: CacheAsideOptions = {}): PartialPlan {
   const { cache = {}, hitRatio = 0.5, store = delayOf(10), timeline = [], writesAt = [] } = options;
   return {
     nodes: [
       {},
-      { cache: cache === null ? null : { ...empty, ...cache, content: { ...content, ...options.content } } },
+      { cache: cache === null ? null : { ...coldCache, ...cache, content: { ...content, ...options.content } } },
       {},
     ],
     edges: [
@@ -86,24 +86,24 @@ function aside(timesMs: readonly number[], options: Aside = {}): PlanParts {
   };
 }
 
-const outcomes = (parts: PlanParts, timeMs: number) =>
-  recordAfter({ ...parts, tracedRequests: 100 }, timeMs)
+const outcomes = (plan: PartialPlan, timeMs: number) =>
+  recordAfter({ ...plan, tracedRequests: 100 }, timeMs)
     .traces.filter(({ journey }) => journey === 0)
     .map(({ arrivedMs, endedMs, outcome }) => (outcome === "completed" ? (endedMs ?? 0) - arrivedMs : outcome));
 
 describe("simulated cache", () => {
   it("stores the value that a miss fetches", () => {
-    const parts = aside([0, 20, 40]);
-    expect(latenciesOf(parts, 100)).toEqual([11, 1, 1]);
-    expect(recordAfter(parts, 100).nodes[1]).toMatchObject({ hits: 2, misses: 1, coalesced: 0 });
+    const plan = cacheAside([0, 20, 40]);
+    expect(latenciesOf(plan, 100)).toEqual([11, 1, 1]);
+    expect(recordAfter(plan, 100).nodes[1]).toMatchObject({ hits: 2, misses: 1, coalesced: 0 });
   });
 
   it("fetches once per concurrent miss, or once in total with request coalescing", () => {
     const times = [0, 1, 2, 3, 4, 20];
-    expect(latenciesOf(aside(times), 100)).toEqual([11, 11, 11, 11, 11, 1]);
-    const joined = aside(times, { cache: { coalesces: true } });
-    expect(latenciesOf(joined, 100)).toEqual([11, 10, 9, 8, 7, 1]);
-    const record = recordAfter(joined, 100);
+    expect(latenciesOf(cacheAside(times), 100)).toEqual([11, 11, 11, 11, 11, 1]);
+    const coalescing = cacheAside(times, { cache: { coalesces: true } });
+    expect(latenciesOf(coalescing, 100)).toEqual([11, 10, 9, 8, 7, 1]);
+    const record = recordAfter(coalescing, 100);
     expect(record.nodes[1]).toMatchObject({ hits: 1, misses: 5, coalesced: 4 });
     expect(record.nodes[2]?.arrivals).toBe(1);
   });
@@ -112,25 +112,25 @@ describe("simulated cache", () => {
     const errors: TimedEffect = { type: "errors", node: 2, ratio: 1, startMs: 0, endMs: 5 };
     const store = sequenceOf(delayOf(10));
     // The database rejects requests until 5 ms, so earlier fetches fail immediately.
-    const parts = aside([0, 1, 6, 7], { cache: { coalesces: true }, store, timeline: [errors] });
-    expect(outcomes(parts, 100)).toEqual(["error", "error", 11, 10]);
-    const slowly = aside([0, 1, 2], {
+    const plan = cacheAside([0, 1, 6, 7], { cache: { coalesces: true }, store, timeline: [errors] });
+    expect(outcomes(plan, 100)).toEqual(["error", "error", 11, 10]);
+    const interrupted = cacheAside([0, 1, 2], {
       cache: { coalesces: true },
       timeline: [{ type: "down", node: 2, instances: null, startMs: 5, endMs: 6 }],
     });
     // The first fetch loses its connection at 5 ms. The second and third find the database down.
-    expect(outcomes(slowly, 100)).toEqual(["connection-lost", "down", "down"]);
+    expect(outcomes(interrupted, 100)).toEqual(["connection-lost", "down", "down"]);
   });
 
   it("applies the invalidate, write-around, and write-through policies", () => {
-    expect(outcomes(aside([0, 20, 40], { writesAt: [30] }), 100)).toEqual([11, 1, 11]);
-    expect(outcomes(aside([0, 20, 40], { writesAt: [30], cache: { writes: "around" } }), 100)).toEqual([11, 1, 1]);
-    expect(outcomes(aside([20], { writesAt: [10], cache: { writes: "through" } }), 100)).toEqual([1]);
+    expect(outcomes(cacheAside([0, 20, 40], { writesAt: [30] }), 100)).toEqual([11, 1, 11]);
+    expect(outcomes(cacheAside([0, 20, 40], { writesAt: [30], cache: { writes: "around" } }), 100)).toEqual([11, 1, 1]);
+    expect(outcomes(cacheAside([20], { writesAt: [10], cache: { writes: "through" } }), 100)).toEqual([1]);
   });
 
   it("expires entries after the TTL, and refreshes old ones in the background", () => {
-    expect(outcomes(aside([0, 50, 120], { content: { ttlMs: 100 } }), 200)).toEqual([11, 1, 11]);
-    const refreshing = aside([0, 50, 90, 150], { content: { ttlMs: 100 }, cache: { refreshAfterFraction: 0.6 } });
+    expect(outcomes(cacheAside([0, 50, 120], { content: { ttlMs: 100 } }), 200)).toEqual([11, 1, 11]);
+    const refreshing = cacheAside([0, 50, 90, 150], { content: { ttlMs: 100 }, cache: { refreshAfterFraction: 0.6 } });
     const refresh: Program = {
       op: "choice",
       refreshed: 1,
@@ -142,35 +142,35 @@ describe("simulated cache", () => {
     const routines = refreshing.routines.map((routine, index) =>
       index === 1 ? { ...routine, program: sequenceOf(delayOf(1), refresh) } : routine,
     );
-    const parts = { ...refreshing, routines };
+    const plan = { ...refreshing, routines };
     // The entry is stored at 11 ms. It's fresh at 50 ms, past 60% of its TTL at 90 ms, and under 60 ms old again at 150
     // ms.
-    expect(outcomes(parts, 300)).toEqual([11, 1, 1, 1]);
-    expect(recordAfter(parts, 300).nodes[2]?.arrivals).toBe(2);
+    expect(outcomes(plan, 300)).toEqual([11, 1, 1, 1]);
+    expect(recordAfter(plan, 300).nodes[2]?.arrivals).toBe(2);
   });
 
   it("reaches the LRU hit ratio if it tracks individual keys", () => {
     // The cache fits 2 of 4 equally popular keys, so half of the requests hit.
-    const { journeys, ...parts } = aside([], { content: { capacityKeys: 2, keys: 4 }, store: delayOf(0) });
-    const record = recordAfter({ ...parts, journeys: [{ ratePerSecond: 1000 }, ...journeys.slice(1)] }, 20_000);
+    const { journeys, ...plan } = cacheAside([], { content: { capacityKeys: 2, keys: 4 }, store: delayOf(0) });
+    const record = recordAfter({ ...plan, journeys: [{ ratePerSecond: 1000 }, ...journeys.slice(1)] }, 20_000);
     const { hits = 0, misses = 1 } = record.nodes[1] ?? {};
     expect(Math.abs(hits / (hits + misses) - 0.5)).toBeLessThan(0.02);
   });
 
   it("starts full if warm, is empty after a cold start or an outage, and is bypassed while unreachable", () => {
     const warm = { startsWarm: true };
-    expect(outcomes(aside([0], { cache: warm }), 50)).toEqual([1]);
+    expect(outcomes(cacheAside([0], { cache: warm }), 50)).toEqual([1]);
     const cold: TimedEffect = { type: "cold", node: 1, startMs: 10, endMs: null };
-    expect(outcomes(aside([0, 20, 40], { cache: warm, timeline: [cold] }), 100)).toEqual([1, 11, 1]);
-    const lost: TimedEffect = { type: "down", node: 1, instances: null, startMs: 10, endMs: 35 };
-    expect(outcomes(aside([0, 20, 40, 60], { cache: warm, timeline: [lost] }), 100)).toEqual([1, 10, 11, 1]);
-    const cut: TimedEffect = { type: "partition", edges: [0], startMs: 10, endMs: 30 };
-    expect(outcomes(aside([0, 20, 40], { cache: warm, timeline: [cut] }), 100)).toEqual([1, 10, 1]);
+    expect(outcomes(cacheAside([0, 20, 40], { cache: warm, timeline: [cold] }), 100)).toEqual([1, 11, 1]);
+    const outage: TimedEffect = { type: "down", node: 1, instances: null, startMs: 10, endMs: 35 };
+    expect(outcomes(cacheAside([0, 20, 40, 60], { cache: warm, timeline: [outage] }), 100)).toEqual([1, 10, 11, 1]);
+    const partition: TimedEffect = { type: "partition", edges: [0], startMs: 10, endMs: 30 };
+    expect(outcomes(cacheAside([0, 20, 40], { cache: warm, timeline: [partition] }), 100)).toEqual([1, 10, 1]);
   });
 
   it("samples hits from the hit ratio if it doesn't track keys", () => {
     const times = Array.from({ length: 4000 }, (_, index) => index);
-    const record = recordAfter(aside(times, { cache: null, hitRatio: 0.8 }), 5000);
+    const record = recordAfter(cacheAside(times, { cache: null, hitRatio: 0.8 }), 5000);
     const { hits = 0, misses = 0 } = record.nodes[1] ?? {};
     expect(hits + misses).toBe(4000);
     expect(Math.abs(hits / 4000 - 0.8)).toBeLessThan(0.03);
@@ -178,7 +178,7 @@ describe("simulated cache", () => {
   });
 
   it("reports its hit ratio per interval", () => {
-    const run = replicationOf({ ...aside([0, 100, 200, 1100, 1200]), intervalMs: 1000 });
+    const run = replicationOf({ ...cacheAside([0, 100, 200, 1100, 1200]), intervalMs: 1000 });
     run.advance(2500);
     expect([...(run.record().series.hitRatios[1] ?? [])]).toEqual([2 / 3, 1]);
   });

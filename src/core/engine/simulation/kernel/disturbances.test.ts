@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import {
   delayOf,
   latenciesOf,
-  type PlanParts,
+  type PartialPlan,
   recordAfter,
   replicationOf,
   requestsAt,
@@ -11,14 +11,14 @@ import {
 import type { Program } from "../../model/analysis-model.ts";
 import type { TimedEffect } from "../plan.ts";
 
-function single(times: readonly number[], timeline: readonly TimedEffect[], more: Partial<PlanParts> = {}): PlanParts {
+function singleStation(times: readonly number[], timeline: readonly TimedEffect[], overrides: Partial<PartialPlan> = {}): PartialPlan {
   return {
     nodes: [{}],
     stations: [{ node: 0 }],
     routines: [{ node: 0, program: workOf(0, 10, 0) }],
     journeys: [requestsAt(...times)],
     timeline,
-    ...more,
+    ...overrides,
   };
 }
 
@@ -32,62 +32,62 @@ const down = (startMs: number, endMs: number | null, instances: number | null = 
 
 describe("an outage", () => {
   it("drops active and queued requests, and rejects new ones until it ends", () => {
-    const parts = single([0, 1, 6, 21], [down(5, 20)]);
-    expect(latenciesOf(parts, 100)).toEqual(["connection-lost", "connection-lost", "down", 10]);
-    expect(recordAfter(parts, 100).stations[0]).toMatchObject({ busyIntegralMs: 15, waitingIntegralMs: 4 });
+    const plan = singleStation([0, 1, 6, 21], [down(5, 20)]);
+    expect(latenciesOf(plan, 100)).toEqual(["connection-lost", "connection-lost", "down", 10]);
+    expect(recordAfter(plan, 100).stations[0]).toMatchObject({ busyIntegralMs: 15, waitingIntegralMs: 4 });
   });
 
   it("lasts until the last overlapping outage ends", () => {
-    const parts = single([15, 25, 35], [down(0, 20), down(10, 30)]);
-    expect(latenciesOf(parts, 100)).toEqual(["down", "down", 10]);
+    const plan = singleStation([15, 25, 35], [down(0, 20), down(10, 30)]);
+    expect(latenciesOf(plan, 100)).toEqual(["down", "down", 10]);
   });
 
   it("removes the given number of instances, in addition to those of other outages", () => {
     const station = { node: 0, queues: 3, dispatch: "round-robin" } as const;
-    const parts = single([10, 10, 10, 40, 40, 40], [down(0, 90, 1), down(25, 90, 1)], {
+    const plan = singleStation([10, 10, 10, 40, 40, 40], [down(0, 90, 1), down(25, 90, 1)], {
       nodes: [{ instances: 3 }],
       stations: [station],
     });
     // Two instances remain at first, and the third request is on the one that fails at 25 ms. After that, one remains.
-    expect(latenciesOf(parts, 100)).toEqual([10, 10, "connection-lost", 10, 20, 30]);
+    expect(latenciesOf(plan, 100)).toEqual([10, 10, "connection-lost", 10, 20, 30]);
   });
 
   it("removes the failed instances' servers from a shared queue", () => {
-    const parts = single([0, 0, 0, 50, 50, 50, 50], [down(20, 70, 1)], {
+    const plan = singleStation([0, 0, 0, 50, 50, 50, 50], [down(20, 70, 1)], {
       nodes: [{ instances: 2 }],
       stations: [{ node: 0, servers: 4 }],
     });
-    expect(latenciesOf(parts, 100)).toEqual([10, 10, 10, 10, 10, 20, 20]);
-    expect(recordAfter(parts, 100).stations[0]?.serversIntegralMs).toBe(4 * 50 + 2 * 50);
+    expect(latenciesOf(plan, 100)).toEqual([10, 10, 10, 10, 10, 20, 20]);
+    expect(recordAfter(plan, 100).stations[0]?.serversIntegralMs).toBe(4 * 50 + 2 * 50);
   });
 
   it("slows down the remaining requests under processor sharing", () => {
-    const parts = single([0, 0], [down(5, 15, 1)], {
+    const plan = singleStation([0, 0], [down(5, 15, 1)], {
       nodes: [{ instances: 2 }],
       stations: [{ node: 0, servers: 2, discipline: "processor-sharing" }],
       seed: 3,
     });
-    const ends = latenciesOf(parts, 100);
+    const latencies = latenciesOf(plan, 100);
     // Each request is equally likely to be on the failed instance. A request that survives alone gets a whole server.
-    for (const latency of ends) expect(["connection-lost", 10, 12.5]).toContain(latency);
+    for (const latency of latencies) expect(["connection-lost", 10, 12.5]).toContain(latency);
   });
 
   it("releases blocked workers, including nested ones", () => {
     const inner: Program = { op: "hold", station: 1, body: delayOf(30) };
     const outer: Program = { op: "hold", station: 0, body: { op: "sequence", steps: [delayOf(1), inner] } };
-    const parts = single([0, 0, 50], [down(10, 40)], {
+    const plan = singleStation([0, 0, 50], [down(10, 40)], {
       stations: [{ node: 0 }, { node: 0 }],
       routines: [{ node: 0, program: outer }],
     });
-    expect(latenciesOf(parts, 200)).toEqual(["connection-lost", "connection-lost", 31]);
-    expect(recordAfter(parts, 200).stations.map(({ busyIntegralMs }) => busyIntegralMs)).toEqual([41, 39]);
+    expect(latenciesOf(plan, 200)).toEqual(["connection-lost", "connection-lost", 31]);
+    expect(recordAfter(plan, 200).stations.map(({ busyIntegralMs }) => busyIntegralMs)).toEqual([41, 39]);
   });
 
   it("triggers the caller's fallback, but not the failed node's own", () => {
     const fallback = (attempt: Program): Program => ({ op: "fallback", attempt, otherwise: delayOf(3) });
-    const own = single([0], [down(5, null)], { routines: [{ node: 0, program: fallback(workOf(0, 10, 0)) }] });
-    expect(latenciesOf(own, 100)).toEqual(["connection-lost"]);
-    const callers: PlanParts = {
+    const ownFallback = singleStation([0], [down(5, null)], { routines: [{ node: 0, program: fallback(workOf(0, 10, 0)) }] });
+    expect(latenciesOf(ownFallback, 100)).toEqual(["connection-lost"]);
+    const callerFallback: PartialPlan = {
       nodes: [{}, {}],
       stations: [{ node: 1 }],
       edges: [{ source: 0, target: 1 }],
@@ -99,7 +99,7 @@ describe("an outage", () => {
       journeys: [requestsAt(0)],
       timeline: [down(5, null, null, 1)],
     };
-    expect(latenciesOf(callers, 100)).toEqual([8]);
+    expect(latenciesOf(callerFallback, 100)).toEqual([8]);
   });
 });
 
@@ -112,26 +112,26 @@ describe("timed effects", () => {
       startMs,
       endMs,
     });
-    const parts = single([0, 100, 200, 300], [slow(3, 50, 250), slow(0.7, 150, 350)]);
-    expect(latenciesOf(parts, 500)).toEqual([10, 30, 21, 7]);
-    expect(latenciesOf({ ...parts, journeys: [requestsAt(400)] }, 500)).toEqual([10]);
+    const plan = singleStation([0, 100, 200, 300], [slow(3, 50, 250), slow(0.7, 150, 350)]);
+    expect(latenciesOf(plan, 500)).toEqual([10, 30, 21, 7]);
+    expect(latenciesOf({ ...plan, journeys: [requestsAt(400)] }, 500)).toEqual([10]);
   });
 
   it("apply a slowdown to in-progress work only while it's active", () => {
     const slow: TimedEffect = { type: "slow", node: 0, factor: 3, startMs: 5, endMs: 11 };
     // The request does 5 of its 10 ms of work before the slowdown, and 2 ms during it.
-    const after = 11 + 3;
-    expect(latenciesOf(single([0], [slow]), 100)).toEqual([after]);
-    expect(latenciesOf(single([0], [slow], { routines: [{ node: 0, program: delayOf(10) }] }), 100)).toEqual([after]);
-    const stations = (more: object) => ({ stations: [{ node: 0, ...more }] });
-    expect(latenciesOf(single([0], [slow], stations({ discipline: "processor-sharing" })), 100)).toEqual([after]);
+    const slowedLatency = 11 + 3;
+    expect(latenciesOf(singleStation([0], [slow]), 100)).toEqual([slowedLatency]);
+    expect(latenciesOf(singleStation([0], [slow], { routines: [{ node: 0, program: delayOf(10) }] }), 100)).toEqual([slowedLatency]);
+    const stations = (overrides: object) => ({ stations: [{ node: 0, ...overrides }] });
+    expect(latenciesOf(singleStation([0], [slow], stations({ discipline: "processor-sharing" })), 100)).toEqual([slowedLatency]);
     const batch = { size: 2, lingerMs: 0, fixedMs: 4 };
     // One item in a batch of size 2 takes 4 ms of fixed time plus 8 ms for the item.
-    expect(latenciesOf(single([0], [slow], stations({ batch })), 100)).toEqual([after + 2]);
+    expect(latenciesOf(singleStation([0], [slow], stations({ batch })), 100)).toEqual([slowedLatency + 2]);
     const held: Program = { op: "hold", station: 0, body: delayOf(10) };
-    expect(latenciesOf(single([0, 1], [slow], { routines: [{ node: 0, program: held }] }), 100)).toEqual([
-      after,
-      after + 10 - 1,
+    expect(latenciesOf(singleStation([0, 1], [slow], { routines: [{ node: 0, program: held }] }), 100)).toEqual([
+      slowedLatency,
+      slowedLatency + 10 - 1,
     ]);
   });
 
@@ -144,19 +144,19 @@ describe("timed effects", () => {
       endMs,
     });
     const times = Array.from({ length: 6000 }, (_, index) => index);
-    const parts = single(times, [errors(0.5, 0, 4000), errors(0.5, 2000, 5000)], {
+    const plan = singleStation(times, [errors(0.5, 0, 4000), errors(0.5, 2000, 5000)], {
       routines: [{ node: 0, program: delayOf(0) }],
       intervalMs: 1000,
     });
-    const failed = recordAfter(parts, 6000).series.journeys[0]?.failedByCause[3] ?? [];
-    for (const [interval, share] of [0.5, 0.5, 0.75, 0.75, 0.5, 0].entries()) {
-      expect(Math.abs((failed[interval] ?? 0) / 1000 - share)).toBeLessThan(0.06);
+    const failed = recordAfter(plan, 6000).series.journeys[0]?.failedByCause[3] ?? [];
+    for (const [interval, errorRate] of [0.5, 0.5, 0.75, 0.75, 0.5, 0].entries()) {
+      expect(Math.abs((failed[interval] ?? 0) / 1000 - errorRate)).toBeLessThan(0.06);
     }
   });
 
   it("block an edge until the last overlapping partition ends", () => {
-    const cut = (startMs: number, endMs: number): TimedEffect => ({ type: "partition", edges: [0], startMs, endMs });
-    const parts: PlanParts = {
+    const partition = (startMs: number, endMs: number): TimedEffect => ({ type: "partition", edges: [0], startMs, endMs });
+    const plan: PartialPlan = {
       nodes: [{}, {}],
       edges: [{ source: 0, target: 1 }],
       routines: [
@@ -165,14 +165,14 @@ describe("timed effects", () => {
       ],
       calls: [{ edge: 0, routine: 1, networkMs: 4 }],
       journeys: [requestsAt(0, 10, 20, 30)],
-      timeline: [cut(5, 15), cut(10, 25)],
+      timeline: [partition(5, 15), partition(10, 25)],
     };
     // Calls that are in flight or sent during the partition resume at 25 ms.
-    expect(latenciesOf(parts, 100)).toEqual([5, 18, 8, 5]);
+    expect(latenciesOf(plan, 100)).toEqual([5, 18, 8, 5]);
   });
 
   it("can be started and stopped interactively", () => {
-    const run = replicationOf(single([0, 20, 40, 60, 80], []));
+    const run = replicationOf(singleStation([0, 20, 40, 60, 80], []));
     const endless = { ...down(0, null), startMs: 0 };
     run.advance(15);
     run.disturb(endless);

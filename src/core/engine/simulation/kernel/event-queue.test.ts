@@ -10,8 +10,8 @@ interface Expected {
 /** Reference implementation. Removes the earliest event and breaks ties by insertion order. */
 function takeEarliest(list: Expected[]): Expected | undefined {
   let best = 0;
-  for (let place = 1; place < list.length; place++) {
-    if ((list[place]?.time ?? 0) < (list[best]?.time ?? 0)) best = place;
+  for (let index = 1; index < list.length; index++) {
+    if ((list[index]?.time ?? 0) < (list[best]?.time ?? 0)) best = index;
   }
   return list.splice(best, 1)[0];
 }
@@ -20,10 +20,10 @@ describe("EventQueue", () => {
   it("dequeues events by time and breaks ties in scheduling order", () => {
     const queue = new EventQueue();
     for (const [label, time] of [3, 1, 2, 1, 3, 1].entries()) queue.schedule(time, 7, label, -label);
-    const taken: (readonly number[])[] = [];
-    while (queue.next()) taken.push([queue.time, queue.code, queue.first, queue.second]);
-    expect(taken.map((event) => event[2])).toEqual([1, 3, 5, 2, 0, 4]);
-    expect(taken[3]).toEqual([2, 7, 2, -2]);
+    const dequeued: (readonly number[])[] = [];
+    while (queue.next()) dequeued.push([queue.time, queue.code, queue.first, queue.second]);
+    expect(dequeued.map((event) => event[2])).toEqual([1, 3, 5, 2, 0, 4]);
+    expect(dequeued[3]).toEqual([2, 7, 2, -2]);
     expect(queue.size).toBe(0);
     expect(queue.nextTime).toBe(Number.POSITIVE_INFINITY);
     expect(queue.next()).toBe(false);
@@ -36,7 +36,7 @@ describe("EventQueue", () => {
       const queue = new EventQueue(1);
       const list: Expected[] = [];
       const handles = new Map<number, number>();
-      const spent: [number, number][] = [];
+      const staleHandles: [number, number][] = [];
       for (let step = 0; step < 4000; step++) {
         const choice = random.next();
         // The queue grows in the first half of the run and shrinks in the second.
@@ -50,15 +50,15 @@ describe("EventQueue", () => {
           expect(queue.next()).toBe(expected !== undefined);
           if (expected === undefined) continue;
           expect([queue.time, queue.first]).toEqual([expected.time, expected.label]);
-          spent.push([handles.get(expected.label) ?? -1, expected.label]);
+          staleHandles.push([handles.get(expected.label) ?? -1, expected.label]);
         } else if (choice < 0.9 && list.length > 0) {
           const [canceled] = list.splice(random.below(list.length), 1);
           const handle = handles.get(canceled?.label ?? -1) ?? -1;
           expect(queue.timeOf(handle)).toBe(canceled?.time);
           queue.cancel(handle, canceled?.label ?? -1);
-          spent.push([handle, canceled?.label ?? -1]);
-        } else if (spent.length > 0) {
-          const [handle, label] = spent[random.below(spent.length)] ?? [0, 0];
+          staleHandles.push([handle, canceled?.label ?? -1]);
+        } else if (staleHandles.length > 0) {
+          const [handle, label] = staleHandles[random.below(staleHandles.length)] ?? [0, 0];
           expect(() => queue.cancel(handle, label)).toThrow("isn't pending");
         }
         expect(queue.size).toBe(list.length);
@@ -95,43 +95,43 @@ describe("EventQueue", () => {
     const random = seededRandom(5);
     const queue = new EventQueue(1);
     /** Pending events by label. Labels increase in scheduling order. */
-    const waiting = new Map<number, { readonly time: number; readonly handle: number }>();
+    const pending = new Map<number, { readonly time: number; readonly handle: number }>();
     let last = { time: 0, label: -1 };
-    const disorder: number[] = [];
+    const outOfOrder: number[] = [];
     for (let label = 0; label < 60_000; label++) {
       const gap = random.next() < 0.2 ? random.below(3) : 10 ** (12 * random.next() - 3);
       const time = queue.time + gap;
-      waiting.set(label, { time, handle: queue.schedule(time, 1, label, 0) });
+      pending.set(label, { time, handle: queue.schedule(time, 1, label, 0) });
       if (random.next() < 0.3) {
         const canceled = label - random.below(200);
-        const event = waiting.get(canceled);
+        const event = pending.get(canceled);
         if (event !== undefined) queue.cancel(event.handle, canceled);
-        waiting.delete(canceled);
+        pending.delete(canceled);
       }
-      const taken = random.next() < 0.1 ? 12 : 0;
-      for (let event = 0; event < taken && queue.next(); event++) {
+      const dequeued = random.next() < 0.1 ? 12 : 0;
+      for (let event = 0; event < dequeued && queue.next(); event++) {
         const isInOrder = queue.time > last.time || (queue.time === last.time && queue.first > last.label);
-        if (!isInOrder || waiting.get(queue.first)?.time !== queue.time) disorder.push(queue.first);
+        if (!isInOrder || pending.get(queue.first)?.time !== queue.time) outOfOrder.push(queue.first);
         last = { time: queue.time, label: queue.first };
-        waiting.delete(queue.first);
+        pending.delete(queue.first);
       }
     }
-    expect(disorder).toEqual([]);
-    expect(queue.size).toBe(waiting.size);
-    const left = [...waiting].sort(([one, first], [other, second]) => first.time - second.time || one - other);
-    expect(left.filter(([label]) => !(queue.next() && queue.first === label))).toEqual([]);
+    expect(outOfOrder).toEqual([]);
+    expect(queue.size).toBe(pending.size);
+    const remaining = [...pending].sort(([one, first], [other, second]) => first.time - second.time || one - other);
+    expect(remaining.filter(([label]) => !(queue.next() && queue.first === label))).toEqual([]);
     expect(queue.next()).toBe(false);
   });
 
   it("dequeues 100,000 simultaneous events in scheduling order", () => {
     const queue = new EventQueue();
-    const most = 100_000;
-    for (let label = 0; label < most; label++) queue.schedule(3, 0, label, 0);
-    queue.schedule(1, 0, most, 0);
-    expect(queue.next() && queue.first).toBe(most);
-    const wrong: number[] = [];
-    for (let label = 0; label < most; label++) if (!(queue.next() && queue.first === label)) wrong.push(label);
-    expect(wrong).toEqual([]);
+    const eventCount = 100_000;
+    for (let label = 0; label < eventCount; label++) queue.schedule(3, 0, label, 0);
+    queue.schedule(1, 0, eventCount, 0);
+    expect(queue.next() && queue.first).toBe(eventCount);
+    const misordered: number[] = [];
+    for (let label = 0; label < eventCount; label++) if (!(queue.next() && queue.first === label)) misordered.push(label);
+    expect(misordered).toEqual([]);
   });
 
   it("sorts 100,000 events", () => {

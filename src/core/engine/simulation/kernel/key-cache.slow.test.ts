@@ -12,7 +12,7 @@ import { KeyPopularity } from "./key-popularity.ts";
 const BATCHES = 20;
 const stream = (purpose: string, replication = 0) => randomStream({ seed: 41, replication, owner: "cache", purpose });
 
-function contentOf(capacityKeys: number, keys: number, skew: number, more: Partial<CacheConfig> = {}): CacheConfig {
+function cacheConfig(capacityKeys: number, keys: number, skew: number, overrides: Partial<CacheConfig> = {}): CacheConfig {
   return {
     hitRatio: null,
     capacityKeys,
@@ -27,14 +27,14 @@ function contentOf(capacityKeys: number, keys: number, skew: number, more: Parti
     writesPerSecond: null,
     recomputeMs: null,
     flushMs: null,
-    ...more,
+    ...overrides,
   };
 }
 
 /** Returns the hit ratio per batch for Zipf keys and Poisson arrivals at 1 per ms. Misses are stored immediately. */
-function hitRatios(content: CacheConfig, requests = 10_000, warmUp = 50_000): number[] {
-  const cache = keyCacheOf(content, stream(`victims ${content.eviction}`));
-  const popularity = new KeyPopularity(content.keys ?? 1, content.skew);
+function hitRatios(config: CacheConfig, requests = 10_000, warmUp = 50_000): number[] {
+  const cache = keyCacheOf(config, stream(`victims ${config.eviction}`));
+  const popularity = new KeyPopularity(config.keys ?? 1, config.skew);
   const keys = stream("keys");
   const gaps = stream("gaps");
   let now = 0;
@@ -53,11 +53,11 @@ function hitRatios(content: CacheConfig, requests = 10_000, warmUp = 50_000): nu
 }
 
 /** @param tolerance Relative error allowed in the expected value itself. */
-function expectRatio(batches: readonly number[], truth: number, error = 0): void {
+function expectRatio(batches: readonly number[], expected: number, tolerance = 0): void {
   const estimate = meanInterval(batches, 0.999);
   if (estimate.kind !== "interval") throw new Error(estimate.reason);
-  expect(Math.abs(estimate.value - truth)).toBeLessThan(estimate.halfWidth + error * truth);
-  expect(estimate.halfWidth).toBeLessThan(0.05 * truth);
+  expect(Math.abs(estimate.value - expected)).toBeLessThan(estimate.halfWidth + tolerance * expected);
+  expect(estimate.halfWidth).toBeLessThan(0.05 * expected);
 }
 
 /**
@@ -67,22 +67,22 @@ function expectRatio(batches: readonly number[], truth: number, error = 0): void
  */
 function productFormHitRatio(capacity: number, keys: number, skew: number): number {
   const popularity = zipfPopularity(keys, skew).map(({ probability }) => probability);
-  const sums = (left: readonly number[]): number[] => {
-    const found = new Array<number>(capacity + 1).fill(0);
-    found[0] = 1;
-    for (const p of left) {
-      for (let size = capacity; size > 0; size--) found[size] = (found[size] ?? 0) + p * (found[size - 1] ?? 0);
+  const symmetricSums = (probabilities: readonly number[]): number[] => {
+    const result = new Array<number>(capacity + 1).fill(0);
+    result[0] = 1;
+    for (const p of probabilities) {
+      for (let size = capacity; size > 0; size--) result[size] = (result[size] ?? 0) + p * (result[size - 1] ?? 0);
     }
-    return found;
+    return result;
   };
-  const all = sums(popularity)[capacity] ?? 0;
+  const all = symmetricSums(popularity)[capacity] ?? 0;
   return popularity.reduce((total, p, index) => {
-    const others = sums(popularity.filter((_, other) => other !== index))[capacity - 1] ?? 0;
+    const others = symmetricSums(popularity.filter((_, other) => other !== index))[capacity - 1] ?? 0;
     return total + (p * p * others) / all;
   }, 0);
 }
 
-function topShare(capacity: number, keys: number, skew: number): number {
+function topKeysFraction(capacity: number, keys: number, skew: number): number {
   return zipfPopularity(keys, skew)
     .slice(0, capacity)
     .reduce((sum, { probability }) => sum + probability, 0);
@@ -98,7 +98,7 @@ describe("hit ratios without a TTL", () => {
     [100, 1.2, 10, 0.546635],
     [200, 0.8, 20, 0.305465],
   ])("match the exact LRU values for %i keys, skew %f, capacity %i", (keys, skew, capacity, exact) => {
-    expectRatio(hitRatios(contentOf(capacity, keys, skew), capacity === 1 ? 40_000 : 10_000), exact);
+    expectRatio(hitRatios(cacheConfig(capacity, keys, skew), capacity === 1 ? 40_000 : 10_000), exact);
   });
 
   it.each([
@@ -110,7 +110,7 @@ describe("hit ratios without a TTL", () => {
     (keys, skew, capacity) => {
       const exact = productFormHitRatio(capacity, keys, skew);
       for (const eviction of ["fifo", "random"] as const) {
-        expectRatio(hitRatios(contentOf(capacity, keys, skew, { eviction }), 20_000), exact);
+        expectRatio(hitRatios(cacheConfig(capacity, keys, skew, { eviction }), 20_000), exact);
       }
     },
   );
@@ -122,10 +122,10 @@ describe("hit ratios without a TTL", () => {
   ])(
     "converge from below to the top keys' traffic fraction under LFU for %i keys, skew %f, capacity %i",
     (keys, skew, capacity) => {
-      const batches = hitRatios(contentOf(capacity, keys, skew, { eviction: "lfu" }), 10_000, 200_000);
-      expectRatio(batches, topShare(capacity, keys, skew), 0.001);
-      const early = hitRatios(contentOf(capacity, keys, skew, { eviction: "lfu" }), 100, 0);
-      expect((early[0] ?? 1) + (early[1] ?? 1)).toBeLessThan(2 * topShare(capacity, keys, skew));
+      const batches = hitRatios(cacheConfig(capacity, keys, skew, { eviction: "lfu" }), 10_000, 200_000);
+      expectRatio(batches, topKeysFraction(capacity, keys, skew), 0.001);
+      const early = hitRatios(cacheConfig(capacity, keys, skew, { eviction: "lfu" }), 100, 0);
+      expect((early[0] ?? 1) + (early[1] ?? 1)).toBeLessThan(2 * topKeysFraction(capacity, keys, skew));
     },
   );
 });
@@ -135,90 +135,90 @@ describe("hit ratios with a TTL", () => {
   const keys = zipfPopularity(50, 0.8).map(({ probability }) => probability);
 
   it("are λT/(1 + λT) per key for a fixed TTL", () => {
-    const truth = keys.reduce((sum, p) => sum + (p * p * 40) / (1 + p * 40), 0);
+    const expected = keys.reduce((sum, p) => sum + (p * p * 40) / (1 + p * 40), 0);
     for (const eviction of ["lru", "lfu", "fifo", "random"] as const)
-      expectRatio(hitRatios(contentOf(50, 50, 0.8, { ttlMs: 40, eviction })), truth);
+      expectRatio(hitRatios(cacheConfig(50, 50, 0.8, { ttlMs: 40, eviction })), expected);
   });
 
   it("are 1 − e^(−λT) per key for a sliding TTL", () => {
-    const truth = keys.reduce((sum, p) => sum + p * -Math.expm1(-p * 40), 0);
+    const expected = keys.reduce((sum, p) => sum + p * -Math.expm1(-p * 40), 0);
     for (const eviction of ["lru", "random"] as const)
-      expectRatio(hitRatios(contentOf(50, 50, 0.8, { ttlMs: 40, ttlRenewedByHits: true, eviction })), truth);
+      expectRatio(hitRatios(cacheConfig(50, 50, 0.8, { ttlMs: 40, ttlRenewedByHits: true, eviction })), expected);
   });
 
   it.each(["lru", "lfu", "fifo", "random"] as const)("match the analytic model for a small %s cache", (eviction) => {
     for (const ttlRenewedByHits of [false, true]) {
-      const content = contentOf(100, 1000, 0.9, { eviction, ttlMs: 300, ttlRenewedByHits });
-      const { cache } = computeCache(content, null, 1000);
+      const config = cacheConfig(100, 1000, 0.9, { eviction, ttlMs: 300, ttlRenewedByHits });
+      const { cache } = computeCache(config, null, 1000);
       // The Che and residence time approximations need 1.5%. LFU needs more, because it replaces expired keys with
       // less popular ones.
-      const error = eviction === "lfu" ? 0.05 : 0.015;
-      expectRatio(hitRatios(content, 10_000, 200_000), cache.hitRatio, error);
+      const tolerance = eviction === "lfu" ? 0.05 : 0.015;
+      expectRatio(hitRatios(config, 10_000, 200_000), cache.hitRatio, tolerance);
     }
   });
 });
 
 /** Reference cache that scans a list of entries in eviction order. */
 class NaiveCache {
-  private held: { key: number; storedMs: number; endMs: number }[] = [];
+  private entries: { key: number; storedMs: number; endMs: number }[] = [];
   private readonly counts = new Map<number, number>();
-  private readonly content: CacheConfig;
+  private readonly config: CacheConfig;
 
-  constructor(content: CacheConfig) {
-    this.content = content;
+  constructor(config: CacheConfig) {
+    this.config = config;
   }
 
   get keys(): number[] {
-    return this.held.map(({ key }) => key).sort((a, b) => a - b);
+    return this.entries.map(({ key }) => key).sort((a, b) => a - b);
   }
 
   find(key: number, now: number): boolean {
     this.expire(now);
     this.counts.set(key, this.countOf(key) + 1);
-    const item = this.held.find((other) => other.key === key);
+    const item = this.entries.find((other) => other.key === key);
     if (item === undefined) return false;
     this.touch(item);
     if (item.endMs <= now) return false;
-    if (this.content.ttlRenewedByHits) item.endMs = now + this.lifeMs;
+    if (this.config.ttlRenewedByHits) item.endMs = now + this.ttlMs;
     return true;
   }
 
   store(key: number, now: number): void {
     this.expire(now);
-    const item = this.held.find((other) => other.key === key);
+    const item = this.entries.find((other) => other.key === key);
     if (item !== undefined) {
       this.touch(item);
       item.storedMs = now;
-      item.endMs = now + this.lifeMs;
+      item.endMs = now + this.ttlMs;
       return;
     }
-    if (this.held.length >= this.content.capacityKeys) {
-      const least = Math.min(...this.held.map((other) => this.countOf(other.key)));
+    if (this.entries.length >= this.config.capacityKeys) {
+      const minCount = Math.min(...this.entries.map((other) => this.countOf(other.key)));
       const victim =
-        this.content.eviction === "lfu" ? this.held.find((other) => this.countOf(other.key) === least) : this.held[0];
-      if (victim === undefined || (this.content.eviction === "lfu" && this.countOf(key) < least)) return;
+        this.config.eviction === "lfu" ? this.entries.find((other) => this.countOf(other.key) === minCount) : this.entries[0];
+      if (victim === undefined || (this.config.eviction === "lfu" && this.countOf(key) < minCount)) return;
       this.remove(victim.key);
     }
-    this.held.push({ key, storedMs: now, endMs: now + this.lifeMs });
+    this.entries.push({ key, storedMs: now, endMs: now + this.ttlMs });
   }
 
   remove(key: number): void {
-    this.held = this.held.filter((other) => other.key !== key);
+    this.entries = this.entries.filter((other) => other.key !== key);
   }
 
   flush(): void {
-    this.held = [];
+    this.entries = [];
     this.counts.clear();
   }
 
   ageOf(key: number, now: number): number {
     this.expire(now);
-    const item = this.held.find((other) => other.key === key);
+    const item = this.entries.find((other) => other.key === key);
     return item === undefined || item.endMs <= now ? Number.NaN : now - item.storedMs;
   }
 
-  private get lifeMs(): number {
-    return this.content.ttlMs ?? Number.POSITIVE_INFINITY;
+  private get ttlMs(): number {
+    return this.config.ttlMs ?? Number.POSITIVE_INFINITY;
   }
 
   private countOf(key: number): number {
@@ -226,12 +226,12 @@ class NaiveCache {
   }
 
   private expire(now: number): void {
-    if (this.content.eviction !== "lfu") this.held = this.held.filter(({ endMs }) => endMs > now);
+    if (this.config.eviction !== "lfu") this.entries = this.entries.filter(({ endMs }) => endMs > now);
   }
 
   private touch(item: { key: number; storedMs: number; endMs: number }): void {
-    if (this.content.eviction === "fifo") return;
-    this.held = [...this.held.filter((other) => other !== item), item];
+    if (this.config.eviction === "fifo") return;
+    this.entries = [...this.entries.filter((other) => other !== item), item];
   }
 }
 
@@ -254,12 +254,12 @@ describe("KeyCache", () => {
         fc.boolean(),
         // Cover keys that share a counter in the frequency table, and keys above 32 bits.
         fc.constantFrom(1, 2 ** 40 + 1),
-        (drawn, capacity, ttlMs, ttlRenewedByHits, factor) => {
-          const content = contentOf(capacity, 13, 1, { eviction, ttlMs, ttlRenewedByHits });
-          const cache = keyCacheOf(content, stream("victims"));
-          const naive = new NaiveCache(content);
+        (operations, capacity, ttlMs, ttlRenewedByHits, factor) => {
+          const config = cacheConfig(capacity, 13, 1, { eviction, ttlMs, ttlRenewedByHits });
+          const cache = keyCacheOf(config, stream("victims"));
+          const naive = new NaiveCache(config);
           let now = 0;
-          for (const { what, key: rank, gapMs } of drawn) {
+          for (const { what, key: rank, gapMs } of operations) {
             const key = rank * factor;
             now += gapMs;
             if (what === "get") {
@@ -293,7 +293,7 @@ describe("KeyCache", () => {
     const counts = new Array<number>(5).fill(0);
     const victims = stream("victims");
     for (let run = 0; run < 20_000; run++) {
-      const cache = keyCacheOf(contentOf(5, 10, 1, { eviction: "random" }), victims);
+      const cache = keyCacheOf(cacheConfig(5, 10, 1, { eviction: "random" }), victims);
       for (let key = 0; key < 6; key++) cache.store(key, key);
       expect(cache.size).toBe(5);
       for (let key = 0; key < 5; key++) if (!cache.find(key, 9)) counts[key] = (counts[key] ?? 0) + 1;
@@ -303,7 +303,7 @@ describe("KeyCache", () => {
   });
 
   it("grows to 300,000 keys and shrinks back to empty", () => {
-    const cache = keyCacheOf(contentOf(300_000, 1e6, 1, { ttlMs: 1000 }), stream("victims"));
+    const cache = keyCacheOf(cacheConfig(300_000, 1e6, 1, { ttlMs: 1000 }), stream("victims"));
     for (let key = 0; key < 400_000; key++) cache.store(key * 7, key / 400_000);
     expect(cache.size).toBe(300_000);
     expect(cache.find(7 * 99_999, 2)).toBe(false);
@@ -319,23 +319,23 @@ describe("KeyCache", () => {
 
 describe("a prewarmed cache", () => {
   it.each(["lru", "lfu", "fifo", "random"] as const)("contains the most popular keys under %s", (eviction) => {
-    const cache = keyCacheOf(contentOf(100, 1000, 1, { eviction }), stream("victims"));
+    const cache = keyCacheOf(cacheConfig(100, 1000, 1, { eviction }), stream("victims"));
     cache.prewarm(50);
     expect(cache.size).toBe(100);
     expect([0, 57, 99, 100].map((key) => cache.find(key, 60))).toEqual([true, true, true, false]);
     expect(cache.ageOf(3, 60)).toBe(10);
-    const small = keyCacheOf(contentOf(100, 8, 1, { eviction }), stream("victims"));
+    const small = keyCacheOf(cacheConfig(100, 8, 1, { eviction }), stream("victims"));
     small.prewarm(0);
     expect(small.size).toBe(8);
   });
 
   it("evicts the least popular key first under LRU, and no key under LFU", () => {
-    const lru = keyCacheOf(contentOf(10, 100, 1), stream("victims"));
+    const lru = keyCacheOf(cacheConfig(10, 100, 1), stream("victims"));
     lru.prewarm(0);
     lru.store(50, 1);
     expect([9, 8].map((key) => lru.find(key, 2))).toEqual([false, true]);
-    const content = contentOf(10, 100, 1, { eviction: "lfu" });
-    const lfu = keyCacheOf(content, stream("victims"));
+    const config = cacheConfig(10, 100, 1, { eviction: "lfu" });
+    const lfu = keyCacheOf(config, stream("victims"));
     lfu.prewarm(0);
     for (let request = 0; request < 1000; request++) {
       lfu.find(50, request);
@@ -352,16 +352,16 @@ describe("a prewarmed cache", () => {
   it.each(["lru", "lfu", "fifo", "random"] as const)(
     "has evenly spread entry ages, so entries expire gradually (%s)",
     (eviction) => {
-      const cache = keyCacheOf(contentOf(1000, 5000, 1, { eviction, ttlMs: 200 }), stream("victims"));
+      const cache = keyCacheOf(cacheConfig(1000, 5000, 1, { eviction, ttlMs: 200 }), stream("victims"));
       cache.prewarm(1000);
       let ages = 0;
-      let agesOfPopular = 0;
+      let popularAges = 0;
       for (let key = 0; key < 1000; key++) {
         ages += cache.ageOf(key, 1000);
-        if (key < 500) agesOfPopular += cache.ageOf(key, 1000);
+        if (key < 500) popularAges += cache.ageOf(key, 1000);
       }
       expect(ages / 1000).toBeCloseTo(100, 6);
-      expect(Math.abs(agesOfPopular / 500 - 100)).toBeLessThan(4 * 57.8 * Math.sqrt(1 / 500));
+      expect(Math.abs(popularAges / 500 - 100)).toBeLessThan(4 * 57.8 * Math.sqrt(1 / 500));
       const fresh = (now: number) =>
         Array.from({ length: 1000 }, (_, key) => cache.ageOf(key, now)).filter((age) => age < 200).length;
       expect([1050, 1150, 1200].map(fresh)).toEqual([750, 250, 0]);

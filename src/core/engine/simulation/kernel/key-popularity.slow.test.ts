@@ -7,7 +7,7 @@ import { KeyPopularity } from "./key-popularity.ts";
 const stream = () => randomStream({ seed: 31, replication: 0, owner: "cache", purpose: "keys" });
 
 /** Returns the cumulative probability through `rank` by bisecting the 2⁵³ uniform values. */
-function shareUpTo(popularity: KeyPopularity, rank: number): number {
+function cumulativeProbability(popularity: KeyPopularity, rank: number): number {
   let low = 0;
   let high = 1;
   for (let step = 0; step < 53; step++) {
@@ -30,10 +30,10 @@ describe("KeyPopularity", () => {
     const popularity = new KeyPopularity(keys, skew);
     const weights = Array.from({ length: keys }, (_, rank) => (rank + 1) ** -skew);
     const total = weights.reduceRight((sum, weight) => sum + weight, 0);
-    let upTo = 0;
+    let cumulative = 0;
     for (let rank = 0; rank < keys; rank++) {
-      upTo += (weights[rank] ?? 0) / total;
-      if (rank < 100 || rank % 97 === 0) expect(Math.abs(shareUpTo(popularity, rank) - upTo)).toBeLessThan(1e-13);
+      cumulative += (weights[rank] ?? 0) / total;
+      if (rank < 100 || rank % 97 === 0) expect(Math.abs(cumulativeProbability(popularity, rank) - cumulative)).toBeLessThan(1e-13);
     }
   });
 
@@ -61,7 +61,7 @@ describe("KeyPopularity", () => {
   ])("matches the exact sums beyond its lookup table for %i keys with skew %f", (keys, skew) => {
     const popularity = new KeyPopularity(keys, skew);
     const ranks = [1, 999_999, 1_000_000, 1_000_001, 1_000_002, 2_000_000, keys - 1];
-    const shares: number[] = [];
+    const partialSums: number[] = [];
     let sum = 0;
     // Sum in blocks to limit rounding error.
     for (let first = 1; first <= keys; ) {
@@ -70,11 +70,11 @@ describe("KeyPopularity", () => {
       let block = 0;
       for (let rank = last; rank >= first; rank--) block += rank ** -skew;
       sum += block;
-      if (last === next) shares.push(sum);
+      if (last === next) partialSums.push(sum);
       first = last + 1;
     }
     for (const [index, rank] of ranks.entries()) {
-      expect(Math.abs(shareUpTo(popularity, rank - 1) / ((shares[index] ?? 0) / sum) - 1)).toBeLessThan(1e-10);
+      expect(Math.abs(cumulativeProbability(popularity, rank - 1) / ((partialSums[index] ?? 0) / sum) - 1)).toBeLessThan(1e-10);
     }
     expect(popularity.keyAt(1 - 2 ** -53)).toBe(keys - 1);
   });
@@ -88,13 +88,13 @@ describe("KeyPopularity", () => {
   ])("matches zipfPopularity for %f keys with skew %f", (keys, skew) => {
     const popularity = new KeyPopularity(keys, skew);
     const classes = zipfPopularity(keys, skew);
-    let upTo = 0;
+    let cumulative = 0;
     let last = 0;
     for (const [index, group] of classes.entries()) {
-      upTo += group.keys * group.probability;
+      cumulative += group.keys * group.probability;
       last += group.keys;
       // zipfPopularity switches from sums to integrals at rank 2,000, which limits accuracy to 10⁻⁷.
-      if (index % 400 === 0) expect(Math.abs(shareUpTo(popularity, last - 1) - upTo)).toBeLessThan(1e-7);
+      if (index % 400 === 0) expect(Math.abs(cumulativeProbability(popularity, last - 1) - cumulative)).toBeLessThan(1e-7);
     }
   });
 
@@ -106,13 +106,13 @@ describe("KeyPopularity", () => {
         fc.array(fc.double({ min: 2 ** -53, max: 1 - 2 ** -53, noNaN: true }), { maxLength: 200 }),
         (keys, skew, uniforms) => {
           const popularity = new KeyPopularity(keys, skew);
-          let before = 0;
+          let previous = 0;
           for (const uniform of [...uniforms].sort((a, b) => a - b)) {
             const key = popularity.keyAt(uniform);
-            expect(key).toBeGreaterThanOrEqual(before);
-            before = key;
+            expect(key).toBeGreaterThanOrEqual(previous);
+            previous = key;
           }
-          expect(before).toBeLessThan(keys);
+          expect(previous).toBeLessThan(keys);
         },
       ),
       { seed: 8, numRuns: 10 },

@@ -19,5 +19,5 @@ function logarithmOf(n: number): number {
 }
 
 it("every entry in the logarithm table is correctly rounded", () => {
-  expect(LOGARITHMS).toEqual(Array.from({ length: 182 - 90 + 1 }, (_, place) => logarithmOf(90 + place)));
+  expect(LOGARITHMS).toEqual(Array.from({ length: 182 - 90 + 1 }, (_, index) => logarithmOf(90 + index)));
 });

@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
 import {
   delayOf,
-  heldBy,
-  type PlanParts,
+  resourcesInUse,
+  type PartialPlan,
   recordAfter,
   replicationOf,
   requestsAt,
@@ -12,7 +12,7 @@ import {
 import type { Program, Station } from "../../model/analysis-model.ts";
 import type { DeliveryBehavior, TimedEffect } from "../plan.ts";
 
-const kept: DeliveryBehavior = {
+const defaultDelivery: DeliveryBehavior = {
   visibilityTimeoutMs: null,
   maxReceives: null,
   retentionMs: null,
@@ -29,10 +29,10 @@ function broker(
   consumers: readonly { readonly program: Program; readonly station?: Partial<Station> }[],
   times: readonly number[],
   timeline: readonly TimedEffect[] = [],
-): PlanParts {
+): PartialPlan {
   const sends = consumers.map((_, index): Program => ({ op: "send", call: index }));
   return {
-    nodes: [{ delivery: { ...kept, ...delivery } }, ...consumers.map(() => ({}))],
+    nodes: [{ delivery: { ...defaultDelivery, ...delivery } }, ...consumers.map(() => ({}))],
     stations: consumers.map(({ station }, index) => ({ node: index + 1, ...station })),
     edges: consumers.map((_, index) => ({ source: 0, target: index + 1 })),
     routines: [
@@ -73,36 +73,36 @@ describe("messages", () => {
     expect(slow.nodes[1]).toMatchObject({ redelivered: 1, completed: 1 });
     expect(slow.nodes[1]?.messageAgeMs).toMatchObject({ total: 1, sum: 30 });
     // A second server receives the same message at 22 ms and duplicates the work.
-    const twice = recordAfter(
+    const duplicated = recordAfter(
       broker({ visibilityTimeoutMs: 20 }, [{ program: work(30), station: { servers: 2 } }], [0]),
       500,
     );
-    expect(twice.nodes[1]).toMatchObject({ redelivered: 1, completed: 2 });
-    expect(twice.nodes[1]?.messageAgeMs.total).toBe(1);
-    expect(twice.stations[0]?.busyIntegralMs).toBe(60);
+    expect(duplicated.nodes[1]).toMatchObject({ redelivered: 1, completed: 2 });
+    expect(duplicated.nodes[1]?.messageAgeMs.total).toBe(1);
+    expect(duplicated.stations[0]?.busyIntegralMs).toBe(60);
   });
 
   it("are retried after the visibility timeout if they fail, and dead-lettered after the max receives", () => {
-    const parts = broker({ visibilityTimeoutMs: 20, maxReceives: 3 }, [{ program: sequenceOf(work(1), reject) }], [0]);
-    const run = replicationOf(parts);
+    const plan = broker({ visibilityTimeoutMs: 20, maxReceives: 3 }, [{ program: sequenceOf(work(1), reject) }], [0]);
+    const run = replicationOf(plan);
     run.advance(61.9);
     expect(run.record().nodes[1]).toMatchObject({ arrivals: 3, redelivered: 2, deadLettered: 0 });
     run.advance(500);
     expect(run.record().nodes[1]).toMatchObject({ arrivals: 3, completed: 0, redelivered: 2, deadLettered: 1 });
-    expect(heldBy(run)).toMatchObject({ frames: 0, records: 0, messages: 0 });
+    expect(resourcesInUse(run)).toMatchObject({ frames: 0, records: 0, messages: 0 });
   });
 
   it("wait while the consumer is down, and expire after the retention period", () => {
     const consumer = [{ program: work(10) }];
-    const patient = recordAfter(broker({}, consumer, [0, 1], [down(0, 100)]), 200);
-    expect(patient.nodes[1]?.messageAgeMs).toMatchObject({ total: 2, maximum: 117 });
+    const retained = recordAfter(broker({}, consumer, [0, 1], [down(0, 100)]), 200);
+    expect(retained.nodes[1]?.messageAgeMs).toMatchObject({ total: 2, maximum: 117 });
     const expired = recordAfter(broker({ retentionMs: 50 }, consumer, [0, 1, 60], [down(0, 100)]), 200);
     expect(expired.nodes[1]).toMatchObject({ expiredMessages: 2, completed: 1 });
   });
 
   it("are redelivered if the consumer crashes while processing them", () => {
-    const parts = broker({ visibilityTimeoutMs: 50 }, [{ program: work(10) }], [0], [down(5, 20)]);
-    const record = recordAfter(parts, 200);
+    const plan = broker({ visibilityTimeoutMs: 50 }, [{ program: work(10) }], [0], [down(5, 20)]);
+    const record = recordAfter(plan, 200);
     expect(record.nodes[1]).toMatchObject({ redelivered: 1, completed: 1 });
     // The message is received at 2 ms, redelivered at 52 ms, and completed at 62 ms.
     expect(record.nodes[1]?.messageAgeMs).toMatchObject({ total: 1, sum: 60 });
@@ -116,18 +116,18 @@ describe("messages", () => {
   });
 
   it("are rejected if the broker is at its message limit", () => {
-    const parts = broker({ maxMessages: 2 }, [{ program: work(10) }], [0, 5, 10, 41], [down(0, 30)]);
-    const record = recordAfter({ ...parts, tracedRequests: 4 }, 200);
+    const plan = broker({ maxMessages: 2 }, [{ program: work(10) }], [0, 5, 10, 41], [down(0, 30)]);
+    const record = recordAfter({ ...plan, tracedRequests: 4 }, 200);
     expect(record.traces.map(({ outcome }) => outcome)).toEqual(["completed", "completed", "queue-full", "completed"]);
   });
 
   it("pause during a partition rebalance, and move from a failed consumer to the others", () => {
     const station = { queues: 2, dispatch: "round-robin" } as const;
     const times = [0, 0, 0, 0, 0, 0];
-    const whole = recordAfter(broker({ rebalancePauseMs: 100 }, [{ program: work(10), station }], times), 500);
-    expect(whole.nodes[1]?.messageAgeMs).toMatchObject({ total: 6, maximum: 30 });
-    const parts = broker({ rebalancePauseMs: 100 }, [{ program: work(10), station }], times, [down(5, null, 1)]);
-    const record = recordAfter(parts, 2500);
+    const healthy = recordAfter(broker({ rebalancePauseMs: 100 }, [{ program: work(10), station }], times), 500);
+    expect(healthy.nodes[1]?.messageAgeMs).toMatchObject({ total: 6, maximum: 30 });
+    const plan = broker({ rebalancePauseMs: 100 }, [{ program: work(10), station }], times, [down(5, null, 1)]);
+    const record = recordAfter(plan, 2500);
     // At 5 ms, the failed consumer drops its current message, which is redelivered 1 s later. The other consumer
     // finishes at 12 ms. Four messages wait until 105 ms.
     expect(record.nodes[1]?.messageAgeMs.total).toBe(6);

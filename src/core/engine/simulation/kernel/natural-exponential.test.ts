@@ -5,13 +5,13 @@ import { exponentialMinusOne, naturalExponential, positivePower } from "./natura
 describe("naturalExponential", () => {
   it("matches Math.exp within 1e-15", () => {
     const random = seededRandom(3);
-    let worst = 0;
+    let maxError = 0;
     for (let draw = 0; draw < 200_000; draw++) {
       const x = (random.next() - 0.5) * (draw % 2 === 0 ? 2 : 1400);
-      worst = Math.max(worst, Math.abs(naturalExponential(x) / Math.exp(x) - 1));
+      maxError = Math.max(maxError, Math.abs(naturalExponential(x) / Math.exp(x) - 1));
     }
-    expect(worst).toBeLessThan(1e-15);
-    expect(worst).toBeGreaterThan(0);
+    expect(maxError).toBeLessThan(1e-15);
+    expect(maxError).toBeGreaterThan(0);
   });
 
   it("handles 0, overflow, underflow, and NaN", () => {

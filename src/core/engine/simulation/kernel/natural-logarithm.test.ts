@@ -5,15 +5,15 @@ import { naturalLogarithm } from "./natural-logarithm.ts";
 describe("naturalLogarithm", () => {
   it("matches Math.log within 4e-16", () => {
     const random = seededRandom(5);
-    let worst = 0;
+    let maxError = 0;
     for (let draw = 0; draw < 200_000; draw++) {
       const x =
         (random.next() + 2 ** -40) * 2 ** (random.below(draw % 2 === 0 ? 3 : 2000) - (draw % 2 === 0 ? 1 : 1000));
-      const truth = Math.log(x);
-      if (truth !== 0) worst = Math.max(worst, Math.abs(naturalLogarithm(x) / truth - 1));
+      const expected = Math.log(x);
+      if (expected !== 0) maxError = Math.max(maxError, Math.abs(naturalLogarithm(x) / expected - 1));
     }
-    expect(worst).toBeLessThan(4e-16);
-    expect(worst).toBeGreaterThan(0);
+    expect(maxError).toBeLessThan(4e-16);
+    expect(maxError).toBeGreaterThan(0);
   });
 
   it("stays accurate near 1 and is exactly 0 at 1", () => {

@@ -5,13 +5,13 @@ import { QuantileSketch } from "./quantile-sketch.ts";
 
 const PROBABILITIES = [0.0001, 0.01, 0.25, 0.5, 0.9, 0.99, 0.999, 0.9999];
 
-function sampleOf(values: Iterable<number>): QuantileSketch {
+function sketchOf(values: Iterable<number>): QuantileSketch {
   const sketch = new QuantileSketch();
   for (const value of values) sketch.add(value);
   return sketch;
 }
 
-function figures(sketch: QuantileSketch): number[] {
+function summarize(sketch: QuantileSketch): number[] {
   return [sketch.count, sketch.minimum, sketch.maximum, ...PROBABILITIES.map((p) => sketch.quantile(p))];
 }
 
@@ -26,7 +26,7 @@ describe("QuantileSketch", () => {
   ];
   it.each(samples)("is within 0.5%% of the exact quantiles: %s", (_name, draw) => {
     const values = Float64Array.from({ length: 50_000 }, draw);
-    const sketch = sampleOf(values);
+    const sketch = sketchOf(values);
     values.sort();
     for (const probability of PROBABILITIES) {
       const exact = values[Math.ceil(probability * values.length) - 1] ?? Number.NaN;
@@ -37,26 +37,26 @@ describe("QuantileSketch", () => {
   });
 
   it("has a tight 0.5% error bound at any position in a bucket", () => {
-    let worst = 0;
+    let maxError = 0;
     for (let value = 1e-6; value < 1e9; value *= 1.002_93) {
-      const estimate = sampleOf([value * 0.5, value, value * 2]).quantile(0.5);
-      worst = Math.max(worst, Math.abs(estimate / value - 1));
+      const estimate = sketchOf([value * 0.5, value, value * 2]).quantile(0.5);
+      maxError = Math.max(maxError, Math.abs(estimate / value - 1));
     }
-    expect(worst).toBeLessThan(0.005 + 1e-9);
-    expect(worst).toBeGreaterThan(0.0045);
+    expect(maxError).toBeLessThan(0.005 + 1e-9);
+    expect(maxError).toBeGreaterThan(0.0045);
   });
 
   it("handles an empty sketch and zero, tiny, huge, and invalid values", () => {
     const empty = new QuantileSketch();
-    for (const figure of [empty.mean, empty.minimum, empty.maximum, empty.quantile(0.5)]) {
-      expect(figure).toBeNaN();
+    for (const statistic of [empty.mean, empty.minimum, empty.maximum, empty.quantile(0.5)]) {
+      expect(statistic).toBeNaN();
     }
-    const mixed = sampleOf([0, 0, 1e-9, 4, 1e12, 2e12]);
+    const mixed = sketchOf([0, 0, 1e-9, 4, 1e12, 2e12]);
     expect(mixed.quantile(0.5)).toBe(0);
     expect(Math.abs(mixed.quantile(4 / 6) / 4 - 1)).toBeLessThan(0.005);
     expect(mixed.quantile(5 / 6)).toBe(2e12);
     expect([mixed.minimum, mixed.maximum]).toEqual([0, 2e12]);
-    expect(sampleOf([1e-6, 1e-6]).quantile(0.5)).toBe(1e-6);
+    expect(sketchOf([1e-6, 1e-6]).quantile(0.5)).toBe(1e-6);
     for (const value of [-1e-300, Number.NaN, Number.POSITIVE_INFINITY]) {
       const sketch = new QuantileSketch();
       sketch.add(value);
@@ -66,33 +66,33 @@ describe("QuantileSketch", () => {
   });
 
   it("merges into the sketch of the union, in any order", () => {
-    const parts = Array.from({ length: 5 }, () => Float64Array.from({ length: 3000 }, () => 50 * random.next() ** 8));
-    parts[2]?.fill(0, 0, 500);
-    const union = sampleOf(parts.flatMap((part) => [...part]));
-    for (const order of [parts, parts.toReversed()]) {
+    const chunks = Array.from({ length: 5 }, () => Float64Array.from({ length: 3000 }, () => 50 * random.next() ** 8));
+    chunks[2]?.fill(0, 0, 500);
+    const union = sketchOf(chunks.flatMap((chunk) => [...chunk]));
+    for (const order of [chunks, chunks.toReversed()]) {
       const merged = new QuantileSketch();
-      for (const part of order) merged.merge(sampleOf(part));
+      for (const chunk of order) merged.merge(sketchOf(chunk));
       merged.merge(new QuantileSketch());
-      expect(figures(merged)).toEqual(figures(union));
+      expect(summarize(merged)).toEqual(summarize(union));
       expect(merged.mean).toBe(union.mean);
     }
   });
 
   it("survives a serialization round trip", () => {
-    const sketch = sampleOf([0, 1e-9, 3, 3.5, 700, 1e12, ...Array.from({ length: 500 }, () => 40 * random.next())]);
+    const sketch = sketchOf([0, 1e-9, 3, 3.5, 700, 1e12, ...Array.from({ length: 500 }, () => 40 * random.next())]);
     const data = structuredClone(serializeSketch(sketch));
-    const back = deserializeSketch(data);
-    expect(figures(back)).toEqual(figures(sketch));
-    expect(back.mean).toBe(sketch.mean);
-    expect([back.minimum, back.maximum, back.count]).toEqual([0, 1e12, 506]);
+    const restored = deserializeSketch(data);
+    expect(summarize(restored)).toEqual(summarize(sketch));
+    expect(restored.mean).toBe(sketch.mean);
+    expect([restored.minimum, restored.maximum, restored.count]).toEqual([0, 1e12, 506]);
     expect(data.counts.length).toBeLessThan(3500);
     const merged = new QuantileSketch();
-    merged.merge(back);
-    expect(figures(merged)).toEqual(figures(sketch));
+    merged.merge(restored);
+    expect(summarize(merged)).toEqual(summarize(sketch));
     expect(deserializeSketch(serializeSketch(new QuantileSketch())).quantile(0.5)).toBeNaN();
   });
 
   it("computes the exact mean of large values", () => {
-    expect(sampleOf(Array.from({ length: 10_000 }, (_, index) => 1e8 + (index % 4) / 4)).mean).toBe(1e8 + 0.375);
+    expect(sketchOf(Array.from({ length: 10_000 }, (_, index) => 1e8 + (index % 4) / 4)).mean).toBe(1e8 + 0.375);
   });
 });

@@ -15,26 +15,26 @@ function limiterOf(policy: LimiterPolicy, ratePerSecond: number, burst: number, 
 }
 
 /** Returns the rejection rate of Poisson arrivals, per batch. */
-function refused(limiter: Limiter, ratePerSecond: number, arrivals = 20_000): number[] {
+function rejectionRates(limiter: Limiter, ratePerSecond: number, arrivals = 20_000): number[] {
   const stream = randomStream({ seed: 11, replication: 0, owner: limiter.policy, purpose: "arrivals" });
-  const tested = rateLimiterOf(limiter);
+  const rateLimiter = rateLimiterOf(limiter);
   let timeMs = 0;
   return Array.from({ length: BATCHES }, () => {
     let count = 0;
     for (let arrival = 0; arrival < arrivals; arrival++) {
       timeMs += (1000 / ratePerSecond) * stream.exponential();
-      if (!tested.admits(timeMs)) count++;
+      if (!rateLimiter.admits(timeMs)) count++;
     }
     return count / arrivals;
   });
 }
 
 /** Expects the 99.9% confidence interval of the batches to be narrow and to contain the expected value. */
-function expectShare(batches: readonly number[], truth: number): void {
+function expectRate(batches: readonly number[], expected: number): void {
   const estimate = meanInterval(batches, 0.999);
   if (estimate.kind !== "interval") throw new Error(estimate.reason);
-  expect(Math.abs(estimate.value - truth)).toBeLessThan(estimate.halfWidth);
-  expect(estimate.halfWidth).toBeLessThan(0.1 * truth + 0.001);
+  expect(Math.abs(estimate.value - expected)).toBeLessThan(estimate.halfWidth);
+  expect(estimate.halfWidth).toBeLessThan(0.1 * expected + 0.001);
 }
 
 describe("token bucket", () => {
@@ -44,8 +44,8 @@ describe("token bucket", () => {
     [0.9, 5, 0.064362],
     [1.1, 5, 0.149679],
     [1.5, 10, 0.333397],
-  ])("at ρ = %f with burst size %i has the M/D/1/b rejection rate %f", (utilization, burst, share) => {
-    expectShare(refused(limiterOf("token-bucket", 40, burst, 1000), 40 * utilization), share);
+  ])("at ρ = %f with burst size %i has the M/D/1/b rejection rate %f", (utilization, burst, rate) => {
+    expectRate(rejectionRates(limiterOf("token-bucket", 40, burst, 1000), 40 * utilization), rate);
   });
 
   it("starts full and refills at a constant rate up to its burst size", () => {
@@ -64,14 +64,14 @@ describe("token bucket", () => {
 
 describe("window-based rate limiters", () => {
   it("match their analytic rejection rates", () => {
-    expectShare(refused(limiterOf("fixed-window", 10, 0, 1000), 10), fixedWindowRejectionRate(10, 10));
-    expectShare(refused(limiterOf("fixed-window", 10, 0, 500), 14), fixedWindowRejectionRate(7, 5));
-    expectShare(refused(limiterOf("sliding-log", 10, 0, 1000), 9), slidingLogRejectionRate(9, 10));
-    expectShare(refused(limiterOf("sliding-log", 100, 0, 1000), 120), slidingLogRejectionRate(120, 100));
+    expectRate(rejectionRates(limiterOf("fixed-window", 10, 0, 1000), 10), fixedWindowRejectionRate(10, 10));
+    expectRate(rejectionRates(limiterOf("fixed-window", 10, 0, 500), 14), fixedWindowRejectionRate(7, 5));
+    expectRate(rejectionRates(limiterOf("sliding-log", 10, 0, 1000), 9), slidingLogRejectionRate(9, 10));
+    expectRate(rejectionRates(limiterOf("sliding-log", 100, 0, 1000), 120), slidingLogRejectionRate(120, 100));
     // The sliding-counter formula is accurate to 5%.
     const counter = limiterOf("sliding-counter", 20, 0, 1000);
-    const batches = refused(counter, 22);
-    const mean = batches.reduce((sum, share) => sum + share, 0) / BATCHES;
+    const batches = rejectionRates(counter, 22);
+    const mean = batches.reduce((sum, rate) => sum + rate, 0) / BATCHES;
     expect(Math.abs(mean / limiterRejectionRate(counter, 22) - 1)).toBeLessThan(0.05);
   });
 
@@ -116,24 +116,24 @@ describe("window-based rate limiters", () => {
         (policy, ratePerSecond, gaps) => {
           const limiter = limiterOf(policy, ratePerSecond, 0, 250);
           const limit = windowLimit(limiter);
-          const tested = rateLimiterOf(limiter);
-          const passed: number[] = [];
+          const rateLimiter = rateLimiterOf(limiter);
+          const admitted: number[] = [];
           let now = 0;
           for (const gap of gaps) {
             now += gap;
             const window = Math.floor(now / 250);
-            const inWindow = (index: number) => passed.filter((time) => Math.floor(time / 250) === index).length;
+            const inWindow = (index: number) => admitted.filter((time) => Math.floor(time / 250) === index).length;
             const count =
               policy === "sliding-log"
-                ? passed.filter((time) => time > now - 250).length
+                ? admitted.filter((time) => time > now - 250).length
                 : inWindow(window) +
                   (policy === "fixed-window" ? 0 : (inWindow(window - 1) * (250 - (now % 250))) / 250);
-            const admits = tested.admits(now);
+            const admits = rateLimiter.admits(now);
             expect(admits).toBe(count + 1 <= limit + 1e-9);
-            if (admits) passed.push(now);
+            if (admits) admitted.push(now);
           }
-          for (const from of passed)
-            expect(passed.filter((time) => time >= from && time < from + 250).length).toBeLessThanOrEqual(
+          for (const from of admitted)
+            expect(admitted.filter((time) => time >= from && time < from + 250).length).toBeLessThanOrEqual(
               maxAdmittedPerWindow(limiter),
             );
         },

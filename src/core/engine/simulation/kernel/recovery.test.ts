@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import {
   delayOf,
   latenciesOf,
-  type PlanParts,
+  type PartialPlan,
   recordAfter,
   replicationOf,
   requestsAt,
@@ -26,7 +26,7 @@ const down = (node: number, startMs: number, endMs: number | null, instances: nu
 
 describe("health checks", () => {
   /** Builds a round-robin router with two targets. */
-  const routed = (timeline: readonly TimedEffect[], times: readonly number[]): PlanParts => ({
+  const routerPlan = (timeline: readonly TimedEffect[], times: readonly number[]): PartialPlan => ({
     nodes: [{}, { detectionMs: 50 }, { detectionMs: 50 }],
     edges: [
       { source: 0, target: 1 },
@@ -56,8 +56,8 @@ describe("health checks", () => {
   });
 
   it("eject a failed target after the detection time, and readmit it after the same delay", () => {
-    const parts = { ...routed([down(1, 100.5, 300.5)], every(1, 500)), intervalMs: 50 };
-    const record = recordAfter({ ...parts, intervalMs: 50 }, 500);
+    const plan = { ...routerPlan([down(1, 100.5, 300.5)], every(1, 500)), intervalMs: 50 };
+    const record = recordAfter({ ...plan, intervalMs: 50 }, 500);
     // Every other request from 101 to 150 ms fails.
     expect(record.journeys[0]?.failed).toBe(25);
     expect(record.eventLog.map(({ type, atMs }) => [type, atMs])).toEqual([
@@ -71,11 +71,11 @@ describe("health checks", () => {
   });
 
   it("readmit a target more slowly than they eject it if recovery requires more checks", () => {
-    const parts = routed([down(1, 100.5, 300.5)], every(1, 600));
-    const patient = parts.nodes?.map((node) =>
+    const plan = routerPlan([down(1, 100.5, 300.5)], every(1, 600));
+    const slowRecoveryNodes = plan.nodes?.map((node) =>
       node.detectionMs === undefined ? node : { ...node, recoveryDetectionMs: 150 },
     );
-    const record = recordAfter({ ...parts, ...(patient !== undefined && { nodes: patient }) }, 600);
+    const record = recordAfter({ ...plan, ...(slowRecoveryNodes !== undefined && { nodes: slowRecoveryNodes }) }, 600);
     expect(record.eventLog.map(({ type, atMs }) => [type, atMs])).toEqual([
       ["down", 100.5],
       ["ejected", 150.5],
@@ -86,47 +86,47 @@ describe("health checks", () => {
   });
 
   it("miss an outage shorter than the detection time, and time each outage separately", () => {
-    const flapping = routed([down(1, 100.5, 120.5), down(1, 140.5, 400.5)], every(1, 300));
+    const flapping = routerPlan([down(1, 100.5, 120.5), down(1, 140.5, 400.5)], every(1, 300));
     const record = recordAfter(flapping, 300);
     expect(record.eventLog.find(({ type }) => type === "ejected")?.atMs).toBe(190.5);
     expect(record.journeys[0]?.failed).toBe(10 + 25);
   });
 
   it("detect a network partition", () => {
-    const cut: TimedEffect = { type: "partition", edges: [0], startMs: 100.5, endMs: 200.5 };
+    const partition: TimedEffect = { type: "partition", edges: [0], startMs: 100.5, endMs: 200.5 };
     // Every other request from 101 to 150 ms goes to the partitioned target and completes after the partition heals.
-    const record = recordAfter(routed([cut], every(1, 300)), 301);
+    const record = recordAfter(routerPlan([partition], every(1, 300)), 301);
     expect(record.journeys[0]).toMatchObject({ failed: 0, completed: 300 });
     expect(record.journeys[0]?.latencyMs.maximum).toBeGreaterThan(99);
-    expect(recordAfter(routed([cut], every(1, 190)), 195).journeys[0]).toMatchObject({ completed: 190 - 25 });
+    expect(recordAfter(routerPlan([partition], every(1, 190)), 195).journeys[0]).toMatchObject({ completed: 190 - 25 });
   });
 
   it("eject a target that is down from the start, and fail all requests if no target is up", () => {
-    expect(recordAfter(routed([down(1, 0, null)], every(1, 100)), 101).journeys[0]?.failed).toBe(0);
-    const both = recordAfter(routed([down(1, 0, null), down(2, 0, null)], every(1, 100)), 101);
+    expect(recordAfter(routerPlan([down(1, 0, null)], every(1, 100)), 101).journeys[0]?.failed).toBe(0);
+    const both = recordAfter(routerPlan([down(1, 0, null), down(2, 0, null)], every(1, 100)), 101);
     expect(both.journeys[0]?.failed).toBe(100);
   });
 
   it("eject failed instances that have their own queues", () => {
-    const parts: PlanParts = {
+    const plan: PartialPlan = {
       nodes: [{ detectionMs: 50, instances: 2 }],
       stations: [{ node: 0, queues: 2, dispatch: "round-robin" }],
       routines: [{ node: 0, program: workOf(0, 0.1, 0) }],
       journeys: [requestsAt(...every(1, 500))],
       timeline: [down(0, 100.5, 300.5, 1)],
     };
-    expect(recordAfter(parts, 501).journeys[0]).toMatchObject({ failed: 25, completed: 475 });
+    expect(recordAfter(plan, 501).journeys[0]).toMatchObject({ failed: 25, completed: 475 });
   });
 
   it("share a router's round-robin position across journeys", () => {
-    const { routines, ...parts } = routed([], []);
+    const { routines, ...plan } = routerPlan([], []);
     const [first, ...others] = routines;
     if (first === undefined) throw new Error("Expected a router routine");
-    const two = [0, 2, 4, 6].map((time) => 10 * time);
-    const both: PlanParts = {
-      ...parts,
+    const times = [0, 2, 4, 6].map((time) => 10 * time);
+    const both: PartialPlan = {
+      ...plan,
       routines: [first, ...others, { ...first, journey: 1 }],
-      journeys: [requestsAt(...two), { ...requestsAt(...two.map((time) => time + 10)), routine: 3 }],
+      journeys: [requestsAt(...times), { ...requestsAt(...times.map((time) => time + 10)), routine: 3 }],
     };
     // The rotation alternates between the journeys, so the first journey always reaches the same target.
     const arrivals = recordAfter({ ...both, tracedRequests: 10 }, 200)
@@ -142,7 +142,7 @@ function replicated(
   timeline: readonly TimedEffect[],
   failover: NodeBehavior["failover"],
   readsAt: readonly number[] = [],
-): PlanParts {
+): PartialPlan {
   return {
     nodes: [{ failover }, {}],
     stations: [{ node: 1 }],
@@ -173,20 +173,20 @@ describe("replicas", () => {
 
   it("catch up on writes that they missed during an outage or a partition", () => {
     const writes = every(10, 100);
-    const lost = recordAfter(replicated(writes, [down(1, 15, 300)], null, [290, 500]), 1000);
-    expect(lost.nodes[1]?.lagMs).toMatchObject({ total: 10 });
-    expect(lost.nodes[1]).toMatchObject({ reads: 1, staleReads: 0 });
+    const afterOutage = recordAfter(replicated(writes, [down(1, 15, 300)], null, [290, 500]), 1000);
+    expect(afterOutage.nodes[1]?.lagMs).toMatchObject({ total: 10 });
+    expect(afterOutage.nodes[1]).toMatchObject({ reads: 1, staleReads: 0 });
     // All ten writes are sent at 300 ms. They spend 20 ms in transit and take 5 ms each to apply.
-    expect(lost.nodes[1]?.lagMs.maximum).toBeLessThanOrEqual(300 + 20 + 50 - 11);
-    const cut: TimedEffect = { type: "partition", edges: [0], startMs: 15, endMs: 300 };
-    const off = recordAfter(replicated(writes, [cut], null, [290, 500]), 1000);
-    expect(off.nodes[1]).toMatchObject({ reads: 2, staleReads: 1, completed: 12 });
+    expect(afterOutage.nodes[1]?.lagMs.maximum).toBeLessThanOrEqual(300 + 20 + 50 - 11);
+    const partition: TimedEffect = { type: "partition", edges: [0], startMs: 15, endMs: 300 };
+    const afterPartition = recordAfter(replicated(writes, [partition], null, [290, 500]), 1000);
+    expect(afterPartition.nodes[1]).toMatchObject({ reads: 2, staleReads: 1, completed: 12 });
   });
 
   it("take over after detection and promotion, and lose unreplicated writes", () => {
     const failover = { detectionMs: 20, promotionMs: 30 };
-    const parts = replicated(every(10, 300), [down(0, 105, null)], failover);
-    const record = recordAfter(parts, 400);
+    const plan = replicated(every(10, 300), [down(0, 105, null)], failover);
+    const record = recordAfter(plan, 400);
     // The writes from 110 to 150 ms fail. The standby serves from 155 ms.
     expect(record.journeys[0]).toMatchObject({ offered: 30, failed: 5 });
     // The writes sent at 81, 91, and 101 ms aren't applied by 105 ms.
@@ -202,9 +202,9 @@ describe("replicas", () => {
 
   it("don't fail over for a short outage, but do for a later, longer one", () => {
     const failover = { detectionMs: 20, promotionMs: 30 };
-    const parts = replicated(every(10, 300), [down(0, 105, 125), down(0, 145, 1000)], failover);
+    const plan = replicated(every(10, 300), [down(0, 105, 125), down(0, 145, 1000)], failover);
     // Writes fail at 110 and 120 ms, and from 150 to 190 ms.
-    expect(recordAfter(parts, 400).journeys[0]?.failed).toBe(2 + 5);
+    expect(recordAfter(plan, 400).journeys[0]?.failed).toBe(2 + 5);
   });
 });
 
@@ -216,7 +216,7 @@ describe("autoscaling", () => {
     targetUtilization: 0.5,
     partitionFractions: null,
   };
-  const scaled = (pooled: boolean, more: Partial<PlanParts> = {}): PlanParts => ({
+  const autoscaledPlan = (pooled: boolean, overrides: Partial<PartialPlan> = {}): PartialPlan => ({
     nodes: [{ autoscaling: { metricWindowMs: 30_000, startUpMs: 20_000 } }],
     stations: [
       pooled
@@ -225,12 +225,12 @@ describe("autoscaling", () => {
     ],
     routines: [{ node: 0, program: workOf(0, 100, 0) }],
     journeys: [{ ratePerSecond: 18, arrivals: { type: "deterministic" } }],
-    ...more,
+    ...overrides,
   });
 
   it("scales out after the metric window and the startup time", () => {
     for (const pooled of [true, false]) {
-      const record = recordAfter(scaled(pooled), 600_000);
+      const record = recordAfter(autoscaledPlan(pooled), 600_000);
       const scalings = record.eventLog.filter(({ type }) => type === "scaled");
       // The single instance is saturated, so the autoscaler requests 1 / 0.5 = 2 at 15 s, and they're ready at 35 s.
       // Then 1.8 busy instances require 4.
@@ -242,7 +242,7 @@ describe("autoscaling", () => {
   it("scales in after the load drops, and drains the instances that it removes", () => {
     for (const pooled of [true, false]) {
       const traffic: TimedEffect = { type: "traffic", journey: null, factor: 0.1, startMs: 300_000, endMs: null };
-      const run = replicationOf(scaled(pooled, { timeline: [traffic] }));
+      const run = replicationOf(autoscaledPlan(pooled, { timeline: [traffic] }));
       run.advance(1_200_000);
       const record = run.record();
       assertConserved(record);
@@ -253,10 +253,10 @@ describe("autoscaling", () => {
 
   it("scales the server count of a processor-sharing station", () => {
     const sharing = { node: 0, servers: 8, discipline: "processor-sharing", autoscaling: scaling } as const;
-    const parts = scaled(true, { stations: [sharing], routines: [{ node: 0, program: workOf(0, 100, 0) }] });
-    expect(latenciesOf({ ...parts, journeys: [requestsAt(0, 0)] }, 1000)).toEqual([200, 200]);
+    const plan = autoscaledPlan(true, { stations: [sharing], routines: [{ node: 0, program: workOf(0, 100, 0) }] });
+    expect(latenciesOf({ ...plan, journeys: [requestsAt(0, 0)] }, 1000)).toEqual([200, 200]);
     expect(
-      recordAfter(parts, 600_000)
+      recordAfter(plan, 600_000)
         .eventLog.filter(({ type }) => type === "scaled")
         .at(-1)?.amount,
     ).toBe(4);

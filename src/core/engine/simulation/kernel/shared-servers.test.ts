@@ -18,67 +18,67 @@ function slowedServers({ contention, coherency }: Scalability): SharedServers {
 }
 
 /** Returns the service rate per job under the Universal Scalability Law. */
-function speedOfEach(servers: number, scalability: Scalability, jobs: number): number {
+function ratePerJob(servers: number, scalability: Scalability, jobs: number): number {
   return relativeCapacity(scalability, Math.min(jobs, servers)) / jobs;
 }
 
 /** Returns the mean sojourn time per batch for Poisson arrivals. Jobs beyond `maxConcurrency` wait in a queue. */
 function sojourns(
   servers: SharedServers,
-  places: number,
+  maxConcurrency: number,
   ratePerMs: number,
   demand: TimeDistribution,
-  jobsEach: number,
+  jobsPerBatch: number,
 ): number[] {
   const stream = randomStream({ seed: 21, replication: 0, owner: "station", purpose: "both" });
   const sampler = samplerOf(demand);
   const arrived: number[] = [];
-  const line: number[] = [];
+  const queue: number[] = [];
   const free: number[] = [];
   let slots = 0;
   const sums = new Array<number>(BATCHES).fill(0);
   let ended = 0;
   let arrivalMs = 0;
   const start = (now: number, job: number): void => servers.add(now, job, sampler.draw(stream));
-  while (ended < BATCHES * jobsEach) {
+  while (ended < BATCHES * jobsPerBatch) {
     const endMs = servers.nextEndMs();
     if (endMs <= arrivalMs) {
       const job = servers.takeCompleted(endMs);
       if (job < 0) throw new Error(`No job completed at ${endMs} ms`);
-      const batch = Math.floor(ended++ / jobsEach);
+      const batch = Math.floor(ended++ / jobsPerBatch);
       sums[batch] = (sums[batch] ?? 0) + endMs - (arrived[job] ?? 0);
       free.push(job);
-      const next = line.shift();
+      const next = queue.shift();
       if (next !== undefined) start(endMs, next);
       continue;
     }
     const job = free.pop() ?? slots++;
     arrived[job] = arrivalMs;
-    if (servers.jobCount < places) start(arrivalMs, job);
-    else line.push(job);
+    if (servers.jobCount < maxConcurrency) start(arrivalMs, job);
+    else queue.push(job);
     arrivalMs += stream.exponential() / ratePerMs;
   }
-  return sums.map((sum) => sum / jobsEach);
+  return sums.map((sum) => sum / jobsPerBatch);
 }
 
-function expectMean(batches: readonly number[], truth: number): void {
+function expectMean(batches: readonly number[], expected: number): void {
   const estimate = meanInterval(batches, 0.999);
   if (estimate.kind !== "interval") throw new Error(estimate.reason);
-  expect(Math.abs(estimate.value - truth)).toBeLessThan(estimate.halfWidth);
-  expect(estimate.halfWidth).toBeLessThan(0.15 * truth);
+  expect(Math.abs(estimate.value - expected)).toBeLessThan(estimate.halfWidth);
+  expect(estimate.halfWidth).toBeLessThan(0.15 * expected);
 }
 
 /** Returns the mean sojourn time of a birth–death chain with arrival rate λ and death rate μ(n), by Little's law. */
 function birthDeathSojourn(ratePerMs: number, deathRate: (present: number) => number): number {
   let weight = 1;
   let total = 1;
-  let number = 0;
+  let weightedCount = 0;
   for (let present = 1; present < 2000; present++) {
     weight *= ratePerMs / deathRate(present);
     total += weight;
-    number += present * weight;
+    weightedCount += present * weight;
   }
-  return number / total / ratePerMs;
+  return weightedCount / total / ratePerMs;
 }
 
 describe("processor sharing", () => {
@@ -97,11 +97,11 @@ describe("processor sharing", () => {
   );
 
   it("matches the M/M/c mean for several servers, regardless of variability", () => {
-    const truth = birthDeathSojourn(0.24, (present) => Math.min(present, 3) / 10);
+    const expected = birthDeathSojourn(0.24, (present) => Math.min(present, 3) / 10);
     for (const variability of [1, 1.8]) {
       expectMean(
         sojourns(processorSharing(3, null), Number.POSITIVE_INFINITY, 0.24, { meanMs: 10, variability }, 8000),
-        truth,
+        expected,
       );
     }
   });
@@ -174,40 +174,40 @@ describe("SharedServers", () => {
       { maxLength: 120 },
     );
     fc.assert(
-      fc.property(steps, fc.constantFrom<number>(1, 2, 3.5), (drawn, count) => {
+      fc.property(steps, fc.constantFrom<number>(1, 2, 3.5), (operations, count) => {
         const scalability = { contention: 0.1, coherency: 0.01 };
-        let most = count;
+        let serverCount = count;
         const servers = processorSharing(count, scalability);
-        const left = new Map<number, number>();
+        const remainingWork = new Map<number, number>();
         let now = 0;
         let nextJob = 0;
         const run = (untilMs: number): void => {
           for (;;) {
             const endMs = servers.nextEndMs();
             const at = Math.min(endMs, untilMs);
-            for (const [job, work] of left)
-              left.set(job, work - (at - now) * speedOfEach(most, scalability, left.size));
+            for (const [job, work] of remainingWork)
+              remainingWork.set(job, work - (at - now) * ratePerJob(serverCount, scalability, remainingWork.size));
             now = at;
             if (endMs > untilMs) return;
             const ended = servers.takeCompleted(endMs);
-            expect(left.get(ended)).toBeCloseTo(0, 9);
-            expect(Math.min(...left.values())).toBeGreaterThan(-1e-9);
-            left.delete(ended);
+            expect(remainingWork.get(ended)).toBeCloseTo(0, 9);
+            expect(Math.min(...remainingWork.values())).toBeGreaterThan(-1e-9);
+            remainingWork.delete(ended);
           }
         };
-        for (const { gapMs, what, demandMs, pick } of drawn) {
+        for (const { gapMs, what, demandMs, pick } of operations) {
           run(now + gapMs);
           if (what === "add") {
-            left.set(nextJob, demandMs);
+            remainingWork.set(nextJob, demandMs);
             servers.add(now, nextJob++, demandMs);
           } else if (what === "remove") {
             const job = pick % (nextJob + 1);
-            expect(servers.remove(now, job)).toBe(left.delete(job));
+            expect(servers.remove(now, job)).toBe(remainingWork.delete(job));
           } else {
-            most = 1 + (pick % 4);
-            servers.changeServers(now, most);
+            serverCount = 1 + (pick % 4);
+            servers.changeServers(now, serverCount);
           }
-          expect(servers.jobCount).toBe(left.size);
+          expect(servers.jobCount).toBe(remainingWork.size);
         }
         run(1e6);
         expect(servers.jobCount).toBe(0);

@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
 import {
   delayOf,
-  heldBy,
+  resourcesInUse,
   latenciesOf,
-  type PlanParts,
+  type PartialPlan,
   recordAfter,
   replicationOf,
   requestsAt,
@@ -15,7 +15,7 @@ import type { TimedEffect } from "../plan.ts";
 const cut = (startMs: number, endMs: number | null): TimedEffect => ({ type: "partition", edges: [0], startMs, endMs });
 
 /** Builds a caller and a 10 ms callee with a 4 ms round trip between them. */
-function calling(times: readonly number[], timeline: readonly TimedEffect[], call: object = {}): PlanParts {
+function calling(times: readonly number[], timeline: readonly TimedEffect[], call: object = {}): PartialPlan {
   return {
     nodes: [{}, {}],
     edges: [{ source: 0, target: 1 }],
@@ -55,7 +55,7 @@ describe("a call across a network partition", () => {
   it("is dropped and releases its connection if the caller times out", () => {
     const held: Program = { op: "hold", station: 0, body: { op: "call", call: 1 } };
     const { routines, calls, ...parts } = calling([0, 20, 200], [cut(0, 100)]);
-    const pooled: PlanParts = {
+    const pooled: PartialPlan = {
       ...parts,
       stations: [{ node: 0, edge: 0 }],
       routines: [...routines, { node: 0, edge: 0, program: held }],
@@ -66,7 +66,7 @@ describe("a call across a network partition", () => {
     };
     const run = replicationOf(pooled);
     run.advance(60);
-    expect(heldBy(run)).toMatchObject({ frames: 0, busy: 0, waiting: 0 });
+    expect(resourcesInUse(run)).toMatchObject({ frames: 0, busy: 0, waiting: 0 });
     run.advance(300);
     expect(run.record().nodes[1]).toMatchObject({ arrivals: 1 });
     expect(run.record().journeys[0]).toMatchObject({ failed: 2, completed: 1 });
@@ -80,7 +80,7 @@ describe("a call across a network partition", () => {
       maxMessages: null,
       rebalancePauseMs: 0,
     };
-    const sent: PlanParts = {
+    const sent: PartialPlan = {
       ...calling([0], [cut(0, 500)]),
       nodes: [{ delivery }, {}],
       routines: [

@@ -5,12 +5,12 @@ import { sineOfTurns } from "./sine.ts";
 describe("sineOfTurns", () => {
   it("matches Math.sin within 1e-15", () => {
     const random = seededRandom(8);
-    let worst = 0;
+    let maxError = 0;
     for (let draw = 0; draw < 200_000; draw++) {
       const turns = random.next() - 0.5;
-      worst = Math.max(worst, Math.abs(sineOfTurns(turns) - Math.sin(2 * Math.PI * turns)));
+      maxError = Math.max(maxError, Math.abs(sineOfTurns(turns) - Math.sin(2 * Math.PI * turns)));
     }
-    expect(worst).toBeLessThan(1e-15);
+    expect(maxError).toBeLessThan(1e-15);
   });
 
   it("subtracts whole turns exactly", () => {

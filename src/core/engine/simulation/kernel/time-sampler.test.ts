@@ -18,8 +18,8 @@ function sample(meanMs: number, variability: number, replication = 0): Float64Ar
 function cumulative(x: number, variability: number): number {
   if (variability <= 1) return 1 - upperIncompleteGammaRatio(variability ** -2, x * variability ** -2);
   const scv = variability ** 2;
-  const often = (1 + Math.sqrt((scv - 1) / (scv + 1))) / 2;
-  return 1 - often * Math.exp(-2 * often * x) - (1 - often) * Math.exp(-2 * (1 - often) * x);
+  const fastProbability = (1 + Math.sqrt((scv - 1) / (scv + 1))) / 2;
+  return 1 - fastProbability * Math.exp(-2 * fastProbability * x) - (1 - fastProbability) * Math.exp(-2 * (1 - fastProbability) * x);
 }
 
 describe("time sampler", () => {

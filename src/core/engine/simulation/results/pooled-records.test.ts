@@ -5,7 +5,7 @@ import { serializeSketch } from "../sketch-data.ts";
 import { assertConserved } from "./conservation.ts";
 import { PooledRecords } from "./pooled-records.ts";
 
-function sampleOf(values: Iterable<number>): SketchData {
+function sketchOf(values: Iterable<number>): SketchData {
   const sketch = new QuantileSketch();
   for (const value of values) sketch.add(value);
   return serializeSketch(sketch);
@@ -32,7 +32,7 @@ function replication(times: readonly number[], failed = 0): ReplicationRecord {
         failedByCause: [failed, 0],
         inFlightAtStart: 0,
         inFlightAtEnd: 0,
-        latencyMs: sampleOf(times),
+        latencyMs: sketchOf(times),
       },
     ],
     nodes: [],
@@ -47,7 +47,7 @@ function replication(times: readonly number[], failed = 0): ReplicationRecord {
 }
 
 const ramp = (count: number, step: number): readonly number[] =>
-  Array.from({ length: count }, (_, place) => (place + 1) * step);
+  Array.from({ length: count }, (_, index) => (index + 1) * step);
 
 describe("PooledRecords", () => {
   const pooled = new PooledRecords([
@@ -55,20 +55,20 @@ describe("PooledRecords", () => {
     replication(ramp(140, 1), 10),
     replication(ramp(120, 1), 5),
   ]);
-  const of = pooled.journey(0);
+  const journeyOf = pooled.journey(0);
 
   it("gives rates a Student's t interval across replications", () => {
     // The rates 10, 14, and 12 req/s have mean 12 and standard deviation 2. For two degrees of freedom, t = 4.3027
     // (Fisher and Yates 1938).
-    const { value, halfWidth95 } = pooled.perSecond((record) => of(record).completed);
+    const { value, halfWidth95 } = pooled.perSecond((record) => journeyOf(record).completed);
     expect(value).toBeCloseTo(12, 12);
     expect(halfWidth95).toBeCloseTo((4.302_652_73 * 2) / Math.sqrt(3), 7);
   });
 
   it("computes a ratio as the ratio of the sums", () => {
     const ratio = pooled.ratio(
-      (record) => of(record).failed,
-      (record) => of(record).offered,
+      (record) => journeyOf(record).failed,
+      (record) => journeyOf(record).offered,
     );
     expect(ratio?.value).toBeCloseTo(40 / 400, 12);
     const squares = (0.2 - 0.1) ** 2 + (10 / 150 - 0.1) ** 2 + (0.04 - 0.1) ** 2;
@@ -82,13 +82,13 @@ describe("PooledRecords", () => {
   });
 
   it("averages the mean latencies of the replications", () => {
-    const mean = pooled.mean((record) => of(record).latencyMs);
+    const mean = pooled.mean((record) => journeyOf(record).latencyMs);
     expect(mean.value).toBeCloseTo((50.5 + 70.5 + 60.5) / 3, 9);
-    expect(pooled.observations((record) => of(record).latencyMs)).toBe(360);
+    expect(pooled.observations((record) => journeyOf(record).latencyMs)).toBe(360);
   });
 
   it("omits a percentile with too few observations and reports how many it needs", () => {
-    const [p50, p99] = pooled.percentiles((record) => of(record).latencyMs, [0.5, 0.99]);
+    const [p50, p99] = pooled.percentiles((record) => journeyOf(record).latencyMs, [0.5, 0.99]);
     for (const percentile of [p50, p99]) expect(percentile).toMatchObject({ value: null, halfWidth95: null });
     expect(p50?.reason).toBe("Each run needs 100 observations beyond this percentile, but one has only 50.");
     expect(p99?.reason).toMatch(/one has only 1\.$/);
@@ -100,8 +100,8 @@ describe("PooledRecords", () => {
   });
 
   it("never reports a percentile interval narrower than the sketch's error", () => {
-    const alike = new PooledRecords([replication(ramp(2000, 1)), replication(ramp(2000, 1))]);
-    const [median] = alike.percentiles((record) => alike.journey(0)(record).latencyMs, [0.5]);
+    const identical = new PooledRecords([replication(ramp(2000, 1)), replication(ramp(2000, 1))]);
+    const [median] = identical.percentiles((record) => identical.journey(0)(record).latencyMs, [0.5]);
     expect(median?.halfWidth95).toBeCloseTo(0.005 * (median?.value ?? 0), 9);
     expect(Math.abs((median?.value ?? 0) - 1000)).toBeLessThan(5);
   });
@@ -134,39 +134,39 @@ describe("PooledRecords", () => {
 });
 
 describe("assertConserved", () => {
-  const sound = replication([1, 2]);
-  const [journey] = sound.journeys;
-  const [station] = sound.stations;
+  const valid = replication([1, 2]);
+  const [journey] = valid.journeys;
+  const [station] = valid.stations;
 
   it("accepts a valid record", () => {
-    expect(() => assertConserved(sound)).not.toThrow();
+    expect(() => assertConserved(valid)).not.toThrow();
     // Rounding error isn't a violation.
     expect(() =>
-      assertConserved({ ...sound, stations: station === undefined ? [] : [{ ...station, waitedMs: 500 + 1e-8 }] }),
+      assertConserved({ ...valid, stations: station === undefined ? [] : [{ ...station, waitedMs: 500 + 1e-8 }] }),
     ).not.toThrow();
   });
 
   it.each([
-    ["a lost request", { ...sound, journeys: [{ ...journey, offered: 3 }] }, /0 were in flight and 3 arrived/],
-    ["a failure without a cause", { ...sound, journeys: [{ ...journey, failed: 1, completed: 1 }] }, /1 failed, but 0/],
+    ["a lost request", { ...valid, journeys: [{ ...journey, offered: 3 }] }, /0 were in flight and 3 arrived/],
+    ["a failure without a cause", { ...valid, journeys: [{ ...journey, failed: 1, completed: 1 }] }, /1 failed, but 0/],
     [
       "a missing latency",
-      { ...sound, journeys: [{ ...journey, latencyMs: sampleOf([1]) }] },
+      { ...valid, journeys: [{ ...journey, latencyMs: sketchOf([1]) }] },
       /1 latencies were recorded/,
     ],
     [
       "a queue length that doesn't match the recorded waits",
-      { ...sound, stations: [{ ...station, waitingIntegralMs: 501 }] },
+      { ...valid, stations: [{ ...station, waitingIntegralMs: 501 }] },
       /total time is 5501 ms/,
     ],
     [
       "busy time that doesn't match the recorded service",
-      { ...sound, stations: [{ ...station, occupiedMs: 4000 }] },
+      { ...valid, stations: [{ ...station, occupiedMs: 4000 }] },
       /total time is/,
     ],
     [
       "NaN in the Little's law check",
-      { ...sound, stations: [{ ...station, occupiedMs: Number.NaN }] },
+      { ...valid, stations: [{ ...station, occupiedMs: Number.NaN }] },
       /total time is/,
     ],
   ])("rejects %s", (_, broken, message) => {

@@ -12,7 +12,7 @@ function stationPlan(
   ratePerSecond: number,
   servers: number,
   demand: TimeDistribution,
-  more: Partial<SimulationPlan> = {},
+  overrides: Partial<SimulationPlan> = {},
 ): SimulationPlan {
   const model: AnalysisModel = {
     nodeIds: ["station"],
@@ -63,7 +63,7 @@ function stationPlan(
     timeline: [],
     intervalMs: 1000,
     tracedRequests: 0,
-    ...more,
+    ...overrides,
   };
 }
 
@@ -82,8 +82,8 @@ describe("SimulationRun", () => {
     ["M/M/1 at 70%", 70, 1, exponential, 10 * (0.7 / 0.3)],
     ["M/D/1 at 70%", 70, 1, constant, (10 * (0.7 / 0.3)) / 2],
     ["M/M/2 at 70%", 140, 2, exponential, (10 * 0.7 ** 2) / (1 - 0.7 ** 2)],
-  ])("estimates the mean wait of %s", (_, rate, servers, law, waitMs) => {
-    const pooled = new PooledRecords(resultOf(stationPlan(rate, servers, law), 8).records);
+  ])("estimates the mean wait of %s", (_, rate, servers, demand, waitMs) => {
+    const pooled = new PooledRecords(resultOf(stationPlan(rate, servers, demand), 8).records);
     const { value, halfWidth95 } = pooled.mean((record) => pooled.node(0)(record).waitMs);
     // A correct result rarely falls outside twice the half-width (once in thousands of runs), and the seed is fixed.
     expect(Math.abs((value ?? 0) - waitMs)).toBeLessThan(2 * (halfWidth95 ?? 0));
@@ -100,46 +100,46 @@ describe("SimulationRun", () => {
     // The sojourn time is exponential with mean 1/(μ − λ) = 20 ms (Kleinrock 1975, 3.2).
     const pooled = new PooledRecords(resultOf(stationPlan(50, 1, exponential, { durationMs: 300_000 }), 8).records);
     const levels = [0.5, 0.9, 0.99];
-    const found = pooled.percentiles((record) => pooled.journey(0)(record).latencyMs, levels);
-    for (const [place, level] of levels.entries()) {
-      const { value, halfWidth95 } = found[place] ?? { value: null, halfWidth95: null };
-      const truth = -20 * Math.log(1 - level);
-      expect(Math.abs((value ?? 0) - truth)).toBeLessThan(2 * (halfWidth95 ?? 0) + 0.005 * truth);
+    const percentiles = pooled.percentiles((record) => pooled.journey(0)(record).latencyMs, levels);
+    for (const [index, level] of levels.entries()) {
+      const { value, halfWidth95 } = percentiles[index] ?? { value: null, halfWidth95: null };
+      const exact = -20 * Math.log(1 - level);
+      expect(Math.abs((value ?? 0) - exact)).toBeLessThan(2 * (halfWidth95 ?? 0) + 0.005 * exact);
     }
   });
 
   it("has confidence intervals with the nominal coverage", () => {
     const waitMs = 10 * (0.7 / 0.3);
-    let held = 0;
+    let covered = 0;
     for (let seed = 1; seed <= 40; seed++) {
       const plan = stationPlan(70, 1, exponential, { seed, durationMs: 10_000 });
       const pooled = new PooledRecords(resultOf(plan, 8).records);
       const { value, halfWidth95 } = pooled.mean((record) => pooled.node(0)(record).waitMs);
-      if (Math.abs((value ?? 0) - waitMs) <= (halfWidth95 ?? 0)) held++;
+      if (Math.abs((value ?? 0) - waitMs) <= (halfWidth95 ?? 0)) covered++;
     }
     // The chance that fewer than 34 of 40 intervals at 95% confidence cover the true value is about 1%.
-    expect(held).toBeGreaterThanOrEqual(34);
+    expect(covered).toBeGreaterThanOrEqual(34);
   });
 
   it("gives the same records for any slice size and any split across workers", () => {
     const plan = stationPlan(90, 1, exponential, { durationMs: 20_000 });
-    const whole = resultOf(plan, 3);
-    expect(resultOf(plan, 3, 137)).toEqual(whole);
+    const reference = resultOf(plan, 3);
+    expect(resultOf(plan, 3, 137)).toEqual(reference);
     // Mimic two workers. One runs replications 0 and 2, and the other runs replication 1.
-    const shares = [new Replications(plan, [0, 2]), new Replications(plan, [1])];
-    const legs = new RunPhases(plan);
-    for (let { current } = legs; current !== null; current = legs.current) {
-      for (const share of shares) {
-        share.begin(current);
-        while (!share.advance(5000));
+    const workers = [new Replications(plan, [0, 2]), new Replications(plan, [1])];
+    const phases = new RunPhases(plan);
+    for (let { current } = phases; current !== null; current = phases.current) {
+      for (const worker of workers) {
+        worker.begin(current);
+        while (!worker.advance(5000));
       }
-      const [first = [], third = []] = shares[0]?.observations ?? [];
-      const [second = []] = shares[1]?.observations ?? [];
-      legs.completePhase([first, second, third]);
+      const [first = [], third = []] = workers[0]?.observations ?? [];
+      const [second = []] = workers[1]?.observations ?? [];
+      phases.completePhase([first, second, third]);
     }
-    const records = shares.flatMap((share) => share.records());
-    expect(records.toSorted((left, right) => left.replication - right.replication)).toEqual(whole.records);
-    expect(legs.warmUp).toEqual(whole.warmUp);
+    const records = workers.flatMap((worker) => worker.records());
+    expect(records.toSorted((left, right) => left.replication - right.replication)).toEqual(reference.records);
+    expect(phases.warmUp).toEqual(reference.warmUp);
   });
 
   it("gives different results for each seed and replication", () => {
@@ -171,10 +171,10 @@ describe("SimulationRun", () => {
     const { records, warmUp } = resultOf(stationPlan(150, 1, exponential, { durationMs: 20_000 }), 2);
     expect(warmUp).toEqual({ how: "not-settled", warmUpMs: 20_000 });
     const pooled = new PooledRecords(records);
-    const of = pooled.journey(0);
+    const journeyOf = pooled.journey(0);
     // Throughput is 100 req/s, and the backlog grows by 50 req/s.
-    expect(pooled.perSecond((record) => of(record).completed).value).toBeCloseTo(100, -1);
-    expect(pooled.perSecond((record) => of(record).inFlightAtEnd - of(record).inFlightAtStart).value).toBeCloseTo(
+    expect(pooled.perSecond((record) => journeyOf(record).completed).value).toBeCloseTo(100, -1);
+    expect(pooled.perSecond((record) => journeyOf(record).inFlightAtEnd - journeyOf(record).inFlightAtStart).value).toBeCloseTo(
       50,
       -1,
     );

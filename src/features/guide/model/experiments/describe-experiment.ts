@@ -2,7 +2,7 @@ import type { Design } from "#src/core/design/document.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
 import { capitalize, formatDurationMs, formatMoney, formatUtilization } from "#src/core/util/format.ts";
 import { formatLimit } from "#src/core/util/format-limit.ts";
-import type { RemedyExperiment } from "#src/core/what-if/remedy-experiment.ts";
+import type { OptimizationExperiment } from "#src/core/what-if/remedy-experiment.ts";
 import { optimizations } from "./optimizations.ts";
 
 const verdictLabels = {
@@ -13,18 +13,18 @@ const verdictLabels = {
 };
 
 /** Returns a name such as "Adding a cache in front of Orders". */
-export function formatExperimentName(design: Design, { remedy, node }: RemedyExperiment): string {
-  return capitalize(`${optimizations[remedy].title} ${nodeName(design, node)}`);
+export function formatExperimentName(design: Design, { optimization, node }: OptimizationExperiment): string {
+  return capitalize(`${optimizations[optimization].title} ${nodeName(design, node)}`);
 }
 
-export function formatExperimentHeadline(design: Design, experiment: RemedyExperiment): string {
+export function formatExperimentHeadline(design: Design, experiment: OptimizationExperiment): string {
   const isStillOverloaded = experiment.verdict === "pays" && experiment.after.utilization >= 1;
   return `${formatExperimentName(design, experiment)} ${isStillOverloaded ? "helps but isn't enough" : verdictLabels[experiment.verdict]}`;
 }
 
 /** Returns a lowercase explanation that can follow a colon. */
-export function explainExperiment({ remedy, verdict, before, after, amount, isWriteOnly }: RemedyExperiment): string {
-  const { formatAmount, mayBeStale } = optimizations[remedy];
+export function explainExperiment({ optimization, verdict, before, after, amount, isWriteOnly }: OptimizationExperiment): string {
+  const { formatAmount, mayBeStale } = optimizations[optimization];
   const currentUtilization = `utilization is ${formatUtilization(before.utilization)}`;
   if (verdict === "stale") return "a journey that reads this data requires the latest write.";
   if (verdict === "useless" && mayBeStale && isWriteOnly) return `${currentUtilization}, and all requests are writes.`;
@@ -34,7 +34,7 @@ export function explainExperiment({ remedy, verdict, before, after, amount, isWr
 /** Returns the changes in max throughput, p99 latency, and monthly cost. */
 export function describeExperimentEffects(
   design: Design,
-  { before, after, journey }: RemedyExperiment,
+  { before, after, journey }: OptimizationExperiment,
 ): readonly (readonly [what: string, change: string])[] {
   const formatMaxLoad = (load: number | null) => (load === null ? "unlimited" : formatLimit(load));
   const formatLatency = (ms: number | null) => (ms === null ? "unbounded" : formatDurationMs(ms, { digits: 2 }));

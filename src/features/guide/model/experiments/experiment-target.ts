@@ -3,7 +3,7 @@ import type { Design, DesignEdge, DesignNode, Journey, Settings } from "#src/cor
 import { confirmGuesses } from "#src/core/design/guesses.ts";
 import { nextId } from "#src/core/design/ids.ts";
 import { uniqueNodeName } from "#src/core/design/names.ts";
-import type { ExperimentMetrics, RemedyExperiment } from "#src/core/what-if/remedy-experiment.ts";
+import type { ExperimentMetrics, OptimizationExperiment } from "#src/core/what-if/remedy-experiment.ts";
 
 /** A node that receives traffic, with the context that an optimization needs. */
 export interface ExperimentTarget {
@@ -16,7 +16,7 @@ export interface ExperimentTarget {
   readonly incomingCalls: readonly ResolvedEdge[];
   /** The journeys that read from the node. */
   readonly readJourneys: readonly Journey[];
-  readonly journey: RemedyExperiment["journey"];
+  readonly journey: OptimizationExperiment["journey"];
   readonly metrics: ExperimentMetrics;
 }
 

@@ -3,7 +3,7 @@ import type { ResolvedEdge } from "#src/core/compile/resolved-design.ts";
 import type { DesignNode, Settings } from "#src/core/design/document.ts";
 import { utilizationTarget } from "#src/core/results/analysis-report.ts";
 import { formatPercent } from "#src/core/util/format.ts";
-import type { RemedyId } from "#src/core/what-if/remedy-experiment.ts";
+import type { OptimizationId } from "#src/core/what-if/remedy-experiment.ts";
 import {
   createEdges,
   createNode,
@@ -128,7 +128,7 @@ function addShards(target: ExperimentTarget, instances: number): GraphChanges {
   return { nodes: [...nodes, withSettings(target.resolvedNode.node, { instances, dispatch: "hash" })], edges };
 }
 
-export const optimizations: Readonly<Record<RemedyId, Optimization>> = {
+export const optimizations: Readonly<Record<OptimizationId, Optimization>> = {
   index: {
     title: "adding an index to",
     prerequisite: "a relational database with “Full table scans” above 0",

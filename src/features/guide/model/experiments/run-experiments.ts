@@ -9,9 +9,9 @@ import { type Result, succeed } from "#src/core/util/result.ts";
 import {
   type ExperimentMetrics,
   type ExperimentOptions,
-  type RemedyExperiment,
-  type RemedyId,
-  remedyIds,
+  type OptimizationExperiment,
+  type OptimizationId,
+  optimizationIds,
 } from "#src/core/what-if/remedy-experiment.ts";
 import type { ExperimentTarget } from "./experiment-target.ts";
 import { optimizations } from "./optimizations.ts";
@@ -26,18 +26,18 @@ export function* runExperiments(
   design: Design,
   catalog: Catalog,
   options: ExperimentOptions,
-): Generator<Progress, Result<readonly RemedyExperiment[], readonly Problem[]>, undefined> {
+): Generator<Progress, Result<readonly OptimizationExperiment[], readonly Problem[]>, undefined> {
   const analysis = prepareAnalysis(design, catalog);
   if (!analysis.ok) return analysis;
   const targets = findTargets(design, analysis.value, options.load);
-  const [ids, targetLimit] = options.remedy === "all" ? [remedyIds, 1] : [[options.remedy], maxTargets];
+  const [ids, targetLimit] = options.remedy === "all" ? [optimizationIds, 1] : [[options.remedy], maxTargets];
   const planned = ids.flatMap((id) =>
     targets
       .filter(optimizations[id].appliesTo)
       .slice(0, targetLimit)
       .map((target) => ({ id, site: target })),
   );
-  const experiments: RemedyExperiment[] = [];
+  const experiments: OptimizationExperiment[] = [];
   for (const [done, { id, site: target }] of planned.entries()) {
     yield { done, total: planned.length };
     const experiment = runExperiment(target, id, catalog, options);
@@ -89,10 +89,10 @@ function extractMetrics(
 /** Returns null if the optimization conflicts with the node's other settings. */
 function runExperiment(
   target: ExperimentTarget,
-  id: RemedyId,
+  id: OptimizationId,
   catalog: Catalog,
   { load }: ExperimentOptions,
-): RemedyExperiment | null {
+): OptimizationExperiment | null {
   const { amounts, assumedAmount, buildChanges } = optimizations[id];
   const [currentAmount, ...largerAmounts] = amounts(target);
   const nodeId = target.resolvedNode.node.id;
@@ -120,13 +120,13 @@ function runExperiment(
   if (chosen === undefined) return null;
   const after = extractMetrics(reportAt(chosen.analysis, load, fastReportOptions), target.journey, chosen.utilization);
   return {
-    remedy: id,
+    optimization: id,
     node: nodeId,
     journey: target.journey,
     verdict: verdictOf(target, id, after),
     isWriteOnly: target.journey !== null && target.readJourneys.length === 0,
     amount: chosen.amount,
-    drawn: chosen.drawn,
+    additions: chosen.drawn,
     before: target.metrics,
     after,
     curve: [
@@ -138,9 +138,9 @@ function runExperiment(
 
 function verdictOf(
   { metrics: before, readJourneys }: ExperimentTarget,
-  id: RemedyId,
+  id: OptimizationId,
   after: ExperimentMetrics,
-): RemedyExperiment["verdict"] {
+): OptimizationExperiment["verdict"] {
   const { mayBeStale, reducesLatency } = optimizations[id];
   if (mayBeStale && readJourneys.some(({ consistency = "eventual" }) => consistency !== "eventual")) return "stale";
   if (after.utilization > improvementThreshold * before.utilization) return "useless";

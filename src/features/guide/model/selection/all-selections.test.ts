@@ -21,14 +21,14 @@ describe.each(allSelections.map((selection) => [selection.id, selection] as cons
   test("every answer has a verdict, and every option ranks first for some answers", () => {
     for (const answer of answers) expect(selection.verdicts.map(({ when }) => when)).toContain(answer);
     for (const { id } of selection.options) {
-      const own: Record<string, string[]> = {};
+      const bestAnswers: Record<string, string[]> = {};
       for (const criterion of selection.criteria) {
         const best = selection.verdicts
           .filter(({ when, option, weight }) => option === id && weight === 2 && when.startsWith(`${criterion.id}.`))
           .map(({ when }) => when.slice(criterion.id.length + 1));
-        own[criterion.id] = criterion.isMultiple ? best : best.slice(0, 1);
+        bestAnswers[criterion.id] = criterion.isMultiple ? best : best.slice(0, 1);
       }
-      expect(rankOptions(selection, own)[0]?.option.id).toBe(id);
+      expect(rankOptions(selection, bestAnswers)[0]?.option.id).toBe(id);
     }
   });
 });
@@ -134,10 +134,10 @@ const examples: readonly (readonly [selection: string, useCase: string, expected
   ["disaster-recovery", "payments", "hot-standby", { back: ["seconds"], lost: ["none"], cost: ["double"] }],
 ];
 
-test.each(examples)("the %s selector, given %s, recommends %s", (id, _, first, answers) => {
+test.each(examples)("the %s selector, given %s, recommends %s", (id, _, expected, answers) => {
   const selection = allSelections.find((known) => known.id === id);
   if (selection === undefined) throw new Error(`Unknown selection ${id}`);
   const [best, second] = rankOptions(selection, answers);
-  expect(best?.option.id).toBe(first);
+  expect(best?.option.id).toBe(expected);
   expect(best?.score).toBeGreaterThan(second?.isExcluded ? Number.NEGATIVE_INFINITY : (second?.score ?? 0));
 });

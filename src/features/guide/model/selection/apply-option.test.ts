@@ -17,15 +17,15 @@ import { optionBlueprints } from "./option-blueprints.ts";
 import type { Answers, Option, Selection } from "./selection.ts";
 import { storeSelection as store } from "./store-selection.ts";
 
-function must<Value>(outcome: { readonly ok: true; readonly value: Value } | { readonly ok: false }): Value {
+function expectOk<Value>(outcome: { readonly ok: true; readonly value: Value } | { readonly ok: false }): Value {
   if (!outcome.ok) throw new Error(JSON.stringify(outcome));
   return outcome.value;
 }
 
 /** A caller with a journey, so that nodes added downstream of it receive requests. */
-const start: Design = must(
+const start: Design = expectOk(
   addJourney(
-    must(addNode(emptyDesign(), { node: { id: "app", kind: "service", name: "App" }, kinds: kindDirectory })),
+    expectOk(addNode(emptyDesign(), { node: { id: "app", kind: "service", name: "App" }, kinds: kindDirectory })),
     { journey: { id: "read", source: "app", ratePerSecond: 1 } },
   ),
 );
@@ -46,13 +46,13 @@ function answerSets({ criteria }: Selection): readonly Answers[] {
 }
 
 describe.each(everyOption)("%s", (_, selection, option) => {
-  const use = getOptionBlueprint(selection, option);
+  const blueprint = getOptionBlueprint(selection, option);
 
   test("is added downstream of a caller with valid settings, and receives its requests", () => {
     for (const answers of [{}, ...answerSets(selection)]) {
-      const fragment = buildOptionFragment(option, use, answers);
+      const fragment = buildOptionFragment(option, blueprint, answers);
       for (const { kind, settings } of fragment.nodes) expect(catalog.get(kind)?.check(settings ?? {})).toEqual([]);
-      const design = must(addOptionNodes(start, { fragment, source: "app" }));
+      const design = expectOk(addOptionNodes(start, { fragment, source: "app" }));
       const analysis = prepareAnalysis(design, catalog);
       if (!analysis.ok) throw new Error(JSON.stringify(analysis.problem));
       const call = [...design.edges.values()].find(({ source }) => source === "app");
@@ -62,24 +62,24 @@ describe.each(everyOption)("%s", (_, selection, option) => {
   });
 
   test("changes only its defining settings on an existing component", () => {
-    if (use.definingSettings === undefined) return;
-    const drawn = must(addOptionNodes(start, { fragment: buildOptionFragment(option, use, {}), source: null }));
-    const [part] = findNodesForOption(drawn, use);
-    if (part === undefined) throw new Error("No node matches the option");
-    const stated = { ...drawn, nodes: new Map(drawn.nodes).set(part.id, { ...part, settings: { instances: 7 } }) };
-    const taken = must(applyOptionToNode(stated, { id: part.id, blueprint: use, answers: {} }));
-    expect(taken.nodes.get(part.id)?.settings).toEqual({ instances: 7, ...use.definingSettings });
+    if (blueprint.definingSettings === undefined) return;
+    const withOption = expectOk(addOptionNodes(start, { fragment: buildOptionFragment(option, blueprint, {}), source: null }));
+    const [node] = findNodesForOption(withOption, blueprint);
+    if (node === undefined) throw new Error("No node matches the option");
+    const configured = { ...withOption, nodes: new Map(withOption.nodes).set(node.id, { ...node, settings: { instances: 7 } }) };
+    const applied = expectOk(applyOptionToNode(configured, { id: node.id, blueprint, answers: {} }));
+    expect(applied.nodes.get(node.id)?.settings).toEqual({ instances: 7, ...blueprint.definingSettings });
   });
 });
 
 test("option blueprints refer only to existing options, presets, and answers", () => {
-  for (const [id, uses] of Object.entries(optionBlueprints)) {
+  for (const [id, blueprints] of Object.entries(optionBlueprints)) {
     const selection = allSelections.find((known) => known.id === id);
     const answers = selection?.criteria.flatMap((criterion) =>
-      criterion.answers.map((one) => `${criterion.id}.${one.id}`),
+      criterion.answers.map((answer) => `${criterion.id}.${answer.id}`),
     );
-    expect(selection?.options.map((option) => option.id).sort()).toEqual(Object.keys(uses).sort());
-    for (const { nodes, settingsByAnswer = {} } of Object.values(uses)) {
+    expect(selection?.options.map((option) => option.id).sort()).toEqual(Object.keys(blueprints).sort());
+    for (const { nodes, settingsByAnswer = {} } of Object.values(blueprints)) {
       for (const answer of Object.keys(settingsByAnswer)) expect(answers).toContain(answer);
       for (const { kind, preset } of nodes) {
         if (preset === undefined) continue;
@@ -102,8 +102,8 @@ test("answers adjust the settings: a standby is added only if data loss is unacc
 test("new components are placed to the right of the diagram without overlapping", () => {
   const [option] = store.options as readonly [Option, ...Option[]];
   const fragment = buildOptionFragment(option, getOptionBlueprint(store, option), {});
-  const once = must(addOptionNodes(start, { fragment, source: null }));
-  const twice = must(addOptionNodes(once, { fragment, source: null }));
-  const lefts = [...twice.nodes.values()].slice(1).map(({ position }) => position?.x ?? 0);
-  expect(lefts).toEqual([266, 532]);
+  const once = expectOk(addOptionNodes(start, { fragment, source: null }));
+  const twice = expectOk(addOptionNodes(once, { fragment, source: null }));
+  const xPositions = [...twice.nodes.values()].slice(1).map(({ position }) => position?.x ?? 0);
+  expect(xPositions).toEqual([266, 532]);
 });

@@ -211,9 +211,9 @@ test.each(needs)(
 );
 
 describe("the database selector", () => {
-  test.each(examples)("for %s, recommends %s", (_, first, answers) => {
+  test.each(examples)("for %s, recommends %s", (_, expected, answers) => {
     const [best, second] = rankOptions(storeSelection, answers);
-    expect(best?.option.id).toBe(first);
+    expect(best?.option.id).toBe(expected);
     expect(best?.isExcluded).toBe(false);
     expect(best?.reasonsFor.length).toBeGreaterThan(0);
     expect(best?.score).toBeGreaterThanOrEqual(second?.score ?? 0);

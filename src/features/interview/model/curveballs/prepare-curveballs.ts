@@ -19,9 +19,9 @@ export function prepareCurveballs(
   spec: Design,
 ): readonly PreparedCurveball[] {
   const authored = question.curveBalls
-    .map((ball) => ({
-      curveball: ball,
-      effects: (ball.effects ?? []).flatMap((effect) => resolveEffect(analyzed, effect)),
+    .map((candidate) => ({
+      curveball: candidate,
+      effects: (candidate.effects ?? []).flatMap((effect) => resolveEffect(analyzed, effect)),
     }))
     .filter(({ curveball, effects }) => effects.length > 0 || (curveball.effects ?? []).length === 0);
   const generic = genericCurveballs(analyzed).filter(
@@ -43,7 +43,7 @@ export function prepareCurveballs(
       supposed: effects,
       ...forecast,
     };
-    return [{ ball: curveball, effects, prediction: predictionQuestion }];
+    return [{ curveball, effects, prediction: predictionQuestion }];
   });
 }
 
@@ -57,7 +57,7 @@ function predictOutcome({ curveball, effects }: TargetedCurveball, analyzed: Ana
     return after === null ? null : predictImpact(analyzed, after);
   }
   const { holds, found, at } = evaluateRecovery(analyzed.design, {
-    ball: curveball,
+    curveball,
     effects,
     spec: applyRequirementChanges(spec, curveball),
   });

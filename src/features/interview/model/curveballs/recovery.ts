@@ -6,7 +6,7 @@ import type { CheckResult } from "../evaluation/evaluate-test.ts";
 import type { Curveball } from "../questions/question.ts";
 
 export interface ActiveCurveball {
-  readonly ball: Curveball;
+  readonly curveball: Curveball;
   readonly effects: readonly ScenarioEffect[];
   /** The spec, including requirement changes from this and earlier curveballs. */
   readonly spec: Design;
@@ -16,8 +16,8 @@ export interface ActiveCurveball {
  * Checks whether a design meets the active curveball's expectations. Ignores effects on nodes that have since been
  * deleted.
  */
-export function evaluateRecovery(design: Design, { ball, effects, spec }: ActiveCurveball): CheckResult {
+export function evaluateRecovery(design: Design, { curveball, effects, spec }: ActiveCurveball): CheckResult {
   const remaining = effects.filter(({ target }) => target === undefined || design.nodes.has(target));
   const analyzed = analyzeForEvaluation(applySpec(design, spec), [...spec.journeys.keys()], remaining);
-  return evaluateCondition({ test: { type: "all", of: ball.expects } }, analyzed);
+  return evaluateCondition({ test: { type: "all", of: curveball.expects } }, analyzed);
 }

@@ -23,4 +23,4 @@ export function requirementChangeDimension({ targets, requirements }: Curveball)
 
 /** Returns the current spec. Requirement changes stay in effect after their curveball ends. */
 export const currentSpec = (spec: Design, { curveballs }: PromptState): Design =>
-  [...curveballs.values()].reduce((design, { ball }) => applyRequirementChanges(design, ball), spec);
+  [...curveballs.values()].reduce((design, { curveball }) => applyRequirementChanges(design, curveball), spec);

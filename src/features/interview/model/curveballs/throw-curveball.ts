@@ -3,11 +3,11 @@ import type { FollowUpQuestion } from "../follow-ups/follow-up-question.ts";
 import type { Curveball } from "../questions/question.ts";
 import type { InterviewEventData } from "../round/events.ts";
 import type { Round } from "../round/interview-round.ts";
-import { type AskedQuestion, isSettled, type PromptState } from "../round/prompt-state.ts";
+import { type QuestionState, isSettled, type PromptState } from "../round/prompt-state.ts";
 
 /** A curveball with its effects on a specific design and a question that asks the candidate to predict the outcome. */
 export interface PreparedCurveball {
-  readonly ball: Curveball;
+  readonly curveball: Curveball;
   readonly effects: readonly ScenarioEffect[];
   readonly prediction: FollowUpQuestion;
 }
@@ -15,15 +15,15 @@ export interface PreparedCurveball {
 export const predictionId = (curveballId: string): string => `forecast ${curveballId}`;
 export const isPrediction = ({ id }: FollowUpQuestion): boolean => id.startsWith(predictionId(""));
 
-export const findPrediction = ({ questions }: PromptState, ball: Curveball): AskedQuestion | null =>
-  questions.get(predictionId(ball.id)) ?? null;
+export const findPrediction = ({ questions }: PromptState, curveball: Curveball): QuestionState | null =>
+  questions.get(predictionId(curveball.id)) ?? null;
 
 /**
  * Returns true until the candidate answers or skips the prediction. The canvas hides the curveball's effects until
  * then.
  */
-export function awaitsPrediction(round: PromptState, ball: Curveball): boolean {
-  const question = findPrediction(round, ball);
+export function awaitsPrediction(round: PromptState, curveball: Curveball): boolean {
+  const question = findPrediction(round, curveball);
   return question !== null && !isSettled(question) && question.dismissedAtMs === null;
 }
 
@@ -32,8 +32,8 @@ export function awaitsPrediction(round: PromptState, ball: Curveball): boolean {
  * moves to the front.
  */
 export function nextCurveballs(curveballs: readonly PreparedCurveball[], round: Round): readonly PreparedCurveball[] {
-  const remaining = curveballs.filter(({ ball }) => !round.curveballs.has(ball.id));
-  const first = remaining.find(({ ball }) => ball.phase === round.phase);
+  const remaining = curveballs.filter(({ curveball }) => !round.curveballs.has(curveball.id));
+  const first = remaining.find(({ curveball }) => curveball.phase === round.phase);
   return first === undefined || round.curveballs.size > 0
     ? remaining
     : [first, ...remaining.filter((one) => one !== first)];
@@ -41,9 +41,9 @@ export function nextCurveballs(curveballs: readonly PreparedCurveball[], round: 
 
 /** Returns the events that throw a curveball. If metrics are hidden, a prediction question precedes it. */
 export function throwCurveballEvents(
-  { ball, effects, prediction }: PreparedCurveball,
+  { curveball, effects, prediction }: PreparedCurveball,
   round: Round,
 ): readonly InterviewEventData[] {
-  const thrown: InterviewEventData = { type: "curve-ball", ball, effects };
+  const thrown: InterviewEventData = { type: "curve-ball", ball: curveball, effects };
   return round.showsMetrics ? [thrown] : [{ type: "asked", asked: prediction }, thrown];
 }

@@ -12,19 +12,19 @@ import {
 const questions = ["part db", "part api", "instance api"].map(
   (key) => ({ key, text: `${key}?`, consequence: {} }) as unknown as PracticeQuestion,
 );
-const at = (practice: typeof emptyPractice) => currentQuestion(practice, questions)?.key ?? null;
+const currentKey = (practice: typeof emptyPractice) => currentQuestion(practice, questions)?.key ?? null;
 
 test("drill questions come in order, skipped ones repeat, and none remain at the end", () => {
-  expect(at(emptyPractice)).toBe("part db");
+  expect(currentKey(emptyPractice)).toBe("part db");
   const skipped = advancePractice(emptyPractice, questions);
-  expect(at(skipped)).toBe("part api");
+  expect(currentKey(skipped)).toBe("part api");
   const compared = revealModelAnswer(skipped, "part api");
-  expect(at(compared)).toBe("part api");
+  expect(currentKey(compared)).toBe("part api");
   const last = advancePractice(compared, questions);
-  expect(at(last)).toBe("instance api");
+  expect(currentKey(last)).toBe("instance api");
   const again = advancePractice(revealModelAnswer(last, "instance api"), questions);
-  expect(at(again)).toBe("part db");
-  expect(at(advancePractice(revealModelAnswer(again, "part db"), questions))).toBeNull();
+  expect(currentKey(again)).toBe("part db");
+  expect(currentKey(advancePractice(revealModelAnswer(again, "part db"), questions))).toBeNull();
 });
 
 test("a typed answer is stored per question and step", () => {

@@ -41,7 +41,7 @@ export function evaluateDesign({
       result: evaluateCondition(condition, analyzed),
     })),
     ...(activeCurveball && {
-      curveball: { ...evaluateRecovery(design, activeCurveball), id: activeCurveball.ball.id },
+      curveball: { ...evaluateRecovery(design, activeCurveball), id: activeCurveball.curveball.id },
     }),
   };
 }

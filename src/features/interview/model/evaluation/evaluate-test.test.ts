@@ -6,21 +6,21 @@ import { analyzeForEvaluation } from "./analyzed-design.ts";
 import { applySpec } from "./apply-spec.ts";
 import { evaluateTest } from "./evaluate-test.ts";
 
-function drawn(lines: string): Design {
-  const read = openText("board.line.txt", lines);
+function designFromText(text: string): Design {
+  const read = openText("board.line.txt", text);
   if (read?.ok !== true) throw new Error(JSON.stringify(read));
   return read.value;
 }
 
-function meets(condition: Test, lines: string): boolean | null {
-  const design = drawn(lines);
+function meets(condition: Test, text: string): boolean | null {
+  const design = designFromText(text);
   const facts = analyzeForEvaluation(design, [...design.journeys.keys()]);
   if (facts === null) throw new Error("The design has no traffic");
   return evaluateTest(condition, facts).holds;
 }
 
 /** ID of the only journey in a design that is built from text syntax. */
-const journey = [...drawn("web 100/s -> api").journeys.keys()][0] ?? "";
+const journey = [...designFromText("web 100/s -> api").journeys.keys()][0] ?? "";
 
 /** Each row has a condition, a design that meets it, and a similar design that doesn't. */
 const pairs: readonly (readonly [label: string, condition: Test, passing: string, failing: string])[] = [
@@ -110,29 +110,29 @@ const pairs: readonly (readonly [label: string, condition: Test, passing: string
   ],
 ];
 
-describe.each(pairs)("evaluateTest with %s", (_, condition, yes, no) => {
+describe.each(pairs)("evaluateTest with %s", (_, condition, passing, failing) => {
   test("passes for one design and fails for a similar one", () => {
-    expect([meets(condition, yes), meets(condition, no)]).toEqual([true, false]);
+    expect([meets(condition, passing), meets(condition, failing)]).toEqual([true, false]);
   });
 });
 
 test("an outage condition fails if the design is already overloaded", () => {
-  const loss = { type: "loss", extent: "one", parts: ["any"], journey, atWorst: "degraded" } as const;
-  expect(meets(loss, "web 100k/s -> lb -> api x3")).toBe(false);
+  const outage = { type: "loss", extent: "one", parts: ["any"], journey, atWorst: "degraded" } as const;
+  expect(meets(outage, "web 100k/s -> lb -> api x3")).toBe(false);
 });
 
 test("a condition isn't evaluated until its journeys exist and reach a component", () => {
-  const nothingWrong = { type: "finding", none: ["structure.exposed-data-store"] } as const;
-  expect(meets(nothingWrong, "web 100/s")).toBeNull();
+  const noFinding = { type: "finding", none: ["structure.exposed-data-store"] } as const;
+  expect(meets(noFinding, "web 100/s")).toBeNull();
   expect(meets({ type: "figure", figure: "monthlyCost", atMost: 1000 }, "web 100/s")).toBeNull();
   expect(meets({ type: "figure", figure: "p99Ms", journey: "gone", atMost: 100 }, "web 100/s -> api")).toBeNull();
 });
 
 test("request rates set by the candidate don't affect the verdict", () => {
-  const stated = drawn("web 5000/s");
+  const spec = designFromText("web 5000/s");
   const condition = { type: "figure", figure: "answered", journey, atLeast: 0.99 } as const;
-  const verdicts = ["web 1/s -> api x1", "web 90k/s -> api x1"].map((lines) => {
-    const facts = analyzeForEvaluation(applySpec(drawn(lines), stated), [journey]);
+  const verdicts = ["web 1/s -> api x1", "web 90k/s -> api x1"].map((text) => {
+    const facts = analyzeForEvaluation(applySpec(designFromText(text), spec), [journey]);
     return facts === null ? null : evaluateTest(condition, facts);
   });
   expect(verdicts[0]).toEqual(verdicts[1]);

@@ -3,8 +3,8 @@ import { catalog } from "#library/catalog.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { whatIf } from "#src/core/what-if/what-if.ts";
-import { questionOf, threeBoxes } from "#tests/support/interview/questions.ts";
-import { begun, continued } from "#tests/support/interview/recording.ts";
+import { questionOf, buildMinimalDesign } from "#tests/support/interview/questions.ts";
+import { startRecording, appendSteps } from "#tests/support/interview/recording.ts";
 import { prepareCurveballs } from "../curveballs/prepare-curveballs.ts";
 import { throwCurveballEvents } from "../curveballs/throw-curveball.ts";
 import type { AnalyzedDesign } from "../evaluation/analyzed-design.ts";
@@ -25,34 +25,34 @@ import { nextQuestions } from "./next-question.ts";
 import { runProbe } from "./probe.ts";
 
 const question = await questionOf("url-shortener");
-const stated = await loadSpec(question);
+const spec = await loadSpec(question);
 const storm = await loadSpec(await questionOf("retry-storm"));
 
-function factsOf(design: Design, specDesign = stated): AnalyzedDesign {
+function factsOf(design: Design, specDesign = spec): AnalyzedDesign {
   const facts = analyzeAgainstSpec(design, specDesign);
   if (facts === null) throw new Error("The design can't be analyzed");
   return facts;
 }
 
-const good = factsOf(await loadReferenceDesign(question));
-const all = [good, factsOf(storm, storm)].flatMap((board) => probes.flatMap((probe) => runProbe(probe, board)));
-const shortLinks = await begun();
+const reference = factsOf(await loadReferenceDesign(question));
+const followUps = [reference, factsOf(storm, storm)].flatMap((analyzed) => probes.flatMap((probe) => runProbe(probe, analyzed)));
+const shortLinks = await startRecording();
 
 function followUpById(id: string): FollowUpQuestion {
-  const found = all.find((one) => one.id === id);
+  const found = followUps.find((followUp) => followUp.id === id);
   if (found === undefined) throw new Error(`No probe generated the question ${id}`);
   return found;
 }
 
 test.each(probes)("the $id probe generates well-formed questions, and none for a design with only clients", (probe) => {
-  const own = all.filter(({ id }) => id.split(" ")[0] === probe.id);
-  expect(own.length).toBeGreaterThan(0);
-  for (const { text, worked } of own) expect(`${text} ${worked}`).not.toMatch(/undefined|NaN|null|–|Infinity|!/);
-  expect(runProbe(probe, factsOf(stated))).toEqual([]);
+  const probeQuestions = followUps.filter(({ id }) => id.split(" ")[0] === probe.id);
+  expect(probeQuestions.length).toBeGreaterThan(0);
+  for (const { text, worked } of probeQuestions) expect(`${text} ${worked}`).not.toMatch(/undefined|NaN|null|–|Infinity|!/);
+  expect(runProbe(probe, factsOf(spec))).toEqual([]);
 });
 
 test("skips outage questions if the design is overloaded", () => {
-  const { questions } = generatePrompts({ design: threeBoxes(stated), question, spec: stated });
+  const { questions } = generatePrompts({ design: buildMinimalDesign(spec), question, spec });
   expect(questions.map(({ followUp: { id } }) => id)).toEqual([
     "fills-first",
     "rate-at service",
@@ -64,22 +64,22 @@ test("skips outage questions if the design is overloaded", () => {
 });
 
 test("correct answers match the analysis and what-if results", () => {
-  const { report, design, analysis } = good;
-  const part = (id: string) => report.nodes.find((node) => node.id === id);
-  expect(followUpById("rate-at links-1").answer).toMatchObject({ value: part("links-1")?.arrivalsPerSecond });
+  const { report, design, analysis } = reference;
+  const nodeReport = (id: string) => report.nodes.find((node) => node.id === id);
+  expect(followUpById("rate-at links-1").answer).toMatchObject({ value: nodeReport("links-1")?.arrivalsPerSecond });
   expect(followUpById("double-cost").answer).toMatchObject({ value: report.cost.doubledMonthlyTotal });
   expect(followUpById("stopped-workers click-counter").answer).toMatchObject({
-    value: part("click-counter")?.backlog?.outageMinute.drainMs,
+    value: nodeReport("click-counter")?.backlog?.outageMinute.drainMs,
   });
   expect(formatCorrectAnswer(followUpById("fills-first"))).toBe(nodeName(design, report.breaksFirst[0] ?? ""));
   expect(formatCorrectAnswer(followUpById("one-more-shard link-router"))).toMatch(/^20%$/);
   const among = ({ target, scope }: { target: string; scope: string }) => target === "link-cache" && scope === "part";
-  const [lost] = whatIf(analysis, catalog, { load: 1, among }).consequences;
-  expect([lost?.verdict, formatCorrectAnswer(followUpById("cache-dies link-cache"))]).toEqual([
+  const [outage] = whatIf(analysis, catalog, { load: 1, among }).consequences;
+  expect([outage?.verdict, formatCorrectAnswer(followUpById("cache-dies link-cache"))]).toEqual([
     "lost",
     "An entire journey fails",
   ]);
-  expect(followUpById("cache-dies link-cache").supposed).toEqual(lost?.loss.effects);
+  expect(followUpById("cache-dies link-cache").supposed).toEqual(outage?.loss.effects);
 });
 
 test("an estimate is correct within its tolerance, and a multi-select answer needs every correct option", () => {
@@ -107,27 +107,27 @@ test("an estimate is correct within its tolerance, and a multi-select answer nee
 });
 
 test("nextQuestions orders by severity, skips answered and higher-level questions, and puts dismissed ones last", () => {
-  const questions = probes.flatMap((probe) => runProbe(probe, good).map((one) => ({ ...probe, followUp: one })));
+  const questions = probes.flatMap((probe) => runProbe(probe, reference).map((followUp) => ({ ...probe, followUp })));
   const next = (level: "junior" | "staff", ...steps: readonly InterviewEventData[]) =>
-    nextQuestions({ questions }, roundOf(continued(shortLinks, ...steps).events), level).map(({ id }) => id);
+    nextQuestions({ questions }, roundOf(appendSteps(shortLinks, ...steps).events), level).map(({ id }) => id);
   const deepen = { type: "phase", phase: "deepen" } as const;
   const first = followUpById("cache-dies link-cache");
-  const put = [deepen, { type: "asked", asked: first }] as const;
+  const askedEvents = [deepen, { type: "asked", asked: first }] as const;
   expect(next("staff")).toEqual([]);
   expect(next("staff", deepen)[0]).toBe(first.id);
-  expect(next("staff", ...put, { type: "answered", asked: first.id, value: null })).not.toContain(first.id);
-  expect(next("staff", ...put, { type: "put-away", asked: first.id }).at(-1)).toBe(first.id);
+  expect(next("staff", ...askedEvents, { type: "answered", asked: first.id, value: null })).not.toContain(first.id);
+  expect(next("staff", ...askedEvents, { type: "put-away", asked: first.id }).at(-1)).toBe(first.id);
   expect(next("staff", deepen)).toContain("hit-ratio link-cache");
   expect(next("junior", deepen)).not.toContain("hit-ratio link-cache");
-  const round = roundOf(continued(shortLinks, deepen).events);
+  const round = roundOf(appendSteps(shortLinks, deepen).events);
   const reversed = nextQuestions({ questions: questions.toReversed() }, round, "staff");
   expect(reversed.map(({ id }) => id)).toEqual(next("staff", deepen));
 });
 
-const pitches = prepareCurveballs(good, question, stated);
+const curveballs = prepareCurveballs(reference, question, spec);
 
 test("prepareCurveballs lists the question's own, then the generic ones that apply and aren't duplicates", () => {
-  expect(pitches.map(({ ball, prediction }) => [ball.id, formatCorrectAnswer(prediction)])).toEqual([
+  expect(curveballs.map(({ curveball, prediction }) => [curveball.id, formatCorrectAnswer(prediction)])).toEqual([
     ["viral", "An entire journey fails"],
     ["no-stale", "No"],
     ["any-cache", "An entire journey fails"],
@@ -137,7 +137,7 @@ test("prepareCurveballs lists the question's own, then the generic ones that app
 });
 
 test("every question and curveball round-trips through a recording", () => {
-  const thrown = pitches.flatMap((pitch) => throwCurveballEvents(pitch, roundOf([])));
-  const recording = continued(shortLinks, ...all.map((one) => ({ type: "asked", asked: one }) as const), ...thrown);
+  const curveballEvents = curveballs.flatMap((curveball) => throwCurveballEvents(curveball, roundOf([])));
+  const recording = appendSteps(shortLinks, ...followUps.map((followUp) => ({ type: "asked", asked: followUp }) as const), ...curveballEvents);
   expect(readRecording(printRecording(recording))).toMatchObject({ value: { events: recording.events } });
 });

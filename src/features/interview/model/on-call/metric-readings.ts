@@ -32,9 +32,9 @@ export function meanOf(samples: readonly Sample[], nodeId: string, field: keyof 
 
 /** Returns the value above which a metric is anomalous compared with its baseline. */
 export function anomalyThreshold(baseline: readonly Sample[], nodeId: string, metric: OnCallMetric): number {
-  const usual = meanOf(baseline, nodeId, metric) ?? 0;
-  const doubled = Math.max(2 * usual, usual + onCallMetricDisplays[metric].minIncrease);
-  return metric === "use" ? Math.min(doubled, (1 + usual) / 2) : doubled;
+  const baselineMean = meanOf(baseline, nodeId, metric) ?? 0;
+  const doubled = Math.max(2 * baselineMean, baselineMean + onCallMetricDisplays[metric].minIncrease);
+  return metric === "use" ? Math.min(doubled, (1 + baselineMean) / 2) : doubled;
 }
 
 /** Compares a node's metric in the latest samples with its baseline. */
@@ -45,7 +45,7 @@ export function readMetric(
   metric: OnCallMetric,
 ): Pick<OnCallReading, "label" | "text" | "isAnomalous"> {
   const { format } = onCallMetricDisplays[metric];
-  const [now, usual] = [recent, baseline].map((samples) => meanOf(samples, nodeId, metric) ?? null);
+  const [now, baselineMean] = [recent, baseline].map((samples) => meanOf(samples, nodeId, metric) ?? null);
   const [rate = 0, usualRate = 0] = [recent, baseline].map((samples) => meanOf(samples, nodeId, "perSecond") ?? 0);
   if (rate === 0 && !now) {
     const text =
@@ -77,9 +77,9 @@ export function readMetric(
     };
   }
   const hasRateChanged = metric === "use" && Math.abs(rate - usualRate) > 1 + 0.4 * usualRate;
-  const isUnusual = isHigh || hasRateChanged || (metric === "use" && now < (usual ?? 0) / 4 && (usual ?? 0) > 0.01);
+  const isUnusual = isHigh || hasRateChanged || (metric === "use" && now < (baselineMean ?? 0) / 4 && (baselineMean ?? 0) > 0.01);
   const rateSuffix = (perSecond: number) =>
     metric === "use" ? ` at ${formatRateOf(perSecond, "req", twoDigits)}` : "";
-  const comparison = isUnusual ? `; normally ${format(usual ?? 0)}${rateSuffix(usualRate)}` : ", about normal";
+  const comparison = isUnusual ? `; normally ${format(baselineMean ?? 0)}${rateSuffix(usualRate)}` : ", about normal";
   return { label: format(now), text: `${format(now)}${rateSuffix(rate)}${comparison}`, isAnomalous: isUnusual };
 }

@@ -8,8 +8,8 @@ import { loadSpec } from "./question-designs.ts";
 
 /** Returns every test in a question, including nested ones. */
 function testsIn({ expects, curveBalls }: Question): readonly Test[] {
-  const within = (test: Test): readonly Test[] => [test, ...("of" in test ? test.of.flatMap(within) : [])];
-  return [...expects.map((condition) => condition.test), ...curveBalls.flatMap((ball) => ball.expects)].flatMap(within);
+  const flatten = (test: Test): readonly Test[] => [test, ...("of" in test ? test.of.flatMap(flatten) : [])];
+  return [...expects.map((condition) => condition.test), ...curveBalls.flatMap((curveball) => curveball.expects)].flatMap(flatten);
 }
 
 const roles = new Set([...catalog.values()].map(({ role }) => `*${role}`));
@@ -25,11 +25,11 @@ test.each(questionEntries)(
     const question = await questionOf(entry.id);
     expect([question.id, question.title, question.levels]).toEqual([entry.id, entry.title, entry.levels]);
     const journeys = [...(await loadSpec(question)).journeys.keys()];
-    for (const one of testsIn(question)) {
-      const parts = "parts" in one ? (one.parts ?? []) : [];
-      expect(parts.filter((part) => part !== "any" && !catalog.has(part) && !roles.has(part))).toEqual([]);
-      if ("journey" in one && one.journey !== undefined) expect(journeys).toContain(one.journey);
-      if (one.type === "finding") expect(one.none.filter((rule) => !rules.has(rule))).toEqual([]);
+    for (const check of testsIn(question)) {
+      const selectors = "parts" in check ? (check.parts ?? []) : [];
+      expect(selectors.filter((selector) => selector !== "any" && !catalog.has(selector) && !roles.has(selector))).toEqual([]);
+      if ("journey" in check && check.journey !== undefined) expect(journeys).toContain(check.journey);
+      if (check.type === "finding") expect(check.none.filter((rule) => !rules.has(rule))).toEqual([]);
     }
     expect(Object.values(question.facts).filter((fact) => fact?.isDecisive === true).length).toBeGreaterThanOrEqual(1);
   },

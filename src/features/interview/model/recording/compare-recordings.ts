@@ -46,14 +46,14 @@ export function compareRecordings(
     const estimate = numbers.get(expected?.id ?? "")?.value ?? null;
     return expected === undefined || estimate === null ? when : describeEstimateError(estimate, expected.value);
   };
-  const marks = dimensions.map((dimension, index) => ({
+  const scoreRows = dimensions.map((dimension, index) => ({
     id: dimension,
     label: dimensionRubrics[dimension].title,
     cells: columns.map(({ recording, evidence }) => {
       const step = suggestScores(evidence)[index]?.score ?? null;
       const set = scorersOf(recording).flatMap(({ id, name, scores: own }) => {
-        const mark = own.get(dimension);
-        return mark === undefined ? [] : `${id === candidate ? "Self-assessment" : name}: ${formatScore(mark.step)}`;
+        const assessment = own.get(dimension);
+        return assessment === undefined ? [] : `${id === candidate ? "Self-assessment" : name}: ${formatScore(assessment.step)}`;
       });
       return { text: [...set, step === null ? "No suggested score" : `Suggested: ${formatScore(step)}`].join("\n") };
     }),
@@ -63,7 +63,7 @@ export function compareRecordings(
     { title: "Clarifying questions", rows: rowsOf("topic", ({ when }) => when) },
     { title: "Estimates", rows: rowsOf("number", formatEstimateError) },
     { title: "Curveballs", rows: rowsOf("curve ball", ({ when }) => when) },
-    { title: "Scores", rows: marks },
+    { title: "Scores", rows: scoreRows },
   ].filter(({ rows }) => rows.length > 0);
 }
 

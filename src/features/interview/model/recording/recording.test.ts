@@ -1,8 +1,8 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import type { Design } from "#src/core/design/document.ts";
-import { wholeInterview } from "#tests/support/interview/interview.ts";
-import { begun, continued } from "#tests/support/interview/recording.ts";
+import { completeInterview } from "#tests/support/interview/interview.ts";
+import { startRecording, appendSteps } from "#tests/support/interview/recording.ts";
 import { byId } from "../questions/spec-to-design.ts";
 import { roundOf } from "../round/interview-round.ts";
 import { minuteMs } from "../round/phases.ts";
@@ -15,10 +15,10 @@ import { removePrivateEvents } from "./remove-private-events.ts";
 import { createReplay } from "./replay.ts";
 import { buildTimelineEntries, effectsAt } from "./timeline-entries.ts";
 
-const [empty, whole] = await Promise.all([begun(), wholeInterview()]);
-const text = printRecording(whole);
+const [empty, complete] = await Promise.all([startRecording(), completeInterview()]);
+const text = printRecording(complete);
 
-const boards = fc
+const designSequences = fc
   .array(
     fc.shuffledSubarray(["a", "b", "c", "d"]).chain((ids) => fc.tuple(fc.constant(ids), fc.string())),
     {
@@ -37,14 +37,14 @@ const boards = fc
 
 test("a recording round-trips byte for byte, and replays the design at every point in time", () => {
   fc.assert(
-    fc.property(boards, (drawn) => {
-      const printed = printRecording(continued(empty, ...drawn));
+    fc.property(designSequences, (designs) => {
+      const printed = printRecording(appendSteps(empty, ...designs));
       const read = readRecording(printed);
       if (!read.ok) throw new Error(JSON.stringify(read.problem));
       expect(printRecording(read.value)).toBe(printed);
       const designAt = createReplay(read.value);
-      for (const [at, board] of [empty.start, ...drawn].entries())
-        expect([...designAt(at * minuteMs).nodes]).toEqual([...board.nodes]);
+      for (const [at, design] of [empty.start, ...designs].entries())
+        expect([...designAt(at * minuteMs).nodes]).toEqual([...design.nodes]);
     }),
     { numRuns: 8, seed: 5 },
   );
@@ -52,38 +52,38 @@ test("a recording round-trips byte for byte, and replays the design at every poi
 
 test("mergeEventLogs ignores the order of events and duplicates", () => {
   fc.assert(
-    fc.property(fc.shuffledSubarray([...whole.events], { minLength: whole.events.length }), (shuffled) => {
-      expect(mergeEventLogs(shuffled, shuffled.toReversed())).toEqual(whole.events);
+    fc.property(fc.shuffledSubarray([...complete.events], { minLength: complete.events.length }), (shuffled) => {
+      expect(mergeEventLogs(shuffled, shuffled.toReversed())).toEqual(complete.events);
     }),
     { numRuns: 10, seed: 5 },
   );
-  expect(canMergeRecordings(whole, removePrivateEvents(whole))).toBe(true);
-  expect(canMergeRecordings(whole, continued(empty, { type: "end" }))).toBe(false);
+  expect(canMergeRecordings(complete, removePrivateEvents(complete))).toBe(true);
+  expect(canMergeRecordings(complete, appendSteps(empty, { type: "end" }))).toBe(false);
 });
 
 test("removePrivateEvents strips private data and leaves a valid recording", () => {
-  const open = printRecording(removePrivateEvents(whole));
-  expect([text, open].map((one) => one.includes("Guessed at the cache"))).toEqual([true, false]);
-  expect(open).not.toContain('"sam"');
-  expect(readRecording(open).ok).toBe(true);
+  const publicText = printRecording(removePrivateEvents(complete));
+  expect([text, publicText].map((one) => one.includes("Guessed at the cache"))).toEqual([true, false]);
+  expect(publicText).not.toContain('"sam"');
+  expect(readRecording(publicText).ok).toBe(true);
 });
 
 test("a recording parses with a BOM, CRLF, UTF-16, and reordered keys", () => {
   const { format, ...rest } = JSON.parse(text);
-  const marked = `\ufeff${JSON.stringify({ ...rest, format }, null, 2).replaceAll("\n", "\r\n")}`;
-  const wide = new Uint8Array(Uint16Array.from(marked, (letter) => letter.charCodeAt(0)).buffer);
-  for (const bytes of [new TextEncoder().encode(marked), wide]) {
+  const withBom = `\ufeff${JSON.stringify({ ...rest, format }, null, 2).replaceAll("\n", "\r\n")}`;
+  const utf16 = new Uint8Array(Uint16Array.from(withBom, (char) => char.charCodeAt(0)).buffer);
+  for (const bytes of [new TextEncoder().encode(withBom), utf16]) {
     const read = openInterviewFile(bytes);
     expect(read.ok && "recording" in read.value && printRecording(read.value.recording)).toBe(text);
   }
 });
 
-const drawing = whole.events.findIndex((event) => event.type === "design" && event.cause === undefined);
+const designEventIndex = complete.events.findIndex((event) => event.type === "design" && event.cause === undefined);
 
 test.each<[string, (file: ReturnType<typeof JSON.parse>) => unknown, RegExp]>([
   [
     "a missing design change",
-    (file) => file.events.splice(drawing, 1),
+    (file) => file.events.splice(designEventIndex, 1),
     /^Event \d+ (conflicts with the design|makes the design invalid)/,
   ],
   ["events out of order", (file) => file.events.reverse(), /^Event 2 is earlier/],
@@ -101,9 +101,9 @@ test.each<[string, (file: ReturnType<typeof JSON.parse>) => unknown, RegExp]>([
       Object.assign(file, { events: Array(maxInterviewEvents + 1).fill({ type: "end", atMs: 0, by: "a", seq: 1 }) }),
     /20001 entries/,
   ],
-])("a recording with %s is rejected with the error's location", (_, damage, message) => {
+])("a recording with %s is rejected with the error's location", (_, corrupt, message) => {
   const file = JSON.parse(text);
-  damage(file);
+  corrupt(file);
   const read = readRecording(JSON.stringify(file));
   expect(read.ok ? null : read.problem[0]).toMatchObject({ message: expect.stringMatching(message), line: 1 });
 });
@@ -121,9 +121,9 @@ test("a recording with any one value replaced is either rejected or can be repla
 });
 
 test("the timeline shows a note at the time it refers to, and a curveball's effects last only while it's active", () => {
-  const moments = buildTimelineEntries(whole);
-  expect(moments.find(({ text }) => text.includes("Guessed"))?.atMs).toBe(19 * minuteMs);
-  const atMs = moments.find(({ kind }) => kind === "curve ball")?.atMs ?? 0;
-  const round = roundOf(whole.events);
+  const entries = buildTimelineEntries(complete);
+  expect(entries.find(({ text }) => text.includes("Guessed"))?.atMs).toBe(19 * minuteMs);
+  const atMs = entries.find(({ kind }) => kind === "curve ball")?.atMs ?? 0;
+  const round = roundOf(complete.events);
   expect([atMs - 1, atMs, atMs + minuteMs].map((when) => effectsAt(round, when).length)).toEqual([0, 1, 0]);
 });

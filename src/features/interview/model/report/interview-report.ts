@@ -156,10 +156,10 @@ function designHistoryBlocks(round: Round, endMs: number, designAt: (atMs: numbe
     if (visit === undefined || phase === round.phase) return [];
     return [{ atMs: visit.toMs, name: `After ${phasePlans[phase].title}`, says: "", effects: [] }];
   });
-  const curveballSnapshots = [...round.curveballs.values()].map(({ atMs, ball, effects }, index) => ({
+  const curveballSnapshots = [...round.curveballs.values()].map(({ atMs, curveball, effects }, index) => ({
     atMs,
     name: `Curveball ${index + 1}`,
-    says: ball.says,
+    says: curveball.says,
     effects,
   }));
   return [...phaseSnapshots, ...curveballSnapshots]

@@ -77,9 +77,9 @@ export function pendingDisclosures(recording: Recording, round: Round): readonly
       apply: (design) => withSpecFields(design, spec, rates),
     });
   }
-  for (const { ball } of round.curveballs.values()) {
-    if (ball.targets === undefined && ball.requirements === undefined) continue;
-    all.push({ cause: `ball:${ball.id}`, label: ball.says, apply: (design) => applyRequirementChanges(design, ball) });
+  for (const { curveball } of round.curveballs.values()) {
+    if (curveball.targets === undefined && curveball.requirements === undefined) continue;
+    all.push({ cause: `ball:${curveball.id}`, label: curveball.says, apply: (design) => applyRequirementChanges(design, curveball) });
   }
   for (const { id, by, text, isPrivate } of round.notes) {
     if (by === candidate || isPrivate) continue;

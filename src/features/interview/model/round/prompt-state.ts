@@ -4,7 +4,7 @@ import type { Curveball } from "../questions/question.ts";
 import type { EventOf, PromptEventData } from "./events.ts";
 
 /** A question that was asked, with its outcome. */
-export interface AskedQuestion {
+export interface QuestionState {
   readonly asked: FollowUpQuestion;
   readonly by: string;
   readonly atMs: number;
@@ -16,7 +16,7 @@ export interface AskedQuestion {
 
 /** A curveball that was thrown, with its outcome. */
 export interface ThrownCurveball {
-  readonly ball: Curveball;
+  readonly curveball: Curveball;
   readonly effects: readonly ScenarioEffect[];
   readonly atMs: number;
   /** Equals `atMs` if the design handled the curveball without changes. */
@@ -26,7 +26,7 @@ export interface ThrownCurveball {
 
 export interface PromptState {
   /** Keyed by question ID, oldest first. */
-  readonly questions: ReadonlyMap<string, AskedQuestion>;
+  readonly questions: ReadonlyMap<string, QuestionState>;
   /** The ID of the question whose card is open. */
   readonly openQuestion: string | null;
   /** Keyed by curveball ID, oldest first. */
@@ -73,7 +73,7 @@ export function reducePromptState(
       const ended = [...curveballs].map(
         ([id, curveball]) => [id, { ...curveball, endedAtMs: curveball.endedAtMs ?? atMs }] as const,
       );
-      const thrown: ThrownCurveball = { ball, effects, atMs, recoveredAtMs: null, endedAtMs: null };
+      const thrown: ThrownCurveball = { curveball: ball, effects, atMs, recoveredAtMs: null, endedAtMs: null };
       return { curveballs: new Map([...ended, [ball.id, thrown]]) };
     }
     case "recovered":
@@ -95,10 +95,10 @@ function updateItem<Item>(items: ReadonlyMap<string, Item>, id: string, change: 
 }
 
 /** Returns true if the question was answered or revealed, so it won't be repeated. */
-export const isSettled = ({ answered, revealedAtMs }: AskedQuestion): boolean =>
+export const isSettled = ({ answered, revealedAtMs }: QuestionState): boolean =>
   answered !== null || revealedAtMs !== null;
 
-export const findOpenQuestion = ({ questions, openQuestion }: PromptState): AskedQuestion | null =>
+export const findOpenQuestion = ({ questions, openQuestion }: PromptState): QuestionState | null =>
   questions.get(openQuestion ?? "") ?? null;
 
 export const findActiveCurveball = ({ curveballs }: PromptState): ThrownCurveball | null =>

@@ -193,25 +193,25 @@ export function formatCandidateAnswer({ answer }: FollowUpQuestion, given: Candi
 
 function curveballEvidence({ round, analysis }: EvidenceContext): readonly Evidence[] {
   return [...round.curveballs.values()].map((thrown) => {
-    const { ball, effects, atMs, recoveredAtMs } = thrown;
+    const { curveball, effects, atMs, recoveredAtMs } = thrown;
     const outcome = formatRecovery(thrown);
     return {
       ...evidenceDefaults,
-      id: `ball ${ball.id}`,
+      id: `ball ${curveball.id}`,
       kind: "curve ball",
-      dimension: requirementChangeDimension(ball) ?? "failure",
+      dimension: requirementChangeDimension(curveball) ?? "failure",
       // A single data store is always consistent, so a requirement change that needed no edits earns no credit.
       standing: effects.length === 0 && recoveredAtMs === atMs ? "given" : "wanted",
-      says: ball.says,
-      holds: ball.expects.length === 0 || !analysis.isAttempted ? null : recoveredAtMs !== null,
+      says: curveball.says,
+      holds: curveball.expects.length === 0 || !analysis.isAttempted ? null : recoveredAtMs !== null,
       found:
-        ball.expects.length === 0
+        curveball.expects.length === 0
           ? "This curveball has no pass criteria."
           : recoveredAtMs === null
             ? "The design didn't recover while the curveball was active."
             : `The design handled the curveball from ${formatMinute(recoveredAtMs)} onward.`,
       atMs: recoveredAtMs ?? atMs,
-      when: ball.expects.length === 0 ? formatMinute(atMs) : `${formatMinute(atMs)}, ${outcome}`,
+      when: curveball.expects.length === 0 ? formatMinute(atMs) : `${formatMinute(atMs)}, ${outcome}`,
       at: effects.flatMap(({ target }) => target ?? []),
     };
   });

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import type { Design } from "#src/core/design/document.ts";
 import { writeMarkdown } from "#src/io/report/write-markdown.ts";
-import { goodBoard, wholeInterview } from "#tests/support/interview/interview.ts";
-import { begun, continued } from "#tests/support/interview/recording.ts";
+import { referenceDesignFor, completeInterview } from "#tests/support/interview/interview.ts";
+import { startRecording, appendSteps } from "#tests/support/interview/recording.ts";
 import { analyzeRecording } from "../evaluation/analyze-recording.ts";
 import { stableSnapshotTimes } from "../evaluation/stable-snapshot-times.ts";
 import { type Dimension, topics } from "../questions/question.ts";
@@ -17,14 +17,14 @@ import type { RubricScore } from "./rubric.ts";
 import { filterForViewer } from "./scorers.ts";
 import { findUnmetConditions, suggestScores } from "./suggest-scores.ts";
 
-const [empty, repair, whole] = await Promise.all([begun(), begun("cold-cache"), wholeInterview()]);
-const good = await goodBoard(empty);
-const study = analyzeRecording(whole);
-const seen = (recording: Recording) => collectEvidence(recording, analyzeRecording(recording));
-const stepsOf = (evidence: readonly Evidence[]) => suggestScores(evidence).map(({ score }) => score);
+const [empty, repair, complete] = await Promise.all([startRecording(), startRecording("cold-cache"), completeInterview()]);
+const reference = await referenceDesignFor(empty);
+const completeAnalysis = analyzeRecording(complete);
+const evidenceOf = (recording: Recording) => collectEvidence(recording, analyzeRecording(recording));
+const scoresOf = (evidence: readonly Evidence[]) => suggestScores(evidence).map(({ score }) => score);
 const withId = (evidence: readonly Evidence[], id: string) => evidence.find((one) => one.id === id);
 
-function withParts(
+function withNodes(
   design: Design,
   kinds: readonly string[],
   calls: readonly (readonly [string, string])[] = [],
@@ -39,7 +39,7 @@ function withParts(
   };
 }
 
-const threeBoxes = withParts(
+const threeBoxes = withNodes(
   empty.start,
   ["service", "relational-database"],
   [
@@ -51,50 +51,50 @@ const threeBoxes = withParts(
 const gibberish: readonly (InterviewEventData | Design)[] = [
   ...topics.map((topic) => ({ type: "topic", topic, taken: "asdf" }) as const),
   ...empty.question.numbers.map(({ id }) => ({ type: "number", number: id, value: null }) as const),
-  withParts(empty.start, ["cache", "worker", "shard"]),
+  withNodes(empty.start, ["cache", "worker", "shard"]),
   { type: "note", id: "closing-weak", text: "qwer", at: [], isPrivate: false },
 ];
 
 test.each([
-  ["an empty design", continued(empty, { type: "end" })],
-  ["gibberish in every field", continued(empty, ...gibberish, { type: "end" })],
-  ["an idle hour on a repair question", continued(repair, ...Array(60).fill({ type: "resume" }))],
+  ["an empty design", appendSteps(empty, { type: "end" })],
+  ["gibberish in every field", appendSteps(empty, ...gibberish, { type: "end" })],
+  ["an idle hour on a repair question", appendSteps(repair, ...Array(60).fill({ type: "resume" }))],
 ])("%s gets no suggested score and no positive evidence", (_, recording) => {
-  const evidence = seen(recording);
-  expect(new Set(stepsOf(evidence))).toEqual(new Set([null]));
+  const evidence = evidenceOf(recording);
+  expect(new Set(scoresOf(evidence))).toEqual(new Set([null]));
   expect(evidence.filter(({ holds }) => holds === true)).toEqual([]);
 });
 
 test("a minimal design gets a short list of unmet conditions, and 20 unconnected components don't raise its scores", () => {
-  const little = seen(continued(empty, threeBoxes));
-  expect(findUnmetConditions(little).map(({ id }) => id)).toEqual(
+  const minimalEvidence = evidenceOf(appendSteps(empty, threeBoxes));
+  expect(findUnmetConditions(minimalEvidence).map(({ id }) => id)).toEqual(
     ["carries", "cached", "counted-later", "common reasons"].map((id) => `condition ${id}`),
   );
-  expect(findUnmetConditions(little)[0]?.found).toMatch(/service0 needs 19× its capacity, \S+ 6\.\d×/);
+  expect(findUnmetConditions(minimalEvidence)[0]?.found).toMatch(/service0 needs 19× its capacity, \S+ 6\.\d×/);
   const kinds = ["cache", "worker", "queue", "cdn"].flatMap((kind) => Array(5).fill(kind));
-  const much = stepsOf(seen(continued(empty, withParts(threeBoxes, kinds))));
-  for (const [at, step] of stepsOf(little).entries()) expect(much[at] ?? 0).toBeLessThanOrEqual(step ?? 0);
+  const paddedScores = scoresOf(evidenceOf(appendSteps(empty, withNodes(threeBoxes, kinds))));
+  for (const [at, step] of scoresOf(minimalEvidence).entries()) expect(paddedScores[at] ?? 0).toBeLessThanOrEqual(step ?? 0);
 });
 
 test("a curveball that a minimal design meets without changes earns no credit or top score", () => {
   const [, ball] = empty.question.curveBalls;
   if (ball === undefined) throw new Error("The question has no second curveball");
-  const thrown = [
+  const curveballEvents = [
     { type: "curve-ball", ball, effects: [] },
     { type: "recovered", ball: ball.id, sinceMs: 0 },
   ] as const;
-  const evidence = seen(continued({ ...empty, level: "junior" }, threeBoxes, ...thrown));
+  const evidence = evidenceOf(appendSteps({ ...empty, level: "junior" }, threeBoxes, ...curveballEvents));
   expect(withId(evidence, `ball ${ball.id}`)).toMatchObject({ holds: true, standing: "given" });
-  const right = evidence.filter(
+  const metEvidence = evidence.filter(
     ({ dimension, holds, standing }) => dimension === "data" && holds && standing === "wanted",
   );
-  expect(stepsOf([...evidence, ...right, ...right])).not.toContain(4);
+  expect(scoresOf([...evidence, ...metEvidence, ...metEvidence])).not.toContain(4);
 });
 
 test("evidence gives the minute from which each condition was met until the end", () => {
-  const evidence = collectEvidence(whole, study);
+  const evidence = collectEvidence(complete, completeAnalysis);
   const minuteOfStep = (label: RegExp) =>
-    (whole.events.find((event) => event.type === "design" && label.test(event.label))?.atMs ?? 0) / 60_000;
+    (complete.events.find((event) => event.type === "design" && label.test(event.label))?.atMs ?? 0) / 60_000;
   expect(withId(evidence, "condition carries")?.when).toBe(`since minute ${minuteOfStep(/^Scaled Redirect API to 4/)}`);
   expect(withId(evidence, "condition counted-later")?.when).toBe(`since minute ${minuteOfStep(/^Added Click/)}`);
   expect(withId(evidence, "condition cache-fails")).toMatchObject({ holds: false, when: "required at staff level" });
@@ -117,13 +117,13 @@ test("a condition met after metrics are revealed counts as helped, and a topic c
     { type: "figures", shown: true },
     { type: "topic", topic: "load" },
   ] as const;
-  const [first, later] = [seen(continued(empty, asked, shown, good)), seen(continued(empty, good, asked, shown))];
-  const told = (evidence: readonly Evidence[]) => [
+  const [first, later] = [evidenceOf(appendSteps(empty, asked, shown, reference)), evidenceOf(appendSteps(empty, reference, asked, shown))];
+  const summarize = (evidence: readonly Evidence[]) => [
     withId(evidence, "condition carries")?.isHelped,
     suggestScores(evidence).find(({ dimension }) => dimension === "scale")?.score,
     withId(evidence, "topic load")?.holds,
   ];
-  expect([told(first), told(later)]).toEqual([
+  expect([summarize(first), summarize(later)]).toEqual([
     [true, 2, true],
     [false, 3, false],
   ]);
@@ -141,25 +141,25 @@ test.each<[string, Dimension, RubricScore | null]>([
   ["++h^", "data", 3],
   ["+++^", "scope", 3],
   ["+++^", "communication", null],
-])("evidence %s (+ met, - missed, h helped, ^ beyond) in %s suggests the score %s", (things, dimension, step) => {
-  const [like] = collectEvidence(whole, study);
-  const evidence = [...things].flatMap((sign): readonly Evidence[] => {
-    const standing = sign === "^" ? "beyond" : "wanted";
-    return like === undefined ? [] : [{ ...like, dimension, holds: sign !== "-", isHelped: sign === "h", standing }];
+])("evidence %s (+ met, - missed, h helped, ^ beyond) in %s suggests the score %s", (pattern, dimension, step) => {
+  const [template] = collectEvidence(complete, completeAnalysis);
+  const evidence = [...pattern].flatMap((symbol): readonly Evidence[] => {
+    const standing = symbol === "^" ? "beyond" : "wanted";
+    return template === undefined ? [] : [{ ...template, dimension, holds: symbol !== "-", isHelped: symbol === "h", standing }];
   });
   expect(suggestScores(evidence).find((one) => one.dimension === dimension)?.score).toBe(step);
 });
 
 test("stableSnapshotTimes skips short-lived designs, except the last one", () => {
-  const { events } = continued(empty, threeBoxes, good, threeBoxes, good);
+  const { events } = appendSteps(empty, threeBoxes, reference, threeBoxes, reference);
   const times = [1000, 2000, 9000, 9100];
   expect(stableSnapshotTimes(events.map((event, at) => ({ ...event, atMs: times[at] ?? 0 })))).toEqual([2000, 9100]);
 });
 
 test("interviewers see each other's scores after submitting, and large disagreements are flagged", () => {
-  const mark = (by: string, seq: number, dimension: Dimension, step: RubricScore) =>
+  const scoreEvent = (by: string, seq: number, dimension: Dimension, step: RubricScore) =>
     ({ atMs: 9e6, by, seq, type: "mark", dimension, step, proposed: null, words: "", isPrivate: true }) as const;
-  const handIn = {
+  const submission = {
     atMs: 9e6,
     by: "kim",
     seq: 3,
@@ -168,28 +168,28 @@ test("interviewers see each other's scores after submitting, and large disagreem
     recommendation: "",
     isPrivate: true,
   } as const;
-  const marks = [
-    mark("kim", 1, "data", 4),
-    mark("kim", 2, "scale", 3),
-    mark("sam", 2, "data", 2),
-    mark("sam", 3, "scale", 2),
+  const scoreEvents = [
+    scoreEvent("kim", 1, "data", 4),
+    scoreEvent("kim", 2, "scale", 3),
+    scoreEvent("sam", 2, "data", 2),
+    scoreEvent("sam", 3, "scale", 2),
   ];
-  const marked = { ...whole, events: [...whole.events, ...marks, handIn] };
-  const markers = (me: string) => compareScorers(filterForViewer(marked, me)).markers.map(({ id }) => id);
+  const scored = { ...complete, events: [...complete.events, ...scoreEvents, submission] };
+  const markers = (me: string) => compareScorers(filterForViewer(scored, me)).markers.map(({ id }) => id);
   expect(["candidate", "sam", "kim"].map(markers)).toEqual([[], ["sam"], ["sam", "kim"]]);
-  expect(compareScorers(marked).apart).toEqual(["data"]);
+  expect(compareScorers(scored).apart).toEqual(["data"]);
   const [conditions] = compareRecordings([
-    { recording: marked, analysis: study },
+    { recording: scored, analysis: completeAnalysis },
     { recording: empty, analysis: analyzeRecording(empty) },
   ]);
   expect(conditions?.rows[0]?.cells.map(({ passed }) => passed)).toEqual([true, null]);
 });
 
 test("the report has a diagram per phase and curveball, the given and correct answers, and no private notes", () => {
-  const report = buildInterviewReport({ recording: removePrivateEvents(whole), analysis: study });
+  const report = buildInterviewReport({ recording: removePrivateEvents(complete), analysis: completeAnalysis });
   expect(report.blocks.filter(({ type }) => type === "pictures")).toHaveLength(7);
-  const words = writeMarkdown(report);
-  expect(words).toContain("Answered: They wait longer. Nothing works any more");
-  expect(words).toContain("The shards need the cache.");
-  expect(words).not.toContain("Guessed");
+  const markdown = writeMarkdown(report);
+  expect(markdown).toContain("Answered: They wait longer. Nothing works any more");
+  expect(markdown).toContain("The shards need the cache.");
+  expect(markdown).not.toContain("Guessed");
 });

@@ -27,19 +27,19 @@ export function CurveballPanel({
   const [showsOthers, setShowsOthers] = useState(false);
   const thrown = findActiveCurveball(round);
   if (thrown !== null) {
-    const { asked, answered } = findPrediction(round, thrown.ball) ?? {};
+    const { asked, answered } = findPrediction(round, thrown.curveball) ?? {};
     const predictionText = asked && answered ? `Prediction: ${formatCandidateAnswer(asked, answered.value)}. ` : "";
     return (
       <div className={styles["ball"]}>
         <Spline aria-hidden="true" />
         <p role="status">
-          <b>{thrown.ball.says}</b> {predictionText}
+          <b>{thrown.curveball.says}</b> {predictionText}
           {thrown.recoveredAtMs === null ? "Not recovered yet" : capitalize(formatRecovery(thrown))}.
         </p>
         <Button
           size="small"
           onClick={() => {
-            console.send({ type: "over", ball: thrown.ball.id });
+            console.send({ type: "over", ball: thrown.curveball.id });
             onAction();
           }}
         >
@@ -49,10 +49,10 @@ export function CurveballPanel({
     );
   }
   const [first, ...others] = nextCurveballs(prompts?.curveballs ?? [], round).map((prepared) => (
-    <div key={prepared.ball.id} className={styles["ball"]}>
+    <div key={prepared.curveball.id} className={styles["ball"]}>
       <Spline aria-hidden="true" />
       <p>
-        <b>{prepared.ball.says}</b> {prepared.prediction.worked}
+        <b>{prepared.curveball.says}</b> {prepared.prediction.worked}
       </p>
       <Button
         size="small"

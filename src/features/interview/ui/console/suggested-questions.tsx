@@ -12,7 +12,7 @@ import { nextQuestions, probeIdOf } from "#src/features/interview/model/follow-u
 import type { Question } from "#src/features/interview/model/questions/question.ts";
 import { describeEstimateError, estimateUnitFormats } from "#src/features/interview/model/round/estimates.ts";
 import { isBeforeDesignPhase } from "#src/features/interview/model/round/phases.ts";
-import { type AskedQuestion, findOpenQuestion } from "#src/features/interview/model/round/prompt-state.ts";
+import { type QuestionState, findOpenQuestion } from "#src/features/interview/model/round/prompt-state.ts";
 import { formatCandidateAnswer } from "#src/features/interview/model/rubric/evidence.ts";
 import type { InterviewerConsole } from "#src/features/interview/state/interviewer-console.ts";
 import styles from "./console.module.css";
@@ -104,7 +104,7 @@ function ExpectedEstimate({
   );
 }
 
-function describeAnswerStatus({ asked: followUp, answered }: AskedQuestion): string {
+function describeAnswerStatus({ asked: followUp, answered }: QuestionState): string {
   if (answered === null) return "Waiting for the candidate's answer.";
   const isCorrect = answered.value === null ? null : isCorrectAnswer(followUp, answered.value);
   const verdict = isCorrect === null ? "" : isCorrect ? " Correct." : " The analysis disagrees.";

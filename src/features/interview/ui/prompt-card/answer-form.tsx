@@ -15,13 +15,13 @@ interface AnswerFormProps {
 export function AnswerForm({ question: { text, answer }, onAnswer }: AnswerFormProps) {
   const id = useId();
   const [selected, setSelected] = useState<readonly number[]>([]);
-  const [typed, setInput] = useState("");
+  const [inputText, setInput] = useState("");
 
   /** Returns null if there's no valid answer. Empty free text is valid, because the user can answer aloud. */
   function currentAnswer(): CandidateAnswer {
-    if (answer.type === "words") return typed.trim();
+    if (answer.type === "words") return inputText.trim();
     if (answer.type === "choice") return selected.length === 0 ? null : selected.toSorted((a, other) => a - other);
-    const parsed = parseEstimate(typed, answer.unit);
+    const parsed = parseEstimate(inputText, answer.unit);
     return parsed.ok ? parsed.value : null;
   }
 
@@ -54,7 +54,7 @@ export function AnswerForm({ question: { text, answer }, onAnswer }: AnswerFormP
             </label>
           ))}
         {answer.type === "number" && (
-          <EstimateField label="Your estimate" unit={answer.unit} text={typed} onChange={setInput} />
+          <EstimateField label="Your estimate" unit={answer.unit} text={inputText} onChange={setInput} />
         )}
         {answer.type === "words" && (
           <label className={styles["labelled"]}>
@@ -63,7 +63,7 @@ export function AnswerForm({ question: { text, answer }, onAnswer }: AnswerFormP
               className={shared["field"]}
               rows={3}
               maxLength={limits.textFieldLength}
-              value={typed}
+              value={inputText}
               onChange={({ target }) => setInput(target.value)}
             />
           </label>

@@ -22,13 +22,13 @@ export function ClarifyingTopics({ log }: { readonly log: InterviewLog }) {
 }
 
 function TopicChoice({ log }: { readonly log: InterviewLog }) {
-  const askedTopics = useStore(log.store, ({ round }) => round.topics);
+  const coveredTopics = useStore(log.store, ({ round }) => round.topics);
   const [lastTopic, setLastTopic] = useState<Topic | null>(null);
   const clickedButton = useRef<HTMLElement | null>(null);
   const fit = useAction("fit");
   const recording = useStore(log.store, (state) => state.recording);
   const answerOf = (topic: Topic) =>
-    answerForTopic(topic, recording.question, specOf(recording)) ?? askedTopics.get(topic)?.taken;
+    answerForTopic(topic, recording.question, specOf(recording)) ?? coveredTopics.get(topic)?.taken;
 
   function askTopic(topic: Topic, assumption?: string): void {
     log.add({ type: "topic", topic, ...(assumption !== undefined && { taken: assumption }) });
@@ -43,15 +43,15 @@ function TopicChoice({ log }: { readonly log: InterviewLog }) {
           <button
             key={topic}
             type="button"
-            aria-pressed={askedTopics.has(topic)}
+            aria-pressed={coveredTopics.has(topic)}
             onClick={(event) => {
               clickedButton.current = event.currentTarget;
               setLastTopic(topic);
-              if (!askedTopics.has(topic) && answerOf(topic) !== undefined) askTopic(topic);
+              if (!coveredTopics.has(topic) && answerOf(topic) !== undefined) askTopic(topic);
             }}
           >
             {topicTitles[topic]}
-            {askedTopics.has(topic) && <Check aria-hidden="true" />}
+            {coveredTopics.has(topic) && <Check aria-hidden="true" />}
           </button>
         ))}
       </div>

@@ -24,20 +24,20 @@ export function CurveballCard({
   readonly thrown: ThrownCurveball;
 }) {
   const { log, evaluator, interviewer } = candidateSession;
-  const { ball, effects } = thrown;
+  const { curveball, effects } = thrown;
   const round = useStore(log.store, (state) => state.round);
   const result = useStore(evaluator.store, ({ evaluation }) =>
-    evaluation?.curveball?.id === ball.id ? evaluation.curveball : null,
+    evaluation?.curveball?.id === curveball.id ? evaluation.curveball : null,
   );
-  const prediction = findPrediction(round, ball);
+  const prediction = findPrediction(round, curveball);
   function end(): void {
-    log.add({ type: "over", ball: ball.id });
+    log.add({ type: "over", ball: curveball.id });
     focusCanvas();
   }
   return (
     <Card title="Curveball">
       <div className={styles["stack"]} data-asking tabIndex={-1}>
-        {prediction !== null && awaitsPrediction(round, ball) ? (
+        {prediction !== null && awaitsPrediction(round, curveball) ? (
           <AnswerForm
             question={prediction.asked}
             onAnswer={(value) => {
@@ -47,7 +47,7 @@ export function CurveballCard({
           />
         ) : (
           <>
-            <p className={styles["asks"]}>{ball.says}</p>
+            <p className={styles["asks"]}>{curveball.says}</p>
             {prediction?.answered != null && (
               <p className={styles["quiet"]}>
                 {formatAnswerFeedback(prediction.asked, prediction.answered.value)}{" "}

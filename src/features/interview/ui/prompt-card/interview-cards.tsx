@@ -78,10 +78,10 @@ function PromptCards({ candidateSession }: { readonly candidateSession: Candidat
   const thrown = findActiveCurveball(round);
   const open = findOpenQuestion(round);
   const question = open === null || isPrediction(open.asked) ? null : open;
-  const announcement = open?.asked.text ?? thrown?.ball.says;
+  const announcement = open?.asked.text ?? thrown?.curveball.says;
   return (
     <>
-      {thrown !== null && <CurveballCard key={thrown.ball.id} candidateSession={candidateSession} thrown={thrown} />}
+      {thrown !== null && <CurveballCard key={thrown.curveball.id} candidateSession={candidateSession} thrown={thrown} />}
       {question !== null && (
         <QuestionCard key={question.asked.id} candidateSession={candidateSession} question={question} />
       )}

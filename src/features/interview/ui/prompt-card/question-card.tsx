@@ -9,7 +9,7 @@ import {
   formatCorrectAnswer,
 } from "#src/features/interview/model/follow-ups/follow-up-question.ts";
 import { candidate } from "#src/features/interview/model/recording/recording.ts";
-import { type AskedQuestion, isSettled } from "#src/features/interview/model/round/prompt-state.ts";
+import { type QuestionState, isSettled } from "#src/features/interview/model/round/prompt-state.ts";
 import type { CandidateSession } from "#src/features/interview/state/candidate-session.ts";
 import { AnswerForm } from "./answer-form.tsx";
 import styles from "./card.module.css";
@@ -22,7 +22,7 @@ export function QuestionCard({
   question,
 }: {
   readonly candidateSession: CandidateSession;
-  readonly question: AskedQuestion;
+  readonly question: QuestionState;
 }) {
   const { interviewer, canvasSync } = candidateSession;
   const { asked, answered, revealedAtMs } = question;

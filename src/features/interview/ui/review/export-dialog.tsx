@@ -47,7 +47,7 @@ export function ExportDialog({ review, onClose }: { readonly review: Review; rea
     if (analysis === null || isExporting) return;
     setExporting(true);
     try {
-      const report = await review.engine.ask("report", { recording: exported, analysis });
+      const report = await review.engine.call("report", { recording: exported, analysis });
       if (!report.ok) throw new Error(report.problem);
       await exporter(report.value, title);
     } catch (error) {

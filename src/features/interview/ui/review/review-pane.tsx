@@ -61,19 +61,19 @@ function ReviewResults({ review }: { readonly review: Review }) {
   const { log, goTo } = review;
   const recording = useStore(review.store, (state) => state.recording);
   const notes = useStore(review.store, ({ round }) => round.notes);
-  const study = useStore(review.store, (state) => state.analysis);
+  const recordingAnalysis = useStore(review.store, (state) => state.analysis);
   const failure = useStore(review.store, (state) => state.failure);
-  const evidence = useMemo(() => (study === null ? [] : collectEvidence(recording, study)), [recording, study]);
+  const evidence = useMemo(() => (recordingAnalysis === null ? [] : collectEvidence(recording, recordingAnalysis)), [recording, recordingAnalysis]);
   const unmet = findUnmetConditions(evidence);
-  if (study === null)
+  if (recordingAnalysis === null)
     return (
       <p className={styles["went"]} role="status">
         {failure === null ? "Evaluating the final design…" : `Couldn't evaluate the design: ${failure}.`}
       </p>
     );
   return (
-    <div className={styles["went"]} aria-busy={study.progress < 1}>
-      <h2>{study.headline}</h2>
+    <div className={styles["went"]} aria-busy={recordingAnalysis.progress < 1}>
+      <h2>{recordingAnalysis.headline}</h2>
       {unmet.length > 0 && (
         <section aria-label="Unmet requirements">
           <h3>Unmet requirements</h3>

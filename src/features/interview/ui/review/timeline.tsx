@@ -88,13 +88,13 @@ export function Timeline({ review }: { readonly review: Review }) {
         <div className={styles["phases"]}>
           {phaseSpansUntil(round, endMs)
             .filter(({ fromMs, toMs }) => toMs > fromMs)
-            .map((stay) => (
+            .map((phaseSpan) => (
               <span
-                key={stay.fromMs}
-                data-now={stay.phase === phase}
-                style={{ left: toPercent(stay.fromMs, endMs), width: toPercent(stay.toMs - stay.fromMs, endMs) }}
+                key={phaseSpan.fromMs}
+                data-now={phaseSpan.phase === phase}
+                style={{ left: toPercent(phaseSpan.fromMs, endMs), width: toPercent(phaseSpan.toMs - phaseSpan.fromMs, endMs) }}
               >
-                {phasePlans[stay.phase].title}
+                {phasePlans[phaseSpan.phase].title}
               </span>
             ))}
         </div>

@@ -64,7 +64,7 @@ function describeJourneyImpact(
   return `${name} misses its SLO${p99AfterMs === null ? "" : ` with a p99 latency of ${formatDurationMs(p99AfterMs)}`}`;
 }
 
-function whoNotices(design: Design, consequence: Consequence): readonly string[] {
+function describeAffectedUsers(design: Design, consequence: Consequence): readonly string[] {
   const { journeys, interruption } = consequence;
   const describeJourneys = (all: readonly JourneyConsequence[]) =>
     joinWithAnd(all.slice(0, 3).map((one) => describeJourneyImpact(design, one)));
@@ -88,7 +88,7 @@ function outageQuestionFields(
     // Region outages are rare, and few designs need to survive one.
     weight:
       design.nodes.get(loss.target)?.kind === "region" ? 0.2 : impactWeights[userImpactOf(consequence)[0] ?? "nothing"],
-    worked: [...loads, ...whoNotices(design, consequence)].join(" "),
+    worked: [...loads, ...describeAffectedUsers(design, consequence)].join(" "),
     shows: [loss.target, ...(saturated.length > 0 ? saturated : moreLoaded.slice(0, 1)).map(({ node }) => node)],
     supposed: loss.effects,
   };
