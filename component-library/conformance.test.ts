@@ -66,7 +66,9 @@ describe.each(folders)("%s", (name) => {
 });
 
 function arbitrarySettings(form: readonly SettingField[]): fc.Arbitrary<Record<string, unknown>> {
-  return fc.record(Object.fromEntries(form.map((field) => [field.name, arbitrarySettingValue(field)])), { requiredKeys: [] });
+  return fc.record(Object.fromEntries(form.map((field) => [field.name, arbitrarySettingValue(field)])), {
+    requiredKeys: [],
+  });
 }
 
 function arbitrarySettingValue(field: SettingField): fc.Arbitrary<unknown> {

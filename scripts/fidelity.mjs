@@ -27,7 +27,7 @@ process.exitCode = await runSteps([
       checkWith("@biomejs/biome", [
         "check",
         "--write",
-        "src/core/metrics/accuracy/fidelity-table.json",
+        "src/core/metrics/accuracy/accuracy-table.json",
         "src/core/metrics/accuracy/solver-differences.json",
       ]),
   },

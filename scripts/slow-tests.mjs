@@ -33,7 +33,7 @@ const label = (/** @type {string} */ tests) => (values.small ? `slow ${tests}` :
 
 async function runVitest() {
   const twoRelays = "tests/slow/two-relays.test.ts";
-  const usesRedis = [twoRelays, "tests/slow/drawing-together.test.ts"].some((file) => vitestFiles.includes(file));
+  const usesRedis = [twoRelays, "tests/slow/collaboration-soak.test.ts"].some((file) => vitestFiles.includes(file));
   const lacksRedis = usesRedis && !hasRedis();
   const args = [...(isFiltered ? vitestFiles : []), ...(lacksRedis ? [`--exclude=${twoRelays}`] : [])];
   const result = await testWithVitest(args, { env });

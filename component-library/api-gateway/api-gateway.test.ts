@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { client, type DesignText, serves } from "#tests/models/design-reports.ts";
-import { testRules } from "#tests/models/rules/prove-rules.ts";
+import { testRules } from "#tests/models/rules/test-rules.ts";
 import { recordVisit } from "#tests/support/components/recording-visit.ts";
 import gateway from "./definition.ts";
 

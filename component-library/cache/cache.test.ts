@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { cacheRuleCases, staleRuleCase } from "#tests/models/rules/cache-proofs.ts";
-import { testRules } from "#tests/models/rules/prove-rules.ts";
+import { cacheRuleCases, staleRuleCase } from "#tests/models/rules/cache-rule-cases.ts";
+import { testRules } from "#tests/models/rules/test-rules.ts";
 import { recordVisit } from "#tests/support/components/recording-visit.ts";
 import cache from "./definition.ts";
 

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { serviceTimeMs } from "#src/core/component-api/serving-settings.ts";
-import { externalRuleCases, hangingCallRuleCase } from "#tests/models/rules/external-proofs.ts";
-import { expectRuleCase, testRules } from "#tests/models/rules/prove-rules.ts";
+import { externalRuleCases, hangingCallRuleCase } from "#tests/models/rules/external-rule-cases.ts";
+import { expectRuleCase, testRules } from "#tests/models/rules/test-rules.ts";
 import { recordVisit } from "#tests/support/components/recording-visit.ts";
 import api from "./definition.ts";
 

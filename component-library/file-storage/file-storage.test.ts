@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { testRules } from "#tests/models/rules/prove-rules.ts";
-import { storageRuleCases } from "#tests/models/rules/storage-proofs.ts";
+import { storageRuleCases } from "#tests/models/rules/storage-rule-cases.ts";
+import { testRules } from "#tests/models/rules/test-rules.ts";
 import { recordVisit } from "#tests/support/components/recording-visit.ts";
 import files from "./definition.ts";
 

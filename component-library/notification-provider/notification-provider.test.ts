@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { externalRuleCases } from "#tests/models/rules/external-proofs.ts";
-import { testRules } from "#tests/models/rules/prove-rules.ts";
+import { externalRuleCases } from "#tests/models/rules/external-rule-cases.ts";
+import { testRules } from "#tests/models/rules/test-rules.ts";
 import { recordVisit } from "#tests/support/components/recording-visit.ts";
 import provider from "./definition.ts";
 

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { serviceTimeMs } from "#src/core/component-api/serving-settings.ts";
-import { testRules } from "#tests/models/rules/prove-rules.ts";
-import { largeObjectRuleCase, storageRuleCases } from "#tests/models/rules/storage-proofs.ts";
+import { largeObjectRuleCase, storageRuleCases } from "#tests/models/rules/storage-rule-cases.ts";
+import { testRules } from "#tests/models/rules/test-rules.ts";
 import { recordVisit } from "#tests/support/components/recording-visit.ts";
 import storage from "./definition.ts";
 

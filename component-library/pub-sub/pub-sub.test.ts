@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { serviceTimeMs } from "#src/core/component-api/serving-settings.ts";
-import { messageRuleCases } from "#tests/models/rules/broker-proofs.ts";
-import { testRules } from "#tests/models/rules/prove-rules.ts";
+import { messageRuleCases } from "#tests/models/rules/broker-rule-cases.ts";
+import { testRules } from "#tests/models/rules/test-rules.ts";
 import { recordVisit } from "#tests/support/components/recording-visit.ts";
 import topic from "./definition.ts";
 

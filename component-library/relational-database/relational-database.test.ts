@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { serviceTimeMs } from "#src/core/component-api/serving-settings.ts";
 import { client, type DesignText, serves } from "#tests/models/design-reports.ts";
-import { databaseRuleCases } from "#tests/models/rules/database-proofs.ts";
-import { expectRuleCase, testRules } from "#tests/models/rules/prove-rules.ts";
+import { databaseRuleCases } from "#tests/models/rules/database-rule-cases.ts";
+import { expectRuleCase, testRules } from "#tests/models/rules/test-rules.ts";
 import { recordVisit } from "#tests/support/components/recording-visit.ts";
 import database from "./definition.ts";
 

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { databaseRuleCases } from "#tests/models/rules/database-proofs.ts";
-import { testRules } from "#tests/models/rules/prove-rules.ts";
+import { databaseRuleCases } from "#tests/models/rules/database-rule-cases.ts";
+import { testRules } from "#tests/models/rules/test-rules.ts";
 import { recordVisit } from "#tests/support/components/recording-visit.ts";
 import shard from "./definition.ts";
 

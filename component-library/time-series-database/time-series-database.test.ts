@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { databaseRuleCases } from "#tests/models/rules/database-proofs.ts";
-import { testRules } from "#tests/models/rules/prove-rules.ts";
+import { databaseRuleCases } from "#tests/models/rules/database-rule-cases.ts";
+import { testRules } from "#tests/models/rules/test-rules.ts";
 import { recordVisit } from "#tests/support/components/recording-visit.ts";
 import database from "./definition.ts";
 
@@ -20,5 +20,10 @@ test("stores 778 GB for 15 days of 300,000 points/s at 2 bytes each", () => {
 
 testRules(
   "time-series-database",
-  databaseRuleCases("time-series-database", { queryWork: 1, pointsPerWrite: 1, bytesPerPoint: 1000, retentionDays: 3650 }),
+  databaseRuleCases("time-series-database", {
+    queryWork: 1,
+    pointsPerWrite: 1,
+    bytesPerPoint: 1000,
+    retentionDays: 3650,
+  }),
 );

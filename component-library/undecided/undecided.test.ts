@@ -51,7 +51,10 @@ test("doesn't affect downstream metrics, and adds a single warning", () => {
   expect(withPlainBoxes.maxLoad).toBe(baseline.maxLoad);
   expect(withPlainBoxes.outages.availability).toBe(baseline.outages.availability);
   expect(withPlainBoxes.cost.monthlyTotal).toEqual(baseline.cost.monthlyTotal);
-  expect(withPlainBoxes.warnings).toEqual([...baseline.warnings, "2 plain boxes have no component type and add no latency."]);
+  expect(withPlainBoxes.warnings).toEqual([
+    ...baseline.warnings,
+    "2 plain boxes have no component type and add no latency.",
+  ]);
   expect(reportOf(chainDesign(["fans", "client"], ["shop", "undecided"])).warnings).toEqual([
     "1 plain box has no component type and adds no latency.",
   ]);

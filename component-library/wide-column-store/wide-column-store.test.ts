@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { client, type DesignText } from "#tests/models/design-reports.ts";
-import { databaseRuleCases } from "#tests/models/rules/database-proofs.ts";
-import { testRules } from "#tests/models/rules/prove-rules.ts";
+import { databaseRuleCases } from "#tests/models/rules/database-rule-cases.ts";
+import { testRules } from "#tests/models/rules/test-rules.ts";
 import { recordVisit } from "#tests/support/components/recording-visit.ts";
 import store from "./definition.ts";
 

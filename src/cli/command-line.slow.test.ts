@@ -49,7 +49,14 @@ function run(args: readonly string[], { input = "", env = {} }: { input?: string
 
 const number = v.number();
 const nullableNumber = v.nullable(v.number());
-const percentiles = v.object({ mean: nullableNumber, p50: nullableNumber, p90: nullableNumber, p95: nullableNumber, p99: nullableNumber, p999: nullableNumber });
+const percentiles = v.object({
+  mean: nullableNumber,
+  p50: nullableNumber,
+  p90: nullableNumber,
+  p95: nullableNumber,
+  p99: nullableNumber,
+  p999: nullableNumber,
+});
 
 /** The documented schema of `analyze --json`. */
 const analysisSchema = v.object({
@@ -133,7 +140,9 @@ describe("analyze", () => {
 
   test("--load and --scenario change the load", () => {
     const { stdout } = plimsoll("analyze", "shop.plimsoll.json", "--json", "--load", "1.5");
-    expect(v.parse(analysisSchema, JSON.parse(stdout)).nodes.find(({ id }) => id === "api")?.utilization).toBeCloseTo(0.75);
+    expect(v.parse(analysisSchema, JSON.parse(stdout)).nodes.find(({ id }) => id === "api")?.utilization).toBeCloseTo(
+      0.75,
+    );
     const rush = plimsoll("analyze", "shop.plimsoll.json", "--json", "--scenario", "rush");
     const report = v.parse(analysisSchema, JSON.parse(rush.stdout));
     expect(report.journeys[0]?.latencyMs.p99).toBeNull();

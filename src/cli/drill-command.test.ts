@@ -28,5 +28,7 @@ test("drill prints the six steps and the unanswered questions for a component", 
   expect(all.solved).toBeGreaterThan(10);
   const unknownComponent = run("nobody");
   expect(unknownComponent.status).toBe(2);
-  expect(unknownComponent.stderr).toContain('component "nobody" not found; expected the ID of a component, zone, or region');
+  expect(unknownComponent.stderr).toContain(
+    'component "nobody" not found; expected the ID of a component, zone, or region',
+  );
 });

@@ -51,7 +51,8 @@ export function addExportCommands(root: Command): void {
       "after",
       formats
         .map(
-          ({ title, extension, preserves, loses }) => `\n${title} (.${extension})\n  ${preserves}\n  Not preserved: ${loses}`,
+          ({ title, extension, preserves, loses }) =>
+            `\n${title} (.${extension})\n  ${preserves}\n  Not preserved: ${loses}`,
         )
         .join(""),
     )

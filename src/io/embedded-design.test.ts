@@ -31,7 +31,13 @@ function tinyPng(...extraChunks: readonly Buffer[]): Uint8Array {
   const signature = Buffer.from([0x89, 0x50, 0x4e, 0x47, 0x0d, 0x0a, 0x1a, 0x0a]);
   const pixels = deflateSync(Buffer.from([0, 10, 20, 0, 30, 40]));
   return new Uint8Array(
-    Buffer.concat([signature, chunk("IHDR", header), ...extraChunks, chunk("IDAT", pixels), chunk("IEND", Buffer.alloc(0))]),
+    Buffer.concat([
+      signature,
+      chunk("IHDR", header),
+      ...extraChunks,
+      chunk("IDAT", pixels),
+      chunk("IEND", Buffer.alloc(0)),
+    ]),
   );
 }
 

@@ -43,7 +43,10 @@ afterAll(() => {
 });
 
 /** Sends the path unchanged. `fetch` would normalize it. */
-function sendRequest(path: string, options: { method?: string; headers?: Record<string, string> } = {}): Promise<HttpResponse> {
+function sendRequest(
+  path: string,
+  options: { method?: string; headers?: Record<string, string> } = {},
+): Promise<HttpResponse> {
   return new Promise((resolve, reject) => {
     const sent = request({ host: "127.0.0.1", port, path, ...options }, (response) => {
       let body = "";
@@ -152,7 +155,10 @@ describe("the static server", () => {
     expect(compressed.bytes.length).toBe(Number(compressed.headers["content-length"]));
     expect(compressed.bytes.length).toBeLessThan(largeScript.length / 10);
     expect(decompress(compressed.bytes).toString("utf8")).toBe(largeScript);
-    const again = await fetchBytes("/assets/large-3c4d.js", { ...headers, "if-none-match": compressed.headers.etag ?? "" });
+    const again = await fetchBytes("/assets/large-3c4d.js", {
+      ...headers,
+      "if-none-match": compressed.headers.etag ?? "",
+    });
     expect([again.status, again.bytes.length]).toEqual([304, 0]);
     const image = await fetchBytes("/assets/picture-5e6f.png", headers);
     expect([image.headers["content-encoding"], image.bytes.length]).toEqual([undefined, largeScript.length]);

@@ -3,9 +3,9 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { bench, describe } from "vitest";
 import { root } from "../../scripts/lib/processes.mjs";
-import { withBaselineCheckout, bundleIn, baselineCommit, measureInterleaved } from "./support/first-version.ts";
-import { linkedSystemsFile } from "./support/neighbors.ts";
-import { type RatioRow, assertRatios, measuredOnce, once } from "./support/ratios.ts";
+import { baselineCommit, bundleIn, measureInterleaved, withBaselineCheckout } from "./support/baseline.ts";
+import { linkedSystemsFile } from "./support/linked-systems.ts";
+import { assertRatios, measuredOnce, once, type RatioRow } from "./support/ratios.ts";
 
 // Measures the whole CLI process, including startup and all threads, as the OS reports it.
 

@@ -2,7 +2,7 @@ import { bench, describe } from "vitest";
 import { loadCurve } from "#src/core/compile/analyze.ts";
 import { outagesOfDesign } from "#src/core/compile/results/outages.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { analysisOf, designOf, DesignBuilder } from "./support/designs.ts";
+import { analysisOf, DesignBuilder, designOf } from "./support/designs.ts";
 import { assertRatio, measuredOnce, medianCpuMs, once, printRows } from "./support/ratios.ts";
 
 /** Design topologies in which every component affects availability. */
@@ -68,7 +68,8 @@ describe("scaling of the availability analysis with downtime, cut sets, and impo
           const curveMs = nodeCount > 200 ? null : medianCpuMs(1, () => [...loadCurve(analysis)]);
           if (nodeCount === 200 && curveMs !== null)
             assertRatio(`${name}, 200 components, relative to a load curve`, ms / curveMs, MAX_RATIO_TO_LOAD_CURVE);
-          ratioPerDoubling = before === null ? 0 : 2 ** (Math.log(ms / before.ms) / Math.log(nodeCount / before.nodeCount));
+          ratioPerDoubling =
+            before === null ? 0 : 2 ** (Math.log(ms / before.ms) / Math.log(nodeCount / before.nodeCount));
           rows.push([String(nodeCount), ms, curveMs ?? "not measured", ratioPerDoubling]);
           before = { nodeCount, ms };
         }

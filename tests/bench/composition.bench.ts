@@ -109,6 +109,9 @@ describe("50 nodes with all percentiles, by call pattern", () => {
   bench("sequential calls", solveAtNewLoads(design({}, false)));
   bench("parallel calls", solveAtNewLoads(design({}, true)));
   bench("rare timeouts", solveAtNewLoads(design({ timeoutMs: 400, retries: 1 }, false)));
-  bench("frequent timeouts at every level, with a retry", solveAtNewLoads(design({ timeoutMs: 40, retries: 1 }, false)));
+  bench(
+    "frequent timeouts at every level, with a retry",
+    solveAtNewLoads(design({ timeoutMs: 40, retries: 1 }, false)),
+  );
   bench("frequent timeouts with parallel calls", solveAtNewLoads(design({ timeoutMs: 40, retries: 1 }, true)));
 });

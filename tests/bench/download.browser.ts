@@ -1,5 +1,5 @@
 import { expect, test } from "@playwright/test";
-import { type Chunk, closureOf, readEntryPaths, readChunks } from "../e2e/support/chunks.ts";
+import { type Chunk, closureOf, readChunks, readEntryPaths } from "../e2e/support/chunks.ts";
 
 // Reports the gzipped and parsed size of each chunk that the first visit and the first design download.
 

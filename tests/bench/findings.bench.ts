@@ -3,7 +3,7 @@ import { catalog } from "#library/catalog.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { incrementalReportAt } from "#src/core/metrics/full-report.ts";
 import { analysisOf } from "./support/designs.ts";
-import { cachedSystems, systems, singleJourneyTree } from "./support/large-designs.ts";
+import { cachedSystems, singleJourneyTree, systems } from "./support/large-designs.ts";
 import { assertRatio, measuredOnce, medianCpuMs, once, printRows } from "./support/ratios.ts";
 
 interface Shape {

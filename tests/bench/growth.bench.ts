@@ -5,7 +5,7 @@ import type { Design } from "#src/core/design/document.ts";
 import { fullReportAt } from "#src/core/metrics/full-report.ts";
 import { whatIf } from "#src/core/what-if/what-if.ts";
 import { renderSvg } from "#src/io/svg/render-svg.ts";
-import { analysisOf, designOf, DesignBuilder } from "./support/designs.ts";
+import { analysisOf, DesignBuilder, designOf } from "./support/designs.ts";
 import { assertRatio, measuredOnce, medianCpuMs, once, printRows } from "./support/ratios.ts";
 
 /** Design topologies, by node count. */
@@ -71,7 +71,10 @@ describe("scaling from 10 to 5,000 nodes: prepare and solve with all percentiles
           // The client counts as a node.
           const sizedDesign = design(nodes - 1);
           // A new load on each run prevents cache hits.
-          const ms = medianCpuMs(nodes >= 5000 ? 1 : 5, (run) => void reportAt(analysisOf(sizedDesign), 0.8 + run / 100));
+          const ms = medianCpuMs(
+            nodes >= 5000 ? 1 : 5,
+            (run) => void reportAt(analysisOf(sizedDesign), 0.8 + run / 100),
+          );
           ratioPerDoubling = before === null ? 0 : 2 ** (Math.log(ms / before.ms) / Math.log(nodes / before.nodes));
           rows.push([String(nodes), ms, ms / nodes, ratioPerDoubling]);
           before = { nodes, ms };
@@ -157,8 +160,13 @@ describe("CLI scaling from 10 to 5,000 components with two connections each", ()
           [100, 1000],
           [1000, 5000],
         ] as const) {
-          const ratio = (timesBySize.get(largeSize)?.[index] ?? Number.NaN) / (timesBySize.get(smallSize)?.[index] ?? 0);
-          assertRatio(`${operation}, time per component at ${largeSize} relative to ${smallSize}`, (ratio * smallSize) / largeSize, MAX_RATIO_PER_NODE);
+          const ratio =
+            (timesBySize.get(largeSize)?.[index] ?? Number.NaN) / (timesBySize.get(smallSize)?.[index] ?? 0);
+          assertRatio(
+            `${operation}, time per component at ${largeSize} relative to ${smallSize}`,
+            (ratio * smallSize) / largeSize,
+            MAX_RATIO_PER_NODE,
+          );
         }
       }
     }),

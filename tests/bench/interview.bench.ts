@@ -14,7 +14,7 @@ import { recordChanges } from "#src/features/interview/state/change-recorder.ts"
 import { openInterviewLog } from "#src/features/interview/state/interview-log.ts";
 import { openSession } from "#tests/support/editor/session.ts";
 import { referenceDesignFor, withSettings } from "#tests/support/interview/interview.ts";
-import { startRecording, appendSteps } from "#tests/support/interview/recording.ts";
+import { appendSteps, startRecording } from "#tests/support/interview/recording.ts";
 import { assertRatios, measuredOnce, medianCpuMs, once, printRows } from "./support/ratios.ts";
 
 const recording = await startRecording();
@@ -58,9 +58,15 @@ describe("interview overhead", () => {
       const conditions = conditionsOf(recording.question, spec);
       const facts = analyzeAgainstSpec(sized(goodDesign, 20), spec);
       const outagesMs = medianCpuMs(1, () => void facts?.outages());
-      const evaluationMs = medianCpuMs(9, () => void conditions.map((condition) => evaluateCondition(condition, facts)));
+      const evaluationMs = medianCpuMs(
+        9,
+        () => void conditions.map((condition) => evaluateCondition(condition, facts)),
+      );
       const rounds = [0, 1, 2].map(() => [editMs(false), editMs(true)] as const);
-      const [plain, recorded] = [Math.min(...rounds.map(([one]) => one)), Math.min(...rounds.map(([, other]) => other))];
+      const [plain, recorded] = [
+        Math.min(...rounds.map(([one]) => one)),
+        Math.min(...rounds.map(([, other]) => other)),
+      ];
       const hour = appendSteps(
         { ...recording, start: goodDesign },
         ...Array.from({ length: 1000 }, (_, at) => sized(goodDesign, at + 1)),

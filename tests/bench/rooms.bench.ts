@@ -66,7 +66,18 @@ async function measure(load: RoomLoad, redis?: string) {
   }
 }
 
-const header = ["", "lost", "sent/s", "p50 ms", "p99 ms", "µs/message", "% of a core", "Redis %", "kB/room", "total MB"];
+const header = [
+  "",
+  "lost",
+  "sent/s",
+  "p50 ms",
+  "p99 ms",
+  "µs/message",
+  "% of a core",
+  "Redis %",
+  "kB/room",
+  "total MB",
+];
 const typicalLoad: RoomLoad = { rooms: 200, perSecond: 4, seconds: 8 };
 
 describe("two-member rooms on one relay", () => {

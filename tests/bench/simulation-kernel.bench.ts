@@ -1,7 +1,7 @@
 import { bench, describe } from "vitest";
 import { EventQueue } from "#src/core/engine/simulation/kernel/event-queue.ts";
 import { randomStream } from "#src/core/engine/simulation/random-streams.ts";
-import { simulateStation } from "../models/simulated-station.ts";
+import { simulateStation } from "../models/simulate-station.ts";
 import { assertRatio, measuredOnce, medianCpuMs, once, printRows } from "./support/ratios.ts";
 
 const EVENTS = 400_000;
@@ -173,7 +173,15 @@ describe("simulation kernel events per CPU second", () => {
         ]),
       ]);
       const arrivals = 100_000;
-      const station = { servers: 1, offeredLoad: 0.8, variability: 1, queueLimit: null, arrivals, seed: 1, replication: 0 };
+      const station = {
+        servers: 1,
+        offeredLoad: 0.8,
+        variability: 1,
+        queueLimit: null,
+        arrivals,
+        seed: 1,
+        replication: 0,
+      };
       let events = 0;
       const simulate = () => {
         events = simulateStation(station).events;

@@ -3,7 +3,7 @@ import { catalog } from "#library/catalog.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { whatIf } from "#src/core/what-if/what-if.ts";
 import { analysisOf } from "./support/designs.ts";
-import { systems, singleJourneyTree } from "./support/large-designs.ts";
+import { singleJourneyTree, systems } from "./support/large-designs.ts";
 import { assertRatio, measuredOnce, medianCpuMs, once, printRows } from "./support/ratios.ts";
 
 interface Shape {
@@ -45,7 +45,14 @@ describe("every single outage of a design", () => {
             result = whatIf(analysisOf(sizedDesign), catalog, { load: 1 });
           });
           ratioPerDoubling = before === null ? 0 : 2 ** (Math.log(ms / before.ms) / Math.log(nodes / before.nodes));
-          rows.push([String(nodes), String(result.consequences.length), String(result.solved), ms, ms / analysisMs, ratioPerDoubling]);
+          rows.push([
+            String(nodes),
+            String(result.consequences.length),
+            String(result.solved),
+            ms,
+            ms / analysisMs,
+            ratioPerDoubling,
+          ]);
           before = { nodes, ms };
         }
         printRows(name, rows);

@@ -1,7 +1,7 @@
 import { sampleOf } from "../support/sample-size.ts";
-import { expectAccessible } from "./support/barriers.ts";
-import { clickMenuItem, openTemplate, componentNode } from "./support/editor.ts";
-import { openPage, openTab, pageNames, tabNames } from "./support/pages.ts";
+import { expectAccessible } from "./support/accessibility.ts";
+import { openPage, openTab, pageNames, tabNames } from "./support/analysis-pane.ts";
+import { clickMenuItem, componentNode, openTemplate } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 
 test("the home page and the trash have no accessibility violations", { tag: "@prove" }, async ({ page }) => {
@@ -146,7 +146,9 @@ function listAnimations(): readonly string[] {
     const exceedsMax = (durations: string) => durations.split(",").some((text) => Number.parseFloat(text) > maxSeconds);
     const hasAnimation = animationName !== "none" && exceedsMax(animationDuration);
     const hasTransition = transitionProperty !== "none" && exceedsMax(transitionDuration);
-    return hasAnimation || hasTransition ? [`${element.tagName} ${element.getAttribute("class")} ${transitionProperty}`] : [];
+    return hasAnimation || hasTransition
+      ? [`${element.tagName} ${element.getAttribute("class")} ${transitionProperty}`]
+      : [];
   });
   return [...running, ...declared];
 }

@@ -1,6 +1,6 @@
 import type { Page } from "@playwright/test";
-import { loadSlider, openTemplate, componentNode, savedIndicator } from "./support/editor.ts";
-import { openPage, openTab, detailPage, analysisTab, inspectorPane } from "./support/pages.ts";
+import { analysisTab, detailPage, inspectorPane, openPage, openTab } from "./support/analysis-pane.ts";
+import { componentNode, loadSlider, openTemplate, savedIndicator } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 
 function capacityRow(page: Page, name: string) {

@@ -1,6 +1,6 @@
 import {
-  designName,
   captureDownload,
+  designName,
   dropFile,
   openTemplate,
   renameDesign,

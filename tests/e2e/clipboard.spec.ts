@@ -1,6 +1,6 @@
 import type { Locator, Page } from "@playwright/test";
 import { addComponent, boxOf, componentNodes, drag, openEmptyDesign, pasteText } from "./support/canvas.ts";
-import { designName, captureDownload, openTemplate, componentNode, utilization } from "./support/editor.ts";
+import { captureDownload, componentNode, designName, openTemplate, utilization } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 
 // Reduced motion makes viewport changes instant.

@@ -14,7 +14,9 @@ test("the pointer can place, connect, move, rename, copy, and delete components,
   await paletteButton(page, "Client").click();
   await page.mouse.click(400, 300);
   await expect(componentNode(page, "Client")).toBeVisible();
-  await paletteButton(page, "Service").dragTo(page.locator(".react-flow__pane"), { targetPosition: { x: 480, y: 420 } });
+  await paletteButton(page, "Service").dragTo(page.locator(".react-flow__pane"), {
+    targetPosition: { x: 480, y: 420 },
+  });
   await expect(componentNode(page, "Service")).toBeVisible();
 
   // Drag from one component's handle to any point on the other component.
@@ -38,7 +40,9 @@ test("the pointer can place, connect, move, rename, copy, and delete components,
 
   const before = await boxOf(componentNode(page, "Service"));
   await drag(page, componentNode(page, "Service"), { by: { x: 64, y: -96 } });
-  await expect.poll(async () => Math.abs((await boxOf(componentNode(page, "Service"))).y - before.y + 96)).toBeLessThan(8);
+  await expect
+    .poll(async () => Math.abs((await boxOf(componentNode(page, "Service"))).y - before.y + 96))
+    .toBeLessThan(8);
 
   await componentNode(page, "Service").dblclick({ position: { x: 100, y: 62 } });
   await page.keyboard.type("Redirect API");
@@ -130,7 +134,9 @@ test("dragging a component into or out of a container is one undo step", async (
 
   const target = await boxOf(region);
   const serviceBox = await boxOf(componentNode(page, "Service"));
-  await drag(page, componentNode(page, "Service"), { by: { x: target.x + 20 - serviceBox.x, y: target.y + 40 - serviceBox.y } });
+  await drag(page, componentNode(page, "Service"), {
+    by: { x: target.x + 20 - serviceBox.x, y: target.y + 40 - serviceBox.y },
+  });
   await expect(region).toHaveAccessibleName("Region, region with 1 component");
 
   // Moving a container moves its contents.

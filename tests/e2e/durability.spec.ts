@@ -13,7 +13,7 @@ import {
   storedDesigns,
   storedSnapshots,
 } from "./support/editor.ts";
-import { type KillableBrowser, sleep, createRandom, launchKillableBrowser } from "./support/killed-browser.ts";
+import { createRandom, type KillableBrowser, launchKillableBrowser, sleep } from "./support/killable-browser.ts";
 import { expect, test } from "./support/test.ts";
 
 // A page gets no event when its browser is killed. `npm run prove` runs more kills. In rare cases, the browser treats a
@@ -30,7 +30,8 @@ test("edits shown as saved survive killing the browser at any time", async ({ la
   test.setTimeout(60_000 + kills * 12_000);
   const profile = mkdtempSync(join(tmpdir(), "plimsoll-profile-"));
   const random = createRandom(seed);
-  const launch = async (): Promise<KillableBrowser> => launchKillableBrowser(profile, { ...launchOptions }, baseURL ?? "", faults);
+  const launch = async (): Promise<KillableBrowser> =>
+    launchKillableBrowser(profile, { ...launchOptions }, baseURL ?? "", faults);
   let instance = await launch();
   let killsDuringSave = 0;
   try {

@@ -1,5 +1,5 @@
 import type { Page } from "@playwright/test";
-import { type Download, designName, captureDownload, dropFile, openTemplate, componentNode } from "./support/editor.ts";
+import { captureDownload, componentNode, type Download, designName, dropFile, openTemplate } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 
 const title = "Primary with read replicas";
@@ -9,7 +9,8 @@ async function clickExportItem(page: Page, entry: string): Promise<void> {
   await page.getByRole("menu").getByText(entry, { exact: true }).click();
 }
 
-const exportFile = (page: Page, entry: string): Promise<Download> => captureDownload(page, () => clickExportItem(page, entry));
+const exportFile = (page: Page, entry: string): Promise<Download> =>
+  captureDownload(page, () => clickExportItem(page, entry));
 
 /** Decodes a PNG in the browser, and returns its size and the color of a corner pixel. */
 function inspectPng(page: Page, base64: string) {

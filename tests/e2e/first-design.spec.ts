@@ -1,8 +1,8 @@
 import {
+  componentNode,
   designName,
   numberIn,
   openTemplate,
-  componentNode,
   renameDesign,
   savedIndicator,
   storedDesign,
@@ -24,7 +24,9 @@ test("on a first visit, one click opens an analyzed design, which is unchanged a
   const journeys = page.getByRole("table", { name: "Journeys" });
   await expect(journeys.getByRole("row", { name: /^Follow a link 34,700\b/u })).toBeVisible();
   await expect(journeys.getByRole("row", { name: /^Shorten a link 3,470\b/u })).toBeVisible();
-  await expect(componentNode(page, "Redirect API")).toHaveAccessibleName(/utilization \d+%, 34,700 per second, p99 [\d.]+\sms/u);
+  await expect(componentNode(page, "Redirect API")).toHaveAccessibleName(
+    /utilization \d+%, 34,700 per second, p99 [\d.]+\sms/u,
+  );
   await expect(savedIndicator(page)).toBeVisible();
   await expect(page).toHaveTitle("URL shortener – Plimsoll");
 

@@ -1,6 +1,6 @@
 import type { Page } from "@playwright/test";
 import { addComponent, boxOf, componentNodes, connections, drag, openEmptyDesign } from "./support/canvas.ts";
-import { runCommand, componentNode } from "./support/editor.ts";
+import { componentNode, runCommand } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 
 // Reduced motion makes viewport changes instant.

@@ -1,5 +1,5 @@
 import { boxOf, drag, openEmptyDesign } from "./support/canvas.ts";
-import { runCommand, componentNode } from "./support/editor.ts";
+import { componentNode, runCommand } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 
 test.use({ contextOptions: { reducedMotion: "reduce" } });

@@ -1,6 +1,6 @@
 import type { Page } from "@playwright/test";
-import { expectAccessible } from "./support/barriers.ts";
-import { clickMenuItem, dropFile, componentNode, utilization } from "./support/editor.ts";
+import { expectAccessible } from "./support/accessibility.ts";
+import { clickMenuItem, componentNode, dropFile, utilization } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 import { ticketBooking } from "./support/ticket-booking.ts";
 

@@ -1,5 +1,5 @@
 import type { Locator } from "@playwright/test";
-import { loadSlider, openTemplate, componentNode } from "./support/editor.ts";
+import { componentNode, loadSlider, openTemplate } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 
 test.use({ contextOptions: { forcedColors: "active" } });
@@ -14,7 +14,11 @@ test("in high contrast mode, bars and tracks differ from their background, and o
   const lightlyLoaded = componentNode(page, "Link cache");
   await expect(lightlyLoaded).toHaveAccessibleName(/utilization 2\d%/u);
 
-  const [card, track, fill] = [backgroundOf(lightlyLoaded, "_card_"), backgroundOf(lightlyLoaded, "_gauge_"), backgroundOf(lightlyLoaded, "_fill_")];
+  const [card, track, fill] = [
+    backgroundOf(lightlyLoaded, "_card_"),
+    backgroundOf(lightlyLoaded, "_gauge_"),
+    backgroundOf(lightlyLoaded, "_fill_"),
+  ];
   const backgrounds = await Promise.all([card, track, fill]);
   expect(new Set(backgrounds).size).toBe(3);
   await expect(overloaded.locator("[class*=_fill_]")).toHaveCSS("background-image", /repeating-linear-gradient/);

@@ -57,7 +57,8 @@ test("pasted and dropped images survive a resize and a reload", async ({ page })
   page.on("request", (request) => requested.push(new URL(request.url()).pathname));
   await openEmptyDesign(page);
   await expect(page.getByText("a list, or an image")).toBeVisible();
-  const countImageChunks = () => requested.filter((path) => /\/(?:add-images|canvas-image)-[\w-]{8}\.js$/.test(path)).length;
+  const countImageChunks = () =>
+    requested.filter((path) => /\/(?:add-images|canvas-image)-[\w-]{8}\.js$/.test(path)).length;
   expect(countImageChunks()).toBe(0);
 
   await page.mouse.move(640, 260);

@@ -1,9 +1,18 @@
 import { readFileSync } from "node:fs";
 import type { Page } from "@playwright/test";
-import { expectAccessible } from "./support/barriers.ts";
-import { designName, captureDownload, dropFile, componentNode, storedDesigns, utilization } from "./support/editor.ts";
-import { startInterview, button, currentPhase, quickAdd, finishInterview, goToPhase, pressButton, region } from "./support/interview.ts";
-import { waitForScores, openRecording, recordingText, timeline } from "./support/review.ts";
+import { expectAccessible } from "./support/accessibility.ts";
+import { captureDownload, componentNode, designName, dropFile, storedDesigns, utilization } from "./support/editor.ts";
+import {
+  button,
+  currentPhase,
+  finishInterview,
+  goToPhase,
+  pressButton,
+  quickAdd,
+  region,
+  startInterview,
+} from "./support/interview.ts";
+import { openRecording, recordingText, timeline, waitForScores } from "./support/interview-review.ts";
 import { expect, test } from "./support/test.ts";
 
 test.describe.configure({ timeout: 120_000 });
@@ -72,7 +81,8 @@ test("the report has diagrams but no private notes, and reopens as a design", as
   await openRecording(page);
   await pressButton(page, "Export");
   await expectAccessible(page, "the export dialog", "dialog");
-  const exportText = async (name: string) => (await captureDownload(page, () => pressButton(page, name))).bytes.toString();
+  const exportText = async (name: string) =>
+    (await captureDownload(page, () => pressButton(page, name))).bytes.toString();
   const [html, markdown] = [await exportText("HTML"), await exportText("Markdown")];
   expect([html.match(/<figure/g)?.length, markdown.match(/```mermaid/g)?.length]).toEqual([7, 7]);
   for (const text of [html, markdown]) expect(text).toMatch(/Load limit: 1\.\d+× peak/);
@@ -135,7 +145,9 @@ test("if the disk is full, drawing still works and the recording can be download
   await quickAdd(page, "Browsers -> api");
   const bar = region(page, "Interview");
   await expect(bar).toContainText("The recording isn't saved");
-  expect((await captureDownload(page, () => pressButton(bar, "Download recording"))).bytes.toString()).toContain("Added API");
+  expect((await captureDownload(page, () => pressButton(bar, "Download recording"))).bytes.toString()).toContain(
+    "Added API",
+  );
   await session.send("Storage.overrideQuotaForOrigin", { origin });
   await expect(bar).not.toContainText("The recording isn't saved");
 });

@@ -1,4 +1,4 @@
-import { linkedSystemsFile } from "../bench/support/neighbors.ts";
+import { linkedSystemsFile } from "../bench/support/linked-systems.ts";
 import { dropFile } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 

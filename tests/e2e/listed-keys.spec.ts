@@ -1,5 +1,5 @@
 import { checkGeneratedSections, formatTable } from "../docs/pages.ts";
-import { openTemplate, componentNode } from "./support/editor.ts";
+import { componentNode, openTemplate } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 
 test("docs/shortcuts.md lists the same shortcuts as the editor", async ({ page }) => {

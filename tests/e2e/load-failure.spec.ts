@@ -1,5 +1,5 @@
-import { expectAccessible } from "./support/barriers.ts";
-import { designName, runCommand, openTemplate, componentNode, renameDesign } from "./support/editor.ts";
+import { expectAccessible } from "./support/accessibility.ts";
+import { componentNode, designName, openTemplate, renameDesign, runCommand } from "./support/editor.ts";
 import { pressButton } from "./support/interview.ts";
 import { expect, test } from "./support/test.ts";
 

@@ -1,6 +1,6 @@
 import type { Page } from "@playwright/test";
-import { loadSlider, openTemplate, componentNode, currentLoad } from "./support/editor.ts";
-import { openPage } from "./support/pages.ts";
+import { openPage } from "./support/analysis-pane.ts";
+import { componentNode, currentLoad, loadSlider, openTemplate } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 
 /** A drag feels unresponsive above 100 ms. The limit is doubled because the machine might be shared. */
@@ -29,7 +29,8 @@ test("dragging the load slider updates metrics, shows overload, and never blocks
   expect(load).toBeGreaterThan(2.5);
   await expect(page.getByRole("heading", { name: `Journeys at ${load}× peak load` })).toBeVisible();
   await expect(bottleneck).toHaveAccessibleName(/overloaded, .*, overloaded/u);
-  for (const percentile of [2, 3]) await expect(journeyRow.getByRole("cell").nth(percentile)).not.toContainText(/\d\s?ms/u);
+  for (const percentile of [2, 3])
+    await expect(journeyRow.getByRole("cell").nth(percentile)).not.toContainText(/\d\s?ms/u);
   await expect(journeyRow).toContainText("missed");
   await expect(page.getByText(/Redirect API is overloaded/)).toBeVisible();
 

@@ -1,7 +1,14 @@
 import type { Page } from "@playwright/test";
-import { designName, openTemplate, renameDesign, savedIndicator, storedDesigns, storedSnapshots } from "./support/editor.ts";
+import {
+  designName,
+  openTemplate,
+  renameDesign,
+  savedIndicator,
+  storedDesigns,
+  storedSnapshots,
+} from "./support/editor.ts";
 import { pressButton, region } from "./support/interview.ts";
-import { openRecording } from "./support/review.ts";
+import { openRecording } from "./support/interview-review.ts";
 import { expect, test } from "./support/test.ts";
 
 test("if the browser deletes the database, the last saved designs are restored with one notice, and deleted ones are not", async ({

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
-import { expectAccessible } from "./support/barriers.ts";
-import { designName, captureDownload, dropFile, runCommand, componentNode, utilization } from "./support/editor.ts";
-import { button, quickAdd, pressButton, region } from "./support/interview.ts";
+import { expectAccessible } from "./support/accessibility.ts";
+import { captureDownload, componentNode, designName, dropFile, runCommand, utilization } from "./support/editor.ts";
+import { button, pressButton, quickAdd, region } from "./support/interview.ts";
 import { expect, test } from "./support/test.ts";
 
 const templateUrl = new URL("../../src/io/templates/failover-lost-writes.plimsoll.json", import.meta.url);

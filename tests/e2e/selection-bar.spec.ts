@@ -1,5 +1,5 @@
 import { boxOf, componentNodes, openEmptyDesign, pasteText } from "./support/canvas.ts";
-import { openTemplate, componentNode } from "./support/editor.ts";
+import { componentNode, openTemplate } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 
 // The selection toolbar appears only if the analysis pane is closed, which is the default.
@@ -15,7 +15,11 @@ test("the selection toolbar offers common actions and covers no component", asyn
   const toolbarBox = await boxOf(bar);
   for (const node of await componentNodes(page).all()) {
     const { x, y, width, height } = await boxOf(node);
-    const isDisjoint = x >= toolbarBox.x + toolbarBox.width || toolbarBox.x >= x + width || y >= toolbarBox.y + toolbarBox.height || toolbarBox.y >= y + height;
+    const isDisjoint =
+      x >= toolbarBox.x + toolbarBox.width ||
+      toolbarBox.x >= x + width ||
+      y >= toolbarBox.y + toolbarBox.height ||
+      toolbarBox.y >= y + height;
     expect(isDisjoint).toBe(true);
   }
 

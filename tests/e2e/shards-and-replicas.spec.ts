@@ -1,7 +1,7 @@
+import { openPage } from "./support/analysis-pane.ts";
 import { openEmptyDesign } from "./support/canvas.ts";
 import { componentNode, utilization } from "./support/editor.ts";
 import { quickAdd } from "./support/interview.ts";
-import { openPage } from "./support/pages.ts";
 import { expect, test } from "./support/test.ts";
 
 test("shards and replicates a database in the inspector", async ({ page }) => {

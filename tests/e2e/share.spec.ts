@@ -4,19 +4,19 @@ import { pathToFileURL } from "node:url";
 import type { Locator, Page } from "@playwright/test";
 import { readPdf, stripWhitespace } from "../slow/read-pdf.ts";
 import { findFreePort } from "../support/free-port.mjs";
-import { expectAccessible } from "./support/barriers.ts";
+import { expectAccessible } from "./support/accessibility.ts";
+import { openPage } from "./support/analysis-pane.ts";
 import {
-  designName,
   captureDownload,
+  componentNode,
+  designName,
   dropFile,
-  runCommand,
   loadSlider,
   openTemplate,
-  componentNode,
+  runCommand,
   storedDesigns,
   utilization,
 } from "./support/editor.ts";
-import { openPage } from "./support/pages.ts";
 import { expect, test } from "./support/test.ts";
 
 const title = "Primary with read replicas";

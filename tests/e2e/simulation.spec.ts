@@ -2,9 +2,17 @@ import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Locator, Page } from "@playwright/test";
 import { runCli } from "../support/run-cli.ts";
-import { expectAccessible } from "./support/barriers.ts";
-import { captureDownload, runCommand, loadSlider, openTemplate, componentNode, savedIndicator, storedDesign } from "./support/editor.ts";
-import { openPage, openTab, detailPage } from "./support/pages.ts";
+import { expectAccessible } from "./support/accessibility.ts";
+import { detailPage, openPage, openTab } from "./support/analysis-pane.ts";
+import {
+  captureDownload,
+  componentNode,
+  loadSlider,
+  openTemplate,
+  runCommand,
+  savedIndicator,
+  storedDesign,
+} from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 
 /** At 2,000 req/s, this template simulates quickly. */
@@ -203,8 +211,12 @@ test("a scenario can be edited on its timeline", async ({ page }) => {
 
     await page.reload();
     await openPage(page, "Simulation");
-    await scenarioPanel.getByRole("combobox", { name: "Scenario", exact: true }).selectOption({ label: "Black Friday" });
-    await expect(scenarioPanel.getByRole("list", { name: "Effects of Black Friday" }).getByRole("listitem")).toHaveCount(2);
+    await scenarioPanel
+      .getByRole("combobox", { name: "Scenario", exact: true })
+      .selectOption({ label: "Black Friday" });
+    await expect(
+      scenarioPanel.getByRole("list", { name: "Effects of Black Friday" }).getByRole("listitem"),
+    ).toHaveCount(2);
     const { text } = await storedDesign(page, template);
     expect(JSON.parse(text).scenarios).toContainEqual(
       expect.objectContaining({

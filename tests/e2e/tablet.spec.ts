@@ -1,6 +1,6 @@
 import type { Page } from "@playwright/test";
 import { boxOf, componentNodes, connections, openEmptyDesign, settledBoxOf } from "./support/canvas.ts";
-import { openTemplate, componentNode } from "./support/editor.ts";
+import { componentNode, openTemplate } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 
 test.use({
@@ -30,7 +30,10 @@ test("the next component is placed below if the diagram already fills the tablet
   await page.getByRole("toolbar", { name: "Add a component" }).getByRole("button", { name: "Client" }).tap();
   const kinds = ["Load balancer", "Service", "Relational database", "Read replica"];
   for (const kind of kinds) await nextButton(page, kind).tap();
-  const [database, replica] = [await boxOf(componentNode(page, "Relational database")), await boxOf(componentNode(page, "Read replica"))];
+  const [database, replica] = [
+    await boxOf(componentNode(page, "Relational database")),
+    await boxOf(componentNode(page, "Read replica")),
+  ];
   expect(replica.x).toBeCloseTo(database.x, 0);
   expect(replica.y).toBeGreaterThan(database.y + database.height);
 });
@@ -43,7 +46,8 @@ test("touch input can drag in a component, show its metrics, and open an analysi
   const finger = await createTouchInput(page, { secondsApart: 0.016 });
   const start = { x: from.x + from.width / 2, y: from.y + from.height / 2 };
   await finger("touchStart", start);
-  for (const fraction of [0.2, 0.6, 1]) await finger("touchMove", { ...start, y: start.y + (130 - start.y) * fraction });
+  for (const fraction of [0.2, 0.6, 1])
+    await finger("touchMove", { ...start, y: start.y + (130 - start.y) * fraction });
   await finger("touchEnd");
   const dropped = await boxOf(componentNode(page, "Service"));
   expect(dropped.y).toBeLessThan(130);

@@ -1,6 +1,6 @@
 import type { Page } from "@playwright/test";
-import { designName, componentNode, savedIndicator } from "./support/editor.ts";
-import { openPage } from "./support/pages.ts";
+import { openPage } from "./support/analysis-pane.ts";
+import { componentNode, designName, savedIndicator } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 
 const rationaleLabel = "Why is this component needed? Cite a metric.";

@@ -1,5 +1,5 @@
-import { openTemplate, componentNode, utilization } from "./support/editor.ts";
-import { openPage } from "./support/pages.ts";
+import { openPage } from "./support/analysis-pane.ts";
+import { componentNode, openTemplate, utilization } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 
 test("a cache failure shows its impact in the table and on the canvas, and can be saved as a scenario", {

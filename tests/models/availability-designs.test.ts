@@ -96,7 +96,10 @@ describe("design availability, compared with manual calculations", () => {
     const both = 0.999 * 0.99 * (1 - 0.01 * zoneUnavailability);
     expect(report.outages.availability).toBeCloseTo(both, 13);
     expect(report.outages.singlePoints).toEqual(["z1", "c"]);
-    expect(report.outages.requestAvailability).toBeCloseTo((1 - zoneUnavailability * zoneUnavailability + both) / 2, 13);
+    expect(report.outages.requestAvailability).toBeCloseTo(
+      (1 - zoneUnavailability * zoneUnavailability + both) / 2,
+      13,
+    );
   });
 
   it("depends on a queue but not on its consumers", () => {

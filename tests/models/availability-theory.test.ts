@@ -3,7 +3,7 @@ import type { StructureFunction } from "#src/core/engine/model/reliability.ts";
 import { SystemFailures } from "#src/core/engine/reliability/system-failures.ts";
 import { findRandomSystemMismatches } from "./random-systems.ts";
 import tables from "./tables/availability.json" with { type: "json" };
-import { networks, reachesByFrontier, reachesByRounds } from "./two-terminal.ts";
+import { networks, reachesByFrontier, reachesByRounds } from "./two-terminal-reliability.ts";
 
 const unit = (component: number): StructureFunction => ({ op: "component", component });
 const all = (...of: readonly StructureFunction[]): StructureFunction => ({ op: "all", of });

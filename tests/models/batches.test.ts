@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { expectNear, simulated } from "./both-solvers.ts";
 import { client, type DesignText, type NodeText, present, reportOf, serves } from "./design-reports.ts";
+import { expectNear, simulated } from "./simulation-helpers.ts";
 import { expectSolversAgree } from "./two-solvers/expect-agreement.ts";
 
 const api: NodeText = ["api", "service", serves(1, 100)];

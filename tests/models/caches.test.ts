@@ -237,7 +237,10 @@ describe("cache staleness", () => {
     expect(cache.meanAgeMs).toBeCloseTo(1000, 9);
     expect(cache.staleReadShare).toBeCloseTo(hits * (1 - -Math.expm1(-1)), 9);
     expect(cacheOf(writeAround({ writesPerSecond: 0 })).staleReadShare).toBe(0);
-    expect(cacheOf(writeAround({ writesPerSecond: 1 })).staleReadShare).toBeCloseTo(hits * (1 - -Math.expm1(-2) / 2), 9);
+    expect(cacheOf(writeAround({ writesPerSecond: 1 })).staleReadShare).toBeCloseTo(
+      hits * (1 - -Math.expm1(-2) / 2),
+      9,
+    );
   });
 
   it("is unbounded with a sliding TTL or no TTL", () => {
@@ -271,7 +274,10 @@ describe("cache staleness", () => {
   });
 
   it("with write-behind, the database lags, and a crash loses unflushed writes", () => {
-    const text = chain([{ ...singleKey, strategy: "write-behind", flushMs: 400 }], { operation: "write", ratePerSecond: 50 });
+    const text = chain([{ ...singleKey, strategy: "write-behind", flushMs: 400 }], {
+      operation: "write",
+      ratePerSecond: 50,
+    });
     expect(cacheOf(text)).toMatchObject({ storeLagMs: 400, unstoredWrites: 20 });
   });
 });

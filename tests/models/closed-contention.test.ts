@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { expectNear, simulated } from "./both-solvers.ts";
 import { client, type DesignText, type NodeText, reportOf, serves } from "./design-reports.ts";
+import { expectNear, simulated } from "./simulation-helpers.ts";
 
 // Fit and measurements: Baron Schwartz, "Practical Scalability Analysis with the Universal Scalability Law", as tabulated in
 // ModelTest.java of codahale/usl4j.

@@ -61,7 +61,10 @@ describe("a closed journey in a design file", () => {
     const text = twoTiers({ users: 20, thinkTimeMs: 500 });
     const { report, analysis } = reportOf(text);
     const { design } = analysis.compiled.resolved;
-    const explanation = explainMetric({ design, report, catalog }, { of: "journey", id: "j", figure: "offeredPerSecond" });
+    const explanation = explainMetric(
+      { design, report, catalog },
+      { of: "journey", id: "j", figure: "offeredPerSecond" },
+    );
     expect(explanation?.formula).toContain("X = N / (Z + R)");
     expect(explanation?.values.find(({ symbol }) => symbol === "N*")?.value).toBe("27.5");
   });
@@ -122,7 +125,10 @@ describe("a random closed network", () => {
       fc.property(networks, ({ stations, thinkTimeMs, users }) => {
         const builder = new ModelBuilder();
         const steps = stations.map(({ variability, isHeld, share, ...settings }, index) => {
-          const stationSettings: StationSettings = { ...settings, dispatch: settings.queues > 1 ? "random" : "shared-queue" };
+          const stationSettings: StationSettings = {
+            ...settings,
+            dispatch: settings.queues > 1 ? "random" : "shared-queue",
+          };
           const station = builder.station(`s${index}`, stationSettings);
           const time = settings.serviceMs;
           const visit = isHeld ? hold(station, delay(time, variability)) : work(station, time, variability);
@@ -138,7 +144,8 @@ describe("a random closed network", () => {
           if (journey === undefined || journey.distribution === null)
             throw new Error("A closed journey must always have a latency distribution");
           const rate = journey.offeredPerSecond;
-          const upperBound = closedJourneyBounds(prepared.value, 0, load)?.asymptotic.throughputPerSecond.most ?? Number.NaN;
+          const upperBound =
+            closedJourneyBounds(prepared.value, 0, load)?.asymptotic.throughputPerSecond.most ?? Number.NaN;
           expect(rate).toBeLessThanOrEqual(upperBound * (1 + 1e-6));
           expect(rate).toBeGreaterThanOrEqual(previousRate * (1 - 1e-6));
           // A request with no think time and no service time still takes the minimum cycle time.

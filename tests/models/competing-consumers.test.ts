@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
 import { catalog } from "#library/catalog.ts";
 import { computeInstancePlan } from "#src/core/planning/instances/plan-instances.ts";
-import { expectNear, simulated } from "./both-solvers.ts";
 import { client, type DesignText, designOf, reportOf, serves } from "./design-reports.ts";
 import { erlangC, erlangQuantile } from "./erlang-theory.ts";
+import { expectNear, simulated } from "./simulation-helpers.ts";
 
 const serviceMs = 200;
 const ratePerSecond = 24;

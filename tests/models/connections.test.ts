@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { expectNear, simulated } from "./both-solvers.ts";
 import { client, type DesignText, reportOf, serves } from "./design-reports.ts";
+import { expectNear, simulated } from "./simulation-helpers.ts";
 
 function apiWithDatabase(edge: object, ratePerSecond = 100, api: object = serves(1e-6), db: object = {}): DesignText {
   return {

@@ -100,7 +100,10 @@ function testReportOf(analysis: PreparedAnalysis, load = 1): TestReport {
   };
 }
 
-export function reportOf(text: DesignText, { load = 1, scenario }: { load?: number; scenario?: string } = {}): TestReport {
+export function reportOf(
+  text: DesignText,
+  { load = 1, scenario }: { load?: number; scenario?: string } = {},
+): TestReport {
   return testReportOf(analysisOf(text, scenario), load);
 }
 

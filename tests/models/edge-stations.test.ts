@@ -39,7 +39,12 @@ describe("connections", () => {
 
   it("each caller instance has its own pool, and a connection stays busy during the network round trip", () => {
     // Two pools of 5 get half of the calls each. A call takes 15 ms of network plus exactly 10 ms: M/D/5 at ρ = 0.5.
-    const text = singleEdge({ connectionPool: 5, networkMs: 15 }, 200, { instances: 2 }, unlimited(10, { variability: 0 }));
+    const text = singleEdge(
+      { connectionPool: 5, networkMs: 15 },
+      200,
+      { instances: 2 },
+      unlimited(10, { variability: 0 }),
+    );
     const { connections } = reportOf(text).edge("s-a");
     expect(connections?.size).toBe(10);
     expect(connections?.utilization).toBeCloseTo(0.5, 9);
@@ -75,7 +80,9 @@ describe("connections", () => {
   it("a timeout includes the time spent waiting for a connection", () => {
     const constantTime = { variability: 0 };
     // M/D/1 at ρ = 0.5: P(no wait) = 1/2. The timeout barely exceeds the 10 ms service time, so any queued call fails.
-    const { journey } = reportOf(singleEdge({ connectionPool: 1, timeoutMs: 10.0000001 }, 50, {}, unlimited(10, constantTime)));
+    const { journey } = reportOf(
+      singleEdge({ connectionPool: 1, timeoutMs: 10.0000001 }, 50, {}, unlimited(10, constantTime)),
+    );
     expect(journey().errorRate).toBeCloseTo(0.5, 5);
   });
 

@@ -15,7 +15,7 @@ import {
   formatRateOf,
 } from "#src/core/util/format.ts";
 import { formatLimit, formatMaxRate } from "#src/core/util/format-limit.ts";
-import { type TestReport, client, type DesignText, present, reportOf, serves } from "./design-reports.ts";
+import { client, type DesignText, present, reportOf, serves, type TestReport } from "./design-reports.ts";
 
 const design: DesignText = {
   nodes: [

@@ -82,7 +82,10 @@ describe("scatter-gather in a design", () => {
 
   it("caps the fan-out at the instance count, and sends a write to only one instance", () => {
     expect(reportOf(searchDesign(2, 0.5, 9)).node("index").arrivalsPerSecond).toBeCloseTo(1000, 9);
-    expect(reportOf({ ...searchDesign(4, 0.5), operation: "write" }).node("index").arrivalsPerSecond).toBeCloseTo(500, 9);
+    expect(reportOf({ ...searchDesign(4, 0.5), operation: "write" }).node("index").arrivalsPerSecond).toBeCloseTo(
+      500,
+      9,
+    );
   });
 
   it("approaches independent branches if each query reaches only a few of the instances", () => {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { expectNear, simulated } from "./both-solvers.ts";
 import { client, type DesignText, reportOf, serves } from "./design-reports.ts";
+import { expectNear, simulated } from "./simulation-helpers.ts";
 
 /** Producers send to a queue that acknowledges immediately. The workers process 100 messages/s in total. */
 const queue = (whenFull: string, maxMessages: number, ratePerSecond: number, workers = 1): DesignText => ({
@@ -44,14 +44,17 @@ describe("a full queue", () => {
   it.each([
     [1, 3, 0.7],
     [4, 6, 0.42865],
-  ])("with %i workers, blocks producers for C·ρ^(K − c) / (cμ − λ) on average", (workers, maxLength, waitProbability) => {
-    const text = queue("wait", maxLength, 70, workers);
-    const meanMs = (1000 * waitProbability * 0.7 ** (maxLength - workers)) / 30;
-    const { journey, node } = reportOf(text);
-    expectNear(journey().latencyMs.mean, meanMs + 0.001, 1e-3);
-    expectNear(node("worker").arrivalsPerSecond, 70);
-    expectNear(simulated(text, 1000).journey().latencyMs.mean.value, meanMs, 0.2);
-  });
+  ])(
+    "with %i workers, blocks producers for C·ρ^(K − c) / (cμ − λ) on average",
+    (workers, maxLength, waitProbability) => {
+      const text = queue("wait", maxLength, 70, workers);
+      const meanMs = (1000 * waitProbability * 0.7 ** (maxLength - workers)) / 30;
+      const { journey, node } = reportOf(text);
+      expectNear(journey().latencyMs.mean, meanMs + 0.001, 1e-3);
+      expectNear(node("worker").arrivalsPerSecond, 70);
+      expectNear(simulated(text, 1000).journey().latencyMs.mean.value, meanMs, 0.2);
+    },
+  );
 
   it("has no steady state if open traffic exceeds the consumer's rate, but slows a fixed number of users to that rate", () => {
     const text = queue("wait", 100, 150);

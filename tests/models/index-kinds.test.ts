@@ -1,6 +1,6 @@
 import { it } from "vitest";
-import { expectNear, simulated } from "./both-solvers.ts";
 import { client, type DesignText, reportOf, serves } from "./design-reports.ts";
+import { expectNear, simulated } from "./simulation-helpers.ts";
 
 it.each([
   ["read", { rangeReadRatio: 0.2 }, 1],

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { reportAt } from "#src/core/compile/analyze.ts";
 import { formatLoadLimit } from "#src/core/metrics/format-verdict.ts";
-import { type TestReport, client, type DesignText, reportOf, serves } from "./design-reports.ts";
+import { client, type DesignText, reportOf, serves, type TestReport } from "./design-reports.ts";
 
 /** M/M/1 with a capacity of 100 req/s. */
 function service(ratePerSecond: number, journey: object = {}, edge: object = {}): DesignText {
@@ -13,7 +13,8 @@ function service(ratePerSecond: number, journey: object = {}, edge: object = {})
 }
 
 const p99 = (ms: number): object => ({ latencyTargets: [{ percentile: 99, ms }] });
-const printed = ({ analysis, report }: TestReport): string => formatLoadLimit(analysis.compiled.resolved.design, report);
+const printed = ({ analysis, report }: TestReport): string =>
+  formatLoadLimit(analysis.compiled.resolved.design, report);
 
 describe("load limit", () => {
   it("is where the latency SLO is first missed, rounded down", () => {

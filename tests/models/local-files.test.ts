@@ -1,13 +1,15 @@
 import { expect, it } from "vitest";
-import { expectNear, simulated } from "./both-solvers.ts";
 import { client, type DesignText, reportOf, serves } from "./design-reports.ts";
+import { expectNear, simulated } from "./simulation-helpers.ts";
 
 function balanced(balancer: object, ...servers: readonly object[]): DesignText {
   return {
     nodes: [
       client,
       ["lb", "load-balancer", balancer],
-      ...servers.map((overrides, index) => [`s${index}`, "web-server", serves(1, 4, { localFileRatio: 1, ...overrides })] as const),
+      ...servers.map(
+        (overrides, index) => [`s${index}`, "web-server", serves(1, 4, { localFileRatio: 1, ...overrides })] as const,
+      ),
     ],
     edges: [["client", "lb"], ...servers.map((_, index) => ["lb", `s${index}`] as const)],
     journeys: [{ id: "j", source: "client", ratePerSecond: 100, availabilityTarget: 0.99 }],

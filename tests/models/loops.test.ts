@@ -4,9 +4,7 @@ import { planSimulation } from "#src/core/compile/simulation-plan.ts";
 import { topFindings } from "#src/core/findings/rank-findings.ts";
 import { formatHeadline } from "#src/core/metrics/format-verdict.ts";
 import { pickIncident } from "#src/features/interview/model/on-call/pick-incident.ts";
-import { expectNear } from "./both-solvers.ts";
 import {
-  type TestReport,
   client,
   type DesignText,
   designOf,
@@ -15,7 +13,9 @@ import {
   reportAfter,
   reportOf,
   serves,
+  type TestReport,
 } from "./design-reports.ts";
+import { expectNear } from "./simulation-helpers.ts";
 import { expectSolversAgree } from "./two-solvers/expect-agreement.ts";
 
 const endsLoop = { endsLoop: true };

@@ -33,7 +33,9 @@ describe("partitions", () => {
   it("distributes messages by Zipf's law and assigns partitions round robin", () => {
     expect(partitionFractions(4, 0)).toEqual([0.25, 0.25, 0.25, 0.25]);
     const skewed = partitionFractions(4, 1);
-    expect(skewed.map((fraction) => fraction * 25)).toEqual([12, 6, 4, 3].map((fraction) => expect.closeTo(fraction, 12)));
+    expect(skewed.map((fraction) => fraction * 25)).toEqual(
+      [12, 6, 4, 3].map((fraction) => expect.closeTo(fraction, 12)),
+    );
     expect(consumerFractions(skewed, 2)[0]).toBeCloseTo(16 / 25, 12);
     expect(consumerFractions(skewed, 9)).toEqual(skewed);
   });
@@ -190,9 +192,9 @@ describe("backlogs", () => {
     expect(backlog?.rebalance).toMatchObject({ pauseMs: 3000, backlog: expect.closeTo(360, 9) });
     expect(backlog?.rebalance?.drainMs).toBeCloseTo(12_000, 6);
     expect(backlog?.losesAfterOutageMs).toBeCloseTo(3_600_000, 3);
-    const overloaded = reportOf(brokerDesign(["stream", { retentionHours: 1, partitions: 1 }], [serves(10, 1)], 125)).node(
-      "w0",
-    ).backlog;
+    const overloaded = reportOf(
+      brokerDesign(["stream", { retentionHours: 1, partitions: 1 }], [serves(10, 1)], 125),
+    ).node("w0").backlog;
     expect(overloaded?.losesAfterMs).toBeCloseTo(3_600_000 / (1 - 100 / 125), 3);
   });
 

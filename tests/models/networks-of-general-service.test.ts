@@ -15,7 +15,8 @@ describe("networks with general service times", () => {
       if (!ready.ok) throw new Error(name);
       const relativeError = (prepared: typeof ready.value): number =>
         Math.abs(
-          (solveModel(prepared, 1, { details: false }).journeys[0]?.distribution?.meanMs ?? Number.NaN) / simulatedMs - 1,
+          (solveModel(prepared, 1, { details: false }).journeys[0]?.distribution?.meanMs ?? Number.NaN) / simulatedMs -
+            1,
         );
       errors.shaped.push(relativeError(ready.value));
       errors.poisson.push(relativeError({ ...ready.value, changesVariability: false }));

@@ -2,8 +2,8 @@ import { describe, expect, it } from "vitest";
 import { catalog } from "#library/catalog.ts";
 import { describeFallbacks } from "#src/core/what-if/format-what-if.ts";
 import { whatIf } from "#src/core/what-if/what-if.ts";
-import { expectNear, simulated } from "./both-solvers.ts";
 import { client, type DesignText, type EdgeText, reportOf, serves } from "./design-reports.ts";
+import { expectNear, simulated } from "./simulation-helpers.ts";
 
 const down = (id: string, ...targets: string[]) => ({
   id,

@@ -31,7 +31,17 @@ export const overloadedDesign: fc.Arbitrary<string> = shape.map(({ parts, ratePe
   const edges: object[] = [];
   for (const [
     index,
-    { kind, calls, room: capacityFactor, concurrency, holds: blocking, timeoutMs, retries, queueLimit, back: callerOffset },
+    {
+      kind,
+      calls,
+      room: capacityFactor,
+      concurrency,
+      holds: blocking,
+      timeoutMs,
+      retries,
+      queueLimit,
+      back: callerOffset,
+    },
   ] of parts.entries()) {
     const caller = index === 0 ? -1 : Math.max(0, index - 1 - callerOffset);
     const rate = caller < 0 ? ratePerSecond : (rates[caller] ?? 0) * calls;

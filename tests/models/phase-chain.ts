@@ -29,7 +29,8 @@ export function solvePhaseChain({ servers, offeredLoad, scv, patience }: PhaseCh
   // Probability flow into and out of state (n, k).
   const inflow = (n: number, k: number): number => {
     let rate = 0;
-    if (n <= servers) rate += offeredLoad * (at(n - 1, k - 1) * startProbability(0) + at(n - 1, k) * startProbability(1));
+    if (n <= servers)
+      rate += offeredLoad * (at(n - 1, k - 1) * startProbability(0) + at(n - 1, k) * startProbability(1));
     else rate += offeredLoad * at(n - 1, k);
     if (n + 1 <= maxPopulation) {
       const busyServers = Math.min(n + 1, servers);
@@ -39,9 +40,12 @@ export function solvePhaseChain({ servers, offeredLoad, scv, patience }: PhaseCh
       // starts.
       const endsInFirst = isErlang ? 0 : first;
       if (hasQueue) {
-        rate += at(n + 1, k) * k * endsInFirst * startProbability(0) + at(n + 1, k + 1) * (k + 1) * endsInFirst * startProbability(1);
         rate +=
-          at(n + 1, k - 1) * (busyServers - k + 1) * second * startProbability(0) + at(n + 1, k) * (busyServers - k) * second * startProbability(1);
+          at(n + 1, k) * k * endsInFirst * startProbability(0) +
+          at(n + 1, k + 1) * (k + 1) * endsInFirst * startProbability(1);
+        rate +=
+          at(n + 1, k - 1) * (busyServers - k + 1) * second * startProbability(0) +
+          at(n + 1, k) * (busyServers - k) * second * startProbability(1);
       } else {
         rate += at(n + 1, k + 1) * (k + 1) * endsInFirst + at(n + 1, k) * (busyServers - k) * second;
       }

@@ -22,7 +22,8 @@ export function simulateStaleness(
       const read = exponential(random, otherMs);
       return { write, confirmed: acknowledgedAt, read, answered: read + exponential(random, otherMs) };
     });
-    const commit = timings.map(({ confirmed: acknowledgedAt }) => acknowledgedAt).sort((a, b) => a - b)[writeQuorum - 1] ?? 0;
+    const commit =
+      timings.map(({ confirmed: acknowledgedAt }) => acknowledgedAt).sort((a, b) => a - b)[writeQuorum - 1] ?? 0;
     const fastest = [...timings].sort((a, b) => a.answered - b.answered).slice(0, readQuorum);
     if (fastest.every(({ write, read }) => write > commit + afterMs + read)) stale += 1;
   }

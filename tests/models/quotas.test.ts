@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { expectNear, simulated } from "./both-solvers.ts";
 import { client, type DesignText, reportOf } from "./design-reports.ts";
 import { seededRandom } from "./seeded-random.ts";
+import { expectNear, simulated } from "./simulation-helpers.ts";
 
 const hourMs = 3_600_000;
 

@@ -260,7 +260,8 @@ function serializeShape(generated: Shape, kinds: readonly ComponentKind[]): Rand
         // The engine doesn't support batching with a bounded queue.
         (name !== "queueLimit" || generated.style !== "flowing" || (spec.settings.batchSize ?? 1) === 1),
     );
-    for (const [name, value] of applicable) recordConstruct(value === true || typeof value === "string" ? `${name}:${value}` : name);
+    for (const [name, value] of applicable)
+      recordConstruct(value === true || typeof value === "string" ? `${name}:${value}` : name);
     const parent = containers[spec.zone];
     if (parent !== undefined) recordConstruct("zone");
     return { id: `n${index}`, kind: kind.id, settings: Object.fromEntries(applicable), ...(parent && { parent }) };
@@ -294,7 +295,9 @@ function serializeShape(generated: Shape, kinds: readonly ComponentKind[]): Rand
         if (value !== false) recordConstruct(name);
         continue;
       }
-      recordConstruct(typeof value === "string" ? `${name}:${value}` : typeof value === "object" ? "calls:by-journey" : name);
+      recordConstruct(
+        typeof value === "string" ? `${name}:${value}` : typeof value === "object" ? "calls:by-journey" : name,
+      );
     }
     return [{ id: `e${index}`, source: `n${from}`, target: `n${to}`, settings: settingsOfEdge }];
   });

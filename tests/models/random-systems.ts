@@ -1,8 +1,8 @@
 import type { StructureFunction } from "#src/core/engine/model/reliability.ts";
 import { dualOf } from "#src/core/engine/reliability/dual-structure-function.ts";
 import { SystemFailures } from "#src/core/engine/reliability/system-failures.ts";
+import { enumerateSystemStates } from "./enumerate-system-states.ts";
 import { seededRandom } from "./seeded-random.ts";
-import { enumerateSystemStates } from "./systems-by-enumeration.ts";
 
 /** A system whose gates share components and other gates as inputs. */
 interface RandomSystem {
@@ -61,7 +61,10 @@ export function findRandomSystemMismatches(seed: number, count: number): readonl
     if (Math.abs(system.birnbaum(component) - expected) > 1e-12)
       mismatches.push(`seed ${seed}, importance of ${component}: ${system.birnbaum(component)} instead of ${expected}`);
   });
-  const frequency = enumerated.birnbaum.reduce((sum, each, component) => sum + each * (failuresPerHour[component] ?? 0), 0);
+  const frequency = enumerated.birnbaum.reduce(
+    (sum, each, component) => sum + each * (failuresPerHour[component] ?? 0),
+    0,
+  );
   compare("failures per hour", system.failuresPerHour, frequency);
   enumerated.birnbaum.forEach((_, component) => {
     const { riskReductionWorth } = system.importance(component);
@@ -79,7 +82,8 @@ export function findRandomSystemMismatches(seed: number, count: number): readonl
   const sorted = [...bits].sort((first, second) => first - second);
   if (sorted.join() !== enumerated.minimalSets.join())
     mismatches.push(`seed ${seed}, cut sets: ${sorted} instead of ${enumerated.minimalSets}`);
-  if (system.cutSetCount() !== enumerated.minimalSets.length) mismatches.push(`seed ${seed}: ${system.cutSetCount()} cut sets`);
+  if (system.cutSetCount() !== enumerated.minimalSets.length)
+    mismatches.push(`seed ${seed}: ${system.cutSetCount()} cut sets`);
   found.forEach(({ components, probability }, index) => {
     const product = components.reduce((all, component) => all * (unavailability[component] ?? 0), 1);
     compare("probability of a cut set", probability, product);

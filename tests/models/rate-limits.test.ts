@@ -65,7 +65,10 @@ describe("rate limits", () => {
     expect(present(journey().latencyMs.mean)).toBeGreaterThan(31);
     expect(present(journey().latencyMs.mean)).toBeLessThan(30 + 1 / 0.92 + 1e-3);
     expect(report.breakingLoads[0]).toMatchObject({ node: "g", resource: "rate-limit" });
-    expect(reportOf(gatewayDesign({ ...shaped, burst: 5 }, 90)).node("g").rejectedPerSecond / 90).toBeCloseTo(0.064362, 6);
+    expect(reportOf(gatewayDesign({ ...shaped, burst: 5 }, 90)).node("g").rejectedPerSecond / 90).toBeCloseTo(
+      0.064362,
+      6,
+    );
   });
 
   it("retries rejected requests and counts every attempt against the limit", () => {
@@ -124,8 +127,7 @@ describe("sliding counter", () => {
   ])("with a mean of %s and a limit of %s is within %s of the simulation", (meanArrivals, limit, tolerance) => {
     expect(
       Math.abs(
-        slidingCounterRejectionRate(meanArrivals, limit) / simulateSlidingCounter(meanArrivals, limit, 400_000, 11) -
-          1,
+        slidingCounterRejectionRate(meanArrivals, limit) / simulateSlidingCounter(meanArrivals, limit, 400_000, 11) - 1,
       ),
     ).toBeLessThan(tolerance);
   });

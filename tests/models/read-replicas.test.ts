@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { expectNear, simulated } from "./both-solvers.ts";
 import { client, type DesignText, type EdgeText, type NodeText, reportOf, serves } from "./design-reports.ts";
+import { expectNear, simulated } from "./simulation-helpers.ts";
 
 const machine = serves(1, 4);
 const journeys = [

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { client, type DesignText, type EdgeText, type NodeText, reportOf, serves } from "./design-reports.ts";
-import { measureDesign } from "./simulation/measured-design.ts";
+import { measureDesign } from "./simulation/measure-design.ts";
 
 const read = { operation: "read" };
 const write = { operation: "write" };
@@ -45,7 +45,8 @@ describe("a journey with both reads and writes", () => {
   it("gives the same rates in the simulation", () => {
     const run = { durationMs: 100_000, warmUpMs: 0, replications: 1, seed: 1 };
     const { records, node } = measureDesign(notifying("write"), run);
-    const fractionOf = (id: string) => records.map((record) => node(id)(record).arrivals / node("api")(record).arrivals)[0];
+    const fractionOf = (id: string) =>
+      records.map((record) => node(id)(record).arrivals / node("api")(record).arrivals)[0];
     // With 10,000 samples, the standard error is 0.004.
     expect(Math.abs((fractionOf("wishes") ?? 0) - 0.2)).toBeLessThan(0.016);
     expect(fractionOf("copy")).toBeCloseTo(1, 2);

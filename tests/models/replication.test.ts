@@ -9,7 +9,7 @@ import {
   retainedBytes,
 } from "#src/core/engine/sizing/data-volume.ts";
 import type { ReplicaReport } from "#src/core/results/data-report.ts";
-import { type TestReport, client, type DesignText, reportOf, serves } from "./design-reports.ts";
+import { client, type DesignText, reportOf, serves, type TestReport } from "./design-reports.ts";
 import { simulateStaleness } from "./quorum-simulation.ts";
 
 describe("replication lag", () => {
@@ -71,7 +71,11 @@ describe("replication lag", () => {
   it("is zero with sync replication, which makes writes slower", () => {
     const withSync = reportOf(replicatedDesign(20, 40, { primary: { replication: "synchronous" } }));
     const withAsync = reportOf(replicatedDesign(20, 40));
-    expect(replicaReport(withSync, "r")).toMatchObject({ mode: "synchronous", lagMs: { mean: 0, p999: 0 }, fallsBehind: false });
+    expect(replicaReport(withSync, "r")).toMatchObject({
+      mode: "synchronous",
+      lagMs: { mean: 0, p999: 0 },
+      fallsBehind: false,
+    });
     expect(withSync.journey("w").latencyMs.mean).toBeGreaterThan((withAsync.journey("w").latencyMs.mean ?? 0) + 24);
     expect(withSync.report.data.journeys).toMatchObject([{ id: "q", sources: [], keepsConsistency: true }]);
     expect(withAsync.report.data.journeys).toMatchObject([

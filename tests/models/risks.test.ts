@@ -95,7 +95,13 @@ describe("risks", () => {
     expect(alone[0]?.evidence["availability"]).toBeCloseTo(0.99, 12);
     expect(risks(service(serves(10, 1, redundant), 1), "structure.single-point-of-failure")).toEqual([]);
     const routed: DesignText = {
-      nodes: [client, ["lb", "load-balancer", redundant], ["a", "service"], ["b", "service"], ["db", "key-value-store"]],
+      nodes: [
+        client,
+        ["lb", "load-balancer", redundant],
+        ["a", "service"],
+        ["b", "service"],
+        ["db", "key-value-store"],
+      ],
       edges: [
         ["client", "lb"],
         ["lb", "a"],

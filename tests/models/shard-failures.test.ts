@@ -5,8 +5,8 @@ import { outageFacts } from "#src/core/what-if/drill/outage-facts.ts";
 import { describeResponse } from "#src/core/what-if/drill/respond.ts";
 import { isSinglePointOfFailure } from "#src/core/what-if/format-what-if.ts";
 import { whatIf } from "#src/core/what-if/what-if.ts";
-import { expectNear, simulated } from "./both-solvers.ts";
 import { client, type DesignText, designOf, type EdgeText, reportOf, serves } from "./design-reports.ts";
+import { expectNear, simulated } from "./simulation-helpers.ts";
 
 /** Instances fail independently of each other. */
 const independent = { ...serves(1, 4), mtbfHours: 1500, mttrMinutes: 120, commonCauseShare: 0 };

@@ -4,7 +4,6 @@ import { catalog } from "#library/catalog.ts";
 import { computeInstancePlan } from "#src/core/planning/instances/plan-instances.ts";
 import { whatIf } from "#src/core/what-if/what-if.ts";
 import { bySize, range } from "../support/sample-size.ts";
-import { expectNear, simulated } from "./both-solvers.ts";
 import {
   client,
   type DesignText,
@@ -17,6 +16,7 @@ import {
   reportOf,
   serves,
 } from "./design-reports.ts";
+import { expectNear, simulated } from "./simulation-helpers.ts";
 
 /** One server at 1,000 req/s, so each machine is an M/M/1 queue. */
 const machine = serves(1);

@@ -1,8 +1,8 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { ShardingReport } from "#src/core/results/data-store-report.ts";
+import { findDesignViolations } from "./check-design-invariants.ts";
 import { client, type DesignText, reportOf, serves } from "./design-reports.ts";
-import { findDesignViolations } from "./prove-designs.ts";
 
 describe("sharding report", () => {
   const shards = ["s1", "s2", "s3", "s4"];
@@ -147,7 +147,11 @@ describe("growth limits", () => {
 });
 
 describe("region outage recovery", () => {
-  const regions = (settings: object, extraNodes: DesignText["nodes"] = [], edges: DesignText["edges"] = []): DesignText => ({
+  const regions = (
+    settings: object,
+    extraNodes: DesignText["nodes"] = [],
+    edges: DesignText["edges"] = [],
+  ): DesignText => ({
     nodes: [
       client,
       ["a", "region", settings],
@@ -233,27 +237,32 @@ it("every metric is finite for any storage settings", () => {
     { requiredKeys: [] },
   );
   fc.assert(
-    fc.property(storageSettings, required, fc.constantFrom(0, 1e-9, 100, 1e9), (settings, requirements, ratePerSecond) => {
-      const file = JSON.stringify({
-        format: "plimsoll",
-        version: 1,
-        requirements,
-        nodes: [
-          { id: "client", kind: "client" },
-          { id: "db", kind: "document-store", settings },
-          { id: "copy", kind: "read-replica" },
-        ],
-        edges: [
-          { id: "ask", source: "client", target: "db" },
-          { id: "follow", source: "db", target: "copy" },
-        ],
-        journeys: [
-          { id: "get", source: "client", ratePerSecond },
-          { id: "put", source: "client", ratePerSecond, operation: "write" },
-        ],
-      });
-      expect(findDesignViolations(file) ?? []).toEqual([]);
-    }),
+    fc.property(
+      storageSettings,
+      required,
+      fc.constantFrom(0, 1e-9, 100, 1e9),
+      (settings, requirements, ratePerSecond) => {
+        const file = JSON.stringify({
+          format: "plimsoll",
+          version: 1,
+          requirements,
+          nodes: [
+            { id: "client", kind: "client" },
+            { id: "db", kind: "document-store", settings },
+            { id: "copy", kind: "read-replica" },
+          ],
+          edges: [
+            { id: "ask", source: "client", target: "db" },
+            { id: "follow", source: "db", target: "copy" },
+          ],
+          journeys: [
+            { id: "get", source: "client", ratePerSecond },
+            { id: "put", source: "client", ratePerSecond, operation: "write" },
+          ],
+        });
+        expect(findDesignViolations(file) ?? []).toEqual([]);
+      },
+    ),
     { seed: 20261218, numRuns: 60 },
   );
 });

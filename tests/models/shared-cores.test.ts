@@ -3,8 +3,8 @@ import { catalog } from "#library/catalog.ts";
 import { explainMetric } from "#src/core/metrics/definitions/explain-metric.ts";
 import { computeInstancePlan } from "#src/core/planning/instances/plan-instances.ts";
 import { whatIf } from "#src/core/what-if/what-if.ts";
-import { expectNear, simulated } from "./both-solvers.ts";
 import { client, type DesignText, designOf, reportOf, serves } from "./design-reports.ts";
+import { expectNear, simulated } from "./simulation-helpers.ts";
 
 describe("fractional CPU limit", () => {
   const pod = (settings: object): DesignText => ({
@@ -82,7 +82,9 @@ describe("components that share a machine's cores", () => {
     expectNear(report.maxLoad, 2, 0.02);
     expect(journey().bottleneck).toBe("box");
     const overloaded = reportOf(machine(4, 1000, {}, 16));
-    const risk = overloaded.report.risks.find(({ rule, nodes }) => rule === "structure.saturated" && nodes[0] === "box");
+    const risk = overloaded.report.risks.find(
+      ({ rule, nodes }) => rule === "structure.saturated" && nodes[0] === "box",
+    );
     expect(risk?.prevention).toContain("the cores");
     const { consequences } = whatIf(reportOf(machine(4, 400)).analysis, catalog, { load: 1, withSpared: true });
     expect(consequences.find(({ loss }) => loss.target === "db")?.verdict).toBe("lost");

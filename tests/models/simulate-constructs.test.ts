@@ -3,8 +3,8 @@ import { catalog } from "#library/catalog.ts";
 import { isDerivedId } from "#src/core/design/replica-set-id.ts";
 import { SimulationRun } from "#src/core/engine/simulation/results/simulation-run.ts";
 import { planDesignRun, reportDesignRun } from "#src/core/metrics/simulation/simulate-design.ts";
+import { allFeaturesDesign, retriedDesign } from "./all-features-design.ts";
 import { type DesignText, designOf } from "./design-reports.ts";
-import { retriedDesign, allFeaturesDesign } from "./rich-design.ts";
 
 function simulated(text: DesignText, load: number) {
   const options = { load, seed: 1, seconds: 5, warmUpSeconds: 1, scenario: null };
@@ -27,7 +27,10 @@ test.each([
   expect(report.events).toBeGreaterThan(1000);
   for (const journey of report.journeys) {
     const failed = journey.errorRate * (journey.offeredPerSecond - journey.backlogGrowthPerSecond);
-    expect(journey.completedPerSecond + failed).toBeCloseTo(journey.offeredPerSecond - journey.backlogGrowthPerSecond, 6);
+    expect(journey.completedPerSecond + failed).toBeCloseTo(
+      journey.offeredPerSecond - journey.backlogGrowthPerSecond,
+      6,
+    );
     const causes = Object.values(journey.errorRateByCause).reduce((sum, ratio) => sum + ratio, 0);
     expect(causes).toBeCloseTo(journey.errorRate, 9);
     const { mean, p50, p90, p95 } = journey.latencyMs;

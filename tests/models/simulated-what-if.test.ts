@@ -9,8 +9,8 @@ import {
   summarizeCompletion,
 } from "#src/core/metrics/simulation/completion-rate.ts";
 import { type DesignRunOptions, planDesignRun, reportDesignRun } from "#src/core/metrics/simulation/simulate-design.ts";
-import { expectNear } from "./both-solvers.ts";
 import { client, type DesignText, designOf, named, serves } from "./design-reports.ts";
+import { expectNear } from "./simulation-helpers.ts";
 
 /** The database serves 500 req/s. It gets 200 req/s with the cache and 1,000 req/s without it. */
 const shop: DesignText = {

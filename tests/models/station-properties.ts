@@ -143,7 +143,10 @@ function checkDistribution(
   if (distribution === null) return [];
   const percentiles = quantiles(distribution, [0.5, 0.9, 0.99, 0.999]);
   return [
-    ...unless(distribution.meanMs >= 0 && distribution.meanMs < Number.POSITIVE_INFINITY, `${name}: mean ${distribution.meanMs}`),
+    ...unless(
+      distribution.meanMs >= 0 && distribution.meanMs < Number.POSITIVE_INFINITY,
+      `${name}: mean ${distribution.meanMs}`,
+    ),
     ...unless(distribution.varianceMs2 >= 0, `${name}: variance ${distribution.varianceMs2}`),
     ...unless(
       percentiles.every((value, k) => value >= (percentiles[k - 1] ?? 0) && value < Number.POSITIVE_INFINITY),

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { solveMPHc } from "#src/core/engine/queueing/m-ph-c.ts";
 import { erlangPhases } from "#src/core/engine/queueing/phase-type.ts";
-import { relativeError, solveUnitStation } from "./station-cases.ts";
+import { relativeError, solveUnitStation } from "./station-helpers.ts";
 import mgcTable from "./tables/mgc.json" with { type: "json" };
 
 test.each(mgcTable.rows.filter(({ G, c }) => G === "E4" && c <= 5))(

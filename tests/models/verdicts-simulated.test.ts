@@ -47,7 +47,8 @@ function findOptimisticJourneys(journeys: readonly JourneyReport[], measured: Re
     const claimed = answeredRatio / availability;
     const successRate = found.completedPerSecond / found.offeredPerSecond;
     // If the analysis already reports an unhealthy journey, its exact success rate doesn't matter.
-    const isSuccessful = claimed < HEALTHY || successRate >= claimed - tolerance(claimed, found.offeredPerSecond * SECONDS);
+    const isSuccessful =
+      claimed < HEALTHY || successRate >= claimed - tolerance(claimed, found.offeredPerSecond * SECONDS);
     // If a p99 SLO is reported as met, a simulated p90 above it can't be noise.
     const isInTime = targets.every(({ met, ms }) => !met || (found.latencyMs.p90.value ?? 0) <= ms);
     return isSuccessful && isInTime ? [] : [{ id, claimed, share: successRate, p90: found.latencyMs.p90.value }];

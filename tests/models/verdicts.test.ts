@@ -127,7 +127,9 @@ describe("bottleneck attribution with blocking I/O", () => {
     const { report, node } = reportOf({
       ...blockingDesign,
       nodes: blockingDesign.nodes.map((entry) =>
-        entry[0] === "web" ? ["web", "service", { concurrency: 1, latencyMs: 20, holdsWorkerWhileWaiting: true }] : entry,
+        entry[0] === "web"
+          ? ["web", "service", { concurrency: 1, latencyMs: 20, holdsWorkerWhileWaiting: true }]
+          : entry,
       ),
       ratePerSecond: 60,
     });

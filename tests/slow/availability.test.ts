@@ -6,7 +6,7 @@ import { SystemFailures } from "#src/core/engine/reliability/system-failures.ts"
 import { findRandomSystemMismatches } from "../models/random-systems.ts";
 import tables from "../models/tables/availability.json" with { type: "json" };
 import { bySize, sampleOf } from "../support/sample-size.ts";
-import { readFaultTree } from "./fault-tree-file.ts";
+import { readFaultTree } from "./read-fault-tree.ts";
 
 const checkout = fileURLToPath(new URL("../..", import.meta.url));
 
@@ -62,6 +62,7 @@ describe("availability matches the sum over all states", () => {
     full: { sizes: [17, 18, 19, 20], systems: 20 },
   });
   it.each(sizes)(`${systems} random systems of %d components`, (count) => {
-    for (let seed = 0; seed < systems; seed++) expect(findRandomSystemMismatches(100_000 * count + seed, count)).toEqual([]);
+    for (let seed = 0; seed < systems; seed++)
+      expect(findRandomSystemMismatches(100_000 * count + seed, count)).toEqual([]);
   });
 });

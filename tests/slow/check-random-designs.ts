@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { afterAll, expect, it } from "vitest";
 import { catalog } from "#library/catalog.ts";
-import { findDesignViolations } from "../models/prove-designs.ts";
+import { findDesignViolations } from "../models/check-design-invariants.ts";
 import { randomDesign } from "../models/random-designs.ts";
 import { bySize, isFullSize, range } from "../support/sample-size.ts";
 

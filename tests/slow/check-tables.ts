@@ -1,10 +1,11 @@
 import { afterAll, describe, expect, it } from "vitest";
-import { type CellResult, evaluateCell } from "../models/simulation/judge-cells.ts";
+import { type CellResult, evaluateCell } from "../models/simulation/evaluate-cells.ts";
 import type { TableCell } from "../models/simulation/table-cells.ts";
 import { sampleOf } from "../support/sample-size.ts";
 import { coverageRange, meanOf } from "../support/sampling-error.ts";
 
-const countValues = (cells: readonly TableCell[]): number => cells.reduce((sum, { references }) => sum + references.length, 0);
+const countValues = (cells: readonly TableCell[]): number =>
+  cells.reduce((sum, { references }) => sum + references.length, 0);
 
 /** Checks each cell against its reference values, and all cells together for coverage and bias. */
 export function checkTables(title: string, allCells: readonly TableCell[]): void {

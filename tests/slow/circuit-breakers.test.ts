@@ -7,9 +7,19 @@ import { sampleOf } from "../support/sample-size.ts";
 const instantService = serves(1e-6);
 
 /** Service s calls service a, an M/M/1 queue with a 10 ms service time. */
-function pair(edge: object, ratePerSecond: number, extraEdges: readonly EdgeText[] = [], caller: object = {}): DesignText {
+function pair(
+  edge: object,
+  ratePerSecond: number,
+  extraEdges: readonly EdgeText[] = [],
+  caller: object = {},
+): DesignText {
   return {
-    nodes: [client, ["s", "service", { ...instantService, ...caller }], ["a", "service", serves(10)], ["b", "service", instantService]],
+    nodes: [
+      client,
+      ["s", "service", { ...instantService, ...caller }],
+      ["a", "service", serves(10)],
+      ["b", "service", instantService],
+    ],
     edges: [["client", "s"], ["s", "a", edge], ...extraEdges],
     ratePerSecond,
     scenarios: [
@@ -77,8 +87,22 @@ describe("circuit breakers", () => {
   });
 });
 
-const defaultBreaker = { instances: 1, failureRatio: 0.5, minimumCalls: 20, windowMs: 10_000, openMs: 5000, halfOpenCalls: 1 };
-const strictBreaker = { instances: 1, failureRatio: 0.2, minimumCalls: 50, windowMs: 1000, openMs: 1000, halfOpenCalls: 5 };
+const defaultBreaker = {
+  instances: 1,
+  failureRatio: 0.5,
+  minimumCalls: 20,
+  windowMs: 10_000,
+  openMs: 5000,
+  halfOpenCalls: 1,
+};
+const strictBreaker = {
+  instances: 1,
+  failureRatio: 0.2,
+  minimumCalls: 50,
+  windowMs: 1000,
+  openMs: 1000,
+  halfOpenCalls: 5,
+};
 
 describe("the circuit breaker cycle", () => {
   const cases = [

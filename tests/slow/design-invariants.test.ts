@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { afterAll, expect, it } from "vitest";
-import { findInvariantViolations } from "../models/design-laws.ts";
+import { findInvariantViolations } from "../models/design-invariants.ts";
 import { randomDesign } from "../models/random-designs.ts";
 import { bySize, range } from "../support/sample-size.ts";
 

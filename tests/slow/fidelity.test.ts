@@ -5,7 +5,7 @@ import { solverDifferences } from "#src/core/metrics/accuracy/solver-differences
 import { renderModelAccuracyMarkdown } from "#src/io/model-accuracy-markdown.ts";
 import { measureAccuracy, roundErrors } from "../models/accuracy/sections.ts";
 
-const tableFile = new URL("../../src/core/metrics/accuracy/fidelity-table.json", import.meta.url);
+const tableFile = new URL("../../src/core/metrics/accuracy/accuracy-table.json", import.meta.url);
 const pageFile = new URL("../../public/fidelity.md", import.meta.url);
 const measured = measureAccuracy();
 const sections = roundErrors(measured);

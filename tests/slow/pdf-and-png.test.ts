@@ -51,15 +51,20 @@ async function findMissingText(document: ReportDocument, pages: readonly string[
     const all = alphanumerics(text);
     // Skips non-European scripts, because PDF.js returns right-to-left text in visual order and Japanese fonts vary by
     // machine.
-    const pieces = format === "pdf" ? texts.flatMap((fragment) => fragment.split(/[^\0-\u058f\u2000-\u2bff]+/u)) : texts;
-    return pieces.filter((fragment) => !all.includes(alphanumerics(fragment))).map((fragment) => `${format}: ${fragment}`);
+    const pieces =
+      format === "pdf" ? texts.flatMap((fragment) => fragment.split(/[^\0-\u058f\u2000-\u2bff]+/u)) : texts;
+    return pieces
+      .filter((fragment) => !all.includes(alphanumerics(fragment)))
+      .map((fragment) => `${format}: ${fragment}`);
   });
 }
 
 test("the summary fits on one PDF page for every design, and PDF, HTML, and Markdown have the same body text", async () => {
   for (const design of sampleOf(await exportTestDesigns(), 8)) {
     const state = solvedStateOf(design, {});
-    const fullReport = buildReport(contextOf(design, { report: state.report, keyAssumptions: findKeyAssumptions(state) }));
+    const fullReport = buildReport(
+      contextOf(design, { report: state.report, keyAssumptions: findKeyAssumptions(state) }),
+    );
     const document = { ...fullReport, blocks: fullReport.blocks.filter(({ type }) => type !== "appendix") };
     const { pages } = await readPdf(await writePdf(document));
     expect.soft(pages[1], design.name).toMatch(/^1\. Context/);
@@ -89,7 +94,8 @@ test("the PDF has tags, an outline, page numbers, and links, and the same text a
   expect(new TextDecoder().decode((await pdf.getAttachments())["design.plimsoll.json"].content)).toBe(
     printDesignFile(design),
   );
-  for (const { name = "" } of design.nodes.values()) expect(stripWhitespace(pages[0] ?? "")).toContain(stripWhitespace(name));
+  for (const { name = "" } of design.nodes.values())
+    expect(stripWhitespace(pages[0] ?? "")).toContain(stripWhitespace(name));
   expect(pages[appendix - 1]).toMatch(/^Diagram under stress\s+At load limit.*Failure of Link cache.*down/s);
   expect(await findMissingText(document, pages)).toEqual([]);
 });

@@ -186,7 +186,12 @@ describe("latency SLOs", () => {
   /**
    * Tries every instance count from 1 to `maxInstances` per component. Returns the smallest total that meets all goals.
    */
-  function minTotalInstances(design: Design, nodeIds: readonly string[], maxInstances: number, headroom: number): number {
+  function minTotalInstances(
+    design: Design,
+    nodeIds: readonly string[],
+    maxInstances: number,
+    headroom: number,
+  ): number {
     let minTotal = Number.POSITIVE_INFINITY;
     const counts = nodeIds.map(() => 1);
     for (;;) {

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { questionEntries } from "#src/features/interview/model/questions/question-catalog.ts";
-import { countBaselineMisses, questionOf, findReferenceMismatches } from "#tests/support/interview/questions.ts";
+import { countBaselineMisses, findReferenceMismatches, questionOf } from "#tests/support/interview/questions.ts";
 
 test.each(questionEntries)(
   "the question $id is passed by its reference design, but not by a trivial design",

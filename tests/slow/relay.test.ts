@@ -1,8 +1,8 @@
 import { describe, expect, it, onTestFinished } from "vitest";
 import { hasRelay } from "#src/features/collaboration/transport/relay-room.ts";
 import { createRelay } from "#src/server/rooms/relay.mjs";
-import { startLocalRelay } from "../models/collaboration/by-hand.ts";
-import { defineRelayTests } from "../models/collaboration/relay-rules.ts";
+import { startLocalRelay } from "../models/collaboration/raw-relay-client.ts";
+import { defineRelayTests } from "../models/collaboration/relay-contract.ts";
 import { findFreePort } from "../support/free-port.mjs";
 import { startRelay } from "../support/relays.ts";
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { coverageCases, countCoveringRuns } from "../models/simulation/coverage.ts";
+import { countCoveringRuns, coverageCases } from "../models/simulation/confidence-interval-coverage.ts";
 import { bySize } from "../support/sample-size.ts";
 import { coverageRange } from "../support/sampling-error.ts";
 

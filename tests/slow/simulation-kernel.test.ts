@@ -3,7 +3,12 @@ import { erlangC, meanWaitMMc } from "#src/core/engine/queueing/erlang-c.ts";
 import { solveMMcK } from "#src/core/engine/queueing/mmck.ts";
 import { type Estimate, meanInterval, quantileInterval } from "#src/core/engine/simulation/confidence-interval.ts";
 import { findCommonWarmUp } from "#src/core/engine/simulation/warm-up.ts";
-import { computeStationMetrics, type StationPlan, type StationRun, simulateStation } from "../models/simulated-station.ts";
+import {
+  computeStationMetrics,
+  type StationPlan,
+  type StationRun,
+  simulateStation,
+} from "../models/simulate-station.ts";
 
 type StationCase = Omit<StationPlan, "seed" | "replication">;
 
@@ -19,7 +24,9 @@ const mm3: StationCase = { servers: 3, offeredLoad: 2.1, variability: 1, queueLi
 const mm15: StationCase = { servers: 1, offeredLoad: 0.9, variability: 1, queueLimit: 4, arrivals: 6000 };
 
 function replications(stationCase: StationCase, seed: number): StationRun[] {
-  return Array.from({ length: REPLICATIONS }, (_, replication) => simulateStation({ ...stationCase, seed, replication }));
+  return Array.from({ length: REPLICATIONS }, (_, replication) =>
+    simulateStation({ ...stationCase, seed, replication }),
+  );
 }
 
 interface Estimates {
@@ -30,7 +37,9 @@ interface Estimates {
 }
 
 function estimate(runs: readonly StationRun[], confidence = 0.95): Estimates {
-  const served = runs.map(({ waits, resolvedCount }) => waits.subarray(0, resolvedCount).filter((wait) => !Number.isNaN(wait)));
+  const served = runs.map(({ waits, resolvedCount }) =>
+    waits.subarray(0, resolvedCount).filter((wait) => !Number.isNaN(wait)),
+  );
   const warmUp = findCommonWarmUp(served);
   if (warmUp.kind === "too-short") throw new Error("The replications didn't reach a steady state");
   const metrics = computeStationMetrics(warmUp.discardedObservations, runs);
@@ -58,7 +67,8 @@ const relativeHalfWidth = (found: Estimate): number =>
 function sojournQuantile(servers: number, offeredLoad: number, probability: number): number {
   const spareCapacity = servers - offeredLoad;
   const tail = (t: number) =>
-    Math.exp(-t) + (erlangC(servers, offeredLoad) * (Math.exp(-t) - Math.exp(-spareCapacity * t))) / (spareCapacity - 1);
+    Math.exp(-t) +
+    (erlangC(servers, offeredLoad) * (Math.exp(-t) - Math.exp(-spareCapacity * t))) / (spareCapacity - 1);
   let [low, high] = [0, 1000];
   for (let step = 0; step < 60; step++) {
     const middle = (low + high) / 2;

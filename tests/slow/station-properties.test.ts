@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, it } from "vitest";
-import { randomStation, findStationViolations } from "../models/station-properties.ts";
+import { findStationViolations, randomStation } from "../models/station-properties.ts";
 import { bySize, range } from "../support/sample-size.ts";
 
 const batches = bySize({ small: 1, full: 20 });

@@ -1,9 +1,9 @@
 import { createClient } from "redis";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { createTicket } from "#src/features/collaboration/transport/room-ticket.ts";
-import { startLocalRelay, createRawRoom } from "../models/collaboration/by-hand.ts";
 import { credentialsFromLink, joinAsMember } from "../models/collaboration/members.ts";
-import { defineRelayTests, eventually } from "../models/collaboration/relay-rules.ts";
+import { createRawRoom, startLocalRelay } from "../models/collaboration/raw-relay-client.ts";
+import { defineRelayTests, eventually } from "../models/collaboration/relay-contract.ts";
 import { startRedis, startRelay } from "../support/relays.ts";
 import { bySize } from "../support/sample-size.ts";
 
@@ -45,16 +45,17 @@ it("loses no messages and leaks no plaintext to Redis or logs if a relay is kill
   let [turn, attemptsLeft, isDead] = [0, 3, false];
   /** A round-robin load balancer that removes a dead relay only after three failed attempts. */
   const roundRobinUrl = () => (turn++ % 2 === 0 && (!isDead || attemptsLeft-- > 0) ? first : second).baseUrl;
-  const members = [joinAsMember(() => (isDead ? second : first).baseUrl, ticket), joinAsMember(roundRobinUrl, credentialsFromLink(ticket))].map(
-    (member) => {
-      // Like every room client, this resends possibly lost messages each time a member connects.
-      const sent: string[] = [];
-      member.room.onMemberConnected(() => {
-        for (const text of sent) member.words.send(text);
-      });
-      return { ...member, sent };
-    },
-  );
+  const members = [
+    joinAsMember(() => (isDead ? second : first).baseUrl, ticket),
+    joinAsMember(roundRobinUrl, credentialsFromLink(ticket)),
+  ].map((member) => {
+    // Like every room client, this resends possibly lost messages each time a member connects.
+    const sent: string[] = [];
+    member.room.onMemberConnected(() => {
+      for (const text of sent) member.words.send(text);
+    });
+    return { ...member, sent };
+  });
   await eventually(() => expect(members.map(({ met }) => met.length > 0)).toEqual([true, true]));
   for (let number = 0; number < 200; number++) {
     if (number === 100) {
@@ -109,7 +110,10 @@ it("releases a member's slot if the member's relay dies", async () => {
 it("pauses rooms while Redis is down, and resumes them after it restarts empty", async () => {
   const { redis, first, second } = await twoRelays();
   const ticket = await createTicket();
-  const [owner, guest] = [joinAsMember(first.baseUrl, ticket), joinAsMember(second.baseUrl, credentialsFromLink(ticket))];
+  const [owner, guest] = [
+    joinAsMember(first.baseUrl, ticket),
+    joinAsMember(second.baseUrl, credentialsFromLink(ticket)),
+  ];
   await eventually(() => expect([owner.met.length, guest.met.length]).toEqual([1, 1]));
   await redis.stop();
   await eventually(() => expect(guest.room.state()).toMatchObject({ why: { reason: "unavailable" } }));

@@ -1,10 +1,10 @@
 import { writeFileSync } from "node:fs";
 import { afterAll, describe, expect, it } from "vitest";
 import { type SolverDifferences, solverDifferences } from "#src/core/metrics/accuracy/solver-differences.ts";
+import { compareRandomDesign } from "../models/two-solvers/compare-solvers.ts";
 import { comparedDesigns, type IndexedDesign } from "../models/two-solvers/designs.ts";
-import { summarizeSolverDifferences, type NamedSolution } from "../models/two-solvers/distribution.ts";
-import { describeUnmodeledBehavior } from "../models/two-solvers/left-out.ts";
-import { compareRandomDesign } from "../models/two-solvers/solve-twice.ts";
+import { type NamedSolution, summarizeSolverDifferences } from "../models/two-solvers/summarize-differences.ts";
+import { describeUnmodeledBehavior } from "../models/two-solvers/unmodeled-behavior.ts";
 import { isFullSize, range, sampleOf } from "../support/sample-size.ts";
 
 const EVENTS = 300_000;

@@ -9,7 +9,7 @@ import { createInterviewStorage } from "#src/features/interview/storage/intervie
 import { findRunningInterviewId } from "#src/features/interview/storage/running-interview.ts";
 import { testJpeg, testPng } from "#tests/support/design/sample-images.ts";
 import { expectStored, openTestStorage } from "#tests/support/editor/storage.ts";
-import { type DatabaseDump, dumpDatabase, restoreDatabaseDump } from "./kept-database.ts";
+import { type DatabaseDump, dumpDatabase, restoreDatabaseDump } from "./database-dump.ts";
 
 const names = readdirSync(new URL(".", import.meta.url)).filter((name) => /^database-\d+\.json$/.test(name));
 const readDump = (name: string): DatabaseDump => JSON.parse(readFileSync(new URL(name, import.meta.url), "utf8"));
@@ -84,9 +84,7 @@ describe("frozen database dumps from every schema version", () => {
     expect(design.annotations.get("i1")).toMatchObject({ image: "img1", text: "Where links are followed" });
     expect(expectStored(await storage.loadSnapshot(open.id, 2)).images).toEqual(design.images);
     const { steps } = parseEditingState(expectStored(await storage.loadEditingState(open.id)));
-    expect(steps.done.map(({ change }) => change.images?.records)).toEqual([
-      [{ id: "img2", before: testPng("img2") }],
-    ]);
+    expect(steps.done.map(({ change }) => change.images?.records)).toEqual([[{ id: "img2", before: testPng("img2") }]]);
     connection.close();
   });
 

@@ -50,7 +50,11 @@ async function evaluateInterviews(
       onProgress((all.length + progress) / ids.length),
     );
     if (!recordingAnalysis.ok) throw new Error(`Couldn't evaluate a design: ${recordingAnalysis.problem}.`);
-    all.push({ ...stored, analysis: recordingAnalysis.value, href: hashOf({ screen: "interview", id: stored.recording.id }) });
+    all.push({
+      ...stored,
+      analysis: recordingAnalysis.value,
+      href: hashOf({ screen: "interview", id: stored.recording.id }),
+    });
   }
   return all;
 }

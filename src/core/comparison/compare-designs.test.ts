@@ -58,7 +58,9 @@ describe("describeChanges", () => {
   });
 
   test("counts moves in one line and adds no markers to the canvas", () => {
-    const moved = withNodes(urlShortener, (node) => (node.kind === "shard" ? { ...node, position: { x: 5, y: 5 } } : node));
+    const moved = withNodes(urlShortener, (node) =>
+      node.kind === "shard" ? { ...node, position: { x: 5, y: 5 } } : node,
+    );
     expect(changeLines(urlShortener, moved)).toEqual(["changed: 4 components moved"]);
     expect(compare(urlShortener, moved).markers.size).toBe(0);
     expect(compare(urlShortener, moved).headline.summary).toBe("Max throughput is unchanged");
@@ -98,7 +100,8 @@ describe("describeChanges", () => {
     designs.forEach((design, index) => {
       const other = designs[(index + 1) % designs.length] ?? design;
       const [forward, reverse] = [changeLines(design, other), changeLines(other, design)];
-      const count = (lines: readonly string[], prefix: string) => lines.filter((line) => line.startsWith(prefix)).length;
+      const count = (lines: readonly string[], prefix: string) =>
+        lines.filter((line) => line.startsWith(prefix)).length;
       expect(count(forward, "new")).toBeGreaterThan(0);
       expect([...forward, ...reverse].join("\n")).not.toMatch(/undefined|null|NaN|\[object|: $|→ $/m);
       expect(changeLines(design, design)).toEqual([]);
@@ -134,14 +137,23 @@ describe("compareDesigns metrics", () => {
   test("shows a dash and a reason if a metric is unavailable", () => {
     const noTraffic = { ...urlShortener, journeys: new Map() };
     const unavailable = { value: null, text: "–" };
-    expect(findMetric(urlShortener, noTraffic, "carries")?.after).toEqual({ ...unavailable, unavailableReason: "no traffic set" });
-    expect(findMetric(emptyDesign(), urlShortener, "cost")?.before).toEqual({ ...unavailable, unavailableReason: "empty design" });
+    expect(findMetric(urlShortener, noTraffic, "carries")?.after).toEqual({
+      ...unavailable,
+      unavailableReason: "no traffic set",
+    });
+    expect(findMetric(emptyDesign(), urlShortener, "cost")?.before).toEqual({
+      ...unavailable,
+      unavailableReason: "empty design",
+    });
     const [first] = urlShortener.journeys.keys();
     expect(findMetric(urlShortener, noTraffic, `p99 ${first}`)?.after).toEqual({
       ...unavailable,
       unavailableReason: "journey doesn't exist",
     });
-    const overloaded = { ...urlShortener, requirements: { ...urlShortener.requirements, dailyActiveUsers: 2_000_000_000 } };
+    const overloaded = {
+      ...urlShortener,
+      requirements: { ...urlShortener.requirements, dailyActiveUsers: 2_000_000_000 },
+    };
     expect(findMetric(urlShortener, overloaded, `p99 ${first}`)).toMatchObject({
       after: { ...unavailable, unavailableReason: "overloaded" },
       difference: "–",

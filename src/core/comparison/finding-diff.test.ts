@@ -62,7 +62,9 @@ test("explains a new or resolved risk with the edit and the metric that changed"
 test("attributes each risk to the edit that affects it if there are several edits", () => {
   const diff = diffFindings(baseline, evaluate({ cacheA: { hitRatio: 0.5 }, dbB: { capacityPerSecond: 40 } }), catalog);
   expect(saturationReason(diff?.came)).toMatch(/^cacheA: [^;]*\. Traffic to dbA changed/);
-  expect(saturationReason(diff?.came, "dbB")).toMatch(/^dbB: [^;]*\. The utilization of dbB changed from 80% to 200%\.$/);
+  expect(saturationReason(diff?.came, "dbB")).toMatch(
+    /^dbB: [^;]*\. The utilization of dbB changed from 80% to 200%\.$/,
+  );
 });
 
 test("reports a risk that a scenario triggers as masked, not resolved", () => {
@@ -96,7 +98,10 @@ test("reports no new or resolved risks if nothing changed", () => {
 test("reports the same risk for a warm and a cold cache if it's the only path to the data", () => {
   const readThrough = { cacheA: { strategy: "read-through", instances: 1 }, dbA: { capacityPerSecond: 10_000 } };
   const links = ["client api", "api cache", "cache db"];
-  const [warm, cold] = [evaluate(readThrough, [], links), evaluate(readThrough, [{ type: "cold", target: "cacheA" }], links)];
+  const [warm, cold] = [
+    evaluate(readThrough, [], links),
+    evaluate(readThrough, [{ type: "cold", target: "cacheA" }], links),
+  ];
   const cacheRiskTitles = ({ report }: EvaluatedState) =>
     report.risks.flatMap(({ rule, at, title }) => (rule === "cache.down" && at[0] === "cacheA" ? title : []));
   expect(cacheRiskTitles(warm)).toEqual(["cacheA has no fallback"]);

@@ -18,8 +18,13 @@ function unwrap<Value>(result: Result<Value, unknown>): Value {
 
 /** A client that calls a chain of components with the IDs a, b, c, and so on. */
 function chain(journey: number | object, ...components: readonly object[]): Design {
-  const nodes = [{ id: "client", kind: "client" }, ...components.map((node, index) => ({ id: "abcd"[index], ...node }))];
-  const edges = nodes.slice(1).map(({ id }, index) => ({ source: nodes[index]?.id, target: id, settings: { networkMs: 0 } }));
+  const nodes = [
+    { id: "client", kind: "client" },
+    ...components.map((node, index) => ({ id: "abcd"[index], ...node })),
+  ];
+  const edges = nodes
+    .slice(1)
+    .map(({ id }, index) => ({ source: nodes[index]?.id, target: id, settings: { networkMs: 0 } }));
   const traffic = typeof journey === "number" ? { ratePerSecond: journey } : journey;
   const journeys = [{ id: "j", source: "client", operation: "write", ...traffic }];
   return unwrap(

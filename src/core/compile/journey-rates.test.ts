@@ -26,7 +26,9 @@ test("splits traffic between reads and writes if their ratio is set", () => {
   expect(ratesOf(readHeavy, { id: "r" }, { id: "w", operation: "write" })).toEqual([156.25, 17.36]);
   expect(ratesOf(readHeavy, { id: "r" }, { id: "s" }, { id: "w", operation: "write" })).toEqual([78.13, 78.13, 17.36]);
   expect(ratesOf(readHeavy, { id: "r", ratePerSecond: 500 }, { id: "w", operation: "write" })).toEqual([500, 17.36]);
-  expect(ratesOf({ ...millionUsers, readsPerWrite: 0 }, { id: "r" }, { id: "w", operation: "write" })).toEqual([0, 173.61]);
+  expect(ratesOf({ ...millionUsers, readsPerWrite: 0 }, { id: "r" }, { id: "w", operation: "write" })).toEqual([
+    0, 173.61,
+  ]);
 });
 
 test("linkedRatePerSecond returns the rate that a fixed-rate journey would get from the requirements", () => {

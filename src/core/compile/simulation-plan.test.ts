@@ -271,7 +271,9 @@ describe("caches", () => {
         { id: "out", source: "cache", target: "db" },
       ],
     });
-    const choices = steps(readThrough.plan.model.routines.map(({ program }) => program)).filter(({ op }) => op === "choice");
+    const choices = steps(readThrough.plan.model.routines.map(({ program }) => program)).filter(
+      ({ op }) => op === "choice",
+    );
     expect(choices).toMatchObject([
       { cache: 1, options: [{ probability: 0.9 }, { probability: 1 - 0.9 }] },
       { refreshed: 1, options: [{ probability: 0.9 * 0.05 }, { step: { op: "sequence", steps: [] } }] },

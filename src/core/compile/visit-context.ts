@@ -62,7 +62,8 @@ export function visitContext(
     deliver: (to) => deliver(node, applicable, to, plan),
     refresh: (probability) => refresh(node, applicable, probability, plan),
     replicate: (synchronous) => replicate(edges, synchronous, plan),
-    rejectIntentionally: (probability) => (probability > 0 ? { op: "reject", probability, isIntentional: true } : sequenceOf([])),
+    rejectIntentionally: (probability) =>
+      probability > 0 ? { op: "reject", probability, isIntentional: true } : sequenceOf([]),
     pause: (meanMs, variability) => (meanMs > 0 ? { op: "delay", time: { meanMs, variability } } : sequenceOf([])),
     sequence: (...steps) => sequenceOf(steps),
     nothing: () => sequenceOf([]),

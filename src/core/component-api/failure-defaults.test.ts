@@ -74,7 +74,9 @@ describe("common-cause failures", () => {
       const { mtbfHours, mttrMinutes, commonCauseShare = 0 } = kindOf(id).reliability({});
       const singleUnavailability = mttrMinutes / (60 * mtbfHours + mttrMinutes);
       expect(commonCauseShare).toBeGreaterThan(0);
-      expect(1 - availabilityOf(id, { instances: 2 })).toBeGreaterThanOrEqual(commonCauseShare * singleUnavailability * (1 - 1e-6));
+      expect(1 - availabilityOf(id, { instances: 2 })).toBeGreaterThanOrEqual(
+        commonCauseShare * singleUnavailability * (1 - 1e-6),
+      );
     },
   );
 

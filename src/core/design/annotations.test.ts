@@ -89,7 +89,10 @@ describe("arrow annotation", () => {
     expect(to).toEqual({ x: 300, y: 40 });
     const isOutside =
       from !== undefined &&
-      (from.x < nodeBox.x || from.x > nodeBox.x + nodeBox.width || from.y < nodeBox.y || from.y > nodeBox.y + nodeBox.height);
+      (from.x < nodeBox.x ||
+        from.x > nodeBox.x + nodeBox.width ||
+        from.y < nodeBox.y ||
+        from.y > nodeBox.y + nodeBox.height);
     expect(isOutside).toBe(true);
   });
 });

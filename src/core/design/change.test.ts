@@ -44,10 +44,14 @@ const commandRunners: Readonly<Record<string, CommandRunner>> = {
   addNode: (current, firstId, _secondId, _edge, { value }) => {
     const kind = kinds.allKinds()[value % 6] ?? "cache";
     const parent = kinds.isContainer(current.nodes.get(firstId)?.kind ?? "") ? { parent: firstId } : {};
-    return addNode(current, { node: { id: nextId(current, kind), kind, position: { x: value, y: 0 }, ...parent }, kinds });
+    return addNode(current, {
+      node: { id: nextId(current, kind), kind, position: { x: value, y: 0 }, ...parent },
+      kinds,
+    });
   },
   addUnplacedNode: (current) => addNode(current, { node: { id: nextId(current, "zone"), kind: "zone" }, kinds }),
-  addEdge: (current, firstId, secondId) => addEdge(current, { edge: { id: nextId(current, "e"), source: firstId, target: secondId } }),
+  addEdge: (current, firstId, secondId) =>
+    addEdge(current, { edge: { id: nextId(current, "e"), source: firstId, target: secondId } }),
   addJourney: (current, firstId, _secondId, _edge, { value }) =>
     addJourney(current, { journey: { id: nextId(current, "journey"), source: firstId, ratePerSecond: value } }),
   addAnnotation: (current, firstId) =>
@@ -67,7 +71,8 @@ const commandRunners: Readonly<Record<string, CommandRunner>> = {
     resizeContainer(current, { id: firstId, size: { width: value + 1, height: 9 }, position: { x: value, y: 1 } }),
   setParent: (current, firstId, secondId) => setParent(current, { ids: [firstId], parent: secondId, kinds }),
   freeParent: (current, firstId, secondId) => setParent(current, { ids: [firstId, secondId], parent: null, kinds }),
-  renameNode: (current, firstId, _secondId, _edge, { value }) => renameNode(current, { id: firstId, name: value % 3 ? `N${value}` : "" }),
+  renameNode: (current, firstId, _secondId, _edge, { value }) =>
+    renameNode(current, { id: firstId, name: value % 3 ? `N${value}` : "" }),
   renameDesign: (current, _firstId, _secondId, _edge, { value }) => renameDesign(current, { name: `Design ${value}` }),
   requirements: (current, _firstId, _secondId, _edge, { value }) =>
     setRequirements(current, { requirements: value % 2 ? { peakFactor: value } : {} }),
@@ -113,7 +118,13 @@ function runSteps(start: Design, steps: readonly Step[]): Design[] {
     const nodes = [...current.nodes.keys(), "nowhere"];
     const edges = [...current.edges.keys(), "no-edge"];
     const pick = (ids: readonly string[], number: number) => ids[number % ids.length] ?? "";
-    const outcome = commandRunners[name]?.(current, pick(nodes, step.first), pick(nodes, step.second), pick(edges, step.value), step);
+    const outcome = commandRunners[name]?.(
+      current,
+      pick(nodes, step.first),
+      pick(nodes, step.second),
+      pick(edges, step.value),
+      step,
+    );
     if (outcome?.ok !== true) continue;
     acceptedCounts.set(name, (acceptedCounts.get(name) ?? 0) + 1);
     if (current.nodes.size + outcome.value.nodes.size < 400) states.push(outcome.value);

@@ -43,10 +43,19 @@ describe("readImageHeader", () => {
 
   test("returns the type and size of a PNG, or of a JPEG with or without metadata", () => {
     fc.assert(
-      fc.property(side, side, fc.option(fc.integer({ min: 1, max: 8 }), { nil: undefined }), (width, height, orientation) => {
-        expect(readImageHeader(toBase64(pngBytes(width, height)))).toEqual({ type: "image/png", width, height });
-        expect(readImageHeader(toBase64(jpegBytes(width, height, orientation)))).toEqual({ type: "image/jpeg", width, height });
-      }),
+      fc.property(
+        side,
+        side,
+        fc.option(fc.integer({ min: 1, max: 8 }), { nil: undefined }),
+        (width, height, orientation) => {
+          expect(readImageHeader(toBase64(pngBytes(width, height)))).toEqual({ type: "image/png", width, height });
+          expect(readImageHeader(toBase64(jpegBytes(width, height, orientation)))).toEqual({
+            type: "image/jpeg",
+            width,
+            height,
+          });
+        },
+      ),
       { seed: 3, numRuns: 40 },
     );
   });
@@ -203,7 +212,10 @@ test("image references resolve to the original data, and only stored designs may
   const dataByRef = imageDataByRef(withImages.images.values());
   const textWithRefs = printDesignFile(design);
   expect(textWithRefs).not.toContain(testPng().data);
-  expect(readDesignFile(resolveImageRefsInText(textWithRefs, dataByRef), testKinds)).toEqual({ ok: true, value: withImages });
+  expect(readDesignFile(resolveImageRefsInText(textWithRefs, dataByRef), testKinds)).toEqual({
+    ok: true,
+    value: withImages,
+  });
   const inText = extractImagesFromText(printDesignFile(withImages));
   expect(inText.images).toEqual(dataByRef);
   expect(readStoredDesign(inText.text, testKinds)).toEqual({ ok: true, value: design });

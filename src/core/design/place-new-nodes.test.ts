@@ -16,7 +16,11 @@ function withPositions(source: Design, knownPositions: Readonly<Record<string, P
   return { ...source, nodes: new Map(nodes) };
 }
 
-function runPlacement(source: Design, knownPositions: Readonly<Record<string, Position>> = {}, asyncTargets: readonly string[] = []) {
+function runPlacement(
+  source: Design,
+  knownPositions: Readonly<Record<string, Position>> = {},
+  asyncTargets: readonly string[] = [],
+) {
   const before = withPositions(source, knownPositions);
   const added = new Set([...source.nodes.keys()].filter((id) => knownPositions[id] === undefined));
   const { positions, sizes } = placeNewNodes(before, added, {

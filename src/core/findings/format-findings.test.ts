@@ -44,7 +44,9 @@ test("listMetricChanges lists only visibly changed metrics, and whether each imp
     after: reportWith(40, 0.00001, 1.6, 150),
   };
   const changes = listMetricChanges(emptyDesign("Test"), effect);
-  expect(changes.map((row) => ({ ...row, before: normalizeSpaces(row.before), after: normalizeSpaces(row.after) }))).toEqual([
+  expect(
+    changes.map((row) => ({ ...row, before: normalizeSpaces(row.before), after: normalizeSpaces(row.after) })),
+  ).toEqual([
     { name: "j p99 latency", before: "overloaded", after: "40 ms", isBetter: true },
     { name: "j error rate", before: "20%", after: "0.001%", isBetter: true },
     { name: "Max throughput", before: "0.8×", after: "1.6×", isBetter: true },

@@ -78,7 +78,9 @@ test.each([
   [0.000_000_9, "< 1 ns"],
   [3e-16, "< 1 ns"],
   [-3e-16, "> −1 ns"],
-])("formatDurationMs formats %d as %s", (duration, text) => expect(formatDurationMs(duration)).toBe(withNoBreakSpaces(text)));
+])("formatDurationMs formats %d as %s", (duration, text) =>
+  expect(formatDurationMs(duration)).toBe(withNoBreakSpaces(text)),
+);
 
 test.each([
   [0, "0%"],

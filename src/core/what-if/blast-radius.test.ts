@@ -61,7 +61,10 @@ test("blastRadius marks a failed zone's contents, saturated and more loaded comp
 
 test("blastRadius doesn't mark a component as down if one instance fails, and marks a partitioned connection", () => {
   const outage = { scope: "instance", target: "b", isLeast: true, repairMs: null } as const;
-  const instanceFailure = blastRadius(design, noImpact({ ...outage, effects: [{ type: "down", target: "b", amount: 1 }] }));
+  const instanceFailure = blastRadius(
+    design,
+    noImpact({ ...outage, effects: [{ type: "down", target: "b", amount: 1 }] }),
+  );
   expect(instanceFailure.nodes.get("b")).toMatchObject({ state: "loaded", utilizationText: "1 down" });
   const partition = blastRadius(design, noImpact({ ...outage, effects: [{ type: "partition", target: "e" }] }));
   expect([...partition.cutEdges]).toEqual(["e"]);

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
-import { clientApiStore, analyzeFile } from "#tests/support/editor/report.ts";
+import { analyzeFile, clientApiStore } from "#tests/support/editor/report.ts";
 import { buildAnalysisHeadline } from "./headline.ts";
 
 function headlineOf(file: Readonly<Record<string, unknown>>, load = 1) {

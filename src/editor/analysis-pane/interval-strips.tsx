@@ -5,7 +5,7 @@ import {
 import type { MetricSensitivity, SensitivityResult } from "#src/core/assumptions/sensitivity/sensitivity-result.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { formatCount, formatMultiple, formatPercent } from "#src/core/util/format.ts";
-import styles from "./certainty.module.css";
+import styles from "./sensitivity.module.css";
 
 interface IntervalStripsProps {
   readonly design: Design;

@@ -14,9 +14,9 @@ import { classNames } from "#src/editor/widgets/class-names.ts";
 import { EmptyState } from "#src/editor/widgets/empty-state.tsx";
 import { ProgressBar } from "#src/editor/widgets/progress-bar.tsx";
 import { SelectField } from "#src/editor/widgets/select-field.tsx";
-import styles from "./certainty.module.css";
 import { IntervalStrips } from "./interval-strips.tsx";
 import pane from "./pane.module.css";
+import styles from "./sensitivity.module.css";
 import { TornadoChart } from "./tornado-chart.tsx";
 import { useHasRanges, useSensitivity } from "./use-sensitivity.ts";
 

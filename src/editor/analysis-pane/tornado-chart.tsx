@@ -13,7 +13,7 @@ import type { Design } from "#src/core/design/document.ts";
 import { showSettings } from "#src/editor/shared/show-settings.ts";
 import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Badge } from "#src/editor/widgets/badge.tsx";
-import styles from "./certainty.module.css";
+import styles from "./sensitivity.module.css";
 
 interface TornadoChartProps {
   readonly design: Design;

@@ -169,14 +169,19 @@ function QuickAddInput() {
             <div ref={highlights} className={styles["marks"]} aria-hidden="true" translate="no">
               {preview === null
                 ? text
-                : splitHighlights(text, text === draft ? preview.plan : { mentions: [], warnings: [] }).map((highlight) => (
-                    <span
-                      key={highlight.from}
-                      className={classNames(highlight.isKnown && styles["known"], highlight.hasWarning && styles["remarked"])}
-                    >
-                      {highlight.text}
-                    </span>
-                  ))}
+                : splitHighlights(text, text === draft ? preview.plan : { mentions: [], warnings: [] }).map(
+                    (highlight) => (
+                      <span
+                        key={highlight.from}
+                        className={classNames(
+                          highlight.isKnown && styles["known"],
+                          highlight.hasWarning && styles["remarked"],
+                        )}
+                      >
+                        {highlight.text}
+                      </span>
+                    ),
+                  )}
               {/* A zero-width space gives an empty line its height. */}
               {"\u200b"}
             </div>

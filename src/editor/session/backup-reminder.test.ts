@@ -14,7 +14,8 @@ test("no reminder is due if there are no designs or no edits since the last back
 });
 
 test("with persistent storage, a reminder is due after four weeks with edits", () => {
-  const at = (days: number) => computeBackupReminder([ago(1)], { ...noBackup, savedAtMs: ago(days) }, persistent, nowMs);
+  const at = (days: number) =>
+    computeBackupReminder([ago(1)], { ...noBackup, savedAtMs: ago(days) }, persistent, nowMs);
   expect(at(27)).toEqual({ evictionRisk: null, backupAgeDays: 27, isDue: false });
   expect(at(35)).toEqual({ evictionRisk: null, backupAgeDays: 35, isDue: true });
   expect(computeBackupReminder([ago(3)], noBackup, persistent, nowMs).isDue).toBe(false);
@@ -22,7 +23,10 @@ test("with persistent storage, a reminder is due after four weeks with edits", (
 });
 
 test("if the browser can evict storage, a reminder is due at the first design and a week after a backup", () => {
-  expect(computeBackupReminder([nowMs], noBackup, bestEffort, nowMs)).toMatchObject({ evictionRisk: "no-room", isDue: true });
+  expect(computeBackupReminder([nowMs], noBackup, bestEffort, nowMs)).toMatchObject({
+    evictionRisk: "no-room",
+    isDue: true,
+  });
   const evictsInactive = { ...persistent, evictsInactiveSites: true };
   expect(computeBackupReminder([nowMs], noBackup, evictsInactive, nowMs)).toMatchObject({
     evictionRisk: "unvisited",

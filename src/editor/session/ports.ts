@@ -17,7 +17,7 @@ import type {
 } from "#src/core/results/simulation-report.ts";
 import type { LoadLimit } from "#src/core/results/verdict-report.ts";
 import type { Result } from "#src/core/util/result.ts";
-import type { ExperimentOptions, OptimizationExperiment } from "#src/core/what-if/remedy-experiment.ts";
+import type { ExperimentOptions, OptimizationExperiment } from "#src/core/what-if/optimization-experiment.ts";
 import type { WhatIf } from "#src/core/what-if/what-if.ts";
 
 /**

@@ -11,7 +11,7 @@ import type { SupportingAnalysis } from "#src/core/metrics/supporting-analysis.t
 import type { InstancePlan } from "#src/core/planning/instances/instance-plan.ts";
 import type { AnalysisReport, LoadCurvePoint } from "#src/core/results/analysis-report.ts";
 import type { FieldDraft } from "#src/core/util/field-draft.ts";
-import type { OptimizationExperiment } from "#src/core/what-if/remedy-experiment.ts";
+import type { OptimizationExperiment } from "#src/core/what-if/optimization-experiment.ts";
 import type { WhatIf } from "#src/core/what-if/what-if.ts";
 import type { ParsedText } from "#src/io/text-syntax/parsed-text.ts";
 import type { MetricsVisibility } from "./metrics-visibility.ts";

@@ -7,7 +7,7 @@ import { findGuess } from "#src/core/assumptions/list-guesses.ts";
 import type { GuessOutcome } from "#src/core/assumptions/try-guesses.ts";
 import type { Design, DesignEdge, Settings } from "#src/core/design/document.ts";
 import { parseAmount } from "#src/core/util/amounts/parse-amount.ts";
-import { capitalize as capitalize, formatRate, formatUtilization, NO_VALUE } from "#src/core/util/format.ts";
+import { capitalize, formatRate, formatUtilization, NO_VALUE } from "#src/core/util/format.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { Field } from "#src/editor/widgets/field.tsx";

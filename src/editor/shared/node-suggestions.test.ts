@@ -9,7 +9,10 @@ const titles = (from: string, query: string, text: string) =>
 
 test("likelySuccessorKinds ranks common successors first and already connected kinds last", () => {
   expect(likelySuccessorKinds(applyQuickAdd("kafka").design, "kafka")).toEqual(["worker", "stream-processor"]);
-  expect(likelySuccessorKinds(applyQuickAdd("api").design, "api").slice(0, 2)).toEqual(["relational-database", "cache"]);
+  expect(likelySuccessorKinds(applyQuickAdd("api").design, "api").slice(0, 2)).toEqual([
+    "relational-database",
+    "cache",
+  ]);
   expect(likelySuccessorKinds(applyQuickAdd("api -> pg").design, "api")[0]).toBe("cache");
 });
 
@@ -20,9 +23,9 @@ test("likelySuccessorKinds falls back to the kind's role if the templates give f
     "stream-processor",
     "service",
   ]);
-  expect(likelySuccessorKinds(applyQuickAdd("s3").design, [...applyQuickAdd("s3").design.nodes.keys()][0] ?? "")).toContain(
-    "read-replica",
-  );
+  expect(
+    likelySuccessorKinds(applyQuickAdd("s3").design, [...applyQuickAdd("s3").design.nodes.keys()][0] ?? ""),
+  ).toContain("read-replica");
 });
 
 test("an empty query lists the nearest unconnected component just before the plain box", () => {

@@ -9,8 +9,8 @@ import type { Role } from "#src/core/component-api/visit-context.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { absolutePosition, edgesFrom } from "#src/core/design/queries.ts";
 import { matchesAllTerms, normalizeForSearch } from "#src/core/util/search-match.ts";
-import { successorsByKind } from "./next-table.ts";
 import { isCallable } from "./node-creation.ts";
+import { successorsByKind } from "./successors-by-kind.ts";
 
 /** A suggested component to add or connect to. */
 export interface NodeSuggestion {

@@ -179,25 +179,28 @@ describe("corrupt records", () => {
     ["a wrong checksum", { checksum: "1-00000000" }],
     ["wrong types", { name: 7, savedAtMs: "yesterday", nodeCount: null }],
   ];
-  test.each(corruptions)("a record with %s is left untouched, and other designs stay available", async (_, corruption) => {
-    const browser = newBrowser();
-    const { storage } = openTab(browser);
-    const broken = expectOk(await storage.create(designWith("Broken", "api")));
-    const intact = expectOk(await storage.create(designWith("Whole", "api")));
-    const database = await openRawDatabase(browser);
-    const before = await database.designs.get(broken.id);
-    await database.table("designs").put({ ...before, ...corruption });
-    const damaged = await database.designs.get(broken.id);
-    expect(expectOk(await storage.list()).map((summary) => summary.id)).toContain(intact.id);
-    expect(expectOk(await storage.load(intact.id)).design.name).toBe("Whole");
-    const loaded = await storage.load(broken.id);
-    if ("text" in corruption || "checksum" in corruption) {
-      expect(loaded).toMatchObject({ ok: false, problem: { code: "unreadable", text: damaged?.text ?? "" } });
-      expect((await storage.rename(broken.id, "New")).ok).toBe(false);
-    }
-    expect(await database.designs.get(broken.id)).toEqual(damaged);
-    database.close();
-  });
+  test.each(corruptions)(
+    "a record with %s is left untouched, and other designs stay available",
+    async (_, corruption) => {
+      const browser = newBrowser();
+      const { storage } = openTab(browser);
+      const broken = expectOk(await storage.create(designWith("Broken", "api")));
+      const intact = expectOk(await storage.create(designWith("Whole", "api")));
+      const database = await openRawDatabase(browser);
+      const before = await database.designs.get(broken.id);
+      await database.table("designs").put({ ...before, ...corruption });
+      const damaged = await database.designs.get(broken.id);
+      expect(expectOk(await storage.list()).map((summary) => summary.id)).toContain(intact.id);
+      expect(expectOk(await storage.load(intact.id)).design.name).toBe("Whole");
+      const loaded = await storage.load(broken.id);
+      if ("text" in corruption || "checksum" in corruption) {
+        expect(loaded).toMatchObject({ ok: false, problem: { code: "unreadable", text: damaged?.text ?? "" } });
+        expect((await storage.rename(broken.id, "New")).ok).toBe(false);
+      }
+      expect(await database.designs.get(broken.id)).toEqual(damaged);
+      database.close();
+    },
+  );
 
   test("a record from a newer version is neither opened nor overwritten", async () => {
     const browser = newBrowser();

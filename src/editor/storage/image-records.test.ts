@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { imageDataByRef, replaceImagesWithRefs } from "#src/core/design/file/image-refs.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { testKinds } from "#tests/support/design/sample-designs.ts";
-import { testJpeg, testPng, designWithImages } from "#tests/support/design/sample-images.ts";
+import { designWithImages, testJpeg, testPng } from "#tests/support/design/sample-images.ts";
 import { expectStored, openTestStorage } from "#tests/support/editor/storage.ts";
 import { PlimsollDatabase } from "./database.ts";
 import { deleteUnreferencedImages } from "./image-records.ts";

@@ -16,7 +16,9 @@ test("pruning keeps the latest 50 snapshots, then one per hour, then one per day
   const snapshots = everyMinute(5 * 24 * 60);
   const pruned = new Set(findSnapshotsToPrune(snapshots, defaultSnapshotLimits));
   const retained = snapshots.filter((snapshot) => !pruned.has(snapshot.revision));
-  expect(retained.slice(-50).map((snapshot) => snapshot.revision)).toEqual(snapshots.slice(-50).map((snapshot) => snapshot.revision));
+  expect(retained.slice(-50).map((snapshot) => snapshot.revision)).toEqual(
+    snapshots.slice(-50).map((snapshot) => snapshot.revision),
+  );
   const newestMs = snapshots.at(-1)?.savedAtMs ?? 0;
   const older = retained.slice(0, -50).map((snapshot) => newestMs - snapshot.savedAtMs);
   const hourly = older.filter((ageMs) => ageMs < 47 * hourMs);
@@ -30,9 +32,14 @@ test("pruning never removes the latest snapshots, regardless of timestamps and s
     fc.property(fc.array(fc.record({ savedAtMs: fc.integer(), length: fc.nat() }), { maxLength: 200 }), (states) => {
       const snapshots = states.map((state, index) => ({ ...state, revision: index + 1 }));
       const pruned = new Set(findSnapshotsToPrune(snapshots, defaultSnapshotLimits));
-      for (const snapshot of snapshots.slice(-defaultSnapshotLimits.always)) expect(pruned.has(snapshot.revision)).toBe(false);
-      const retained = snapshots.filter((snapshot) => !pruned.has(snapshot.revision)).slice(0, -defaultSnapshotLimits.always);
-      expect(retained.reduce((sum, snapshot) => sum + snapshot.length, 0)).toBeLessThanOrEqual(defaultSnapshotLimits.length);
+      for (const snapshot of snapshots.slice(-defaultSnapshotLimits.always))
+        expect(pruned.has(snapshot.revision)).toBe(false);
+      const retained = snapshots
+        .filter((snapshot) => !pruned.has(snapshot.revision))
+        .slice(0, -defaultSnapshotLimits.always);
+      expect(retained.reduce((sum, snapshot) => sum + snapshot.length, 0)).toBeLessThanOrEqual(
+        defaultSnapshotLimits.length,
+      );
     }),
   );
 });

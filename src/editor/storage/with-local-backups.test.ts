@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
 import { type ImageDataByRef, imageDataByRef } from "#src/core/design/file/image-refs.ts";
 import { testKinds } from "#tests/support/design/sample-designs.ts";
-import { testJpeg, testPng, designWithImages } from "#tests/support/design/sample-images.ts";
+import { designWithImages, testJpeg, testPng } from "#tests/support/design/sample-images.ts";
 import { openConnection } from "./connection.ts";
 import { PlimsollDatabase } from "./database.ts";
 import { createDesignStorage } from "./design-storage.ts";
@@ -66,7 +66,11 @@ interface Browser {
   readonly copies: MemoryBackups;
 }
 
-const newBrowser = (): Browser => ({ factory: new IDBFactory(), texts: new MemoryTextStore(), copies: new MemoryBackups() });
+const newBrowser = (): Browser => ({
+  factory: new IDBFactory(),
+  texts: new MemoryTextStore(),
+  copies: new MemoryBackups(),
+});
 
 /** Simulates a restart after the browser evicted the database. */
 const withoutDatabase = (browser: Browser): Browser => ({ ...browser, factory: new IDBFactory() });

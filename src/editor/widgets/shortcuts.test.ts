@@ -12,7 +12,12 @@ const shortcuts = [
 /** Builds a keyboard event from the typed character, the physical key code, and the modifiers. */
 function keystroke(key: string, code: string, modifierNames: string = ""): Keystroke {
   const isPressed = (name: string) => modifierNames.split(" ").includes(name);
-  const modifiers = { ctrlKey: isPressed("ctrl"), metaKey: isPressed("meta"), shiftKey: isPressed("shift"), altKey: isPressed("alt") };
+  const modifiers = {
+    ctrlKey: isPressed("ctrl"),
+    metaKey: isPressed("meta"),
+    shiftKey: isPressed("shift"),
+    altKey: isPressed("alt"),
+  };
   return { key, code, ...modifiers, getModifierState: (name) => name === "AltGraph" && isPressed("altgr") };
 }
 

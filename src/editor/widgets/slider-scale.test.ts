@@ -40,11 +40,13 @@ test.each([
 
 test("small steps traverse the whole range through the same values in both directions", () => {
   const ascending = [0.1];
-  while ((ascending.at(-1) ?? 0) < 100 && ascending.length < 1000) ascending.push(nextLogValue(ascending.at(-1) ?? 0, 1, false));
+  while ((ascending.at(-1) ?? 0) < 100 && ascending.length < 1000)
+    ascending.push(nextLogValue(ascending.at(-1) ?? 0, 1, false));
   expect(ascending.at(-1)).toBe(100);
   expect(ascending).toHaveLength(271);
   const descending = [100];
-  while ((descending.at(-1) ?? 0) > 0.1 && descending.length < 1000) descending.push(nextLogValue(descending.at(-1) ?? 0, -1, false));
+  while ((descending.at(-1) ?? 0) > 0.1 && descending.length < 1000)
+    descending.push(nextLogValue(descending.at(-1) ?? 0, -1, false));
   expect(descending.reverse()).toEqual(ascending);
 });
 

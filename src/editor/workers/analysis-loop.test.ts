@@ -34,7 +34,12 @@ function loop(nowMs: () => number = () => 0) {
   const yieldTurn = () => new Promise<void>((resolve) => setImmediate(resolve));
   return {
     responses,
-    ...createAnalysisLoop({ catalog, post: (response) => responses.push(response), yieldToEventLoop: yieldTurn, nowMs }),
+    ...createAnalysisLoop({
+      catalog,
+      post: (response) => responses.push(response),
+      yieldToEventLoop: yieldTurn,
+      nowMs,
+    }),
   };
 }
 
@@ -90,7 +95,8 @@ test("a slow report is preceded by node loads that match it", async () => {
   if (early?.type !== "loads" || complete?.type !== "report") throw new Error("Expected node loads before the report");
   expect(early.loads.load).toBe(0.7);
   expect(early.loads.parts.map(({ id }) => id)).toEqual(["client", "api", "cache", "db"]);
-  for (const [index, nodeLoad] of early.loads.parts.entries()) expect(complete.report.nodes[index]).toMatchObject(nodeLoad);
+  for (const [index, nodeLoad] of early.loads.parts.entries())
+    expect(complete.report.nodes[index]).toMatchObject(nodeLoad);
 });
 
 test("while the load slider moves, node loads are sent immediately and the previous report still completes", async () => {
@@ -138,7 +144,14 @@ function designWithCache(): Design {
       ...nodes,
       ["api", { id: "api", kind: "service", settings: capacitySettings }],
       ["cache", { id: "cache", kind: "cache", settings: { hitRatio: 0.9 } }],
-      ["db", { id: "db", kind: "relational-database", settings: { ...capacitySettings, capacityPerSecond: 200, latencyMs: 5 } }],
+      [
+        "db",
+        {
+          id: "db",
+          kind: "relational-database",
+          settings: { ...capacitySettings, capacityPerSecond: 200, latencyMs: 5 },
+        },
+      ],
     ]),
     edges: new Map([
       ...edges,
@@ -178,7 +191,8 @@ test("only the latest of several queued designs is analyzed", async () => {
 test("a newer design cancels the previous design's load curve", async () => {
   const { responses, receive } = loop();
   const first = receive(request(1, design(50)));
-  while (!responses.some((response) => response.type === "report")) await new Promise((resolve) => setImmediate(resolve));
+  while (!responses.some((response) => response.type === "report"))
+    await new Promise((resolve) => setImmediate(resolve));
   void receive(request(2, design(60)));
   await first;
   expect(responses.map((response) => [response.type, response.revision])).toEqual([

@@ -3,7 +3,7 @@ import { guessTypes } from "#src/core/assumptions/guess.ts";
 import type { DesignEdit } from "#src/core/design/design-edit.ts";
 import type { Settings } from "#src/core/design/document.ts";
 import { isPlainRecord } from "#src/core/design/json-value.ts";
-import { optimizationIds } from "#src/core/what-if/remedy-experiment.ts";
+import { optimizationIds } from "#src/core/what-if/optimization-experiment.ts";
 import type { BackgroundAnalysisRequest, BackgroundAnalysisResponse } from "#src/editor/session/ports.ts";
 import { shallowDesignSchema, whatIfEffectsSchema } from "./analysis-protocol.ts";
 

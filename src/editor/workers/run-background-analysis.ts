@@ -7,7 +7,7 @@ import { computeFixEffect } from "#src/core/findings/fix-effect.ts";
 import { runSupportingAnalysis } from "#src/core/metrics/supporting-analysis.ts";
 import { planInstances } from "#src/core/planning/instances/plan-instances.ts";
 import type { Result } from "#src/core/util/result.ts";
-import type { ExperimentOptions, OptimizationExperiment } from "#src/core/what-if/remedy-experiment.ts";
+import type { ExperimentOptions, OptimizationExperiment } from "#src/core/what-if/optimization-experiment.ts";
 import { analysisWithEffects } from "#src/core/what-if/scenario-analysis.ts";
 import { withStressedStates } from "#src/core/what-if/stressed-states.ts";
 import { assessOutages } from "#src/core/what-if/what-if.ts";

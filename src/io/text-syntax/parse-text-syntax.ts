@@ -189,7 +189,11 @@ class TextSyntaxParser {
   #add(component: ParsedNodeFields): number {
     const { groupIndex, chain } = this.#scope;
     const index =
-      this.#nodes.push({ ...component, ...(groupIndex === undefined ? {} : { parentIndex: groupIndex }), isGroup: false }) - 1;
+      this.#nodes.push({
+        ...component,
+        ...(groupIndex === undefined ? {} : { parentIndex: groupIndex }),
+        isGroup: false,
+      }) - 1;
     chain.add(index, this.#isFallback);
     this.#isFallback = false;
     this.#isAfterComma = false;
@@ -267,7 +271,8 @@ class TextSyntaxParser {
     const text = decodeLineBreaks(content).trim();
     if (text === "") return;
     const { groupIndex } = this.#scope;
-    const anchor = nodeIndex === undefined ? (groupIndex === undefined ? {} : { parentIndex: groupIndex }) : { nodeIndex };
+    const anchor =
+      nodeIndex === undefined ? (groupIndex === undefined ? {} : { parentIndex: groupIndex }) : { nodeIndex };
     this.#notes.push({ at, text, ...anchor });
   }
 }

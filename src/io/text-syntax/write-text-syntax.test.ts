@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { kindDirectory } from "#library/catalog.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
-import { contentOf, applyTextSyntax } from "#tests/support/io/text-syntax.ts";
+import { applyTextSyntax, contentOf } from "#tests/support/io/text-syntax.ts";
 import { writeTextSyntax } from "./write-text-syntax.ts";
 
 const booking = `Fans reads 940/s writes 60/s -> CDN, API gateway
@@ -64,6 +64,8 @@ describe("every template", () => {
 
 test("writes a call before its reply if both ends start journeys", () => {
   const { design } = applyTextSyntax("orders api 1k/s -> db\napi 5/s -> orders api\norders api -> api");
-  const replies = [...applyTextSyntax(writeTextSyntax(design)).design.edges.values()].filter(({ drawnOnly }) => drawnOnly);
+  const replies = [...applyTextSyntax(writeTextSyntax(design)).design.edges.values()].filter(
+    ({ drawnOnly }) => drawnOnly,
+  );
   expect(replies.map(({ source, target }) => [source, target])).toEqual([["orders-api", "api"]]);
 });

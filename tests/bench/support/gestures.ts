@@ -1,6 +1,6 @@
 import { expect, type Page } from "@playwright/test";
 import { boxOf } from "../../e2e/support/canvas.ts";
-import { nodesPerRow, gridOf } from "../bare-canvas/grid.ts";
+import { gridOf, nodesPerRow } from "../bare-canvas/grid.ts";
 
 // Mouse gestures on a large design, used on both the app's canvas and the bare canvas. Each gesture asserts its effect.
 

@@ -1,5 +1,5 @@
 import type { Design } from "#src/core/design/document.ts";
-import { designOf, DesignBuilder } from "./designs.ts";
+import { DesignBuilder, designOf } from "./designs.ts";
 
 /** Builds five-component subsystems, each with a journey at the given rate. */
 export function systems(count: number, ratePerSecond: (system: number) => number): Design {

@@ -3,7 +3,7 @@ import { planSimulation } from "#src/core/compile/simulation-plan.ts";
 import type { SimulationPlan } from "#src/core/engine/simulation/plan.ts";
 import { Replication } from "#src/core/engine/simulation/replication.ts";
 import { type DesignText, designOf, type EdgeText, type NodeText, serves } from "../../models/design-reports.ts";
-import { compileCReference } from "./in-c.ts";
+import { compileCReference } from "./c-reference.ts";
 import { medianCpuMs } from "./ratios.ts";
 
 /** A round takes a few milliseconds, so some rounds run without interference from other processes. */

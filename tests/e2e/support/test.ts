@@ -32,7 +32,9 @@ export async function collectPageErrors(context: BrowserContext, faults: string[
   context.on("console", (message) => {
     if (message.type() === "error") faults.push(`console: ${message.text()} (${message.location().url})`);
   });
-  await context.exposeFunction("reportPolicyViolation", (violation: string) => faults.push(`content policy: ${violation}`));
+  await context.exposeFunction("reportPolicyViolation", (violation: string) =>
+    faults.push(`content policy: ${violation}`),
+  );
   await context.addInitScript(() => {
     document.addEventListener("securitypolicyviolation", (event) => {
       const report: unknown = Reflect.get(window, "reportPolicyViolation");

@@ -47,7 +47,10 @@ function hitRatioOf(keys: number, skew: number, rules: SimulatedRules): number {
   return solveSteadyCache(zipfDemand(keys, skew), rulesOf(rules)).hitRatio;
 }
 
-function tableCases(eviction: Eviction, referenceOf: (row: (typeof table.rows)[number]) => number | null): readonly Comparison[] {
+function tableCases(
+  eviction: Eviction,
+  referenceOf: (row: (typeof table.rows)[number]) => number | null,
+): readonly Comparison[] {
   return table.rows.flatMap((row) => {
     const { keys, skew, capacity } = row;
     const truth = referenceOf(row);

@@ -57,7 +57,10 @@ function tokenBucketCases(): readonly Comparison[] {
   );
 }
 
-function windowCases(rejectionRate: (mean: number, limit: number) => number, truth: typeof rejectionRate): readonly Comparison[] {
+function windowCases(
+  rejectionRate: (mean: number, limit: number) => number,
+  truth: typeof rejectionRate,
+): readonly Comparison[] {
   return [1, 10, 50].flatMap((limit) =>
     [0.7, 1, 1.5].map((fraction) => ({
       name: `limit ${limit}, load ${fraction}× the limit`,

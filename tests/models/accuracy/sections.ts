@@ -1,8 +1,8 @@
 import type { AccuracySection } from "#src/core/metrics/accuracy/model-accuracy-row.ts";
+import { measureBlockingWorkerAccuracy } from "./blocking-workers.ts";
 import { measureCacheAccuracy } from "./caches.ts";
 import { measureCallAccuracy } from "./calls.ts";
 import { measureForkJoinAccuracy } from "./fork-join.ts";
-import { measureBlockingWorkerAccuracy } from "./held-workers.ts";
 import { measureMessagingAccuracy } from "./messaging.ts";
 import { measureNetworkAccuracy } from "./networks.ts";
 import { measureStationAccuracy } from "./stations.ts";

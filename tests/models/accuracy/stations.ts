@@ -1,7 +1,7 @@
 import { quantiles } from "#src/core/engine/latency/quantile.ts";
 import { erlangB } from "#src/core/engine/queueing/erlang-b.ts";
 import type { StationLoad, StationSolution } from "#src/core/engine/queueing/solve-station.ts";
-import { meanWaitOf, solveUnitStation } from "../station-cases.ts";
+import { meanWaitOf, solveUnitStation } from "../station-helpers.ts";
 import erlangBTable from "../tables/erlang-b.json" with { type: "json" };
 import ggcTable from "../tables/ggc-simulated.json" with { type: "json" };
 import mgcTable from "../tables/mgc.json" with { type: "json" };
@@ -13,8 +13,8 @@ import policyTable from "../tables/shortest-queue-and-two-choices.json" with { t
 import { stationTolerances } from "../tolerances.ts";
 import type { Comparison } from "./compare.ts";
 import type { AccuracyRow } from "./row.ts";
+import { measureSpecialStationAccuracy } from "./special-stations.ts";
 import { accuracyRow } from "./station-row.ts";
-import { measureSpecialStationAccuracy } from "./waiting-stations.ts";
 
 const levels = [0.5, 0.9, 0.95, 0.99, 0.999];
 const closedForm = "closed-form formula, computed independently";
@@ -22,7 +22,14 @@ const simulated = "discrete-event simulation with 95% confidence intervals";
 
 /** Compares every station model with theory, tables, and simulations, using every row of the reference tables. */
 export function measureStationAccuracy(): readonly AccuracyRow[] {
-  return [...mmcRows(), ...mgcRows(), ...ggcRows(), ...policyRows(), ...boundedQueueRows(), ...measureSpecialStationAccuracy()];
+  return [
+    ...mmcRows(),
+    ...mgcRows(),
+    ...ggcRows(),
+    ...policyRows(),
+    ...boundedQueueRows(),
+    ...measureSpecialStationAccuracy(),
+  ];
 }
 
 function mmcRows(): readonly AccuracyRow[] {

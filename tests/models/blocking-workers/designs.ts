@@ -51,7 +51,11 @@ export class DesignGenerator {
   store(calls = 1): Subsystem {
     const servers = this.oneOf(1, 2, 3, 4, 6);
     const timeMs = Number(((servers * this.between(3, 6)) / calls).toPrecision(3));
-    return { id: this.addService(servers, timeMs, { holdsWorkerWhileWaiting: false }), timeMs, perMs: servers / timeMs };
+    return {
+      id: this.addService(servers, timeMs, { holdsWorkerWhileWaiting: false }),
+      timeMs,
+      perMs: servers / timeMs,
+    };
   }
 
   /** Adds a blocking thread pool with 0.7× to 2.4× the threads needed to saturate its callees. */
@@ -150,7 +154,10 @@ export function blockingDesign(index: number): BlockingDesign {
   const journeys =
     style === "a fixed number of users"
       ? [{ ...journey, users, thinkTimeMs }]
-      : [{ ...journey, ratePerSecond: 100 }, ...(style === "two journeys" ? [{ ...writeJourney, ratePerSecond: 50 }] : [])];
+      : [
+          { ...journey, ratePerSecond: 100 },
+          ...(style === "two journeys" ? [{ ...writeJourney, ratePerSecond: 50 }] : []),
+        ];
   const { nodes, edges } = generator;
   const file = JSON.stringify({ format: "plimsoll", version: 1, name: `Held ${index}`, journeys, nodes, edges });
   return { style, file, loadFraction: generator.oneOf(0.5, 0.7, 0.8) };

@@ -18,9 +18,9 @@ import type { RoomMembership } from "#src/features/interview/state/ports.ts";
 import { startRemoteInterview } from "#src/features/interview/state/remote-interview.ts";
 import { node } from "#tests/support/editor/session.ts";
 import { startRecording } from "#tests/support/interview/recording.ts";
-import { startLocalRelay } from "./by-hand.ts";
 import { credentialsFromLink } from "./members.ts";
-import { eventually } from "./relay-rules.ts";
+import { startLocalRelay } from "./raw-relay-client.ts";
+import { eventually } from "./relay-contract.ts";
 
 const shortLinks = await startRecording();
 const clock = { nowMs: () => Date.now() };
@@ -33,7 +33,10 @@ function createParticipant(baseUrl: string, recording: Recording, by: string, fi
   const connection = { isCut: false, cutting: new AbortController() };
   const flakyFetch: typeof fetch = async (url, init) => {
     if (connection.isCut) throw new Error("cut");
-    return fetch(url, { ...init, signal: AbortSignal.any([connection.cutting.signal, init?.signal ?? connection.cutting.signal]) });
+    return fetch(url, {
+      ...init,
+      signal: AbortSignal.any([connection.cutting.signal, init?.signal ?? connection.cutting.signal]),
+    });
   };
   const log = openInterviewLog({
     ...{ stored: { recording, me: by, boardId: "board", elapsedMs: 0 }, isStored: true, by, clock },
@@ -66,7 +69,10 @@ function createParticipant(baseUrl: string, recording: Recording, by: string, fi
   });
   function setDisconnected(isDisconnected: boolean): void {
     if (isDisconnected) connection.cutting.abort();
-    Object.assign(connection, { isCut: isDisconnected, cutting: isDisconnected ? new AbortController() : connection.cutting });
+    Object.assign(connection, {
+      isCut: isDisconnected,
+      cutting: isDisconnected ? new AbortController() : connection.cutting,
+    });
   }
   return { log, remote, stored, cut: setDisconnected, state: remote.store.getState };
 }
@@ -87,7 +93,12 @@ async function startInterview() {
     room.leave();
     const role = isColleague ? "colleague" : "candidate";
     const membership = { role, ticket, token, isClosed: false, isHandedOver: false, endedMs: null } as const;
-    const guest = createParticipant(baseUrl, read.ok ? read.value : expect.fail("The recording can't be read"), by, membership);
+    const guest = createParticipant(
+      baseUrl,
+      read.ok ? read.value : expect.fail("The recording can't be read"),
+      by,
+      membership,
+    );
     await eventually(() => expect(guest.state().peerId).not.toBeNull());
     return guest;
   }
@@ -134,7 +145,8 @@ it("the candidate receives only the revealed parts of the question until the hos
   ];
   const answers = Object.values(question.facts).map(({ says }) => says);
   const revealable = [...answers, ...question.numbers.map(({ from }) => from), "ratePerSecond", "latencyTargets"];
-  const findVisible = (texts: readonly string[]) => texts.filter((item) => candidateQuestion().includes(JSON.stringify(item)));
+  const findVisible = (texts: readonly string[]) =>
+    texts.filter((item) => candidateQuestion().includes(JSON.stringify(item)));
   expect(findVisible([...hidden, ...revealable])).toEqual([]);
   for (const topic of topics) log.add({ type: "topic", topic });
   for (const { id } of question.numbers) log.add({ type: "number", number: id, value: 1 });

@@ -11,7 +11,11 @@ export function credentialsFromLink(ticket: RoomCredentials, withInnerKey = fals
 }
 
 /** Joins a room through the browser adapter, with a text channel. Leaves when the test ends. */
-export function joinAsMember(baseUrl: string | (() => string), ticket: RoomCredentials, fetchImpl: typeof fetch = fetch) {
+export function joinAsMember(
+  baseUrl: string | (() => string),
+  ticket: RoomCredentials,
+  fetchImpl: typeof fetch = fetch,
+) {
   const room = joinRoom(ticket, { baseUrl, fetch: fetchImpl });
   onTestFinished(room.leave);
   const textChannel = room.channel("words", (data) => (typeof data === "string" ? data : null));

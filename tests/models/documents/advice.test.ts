@@ -4,7 +4,7 @@ import { checklistOf } from "#src/core/what-if/drill/checklist.ts";
 import { whatIf } from "#src/core/what-if/what-if.ts";
 import { client, type DesignText, reportAfter, reportOf, serves } from "../design-reports.ts";
 import { directDesign, replicatedDesign, sharded } from "../rules/structure-designs.ts";
-import { findRisk } from "./answers.ts";
+import { findRisk } from "./helpers.ts";
 
 it.each([
   ["structure.saturated", 1500, {}],

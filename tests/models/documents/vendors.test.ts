@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import { catalog } from "#library/catalog.ts";
 import { client, type DesignText, type NodeText, reportAfter, reportOf, serves } from "../design-reports.ts";
 import { directDesign } from "../rules/structure-designs.ts";
-import { findRisk, seriesOf } from "./answers.ts";
+import { findRisk, seriesOf } from "./helpers.ts";
 
 function product(kind: string, title: string, more: object = {}): NodeText {
   const preset = catalog.get(kind)?.presets.find((one) => one.title === title);

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { templateDesign } from "#tests/support/io/sample-designs.ts";
-import { meanOf, simulateLesson } from "./simulated-lesson.ts";
+import { meanOf, simulateLesson } from "./simulate-lesson.ts";
 
 /*
  * A page gets 100 req/s and takes 320 ms to render. Each expiry causes 1 + λT = 33 fetches, or one with request
@@ -34,7 +34,9 @@ describe("cache stampede lesson", () => {
   });
 
   test("peaks at 1 + λT concurrent fetches just before the first one completes", () => {
-    const peakConcurrency = run.station("plain-renderer", "busy").map(({ values }) => Math.max(...values.slice(2000, 2100)));
+    const peakConcurrency = run
+      .station("plain-renderer", "busy")
+      .map(({ values }) => Math.max(...values.slice(2000, 2100)));
     const { low, high } = meanOf(peakConcurrency);
     // Averaging over the last 10 ms lowers the peak by half of that interval's arrivals.
     expect(low).toBeLessThan(33);

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { templateDesign } from "#tests/support/io/sample-designs.ts";
-import { findFirstTime, meanOf, simulateLesson, valueAt } from "./simulated-lesson.ts";
+import { findFirstTime, meanOf, simulateLesson, valueAt } from "./simulate-lesson.ts";
 
 /*
  * Clients read 4,000 Zipf-distributed articles at 400 req/s, and the database can serve 90 req/s. With request

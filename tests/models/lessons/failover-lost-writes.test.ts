@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { templateDesign } from "#tests/support/io/sample-designs.ts";
-import { meanOf, simulateLesson } from "./simulated-lesson.ts";
+import { meanOf, simulateLesson } from "./simulate-lesson.ts";
 
 /*
  * Each path gets 200 writes/s. The upper path's replica lags by 0.5 s, and the lower path's replica is synchronous. The

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { templateDesign } from "#tests/support/io/sample-designs.ts";
-import { findFirstTime, simulateLesson, valueAt } from "./simulated-lesson.ts";
+import { findFirstTime, simulateLesson, valueAt } from "./simulate-lesson.ts";
 
 /*
  * The workload is deterministic: 40 req/s, rising to 120 req/s from 60 s to 240 s, at 50 ms per request. Four instances

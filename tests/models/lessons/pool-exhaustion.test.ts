@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { templateDesign } from "#tests/support/io/sample-designs.ts";
-import { findFirstTime, meanOf, simulateLesson } from "./simulated-lesson.ts";
+import { findFirstTime, meanOf, simulateLesson } from "./simulate-lesson.ts";
 
 /*
  * Starting at 20 s, a query takes 400 ms, so 20 connections complete 50 queries/s while 100/s arrive. After the first

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { templateDesign } from "#tests/support/io/sample-designs.ts";
-import { findFirstTime, simulateLesson, valueAt } from "./simulated-lesson.ts";
+import { findFirstTime, simulateLesson, valueAt } from "./simulate-lesson.ts";
 
 /*
  * The workload is deterministic: 75 orders/s at 40 ms each. From 20 s to 60 s, only one of five workers runs (25

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { templateDesign } from "#tests/support/io/sample-designs.ts";
-import { meanOf, onlyPath, simulateLesson, withEdge } from "./simulated-lesson.ts";
+import { meanOf, onlyPath, simulateLesson, withEdge } from "./simulate-lesson.ts";
 
 /*
  * One server handles 100 orders/s. With a timeout of 10 service times and three retries, its hidden capacity is 100 /

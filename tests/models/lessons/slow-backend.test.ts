@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import type { Design } from "#src/core/design/document.ts";
 import { templateDesign } from "#tests/support/io/sample-designs.ts";
-import { type Interval, meanOf, type SimulatedLesson, simulateLesson } from "./simulated-lesson.ts";
+import { type Interval, meanOf, type SimulatedLesson, simulateLesson } from "./simulate-lesson.ts";
 
 /*
  * Three backends with a capacity of 100 req/s each share 90 req/s. Backend A slows to 50 req/s. The expected traffic
@@ -117,7 +117,10 @@ describe("one slow backend", () => {
   test("gets a third of the traffic with random and round robin, and less with load-aware policies", () => {
     expectWithin(measuredFractionOfA(run, "random"), 1 / 3, 0.02);
     expectWithin(measuredFractionOfA(run, "rotation"), 1 / 3, 0.002);
-    const [least, two] = [expectedFractionOfA("least", 90, [50, 100, 100]), expectedFractionOfA("two", 90, [50, 100, 100])];
+    const [least, two] = [
+      expectedFractionOfA("least", 90, [50, 100, 100]),
+      expectedFractionOfA("two", 90, [50, 100, 100]),
+    ];
     expect(least).toBeLessThan(two);
     expect(two).toBeLessThan(0.31);
     expectWithin(measuredFractionOfA(run, "least"), least, 0.02);
@@ -163,7 +166,10 @@ describe("one backend that fails fast", () => {
 
   test("attracts more traffic with load-aware policies", () => {
     const instant = Number.POSITIVE_INFINITY;
-    const [least, two] = [expectedFractionOfA("least", 90, [instant, 100, 100]), expectedFractionOfA("two", 90, [instant, 100, 100])];
+    const [least, two] = [
+      expectedFractionOfA("least", 90, [instant, 100, 100]),
+      expectedFractionOfA("two", 90, [instant, 100, 100]),
+    ];
     // For least connections, the states with zero, one, and two other backends busy have weights 1, 0.6, and 0.135.
     expect(least).toBeCloseTo((1 / 3 + 0.6 / 2 + 0.135) / 1.735, 3);
     expectWithin(measuredFractionOfA(run, "random"), 1 / 3, 0.03);

@@ -36,7 +36,11 @@ describe("the planner", () => {
   it("keeps enough instances for the open connections", () => {
     // 100 messages/s at 0.001/s each means 100,000 connections. At 70% of 20,000 per instance, that needs 7.1
     // instances.
-    const text = singleNodeDesign(["gateway", "websocket-gateway", { instances: 20, messagesPerConnectionPerSecond: 0.001 }]);
+    const text = singleNodeDesign([
+      "gateway",
+      "websocket-gateway",
+      { instances: 20, messagesPerConnectionPerSecond: 0.001 },
+    ]);
     expect(reductionsOf(text)).toMatchObject([{ to: 8 }]);
   });
 

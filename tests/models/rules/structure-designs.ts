@@ -145,7 +145,12 @@ export function writeBehindDesign(strategy: string): DesignText {
 }
 
 /** A 1 ms service calls a 10 ms service, which calls a database. The load is 10 req/s. */
-export function serviceCallDesign(call: object, caller: object = {}, requirements: object = {}, dbCall: object = {}): DesignText {
+export function serviceCallDesign(
+  call: object,
+  caller: object = {},
+  requirements: object = {},
+  dbCall: object = {},
+): DesignText {
   return {
     nodes: [
       client,
@@ -166,7 +171,11 @@ export function serviceCallDesign(call: object, caller: object = {}, requirement
 /** A service calls a 10 ms service, which by default has enough threads to avoid queueing. */
 export function connectionDesign(ratePerSecond: number, call: object, workers = 1000): DesignText {
   return {
-    nodes: [client, ["a", "service", serves(0.001, 1000, neverFails)], ["b", "service", serves(10, workers, neverFails)]],
+    nodes: [
+      client,
+      ["a", "service", serves(0.001, 1000, neverFails)],
+      ["b", "service", serves(10, workers, neverFails)],
+    ],
     edges: [
       ["client", "a"],
       ["a", "b", call],

@@ -2,28 +2,28 @@ import { describe, expect, it } from "vitest";
 import { commonNodeRules } from "#src/core/findings/rules/common-node-rules.ts";
 import { structuralRules } from "#src/core/findings/rules/structural-rules.ts";
 import { serves } from "../design-reports.ts";
-import { behindQueue } from "./late-return-designs.ts";
-import { loadRuleCases } from "./load-proofs.ts";
-import { expectRuleCase, type RuleCase } from "./prove-rules.ts";
-import { rejectionRuleCases } from "./refusal-proofs.ts";
-import { reviewRuleCases } from "./review-proofs.ts";
+import { loadRuleCases } from "./load-rule-cases.ts";
+import { rejectionRuleCases } from "./rejection-rule-cases.ts";
+import { reviewRuleCases } from "./review-rule-cases.ts";
+import { behindQueue } from "./slow-recovery-designs.ts";
 import {
-  directDesign,
+  authDesign,
   cacheAsideDesign,
   cachedForSpeed,
-  serviceCallDesign,
   chain,
-  authDesign,
   cycleDesign,
-  replicatedDesign,
+  directDesign,
+  neverFails,
   quorumOf,
   regional,
+  replicatedDesign,
+  serviceCallDesign,
   sharded,
-  neverFails,
   twoNines,
   writeBehindDesign,
   zoned,
 } from "./structure-designs.ts";
+import { expectRuleCase, type RuleCase } from "./test-rules.ts";
 
 const loopWith = (settings: object) =>
   directDesign(

@@ -1,5 +1,5 @@
 import { client, type DesignText, serves } from "../design-reports.ts";
-import { measureDesign } from "./measured-design.ts";
+import { measureDesign } from "./measure-design.ts";
 
 /** An M/M/1 service with a 1 ms service time, called with a 10 ms timeout. It keeps processing abandoned requests. */
 export interface RetryCase {
@@ -35,7 +35,11 @@ export const retryCases: readonly RetryCase[] = [
 ];
 
 /** Returns the fraction of runs with the expected outcome, based on the success rate in the last 10% of each run. */
-export function expectedOutcomeFraction({ rate, retries, stalls, end }: RetryCase, replications: number, seed: number): number {
+export function expectedOutcomeFraction(
+  { rate, retries, stalls, end }: RetryCase,
+  replications: number,
+  seed: number,
+): number {
   const text: DesignText = {
     nodes: [client, ["s", "service", serves(1e-6, 64)], ["a", "service", serves(1)]],
     edges: [
@@ -60,6 +64,8 @@ export function expectedOutcomeFraction({ rate, retries, stalls, end }: RetryCas
       [...(counts ?? [])].slice(-5).reduce((sum, count) => sum + count, 0);
     return last(journey?.completed) / last(journey?.offered);
   });
-  const asExpected = successRates.filter((successRate) => (end === "recovers" ? successRate > 0.8 : successRate < 0.05));
+  const asExpected = successRates.filter((successRate) =>
+    end === "recovers" ? successRate > 0.8 : successRate < 0.05,
+  );
   return asExpected.length / replications;
 }

@@ -77,7 +77,14 @@ export function stationCells(): readonly TableCell[] {
     .map(({ c, rho, Wq, law: distribution, scv }) => {
       const ratePerSecond = 1000 * c * rho;
       return {
-        table: distribution === "M" ? "M/M/c" : distribution === "D" ? "M/D/c" : distribution.startsWith("E") ? "M/E_k/c" : "M/H2/c",
+        table:
+          distribution === "M"
+            ? "M/M/c"
+            : distribution === "D"
+              ? "M/D/c"
+              : distribution.startsWith("E")
+                ? "M/E_k/c"
+                : "M/H2/c",
         name: `M/${distribution}/${c} at ${rho}`,
         text: singleService(serves(1, c, { variability: Math.sqrt(scv) }), ratePerSecond),
         ratePerSecond,

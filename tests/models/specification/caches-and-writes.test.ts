@@ -121,7 +121,8 @@ describe("caches", () => {
 
   it("responds before the database write with write-behind, and after it with write-through", () => {
     const viaCache: readonly EdgeText[] = [toService, ["s", "cache"], ["cache", "db", { networkMs: 30 }]];
-    const mean = (strategy: string) => present(reportOf(cacheDesign({ strategy }, "write", viaCache)).journey().latencyMs.mean);
+    const mean = (strategy: string) =>
+      present(reportOf(cacheDesign({ strategy }, "write", viaCache)).journey().latencyMs.mean);
     expect(mean("write-behind")).toBeLessThan(0.1);
     expect(mean("write-through")).toBeGreaterThan(30);
   });

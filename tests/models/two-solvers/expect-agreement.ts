@@ -1,6 +1,6 @@
 import { expect } from "vitest";
 import { type DesignText, designOf } from "../design-reports.ts";
-import { compareSolvers } from "./solve-twice.ts";
+import { compareSolvers } from "./compare-solvers.ts";
 
 /** Checks every metric of the analysis against the confidence interval of ten seeded simulation runs. */
 export function expectSolversAgree(text: DesignText): void {

@@ -4,7 +4,7 @@ import type { Design, Journey } from "#src/core/design/document.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import { InteractiveRun } from "#src/core/engine/simulation/results/interactive-run.ts";
 import { planDesignRun } from "#src/core/metrics/simulation/simulate-design.ts";
-import { compareSolvers, type SolverMetric } from "./solve-twice.ts";
+import { compareSolvers, type SolverMetric } from "./compare-solvers.ts";
 
 const PILOT_EVENTS = 20_000;
 /** Low enough that requests complete during the pilot run. */

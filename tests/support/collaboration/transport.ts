@@ -24,7 +24,8 @@ export function testRoom() {
   const endpoints = new Map<string, Endpoint>();
   /** Every message sent so far. */
   const sent: string[] = [];
-  const othersOf = (endpoint: Endpoint) => [...endpoints.values()].filter((other) => other !== endpoint && !other.isOffline);
+  const othersOf = (endpoint: Endpoint) =>
+    [...endpoints.values()].filter((other) => other !== endpoint && !other.isOffline);
   const stateOf = (endpoint: Endpoint): RoomState =>
     endpoint.isOffline
       ? { is: "away", why: { reason: "unreachable", message: "Disconnected." } }
@@ -63,7 +64,14 @@ export function testRoom() {
     /** The transport stays disconnected until `connect` is called. */
     createTransport(id: string, isOwner = false): Transport {
       const member = { id, isOwner };
-      const endpoint: Endpoint = { member, isOffline: true, inbox: [], messageListeners: new Set(), stateListeners: new Set(), memberListeners: new Set() };
+      const endpoint: Endpoint = {
+        member,
+        isOffline: true,
+        inbox: [],
+        messageListeners: new Set(),
+        stateListeners: new Set(),
+        memberListeners: new Set(),
+      };
       endpoints.set(id, endpoint);
       return {
         state: () => stateOf(endpoint),

@@ -113,7 +113,10 @@ export const conformanceRules: readonly ConformanceRule[] = [
   ),
 
   rule("has a visit program that matches its role", ({ kind }) =>
-    defaultAndPresetSettings(kind).flatMap((raw) => [...checkVisit(kind, raw, "read"), ...checkVisit(kind, raw, "write")]),
+    defaultAndPresetSettings(kind).flatMap((raw) => [
+      ...checkVisit(kind, raw, "read"),
+      ...checkVisit(kind, raw, "write"),
+    ]),
   ),
 
   rule("has a hit ratio only if it's a cache, and a routing policy only if it's a router", ({ kind }) =>
@@ -179,10 +182,14 @@ export const conformanceRules: readonly ConformanceRule[] = [
       : [`Add a top-level proveRules("${name}", …) call to ${name}.test.ts.`]),
   ]),
 
-  rule("has a plain SVG icon that the editor renders completely", ({ icon, renderedIcon }) => checkIcon(icon, renderedIcon)),
+  rule("has a plain SVG icon that the editor renders completely", ({ icon, renderedIcon }) =>
+    checkIcon(icon, renderedIcon),
+  ),
 
   rule("rejects invalid values with the setting's name and the expected value", ({ kind }) => [
-    ...kind.form.flatMap((field) => invalidValuesFor(field).flatMap((invalidValue) => checkInvalidValue(kind, field, invalidValue))),
+    ...kind.form.flatMap((field) =>
+      invalidValuesFor(field).flatMap((invalidValue) => checkInvalidValue(kind, field, invalidValue)),
+    ),
     ...(kind.check("text").length > 0 && kind.check([]).length > 0
       ? []
       : ["Settings that aren't an object are accepted. Use defineKind in definition.ts."]),
@@ -319,7 +326,9 @@ const shapes = ["path", "circle", "rect", "line", "polyline", "ellipse"];
 function checkIcon(icon: string, renderedIcon: string): readonly string[] {
   const elements = [...icon.matchAll(/<\s*([a-zA-Z:!?]+)/g)].map((match) => match[1] ?? "");
   const shapeCount = elements.filter((element) => shapes.includes(element)).length;
-  const renderedShapeCount = [...renderedIcon.matchAll(/<([a-z]+)/g)].filter((match) => shapes.includes(match[1] ?? "")).length;
+  const renderedShapeCount = [...renderedIcon.matchAll(/<([a-z]+)/g)].filter((match) =>
+    shapes.includes(match[1] ?? ""),
+  ).length;
   return [
     ...(icon.startsWith("<svg ") && icon.includes('viewBox="0 0 24 24"')
       ? []

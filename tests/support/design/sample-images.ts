@@ -66,7 +66,23 @@ export function jpegBytes(width: number, height: number, orientation?: number): 
     [0x01, 0x0e, 0, 2, ...toBigEndian(location.length, 4), ...toBigEndian(38, 4)],
     [0x01, 0x12, 0, 3, 0, 0, 0, 1, 0, orientation ?? 1, 0, 0],
   ];
-  const metadata = [...toCharCodes("Exif\0\0MM"), 0, 42, 0, 0, 0, 8, 0, rows.length, ...rows.flat(), 0, 0, 0, 0, ...location];
+  const metadata = [
+    ...toCharCodes("Exif\0\0MM"),
+    0,
+    42,
+    0,
+    0,
+    0,
+    8,
+    0,
+    rows.length,
+    ...rows.flat(),
+    0,
+    0,
+    0,
+    0,
+    ...location,
+  ];
   return concatBytes([
     [0xff, 0xd8],
     orientation === undefined ? [] : segment(0xe1, metadata),

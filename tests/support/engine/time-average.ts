@@ -60,5 +60,7 @@ export class TimeAverage {
  */
 export function littlesLawGap(meanNumber: number, arrivalRate: number, meanTime: number): number {
   const predicted = arrivalRate * meanTime;
-  return meanNumber === predicted ? 0 : Math.abs(meanNumber - predicted) / Math.max(Math.abs(meanNumber), Math.abs(predicted));
+  return meanNumber === predicted
+    ? 0
+    : Math.abs(meanNumber - predicted) / Math.max(Math.abs(meanNumber), Math.abs(predicted));
 }

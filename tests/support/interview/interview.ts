@@ -9,7 +9,7 @@ import { lastDesign } from "#src/features/interview/model/recording/replay.ts";
 import { pendingDisclosures } from "#src/features/interview/model/round/disclosures.ts";
 import type { InterviewEventData } from "#src/features/interview/model/round/events.ts";
 import { roundOf } from "#src/features/interview/model/round/interview-round.ts";
-import { startRecording, appendSteps } from "./recording.ts";
+import { appendSteps, startRecording } from "./recording.ts";
 
 export function withSettings(design: Design, id: string, settings: Settings): Design {
   const changed = (node: DesignNode) =>
@@ -70,13 +70,20 @@ export async function completeInterview(): Promise<Recording> {
   for (const [number, value] of Object.entries({ reads: 35_000, writes: 3000, disk: 9e13 }))
     record({ type: "number", number, value });
   record({ type: "phase", phase: "draw" });
-  for (const without of [/^link|^click|^id-/, /^link-cache|^click/, /^click/, /^$/]) recordDesignWithout(undersized, without);
+  for (const without of [/^link|^click|^id-/, /^link-cache|^click/, /^click/, /^$/])
+    recordDesignWithout(undersized, without);
   record({ type: "phase", phase: "deepen" }, { type: "asked", asked: cacheFailureQuestion });
-  record({ type: "answered", asked: cacheFailureQuestion.id, value: [1] }, { type: "revealed", asked: cacheFailureQuestion.id });
+  record(
+    { type: "answered", asked: cacheFailureQuestion.id, value: [1] },
+    { type: "revealed", asked: cacheFailureQuestion.id },
+  );
   recordDesignWithout(reference);
   record({ type: "phase", phase: "break" });
   for (const curveball of recording.question.curveBalls.slice(0, 1))
-    record({ type: "curve-ball", ball: curveball, effects: [{ type: "traffic", amount: 10 }] }, { type: "over", ball: curveball.id });
+    record(
+      { type: "curve-ball", ball: curveball, effects: [{ type: "traffic", amount: 10 }] },
+      { type: "over", ball: curveball.id },
+    );
   record({ type: "phase", phase: "close" });
   record(
     { type: "note", id: "closing-weak", text: "The shards need the cache.", at: [], isPrivate: false },

@@ -30,7 +30,9 @@ export function findLayoutErrors(design: Design, report: AnalysisReport, zoom: n
   const routes = routeEdges(scene.obstacles, [...design.edges.values()]);
   const lines = new Map([...routes].map(([id, { points }]) => [id, points]));
   const elements: LayoutElement[] = [
-    ...[...scene.obstacles].map(([id, box]): LayoutElement => ({ type: scene.nodeBoxes.has(id) ? "node" : "note", id, box })),
+    ...[...scene.obstacles].map(
+      ([id, box]): LayoutElement => ({ type: scene.nodeBoxes.has(id) ? "node" : "note", id, box }),
+    ),
     ...[...scene.nodeBoxes].map(([id, box]): LayoutElement => ({ type: "badge", id, box: badgeBox(box) })),
     ...scene.containers.map(({ id, box }): LayoutElement => {
       const title = titleBox(box, design.nodes.get(id)?.name ?? id, titleSizes.whole, lines.values());

@@ -60,7 +60,9 @@ test("tries a value that would fix an overloaded design", () => {
 });
 
 test("omits values that the user set, and values derived from them", () => {
-  expect(keyAssumptionIds(solve(service(0.1, { capacityPerSecond: defaultCapacity / 4 })))).toEqual(["api.variability"]);
+  expect(keyAssumptionIds(solve(service(0.1, { capacityPerSecond: defaultCapacity / 4 })))).toEqual([
+    "api.variability",
+  ]);
   expect(keyAssumptionIds(solve(service(0.1, { capacityPerSecond: defaultCapacity / 4, variability: 1 })))).toEqual([]);
 });
 

@@ -41,10 +41,16 @@ describe("acceptFinding", () => {
   });
 
   test("updates the reason of an accepted risk, and adds a separate decision for another risk", () => {
-    const reworded = applyCommand(accepted, acceptFinding, { finding: cacheDown, title: "Lost", reason: "Until spring" });
+    const reworded = applyCommand(accepted, acceptFinding, {
+      finding: cacheDown,
+      title: "Lost",
+      reason: "Until spring",
+    });
     expect([...reworded.decisions.values()].map(({ text }) => text)).toEqual(["Until spring"]);
     const other = { rule: "cache.stale", at: ["cache"] };
-    expect(applyCommand(accepted, acceptFinding, { finding: other, title: "Old", reason: "News" }).decisions.size).toBe(2);
+    expect(applyCommand(accepted, acceptFinding, { finding: other, title: "Old", reason: "News" }).decisions.size).toBe(
+      2,
+    );
   });
 
   test("requires a reason and valid IDs", () => {

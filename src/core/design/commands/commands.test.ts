@@ -248,7 +248,11 @@ describe("settings", () => {
 
   test("setEdgeSetting sets and clears per-journey calls and a circuit breaker", () => {
     const byJourney = applyCommand(shop, setEdgeSetting, { id: "e1", key: "calls", value: { client: 2 } });
-    const withBreaker = applyCommand(byJourney, setEdgeSetting, { id: "e1", key: "circuitBreaker", value: { openMs: 100 } });
+    const withBreaker = applyCommand(byJourney, setEdgeSetting, {
+      id: "e1",
+      key: "circuitBreaker",
+      value: { openMs: 100 },
+    });
     expect(withBreaker.edges.get("e1")?.settings).toEqual({ calls: { client: 2 }, circuitBreaker: { openMs: 100 } });
     const cleared = ["calls", "circuitBreaker"].reduce(
       (current, key) => applyCommand(current, setEdgeSetting, { id: "e1", key, value: undefined }),
@@ -281,7 +285,9 @@ describe("removal", () => {
       { type: "down", target: "api" },
     ],
   } as const;
-  const withNote = applyCommand(applyCommand(shop, addAnnotation, { annotation: note, kinds }), addScenario, { scenario });
+  const withNote = applyCommand(applyCommand(shop, addAnnotation, { annotation: note, kinds }), addScenario, {
+    scenario,
+  });
   const full = applyCommand(withNote, setEdgeSetting, { id: "e3", key: "of", value: "cache" });
 
   test("removing a group also removes its contents, their edges, and references to them", () => {
@@ -325,7 +331,11 @@ describe("ordering, duplication, and records", () => {
 
   test("duplicateItems assigns new IDs, copies only internal edges, and skips journeys", () => {
     const newId = (prefix: string, reserved: ReadonlySet<string>) => nextId(shop, prefix, reserved);
-    const copied = applyCommand(shop, duplicateItems, { ids: ["client", "api", "zone"], newId, offset: { x: 20, y: 20 } });
+    const copied = applyCommand(shop, duplicateItems, {
+      ids: ["client", "api", "zone"],
+      newId,
+      offset: { x: 20, y: 20 },
+    });
     expect([...copied.nodes.keys()].slice(6)).toEqual(["client-2", "api-2", "cache-2", "db-2", "zone-2"]);
     expect([...copied.edges.values()].slice(3).map(({ source, target }) => `${source} ${target}`)).toEqual([
       "client-2 api-2",
@@ -376,12 +386,16 @@ describe("ordering, duplication, and records", () => {
   test("updateScenario adds, reschedules, changes, removes, and validates effects", () => {
     const first = { type: "down", target: "zone", atMs: 30_000, forMs: 10_000 } as const;
     const second = { type: "slow", target: "db", amount: 5, atMs: 0 } as const;
-    const withScenario = applyCommand(shop, addScenario, { scenario: { id: "s", name: "Zone lost", effects: [first] } });
+    const withScenario = applyCommand(shop, addScenario, {
+      scenario: { id: "s", name: "Zone lost", effects: [first] },
+    });
     const both = { id: "s", name: "Zone lost", effects: [{ ...first, atMs: 45_000 }, second] } as const;
     expect(applyCommand(withScenario, updateScenario, { scenario: both }).scenarios.get("s")).toEqual(both);
     const { forMs: _, ...permanent } = first;
     const one = { id: "s", effects: [permanent] } as const;
-    expect(applyCommand(applyCommand(withScenario, updateScenario, { scenario: both }), updateScenario, { scenario: one })).toEqual({
+    expect(
+      applyCommand(applyCommand(withScenario, updateScenario, { scenario: both }), updateScenario, { scenario: one }),
+    ).toEqual({
       ...shop,
       scenarios: new Map([["s", one]]),
     });

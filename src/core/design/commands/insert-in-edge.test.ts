@@ -12,7 +12,13 @@ function inserted(start: Design, id: string, node: string): Design {
 test("insertInEdge leaves the name and settings on the first edge and uses defaults for the second", () => {
   const start = design("api -> db", "api -> cache", "service2");
   const edgeFields = { name: "orders", settings: { mode: "asynchronous", condition: "write", order: 1 } };
-  const edges = new Map(start.edges).set("e1", { id: "e1", source: "api", target: "db", ...edgeFields, route: [{ x: 5 }] });
+  const edges = new Map(start.edges).set("e1", {
+    id: "e1",
+    source: "api",
+    target: "db",
+    ...edgeFields,
+    route: [{ x: 5 }],
+  });
   const after = inserted({ ...start, edges }, "e1", "service2");
   expect([...after.edges.values()]).toEqual([
     { id: "e1", source: "api", target: "service2", ...edgeFields },

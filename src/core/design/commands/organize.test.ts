@@ -68,10 +68,14 @@ describe("updateContainment", () => {
 
   test("grows every enclosing group around a component that crosses its border", () => {
     const initial = buildDesign({ api: { x: 380, y: 240 } }, { large: [0, 0, 600, 350], small: [20, 50, 500, 250] });
-    const nested = applyCommand(applyCommand(initial, updateContainment, { ids: ["small"], kinds }), updateContainment, {
-      ids: ["large", "api"],
-      kinds,
-    });
+    const nested = applyCommand(
+      applyCommand(initial, updateContainment, { ids: ["small"], kinds }),
+      updateContainment,
+      {
+        ids: ["large", "api"],
+        kinds,
+      },
+    );
     const all = boxes(nested);
     for (const [inner, outer] of [
       ["api", "small"],

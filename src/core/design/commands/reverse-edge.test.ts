@@ -44,7 +44,11 @@ test("preserves a fallback only if the new source has another call", () => {
 });
 
 test("makes an edge diagram-only if it would call a client", () => {
-  expect(reversedEdge(design("client -> api"), "e1")).toMatchObject({ source: "api", target: "client", drawnOnly: true });
+  expect(reversedEdge(design("client -> api"), "e1")).toMatchObject({
+    source: "api",
+    target: "client",
+    drawnOnly: true,
+  });
 });
 
 test("preserves the canvas position of pinned segments", () => {

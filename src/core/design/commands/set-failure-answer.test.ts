@@ -29,7 +29,9 @@ test("answers survive a file round trip in step order, and each can be undone in
     expect(applyChange(next, invertChange(change))).toEqual(current);
     return next;
   }, shop);
-  const text = printDesignFile(withAnswer(withAllAnswers, { id: "db", of: "whole", question: "acknowledge", text: "It is gone." }));
+  const text = printDesignFile(
+    withAnswer(withAllAnswers, { id: "db", of: "whole", question: "acknowledge", text: "It is gone." }),
+  );
   expect(text).toContain('"whole": { "acknowledge": "It is gone.", "detect": "The pager rings after 30 s." }');
   const read = readDesignFile(text, kinds);
   if (!read.ok) throw new Error(JSON.stringify(read.problem));

@@ -3,7 +3,8 @@ import type { Position } from "../document.ts";
 import { titleBox } from "./container-title.ts";
 
 const container = { x: 100, y: 0, width: 600, height: 300 };
-const placeTitle = (lines: readonly (readonly Position[])[]) => titleBox(container, "Data subnets, both zones", 13, lines);
+const placeTitle = (lines: readonly (readonly Position[])[]) =>
+  titleBox(container, "Data subnets, both zones", 13, lines);
 const verticalLine = (x: number) => [
   { x, y: -50 },
   { x, y: 200 },

@@ -20,7 +20,10 @@ const diagrams = fc
   })
   .map(({ places: cells, ends }) => ({
     boxes: new Map(
-      cells.map(([column, row, offset], index): [string, Box] => [`n${index}`, nodeBox(column * 320, row * 140 + offset)]),
+      cells.map(([column, row, offset], index): [string, Box] => [
+        `n${index}`,
+        nodeBox(column * 320, row * 140 + offset),
+      ]),
     ),
     edges: ends.map(([from, to], index) => ({
       id: `e${index}`,
@@ -173,7 +176,8 @@ test("edges that fan out from one side don't cross", () => {
   for (const [line, { points }] of lines.entries()) {
     for (const [index, to] of points.slice(1).entries()) {
       const from = points[index] ?? to;
-      if (from.y === to.y) horizontal.push({ y: to.y, left: Math.min(from.x, to.x), right: Math.max(from.x, to.x), line });
+      if (from.y === to.y)
+        horizontal.push({ y: to.y, left: Math.min(from.x, to.x), right: Math.max(from.x, to.x), line });
       else vertical.push({ x: to.x, top: Math.min(from.y, to.y), bottom: Math.max(from.y, to.y), line });
     }
   }

@@ -61,7 +61,9 @@ describe("placeLabels", () => {
 
   test("centers a label on its edge, or shifts it along the edge to avoid an obstacle", () => {
     expect(placeLabels(straightRoute(400), shapesOf([size]), []).get("e")?.center).toEqual({ x: 194, y: 0 });
-    const shifted = placeLabels(straightRoute(400), shapesOf([size]), [{ x: 180, y: -10, width: 40, height: 20 }]).get("e");
+    const shifted = placeLabels(straightRoute(400), shapesOf([size]), [{ x: 180, y: -10, width: 40, height: 20 }]).get(
+      "e",
+    );
     expect(Math.abs((shifted?.center.x ?? 194) - 194)).toBeGreaterThan(40);
     expect(shifted?.center.y).toBe(0);
   });

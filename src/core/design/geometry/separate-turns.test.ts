@@ -30,7 +30,12 @@ function overlapLength(boxes: Readonly<Record<string, Box>>, calls: readonly (re
 }
 
 test("routes from two callers to one component don't overlap", () => {
-  const boxes = { shop: nodeBox(906, 132), till: nodeBox(282, 372), orders: nodeBox(-24, 372), stock: nodeBox(-24, 550) };
+  const boxes = {
+    shop: nodeBox(906, 132),
+    till: nodeBox(282, 372),
+    orders: nodeBox(-24, 372),
+    stock: nodeBox(-24, 550),
+  };
   expect(
     overlapLength(boxes, [
       ["shop", "orders"],

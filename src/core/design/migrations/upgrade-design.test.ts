@@ -15,7 +15,9 @@ describe("file version upgrades", () => {
   test("[UPG2] has a stored design for every released version, so that every step is tested", () => {
     const files = readdirSync(storedDesigns).filter((name) => name.endsWith(".plimsoll.json"));
     const versions = new Set(files.map((name) => Number(/^v(\d+)-/.exec(name)?.[1])));
-    expect([...versions].sort((a, b) => a - b)).toEqual(Array.from({ length: currentVersion }, (_, index) => index + 1));
+    expect([...versions].sort((a, b) => a - b)).toEqual(
+      Array.from({ length: currentVersion }, (_, index) => index + 1),
+    );
   });
 
   const threeVersionChain: UpgradeChain = {

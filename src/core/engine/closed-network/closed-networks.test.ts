@@ -105,7 +105,8 @@ describe("single-class product-form network", () => {
     const distribution = waitDistributionFromTail(arrivalTails[0] ?? new Float64Array(0), 1);
     expect(distribution.meanMs).toBeCloseTo(0.5, 12);
     const exponential = exponentialDistribution(1);
-    for (const ms of [0.1, 1, 3]) expect(tailProbability(distribution, ms)).toBeCloseTo(0.5 * tailProbability(exponential, ms), 9);
+    for (const ms of [0.1, 1, 3])
+      expect(tailProbability(distribution, ms)).toBeCloseTo(0.5 * tailProbability(exponential, ms), 9);
     const [p75, p99] = quantiles(distribution, [0.75, 0.99]);
     expect(p75).toBeCloseTo(Math.log(2), 6);
     expect(p99).toBeCloseTo(Math.log(50), 6);
@@ -163,7 +164,11 @@ describe("multiclass network", () => {
     expectClose([residenceMs[1]?.[0] ?? 0, (residenceMs[1]?.[1] ?? 0) / 0.4], [7.727, 11.636]);
     expectClose(cyclesPerMs, [0.12, 0.081]);
     const closedQueueLengths = [0, 1].map((index) => queue.reduce((sum, row) => sum + (row[index] ?? 0), 0));
-    const openResidences = open.map(({ demand }) => demand.map((ownDemand, position) => openResidence(ownDemand, closedQueueLengths[position] ?? 0, busy[position] ?? 0)));
+    const openResidences = open.map(({ demand }) =>
+      demand.map((ownDemand, position) =>
+        openResidence(ownDemand, closedQueueLengths[position] ?? 0, busy[position] ?? 0),
+      ),
+    );
     expectClose(openResidences[0] ?? [], [2 * 8.822, 10.766]);
     expectClose(openResidences[1] ?? [], [2.5 * 17.645, 1.5 * 28.71], 2e-3);
   });

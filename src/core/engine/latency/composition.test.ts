@@ -45,7 +45,10 @@ const anyDistribution: fc.Arbitrary<LatencyDistribution> = fc.letrec<{ tree: Lat
         .tuple(fc.double({ min: 0, max: 4, noNaN: true }), tie("tree"))
         .map(([calls, distribution]) => repeat(calls, distribution)),
     },
-    { weight: 1, arbitrary: fc.array(tie("tree"), { minLength: 1, maxLength: 3 }).map((distributions) => slowestOf(distributions)) },
+    {
+      weight: 1,
+      arbitrary: fc.array(tie("tree"), { minLength: 1, maxLength: 3 }).map((distributions) => slowestOf(distributions)),
+    },
     {
       weight: 1,
       arbitrary: fc.array(fc.tuple(tie("tree"), fraction), { minLength: 2, maxLength: 3 }).map((branches) =>
@@ -71,8 +74,12 @@ const TOLERANCE = 2e-7;
 
 function sampleTimes(distribution: LatencyDistribution): number[] {
   const spread = Math.sqrt(distribution.varianceMs2) + distribution.meanMs * 1e-3;
-  const around = [0, 0.01, 0.1, 0.5, 0.9, 1, 1.1, 2, 3, 6, 12].map((times) => distribution.meanMs + (times - 1) * spread);
-  return [...around, ...distribution.pieces.map(({ shiftMs }) => shiftMs)].filter((ms) => ms >= 0).sort((a, b) => a - b);
+  const around = [0, 0.01, 0.1, 0.5, 0.9, 1, 1.1, 2, 3, 6, 12].map(
+    (times) => distribution.meanMs + (times - 1) * spread,
+  );
+  return [...around, ...distribution.pieces.map(({ shiftMs }) => shiftMs)]
+    .filter((ms) => ms >= 0)
+    .sort((a, b) => a - b);
 }
 
 describe("a random composition of distributions", () => {
@@ -174,7 +181,10 @@ describe("a random composition of distributions", () => {
         expect(within.meanMs).toBeLessThanOrEqual(timeoutMs * (1 + 1e-9));
         if (probability > 1e-3) {
           for (const ms of sampleTimes(distribution).filter((time) => time < timeoutMs)) {
-            expect(1 - tailProbability(within, ms)).toBeCloseTo((1 - tailProbability(distribution, ms)) / probability, 5);
+            expect(1 - tailProbability(within, ms)).toBeCloseTo(
+              (1 - tailProbability(distribution, ms)) / probability,
+              5,
+            );
           }
         }
       }),

@@ -60,7 +60,11 @@ describe("a distribution with more than MAX_PIECES shifts", () => {
 
 describe("constant delays", () => {
   test("add exactly, and equal sums merge into one shift", () => {
-    const distribution = sequence([twoPointMixture(0.5, 0.1, 0.2), twoPointMixture(0.5, 0.3, 0.2), constantDistribution(1)]);
+    const distribution = sequence([
+      twoPointMixture(0.5, 0.1, 0.2),
+      twoPointMixture(0.5, 0.3, 0.2),
+      constantDistribution(1),
+    ]);
     // 1.3 occurs once, 1.4 twice (0.1 + 0.3 and 0.2 + 0.2), and 1.5 once.
     expect(distribution.pieces.map(({ shiftMs }) => Number(shiftMs.toFixed(9)))).toEqual([1.3, 1.4, 1.5]);
     expect(distribution.pieces.map(({ atom }) => atom)).toEqual([0.25, 0.5, 0.25]);

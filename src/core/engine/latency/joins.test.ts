@@ -70,7 +70,8 @@ describe("slowestOf", () => {
     const exact = (t: number): number => 1 - (1 - Math.exp(-(t - 5))) * (1 - Math.exp(-(t - 1) / 2));
     expect(result.pieces[0]?.shiftMs).toBe(5);
     for (const p of PERCENTILES) expect(exact(quantile(result, p)) / (1 - p)).toBeCloseTo(1, 5);
-    for (const ms of [5.1, 6, 9, 20]) expect(tailProbability(withoutClosedFormTail(result), ms)).toBeCloseTo(exact(ms), 7);
+    for (const ms of [5.1, 6, 9, 20])
+      expect(tailProbability(withoutClosedFormTail(result), ms)).toBeCloseTo(exact(ms), 7);
   });
 
   test("handles two constants, and a constant with a random branch", () => {
@@ -171,7 +172,8 @@ describe("completedWithin", () => {
     const completedFraction = 1 - Math.exp(-1.5);
     expect(probability).toBeCloseTo(completedFraction, 14);
     expect(distribution.meanMs).toBeCloseTo(2 - (3 * Math.exp(-1.5)) / completedFraction, 8);
-    for (const p of PERCENTILES) expect(quantile(distribution, p)).toBeCloseTo(-2 * Math.log1p(-p * completedFraction), 6);
+    for (const p of PERCENTILES)
+      expect(quantile(distribution, p)).toBeCloseTo(-2 * Math.log1p(-p * completedFraction), 6);
     expect(tailProbability(distribution, 3)).toBe(0);
   });
 
@@ -208,7 +210,10 @@ describe("completedWithin", () => {
     );
     // Tail probability at time x after the start of the second attempt.
     const late = (x: number): number => (Math.exp(-(x - 1) / 2) - Math.exp(-1.5)) / attempt.probability;
-    expect(tailProbability(result, 4 + 2.5)).toBeCloseTo(((weights[1] ?? 0) * late(2.5) + (weights[2] ?? 0)) / total, 8);
+    expect(tailProbability(result, 4 + 2.5)).toBeCloseTo(
+      ((weights[1] ?? 0) * late(2.5) + (weights[2] ?? 0)) / total,
+      8,
+    );
     expect(tailProbability(result, 4.5)).toBeCloseTo(((weights[1] ?? 0) + (weights[2] ?? 0)) / total, 8);
   });
 });

@@ -58,7 +58,11 @@ function sojournMMc(servers: number, rho: number, withClosedFormTail: boolean) {
   });
   const exact = (t: number): number =>
     (1 - waitProbability) * Math.exp(-t) + (waitProbability * (d * Math.exp(-t) - Math.exp(-d * t))) / (d - 1);
-  const fields = { meanMs: waitProbability / d + 1, varianceMs2: (2 * waitProbability) / d ** 2 - (waitProbability / d) ** 2 + 1, transform };
+  const fields = {
+    meanMs: waitProbability / d + 1,
+    varianceMs2: (2 * waitProbability) / d ** 2 - (waitProbability / d) ** 2 + 1,
+    transform,
+  };
   return { law: smoothDistribution(withClosedFormTail ? { ...fields, tail: exact } : fields), exact };
 }
 
@@ -90,7 +94,8 @@ describe("quantiles of a single distribution", () => {
     const scv = 4;
     const fastProbability = (1 + Math.sqrt((scv - 1) / (scv + 1))) / 2;
     const exact = (t: number): number =>
-      fastProbability * Math.exp(-2 * fastProbability * t) + (1 - fastProbability) * Math.exp(-2 * (1 - fastProbability) * t);
+      fastProbability * Math.exp(-2 * fastProbability * t) +
+      (1 - fastProbability) * Math.exp(-2 * (1 - fastProbability) * t);
     expect(maxQuantileError(hyperexponentialDistribution(1, scv), exact)).toBeLessThan(1e-9);
     // A gamma distribution with shape 4 is Erlang-4.
     const erlang = (t: number): number => Math.exp(-4 * t) * (1 + 4 * t + 8 * t * t + (32 * t * t * t) / 3);
@@ -158,7 +163,9 @@ describe("quantiles of a sum", () => {
   test("match reference values for M/M/4, M/M/8, and M/M/2 in tandem at ρ = 0.8", () => {
     // With λ = 0.8 per ms and ρ = λS/c = 0.8, the mean service time is c ms. The expected values were computed
     // independently. Simulation gives 20.74, 45.48, 59.79, and 79.09.
-    const distribution = sequence([4, 8, 2].map((servers) => scaleDistribution(sojournMMc(servers, 0.8, false).law, servers)));
+    const distribution = sequence(
+      [4, 8, 2].map((servers) => scaleDistribution(sojournMMc(servers, 0.8, false).law, servers)),
+    );
     expect(quantiles(distribution, [0.5, 0.95, 0.99, 0.999]).map((ms) => ms.toFixed(3))).toEqual([
       "20.786",
       "45.495",
@@ -185,8 +192,14 @@ describe("quantiles of a mixture", () => {
       { probability: 0.99, distribution: sequence([exponentialDistribution(1), exponentialDistribution(0.5)]) },
       { probability: 0.01, distribution: sequence([exponentialDistribution(100), exponentialDistribution(0.5)]) },
     ]);
-    const hypoexponentialTail = (a: number, b: number, t: number): number => (a * Math.exp(-t / a) - b * Math.exp(-t / b)) / (a - b);
-    expect(maxQuantileError(distribution, (t) => 0.99 * hypoexponentialTail(1, 0.5, t) + 0.01 * hypoexponentialTail(100, 0.5, t))).toBeLessThan(1e-6);
+    const hypoexponentialTail = (a: number, b: number, t: number): number =>
+      (a * Math.exp(-t / a) - b * Math.exp(-t / b)) / (a - b);
+    expect(
+      maxQuantileError(
+        distribution,
+        (t) => 0.99 * hypoexponentialTail(1, 0.5, t) + 0.01 * hypoexponentialTail(100, 0.5, t),
+      ),
+    ).toBeLessThan(1e-6);
   });
 
   test("return the exact shift if p falls within an atom at the start", () => {

@@ -22,14 +22,17 @@ const cases: readonly (readonly [name: string, distribution: LatencyDistribution
 ];
 
 describe("TailSampler", () => {
-  it.each(cases)("matches the closed-form %s tail at about 600 points, including octave boundaries", (_, distribution, tolerance) => {
-    const closed = new TailSampler(distribution);
-    const sampler = new TailSampler(withoutClosedFormTail(distribution));
-    const times = [...Array.from({ length: 590 }, (_unused, i) => 0.01 * 1.015 ** i), 0.25, 0.5, 1, 2, 4, 8, 16];
-    for (const ms of times) {
-      expect(Math.abs(sampler.at(ms, "after") - closed.at(ms, "after"))).toBeLessThan(tolerance);
-    }
-  });
+  it.each(cases)(
+    "matches the closed-form %s tail at about 600 points, including octave boundaries",
+    (_, distribution, tolerance) => {
+      const closed = new TailSampler(distribution);
+      const sampler = new TailSampler(withoutClosedFormTail(distribution));
+      const times = [...Array.from({ length: 590 }, (_unused, i) => 0.01 * 1.015 ** i), 0.25, 0.5, 1, 2, 4, 8, 16];
+      for (const ms of times) {
+        expect(Math.abs(sampler.at(ms, "after") - closed.at(ms, "after"))).toBeLessThan(tolerance);
+      }
+    },
+  );
 
   it("returns the density as the negative slope of the tail", () => {
     for (const ms of [0.7, 1, 1.3, 5]) {
@@ -42,7 +45,10 @@ describe("TailSampler", () => {
   it("returns the left and right limits of the tail at an atom", () => {
     const distribution = mixture([
       { probability: 0.4, distribution: constantDistribution(3) },
-      { probability: 0.6, distribution: sequence([constantDistribution(3), withoutClosedFormTail(exponentialDistribution(1))]) },
+      {
+        probability: 0.6,
+        distribution: sequence([constantDistribution(3), withoutClosedFormTail(exponentialDistribution(1))]),
+      },
     ]);
     const sampler = new TailSampler(distribution);
     expect(sampler.at(3, "before")).toBe(1);

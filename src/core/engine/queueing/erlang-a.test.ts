@@ -44,7 +44,11 @@ describe.each(cases)(
     const { servers, offeredLoad, queueLimit, patience } = config;
     const queue = solveErlangA(config);
     const systemCapacity = servers + (queueLimit ?? 2000);
-    const states = birthDeath(offeredLoad, (n) => Math.min(n, servers) + Math.max(0, n - servers) / patience, systemCapacity);
+    const states = birthDeath(
+      offeredLoad,
+      (n) => Math.min(n, servers) + Math.max(0, n - servers) / patience,
+      systemCapacity,
+    );
     const waiting = states.reduce((sum, p, n) => sum + p * Math.max(0, n - servers), 0);
     const blockingProbability = queueLimit === null ? 0 : (states.at(-1) ?? 0);
 
@@ -100,11 +104,13 @@ describe.each(cases)(
         expect(tailProbability(distributions.accepted, t) / expected.accepted).toBeCloseTo(1, 7);
         expect(tailProbability(distributions.served, t) / expected.served).toBeCloseTo(1, 7);
       }
-      expect(distributions.accepted.meanMs / (queue.accepted.waitProbability * queue.accepted.conditionalMean)).toBeCloseTo(
+      expect(
+        distributions.accepted.meanMs / (queue.accepted.waitProbability * queue.accepted.conditionalMean),
+      ).toBeCloseTo(1, 6);
+      expect(distributions.served.meanMs / (queue.served.waitProbability * queue.served.conditionalMean)).toBeCloseTo(
         1,
         6,
       );
-      expect(distributions.served.meanMs / (queue.served.waitProbability * queue.served.conditionalMean)).toBeCloseTo(1, 6);
       const { conditionalMean, conditionalScv } = queue.abandoned;
       expect((distributions.abandoned?.meanMs ?? 0) / conditionalMean).toBeCloseTo(1, 6);
       expect((distributions.abandoned?.varianceMs2 ?? 0) / (conditionalScv * conditionalMean ** 2)).toBeCloseTo(1, 5);

@@ -38,7 +38,12 @@ describe("processor sharing on one server", () => {
 });
 
 /** Computes P(sojourn > t) for a tagged request by uniformizing the chain that counts the other requests. */
-function tailByUniformization(rateOf: (jobs: number) => number, arrival: number, systemCapacity: number, t: number): number {
+function tailByUniformization(
+  rateOf: (jobs: number) => number,
+  arrival: number,
+  systemCapacity: number,
+  t: number,
+): number {
   const states = [1];
   for (let n = 1; n < systemCapacity; n += 1) states.push(((states[n - 1] ?? 0) * arrival) / rateOf(n));
   const total = states.reduce((sum, p) => sum + p, 0);

@@ -147,7 +147,10 @@ describe("M/G/1", () => {
       const service = probabilities[0] / (1 + s * means[0]) + probabilities[1] / (1 + s * means[1]);
       const expected = ((1 - rho) * s) / (s - rho + rho * service);
       const points = { re: new Float64Array([s]), im: new Float64Array([0]) };
-      const actual = distribution.pieces.reduce((sum, piece) => sum + piece.atom + (piece.smooth?.(points).re[0] ?? 0), 0);
+      const actual = distribution.pieces.reduce(
+        (sum, piece) => sum + piece.atom + (piece.smooth?.(points).re[0] ?? 0),
+        0,
+      );
       expect(actual).toBeCloseTo(expected, 12);
     }
   });

@@ -49,11 +49,15 @@ function expectConsistent(load: StationLoad, solution: StationSolution): void {
   }
   const { saturated, meanWaitMs, meanQueueLength, waitDistribution, sojournDistribution } = solution;
   expect(
-    [meanWaitMs, meanQueueLength, waitDistribution, sojournDistribution].every((value) => (value === null) === saturated),
+    [meanWaitMs, meanQueueLength, waitDistribution, sojournDistribution].every(
+      (value) => (value === null) === saturated,
+    ),
   ).toBe(true);
   const rateTolerance = 1e-9 * Math.max(1e-300, load.arrivalRatePerSecond);
   const rejected = load.arrivalRatePerSecond * solution.rejectedFraction;
-  expect(Math.abs(load.arrivalRatePerSecond - rejected - solution.acceptedPerSecond)).toBeLessThanOrEqual(rateTolerance);
+  expect(Math.abs(load.arrivalRatePerSecond - rejected - solution.acceptedPerSecond)).toBeLessThanOrEqual(
+    rateTolerance,
+  );
   const completedOrQueued = solution.completedPerSecond + solution.backlogGrowthPerSecond;
   expect(Math.abs(solution.acceptedPerSecond - completedOrQueued)).toBeLessThanOrEqual(rateTolerance);
   if (meanWaitMs === null || waitDistribution === null || sojournDistribution === null) return;
@@ -96,7 +100,10 @@ describe("solveStation returns finite, consistent metrics", () => {
         fc.double({ min: 0.01, max: 1.2, noNaN: true }),
         (load, weights, utilization) => {
           const fractions = weights.map((weight, k) => (k === 0 ? weight + 1 : weight));
-          const station = atUtilization({ ...load, queues: fractions.length, dispatch: "hash", shares: fractions }, utilization);
+          const station = atUtilization(
+            { ...load, queues: fractions.length, dispatch: "hash", shares: fractions },
+            utilization,
+          );
           expectConsistent(station, solveStation(station));
         },
       ),

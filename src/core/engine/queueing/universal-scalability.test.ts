@@ -92,7 +92,12 @@ describe("a station under the Universal Scalability Law", () => {
       for (const load of [1e-9, 0.5, 0.999]) {
         const lowContention = { contention: 1e-5, coherency: 1e-12 };
         const arrivals = load * relativeCapacity(lowContention, servers);
-        const solution = solveStation({ ...baseStation, servers, arrivalRatePerSecond: arrivals, scalability: lowContention });
+        const solution = solveStation({
+          ...baseStation,
+          servers,
+          arrivalRatePerSecond: arrivals,
+          scalability: lowContention,
+        });
         expect(solution.utilization).toSatisfy((u: number) => u > 0 && u <= 1);
         expect(solution.meanWaitMs).toSatisfy((ms: number) => ms >= 0);
       }

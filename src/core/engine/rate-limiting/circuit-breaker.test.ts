@@ -11,7 +11,9 @@ describe("circuitBreakerCycle", () => {
       expect(circuitBreakerCycle(typical, { ratePerSecond: 100, failureRatio, meanResultMs: 5 }).admittedFraction).toBe(
         1,
       );
-    expect(circuitBreakerCycle(typical, { ratePerSecond: 0, failureRatio: 1, meanResultMs: 5 }).admittedFraction).toBe(1);
+    expect(circuitBreakerCycle(typical, { ratePerSecond: 0, failureRatio: 1, meanResultMs: 5 }).admittedFraction).toBe(
+      1,
+    );
   });
 
   it("admits one probe per open period if all calls fail", () => {

@@ -22,8 +22,11 @@ describe("withCommonCause", () => {
 
   test("never falls below the common-cause unavailability, regardless of the unit count", () => {
     const commonCauseUnavailability = 0.1 * 1e-3;
-    const unavailabilities = [2, 3, 10, 1000].map((units) => withCommonCause({ ...sensor, units, needed: 1 }, 0.1).unavailability);
-    for (const unavailability of unavailabilities) expect(unavailability / commonCauseUnavailability).toBeGreaterThan(0.999);
+    const unavailabilities = [2, 3, 10, 1000].map(
+      (units) => withCommonCause({ ...sensor, units, needed: 1 }, 0.1).unavailability,
+    );
+    for (const unavailability of unavailabilities)
+      expect(unavailability / commonCauseUnavailability).toBeGreaterThan(0.999);
     expect((unavailabilities.at(-1) ?? 0) / commonCauseUnavailability).toBeCloseTo(1, 2);
   });
 

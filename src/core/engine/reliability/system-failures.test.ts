@@ -5,7 +5,8 @@ import { SystemFailures } from "./system-failures.ts";
 const leaf = (component: number): StructureFunction => ({ op: "component", component });
 const all = (...of: readonly StructureFunction[]): StructureFunction => ({ op: "all", of });
 const any = (...of: readonly StructureFunction[]): StructureFunction => ({ op: "any", of });
-const leaves = (count: number): readonly StructureFunction[] => Array.from({ length: count }, (_, index) => leaf(index));
+const leaves = (count: number): readonly StructureFunction[] =>
+  Array.from({ length: count }, (_, index) => leaf(index));
 const toFailureMetrics = (down: readonly number[], failuresPerHour = 0) =>
   down.map((unavailability) => ({ unavailability, failuresPerHour }));
 const repeatValue = (count: number, down: number): readonly number[] => new Array<number>(count).fill(down);

@@ -4,7 +4,7 @@ import { type KernelRun, ScriptRun } from "./kernel-run.ts";
 /** The exports of `entry.as`. Runs, arrays, and tapes are pointers into WebAssembly memory. */
 interface KernelExports {
   readonly memory: WebAssembly.Memory;
-  room(count: number): number;
+  allocate(count: number): number;
   start(plan: number): number;
   timeMs(run: number): number;
   events(run: number): number;
@@ -14,10 +14,10 @@ interface KernelExports {
   startMeasuring(run: number): void;
   disturb(run: number, effect: number): void;
   recover(run: number, effect: number): void;
-  tellRecord(run: number): number;
-  tellCourse(run: number): number;
+  encodeResults(run: number): number;
+  encodeTimeSeries(run: number): number;
   lengthOf(tape: number): number;
-  placeOf(tape: number): number;
+  addressOf(tape: number): number;
 }
 
 /** Starts a run from a plan serialized by `writePlan`. */
@@ -91,14 +91,14 @@ export class CompiledRun implements KernelRun {
 
   /** Copies the values into kernel memory and returns a pointer to them. */
   private copyToKernel(values: Float64Array<ArrayBuffer>): number {
-    const pointer = this.kernel.room(values.length);
+    const pointer = this.kernel.allocate(values.length);
     new Float64Array(this.kernel.memory.buffer, pointer, values.length).set(values);
     return pointer;
   }
 
   private readTape(tape: number): Float64Array<ArrayBuffer> {
     const { memory } = this.kernel;
-    return new Float64Array(memory.buffer, this.kernel.placeOf(tape), this.kernel.lengthOf(tape)).slice();
+    return new Float64Array(memory.buffer, this.kernel.addressOf(tape), this.kernel.lengthOf(tape)).slice();
   }
 
   get timeMs(): number {
@@ -134,10 +134,10 @@ export class CompiledRun implements KernelRun {
   }
 
   record(): Float64Array<ArrayBuffer> {
-    return this.readTape(this.kernel.tellRecord(this.run));
+    return this.readTape(this.kernel.encodeResults(this.run));
   }
 
   timeSeries(): Float64Array<ArrayBuffer> {
-    return this.readTape(this.kernel.tellCourse(this.run));
+    return this.readTape(this.kernel.encodeTimeSeries(this.run));
   }
 }

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import * as cause from "./kernel/causes.ts";
-import * as happening from "./kernel/happenings.ts";
+import * as cause from "./kernel/failure-causes.ts";
+import * as happening from "./kernel/log-event-codes.ts";
 import * as spanType from "./kernel/span-types.ts";
 import { failureCauses, logEventTypes, spanTypes } from "./record.ts";
 

@@ -58,11 +58,11 @@ export class ScriptRun implements KernelRun {
   }
 
   record(): Float64Array<ArrayBuffer> {
-    return readTape(this.kernel.tellRecord());
+    return readTape(this.kernel.encodeResults());
   }
 
   timeSeries(): Float64Array<ArrayBuffer> {
-    return readTape(this.kernel.tellCourse());
+    return readTape(this.kernel.encodeTimeSeries());
   }
 }
 

@@ -2,7 +2,7 @@ import type { CacheConfig } from "../caching/cache-config.ts";
 import type { Autoscaling, CircuitBreaker, Limiter, TimeDistribution } from "../model/analysis-model.ts";
 import { balancedHyperexponential } from "../queueing/service-moments.ts";
 import { windowLimit } from "../rate-limiting/rate-limiter.ts";
-import * as distributionType from "./kernel/time-laws.ts";
+import * as distributionType from "./kernel/time-distributions.ts";
 import { arrivalCodes, evictionCodes, limiterCodes } from "./kernel-codes.ts";
 import type { ArrivalPattern } from "./plan.ts";
 import type { PlanWriter } from "./plan-writer.ts";

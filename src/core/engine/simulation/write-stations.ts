@@ -83,6 +83,7 @@ export function assertWeights(shares: readonly number[], count: number): void {
 
 function findBlockingStations({ operation: operations, a }: Code): ReadonlySet<number> {
   const blockingStationIds = new Set<number>();
-  for (const [address, opcode] of operations.entries()) if (opcode === operation.hold) blockingStationIds.add(a[address] ?? -1);
+  for (const [address, opcode] of operations.entries())
+    if (opcode === operation.hold) blockingStationIds.add(a[address] ?? -1);
   return blockingStationIds;
 }

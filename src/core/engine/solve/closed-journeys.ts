@@ -323,7 +323,8 @@ function visitedStations(iterationState: IterationState): readonly VisitedStatio
     const waiting = candidates.reduce(
       (sum, { index: other, state: { meanServiceMs } }) =>
         sum +
-        (blockedVisits?.[other] ?? 0) * ((waits.get(other)?.all.meanWaitMs ?? 0) + slowdownMs(waits, other, meanServiceMs)),
+        (blockedVisits?.[other] ?? 0) *
+          ((waits.get(other)?.all.meanWaitMs ?? 0) + slowdownMs(waits, other, meanServiceMs)),
       0,
     );
     const isShared = station.discipline !== "first-come";

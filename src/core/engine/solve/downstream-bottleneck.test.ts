@@ -24,7 +24,12 @@ const saturatesAt = (node: number, load: number, culprit: number | null = null):
 });
 
 it("sortByRootCause puts the end of a blocking chain first, at the load where its first caller saturates", () => {
-  const order = sortByRootCause([saturatesAt(1, 0.9, 2), saturatesAt(2, 0.95, 3), saturatesAt(3, 1), saturatesAt(4, 2)]);
+  const order = sortByRootCause([
+    saturatesAt(1, 0.9, 2),
+    saturatesAt(2, 0.95, 3),
+    saturatesAt(3, 1),
+    saturatesAt(4, 2),
+  ]);
   expect(order.map(({ node, load }) => [node, load])).toEqual([
     [3, 0.9],
     [1, 0.9],

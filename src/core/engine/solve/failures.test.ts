@@ -223,7 +223,10 @@ describe("composite calls", () => {
   const exponential = delay(10, 1);
 
   it("wait for the slowest branch, with a harmonic-sum mean for exponentials", () => {
-    expect(distributionOf(solveParallel(null, exponential, exponential, exponential)).meanMs).toBeCloseTo(10 * (1 + 1 / 2 + 1 / 3), 4);
+    expect(distributionOf(solveParallel(null, exponential, exponential, exponential)).meanMs).toBeCloseTo(
+      10 * (1 + 1 / 2 + 1 / 3),
+      4,
+    );
   });
 
   it("take (H₃ − H₁)/μ for a 2-of-3 quorum", () => {

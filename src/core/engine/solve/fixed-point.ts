@@ -110,7 +110,13 @@ function iterateFlows(
   let best = Number.POSITIVE_INFINITY;
   let sinceBest = 0;
   for (let round = 0; ; round++) {
-    const { next, residual: conditionsResidual } = computeNextConditions(prepared, conditions, traffic, evaluation, admissions);
+    const { next, residual: conditionsResidual } = computeNextConditions(
+      prepared,
+      conditions,
+      traffic,
+      evaluation,
+      admissions,
+    );
     const before = copyOutcomes(conditions);
     const residual = Math.max(conditionsResidual, relaxToward(conditions, next, weight));
     const converged = residual <= TOLERANCE;

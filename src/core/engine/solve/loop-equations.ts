@@ -95,7 +95,10 @@ export class LoopEquations {
   }
 
   /** Other kinds of composition are treated as constants that use the members' placeholders. */
-  private emit(distribution: LatencyDistribution, { operator, operands: operandDistributions, parameters }: Composition): void {
+  private emit(
+    distribution: LatencyDistribution,
+    { operator, operands: operandDistributions, parameters }: Composition,
+  ): void {
     if (
       (operator !== "+" && operator !== "|" && operator !== "*") ||
       !operandDistributions.some((operand) => this.variables.has(operand))

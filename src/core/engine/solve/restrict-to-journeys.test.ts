@@ -16,7 +16,9 @@ function buildModel(others: number, sharedMs = 10) {
   builder.journey(30, builder.routine("second", builder.call(shared)));
   for (let other = 0; other < others; other++) {
     const databaseCall = builder.call(builder.server(`store ${other}`, { serviceMs: 2 }));
-    builder.journey(1 + other, builder.server(`own ${other}`, { serviceMs: 1 }, databaseCall), [{ percentile: 99, ms: 100 }]);
+    builder.journey(1 + other, builder.server(`own ${other}`, { serviceMs: 1 }, databaseCall), [
+      { percentile: 99, ms: 100 },
+    ]);
   }
   const prepared = prepareModel(builder.build());
   if (!prepared.ok) throw new Error("unbounded");

@@ -22,7 +22,10 @@ function stability(model: PreparedModel): RetryStability | null {
 function buildRetryModel(timeout: number, retries: number, overrides: object = {}): PreparedModel {
   const builder = new ModelBuilder();
   const server = builder.server("server", { serviceMs: 1000 });
-  builder.journey(0.1, builder.routine("api", builder.call(server, { timeoutMs: timeout * 1000, retries, ...overrides })));
+  builder.journey(
+    0.1,
+    builder.routine("api", builder.call(server, { timeoutMs: timeout * 1000, retries, ...overrides })),
+  );
   return prepareOrThrow(builder);
 }
 

@@ -47,7 +47,10 @@ describe("overloaded models on which fixed-point iteration oscillates", () => {
     const stationAt = (station: number | undefined) => solution.stations[station ?? -1];
     expect(solution.warnings).toEqual([]);
     // Every disk request comes through one of the callers and blocks a worker equally long, so throughput splits 5:8.
-    const [firstRate, secondRate] = [stationAt(first)?.completedPerSecond ?? 0, stationAt(second)?.completedPerSecond ?? 0];
+    const [firstRate, secondRate] = [
+      stationAt(first)?.completedPerSecond ?? 0,
+      stationAt(second)?.completedPerSecond ?? 0,
+    ];
     expect(firstRate + secondRate).toBeCloseTo(stationAt(disk)?.arrivalsPerSecond ?? 0, 4);
     expect(firstRate / secondRate).toBeCloseTo(5 / 8, 5);
     expect(stationAt(disk)?.saturated).toBe(false);

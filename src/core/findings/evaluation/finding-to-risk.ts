@@ -76,7 +76,8 @@ function editsReplicaSet({ edit }: Fix): boolean {
 /** Computes the fraction used of the worst-affected journey's error budget, or of the monthly cost budget. */
 function computeBudgetUse(failureImpact: FailureImpact, design: DesignFacts, component: NodeFacts | null): BudgetUse {
   const affectedJourneys =
-    failureImpact.journeys ?? new Map((component?.visits ?? []).map(({ journey, share: fraction }) => [journey.id, fraction]));
+    failureImpact.journeys ??
+    new Map((component?.visits ?? []).map(({ journey, share: fraction }) => [journey.id, fraction]));
   let overall = Math.max(0, failureImpact.overspent ?? 0);
   let userSet = overall;
   for (const [id, fraction] of affectedJourneys) {

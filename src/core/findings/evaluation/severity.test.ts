@@ -17,10 +17,17 @@ interface Options {
 
 /** A client that writes through a chain of components with the IDs a, b, c, and so on. */
 function chain(ratePerSecond: number, components: readonly object[], { requirements, lastEdge }: Options = {}): Design {
-  const nodes = [{ id: "client", kind: "client" }, ...components.map((node, index) => ({ id: "abcdefg"[index], ...node }))];
+  const nodes = [
+    { id: "client", kind: "client" },
+    ...components.map((node, index) => ({ id: "abcdefg"[index], ...node })),
+  ];
   const edges = nodes
     .slice(1)
-    .map(({ id }, index) => ({ source: nodes[index]?.id, target: id, ...(index === components.length - 1 && lastEdge) }));
+    .map(({ id }, index) => ({
+      source: nodes[index]?.id,
+      target: id,
+      ...(index === components.length - 1 && lastEdge),
+    }));
   const journeys = [{ id: "j", source: "client", operation: "write", ratePerSecond }];
   const file = JSON.stringify({ format: "plimsoll", version: 1, requirements, nodes, edges, journeys });
   const design = readDesignFile(file, kindDirectory);
@@ -38,7 +45,11 @@ function riskOf(design: Design, rule: string): Risk | undefined {
   return analyze(design).risks.find((risk) => risk.rule === rule);
 }
 
-const newComponent = (kind: string, settings: object = {}, guessed: object = {}): object => ({ kind, settings, guessed });
+const newComponent = (kind: string, settings: object = {}, guessed: object = {}): object => ({
+  kind,
+  settings,
+  guessed,
+});
 const saturated = "structure.saturated";
 
 describe("overload severity", () => {
@@ -95,7 +106,8 @@ describe("overload severity", () => {
   });
 
   it("is medium for a vendor quota until the user confirms it", () => {
-    const provider = (guessed: object) => chain(300, [newComponent("payment-provider", { rateLimitPerSecond: 100 }, guessed)]);
+    const provider = (guessed: object) =>
+      chain(300, [newComponent("payment-provider", { rateLimitPerSecond: 100 }, guessed)]);
     expect(riskOf(provider({ rateLimitPerSecond: "product" }), "external.rate-limited")).toMatchObject({
       severity: "medium",
       title: "a gets 300 req/s; the default quota is 100",

@@ -66,7 +66,11 @@ const separateDataKeywords = tokenize(
 function guessSeparateCaches({ node, calls, hasReads }: Visit): void {
   const caches = calls.filter(({ target }) => target.role === "cache");
   if (!hasReads || node.role !== "server" || caches.length === 0) return;
-  if (!caches.every(({ target, label }) => hasAny(target.name, separateDataKeywords) || hasAny(label, separateDataKeywords)))
+  if (
+    !caches.every(
+      ({ target, label }) => hasAny(target.name, separateDataKeywords) || hasAny(label, separateDataKeywords),
+    )
+  )
     return;
   for (const edge of calls) {
     if (isStore(edge.target) && !hasAny(edge.target.name, separateDataKeywords) && isUndecided(edge))

@@ -40,7 +40,8 @@ describe.each(variants)("a node %s", (variant, segmentsOf) => {
 
   test("shows every component type's title in full at every detail level", () => {
     for (const { title } of catalog.values())
-      for (const size of sizes) expect(withoutSpaces(visibleLines(segmentsOf(title), size))).toBe(withoutSpaces([title]));
+      for (const size of sizes)
+        expect(withoutSpaces(visibleLines(segmentsOf(title), size))).toBe(withoutSpaces([title]));
   });
 
   test.each([

@@ -27,7 +27,11 @@ const { besideIcon: medium, alone: small, aloneLarge: smallest, sketched } = nam
 export function segmentNameWithMetrics(name: string, metricText: string | null) {
   const { lines, metricLine } = layoutNodeName(name, metricText);
   const fullArea = areaNextToMetric(metricText, metricLine);
-  return { pieces: segmentName(name, { whole: fullArea, medium, small, least: smallest }), figureLine: metricLine, lines: lines.length };
+  return {
+    pieces: segmentName(name, { whole: fullArea, medium, small, least: smallest }),
+    figureLine: metricLine,
+    lines: lines.length,
+  };
 }
 
 export function segmentPlainName(name: string): readonly NameSegment[] {

@@ -75,7 +75,9 @@ describe("buildAnimationLegs", () => {
       ],
       1010,
     );
-    const starts = buildAnimationLegs(parallel, 1, edgeIdBetween).filter(({ at }) => at.type === "edge" && !at.isReturn);
+    const starts = buildAnimationLegs(parallel, 1, edgeIdBetween).filter(
+      ({ at }) => at.type === "edge" && !at.isReturn,
+    );
     expect(starts.map(({ from }) => from)).toEqual([0, 0]);
   });
 
@@ -87,7 +89,9 @@ describe("buildAnimationLegs", () => {
       ],
       1020,
     );
-    expect(buildAnimationLegs(late, 1, edgeIdBetween).map(({ at, failed }) => [at.type, failed])).toEqual([["edge", true]]);
+    expect(buildAnimationLegs(late, 1, edgeIdBetween).map(({ at, failed }) => [at.type, failed])).toEqual([
+      ["edge", true],
+    ]);
   });
 
   test("infers the edges of plain calls and splits the network time between request and response", () => {

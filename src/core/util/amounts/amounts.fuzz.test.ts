@@ -17,7 +17,12 @@ const seeded = { seed: 20_261_222, numRuns: 500 };
 const amount = fc.double({ min: 1e-3, max: 1e14, noNaN: true });
 
 /** Each row has a formatter, the field that parses its output, and the factor that converts to the field's unit. */
-const formatters: readonly (readonly [name: string, write: (value: number) => string, AmountField, perValue: number])[] = [
+const formatters: readonly (readonly [
+  name: string,
+  write: (value: number) => string,
+  AmountField,
+  perValue: number,
+])[] = [
   ["a number", (value) => formatNumber(value), {}, 1],
   ["a count", (value) => formatCount(value), {}, 1],
   ["a rate", (value) => formatRate(value), { unit: "/s" }, 1],

@@ -2,7 +2,7 @@ import { type ReactNode, type Ref, useId } from "react";
 import { useIsReadOnly } from "#src/editor/ui-store/use-session.ts";
 import { Badge } from "#src/editor/widgets/badge.tsx";
 import styles from "./assumptions.module.css";
-import places from "./places.module.css";
+import places from "./tabs.module.css";
 
 interface AssumptionSectionProps {
   readonly title: string;

@@ -11,9 +11,9 @@ import { formatMoney } from "#src/core/util/format.ts";
 import { createMetricCells } from "#src/editor/shared/metric-cells.tsx";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
 import { CostBars } from "../cost-tables.tsx";
-import styles from "./places.module.css";
 import { SectionBlock } from "./section-block.tsx";
 import { DetailPageLinks, TabFrame } from "./tab-frame.tsx";
+import styles from "./tabs.module.css";
 
 const maxItems = 3;
 

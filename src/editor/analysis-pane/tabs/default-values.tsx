@@ -8,7 +8,7 @@ import pane from "../pane.module.css";
 import type { SupportingAnalysisState } from "../use-supporting-analysis.ts";
 import { AssumptionSection } from "./assumption-section.tsx";
 import { DefaultValueRow } from "./default-value-row.tsx";
-import styles from "./places.module.css";
+import styles from "./tabs.module.css";
 
 const keyOf = ({ of, id, setting }: KeyAssumption): string => `${of} ${id} ${setting}`;
 

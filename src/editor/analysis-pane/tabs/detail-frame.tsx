@@ -2,7 +2,7 @@ import { ChevronLeft } from "lucide-react";
 import type { ReactNode } from "react";
 import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { type DetailPage, detailPages, pageTitle } from "./pages.ts";
-import styles from "./places.module.css";
+import styles from "./tabs.module.css";
 
 interface DetailFrameProps {
   readonly page: DetailPage;

@@ -15,9 +15,9 @@ import { useStableRisks } from "../use-stable-risks.ts";
 import { FindingItem } from "./finding-item.tsx";
 import findings from "./findings.module.css";
 import { OutageBars } from "./outage-bars.tsx";
-import styles from "./places.module.css";
 import { SectionBlock } from "./section-block.tsx";
 import { DetailPageLinks, TabFrame } from "./tab-frame.tsx";
+import styles from "./tabs.module.css";
 
 const maxPerGroup = 3;
 

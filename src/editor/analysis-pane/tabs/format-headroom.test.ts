@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { clientApiStore, analyzeFile } from "#tests/support/editor/report.ts";
+import { analyzeFile, clientApiStore } from "#tests/support/editor/report.ts";
 import { formatHeadroom } from "./format-headroom.ts";
 
 function headroomOf(file: Readonly<Record<string, unknown>>, load = 1): ReturnType<typeof formatHeadroom> {

@@ -12,7 +12,7 @@ import { isolateRtl } from "#src/editor/widgets/isolate-rtl.tsx";
 import { NumberField } from "#src/editor/widgets/number-field.tsx";
 import { AssumptionSection } from "./assumption-section.tsx";
 import styles from "./assumptions.module.css";
-import places from "./places.module.css";
+import places from "./tabs.module.css";
 import { usePagedRows } from "./use-paged-rows.tsx";
 
 interface GuessListProps {

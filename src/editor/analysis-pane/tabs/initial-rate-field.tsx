@@ -6,7 +6,7 @@ import { findSingleRates } from "#src/core/inference/rules/single-rate.ts";
 import { findLikelySource } from "#src/editor/shared/likely-source.ts";
 import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { NumberField } from "#src/editor/widgets/number-field.tsx";
-import styles from "./places.module.css";
+import styles from "./tabs.module.css";
 
 interface InitialRateFieldProps {
   readonly design: Design;

@@ -8,7 +8,7 @@ import { formatDurationMs, formatNumber, formatPercent } from "#src/core/util/fo
 import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { FieldScope } from "#src/editor/widgets/field-store.ts";
 import { NumberField } from "#src/editor/widgets/number-field.tsx";
-import styles from "./places.module.css";
+import styles from "./tabs.module.css";
 
 const maxJourneys = 6;
 

@@ -4,8 +4,8 @@ import type { JourneyReport } from "#src/core/results/analysis-report.ts";
 import { formatDurationMs } from "#src/core/util/format.ts";
 import { useHighlight } from "../use-highlight.ts";
 import charts from "./charts.module.css";
-import styles from "./places.module.css";
 import { SectionBlock } from "./section-block.tsx";
+import styles from "./tabs.module.css";
 
 interface LatencySegment {
   /** The node ID, or null for an aggregate segment. */

@@ -2,7 +2,7 @@ import { ChevronRight } from "lucide-react";
 import type { PanePage } from "#src/editor/session/session.ts";
 import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { pageTitle } from "./pages.ts";
-import styles from "./places.module.css";
+import styles from "./tabs.module.css";
 
 /** Links to a detail page or another tab. */
 export function PageLink({ to }: { readonly to: PanePage }) {

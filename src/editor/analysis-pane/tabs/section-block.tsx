@@ -1,7 +1,7 @@
 import { type ReactNode, useId } from "react";
 import type { PanePage } from "#src/editor/session/session.ts";
 import { PageLink } from "./page-link.tsx";
-import styles from "./places.module.css";
+import styles from "./tabs.module.css";
 
 interface SectionBlockProps {
   readonly title: string;

@@ -20,10 +20,10 @@ import { findJourneysNearestSlo } from "../worst-slo.ts";
 import { FindingLink } from "./finding-link.tsx";
 import findings from "./findings.module.css";
 import { hasVerdict } from "./has-verdict.ts";
-import styles from "./places.module.css";
 import { PreliminarySummary } from "./preliminary-summary.tsx";
 import { SectionBlock } from "./section-block.tsx";
 import { DetailPageLinks, TabFrame } from "./tab-frame.tsx";
+import styles from "./tabs.module.css";
 import { useExpandedFinding } from "./use-expanded-finding.ts";
 
 const maxBottlenecks = 3;

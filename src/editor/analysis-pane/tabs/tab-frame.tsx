@@ -3,7 +3,7 @@ import type { TopLevelPage } from "#src/editor/session/session.ts";
 import { isolateRtl } from "#src/editor/widgets/isolate-rtl.tsx";
 import { PageLink } from "./page-link.tsx";
 import { detailPagesOf } from "./pages.ts";
-import styles from "./places.module.css";
+import styles from "./tabs.module.css";
 
 interface TabFrameProps {
   /** One sentence without a final period. */

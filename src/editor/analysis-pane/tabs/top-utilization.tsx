@@ -9,7 +9,7 @@ import { createMetricCells } from "#src/editor/shared/metric-cells.tsx";
 import { Gauge } from "#src/editor/widgets/gauge.tsx";
 import { useHighlight } from "../use-highlight.ts";
 import charts from "./charts.module.css";
-import styles from "./places.module.css";
+import styles from "./tabs.module.css";
 
 const maxNodes = 3;
 

@@ -10,9 +10,9 @@ import { useSession } from "#src/editor/ui-store/use-session.ts";
 import { useCachedSensitivity, useHasRanges } from "../use-sensitivity.ts";
 import { InitialRateField } from "./initial-rate-field.tsx";
 import { JourneyRates } from "./journey-rates.tsx";
-import styles from "./places.module.css";
 import { SectionBlock } from "./section-block.tsx";
 import { DetailPageLinks, TabFrame } from "./tab-frame.tsx";
+import styles from "./tabs.module.css";
 
 /** The Traffic tab's main page. */
 export function TrafficOverview() {

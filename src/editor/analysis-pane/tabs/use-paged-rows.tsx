@@ -1,5 +1,5 @@
 import { type ReactNode, useState } from "react";
-import styles from "./places.module.css";
+import styles from "./tabs.module.css";
 
 /** A large design has hundreds of assumptions, and their lists render again at each step of the load slider. */
 const pageSize = 20;

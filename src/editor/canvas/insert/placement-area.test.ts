@@ -29,7 +29,10 @@ function addNodes(
     const from = boxes.get(caller);
     if (from === undefined) throw new Error(`Node ${caller} doesn't exist`);
     const direction = chooseNextDirection(toolsWith(frame, boxes), caller);
-    boxes.set(String(index), { ...findFreePositionNextTo([...boxes.values()], from, direction, nodeSize), ...nodeSize });
+    boxes.set(String(index), {
+      ...findFreePositionNextTo([...boxes.values()], from, direction, nodeSize),
+      ...nodeSize,
+    });
   }
   return [...boxes.values()];
 }

@@ -4,7 +4,7 @@ import type { ComponentChoice } from "#src/core/component-api/component-search.t
 import { productName } from "#src/core/component-api/product-name.ts";
 import type { Position } from "#src/core/design/document.ts";
 import { kindIcons } from "#src/editor/shared/kind-assets.ts";
-import { pendingComponent, initialNodeSize } from "#src/editor/shared/node-creation.ts";
+import { initialNodeSize, pendingComponent } from "#src/editor/shared/node-creation.ts";
 import { touchDropSlice } from "#src/editor/ui-store/handler-slices.ts";
 import { usePublish } from "#src/editor/ui-store/ui-store.ts";
 import { useSession } from "#src/editor/ui-store/use-session.ts";

@@ -1,7 +1,7 @@
 import { useMemo } from "react";
 import { type Action, alwaysEnabled } from "#src/editor/session/actions.ts";
 import type { SessionState } from "#src/editor/session/session.ts";
-import { pendingComponent, isCallable, selectedCaller } from "#src/editor/shared/node-creation.ts";
+import { isCallable, pendingComponent, selectedCaller } from "#src/editor/shared/node-creation.ts";
 import { showFindingsOf } from "#src/editor/ui-store/pane-slices.ts";
 import { useRegisteredActions } from "#src/editor/ui-store/use-session.ts";
 import type { CanvasTools } from "../canvas-context.ts";

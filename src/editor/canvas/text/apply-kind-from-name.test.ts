@@ -12,7 +12,8 @@ function sessionAfterRename(text: string, id: string, name: string, isNew = true
   return session;
 }
 
-const kindOf = (session: ReturnType<typeof sessionAfterRename>, id: string) => session.store.getState().design.nodes.get(id)?.kind;
+const kindOf = (session: ReturnType<typeof sessionAfterRename>, id: string) =>
+  session.store.getState().design.nodes.get(id)?.kind;
 
 test("sets a new component's type from its name, and undo keeps the name", () => {
   const session = sessionAfterRename("service (service)", "service", "seat cache");

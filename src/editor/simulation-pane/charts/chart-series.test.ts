@@ -72,7 +72,10 @@ describe("simulation chart series", () => {
     const points = [point(0, {}, 3), point(1, {}, 7)];
     const nameOf = (id: string) => `Node ${id}`;
     expect(nodeSeries(points, "queueLength", nameOf).series.map(({ label }) => label)).toEqual(["Node a"]);
-    expect(nodeSeries(points, "utilization", nameOf).series.map(({ label }) => label)).toEqual(["Node a", "Node cache"]);
+    expect(nodeSeries(points, "utilization", nameOf).series.map(({ label }) => label)).toEqual([
+      "Node a",
+      "Node cache",
+    ]);
     expect(nodeSeries(points, "hitRatio", nameOf).series[0]?.values).toEqual([0.8, 0.8]);
   });
 

@@ -8,7 +8,7 @@ import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import type { StoredDesign } from "#src/core/design/file/stored-design.ts";
 import { testKinds } from "#tests/support/design/sample-designs.ts";
-import { testJpeg, testPng, designWithImages } from "#tests/support/design/sample-images.ts";
+import { designWithImages, testJpeg, testPng } from "#tests/support/design/sample-images.ts";
 import { maxBackupBytes } from "./backup-format.ts";
 import { isBackup, openBackup } from "./read-backup.ts";
 import { createBackupWriter } from "./write-backup.ts";
@@ -118,9 +118,20 @@ describe("a backup archive", () => {
     const now = designWithImages(testPng());
     const before = designWithImages(testPng(), testJpeg());
     const printWithImageRefs = (source: Design) => printDesignFile(replaceImagesWithRefs(source));
-    const versions = [1, 2].map((revision) => ({ revision, savedAtMs: null, name: null, text: printWithImageRefs(before) }));
+    const versions = [1, 2].map((revision) => ({
+      revision,
+      savedAtMs: null,
+      name: null,
+      text: printWithImageRefs(before),
+    }));
     const pictures = imageDataByRef(before.images.values());
-    const design = { ...storedDesign("a", "Design"), name: now.name, text: printWithImageRefs(now), versions, pictures };
+    const design = {
+      ...storedDesign("a", "Design"),
+      name: now.name,
+      text: printWithImageRefs(now),
+      versions,
+      pictures,
+    };
     const bytes = backupOf([design]);
     const files = unzipSync(bytes);
     const intact = readDesignFile(strFromU8(files["designs/a.plimsoll.json"] ?? new Uint8Array()), testKinds);

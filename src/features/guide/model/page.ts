@@ -1,4 +1,4 @@
-import type { ExperimentOptions } from "#src/core/what-if/remedy-experiment.ts";
+import type { ExperimentOptions } from "#src/core/what-if/optimization-experiment.ts";
 import type { Selection } from "./selection/selection.ts";
 import type { SourceId } from "./sources.ts";
 import type { WorkedExampleId } from "./worked-examples.ts";

@@ -82,7 +82,8 @@ test("every page ranks in the top 3 for its title and in the top 6 for each keyw
 });
 
 test("search matches prefixes and tolerates typos", () => {
-  for (const query of ["cach", "cachi", "cachin", "ＣＡＣＨＥＳ", "cahcing"]) expect(topPageId(query), query).toBe("cache");
+  for (const query of ["cach", "cachi", "cachin", "ＣＡＣＨＥＳ", "cahcing"])
+    expect(topPageId(query), query).toBe("cache");
   expect(topPageId("pubsub")).toBe("pub-sub");
   expect(topPageId("monolyth")).toBe("monolith");
   expect(findStrongGuideMatches("monolyth")).toEqual([]);

@@ -1,7 +1,7 @@
 import { useEffect, useState } from "react";
 import { catalog } from "#library/catalog.ts";
 import { inSentence } from "#src/core/util/format.ts";
-import type { OptimizationExperiment } from "#src/core/what-if/remedy-experiment.ts";
+import type { OptimizationExperiment } from "#src/core/what-if/optimization-experiment.ts";
 import { setPreview } from "#src/editor/ui-store/canvas-slices.ts";
 import { useAction, useIsReadOnly, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";

@@ -1,6 +1,6 @@
 import { utilizationTarget } from "#src/core/results/analysis-report.ts";
 import { formatUtilization } from "#src/core/util/format.ts";
-import type { OptimizationExperiment } from "#src/core/what-if/remedy-experiment.ts";
+import type { OptimizationExperiment } from "#src/core/what-if/optimization-experiment.ts";
 import { explainExperiment } from "#src/features/guide/model/experiments/describe-experiment.ts";
 import { optimizations } from "#src/features/guide/model/experiments/optimizations.ts";
 import styles from "./experiment-chart.module.css";

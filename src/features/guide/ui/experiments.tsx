@@ -1,7 +1,7 @@
 import { type ReactNode, useEffect } from "react";
 import { nodeName } from "#src/core/design/names.ts";
 import { capitalize, formatUtilization } from "#src/core/util/format.ts";
-import type { ExperimentOptions, OptimizationExperiment } from "#src/core/what-if/remedy-experiment.ts";
+import type { ExperimentOptions, OptimizationExperiment } from "#src/core/what-if/optimization-experiment.ts";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Skeleton } from "#src/editor/widgets/skeleton.tsx";
 import {

@@ -100,7 +100,11 @@ function watchRecovery(session: Session, log: InterviewLog, evaluator: LiveEvalu
       const { round } = log.store.getState();
       const thrown = findActiveCurveball(round);
       if (!isFresh || thrown === null || thrown.recoveredAtMs !== null || round.endedAtMs !== null) return;
-      if (evaluation?.curveball?.id !== thrown.curveball.id || evaluation.curveball.holds !== true || !canWrite(session))
+      if (
+        evaluation?.curveball?.id !== thrown.curveball.id ||
+        evaluation.curveball.holds !== true ||
+        !canWrite(session)
+      )
         return;
       flush();
       const edits = eventsOf(log.store.getState().recording.events, "design");

@@ -20,7 +20,11 @@ function rows(saves: readonly Save[]): readonly (readonly number[])[] {
   const versions = saves.map(({ changeType = "changed", changeCount = 1, name, minutesAfter = 1 }, index): Version => {
     const savedAtMs = at;
     at -= minutesAfter * minute;
-    const changes = Array.from({ length: changeCount }, (_, changeIndex) => ({ changeType, text: `${changeIndex}`, elementIds: [] }));
+    const changes = Array.from({ length: changeCount }, (_, changeIndex) => ({
+      changeType,
+      text: `${changeIndex}`,
+      elementIds: [],
+    }));
     return { revision: index, savedAtMs, name: name ?? null, changes, analysis: null, problem: null };
   });
   return groupSaves(versions, noon).map((row) => row.map(({ revision }) => revision));

@@ -103,7 +103,9 @@ test("guesses replication for a dotted line between databases of one type", () =
 });
 
 test("connects to every server of a subgraph, and adds a note", () => {
-  const { edges, notes } = importChart("lb --> pool\nsubgraph pool [Servers]\na[Server A]\nb[Server B]\nc[Server C]\nend");
+  const { edges, notes } = importChart(
+    "lb --> pool\nsubgraph pool [Servers]\na[Server A]\nb[Server B]\nc[Server C]\nend",
+  );
   expect([...edges.values()].map(({ target }) => target)).toEqual(["server-a", "server-b", "server-c"]);
   expect(notes).toEqual(["The connection to Servers applies to 3 members: Server A, Server B, and Server C."]);
 });

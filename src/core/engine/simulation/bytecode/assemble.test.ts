@@ -36,7 +36,15 @@ describe("assemble", () => {
     const code = codeOf(
       sequenceOf(workOf(0, 5), delayOf(2), workOf(1, 5), { op: "call", call: 0 }, { op: "send", call: 0 }),
     );
-    expect(listInstructions(code, code.entries[0] ?? 0)).toEqual(["enter", "work", "delay", "work", "call", "send", "done"]);
+    expect(listInstructions(code, code.entries[0] ?? 0)).toEqual([
+      "enter",
+      "work",
+      "delay",
+      "work",
+      "call",
+      "send",
+      "done",
+    ]);
     expect(code.distributions).toEqual([
       { meanMs: 5, variability: 1 },
       { meanMs: 2, variability: 0 },
@@ -71,7 +79,11 @@ describe("assemble", () => {
     const outer = listInstructions(held, held.entries[0] ?? 0);
     expect(outer.filter((name) => name === "hold")).toHaveLength(1);
     expect(outer).toContain("block");
-    const nestedRepeat: Program = { op: "repeat", meanCalls: 2, step: { op: "repeat", meanCalls: 3, step: delayOf(1) } };
+    const nestedRepeat: Program = {
+      op: "repeat",
+      meanCalls: 2,
+      step: { op: "repeat", meanCalls: 3, step: delayOf(1) },
+    };
     expect(listInstructions(codeOf(nestedRepeat), codeOf(nestedRepeat).entries[0] ?? 0)).toEqual([
       "enter",
       "repeat",

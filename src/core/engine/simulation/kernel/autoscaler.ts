@@ -1,5 +1,5 @@
-import { Doubles, wholeOf } from "./machine-words.ts";
 import type { PlanReader } from "./plan-reader.ts";
+import { Doubles, wholeOf } from "./typed-arrays.ts";
 
 /** These are the Kubernetes defaults ("Horizontal Pod Autoscaling," Kubernetes documentation, 2024). */
 const PERIOD_MS: number = 15_000;

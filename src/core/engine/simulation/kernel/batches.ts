@@ -1,18 +1,18 @@
 import * as eventCode from "./event-codes.ts";
 import type { Frame } from "./frame.ts";
 import * as frameState from "./frame-states.ts";
-import { begin, canStart, openSpan, takeNext } from "./lines.ts";
 import type { Machine } from "./machine.ts";
 import type { ServerGroup, WaitQueue } from "./server-group.ts";
 import * as spanType from "./span-types.ts";
-import type { StationPlace } from "./station-place.ts";
+import type { StationState } from "./station-state.ts";
+import { begin, canStart, openSpan, takeNext } from "./wait-queues.ts";
 
 /**
  * Starts batches on the group's idle servers. A full batch starts immediately, and a partial batch starts when its
  * oldest request has waited for the linger time. A batch of k items takes the fixed time plus k times the per-item
  * time.
  */
-export function tryBatch(machine: Machine, station: StationPlace, group: ServerGroup): void {
+export function tryBatch(machine: Machine, station: StationState, group: ServerGroup): void {
   const queue = station.queueOf(group);
   while (canStart(station, group) && queue.waiting > 0) {
     const readyMs = queue.head!.since + station.batchLingerMs;
@@ -25,19 +25,19 @@ export function tryBatch(machine: Machine, station: StationPlace, group: ServerG
 }
 
 /** Schedules the queue's single linger event for the time when its oldest request has waited long enough. */
-function scheduleLinger(machine: Machine, station: StationPlace, queue: WaitQueue, readyMs: number): void {
+function scheduleLinger(machine: Machine, station: StationState, queue: WaitQueue, readyMs: number): void {
   if (queue.lingerEvent >= 0) machine.queue.cancel(queue.lingerEvent, station.index);
   queue.lingerEvent = machine.queue.schedule(readyMs, eventCode.linger, station.index, queue.index);
 }
 
 /** Handles the end of a queue's linger time: any idle group that serves the queue starts a partial batch. */
-export function onLingerExpired(machine: Machine, station: StationPlace, queueIndex: i32): void {
+export function onLingerExpired(machine: Machine, station: StationState, queueIndex: i32): void {
   station.queues[queueIndex]!.lingerEvent = -1;
   if (station.queueCount > 1) tryBatch(machine, station, station.groups[queueIndex]!);
   else for (let group = 0; group < station.groupCount; group++) tryBatch(machine, station, station.groups[group]!);
 }
 
-function startBatch(machine: Machine, station: StationPlace, group: ServerGroup, queue: WaitQueue): void {
+function startBatch(machine: Machine, station: StationState, group: ServerGroup, queue: WaitQueue): void {
   let leader: Frame | null = null;
   let last: Frame | null = null;
   let items = 0;
@@ -62,7 +62,7 @@ function startBatch(machine: Machine, station: StationPlace, group: ServerGroup,
   leader.event = machine.queue.schedule(endMs, eventCode.served, leader.reference, 1);
 }
 
-function batchTimeMs(machine: Machine, station: StationPlace, distribution: i32, items: i32): number {
+function batchTimeMs(machine: Machine, station: StationState, distribution: i32, items: i32): number {
   const sampler = machine.samplers[distribution]!;
   if (sampler.meanMs === 0) return 0;
   const slowFactor = station.edge < 0 ? station.node.slowFactor : 1;

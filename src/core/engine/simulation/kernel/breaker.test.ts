@@ -83,7 +83,8 @@ describe("circuit breaker", () => {
             const window = list.filter(({ at }) => at > now - overrides.windowMs);
             const failures = window.filter((result) => result.failed).length;
             breaker.record(now, failed, now);
-            const opens = window.length >= overrides.minimumCalls && failures >= overrides.failureRatio * window.length - 1e-9;
+            const opens =
+              window.length >= overrides.minimumCalls && failures >= overrides.failureRatio * window.length - 1e-9;
             expect(breaker.state === breakerState.open).toBe(opens);
             if (opens) return;
           }

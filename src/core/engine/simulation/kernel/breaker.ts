@@ -1,6 +1,6 @@
 import * as breakerState from "./breaker-states.ts";
-import { Doubles, Words } from "./machine-words.ts";
 import type { PlanReader } from "./plan-reader.ts";
+import { Doubles, Int32s } from "./typed-arrays.ts";
 
 const INITIAL_CAPACITY = 64;
 /** Absorbs rounding error when the failure count is compared with the threshold. */
@@ -42,7 +42,7 @@ export class BreakerState {
 
   /** A ring buffer of call results: the completion time, and whether the call failed. */
   private times: Doubles = new Doubles(INITIAL_CAPACITY);
-  private failures: Words = new Words(INITIAL_CAPACITY);
+  private failures: Int32s = new Int32s(INITIAL_CAPACITY);
   private oldest: i32 = 0;
   private resultCount: i32 = 0;
   private failureCount: i32 = 0;
@@ -144,7 +144,7 @@ export class BreakerState {
   private grow(): void {
     const capacity = this.times.length;
     const times = new Doubles(2 * capacity);
-    const failures = new Words(2 * capacity);
+    const failures = new Int32s(2 * capacity);
     for (let index = 0; index < this.resultCount; index++) {
       times[index] = this.times[(this.oldest + index) % capacity]!;
       failures[index] = this.failures[(this.oldest + index) % capacity]!;

@@ -1,7 +1,7 @@
 import { ArrivalProcess } from "./arrival-process.ts";
-import { Doubles } from "./machine-words.ts";
 import type { PlanReader } from "./plan-reader.ts";
 import type { RandomStream } from "./random-stream.ts";
+import { Doubles } from "./typed-arrays.ts";
 
 const INITIAL_CAPACITY = 16;
 

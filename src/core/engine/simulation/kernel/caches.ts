@@ -1,10 +1,10 @@
-import type { CacheState } from "./cache-place.ts";
-import type { Lookup } from "./code.ts";
+import type { Lookup } from "./bytecode.ts";
+import type { CacheState } from "./cache-state.ts";
 import type { Frame } from "./frame.ts";
 import * as frameState from "./frame-states.ts";
 import type { Machine } from "./machine.ts";
 import { isColdRemappedKey } from "./moved-keys.ts";
-import type { NodeState } from "./node-place.ts";
+import type { NodeState } from "./node-state.ts";
 
 /**
  * Returns the next instruction after a lookup. Uses the cache contents if keys are tracked, and the hit ratio

@@ -43,7 +43,10 @@ const endTimesAndOutcomes = (plan: PartialPlan, timeMs: number) =>
 
 describe("simulated call", () => {
   it("spends half of the network round trip in each direction", () => {
-    const record = recordAfter({ ...callerAndCallee({ networkMs: 6 }, workOf(0, 10, 0), requestsAt(0)), tracedRequests: 1 }, 50);
+    const record = recordAfter(
+      { ...callerAndCallee({ networkMs: 6 }, workOf(0, 10, 0), requestsAt(0)), tracedRequests: 1 },
+      50,
+    );
     expect(record.traces[0]?.endedMs).toBe(16);
     expect(record.traces[0]?.spans.find(({ type }) => type === "service")).toMatchObject({ startMs: 3, endMs: 13 });
   });
@@ -61,7 +64,9 @@ describe("simulated call", () => {
   });
 
   it("leaves the callee's queue if canceled, but finishes service that has started", () => {
-    const plan = callerAndCallee({ timeoutMs: 15 }, workOf(0, 10, 0), requestsAt(0, 1, 2), { edge: { cancelsOnTimeout: true } });
+    const plan = callerAndCallee({ timeoutMs: 15 }, workOf(0, 10, 0), requestsAt(0, 1, 2), {
+      edge: { cancelsOnTimeout: true },
+    });
     const record = recordAfter(plan, 100);
     expect(record.stations[0]).toMatchObject({ departures: 2, busyIntegralMs: 20 });
     // The second call waits from 1 to 10 ms, and the third from 2 to 17 ms.
@@ -110,7 +115,10 @@ describe("simulated call", () => {
   it("waits a uniform time between 0 and the backoff if jitter is on", () => {
     const times = Array.from({ length: 2000 }, (_, index) => 1000 * index);
     const record = recordAfter(
-      { ...callerAndCallee({ retries: 1, backoffMs: 100, jitter: true }, reject, requestsAt(...times)), tracedRequests: 2000 },
+      {
+        ...callerAndCallee({ retries: 1, backoffMs: 100, jitter: true }, reject, requestsAt(...times)),
+        tracedRequests: 2000,
+      },
       2e6,
     );
     const pauses = record.traces.map(({ arrivedMs, endedMs }) => (endedMs ?? 0) - arrivedMs);
@@ -173,7 +181,10 @@ describe("simulated call", () => {
       ],
     };
     const run = (hedgeAfterMs: number | null) =>
-      recordAfter({ ...callerAndCallee({ hedgeAfterMs }, occasionallySlow, { ratePerSecond: 1000 }), tracedRequests: 1 }, 60_000);
+      recordAfter(
+        { ...callerAndCallee({ hedgeAfterMs }, occasionallySlow, { ratePerSecond: 1000 }), tracedRequests: 1 },
+        60_000,
+      );
     const plain = run(null).journeys[0]?.latencyMs;
     const hedged = run(5);
     const p99 = (sketch: typeof plain): number =>

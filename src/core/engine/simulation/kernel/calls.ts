@@ -1,21 +1,21 @@
 import type { BreakerState } from "./breaker.ts";
 import * as breakerState from "./breaker-states.ts";
-import type { CallState } from "./call-place.ts";
-import * as cause from "./causes.ts";
-import type { EdgeState } from "./edge-place.ts";
+import { dropAbandonedCalls, hangCall } from "./call-hangs.ts";
+import type { CallState } from "./call-state.ts";
+import type { EdgeState } from "./edge-state.ts";
 import * as eventCode from "./event-codes.ts";
+import * as cause from "./failure-causes.ts";
 import type { Frame } from "./frame.ts";
 import * as frameFlag from "./frame-flags.ts";
 import * as frameState from "./frame-states.ts";
-import * as logEventType from "./happenings.ts";
-import { cancelCall } from "./lines.ts";
+import * as logEventType from "./log-event-codes.ts";
 import type { Machine } from "./machine.ts";
-import { wholeOf } from "./machine-words.ts";
 import * as pendingKind from "./pending-kinds.ts";
 import type { PendingRecord } from "./pending-records.ts";
-import { dropAbandonedCalls, hangCall } from "./silence.ts";
 import * as spanType from "./span-types.ts";
+import { wholeOf } from "./typed-arrays.ts";
 import { beginVisit } from "./visits.ts";
+import { cancelCall } from "./wait-queues.ts";
 
 /** Flags for frames started by a message or a replicated write. */
 const ASYNC_FLAGS = frameFlag.message | frameFlag.apply;

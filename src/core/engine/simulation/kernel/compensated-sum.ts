@@ -1,4 +1,4 @@
-import type { Doubles } from "./machine-words.ts";
+import type { Doubles } from "./typed-arrays.ts";
 
 /** 2²⁷ + 1: splits a double into two halves of 26 bits (T. J. Dekker, Numerische Mathematik 18, 1971). */
 const SPLITTER: number = 134_217_729;

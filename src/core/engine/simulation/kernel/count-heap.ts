@@ -1,6 +1,6 @@
-import { growFloat64Array, growInt32Array } from "./longer-rows.ts";
-import { Doubles, Words } from "./machine-words.ts";
+import { growFloat64Array, growInt32Array } from "./grow-arrays.ts";
 import { nextCapacity } from "./slot-list.ts";
+import { Doubles, Int32s } from "./typed-arrays.ts";
 
 const INITIAL_CAPACITY = 16;
 
@@ -9,10 +9,10 @@ export class CountHeap {
   private size: i32 = 0;
   private updateCount: number = 0;
   /** Indexed by heap position. */
-  private slots: Words = new Words(INITIAL_CAPACITY);
+  private slots: Int32s = new Int32s(INITIAL_CAPACITY);
   // These arrays are indexed by slot.
-  private positions: Words = new Words(INITIAL_CAPACITY);
-  private counts: Words = new Words(INITIAL_CAPACITY);
+  private positions: Int32s = new Int32s(INITIAL_CAPACITY);
+  private counts: Int32s = new Int32s(INITIAL_CAPACITY);
   private orders: Doubles = new Doubles(INITIAL_CAPACITY);
 
   /** The slot with the lowest count, or −1 if the heap is empty. */

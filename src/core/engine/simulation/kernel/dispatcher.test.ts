@@ -37,7 +37,9 @@ function chiSquare(observed: readonly number[], weights: readonly number[]): num
   const total = observed.reduce((sum, count) => sum + count, 0);
   return weights.reduce((sum, weight, index) => {
     const expected = weight * total;
-    return expected === 0 ? sum + (observed[index] ?? 0) * 1e9 : sum + ((observed[index] ?? 0) - expected) ** 2 / expected;
+    return expected === 0
+      ? sum + (observed[index] ?? 0) * 1e9
+      : sum + ((observed[index] ?? 0) - expected) ** 2 / expected;
   }, 0);
 }
 
@@ -125,7 +127,9 @@ describe("load-based dispatch", () => {
     view.down.add(1);
     expect(countPicks(dispatcher, view, 100)).toEqual([0, 0, 100]);
     expect(chiSquare(countPicks(dispatcher, new FakeView([1, 0, 5, 0]), 20_000), [0, 0.5, 0, 0.5])).toBeLessThan(10.9);
-    expect(chiSquare(countPicks(dispatcher, new FakeView([0, 0, 0, 0]), 20_000), Array(4).fill(0.25))).toBeLessThan(16.3);
+    expect(chiSquare(countPicks(dispatcher, new FakeView([0, 0, 0, 0]), 20_000), Array(4).fill(0.25))).toBeLessThan(
+      16.3,
+    );
   });
 
   it("divides queue length by weight, and breaks ties by weight", () => {
@@ -140,7 +144,9 @@ describe("load-based dispatch", () => {
     const dispatcher = dispatcherOf("power-of-two", null, 4, stream());
     const observed = countPicks(dispatcher, new FakeView([4, 3, 2, 1]), 60_000);
     expect(chiSquare(observed, [0, 1 / 6, 1 / 3, 1 / 2])).toBeLessThan(13.8);
-    expect(chiSquare(countPicks(dispatcher, new FakeView([2, 2, 2, 2]), 60_000), Array(4).fill(0.25))).toBeLessThan(16.3);
+    expect(chiSquare(countPicks(dispatcher, new FakeView([2, 2, 2, 2]), 60_000), Array(4).fill(0.25))).toBeLessThan(
+      16.3,
+    );
   });
 
   it("picks the only healthy target under power-of-two", () => {

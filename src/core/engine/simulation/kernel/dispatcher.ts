@@ -1,7 +1,7 @@
 import * as policy from "./dispatch-policies.ts";
 import { hashedUniform } from "./hashes.ts";
-import { Doubles, wholeOf } from "./machine-words.ts";
 import type { RandomStream } from "./random-stream.ts";
+import { Doubles, wholeOf } from "./typed-arrays.ts";
 
 /** A dispatcher's view of its backends, which are indexed from 0. */
 export abstract class DispatchView {

@@ -1,6 +1,6 @@
 import type { Effect } from "./effect.ts";
-import { growList } from "./longer-rows.ts";
-import { List } from "./machine-words.ts";
+import { growList } from "./grow-arrays.ts";
+import { List } from "./typed-arrays.ts";
 
 const INITIAL_CAPACITY = 16;
 

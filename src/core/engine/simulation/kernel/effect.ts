@@ -1,5 +1,5 @@
-import type { Words } from "./machine-words.ts";
 import type { PlanReader } from "./plan-reader.ts";
+import type { Int32s } from "./typed-arrays.ts";
 
 /** A fault or other change that is injected into the simulation at a given time. */
 export class Effect {
@@ -17,7 +17,7 @@ export class Effect {
   /** The journey that a traffic effect applies to, or −1 for all journeys. */
   readonly journey: i32;
   /** The edges affected by a network partition. */
-  readonly edges: Words;
+  readonly edges: Int32s;
   /** True if a standby has replaced the failed instances. */
   isReplaced: boolean = false;
 

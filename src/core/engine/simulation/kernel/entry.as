@@ -1,11 +1,11 @@
 // The kernel's WebAssembly exports. Several runs can share one memory, and each is wrapped by a `CompiledRun`.
 import { Kernel } from "./kernel.ts";
-import { Doubles } from "./machine-words.ts";
+import { Doubles } from "./typed-arrays.ts";
 import { PlanReader } from "./plan-reader.ts";
 import { Tape } from "./tape.ts";
 
 /** Allocates a float64 array of `count` elements for the caller to fill. */
-export function room(count: i32): Doubles {
+export function allocate(count: i32): Doubles {
   return new Doubles(count);
 }
 
@@ -29,8 +29,8 @@ export function visits(kernel: Kernel): i32 {
   return kernel.machine.frames.live;
 }
 
-export function advance(kernel: Kernel, untilMs: f64, mostEvents: i32): bool {
-  return kernel.advance(untilMs, mostEvents);
+export function advance(kernel: Kernel, untilMs: f64, maxEvents: i32): bool {
+  return kernel.advance(untilMs, maxEvents);
 }
 
 export function startMeasuring(kernel: Kernel): void {
@@ -45,18 +45,18 @@ export function recover(kernel: Kernel, effect: Doubles): void {
   kernel.recover(new PlanReader(effect));
 }
 
-export function tellRecord(kernel: Kernel): Tape {
-  return kernel.tellRecord();
+export function encodeResults(kernel: Kernel): Tape {
+  return kernel.encodeResults();
 }
 
-export function tellCourse(kernel: Kernel): Tape {
-  return kernel.tellCourse();
+export function encodeTimeSeries(kernel: Kernel): Tape {
+  return kernel.encodeTimeSeries();
 }
 
-export function lengthOf(told: Tape): i32 {
-  return told.length;
+export function lengthOf(tape: Tape): i32 {
+  return tape.length;
 }
 
-export function placeOf(told: Tape): Doubles {
-  return told.values;
+export function addressOf(tape: Tape): Doubles {
+  return tape.values;
 }

@@ -130,7 +130,8 @@ describe("EventQueue", () => {
     queue.schedule(1, 0, eventCount, 0);
     expect(queue.next() && queue.first).toBe(eventCount);
     const misordered: number[] = [];
-    for (let label = 0; label < eventCount; label++) if (!(queue.next() && queue.first === label)) misordered.push(label);
+    for (let label = 0; label < eventCount; label++)
+      if (!(queue.next() && queue.first === label)) misordered.push(label);
     expect(misordered).toEqual([]);
   });
 

@@ -1,6 +1,6 @@
 import { Rung } from "./event-rung.ts";
-import { growInt32Array, growList } from "./longer-rows.ts";
-import { Doubles, doublesOver, List, prefetch, Words } from "./machine-words.ts";
+import { growInt32Array, growList } from "./grow-arrays.ts";
+import { Doubles, Int32s, List, prefetch, viewAsDoubles } from "./typed-arrays.ts";
 
 /** Each event occupies 32 contiguous bytes: its time as a double, followed by the int32 fields below. */
 const INT32_SHIFT = 3;
@@ -41,7 +41,7 @@ export class EventQueue {
   private currentOffset: i32 = 0;
 
   /** Event storage, indexed by slot. */
-  private fields: Words;
+  private fields: Int32s;
   private times: Doubles;
   private usedSlots: i32 = 0;
   private freeSlot: i32 = NONE;
@@ -50,7 +50,7 @@ export class EventQueue {
 
   /** The next events in descending order of time. */
   private readonly frontTimes: Doubles = new Doubles(FRONT_CAPACITY);
-  private readonly frontSlots: Words = new Words(FRONT_CAPACITY);
+  private readonly frontSlots: Int32s = new Int32s(FRONT_CAPACITY);
   private frontCount: i32 = 0;
   /** Events before this time belong in the front, and no event in the front is later. */
   private horizon: number = Number.POSITIVE_INFINITY;
@@ -62,9 +62,9 @@ export class EventQueue {
 
   /** @param capacity The initial capacity in events, 1 or more. */
   constructor(capacity: i32 = 64) {
-    const fields = new Words(capacity << INT32_SHIFT);
+    const fields = new Int32s(capacity << INT32_SHIFT);
     this.fields = fields;
-    this.times = doublesOver(fields);
+    this.times = viewAsDoubles(fields);
   }
 
   /** The number of pending events. */
@@ -353,6 +353,6 @@ export class EventQueue {
   private grow(): void {
     const fields = growInt32Array(this.fields, 2 * this.fields.length);
     this.fields = fields;
-    this.times = doublesOver(fields);
+    this.times = viewAsDoubles(fields);
   }
 }

@@ -1,4 +1,4 @@
-import { Words, wholeOf } from "./machine-words.ts";
+import { Int32s, wholeOf } from "./typed-arrays.ts";
 
 /** The mean number of events per bucket. */
 const PER_BUCKET = 4;
@@ -13,8 +13,8 @@ export class Rung {
   /** The first bucket that might be non-empty. */
   next: i32 = 0;
   /** The first and last event of each bucket, or −1 if the bucket is empty. */
-  heads: Words = new Words(0);
-  tails: Words = new Words(0);
+  heads: Int32s = new Int32s(0);
+  tails: Int32s = new Int32s(0);
   private span: number = 0;
 
   /** Resets the rung to cover `start` to `end`, with enough buckets for the given number of events. */
@@ -26,8 +26,8 @@ export class Rung {
     this.buckets = bucketCount < 2 ? 2 : bucketCount;
     this.next = 0;
     if (this.heads.length < this.buckets) {
-      this.heads = new Words(2 * this.buckets);
-      this.tails = new Words(2 * this.buckets);
+      this.heads = new Int32s(2 * this.buckets);
+      this.tails = new Int32s(2 * this.buckets);
     }
     this.heads.fill(NONE, 0, this.buckets);
   }

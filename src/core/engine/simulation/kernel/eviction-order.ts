@@ -1,10 +1,10 @@
 import { CountHeap } from "./count-heap.ts";
 import * as eviction from "./evictions.ts";
-import { growInt32Array } from "./longer-rows.ts";
-import { Words, wholeOf } from "./machine-words.ts";
+import { growInt32Array } from "./grow-arrays.ts";
 import type { RandomStream } from "./random-stream.ts";
 import { RequestCounts } from "./request-counts.ts";
 import { nextCapacity, SlotList } from "./slot-list.ts";
+import { Int32s, wholeOf } from "./typed-arrays.ts";
 
 /** A cache eviction policy. Entries are identified by slot, a small integer. */
 export abstract class EvictionPolicy {
@@ -109,8 +109,8 @@ const INITIAL_CAPACITY = 16;
 
 class RandomEviction extends EvictionPolicy {
   private readonly stream: RandomStream;
-  private slots: Words = new Words(INITIAL_CAPACITY);
-  private positions: Words = new Words(INITIAL_CAPACITY);
+  private slots: Int32s = new Int32s(INITIAL_CAPACITY);
+  private positions: Int32s = new Int32s(INITIAL_CAPACITY);
   private count: i32 = 0;
 
   constructor(stream: RandomStream) {

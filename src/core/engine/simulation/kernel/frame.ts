@@ -1,12 +1,12 @@
-import type { CacheState } from "./cache-place.ts";
-import type { CallState } from "./call-place.ts";
+import type { CacheState } from "./cache-state.ts";
+import type { CallState } from "./call-state.ts";
 import type { CancelToken } from "./cancel-tokens.ts";
 import * as frameState from "./frame-states.ts";
-import { referenceTo } from "./machine-words.ts";
-import type { NodeState } from "./node-place.ts";
+import type { NodeState } from "./node-state.ts";
 import type { PendingRecord } from "./pending-records.ts";
 import type { ServerGroup, WaitQueue } from "./server-group.ts";
-import type { StationPlace } from "./station-place.ts";
+import type { StationState } from "./station-state.ts";
+import { referenceTo } from "./typed-arrays.ts";
 
 /**
  * The resumable execution state of a visit or one of its branches. Frames are pooled, and `generation` distinguishes
@@ -32,7 +32,7 @@ export class Frame {
   /** The trace ID, or −1 if the request isn't traced. */
   trace: i32 = -1;
   /** The station at which the frame is queued or in service. */
-  station: StationPlace | null = null;
+  station: StationState | null = null;
   group: ServerGroup | null = null;
   /** The frame or pending record to notify on completion, if any. */
   caller: Frame | null = null;
@@ -59,7 +59,7 @@ export class Frame {
   /** The instance of the node's main station that serves the visit, or −1 if unknown. */
   instance: i32 = -1;
   /** The station at which the frame holds a server. */
-  heldStation: StationPlace | null = null;
+  heldStation: StationState | null = null;
 
   queue: WaitQueue | null = null;
   previous: Frame | null = null;

@@ -1,7 +1,7 @@
 import { Frame } from "./frame.ts";
 import * as frameState from "./frame-states.ts";
-import { growList } from "./longer-rows.ts";
-import { List, referred } from "./machine-words.ts";
+import { growList } from "./grow-arrays.ts";
+import { List, referred } from "./typed-arrays.ts";
 
 const INITIAL_CAPACITY = 256;
 

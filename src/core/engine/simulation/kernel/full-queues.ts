@@ -1,9 +1,9 @@
-import type { CallState } from "./call-place.ts";
-import * as cause from "./causes.ts";
+import type { CallState } from "./call-state.ts";
+import * as cause from "./failure-causes.ts";
 import type { Frame } from "./frame.ts";
 import * as frameState from "./frame-states.ts";
 import type { Machine } from "./machine.ts";
-import type { NodeState } from "./node-place.ts";
+import type { NodeState } from "./node-state.ts";
 
 /** Records a message rejected by a full queue. The rejection counts against the consumer, which holds the backlog. */
 export function recordQueueRejection(call: CallState): void {

@@ -1,4 +1,4 @@
-import { highWordOf, lowBitsOf, lowWordOf, productOf, unsignedOf, wholeOf } from "./machine-words.ts";
+import { highWordOf, lowBitsOf, lowWordOf, productOf, unsignedOf, wholeOf } from "./typed-arrays.ts";
 
 // These are the signed int32 forms of 0x9e3779b9 (2³² divided by the golden ratio) and of the MurmurHash3 finalizer
 // multipliers 0x85ebca6b and 0xc2b2ae35.

@@ -1,7 +1,7 @@
+import { A, B, CODE_SHIFT, ON_FAIL } from "./bytecode.ts";
 import { completeFetch, fetchFailed, isKeyed, isRefreshDue, joinFetch, resolveLookup, writeToCache } from "./caches.ts";
-import type { CallState } from "./call-place.ts";
-import * as cause from "./causes.ts";
-import { A, B, CODE_SHIFT, ON_FAIL } from "./code.ts";
+import type { CallState } from "./call-state.ts";
+import * as cause from "./failure-causes.ts";
 import type { Frame } from "./frame.ts";
 import * as frameFlag from "./frame-flags.ts";
 import * as frameState from "./frame-states.ts";

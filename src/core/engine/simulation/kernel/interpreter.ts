@@ -1,15 +1,14 @@
-import type { CallState } from "./call-place.ts";
+import { A, B, CODE_SHIFT, ON_FAIL } from "./bytecode.ts";
+import type { CallState } from "./call-state.ts";
 import { callPlain, callWithResilience, goBack, onAttemptEnded } from "./calls.ts";
-import * as cause from "./causes.ts";
-import { A, B, CODE_SHIFT, ON_FAIL } from "./code.ts";
 import * as eventCode from "./event-codes.ts";
+import * as cause from "./failure-causes.ts";
 import type { Frame } from "./frame.ts";
 import * as frameFlag from "./frame-flags.ts";
 import * as frameState from "./frame-states.ts";
 import { runRareInstruction } from "./instructions.ts";
 import { onBranchEnded } from "./joins.ts";
 import { requestEnded } from "./journeys.ts";
-import { closeSpan } from "./lines.ts";
 import type { Machine } from "./machine.ts";
 import { onDeliveryEnded, saveMissedApply } from "./messages.ts";
 import * as operation from "./operations.ts";
@@ -17,6 +16,7 @@ import * as pendingKind from "./pending-kinds.ts";
 import * as spanType from "./span-types.ts";
 import { arrive, refill } from "./stations.ts";
 import { visitEnded } from "./visits.ts";
+import { closeSpan } from "./wait-queues.ts";
 
 /** Runs `first` and then all other ready frames until every frame is suspended. */
 export function runReady(machine: Machine, first: Frame | null): void {

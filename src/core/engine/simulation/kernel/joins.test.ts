@@ -12,7 +12,11 @@ import type { Program } from "../../model/analysis-model.ts";
 
 const reject: Program = { op: "reject", probability: 1 };
 
-function singleNode(program: Program, journey: PartialPlan["journeys"][number], overrides: Partial<PartialPlan> = {}): PartialPlan {
+function singleNode(
+  program: Program,
+  journey: PartialPlan["journeys"][number],
+  overrides: Partial<PartialPlan> = {},
+): PartialPlan {
   return { nodes: [{}], routines: [{ node: 0, program }], journeys: [journey], ...overrides };
 }
 

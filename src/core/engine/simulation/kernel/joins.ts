@@ -1,11 +1,11 @@
-import type { Branches } from "./code.ts";
+import type { Branches } from "./bytecode.ts";
 import type { Frame } from "./frame.ts";
 import * as frameFlag from "./frame-flags.ts";
 import * as frameState from "./frame-states.ts";
 import type { Machine } from "./machine.ts";
-import { wholeOf } from "./machine-words.ts";
 import * as pendingKind from "./pending-kinds.ts";
 import type { PendingRecord } from "./pending-records.ts";
+import { wholeOf } from "./typed-arrays.ts";
 
 /**
  * Forks the branches. Returns false if no branch runs, so the frame can continue. The join completes after `needed`

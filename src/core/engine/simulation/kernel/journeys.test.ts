@@ -1,11 +1,11 @@
 import { describe, expect, it } from "vitest";
 import {
   delayOf,
-  resourcesInUse,
   type PartialPlan,
   recordAfter,
   replicationOf,
   requestsAt,
+  resourcesInUse,
   workOf,
 } from "#tests/support/engine/simulation-plans.ts";
 import type { TimedEffect } from "../plan.ts";
@@ -104,7 +104,10 @@ describe("open-loop requests", () => {
       startMs,
       endMs,
     });
-    const plan = { ...openLoop([doubleTraffic(0, 50), doubleTraffic(100, 200)]), journeys: [requestsAt(0, 100, 150, 200, 300)] };
+    const plan = {
+      ...openLoop([doubleTraffic(0, 50), doubleTraffic(100, 200)]),
+      journeys: [requestsAt(0, 100, 150, 200, 300)],
+    };
     // The arrivals at 0 and 150 ms are doubled. One that coincides with a later change counts once.
     expect(recordAfter(plan, 1000).journeys[0]?.offered).toBe(2 + 1 + 2 + 2 + 1);
   });

@@ -1,7 +1,7 @@
 import * as eventCode from "./event-codes.ts";
 import type { Frame } from "./frame.ts";
 import * as frameFlag from "./frame-flags.ts";
-import type { JourneyState } from "./journey-place.ts";
+import type { JourneyState } from "./journey-state.ts";
 import type { Machine } from "./machine.ts";
 import { beginVisit } from "./visits.ts";
 

@@ -1,22 +1,22 @@
 import { onLingerExpired } from "./batches.ts";
+import { failHungCall } from "./call-hangs.ts";
 import { callArrived, onHedgeTimer, onRetryTimer, onTimeout } from "./calls.ts";
-import * as cause from "./causes.ts";
-import { beginEffect, endEffect, endMatchingEffects, onPartitionDetected } from "./disturbances.ts";
 import { Effect } from "./effect.ts";
 import * as eventCode from "./event-codes.ts";
+import * as cause from "./failure-causes.ts";
+import { beginEffect, endEffect, endMatchingEffects, onPartitionDetected } from "./fault-injection.ts";
 import type { Frame } from "./frame.ts";
 import { onDelayEnded, resume, runReady } from "./interpreter.ts";
 import { applyLoadFactor, onArrival, onThinkTimeEnded } from "./journeys.ts";
-import { closeSpan, leaveLine } from "./lines.ts";
-import { completeFailover, onRebalanceEnded, updateDetectedHealth } from "./losses.ts";
 import { Machine } from "./machine.ts";
 import { onMessageVisible } from "./messages.ts";
+import { completeFailover, onRebalanceEnded, updateDetectedHealth } from "./outages.ts";
 import type { PlanReader } from "./plan-reader.ts";
 import { writeRecord, writeTimeSeries } from "./record-writer.ts";
 import { evaluateAutoscaler, onInstancesStarted } from "./scaling.ts";
-import { failHungCall } from "./silence.ts";
 import { finishBatch, finishService, finishShared } from "./stations.ts";
 import { Tape } from "./tape.ts";
+import { closeSpan, leaveLine } from "./wait-queues.ts";
 
 /**
  * The event loop for one run of a plan. All inputs and outputs are numeric, so it behaves identically in JavaScript and
@@ -98,13 +98,13 @@ export class Kernel {
     runReady(this.machine, null);
   }
 
-  tellRecord(): Tape {
+  encodeResults(): Tape {
     this.output.clear();
     writeRecord(this.machine, this.output);
     return this.output;
   }
 
-  tellCourse(): Tape {
+  encodeTimeSeries(): Tape {
     this.output.clear();
     writeTimeSeries(this.machine, this.output);
     return this.output;

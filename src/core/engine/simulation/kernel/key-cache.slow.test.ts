@@ -12,7 +12,12 @@ import { KeyPopularity } from "./key-popularity.ts";
 const BATCHES = 20;
 const stream = (purpose: string, replication = 0) => randomStream({ seed: 41, replication, owner: "cache", purpose });
 
-function cacheConfig(capacityKeys: number, keys: number, skew: number, overrides: Partial<CacheConfig> = {}): CacheConfig {
+function cacheConfig(
+  capacityKeys: number,
+  keys: number,
+  skew: number,
+  overrides: Partial<CacheConfig> = {},
+): CacheConfig {
   return {
     hitRatio: null,
     capacityKeys,
@@ -195,7 +200,9 @@ class NaiveCache {
     if (this.entries.length >= this.config.capacityKeys) {
       const minCount = Math.min(...this.entries.map((other) => this.countOf(other.key)));
       const victim =
-        this.config.eviction === "lfu" ? this.entries.find((other) => this.countOf(other.key) === minCount) : this.entries[0];
+        this.config.eviction === "lfu"
+          ? this.entries.find((other) => this.countOf(other.key) === minCount)
+          : this.entries[0];
       if (victim === undefined || (this.config.eviction === "lfu" && this.countOf(key) < minCount)) return;
       this.remove(victim.key);
     }

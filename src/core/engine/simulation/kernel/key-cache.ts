@@ -1,11 +1,11 @@
 import { createEvictionPolicy, type EvictionPolicy } from "./eviction-order.ts";
 import * as eviction from "./evictions.ts";
+import { growFloat64Array } from "./grow-arrays.ts";
 import { KeySlots } from "./key-slots.ts";
-import { growFloat64Array } from "./longer-rows.ts";
-import { Doubles, wholeOf } from "./machine-words.ts";
 import type { PlanReader } from "./plan-reader.ts";
 import type { RandomStream } from "./random-stream.ts";
 import { SlotList } from "./slot-list.ts";
+import { Doubles, wholeOf } from "./typed-arrays.ts";
 
 /**
  * Simulates a cache key by key, with each key identified by its popularity rank from 0. The analytic models in

@@ -33,7 +33,8 @@ describe("KeyPopularity", () => {
     let cumulative = 0;
     for (let rank = 0; rank < keys; rank++) {
       cumulative += (weights[rank] ?? 0) / total;
-      if (rank < 100 || rank % 97 === 0) expect(Math.abs(cumulativeProbability(popularity, rank) - cumulative)).toBeLessThan(1e-13);
+      if (rank < 100 || rank % 97 === 0)
+        expect(Math.abs(cumulativeProbability(popularity, rank) - cumulative)).toBeLessThan(1e-13);
     }
   });
 
@@ -74,7 +75,9 @@ describe("KeyPopularity", () => {
       first = last + 1;
     }
     for (const [index, rank] of ranks.entries()) {
-      expect(Math.abs(cumulativeProbability(popularity, rank - 1) / ((partialSums[index] ?? 0) / sum) - 1)).toBeLessThan(1e-10);
+      expect(
+        Math.abs(cumulativeProbability(popularity, rank - 1) / ((partialSums[index] ?? 0) / sum) - 1),
+      ).toBeLessThan(1e-10);
     }
     expect(popularity.keyAt(1 - 2 ** -53)).toBe(keys - 1);
   });
@@ -94,7 +97,8 @@ describe("KeyPopularity", () => {
       cumulative += group.keys * group.probability;
       last += group.keys;
       // zipfPopularity switches from sums to integrals at rank 2,000, which limits accuracy to 10⁻⁷.
-      if (index % 400 === 0) expect(Math.abs(cumulativeProbability(popularity, last - 1) - cumulative)).toBeLessThan(1e-7);
+      if (index % 400 === 0)
+        expect(Math.abs(cumulativeProbability(popularity, last - 1) - cumulative)).toBeLessThan(1e-7);
     }
   });
 

@@ -1,7 +1,7 @@
 import { CompensatedSum } from "./compensated-sum.ts";
-import { Doubles, List, Words, wholeOf } from "./machine-words.ts";
 import { exponentialMinusOne, naturalExponential, positivePower } from "./natural-exponential.ts";
 import { naturalLogarithm } from "./natural-logarithm.ts";
+import { Doubles, Int32s, List, wholeOf } from "./typed-arrays.ts";
 
 /** Ranks up to this limit each have a table entry. */
 const EXACT_RANKS: number = 1_000_000;
@@ -16,7 +16,7 @@ class RankTable {
   /** The cumulative probability of each rank. Empty if popularity is uniform. */
   readonly cumulative: Doubles;
   /** The guide table: the lowest possible rank for each equal interval of the uniform input. */
-  readonly guide: Words;
+  readonly guide: Int32s;
   /** The total probability of the ranks in the table. */
   readonly headProbability: number;
 
@@ -26,7 +26,7 @@ class RankTable {
     const ranks = skew === 0 ? 0 : wholeOf(Math.min(keys, EXACT_RANKS));
     this.ranks = ranks;
     const cumulative = new Doubles(ranks);
-    const guide = new Words(ranks);
+    const guide = new Int32s(ranks);
     const head = new CompensatedSum();
     for (let rank = 0; rank < ranks; rank++) {
       head.add(positivePower(rank + 1, -skew));

@@ -1,6 +1,6 @@
+import { growFloat64Array, growInt32Array } from "./grow-arrays.ts";
 import { hashOf } from "./hashes.ts";
-import { growFloat64Array, growInt32Array } from "./longer-rows.ts";
-import { Doubles, Words } from "./machine-words.ts";
+import { Doubles, Int32s } from "./typed-arrays.ts";
 
 const INITIAL_SLOTS = 16;
 
@@ -12,10 +12,10 @@ const INITIAL_SLOTS = 16;
 export class KeySlots {
   private keys: Doubles = new Doubles(INITIAL_SLOTS);
   /** Each bucket holds slot + 1, or 0 if it is empty. */
-  private table: Words = new Words(2 * INITIAL_SLOTS);
+  private table: Int32s = new Int32s(2 * INITIAL_SLOTS);
   private mask: i32 = 2 * INITIAL_SLOTS - 1;
   /** A stack of freed slots. */
-  private free: Words = new Words(INITIAL_SLOTS);
+  private free: Int32s = new Int32s(INITIAL_SLOTS);
   private freeCount: i32 = 0;
   private used: i32 = 0;
   private count: i32 = 0;
@@ -91,7 +91,7 @@ export class KeySlots {
     const capacity = 2 * this.keys.length;
     this.keys = growFloat64Array(this.keys, capacity);
     this.free = growInt32Array(this.free, capacity);
-    this.table = new Words(2 * capacity);
+    this.table = new Int32s(2 * capacity);
     this.mask = 2 * capacity - 1;
     // The table grows only when all slots are in use, so there are no free slots to skip.
     for (let slot = 0; slot < this.used; slot++) this.insert(this.keyOf(slot), slot);

@@ -1,26 +1,26 @@
-import { CallState } from "./call-place.ts";
+import { Branches, ChoiceTable, Lookup, RouteTargets } from "./bytecode.ts";
+import { CallState } from "./call-state.ts";
 import { CancelTokenPool } from "./cancel-tokens.ts";
-import { Branches, ChoiceTable, Lookup, RouteTargets } from "./code.ts";
-import { EdgeState } from "./edge-place.ts";
+import { EdgeState } from "./edge-state.ts";
 import { EffectList } from "./effect-list.ts";
 import { EventQueue } from "./event-queue.ts";
 import { Frame } from "./frame.ts";
 import * as frameState from "./frame-states.ts";
 import { Frames } from "./frames.ts";
-import { JourneyState } from "./journey-place.ts";
-import { growInt32Array, growList } from "./longer-rows.ts";
-import { type Doubles, List, Words } from "./machine-words.ts";
-import { type MissedApply, NodeState } from "./node-place.ts";
+import { growInt32Array, growList } from "./grow-arrays.ts";
+import { JourneyState } from "./journey-state.ts";
+import { type MissedApply, NodeState } from "./node-state.ts";
 import { type PendingRecord, PendingRecords } from "./pending-records.ts";
 import type { PlanReader } from "./plan-reader.ts";
 import { RateLimiter } from "./rate-limiter.ts";
-import { RouteState } from "./route-place.ts";
+import { RouteState } from "./route-state.ts";
 import { SeriesRecorder } from "./series.ts";
 import type { ServerGroup } from "./server-group.ts";
-import { StationPlace } from "./station-place.ts";
+import { StationState } from "./station-state.ts";
 import { Tape } from "./tape.ts";
 import { TimeSampler } from "./time-sampler.ts";
 import { TraceRecorder } from "./trace-recorder.ts";
+import { type Doubles, Int32s, List } from "./typed-arrays.ts";
 
 const INITIAL_EVENT_CAPACITY = 1024;
 const INITIAL_READY_CAPACITY = 64;
@@ -38,7 +38,7 @@ export class Machine {
   readonly minCycleMs: number;
   /** True if any behavior depends on the request's key. */
   readonly usesKeys: boolean;
-  readonly code: Words;
+  readonly code: Int32s;
   readonly means: Doubles;
   readonly samplers: List<TimeSampler>;
   readonly options: List<ChoiceTable>;
@@ -48,7 +48,7 @@ export class Machine {
   readonly edgeCount: i32;
   readonly edges: List<EdgeState>;
   readonly stationCount: i32;
-  readonly stations: List<StationPlace>;
+  readonly stations: List<StationState>;
   readonly calls: List<CallState>;
   readonly routes: List<RouteTargets>;
   readonly lookups: List<Lookup>;
@@ -82,11 +82,11 @@ export class Machine {
   /** The next frame to run, followed by a stack of other ready frames and their generations. */
   private readyNext: Frame | null = null;
   private readyFrames: List<Frame> = new List<Frame>(INITIAL_READY_CAPACITY);
-  private readyGenerations: Words = new Words(INITIAL_READY_CAPACITY);
+  private readyGenerations: Int32s = new Int32s(INITIAL_READY_CAPACITY);
   private readyCount: i32 = 0;
   /** A sentinel on the ready stack. When it is popped, idle servers take work from their queue. */
   readonly refill: Frame = new Frame(-1);
-  private refillStations: List<StationPlace> = new List<StationPlace>(INITIAL_READY_CAPACITY);
+  private refillStations: List<StationState> = new List<StationState>(INITIAL_READY_CAPACITY);
   private refillGroups: List<ServerGroup> = new List<ServerGroup>(INITIAL_READY_CAPACITY);
   private refillCount: i32 = 0;
 
@@ -122,10 +122,10 @@ export class Machine {
     this.edgeCount = edges.length;
     for (let node = 0; node < nodes.length; node++) nodes[node]!.linkEdges(edges);
 
-    const stations = new List<StationPlace>(plan.int32());
+    const stations = new List<StationState>(plan.int32());
     for (let station = 0; station < stations.length; station++) {
       const node = nodes[plan.int32()]!;
-      const stationState = new StationPlace(plan, station, node);
+      const stationState = new StationState(plan, station, node);
       stations[station] = stationState;
       if (stationState.edge < 0) node.addStation(stationState);
     }
@@ -208,7 +208,7 @@ export class Machine {
   }
 
   /** Makes the group's idle servers take queued work after any frames pushed later have run. */
-  pushRefill(station: StationPlace, group: ServerGroup): void {
+  pushRefill(station: StationState, group: ServerGroup): void {
     if (this.refillCount === this.refillGroups.length) this.growRefills();
     this.refillStations[this.refillCount] = station;
     this.refillGroups[this.refillCount++] = group;
@@ -225,7 +225,7 @@ export class Machine {
     return this.refillGroups[this.refillCount - 1]!;
   }
 
-  refillStation(): StationPlace {
+  refillStation(): StationState {
     return this.refillStations[--this.refillCount]!;
   }
 

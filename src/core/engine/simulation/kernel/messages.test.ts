@@ -1,11 +1,11 @@
 import { describe, expect, it } from "vitest";
 import {
   delayOf,
-  resourcesInUse,
   type PartialPlan,
   recordAfter,
   replicationOf,
   requestsAt,
+  resourcesInUse,
   sequenceOf,
   workOf,
 } from "#tests/support/engine/simulation-plans.ts";

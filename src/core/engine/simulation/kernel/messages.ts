@@ -1,10 +1,10 @@
-import type { CallState } from "./call-place.ts";
+import type { CallState } from "./call-state.ts";
 import * as eventCode from "./event-codes.ts";
 import type { Frame } from "./frame.ts";
 import * as frameFlag from "./frame-flags.ts";
 import { resumeBlockedSender } from "./full-queues.ts";
 import type { Machine } from "./machine.ts";
-import { MissedApply, type NodeState } from "./node-place.ts";
+import { MissedApply, type NodeState } from "./node-state.ts";
 import * as pendingKind from "./pending-kinds.ts";
 import type { PendingRecord } from "./pending-records.ts";
 import * as spanType from "./span-types.ts";

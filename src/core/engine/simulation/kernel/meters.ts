@@ -1,6 +1,6 @@
-import * as cause from "./causes.ts";
-import { Doubles } from "./machine-words.ts";
+import * as cause from "./failure-causes.ts";
 import { QuantileSketch } from "./quantile-sketch.ts";
+import { Doubles } from "./typed-arrays.ts";
 
 /** The request counts of one journey since the start of the run. */
 export class JourneyCounts {

@@ -2,7 +2,7 @@ import type { Frame } from "./frame.ts";
 import { hashedUniform } from "./hashes.ts";
 import { KeySlots } from "./key-slots.ts";
 import type { Machine } from "./machine.ts";
-import type { NodeState } from "./node-place.ts";
+import type { NodeState } from "./node-state.ts";
 
 /** Larger than the salts that routers use, so that the hash is independent of the key's route. */
 const SALT = 1009;

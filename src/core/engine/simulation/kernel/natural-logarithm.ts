@@ -1,5 +1,5 @@
 import { LOGARITHMS } from "./logarithm-table.ts";
-import { Doubles, highWordOf, scaledDown, wholeOf } from "./machine-words.ts";
+import { Doubles, highWordOf, scaledDown, wholeOf } from "./typed-arrays.ts";
 
 const LOG_2_HIGH = 0.6931471803691238;
 const LOG_2_LOW = 1.9082149292705877e-10;

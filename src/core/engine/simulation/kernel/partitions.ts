@@ -2,10 +2,10 @@ import type { Frame } from "./frame.ts";
 import * as frameFlag from "./frame-flags.ts";
 import { hashedUniform } from "./hashes.ts";
 import type { Machine } from "./machine.ts";
-import { wholeOf } from "./machine-words.ts";
-import type { NodeState } from "./node-place.ts";
+import type { NodeState } from "./node-state.ts";
 import * as pendingKind from "./pending-kinds.ts";
-import type { StationPlace } from "./station-place.ts";
+import type { StationState } from "./station-state.ts";
+import { wholeOf } from "./typed-arrays.ts";
 
 /** Too few replicas of the key are up. */
 const UNAVAILABLE = -1;
@@ -19,7 +19,7 @@ const HOME_SALT = 2003;
 const SUBSTITUTE_SALT = 2011;
 
 /** Returns the instance that serves a frame at a partitioned node. Failed instances always have the lowest indices. */
-export function instanceByKey(machine: Machine, station: StationPlace, frame: Frame): i32 {
+export function instanceByKey(machine: Machine, station: StationState, frame: Frame): i32 {
   const node = station.node;
   const record = frame.record;
   const isBranch = record !== null && record.kind === pendingKind.join;
@@ -53,7 +53,7 @@ export function canRead(node: NodeState, key: number): boolean {
   return hasQuorum(node, homeOf(station, key), node.readQuorum);
 }
 
-function homeOf(station: StationPlace, key: number): i32 {
+function homeOf(station: StationState, key: number): i32 {
   return station.dispatcher!.indexAt(hashedUniform(key, HOME_SALT));
 }
 

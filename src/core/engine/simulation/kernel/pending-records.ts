@@ -1,8 +1,8 @@
-import type { CallState } from "./call-place.ts";
+import type { CallState } from "./call-state.ts";
 import type { CancelToken } from "./cancel-tokens.ts";
 import type { Frame } from "./frame.ts";
-import { growList } from "./longer-rows.ts";
-import { List } from "./machine-words.ts";
+import { growList } from "./grow-arrays.ts";
+import { List } from "./typed-arrays.ts";
 
 const INITIAL_CAPACITY = 64;
 

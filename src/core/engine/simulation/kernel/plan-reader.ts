@@ -1,5 +1,5 @@
-import { Doubles, lowBitsOf, Words, wholeOf } from "./machine-words.ts";
 import { RandomStream } from "./random-stream.ts";
+import { Doubles, Int32s, lowBitsOf, wholeOf } from "./typed-arrays.ts";
 
 /** Reads a serialized simulation plan sequentially. */
 export class PlanReader {
@@ -30,9 +30,9 @@ export class PlanReader {
     return array;
   }
 
-  int32Array(): Words {
+  int32Array(): Int32s {
     const count = this.int32();
-    const array = new Words(count);
+    const array = new Int32s(count);
     for (let index = 0; index < count; index++) array[index] = this.int32();
     return array;
   }

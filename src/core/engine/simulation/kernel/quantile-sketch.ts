@@ -1,6 +1,6 @@
 import { CompensatedSum } from "./compensated-sum.ts";
-import { Doubles, doubleOfHighWord, HIGH_WORD, highWordOf, Words, wordsOver } from "./machine-words.ts";
 import type { Tape } from "./tape.ts";
+import { Doubles, doubleOfHighWord, HIGH_WORD, highWordOf, Int32s, viewAsInt32 } from "./typed-arrays.ts";
 
 /** The relative error α of a quantile. */
 export const quantileRelativeError = 0.005;
@@ -45,8 +45,8 @@ const FIRST_CELL = highWordOf(MIN_VALUE) >>> CELL_BITS;
 const cellTable = buildCellTable();
 
 /** Maps each cell to the bucket that contains its lower bound. A value in the cell is in that bucket or the next. */
-function buildCellTable(): Words {
-  const buckets = new Words((highWordOf(LAST_LOWER_BOUND) >>> CELL_BITS) - FIRST_CELL + 1);
+function buildCellTable(): Int32s {
+  const buckets = new Int32s((highWordOf(LAST_LOWER_BOUND) >>> CELL_BITS) - FIRST_CELL + 1);
   let bucket = 0;
   for (let cell = 0; cell < buckets.length; cell++) {
     const lowerBound = doubleOfHighWord((FIRST_CELL + cell) << CELL_BITS);
@@ -76,7 +76,7 @@ function bucketOf(value: number, highWord: i32): i32 {
  * Merging adds bucket counts, so the result doesn't depend on merge order.
  */
 export class QuantileSketch {
-  private readonly buckets: Words = new Words(BUCKETS);
+  private readonly buckets: Int32s = new Int32s(BUCKETS);
   /** Values that haven't been bucketed yet. */
   private readonly buffer: Doubles = new Doubles(BUFFER_SIZE);
   private bufferCount: i32 = 0;
@@ -124,7 +124,7 @@ export class QuantileSketch {
 
   private flush(): void {
     const buffer = this.buffer;
-    const bufferHalves = wordsOver(buffer);
+    const bufferHalves = viewAsInt32(buffer);
     const bufferCount = this.bufferCount;
     const buckets = this.buckets;
     let smallest = this.smallest;

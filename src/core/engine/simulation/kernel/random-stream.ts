@@ -1,5 +1,5 @@
-import { Doubles, productOf } from "./machine-words.ts";
 import { naturalLogarithm } from "./natural-logarithm.ts";
+import { Doubles, productOf } from "./typed-arrays.ts";
 
 const HIGH_27_BITS = 7.450580596923828e-9;
 const LOW_26_BITS = 1.1102230246251565e-16;

@@ -1,6 +1,6 @@
 import * as limiterPolicy from "./limiter-policies.ts";
-import { Doubles, wholeOf } from "./machine-words.ts";
 import type { PlanReader } from "./plan-reader.ts";
+import { Doubles, wholeOf } from "./typed-arrays.ts";
 
 const INITIAL_CAPACITY = 16;
 const ROUNDING = 1e-9;

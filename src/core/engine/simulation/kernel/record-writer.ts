@@ -1,13 +1,13 @@
-import * as cause from "./causes.ts";
-import type { EdgeState } from "./edge-place.ts";
+import type { EdgeState } from "./edge-state.ts";
+import * as cause from "./failure-causes.ts";
 import type { Frame } from "./frame.ts";
 import * as frameState from "./frame-states.ts";
-import type { JourneyState } from "./journey-place.ts";
+import type { JourneyState } from "./journey-state.ts";
 import type { Machine } from "./machine.ts";
-import type { Doubles } from "./machine-words.ts";
 import type { NodeMeter } from "./meters.ts";
 import { QuantileSketch } from "./quantile-sketch.ts";
 import type { Tape } from "./tape.ts";
+import type { Doubles } from "./typed-arrays.ts";
 
 /** Serializes a replication's measurements so far, in the order that `read-record.ts` expects. */
 export function writeRecord(machine: Machine, tape: Tape): void {

@@ -1,6 +1,6 @@
+import { growInt32Array } from "./grow-arrays.ts";
 import { hashOf, hashOfRow } from "./hashes.ts";
-import { growInt32Array } from "./longer-rows.ts";
-import { Words, wholeOf } from "./machine-words.ts";
+import { Int32s, wholeOf } from "./typed-arrays.ts";
 
 /** Each key below this limit has an exact counter. */
 const EXACT_COUNTERS = 4_194_304;
@@ -15,9 +15,9 @@ const INITIAL_CAPACITY = 1024;
  * Uses at most 32 MB.
  */
 export class RequestCounts {
-  private exact: Words = new Words(INITIAL_CAPACITY);
+  private exact: Int32s = new Int32s(INITIAL_CAPACITY);
   /** The count-min sketch, allocated on first use. */
-  private sketch: Words = new Words(0);
+  private sketch: Int32s = new Int32s(0);
 
   /** Adds requests to a key's count and returns the new count. */
   add(key: number, requests: i32): i32 {
@@ -46,7 +46,7 @@ export class RequestCounts {
   }
 
   private addToSketch(key: number, requests: i32): i32 {
-    if (this.sketch.length === 0) this.sketch = new Words(ROWS * ROW_LENGTH);
+    if (this.sketch.length === 0) this.sketch = new Int32s(ROWS * ROW_LENGTH);
     const count = this.of(key) + requests;
     for (let row = 0; row < ROWS; row++) {
       const index = sketchIndexOf(key, row);

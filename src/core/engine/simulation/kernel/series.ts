@@ -1,11 +1,11 @@
-import * as cause from "./causes.ts";
-import type { JourneyState } from "./journey-place.ts";
-import { Doubles, List } from "./machine-words.ts";
+import * as cause from "./failure-causes.ts";
+import type { JourneyState } from "./journey-state.ts";
 import { JourneyCounts } from "./meters.ts";
-import type { NodeState } from "./node-place.ts";
+import type { NodeState } from "./node-state.ts";
 import { QuantileSketch } from "./quantile-sketch.ts";
-import type { StationPlace } from "./station-place.ts";
+import type { StationState } from "./station-state.ts";
 import { Tape } from "./tape.ts";
+import { Doubles, List } from "./typed-arrays.ts";
 
 /** Records a journey's time series and latency distribution. */
 export class JourneySeries {
@@ -91,7 +91,7 @@ class StationSeries {
 export class SeriesRecorder {
   readonly intervalMs: number;
   private readonly journeys: List<JourneyState>;
-  private readonly stations: List<StationPlace>;
+  private readonly stations: List<StationState>;
   private readonly stationSeries: List<StationSeries>;
   private readonly nodes: List<NodeState>;
   private readonly hits: Doubles;
@@ -99,7 +99,7 @@ export class SeriesRecorder {
   private readonly hitRatios: List<Tape>;
   private intervals: i32 = 0;
 
-  constructor(intervalMs: number, journeys: List<JourneyState>, stations: List<StationPlace>, nodes: List<NodeState>) {
+  constructor(intervalMs: number, journeys: List<JourneyState>, stations: List<StationState>, nodes: List<NodeState>) {
     this.intervalMs = intervalMs;
     this.journeys = journeys;
     this.stations = stations;

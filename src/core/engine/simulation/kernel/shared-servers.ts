@@ -1,6 +1,6 @@
-import { growFloat64Array, growInt32Array } from "./longer-rows.ts";
-import { Doubles, Words } from "./machine-words.ts";
+import { growFloat64Array, growInt32Array } from "./grow-arrays.ts";
 import { nextCapacity } from "./slot-list.ts";
+import { Doubles, Int32s } from "./typed-arrays.ts";
 
 const INITIAL_CAPACITY = 16;
 
@@ -31,9 +31,9 @@ export class SharedServers {
   // These arrays are indexed by heap position: virtual end time, arrival order, and job ID.
   private ends: Doubles = new Doubles(INITIAL_CAPACITY);
   private orders: Doubles = new Doubles(INITIAL_CAPACITY);
-  private jobs: Words = new Words(INITIAL_CAPACITY);
+  private jobs: Int32s = new Int32s(INITIAL_CAPACITY);
   /** Each job's heap position plus 1, or 0 if the job isn't in service. */
-  private positions: Words = new Words(INITIAL_CAPACITY);
+  private positions: Int32s = new Int32s(INITIAL_CAPACITY);
 
   /**
    * @param servers The server count s, or Infinity if the caller never admits more jobs than servers.

@@ -1,4 +1,4 @@
-import { Doubles } from "./machine-words.ts";
+import { Doubles } from "./typed-arrays.ts";
 
 const TERMS = 13;
 /** The coefficients of sin(2πx) = Σ (−1)ᵏ(2π)²ᵏ⁺¹/(2k + 1)!·x²ᵏ⁺¹, for |x| ≤ ¼. */

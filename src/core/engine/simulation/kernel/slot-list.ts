@@ -1,5 +1,5 @@
-import { growInt32Array } from "./longer-rows.ts";
-import { Words } from "./machine-words.ts";
+import { growInt32Array } from "./grow-arrays.ts";
+import { Int32s } from "./typed-arrays.ts";
 
 const INITIAL_CAPACITY = 16;
 
@@ -8,8 +8,8 @@ export class SlotList {
   /** The first slot, or −1 if the list is empty. */
   first: i32 = -1;
   private last: i32 = -1;
-  private previous: Words = new Words(INITIAL_CAPACITY);
-  private next: Words = new Words(INITIAL_CAPACITY);
+  private previous: Int32s = new Int32s(INITIAL_CAPACITY);
+  private next: Int32s = new Int32s(INITIAL_CAPACITY);
 
   /** Appends a slot, which must not be in the list. */
   append(slot: i32): void {

@@ -17,7 +17,14 @@ type StationPlanOptions = Partial<PartialPlan> & {
 };
 
 /** Builds a plan with one node and one station. */
-function singleStation({ station = {}, node = {}, journey = {}, meanMs = 10, variability = 0, ...plan }: StationPlanOptions): PartialPlan {
+function singleStation({
+  station = {},
+  node = {},
+  journey = {},
+  meanMs = 10,
+  variability = 0,
+  ...plan
+}: StationPlanOptions): PartialPlan {
   return {
     nodes: [node],
     stations: [{ node: 0, ...station }],
@@ -56,7 +63,10 @@ describe("simulated station", () => {
     expect((journey?.failed ?? 0) / (journey?.offered ?? 0)).toBeCloseTo((0.2 * 0.8 ** 4) / (1 - 0.8 ** 5), 2);
     // Erlang B for 6 erlangs on 10 servers is 0.0431418.
     const lossStation = { servers: 10, queueLimit: 0 };
-    const lossRecord = recordAfter(singleStation({ ...markov, station: lossStation, journey: { ratePerSecond: 6000 } }), 10_000);
+    const lossRecord = recordAfter(
+      singleStation({ ...markov, station: lossStation, journey: { ratePerSecond: 6000 } }),
+      10_000,
+    );
     const [lossJourney] = lossRecord.journeys;
     expect(Math.abs((lossJourney?.failed ?? 0) / (lossJourney?.offered ?? 0) - 0.0431418)).toBeLessThan(0.005);
   });
@@ -86,18 +96,23 @@ describe("simulated station", () => {
   });
 
   it("sheds a request at dequeue if it has waited too long", () => {
-    expect(latenciesOf(singleStation({ ...arrivalsAt(0, 1, 2, 3), node: { shedAfterMs: 17.5 } }), 100)).toEqual([10, 19, "shed", 27]);
+    expect(latenciesOf(singleStation({ ...arrivalsAt(0, 1, 2, 3), node: { shedAfterMs: 17.5 } }), 100)).toEqual([
+      10,
+      19,
+      "shed",
+      27,
+    ]);
   });
 
   it("divides capacity equally among jobs under processor sharing", () => {
     const sharing = { discipline: "processor-sharing" } as const;
     expect(latenciesOf(singleStation({ ...arrivalsAt(0, 5), station: sharing }), 100)).toEqual([15, 15]);
-    expect(latenciesOf(singleStation({ ...arrivalsAt(0, 0, 0, 0), station: { ...sharing, servers: 2 } }), 100)).toEqual([
-      20, 20, 20, 20,
-    ]);
-    expect(latenciesOf(singleStation({ ...arrivalsAt(0, 1, 2), station: { ...sharing, queueLimit: 1 } }), 100)).toContain(
-      "queue-full",
+    expect(latenciesOf(singleStation({ ...arrivalsAt(0, 0, 0, 0), station: { ...sharing, servers: 2 } }), 100)).toEqual(
+      [20, 20, 20, 20],
     );
+    expect(
+      latenciesOf(singleStation({ ...arrivalsAt(0, 1, 2), station: { ...sharing, queueLimit: 1 } }), 100),
+    ).toContain("queue-full");
   });
 
   it("has a mean latency of S/(1 − ρ) under processor sharing for any service distribution", () => {
@@ -118,12 +133,16 @@ describe("simulated station", () => {
   it("starts a batch if it's full or its oldest request reaches the linger time", () => {
     // A batch of k requests takes 6 + k ms.
     const station = { batch: { size: 3, lingerMs: 5, fixedMs: 6 } };
-    expect(latenciesOf(singleStation({ ...arrivalsAt(0, 1, 2, 3, 100), station, meanMs: 3 }), 200)).toEqual([11, 10, 9, 15, 12]);
+    expect(latenciesOf(singleStation({ ...arrivalsAt(0, 1, 2, 3, 100), station, meanMs: 3 }), 200)).toEqual([
+      11, 10, 9, 15, 12,
+    ]);
   });
 
   it("distributes requests across instances by weighted round robin", () => {
     const roundRobin = { queues: 2, dispatch: "round-robin" } as const;
-    expect(latenciesOf(singleStation({ ...arrivalsAt(0, 0, 0, 0), station: roundRobin }), 100)).toEqual([10, 10, 20, 20]);
+    expect(latenciesOf(singleStation({ ...arrivalsAt(0, 0, 0, 0), station: roundRobin }), 100)).toEqual([
+      10, 10, 20, 20,
+    ]);
     const weighted = { ...roundRobin, queueFractions: [2, 1] };
     const sorted = [...latenciesOf(singleStation({ ...arrivalsAt(0, 0, 0, 0, 0, 0), station: weighted }), 100)].sort();
     expect(sorted).toEqual([10, 10, 20, 20, 30, 40]);
@@ -131,7 +150,9 @@ describe("simulated station", () => {
 
   it("picks the instance with the fewest connections, and an idle instance from a shared queue", () => {
     const leastConnections = { queues: 2, dispatch: "least-connections" } as const;
-    expect(latenciesOf(singleStation({ ...arrivalsAt(0, 1, 12, 13), station: leastConnections }), 100)).toEqual([10, 10, 10, 10]);
+    expect(latenciesOf(singleStation({ ...arrivalsAt(0, 1, 12, 13), station: leastConnections }), 100)).toEqual([
+      10, 10, 10, 10,
+    ]);
     const shared = { queues: 2, scalability: { contention: 0, coherency: 0 } };
     expect(latenciesOf(singleStation({ ...arrivalsAt(0, 1, 2, 3), station: shared }), 100)).toEqual([10, 10, 18, 18]);
   });

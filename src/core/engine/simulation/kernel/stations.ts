@@ -1,8 +1,16 @@
 import { tryBatch } from "./batches.ts";
-import * as cause from "./causes.ts";
 import * as eventCode from "./event-codes.ts";
+import * as cause from "./failure-causes.ts";
 import type { Frame } from "./frame.ts";
 import * as frameState from "./frame-states.ts";
+import type { Machine } from "./machine.ts";
+import { ANY_INSTANCE, instanceByKey, SKIPPED } from "./partitions.ts";
+import * as pendingKind from "./pending-kinds.ts";
+import type { PendingRecord } from "./pending-records.ts";
+import type { ServerGroup } from "./server-group.ts";
+import * as spanType from "./span-types.ts";
+import type { StationState } from "./station-state.ts";
+import { rejectVisit } from "./visits.ts";
 import {
   begin,
   canStart,
@@ -14,15 +22,7 @@ import {
   leaveLine,
   openSpan,
   takeNext,
-} from "./lines.ts";
-import type { Machine } from "./machine.ts";
-import { ANY_INSTANCE, instanceByKey, SKIPPED } from "./partitions.ts";
-import * as pendingKind from "./pending-kinds.ts";
-import type { PendingRecord } from "./pending-records.ts";
-import type { ServerGroup } from "./server-group.ts";
-import * as spanType from "./span-types.ts";
-import type { StationPlace } from "./station-place.ts";
-import { rejectVisit } from "./visits.ts";
+} from "./wait-queues.ts";
 
 /** Passed instead of a distribution index if the frame holds the server until it releases it. */
 export const HOLDS = -1;
@@ -31,7 +31,7 @@ export const HOLDS = -1;
  * Handles an arrival at a station by serving, queueing, or rejecting the frame. `distribution` is the service time
  * distribution or `HOLDS`. Returns the frame if it can continue immediately because it acquired a server or failed.
  */
-export function arrive(machine: Machine, frame: Frame, station: StationPlace, distribution: i32): Frame | null {
+export function arrive(machine: Machine, frame: Frame, station: StationState, distribution: i32): Frame | null {
   if (machine.isCancellationRequested(frame)) {
     frame.cause = cause.timeout;
     return frame;
@@ -73,13 +73,13 @@ export function arrive(machine: Machine, frame: Frame, station: StationPlace, di
   return null;
 }
 
-function onlyGroup(station: StationPlace): ServerGroup | null {
+function onlyGroup(station: StationState): ServerGroup | null {
   const group = station.groups[0]!;
   return group.receivesTraffic ? group : null;
 }
 
 /** Selects the instance for a request. Returns null if no instance is considered healthy. */
-function selectGroup(machine: Machine, station: StationPlace, frame: Frame): ServerGroup | null {
+function selectGroup(machine: Machine, station: StationState, frame: Frame): ServerGroup | null {
   if (station.queueCount === 1) return leastBusyGroup(station);
   // Each caller instance has a separate connection pool.
   if (station.edge >= 0 && frame.instance >= 0 && frame.instance < station.groupCount && hasPerInstancePools(station))
@@ -93,7 +93,7 @@ function selectGroup(machine: Machine, station: StationPlace, frame: Frame): Ser
 }
 
 /** Returns false if the caller's instances are pooled into one group, so a call has no specific source instance. */
-function hasPerInstancePools(pool: StationPlace): boolean {
+function hasPerInstancePools(pool: StationState): boolean {
   const caller = pool.node.mainStation;
   return caller !== null && caller.groupCount > 1;
 }
@@ -102,7 +102,7 @@ function hasPerInstancePools(pool: StationPlace): boolean {
  * Places the branches of one request (replica writes or shard reads) on distinct, adjacent instances, as on a hash
  * ring. Load-aware and round robin policies already spread the branches.
  */
-function spreadBranch(station: StationPlace, record: PendingRecord, picked: i32): i32 {
+function spreadBranch(station: StationState, record: PendingRecord, picked: i32): i32 {
   if (!station.dispatcher!.isStateless) return picked;
   const branchIndex = record.assignedBranches++;
   if (branchIndex === 0) record.firstInstance = picked;
@@ -114,7 +114,7 @@ function spreadBranch(station: StationPlace, record: PendingRecord, picked: i32)
 }
 
 /** Selects a group for a message to wait at while no group is considered healthy. */
-function selectAnyGroup(station: StationPlace): ServerGroup {
+function selectAnyGroup(station: StationState): ServerGroup {
   if (station.queueCount === 1) return station.groups[0]!;
   station.failsOpen = true;
   const picked = station.dispatcher!.pick(station);
@@ -123,7 +123,7 @@ function selectAnyGroup(station: StationPlace): ServerGroup {
 }
 
 /** Returns the healthy group with the lowest fraction of busy servers, for a station with a shared queue. */
-function leastBusyGroup(station: StationPlace): ServerGroup | null {
+function leastBusyGroup(station: StationState): ServerGroup | null {
   let best: ServerGroup | null = null;
   let minUtilization: number = 0;
   for (let index = 0; index < station.groupCount; index++) {
@@ -141,7 +141,7 @@ function leastBusyGroup(station: StationPlace): ServerGroup | null {
 /**
  * Starts serving a frame that isn't queued. Returns the frame if it only holds the server and can continue immediately.
  */
-function start(machine: Machine, station: StationPlace, group: ServerGroup, frame: Frame): Frame | null {
+function start(machine: Machine, station: StationState, group: ServerGroup, frame: Frame): Frame | null {
   const nowMs = machine.nowMs;
   station.touch(nowMs);
   group.busy++;
@@ -193,7 +193,7 @@ export function finishBatch(machine: Machine, leader: Frame): void {
 }
 
 /** Frees a server that has been busy since `sinceMs` and starts the next queued request. */
-function freeServer(machine: Machine, station: StationPlace, group: ServerGroup, sinceMs: number): void {
+function freeServer(machine: Machine, station: StationState, group: ServerGroup, sinceMs: number): void {
   leaveServer(machine, station, group, sinceMs);
   startWaiting(machine, station, group);
 }
@@ -203,7 +203,7 @@ function freeServer(machine: Machine, station: StationPlace, group: ServerGroup,
  */
 function freeServerOf(
   machine: Machine,
-  station: StationPlace,
+  station: StationState,
   group: ServerGroup,
   sinceMs: number,
   frame: Frame,
@@ -213,7 +213,7 @@ function freeServerOf(
   else startWaiting(machine, station, group);
 }
 
-function leaveServer(machine: Machine, station: StationPlace, group: ServerGroup, sinceMs: number): void {
+function leaveServer(machine: Machine, station: StationState, group: ServerGroup, sinceMs: number): void {
   const nowMs = machine.nowMs;
   station.touch(nowMs);
   group.busy--;
@@ -235,7 +235,7 @@ export function releaseHeld(machine: Machine, frame: Frame): void {
 }
 
 /** Starts queued requests on the group's idle servers. */
-function startWaiting(machine: Machine, station: StationPlace, group: ServerGroup): void {
+function startWaiting(machine: Machine, station: StationState, group: ServerGroup): void {
   const queue = station.queueOf(group);
   if (station.batchSize > 0) {
     tryBatch(machine, station, group);
@@ -257,20 +257,20 @@ function startWaiting(machine: Machine, station: StationPlace, group: ServerGrou
 }
 
 /** Starts queued requests on all groups of a station. */
-export function startWaitingInAllGroups(machine: Machine, station: StationPlace): void {
+export function startWaitingInAllGroups(machine: Machine, station: StationState): void {
   for (let group = 0; group < station.groupCount; group++) startWaiting(machine, station, station.groups[group]!);
 }
 
 /** Returns true if a processor-sharing group can accept requests. Otherwise, the requests queue. */
-function canShare(station: StationPlace, group: ServerGroup): boolean {
+function canShare(station: StationState, group: ServerGroup): boolean {
   return group.isUp && station.pausedUntilMs === Number.NEGATIVE_INFINITY;
 }
 
-function hasCapacity(station: StationPlace, group: ServerGroup): boolean {
+function hasCapacity(station: StationState, group: ServerGroup): boolean {
   return group.shared!.jobCount < group.servers + station.queueLimit;
 }
 
-function arriveShared(machine: Machine, station: StationPlace, group: ServerGroup, frame: Frame): void {
+function arriveShared(machine: Machine, station: StationState, group: ServerGroup, frame: Frame): void {
   if (!hasCapacity(station, group)) {
     machine.reject(frame, cause.queueFull);
     return;
@@ -287,7 +287,7 @@ function arriveShared(machine: Machine, station: StationPlace, group: ServerGrou
 }
 
 /** Updates the counts under processor sharing: jobs up to the server count are busy, and the rest count as waiting. */
-function countShared(station: StationPlace, group: ServerGroup, jobCount: i32, nowMs: number): void {
+function countShared(station: StationState, group: ServerGroup, jobCount: i32, nowMs: number): void {
   station.touch(nowMs);
   const busy = jobCount < group.servers ? jobCount : group.servers;
   station.busyNow += busy - group.busy;
@@ -299,7 +299,7 @@ function countShared(station: StationPlace, group: ServerGroup, jobCount: i32, n
 }
 
 /** Changes the group's server count. */
-export function setServers(machine: Machine, station: StationPlace, group: ServerGroup, servers: i32): void {
+export function setServers(machine: Machine, station: StationState, group: ServerGroup, servers: i32): void {
   const nowMs = machine.nowMs;
   group.servers = servers;
   if (station.isProcessorSharing) {
@@ -312,7 +312,7 @@ export function setServers(machine: Machine, station: StationPlace, group: Serve
 }
 
 /** Applies a slowdown factor to a station whose servers are shared. */
-export function changeSharedSpeed(machine: Machine, station: StationPlace, slowFactor: number): void {
+export function changeSharedSpeed(machine: Machine, station: StationState, slowFactor: number): void {
   if (!station.isShared) return;
   for (let index = 0; index < station.groupCount; index++) {
     const group = station.groups[index]!;
@@ -321,7 +321,7 @@ export function changeSharedSpeed(machine: Machine, station: StationPlace, slowF
   }
 }
 
-function scheduleShared(machine: Machine, station: StationPlace, group: ServerGroup): void {
+function scheduleShared(machine: Machine, station: StationState, group: ServerGroup): void {
   if (group.event >= 0) machine.queue.cancel(group.event, station.index);
   const endMs = group.shared!.nextEndMs();
   group.event =
@@ -336,7 +336,7 @@ function scheduleShared(machine: Machine, station: StationPlace, group: ServerGr
 }
 
 /** Completes the shared-service jobs that have finished by now. */
-export function finishShared(machine: Machine, station: StationPlace, group: ServerGroup): void {
+export function finishShared(machine: Machine, station: StationState, group: ServerGroup): void {
   const nowMs = machine.nowMs;
   const shared = group.shared!;
   group.event = -1;
@@ -358,7 +358,7 @@ export function finishShared(machine: Machine, station: StationPlace, group: Ser
   if (station.isProcessorSharing) startWaiting(machine, station, group);
 }
 
-function leaveShared(station: StationPlace, group: ServerGroup, jobCount: i32, sinceMs: number, nowMs: number): void {
+function leaveShared(station: StationState, group: ServerGroup, jobCount: i32, sinceMs: number, nowMs: number): void {
   countShared(station, group, jobCount, nowMs);
   station.recordDeparture(sinceMs, nowMs);
 }

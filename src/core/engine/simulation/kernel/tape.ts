@@ -1,5 +1,5 @@
-import { growFloat64Array } from "./longer-rows.ts";
-import { Doubles } from "./machine-words.ts";
+import { growFloat64Array } from "./grow-arrays.ts";
+import { Doubles } from "./typed-arrays.ts";
 
 const INITIAL_CAPACITY = 64;
 

@@ -19,7 +19,11 @@ function cumulative(x: number, variability: number): number {
   if (variability <= 1) return 1 - upperIncompleteGammaRatio(variability ** -2, x * variability ** -2);
   const scv = variability ** 2;
   const fastProbability = (1 + Math.sqrt((scv - 1) / (scv + 1))) / 2;
-  return 1 - fastProbability * Math.exp(-2 * fastProbability * x) - (1 - fastProbability) * Math.exp(-2 * (1 - fastProbability) * x);
+  return (
+    1 -
+    fastProbability * Math.exp(-2 * fastProbability * x) -
+    (1 - fastProbability) * Math.exp(-2 * (1 - fastProbability) * x)
+  );
 }
 
 describe("time sampler", () => {

@@ -1,7 +1,7 @@
 import { naturalLogarithm } from "./natural-logarithm.ts";
 import type { PlanReader } from "./plan-reader.ts";
 import type { RandomStream } from "./random-stream.ts";
-import * as distributionType from "./time-laws.ts";
+import * as distributionType from "./time-distributions.ts";
 
 /** Samples times in ms from one distribution. A constant time consumes no random numbers. */
 export class TimeSampler {

@@ -1,7 +1,7 @@
 import { ArrivalProcess } from "./arrival-process.ts";
-import { type Doubles, wholeOf } from "./machine-words.ts";
 import type { PlanReader } from "./plan-reader.ts";
 import type { RandomStream } from "./random-stream.ts";
+import { type Doubles, wholeOf } from "./typed-arrays.ts";
 
 /**
  * Replays recorded arrival times, repeating every period. The times must ascend from 0 to below the period. Each

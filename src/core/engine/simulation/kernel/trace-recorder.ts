@@ -1,5 +1,5 @@
-import { Doubles, List, Words, wholeOf } from "./machine-words.ts";
 import { Tape } from "./tape.ts";
+import { Doubles, Int32s, List, wholeOf } from "./typed-arrays.ts";
 
 /** The maximum number of spans per request, so that unbounded fan-out can't exhaust memory. */
 const MAX_SPANS = 2000;
@@ -37,10 +37,10 @@ export class TraceRecorder {
   private readonly journeys: i32;
   private readonly strides: Doubles;
   private readonly seen: Doubles;
-  private readonly retained: Words;
+  private readonly retained: Int32s;
   /** Grouped by journey and allocated on first use. */
   private readonly traces: List<Trace>;
-  private readonly allocated: Words;
+  private readonly allocated: Int32s;
   private arrived: number = 0;
 
   constructor(journeys: i32, maxTraces: i32) {
@@ -48,8 +48,8 @@ export class TraceRecorder {
     this.journeys = journeys;
     this.strides = new Doubles(journeys);
     this.seen = new Doubles(journeys);
-    this.retained = new Words(journeys);
-    this.allocated = new Words(journeys);
+    this.retained = new Int32s(journeys);
+    this.allocated = new Int32s(journeys);
     this.traces = new List<Trace>(journeys * 2 * maxTraces);
     this.strides.fill(1);
   }

@@ -1,8 +1,8 @@
-import * as cause from "./causes.ts";
+import * as cause from "./failure-causes.ts";
 import type { Frame } from "./frame.ts";
 import * as frameFlag from "./frame-flags.ts";
 import type { Machine } from "./machine.ts";
-import type { NodeState } from "./node-place.ts";
+import type { NodeState } from "./node-state.ts";
 import * as spanType from "./span-types.ts";
 
 /**

@@ -174,10 +174,9 @@ describe("SimulationRun", () => {
     const journeyOf = pooled.journey(0);
     // Throughput is 100 req/s, and the backlog grows by 50 req/s.
     expect(pooled.perSecond((record) => journeyOf(record).completed).value).toBeCloseTo(100, -1);
-    expect(pooled.perSecond((record) => journeyOf(record).inFlightAtEnd - journeyOf(record).inFlightAtStart).value).toBeCloseTo(
-      50,
-      -1,
-    );
+    expect(
+      pooled.perSecond((record) => journeyOf(record).inFlightAtEnd - journeyOf(record).inFlightAtStart).value,
+    ).toBeCloseTo(50, -1);
   });
 });
 

@@ -3,7 +3,7 @@ import { moveNodes } from "#src/core/design/commands/move-nodes.ts";
 import { upsertRecords } from "#src/core/design/commands/upsert-records.ts";
 import type { Command } from "#src/core/design/document.ts";
 import { placeNewNodes } from "#src/core/design/place-new-nodes.ts";
-import type { OptimizationExperiment } from "#src/core/what-if/remedy-experiment.ts";
+import type { OptimizationExperiment } from "#src/core/what-if/optimization-experiment.ts";
 import { withSettings } from "./experiment-target.ts";
 
 /**

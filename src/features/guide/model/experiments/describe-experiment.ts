@@ -2,7 +2,7 @@ import type { Design } from "#src/core/design/document.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
 import { capitalize, formatDurationMs, formatMoney, formatUtilization } from "#src/core/util/format.ts";
 import { formatLimit } from "#src/core/util/format-limit.ts";
-import type { OptimizationExperiment } from "#src/core/what-if/remedy-experiment.ts";
+import type { OptimizationExperiment } from "#src/core/what-if/optimization-experiment.ts";
 import { optimizations } from "./optimizations.ts";
 
 const verdictLabels = {
@@ -23,7 +23,14 @@ export function formatExperimentHeadline(design: Design, experiment: Optimizatio
 }
 
 /** Returns a lowercase explanation that can follow a colon. */
-export function explainExperiment({ optimization, verdict, before, after, amount, isWriteOnly }: OptimizationExperiment): string {
+export function explainExperiment({
+  optimization,
+  verdict,
+  before,
+  after,
+  amount,
+  isWriteOnly,
+}: OptimizationExperiment): string {
   const { formatAmount, mayBeStale } = optimizations[optimization];
   const currentUtilization = `utilization is ${formatUtilization(before.utilization)}`;
   if (verdict === "stale") return "a journey that reads this data requires the latest write.";

@@ -3,7 +3,7 @@ import type { Design, DesignEdge, DesignNode, Journey, Settings } from "#src/cor
 import { confirmGuesses } from "#src/core/design/guesses.ts";
 import { nextId } from "#src/core/design/ids.ts";
 import { uniqueNodeName } from "#src/core/design/names.ts";
-import type { ExperimentMetrics, OptimizationExperiment } from "#src/core/what-if/remedy-experiment.ts";
+import type { ExperimentMetrics, OptimizationExperiment } from "#src/core/what-if/optimization-experiment.ts";
 
 /** A node that receives traffic, with the context that an optimization needs. */
 export interface ExperimentTarget {

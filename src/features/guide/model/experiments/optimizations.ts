@@ -3,7 +3,7 @@ import type { ResolvedEdge } from "#src/core/compile/resolved-design.ts";
 import type { DesignNode, Settings } from "#src/core/design/document.ts";
 import { utilizationTarget } from "#src/core/results/analysis-report.ts";
 import { formatPercent } from "#src/core/util/format.ts";
-import type { OptimizationId } from "#src/core/what-if/remedy-experiment.ts";
+import type { OptimizationId } from "#src/core/what-if/optimization-experiment.ts";
 import {
   createEdges,
   createNode,

@@ -12,7 +12,7 @@ import {
   type OptimizationExperiment,
   type OptimizationId,
   optimizationIds,
-} from "#src/core/what-if/remedy-experiment.ts";
+} from "#src/core/what-if/optimization-experiment.ts";
 import type { ExperimentTarget } from "./experiment-target.ts";
 import { optimizations } from "./optimizations.ts";
 

@@ -63,10 +63,15 @@ describe.each(everyOption)("%s", (_, selection, option) => {
 
   test("changes only its defining settings on an existing component", () => {
     if (blueprint.definingSettings === undefined) return;
-    const withOption = expectOk(addOptionNodes(start, { fragment: buildOptionFragment(option, blueprint, {}), source: null }));
+    const withOption = expectOk(
+      addOptionNodes(start, { fragment: buildOptionFragment(option, blueprint, {}), source: null }),
+    );
     const [node] = findNodesForOption(withOption, blueprint);
     if (node === undefined) throw new Error("No node matches the option");
-    const configured = { ...withOption, nodes: new Map(withOption.nodes).set(node.id, { ...node, settings: { instances: 7 } }) };
+    const configured = {
+      ...withOption,
+      nodes: new Map(withOption.nodes).set(node.id, { ...node, settings: { instances: 7 } }),
+    };
     const applied = expectOk(applyOptionToNode(configured, { id: node.id, blueprint, answers: {} }));
     expect(applied.nodes.get(node.id)?.settings).toEqual({ instances: 7, ...blueprint.definingSettings });
   });

@@ -3,7 +3,7 @@ import type { FollowUpQuestion } from "../follow-ups/follow-up-question.ts";
 import type { Curveball } from "../questions/question.ts";
 import type { InterviewEventData } from "../round/events.ts";
 import type { Round } from "../round/interview-round.ts";
-import { type QuestionState, isSettled, type PromptState } from "../round/prompt-state.ts";
+import { isSettled, type PromptState, type QuestionState } from "../round/prompt-state.ts";
 
 /** A curveball with its effects on a specific design and a question that asks the candidate to predict the outcome. */
 export interface PreparedCurveball {

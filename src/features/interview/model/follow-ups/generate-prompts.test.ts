@@ -3,8 +3,8 @@ import { catalog } from "#library/catalog.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { whatIf } from "#src/core/what-if/what-if.ts";
-import { questionOf, buildMinimalDesign } from "#tests/support/interview/questions.ts";
-import { startRecording, appendSteps } from "#tests/support/interview/recording.ts";
+import { buildMinimalDesign, questionOf } from "#tests/support/interview/questions.ts";
+import { appendSteps, startRecording } from "#tests/support/interview/recording.ts";
 import { prepareCurveballs } from "../curveballs/prepare-curveballs.ts";
 import { throwCurveballEvents } from "../curveballs/throw-curveball.ts";
 import type { AnalyzedDesign } from "../evaluation/analyzed-design.ts";
@@ -35,7 +35,9 @@ function factsOf(design: Design, specDesign = spec): AnalyzedDesign {
 }
 
 const reference = factsOf(await loadReferenceDesign(question));
-const followUps = [reference, factsOf(storm, storm)].flatMap((analyzed) => probes.flatMap((probe) => runProbe(probe, analyzed)));
+const followUps = [reference, factsOf(storm, storm)].flatMap((analyzed) =>
+  probes.flatMap((probe) => runProbe(probe, analyzed)),
+);
 const shortLinks = await startRecording();
 
 function followUpById(id: string): FollowUpQuestion {
@@ -47,7 +49,8 @@ function followUpById(id: string): FollowUpQuestion {
 test.each(probes)("the $id probe generates well-formed questions, and none for a design with only clients", (probe) => {
   const probeQuestions = followUps.filter(({ id }) => id.split(" ")[0] === probe.id);
   expect(probeQuestions.length).toBeGreaterThan(0);
-  for (const { text, worked } of probeQuestions) expect(`${text} ${worked}`).not.toMatch(/undefined|NaN|null|–|Infinity|!/);
+  for (const { text, worked } of probeQuestions)
+    expect(`${text} ${worked}`).not.toMatch(/undefined|NaN|null|–|Infinity|!/);
   expect(runProbe(probe, factsOf(spec))).toEqual([]);
 });
 
@@ -138,6 +141,10 @@ test("prepareCurveballs lists the question's own, then the generic ones that app
 
 test("every question and curveball round-trips through a recording", () => {
   const curveballEvents = curveballs.flatMap((curveball) => throwCurveballEvents(curveball, roundOf([])));
-  const recording = appendSteps(shortLinks, ...followUps.map((followUp) => ({ type: "asked", asked: followUp }) as const), ...curveballEvents);
+  const recording = appendSteps(
+    shortLinks,
+    ...followUps.map((followUp) => ({ type: "asked", asked: followUp }) as const),
+    ...curveballEvents,
+  );
   expect(readRecording(printRecording(recording))).toMatchObject({ value: { events: recording.events } });
 });

@@ -77,7 +77,8 @@ export function readMetric(
     };
   }
   const hasRateChanged = metric === "use" && Math.abs(rate - usualRate) > 1 + 0.4 * usualRate;
-  const isUnusual = isHigh || hasRateChanged || (metric === "use" && now < (baselineMean ?? 0) / 4 && (baselineMean ?? 0) > 0.01);
+  const isUnusual =
+    isHigh || hasRateChanged || (metric === "use" && now < (baselineMean ?? 0) / 4 && (baselineMean ?? 0) > 0.01);
   const rateSuffix = (perSecond: number) =>
     metric === "use" ? ` at ${formatRateOf(perSecond, "req", twoDigits)}` : "";
   const comparison = isUnusual ? `; normally ${format(baselineMean ?? 0)}${rateSuffix(usualRate)}` : ", about normal";

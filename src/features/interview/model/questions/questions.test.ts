@@ -9,7 +9,10 @@ import { loadSpec } from "./question-designs.ts";
 /** Returns every test in a question, including nested ones. */
 function testsIn({ expects, curveBalls }: Question): readonly Test[] {
   const flatten = (test: Test): readonly Test[] => [test, ...("of" in test ? test.of.flatMap(flatten) : [])];
-  return [...expects.map((condition) => condition.test), ...curveBalls.flatMap((curveball) => curveball.expects)].flatMap(flatten);
+  return [
+    ...expects.map((condition) => condition.test),
+    ...curveBalls.flatMap((curveball) => curveball.expects),
+  ].flatMap(flatten);
 }
 
 const roles = new Set([...catalog.values()].map(({ role }) => `*${role}`));
@@ -27,7 +30,9 @@ test.each(questionEntries)(
     const journeys = [...(await loadSpec(question)).journeys.keys()];
     for (const check of testsIn(question)) {
       const selectors = "parts" in check ? (check.parts ?? []) : [];
-      expect(selectors.filter((selector) => selector !== "any" && !catalog.has(selector) && !roles.has(selector))).toEqual([]);
+      expect(
+        selectors.filter((selector) => selector !== "any" && !catalog.has(selector) && !roles.has(selector)),
+      ).toEqual([]);
       if ("journey" in check && check.journey !== undefined) expect(journeys).toContain(check.journey);
       if (check.type === "finding") expect(check.none.filter((rule) => !rules.has(rule))).toEqual([]);
     }

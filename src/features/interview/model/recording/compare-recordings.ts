@@ -53,7 +53,9 @@ export function compareRecordings(
       const step = suggestScores(evidence)[index]?.score ?? null;
       const set = scorersOf(recording).flatMap(({ id, name, scores: own }) => {
         const assessment = own.get(dimension);
-        return assessment === undefined ? [] : `${id === candidate ? "Self-assessment" : name}: ${formatScore(assessment.step)}`;
+        return assessment === undefined
+          ? []
+          : `${id === candidate ? "Self-assessment" : name}: ${formatScore(assessment.step)}`;
       });
       return { text: [...set, step === null ? "No suggested score" : `Suggested: ${formatScore(step)}`].join("\n") };
     }),

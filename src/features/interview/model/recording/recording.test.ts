@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import type { Design } from "#src/core/design/document.ts";
 import { completeInterview } from "#tests/support/interview/interview.ts";
-import { startRecording, appendSteps } from "#tests/support/interview/recording.ts";
+import { appendSteps, startRecording } from "#tests/support/interview/recording.ts";
 import { byId } from "../questions/spec-to-design.ts";
 import { roundOf } from "../round/interview-round.ts";
 import { minuteMs } from "../round/phases.ts";

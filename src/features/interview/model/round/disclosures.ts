@@ -79,7 +79,11 @@ export function pendingDisclosures(recording: Recording, round: Round): readonly
   }
   for (const { curveball } of round.curveballs.values()) {
     if (curveball.targets === undefined && curveball.requirements === undefined) continue;
-    all.push({ cause: `ball:${curveball.id}`, label: curveball.says, apply: (design) => applyRequirementChanges(design, curveball) });
+    all.push({
+      cause: `ball:${curveball.id}`,
+      label: curveball.says,
+      apply: (design) => applyRequirementChanges(design, curveball),
+    });
   }
   for (const { id, by, text, isPrivate } of round.notes) {
     if (by === candidate || isPrivate) continue;

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import type { Design } from "#src/core/design/document.ts";
 import { writeMarkdown } from "#src/io/report/write-markdown.ts";
-import { referenceDesignFor, completeInterview } from "#tests/support/interview/interview.ts";
-import { startRecording, appendSteps } from "#tests/support/interview/recording.ts";
+import { completeInterview, referenceDesignFor } from "#tests/support/interview/interview.ts";
+import { appendSteps, startRecording } from "#tests/support/interview/recording.ts";
 import { analyzeRecording } from "../evaluation/analyze-recording.ts";
 import { stableSnapshotTimes } from "../evaluation/stable-snapshot-times.ts";
 import { type Dimension, topics } from "../questions/question.ts";
@@ -17,7 +17,11 @@ import type { RubricScore } from "./rubric.ts";
 import { filterForViewer } from "./scorers.ts";
 import { findUnmetConditions, suggestScores } from "./suggest-scores.ts";
 
-const [empty, repair, complete] = await Promise.all([startRecording(), startRecording("cold-cache"), completeInterview()]);
+const [empty, repair, complete] = await Promise.all([
+  startRecording(),
+  startRecording("cold-cache"),
+  completeInterview(),
+]);
 const reference = await referenceDesignFor(empty);
 const completeAnalysis = analyzeRecording(complete);
 const evidenceOf = (recording: Recording) => collectEvidence(recording, analyzeRecording(recording));
@@ -73,7 +77,8 @@ test("a minimal design gets a short list of unmet conditions, and 20 unconnected
   expect(findUnmetConditions(minimalEvidence)[0]?.found).toMatch(/service0 needs 19× its capacity, \S+ 6\.\d×/);
   const kinds = ["cache", "worker", "queue", "cdn"].flatMap((kind) => Array(5).fill(kind));
   const paddedScores = scoresOf(evidenceOf(appendSteps(empty, withNodes(threeBoxes, kinds))));
-  for (const [at, step] of scoresOf(minimalEvidence).entries()) expect(paddedScores[at] ?? 0).toBeLessThanOrEqual(step ?? 0);
+  for (const [at, step] of scoresOf(minimalEvidence).entries())
+    expect(paddedScores[at] ?? 0).toBeLessThanOrEqual(step ?? 0);
 });
 
 test("a curveball that a minimal design meets without changes earns no credit or top score", () => {
@@ -117,7 +122,10 @@ test("a condition met after metrics are revealed counts as helped, and a topic c
     { type: "figures", shown: true },
     { type: "topic", topic: "load" },
   ] as const;
-  const [first, later] = [evidenceOf(appendSteps(empty, asked, shown, reference)), evidenceOf(appendSteps(empty, reference, asked, shown))];
+  const [first, later] = [
+    evidenceOf(appendSteps(empty, asked, shown, reference)),
+    evidenceOf(appendSteps(empty, reference, asked, shown)),
+  ];
   const summarize = (evidence: readonly Evidence[]) => [
     withId(evidence, "condition carries")?.isHelped,
     suggestScores(evidence).find(({ dimension }) => dimension === "scale")?.score,
@@ -145,7 +153,9 @@ test.each<[string, Dimension, RubricScore | null]>([
   const [template] = collectEvidence(complete, completeAnalysis);
   const evidence = [...pattern].flatMap((symbol): readonly Evidence[] => {
     const standing = symbol === "^" ? "beyond" : "wanted";
-    return template === undefined ? [] : [{ ...template, dimension, holds: symbol !== "-", isHelped: symbol === "h", standing }];
+    return template === undefined
+      ? []
+      : [{ ...template, dimension, holds: symbol !== "-", isHelped: symbol === "h", standing }];
   });
   expect(suggestScores(evidence).find((one) => one.dimension === dimension)?.score).toBe(step);
 });

@@ -12,7 +12,7 @@ import { nextQuestions, probeIdOf } from "#src/features/interview/model/follow-u
 import type { Question } from "#src/features/interview/model/questions/question.ts";
 import { describeEstimateError, estimateUnitFormats } from "#src/features/interview/model/round/estimates.ts";
 import { isBeforeDesignPhase } from "#src/features/interview/model/round/phases.ts";
-import { type QuestionState, findOpenQuestion } from "#src/features/interview/model/round/prompt-state.ts";
+import { findOpenQuestion, type QuestionState } from "#src/features/interview/model/round/prompt-state.ts";
 import { formatCandidateAnswer } from "#src/features/interview/model/rubric/evidence.ts";
 import type { InterviewerConsole } from "#src/features/interview/state/interviewer-console.ts";
 import styles from "./console.module.css";

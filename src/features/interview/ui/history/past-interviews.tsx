@@ -7,7 +7,7 @@ import { useToast } from "#src/editor/widgets/toast.tsx";
 import { findComparisonError } from "#src/features/interview/model/recording/comparison-error.ts";
 import type { InterviewStorage, StoredInterview } from "#src/features/interview/state/ports.ts";
 import { describeInterview } from "../describe-interview.ts";
-import styles from "./past.module.css";
+import styles from "./past-interviews.module.css";
 
 interface PastInterviewsProps {
   readonly interviews: readonly StoredInterview[];

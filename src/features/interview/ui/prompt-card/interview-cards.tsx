@@ -81,7 +81,9 @@ function PromptCards({ candidateSession }: { readonly candidateSession: Candidat
   const announcement = open?.asked.text ?? thrown?.curveball.says;
   return (
     <>
-      {thrown !== null && <CurveballCard key={thrown.curveball.id} candidateSession={candidateSession} thrown={thrown} />}
+      {thrown !== null && (
+        <CurveballCard key={thrown.curveball.id} candidateSession={candidateSession} thrown={thrown} />
+      )}
       {question !== null && (
         <QuestionCard key={question.asked.id} candidateSession={candidateSession} question={question} />
       )}

@@ -9,7 +9,7 @@ import {
   formatCorrectAnswer,
 } from "#src/features/interview/model/follow-ups/follow-up-question.ts";
 import { candidate } from "#src/features/interview/model/recording/recording.ts";
-import { type QuestionState, isSettled } from "#src/features/interview/model/round/prompt-state.ts";
+import { isSettled, type QuestionState } from "#src/features/interview/model/round/prompt-state.ts";
 import type { CandidateSession } from "#src/features/interview/state/candidate-session.ts";
 import { AnswerForm } from "./answer-form.tsx";
 import styles from "./card.module.css";

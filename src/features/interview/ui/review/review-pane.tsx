@@ -63,7 +63,10 @@ function ReviewResults({ review }: { readonly review: Review }) {
   const notes = useStore(review.store, ({ round }) => round.notes);
   const recordingAnalysis = useStore(review.store, (state) => state.analysis);
   const failure = useStore(review.store, (state) => state.failure);
-  const evidence = useMemo(() => (recordingAnalysis === null ? [] : collectEvidence(recording, recordingAnalysis)), [recording, recordingAnalysis]);
+  const evidence = useMemo(
+    () => (recordingAnalysis === null ? [] : collectEvidence(recording, recordingAnalysis)),
+    [recording, recordingAnalysis],
+  );
   const unmet = findUnmetConditions(evidence);
   if (recordingAnalysis === null)
     return (

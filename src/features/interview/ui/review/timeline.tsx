@@ -92,7 +92,10 @@ export function Timeline({ review }: { readonly review: Review }) {
               <span
                 key={phaseSpan.fromMs}
                 data-now={phaseSpan.phase === phase}
-                style={{ left: toPercent(phaseSpan.fromMs, endMs), width: toPercent(phaseSpan.toMs - phaseSpan.fromMs, endMs) }}
+                style={{
+                  left: toPercent(phaseSpan.fromMs, endMs),
+                  width: toPercent(phaseSpan.toMs - phaseSpan.fromMs, endMs),
+                }}
               >
                 {phasePlans[phaseSpan.phase].title}
               </span>

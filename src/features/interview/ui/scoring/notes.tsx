@@ -12,7 +12,7 @@ import { closingQuestions, minuteOf } from "#src/features/interview/model/round/
 import { scorersOf } from "#src/features/interview/model/rubric/scorers.ts";
 import type { InterviewLog } from "#src/features/interview/state/interview-log.ts";
 import { SingleLineForm } from "../single-line-form.tsx";
-import styles from "./marks.module.css";
+import styles from "./scoring.module.css";
 
 export const nextNoteId = ({ store, by }: InterviewLog): string =>
   `note-${store.getState().recording.events.findLast((event) => event.by === by)?.seq ?? 0}`;

@@ -5,7 +5,7 @@ import type { Scorer } from "#src/features/interview/model/rubric/scorers.ts";
 import type { ScoreSuggestion } from "#src/features/interview/model/rubric/suggest-scores.ts";
 import type { InterviewLog } from "#src/features/interview/state/interview-log.ts";
 import { SingleLineForm } from "../single-line-form.tsx";
-import styles from "./marks.module.css";
+import styles from "./scoring.module.css";
 
 interface ScorePickerProps {
   readonly log: InterviewLog;

@@ -5,9 +5,9 @@ import { scorerOf, scorersOf } from "#src/features/interview/model/rubric/scorer
 import type { ScoreSuggestion } from "#src/features/interview/model/rubric/suggest-scores.ts";
 import type { InterviewLog } from "#src/features/interview/state/interview-log.ts";
 import { EvidenceList } from "./evidence-list.tsx";
-import styles from "./marks.module.css";
 import { ScorePicker } from "./score-picker.tsx";
 import { ScoreScale } from "./score-scale.tsx";
+import styles from "./scoring.module.css";
 
 interface ScoreRowsProps {
   readonly log: InterviewLog;

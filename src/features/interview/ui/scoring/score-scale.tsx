@@ -3,7 +3,7 @@ import type { Level } from "#src/features/interview/model/questions/question.ts"
 import { expectedScore, formatScore, rubricScores } from "#src/features/interview/model/rubric/rubric.ts";
 import type { Scorer } from "#src/features/interview/model/rubric/scorers.ts";
 import type { ScoreSuggestion } from "#src/features/interview/model/rubric/suggest-scores.ts";
-import styles from "./marks.module.css";
+import styles from "./scoring.module.css";
 
 interface ScoreScaleProps {
   readonly suggestion: ScoreSuggestion;

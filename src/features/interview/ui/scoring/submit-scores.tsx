@@ -8,7 +8,7 @@ import { dimensionRubrics } from "#src/features/interview/model/rubric/rubric.ts
 import { scorerOf } from "#src/features/interview/model/rubric/scorers.ts";
 import type { InterviewLog } from "#src/features/interview/state/interview-log.ts";
 import shared from "../interview.module.css";
-import styles from "./marks.module.css";
+import styles from "./scoring.module.css";
 
 /**
  * Shows the submit form once all eight dimensions are scored or marked as not observed. Submitting finalizes the scores

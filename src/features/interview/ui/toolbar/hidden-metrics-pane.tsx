@@ -1,6 +1,6 @@
 import type { ReactNode } from "react";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
-import styles from "./bar.module.css";
+import styles from "./interview-bar.module.css";
 
 interface HiddenMetricsPaneProps {
   readonly journeys: ReactNode;

@@ -12,7 +12,7 @@ import type { RemoteInterview } from "#src/features/interview/state/remote-inter
 import { ClarifyingTopics } from "../prompt-card/clarifying-topics.tsx";
 import { RoomBanner } from "../room/room-banner.tsx";
 import { UnsavedBanner } from "../unsaved-banner.tsx";
-import styles from "./bar.module.css";
+import styles from "./interview-bar.module.css";
 import { FinishButton, PhaseButtons, PhaseRow } from "./phase-row.tsx";
 import { practiceActions } from "./practice-actions.ts";
 

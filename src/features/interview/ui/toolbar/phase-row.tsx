@@ -9,7 +9,7 @@ import { type Phase, phases } from "#src/features/interview/model/questions/ques
 import { timeInPhase } from "#src/features/interview/model/round/interview-round.ts";
 import { minuteMs, minuteOf, phaseAfter, phasePlans } from "#src/features/interview/model/round/phases.ts";
 import type { InterviewLog } from "#src/features/interview/state/interview-log.ts";
-import styles from "./bar.module.css";
+import styles from "./interview-bar.module.css";
 
 /**
  * Shows the phases and the elapsed minutes. The timer never ends a phase. Clicking the timer hides it until the next

@@ -1,0 +1,49 @@
+import type { EdgeState } from "./edge-state.ts";
+import type { NodeState } from "./node-state.ts";
+import type { PlanReader } from "./plan-reader.ts";
+import type { List } from "./typed-arrays.ts";
+
+/** A call site, with its resilience policy and its target. */
+export class CallState {
+  readonly index: i32;
+  readonly edge: EdgeState;
+  readonly halfNetworkMs: number;
+  /** True if the call has a timeout, retries, hedging, or a circuit breaker. */
+  readonly hasResiliencePolicy: boolean;
+  /** Infinity if the call has no timeout. */
+  readonly timeoutMs: number;
+  readonly retries: i32;
+  readonly backoffMs: number;
+  readonly hasJitter: boolean;
+  /** Infinity if the call isn't hedged. */
+  readonly hedgeAfterMs: number;
+  /**
+   * The entry addresses of a single attempt, of an async send with its resilience policy, and of the called routine.
+   */
+  readonly attemptEntry: i32;
+  readonly sendEntry: i32;
+  readonly entry: i32;
+  /** The target node. `isVisit` is false if the call first runs an edge routine, such as a connection pool. */
+  readonly node: NodeState;
+  readonly isVisit: boolean;
+  /** The index of the call that sends failed messages to the dead-letter queue, or −1 if there is no such queue. */
+  readonly deadLetterCall: i32;
+
+  constructor(plan: PlanReader, index: i32, nodes: List<NodeState>, edges: List<EdgeState>) {
+    this.index = index;
+    this.edge = edges[plan.int32()]!;
+    this.halfNetworkMs = plan.double();
+    this.hasResiliencePolicy = plan.flag();
+    this.timeoutMs = plan.double();
+    this.retries = plan.int32();
+    this.backoffMs = plan.double();
+    this.hasJitter = plan.flag();
+    this.hedgeAfterMs = plan.double();
+    this.attemptEntry = plan.int32();
+    this.sendEntry = plan.int32();
+    this.entry = plan.int32();
+    this.node = nodes[plan.int32()]!;
+    this.isVisit = plan.flag();
+    this.deadLetterCall = plan.int32();
+  }
+}

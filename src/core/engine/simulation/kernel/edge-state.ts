@@ -1,0 +1,49 @@
+import { BreakerState } from "./breaker.ts";
+import { HungCalls } from "./hung-calls.ts";
+import { EdgeMeter } from "./meters.ts";
+import type { NodeState } from "./node-state.ts";
+import type { PlanReader } from "./plan-reader.ts";
+import type { RandomStream } from "./random-stream.ts";
+import { RetryBudget } from "./retry-budget.ts";
+import { List } from "./typed-arrays.ts";
+
+/** The runtime state of an edge. */
+export class EdgeState {
+  readonly index: i32;
+  readonly source: NodeState;
+  readonly target: NodeState;
+  readonly meter: EdgeMeter = new EdgeMeter();
+  /** True if the edge replicates each write. Stale reads and data loss are derived from these replicated writes. */
+  readonly isReplication: boolean;
+  /** True if downstream work is canceled when the caller stops waiting. */
+  readonly cancelsOnTimeout: boolean;
+  readonly budget: RetryBudget | null;
+  readonly jitterStream: RandomStream;
+  /** One circuit breaker per caller instance, or one shared by all instances. */
+  readonly breakers: List<BreakerState>;
+  readonly breakerCount: i32;
+
+  isPartitioned: boolean = false;
+  /** The time when `isPartitioned` last changed, and the partition state that health checks have detected. */
+  changedMs: number = Number.NEGATIVE_INFINITY;
+  isPartitionDetected: boolean = false;
+  readonly hungCalls: HungCalls = new HungCalls();
+  /** The number of replicated writes in flight to the target replica. */
+  pendingApplies: number = 0;
+
+  constructor(plan: PlanReader, index: i32, nodes: List<NodeState>) {
+    this.index = index;
+    this.source = nodes[plan.int32()]!;
+    this.target = nodes[plan.int32()]!;
+    this.isReplication = plan.flag();
+    this.cancelsOnTimeout = plan.flag();
+    const budgetRatio = plan.double();
+    this.budget = budgetRatio >= 0 ? new RetryBudget(budgetRatio) : null;
+    this.jitterStream = plan.stream();
+    const breakerCount = plan.int32();
+    this.breakerCount = breakerCount;
+    const breakers = new List<BreakerState>(breakerCount);
+    for (let breaker = 0; breaker < breakerCount; breaker++) breakers[breaker] = new BreakerState(plan);
+    this.breakers = breakers;
+  }
+}

@@ -1,0 +1,322 @@
+import { AutoscalerState } from "./autoscaler.ts";
+import { CompensatedSum } from "./compensated-sum.ts";
+import { Dispatcher, DispatchView } from "./dispatcher.ts";
+import type { NodeState } from "./node-state.ts";
+import type { PlanReader } from "./plan-reader.ts";
+import type { RandomStream } from "./random-stream.ts";
+import { ServerGroup, WaitQueue } from "./server-group.ts";
+import { SharedServers } from "./shared-servers.ts";
+import { Doubles, Int32s, List, wholeOf } from "./typed-arrays.ts";
+
+/**
+ * The runtime state of a station: one server group per instance, the queues, and time integrals. With a shared queue,
+ * all groups serve one queue. With any other policy, each group has a separate queue.
+ */
+export class StationState extends DispatchView {
+  readonly index: i32;
+  readonly node: NodeState;
+  /** The edge index for a connection pool or link, or −1 for a node's station. */
+  readonly edge: i32;
+  /** True for the node's main station, as opposed to an edge's station or a traffic shaper. */
+  readonly isMain: boolean;
+  readonly groupCount: i32;
+  readonly groups: List<ServerGroup>;
+  readonly queueCount: i32;
+  readonly queues: List<WaitQueue>;
+  /** The maximum queue length, or Infinity if unbounded. */
+  readonly queueLimit: number;
+  /** The mean of the exponential time after which a queued request abandons the queue. Infinity disables this. */
+  readonly patienceMs: number;
+  readonly isProcessorSharing: boolean;
+  /** True if the servers use processor sharing or contend with each other. */
+  readonly isShared: boolean;
+  /** The maximum batch size, or 0 if the station doesn't batch. */
+  readonly batchSize: i32;
+  readonly batchLingerMs: number;
+  readonly batchFixedMs: number;
+  readonly isLifo: boolean;
+  /** A request that has queued longer than this is shed when it is dequeued. Infinity disables shedding. */
+  readonly shedAfterMs: number;
+  /** The number of priority classes (0 if there are no priorities), and the class of each journey. */
+  readonly ranks: i32;
+  readonly rankOfJourney: Int32s;
+  /** The index of the newest waiting frame for each queue and priority, or −1 if no frame is waiting. */
+  readonly lastOfRank: Int32s;
+  /** The number of instances that share one queue, if the station doesn't autoscale. */
+  readonly pooledInstances: i32;
+  readonly serviceTimes: RandomStream;
+  readonly patience: RandomStream;
+  /** Null unless the station has multiple queues. */
+  readonly dispatcher: Dispatcher | null;
+  readonly autoscaler: AutoscalerState | null;
+  /**
+   * The traffic fraction of each partition that autoscaled instances divide among them. Empty if there are no
+   * partitions.
+   */
+  private readonly partitionWeights: Doubles;
+  private readonly weights: Doubles;
+  private readonly totalServers: i32;
+  private readonly serversPerInstance: i32;
+  /** The number of instances in use and the number requested, if the station autoscales. */
+  instances: i32;
+  requestedInstances: i32;
+  /** The number of instances that receive no traffic: instances being deployed, or the pools of inactive instances. */
+  drainedInstances: i32 = 0;
+  private failedInstances: i32 = 0;
+  /** Consumers are paused until this time during a rebalance. */
+  pausedUntilMs: number = Number.NEGATIVE_INFINITY;
+  /** True while the dispatcher is allowed to select failed groups. */
+  failsOpen: boolean = false;
+
+  /** The number of arrivals, service starts, and departures since measurement started. */
+  arrivals: number = 0;
+  started: number = 0;
+  departures: number = 0;
+  waitingNow: i32 = 0;
+  busyNow: i32 = 0;
+  private serversNow: i32;
+  private touchedMs: number = 0;
+  private serversSinceMs: number = 0;
+  /** The areas accumulated since the last call to `integrate`. */
+  private waitingArea: number = 0;
+  private busyArea: number = 0;
+  private serversArea: number = 0;
+  /** The integrals over the current time series interval. */
+  intervalWaitingMs: number = 0;
+  intervalBusyMs: number = 0;
+  intervalServersMs: number = 0;
+  private measuredFromMs: number = 0;
+  readonly waitingIntegral: CompensatedSum = new CompensatedSum();
+  readonly busyIntegral: CompensatedSum = new CompensatedSum();
+  readonly serversIntegral: CompensatedSum = new CompensatedSum();
+  readonly waitedMs: CompensatedSum = new CompensatedSum();
+  readonly occupiedMs: CompensatedSum = new CompensatedSum();
+  /** The elapsed time of waits and services that were in progress when the record was last written. */
+  inProgressWaitMs: number = 0;
+  inProgressServiceMs: number = 0;
+  /** The times accumulated since the last call to `integrate`. */
+  private lastWaitedMs: number = 0;
+  private lastOccupiedMs: number = 0;
+
+  constructor(plan: PlanReader, index: i32, node: NodeState) {
+    super();
+    this.index = index;
+    this.node = node;
+    this.edge = plan.int32();
+    this.isMain = plan.flag();
+    const groupCount = plan.int32();
+    const servers = plan.int32();
+    const queueCount = plan.int32();
+    this.groupCount = groupCount;
+    this.queueCount = queueCount;
+    this.totalServers = servers;
+    this.queueLimit = plan.double();
+    this.patienceMs = plan.double();
+    const isProcessorSharing = plan.flag();
+    const isShared = plan.flag();
+    const contention = plan.double();
+    const coherency = plan.double();
+    this.isProcessorSharing = isProcessorSharing;
+    this.isShared = isShared;
+    this.batchSize = plan.int32();
+    this.batchLingerMs = plan.double();
+    this.batchFixedMs = plan.double();
+    this.isLifo = plan.flag();
+    this.shedAfterMs = plan.double();
+    const ranks = plan.int32();
+    this.ranks = ranks;
+    this.rankOfJourney = plan.int32Array();
+    const lastOfRank = new Int32s(ranks * queueCount);
+    lastOfRank.fill(-1);
+    this.lastOfRank = lastOfRank;
+    this.pooledInstances = plan.int32();
+    this.serviceTimes = plan.stream();
+    this.patience = plan.stream();
+    const policy = plan.int32();
+    const dispatching = plan.stream();
+    const weights = plan.float64Array();
+    let dispatcher: Dispatcher | null = null;
+    if (queueCount > 1) {
+      dispatcher = new Dispatcher(policy, groupCount, dispatching);
+      if (weights.length > 0) dispatcher.setWeights(weights);
+    }
+    this.dispatcher = dispatcher;
+    const groups = new List<ServerGroup>(groupCount);
+    for (let group = 0; group < groupCount; group++) {
+      const newGroup = new ServerGroup(group, servers);
+      // With contention but no processor sharing, the queue already limits the number of jobs to the server count.
+      const serverLimit: number = isProcessorSharing ? servers : Number.POSITIVE_INFINITY;
+      if (isShared) newGroup.shared = new SharedServers(serverLimit, contention, coherency);
+      groups[group] = newGroup;
+    }
+    this.groups = groups;
+    const queues = new List<WaitQueue>(queueCount);
+    for (let queue = 0; queue < queueCount; queue++) queues[queue] = new WaitQueue(queue);
+    this.queues = queues;
+    this.serversNow = groupCount * servers;
+    this.instances = groupCount;
+    this.requestedInstances = groupCount;
+    this.serversPerInstance = plan.int32();
+    this.partitionWeights = plan.float64Array();
+    this.weights = new Doubles(groupCount);
+    const scales = plan.flag();
+    this.autoscaler = scales ? new AutoscalerState(plan) : null;
+    const startInstances = plan.int32();
+    if (scales) {
+      this.requestedInstances = startInstances;
+      this.useInstances(startInstances, 0);
+    }
+    this.drainedInstances = plan.int32();
+    if (this.drainedInstances > 0) this.updateRouting(0);
+  }
+
+  /** Returns the queue that the group serves. */
+  queueOf(group: ServerGroup): WaitQueue {
+    return this.queues[this.queueCount === 1 ? 0 : group.index]!;
+  }
+
+  override inSystem(group: i32): i32 {
+    return this.groups[group]!.busy + (this.queueCount === 1 ? 0 : this.queues[group]!.waiting);
+  }
+
+  override isUp(group: i32): boolean {
+    return this.failsOpen ? this.isInUse(group) : this.groups[group]!.receivesTraffic;
+  }
+
+  /** Returns true if the group is among the currently serving instances. */
+  private isInUse(group: i32): boolean {
+    return this.groupCount === 1 || group < this.serving;
+  }
+
+  /** The number of instances that aren't drained, at least 1. */
+  get serving(): i32 {
+    const instances = this.autoscaler === null && this.groupCount === 1 ? this.pooledInstances : this.instances;
+    return instances > this.drainedInstances ? instances - this.drainedInstances : 1;
+  }
+
+  /** Returns the server count of a pooled group, excluding failed instances. */
+  workingServers(): i32 {
+    const instances = this.autoscaler === null ? this.pooledInstances : this.instances;
+    const available = this.serving > this.failedInstances ? this.serving - this.failedInstances : 0;
+    if (this.autoscaler !== null) return available * this.serversPerInstance;
+    const servers: number = this.totalServers;
+    return wholeOf(Math.round((servers * available) / instances));
+  }
+
+  setFailedInstances(failedInstances: number): void {
+    this.failedInstances = wholeOf(failedInstances);
+  }
+
+  /** Sets the instance count of an autoscaled station. Removed instances finish their current work. */
+  useInstances(instances: i32, nowMs: number): void {
+    this.touch(nowMs);
+    this.instances = instances;
+    if (this.serversPerInstance > 0 && this.groupCount === 1) {
+      const group = this.groups[0]!;
+      group.servers = this.workingServers();
+      if (this.isProcessorSharing) group.shared!.changeServers(nowMs, group.servers);
+    } else if (this.partitionWeights.length > 0) this.assignPartitions(this.serving);
+    this.updateRouting(nowMs);
+  }
+
+  /** Assigns partition p to consumer p mod n, as the analytic model does. */
+  private assignPartitions(instances: i32): void {
+    const partitions = this.partitionWeights.length;
+    const working = instances < partitions ? instances : partitions;
+    this.weights.fill(0);
+    for (let index = 0; index < partitions; index++) this.weights[index % working]! += this.partitionWeights[index]!;
+    this.dispatcher!.setWeights(this.weights);
+  }
+
+  /** The number of requests that are queued or in service. */
+  get inSystemCount(): i32 {
+    return this.waitingNow + this.busyNow;
+  }
+
+  /** Updates the time integrals. Call this before changing the number of queued or in-service requests. */
+  touch(nowMs: number): void {
+    const elapsedMs = nowMs - this.touchedMs;
+    if (elapsedMs === 0) return;
+    if (this.autoscaler !== null) this.autoscaler!.observe(this.touchedMs, this.busyNow);
+    this.touchedMs = nowMs;
+    this.waitingArea += this.waitingNow * elapsedMs;
+    this.busyArea += this.busyNow * elapsedMs;
+  }
+
+  private touchServers(nowMs: number): void {
+    this.serversArea += this.serversNow * (nowMs - this.serversSinceMs);
+    this.serversSinceMs = nowMs;
+  }
+
+  /**
+   * Adds the accumulated areas to the compensated sums. This runs rarely, so the hot path uses only plain additions.
+   */
+  integrate(nowMs: number): void {
+    this.touch(nowMs);
+    this.touchServers(nowMs);
+    this.waitingIntegral.add(this.waitingArea);
+    this.busyIntegral.add(this.busyArea);
+    this.serversIntegral.add(this.serversArea);
+    this.intervalWaitingMs += this.waitingArea;
+    this.intervalBusyMs += this.busyArea;
+    this.intervalServersMs += this.serversArea;
+    this.waitingArea = 0;
+    this.busyArea = 0;
+    this.serversArea = 0;
+    this.waitedMs.add(this.lastWaitedMs);
+    this.occupiedMs.add(this.lastOccupiedMs);
+    this.lastWaitedMs = 0;
+    this.lastOccupiedMs = 0;
+  }
+
+  /** Records a completed wait that started at `sinceMs`. */
+  recordWait(sinceMs: number, nowMs: number): void {
+    this.lastWaitedMs += this.measuredDurationMs(sinceMs, nowMs);
+  }
+
+  /** Records the release of a server that was acquired at `sinceMs`. */
+  recordDeparture(sinceMs: number, nowMs: number): void {
+    this.departures++;
+    this.lastOccupiedMs += this.measuredDurationMs(sinceMs, nowMs);
+  }
+
+  /** Returns how much of the time from `sinceMs` to `nowMs` is within the measurement period. */
+  measuredDurationMs(sinceMs: number, nowMs: number): number {
+    return nowMs - Math.max(sinceMs, this.measuredFromMs);
+  }
+
+  startMeasuring(nowMs: number): void {
+    this.integrate(nowMs);
+    this.measuredFromMs = nowMs;
+    this.arrivals = 0;
+    this.started = 0;
+    this.departures = 0;
+    this.waitingIntegral.clear();
+    this.busyIntegral.clear();
+    this.serversIntegral.clear();
+    this.waitedMs.clear();
+    this.occupiedMs.clear();
+  }
+
+  /**
+   * Routes traffic to the serving groups that are considered healthy. A shared queue checks health itself.
+   */
+  updateRouting(nowMs: number): void {
+    for (let index = 0; index < this.groupCount; index++) {
+      const group = this.groups[index]!;
+      group.receivesTraffic = this.isInUse(index) && (this.queueCount === 1 || group.isKnownUp);
+    }
+    this.recount(nowMs);
+  }
+
+  /** Recounts the active servers after a group changes. */
+  recount(nowMs: number): void {
+    this.touchServers(nowMs);
+    let servers = 0;
+    for (let index = 0; index < this.groupCount; index++) {
+      const group = this.groups[index]!;
+      if (group.isUp && group.receivesTraffic) servers += group.servers;
+    }
+    this.serversNow = servers;
+  }
+}

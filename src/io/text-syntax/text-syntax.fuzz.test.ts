@@ -1,0 +1,76 @@
+import fc from "fast-check";
+import { describe, expect, test } from "vitest";
+import { emptyDesign } from "#src/core/design/empty-design.ts";
+import { randomQuickAddInput } from "#tests/models/random-text-syntax.ts";
+import { checkTypedLines, checkTypedSketches, checkWrittenDesigns } from "#tests/models/text-syntax-properties.ts";
+import { bySize } from "#tests/support/sample-size.ts";
+import { Cursor } from "./cursor.ts";
+import { parseTextSyntax } from "./parse-text-syntax.ts";
+import { planText } from "./plan-text.ts";
+
+test("any text produces a valid design whose export round-trips", () => {
+  checkTypedLines({ seed: 20_261_222, numRuns: bySize({ small: 400, full: 50_000 }) });
+});
+
+test("random designs round-trip through the text syntax", () => {
+  checkWrittenDesigns({ seed: 20_261_222, numRuns: bySize({ small: 300, full: 20_000 }) });
+});
+
+test("export and import give the same design for a typed sketch", () => {
+  checkTypedSketches({ seed: 20_261_226, numRuns: bySize({ small: 200, full: 20_000 }) });
+});
+
+describe("parsing takes linear time", () => {
+  const units = [
+    "{",
+    "}",
+    "a{",
+    "a->",
+    "->",
+    "a,",
+    '"',
+    '" ',
+    "“",
+    "(",
+    "( ",
+    ")",
+    "a (",
+    "#",
+    "# ",
+    ": ",
+    "a: ",
+    "x4 ",
+    "1 ",
+    "\n",
+    "a\n",
+    "-",
+    "–",
+    "=",
+    "~",
+    "-.",
+    ".",
+    "a b ",
+    "[",
+    "[a] ",
+    "a calls ",
+    "a: x3, ",
+    "a: \\",
+  ];
+  const length = 100_000;
+
+  test.each(units)("for %j repeated", (unit) => {
+    const cursor = new Cursor(unit.repeat(length / unit.length));
+    const parsed = parseTextSyntax(cursor.text, cursor);
+    // Each character is examined once per character of an operator, plus a few more times.
+    expect(cursor.charsExamined).toBeLessThan(40 * length);
+    expect(() => planText(parsed, { design: emptyDesign() })).not.toThrow();
+  });
+
+  test("for random lines", () => {
+    const text = fc.sample(randomQuickAddInput, { seed: 1, numRuns: 6000 }).join("\n");
+    const cursor = new Cursor(text);
+    parseTextSyntax(text, cursor);
+    expect(text.length).toBeGreaterThan(100_000);
+    expect(cursor.charsExamined).toBeLessThan(40 * text.length);
+  });
+});

@@ -1,0 +1,141 @@
+import { type APIRequestContext, type BrowserContext, expect, type Page, test } from "@playwright/test";
+import { closureOf, readChunks } from "../e2e/support/chunks.ts";
+import { serveBareCanvas } from "./support/bare-canvas.ts";
+import { assertRatio, printRows } from "./support/ratios.ts";
+
+// Measures the time to open an editable new design, compared with a bare React Flow page. Times are main-thread CPU
+// time. The minimum of several rounds counts, because other processes only add time. Sizes are compressed bytes as
+// served.
+
+const rounds = 5;
+
+/**
+ * The same ratio for a page with only `<Excalidraw />` from @excalidraw/excalidraw 0.18.1, built by Vite and served by
+ * this server: time from navigation to the canvas, relative to the bare canvas in the same run. The package has 240 MB
+ * of dependencies, so it was measured once (Chromium 147, December 2026, minimum of five rounds).
+ */
+const excalidraw = { cold: 2.6, warm: 2.6 };
+
+/** Bytes that the baseline commit sent for a new design: 2,049 kB for the page and 823 kB for the analysis. */
+const baselineBytes = 2_872_000;
+
+interface Costs {
+  /** Time from navigation until the home page is idle and the editor is prefetched. */
+  readonly home: number;
+  /** Time from the click on "New design" until the editor is idle. */
+  readonly drawing: number;
+  readonly bare: number;
+}
+
+test("opening a new design, compared with a bare canvas", async ({ browser, baseURL, request }) => {
+  const bare = await serveBareCanvas();
+  try {
+    const costs: Record<"cold" | "warm", Costs[]> = { cold: [], warm: [] };
+    const fetched = new Set<string>();
+    // Each round starts as a first-time visitor.
+    for (let round = 0; round < rounds; round += 1) {
+      const context = await browser.newContext({ baseURL: baseURL ?? "", storageState: { cookies: [], origins: [] } });
+      for (const state of ["cold", "warm"] as const) {
+        costs[state].push({ ...(await openNewDesign(context, fetched)), bare: await openBare(context, bare.url) });
+      }
+      await context.close();
+    }
+    const minCost = (state: "cold" | "warm", phase: keyof Costs) =>
+      Math.min(...costs[state].map((cost) => cost[phase]));
+    const ratioToBare = (state: "cold" | "warm", phase: keyof Costs) => minCost(state, phase) / minCost(state, "bare");
+    printRows("Page CPU time, relative to a bare canvas page:", [
+      ["", "cold", "warm"],
+      ["home page, with the editor prefetched", ratioToBare("cold", "home"), ratioToBare("warm", "home")],
+      ["home page to a new design", ratioToBare("cold", "drawing"), ratioToBare("warm", "drawing")],
+      ["Excalidraw page (measured once)", excalidraw.cold, excalidraw.warm],
+    ]);
+
+    const chunks = await readChunks(request);
+    const needed = new Set([
+      ...fetched,
+      ...closureOf(
+        chunks,
+        [...fetched].filter((path) => chunks.has(path)),
+      ),
+    ]);
+    const bytes = await sentBytes(request, needed);
+    printRows("Bytes until the new design is idle, relative to the baseline commit:", [
+      [`${needed.size} files`, bytes / baselineBytes],
+    ]);
+    for (const state of ["cold", "warm"] as const) {
+      assertRatio(`new design relative to Excalidraw, ${state}`, ratioToBare(state, "drawing") / excalidraw[state], 1);
+    }
+    assertRatio("bytes for a new design", bytes / baselineBytes, 1 / 3);
+  } finally {
+    bare.close();
+  }
+});
+
+async function openNewDesign(context: BrowserContext, fetched: Set<string>): Promise<Omit<Costs, "bare">> {
+  const page = await context.newPage();
+  page.on("response", (response) => {
+    const { protocol, pathname } = new URL(response.url());
+    // The page generates design previews locally, so they aren't downloads.
+    if (protocol !== "blob:") fetched.add(pathname);
+  });
+  const editor = page.waitForResponse(/\/editor-screen-[^/]*\.js$/);
+  const spentMs = await startCpuClock(page);
+  await page.goto("/");
+  await editor;
+  await waitForIdle(page, spentMs);
+  // Locating the button by name would add 10% to the measured time.
+  const button = await page.getByRole("button", { name: "New design" }).boundingBox();
+  if (button === null) throw new Error('The "New design" button is missing');
+  const home = await spentMs();
+  await page.mouse.click(button.x + button.width / 2, button.y + button.height / 2);
+  await expect(page.locator(".react-flow__pane")).toBeVisible();
+  await waitForIdle(page, spentMs);
+  const newDesign = (await spentMs()) - home;
+  await page.close();
+  return { home, drawing: newDesign };
+}
+
+async function openBare(context: BrowserContext, url: string): Promise<number> {
+  const page = await context.newPage();
+  const spentMs = await startCpuClock(page);
+  await page.goto(`${url}?size=0`);
+  await expect(page.locator(".react-flow__pane")).toBeVisible();
+  await waitForIdle(page, spentMs);
+  const spent = await spentMs();
+  await page.close();
+  return spent;
+}
+
+/** Waits until the page has been almost idle for a second. On a busy machine, it processes downloads late. */
+async function waitForIdle(page: Page, spentMs: () => Promise<number>): Promise<void> {
+  await page.waitForLoadState("networkidle");
+  let before = await spentMs();
+  for (let idlePolls = 0, polls = 0; idlePolls < 4 && polls < 80; polls += 1) {
+    await page.waitForTimeout(250);
+    const now = await spentMs();
+    idlePolls = now - before < 3 ? idlePolls + 1 : 0;
+    before = now;
+  }
+}
+
+/** Returns a function that reads the main thread's CPU time, which excludes time spent waiting for a CPU. */
+async function startCpuClock(page: Page): Promise<() => Promise<number>> {
+  const browser = await page.context().newCDPSession(page);
+  await browser.send("Performance.enable", { timeDomain: "threadTicks" });
+  return async () => {
+    const { metrics } = await browser.send("Performance.getMetrics");
+    const found = metrics.find(({ name }) => name === "TaskDuration");
+    if (found === undefined) throw new Error("The browser doesn't report task durations");
+    return 1000 * found.value;
+  };
+}
+
+async function sentBytes(request: APIRequestContext, paths: Iterable<string>): Promise<number> {
+  let bytes = 0;
+  for (const path of paths) {
+    const response = await request.head(path, { headers: { "Accept-Encoding": "br" } });
+    expect(response.ok(), path).toBe(true);
+    bytes += Number(response.headers()["content-length"]);
+  }
+  return bytes;
+}

@@ -1,0 +1,70 @@
+import type { Page } from "@playwright/test";
+import { inspectorPane } from "./support/analysis-pane.ts";
+import { componentNode, dropFile, openTemplate, storedDesign, utilization } from "./support/editor.ts";
+import { expect, test } from "./support/test.ts";
+
+const shop = {
+  format: "plimsoll",
+  version: 1,
+  name: "Shop on one machine",
+  journeys: [
+    { id: "browse", name: "Browse", source: "web", ratePerSecond: 180 },
+    { id: "pay", name: "Pay", source: "web", ratePerSecond: 20 },
+  ],
+  nodes: [
+    { id: "web", kind: "client", name: "Shoppers" },
+    { id: "box", kind: "boundary", name: "Alice" },
+    { id: "api", kind: "service", name: "Shop", parent: "box" },
+    { id: "ads", kind: "service", name: "Ads", parent: "box" },
+    { id: "carts", kind: "key-value-store", name: "Carts" },
+  ],
+  edges: [
+    { id: "in", source: "web", target: "api" },
+    { id: "out", source: "api", target: "ads", settings: { timeoutMs: 10 } },
+  ],
+};
+
+async function setField(page: Page, name: string, text: string): Promise<void> {
+  const field = inspectorPane(page).getByRole("textbox", { name, exact: true });
+  await field.fill(text);
+  await field.press("Enter");
+}
+
+const connection = (page: Page, id: string) => page.locator(`.react-flow__edge[data-id="${id}"]`);
+
+test("the inspector sets work per journey, optional dependencies, and shared CPU cores", async ({ page }) => {
+  await openTemplate(page);
+  await dropFile(page, "shop.plimsoll.json", JSON.stringify(shop));
+  await expect.poll(() => utilization(page, "Shop")).toBe(10);
+
+  await connection(page, "in").dispatchEvent("click");
+  await inspectorPane(page).getByRole("button", { name: "Set work by journey" }).click();
+  await setField(page, "Work for Pay", "11");
+  await expect.poll(() => utilization(page, "Shop")).toBe(20);
+
+  await connection(page, "out").dispatchEvent("click");
+  await inspectorPane(page).getByRole("switch", { name: "Optional dependency" }).click();
+  await expect(inspectorPane(page).getByText("Failed (optional)", { exact: true })).toBeAttached();
+
+  await componentNode(page, "Alice").dispatchEvent("click");
+  await setField(page, "Shared CPU cores", "2");
+  await expect(
+    inspectorPane(page)
+      .getByRole("button", { name: /^60%.*utilization of Alice/u })
+      .first(),
+  ).toBeAttached();
+
+  await test.step("a rejected value is applied when another setting makes it valid", async () => {
+    await componentNode(page, "Carts").dispatchEvent("click");
+    await inspectorPane(page)
+      .getByRole("button", { name: /more: number of keys/ })
+      .click();
+    await setField(page, "Key skew", "1.2");
+    const error = inspectorPane(page).getByText(/requires the number of keys/);
+    await expect(error).toBeVisible();
+    await setField(page, "Number of keys", "1000");
+    await expect(error).toBeHidden();
+    const storedText = async () => (await storedDesign(page, shop.name)).text;
+    await expect.poll(storedText).toContain('"keySkew": 1.2');
+  });
+});

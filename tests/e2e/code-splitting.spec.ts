@@ -1,0 +1,92 @@
+import { type Chunk, closureOf, readChunks, readEntryPaths } from "./support/chunks.ts";
+import { expect, test } from "./support/test.ts";
+
+/** Features that must load lazily, each with a string that identifies its chunk. */
+const lazyFeatures = [
+  { what: "the layout engine", words: "org.eclipse.elk" },
+  { what: "the editor", words: "The layout is already up to date." },
+  { what: "the chart", words: "u-over" },
+  { what: "the canvas", words: "react-flow__" },
+  { what: "the report exporter", words: "Max throughput, as a multiple of peak load" },
+  { what: "the SVG exporter", words: "<defs>" },
+  { what: "the interview review", words: "Playback position" },
+  { what: "follow-up questions", words: "Follow-up question" },
+  { what: "goals", words: "Save as question" },
+  { what: "the on-call exercise", words: "Reveal root cause" },
+  { what: "the interview list", words: "Your interviews" },
+  { what: "the rubric", words: "Stays silent or lectures" },
+  { what: "a template", words: "Follow a link" },
+] as const;
+
+test("the home page loads no code that only other screens need", async ({ page, request }) => {
+  const chunks = await readChunks(request);
+  const entryPaths = new Set(await readEntryPaths(request));
+  const application = [...chunks.values()].filter(({ path }) => /\/application-[^/]*\.js$/.test(path));
+  expect(application).toHaveLength(1);
+  const initialPaths = closureOf(chunks, [...entryPaths, ...application.map(({ path }) => path)]);
+  for (const { what, words } of lazyFeatures) {
+    const matchingPaths = [...chunks.values()].filter(({ text }) => text.includes(words)).map(({ path }) => path);
+    expect(matchingPaths.length, `chunks that contain "${words}" (${what})`).toBeGreaterThan(0);
+    expect(
+      matchingPaths.filter((path) => initialPaths.has(path)),
+      `${what} in the initial download`,
+    ).toEqual([]);
+  }
+
+  // Confirm in the browser that no other script loads before the home page renders. Stubbing requestIdleCallback
+  // disables prefetching.
+  await page.addInitScript(() => Object.assign(window, { requestIdleCallback: () => 0 }));
+  const requested: string[] = [];
+  page.on(
+    "request",
+    (pageRequest) => pageRequest.resourceType() === "script" && requested.push(new URL(pageRequest.url()).pathname),
+  );
+  await page.goto("/");
+  await expect(page.getByRole("button", { name: "New design" })).toBeVisible();
+  // The local backup worker must start before the first save. It's a separate script of a few kilobytes.
+  const startupPaths = requested.filter((path) => !/\.plimsoll-[^/]*\.js$|\/copy\.worker-[^/]*\.js$/.test(path));
+  expect(startupPaths.filter((path) => !initialPaths.has(path))).toEqual([]);
+});
+
+test("code that the page and the analysis worker share is in only one chunk", async ({ request }) => {
+  const chunks = await readChunks(request);
+  const chunksNamed = (name: string) => [...chunks.keys()].filter((path) => path.startsWith(`/assets/${name}-`));
+  const needed = closureOf(chunks, [...chunksNamed("application"), ...chunksNamed("analysis.worker")]);
+  expect(chunksNamed("analysis.worker")).toHaveLength(1);
+  const cacheDescription = "Serves repeated reads from memory";
+  expect([...needed].filter((path) => chunks.get(path)?.text.includes(cacheDescription))).toHaveLength(1);
+});
+
+test("the recovery page loads no application code", async ({ page, request }) => {
+  const chunks = await readChunks(request);
+  const requested: Chunk[] = [];
+  page.on("response", (response) => {
+    const chunk = chunks.get(new URL(response.url()).pathname);
+    if (chunk !== undefined) requested.push(chunk);
+  });
+  await page.goto("/#/recover");
+  await expect(page.getByRole("heading", { name: "Recover designs" })).toBeVisible();
+  expect(requested.length).toBeGreaterThan(0);
+  expect(requested.filter(({ path }) => /application|editor|canvas|react/.test(path)).map(({ path }) => path)).toEqual(
+    [],
+  );
+});
+
+test("the idle home page starts the analysis worker, and detail pages load only when a design has components", async ({
+  page,
+}) => {
+  const requested: string[] = [];
+  page.on("request", (pageRequest) => requested.push(pageRequest.url()));
+  const analysis = page.waitForEvent("worker", (worker) => worker.url().includes("/analysis.worker-"));
+  await page.goto("/");
+  await analysis;
+  await page.getByRole("button", { name: "New design" }).click();
+  await expect(page.locator(".react-flow__pane")).toBeVisible();
+  await page.evaluate(() => new Promise((resolve) => requestIdleCallback(resolve)));
+  expect(page.workers().filter((worker) => worker.url().includes("/analysis.worker-"))).toHaveLength(1);
+  expect(requested.filter((url) => url.includes("/detail-page-content-"))).toEqual([]);
+  const detailPagesRequest = page.waitForRequest(/\/detail-page-content-[^/]*\.js$/);
+  await page.goto("/#/");
+  await page.getByText("URL shortener").first().click();
+  await detailPagesRequest;
+});

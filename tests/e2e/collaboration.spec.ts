@@ -1,0 +1,177 @@
+import type { Page } from "@playwright/test";
+import { expectAccessible } from "./support/accessibility.ts";
+import {
+  componentNode,
+  designName,
+  openTemplate,
+  renameDesign,
+  savedIndicator,
+  storedDesigns,
+} from "./support/editor.ts";
+import { button, chooseQuestion, pressButton, quickAdd, startInterview } from "./support/interview.ts";
+import { collectPageErrors, expect, test } from "./support/test.ts";
+
+test.describe.configure({ timeout: 180_000 });
+// These tests drop the network connection on purpose.
+test.use({ expectedFaults: /Failed to load resource.*\/rooms\//, reducedMotion: "reduce" });
+
+const longTimeout = { timeout: 40_000 };
+const participantsDialog = (page: Page) => page.getByRole("dialog", { name: "Participants" });
+
+async function setAccess(page: Page, name: string, access: string): Promise<void> {
+  await pressButton(page, "Participants");
+  await participantsDialog(page).getByLabel(`Access for ${name}`).selectOption(access);
+  await page.keyboard.press("Escape");
+}
+
+const readViewport = (page: Page) => page.locator(".react-flow__viewport").getAttribute("style");
+
+test("two users edit one design from separate browsers", async ({ page: firstTab, context, browser, faults }) => {
+  let ada = firstTab;
+  const other = await browser.newContext({ reducedMotion: "reduce" });
+  await collectPageErrors(other, faults);
+  const ben = await other.newPage();
+  await openTemplate(ada);
+  await pressButton(ada, "Share");
+  await ada.getByRole("tab", { name: /^Collaborate/ }).click();
+  await ada.getByLabel("Your name").fill("Ada");
+  await button(ada, "Open room").click();
+  const link = await ada.getByLabel("Room link").inputValue();
+  await ada.keyboard.press("Escape");
+
+  await test.step("the link opens an invitation, and the key is removed from the URL", async () => {
+    await ben.goto(link);
+    await expect(ben.getByRole("heading", { name: "Ada invited you to a design" })).toBeVisible(longTimeout);
+    await expect(ben).toHaveURL(/#\/together\/[\w-]{22}$/);
+    await expectAccessible(ben, "the invitation");
+    await ben.getByLabel("Your name").fill("Ben");
+    await ben.keyboard.press("Enter");
+    await expect(designName(ben)).toHaveValue("URL shortener", longTimeout);
+  });
+
+  await test.step("participants see each other's pointer, selection, and viewport", async () => {
+    await componentNode(ben, "Redirect API").click();
+    // A pointer move right after joining can be missed, and only the next move sends a position.
+    await expect(async () => {
+      await componentNode(ben, "Redirect API").hover();
+      await expect(ada.locator("[data-pointer]")).toHaveText("Ben", { timeout: 2000 });
+    }).toPass(longTimeout);
+    await expect(ada.locator("[data-outline]")).toHaveText("Ben");
+    await ben.keyboard.press("Escape");
+    await pressButton(ada, "Participants");
+    await expectAccessible(ada, "the participant list", '[role="dialog"]');
+    await pressButton(ada, "Follow Ben");
+    await ada.keyboard.press("Escape");
+    const before = await readViewport(ada);
+    await ben.keyboard.press("Control+-");
+    await expect.poll(() => readViewport(ada)).not.toBe(before);
+    await pressButton(ada, "Stop following Ben");
+  });
+
+  await test.step("both users edit, and undo reverts only the user's own change", async () => {
+    await quickAdd(ben, "Thumbnails: service");
+    await expect(componentNode(ada, "Thumbnails")).toBeAttached();
+    await renameDesign(ada, "Short links");
+    await expect(designName(ben)).toHaveValue("Short links");
+    await ben.getByRole("button", { name: /^Undo/ }).first().click();
+    await expect(componentNode(ada, "Thumbnails")).toHaveCount(0);
+    await expect(designName(ada)).toHaveValue("Short links");
+  });
+
+  await test.step("edits made while the host is offline sync when the host returns", async () => {
+    await expect(savedIndicator(ada)).toBeVisible();
+    const url = ada.url();
+    await ada.close();
+    await expect(ben.getByText("Ada is offline.")).toBeVisible(longTimeout);
+    await renameDesign(ben, "Links of Ben");
+    await expect(ben.getByText(/waiting to be sent/)).toBeVisible();
+    await ben.evaluate(() => location.assign("#/"));
+    await expect(ben.getByRole("alertdialog", { name: "Leave with 1 unsent change?" })).toBeVisible();
+    await pressButton(ben, "Stay");
+    ada = await context.newPage();
+    await ada.goto(url);
+    await expect(designName(ada)).toHaveValue("Links of Ben", longTimeout);
+    await expect(ben.getByText("Ada is offline.")).toHaveCount(0);
+  });
+
+  await test.step("the room's key stays out of the stored design", async () => {
+    const key = await ada.evaluate(() => {
+      const name = Object.keys(localStorage).find((each) => each.startsWith("plimsoll.room ")) ?? "";
+      return JSON.parse(localStorage.getItem(name) ?? "").ticket.key;
+    });
+    expect(link).toContain(key);
+    expect(JSON.stringify(await storedDesigns(ada))).not.toContain(key);
+  });
+
+  await test.step("revoking access applies immediately, and a guest can save a copy after the room closes", async () => {
+    await setAccess(ada, "Ben", "Can view");
+    await expect(ben.getByRole("toolbar", { name: "Tools" })).toHaveCount(0);
+    await pressButton(ada, "Participants");
+    await pressButton(participantsDialog(ada), "Manage room");
+    await pressButton(ada, "Close room");
+    await expect(ben.getByText(/^The room is closed\. /)).toBeVisible();
+    await pressButton(ben, "Save a copy");
+    await expect(button(ben, "Open")).toBeVisible();
+    const texts = async (page: Page) => (await storedDesigns(page)).map(({ text }) => text);
+    await expect(async () => expect(await texts(ben)).toEqual(await texts(ada))).toPass();
+  });
+  await other.close();
+});
+
+async function startInTwoWindows(page: Page): Promise<readonly [Page, Page]> {
+  await startInterview(page);
+  await pressButton(page, "Invite");
+  const pendingPage = page.context().waitForEvent("page");
+  await pressButton(page, "Open interviewer console");
+  const interviewer = await pendingPage;
+  await page.keyboard.press("Escape");
+  return [page, interviewer];
+}
+
+async function startInRoom(interviewer: Page, page: Page): Promise<readonly [Page, Page]> {
+  await chooseQuestion(interviewer);
+  await pressButton(interviewer, "Interview someone");
+  await button(interviewer, "Start and invite by link").click();
+  await interviewer.getByLabel("Your name").fill("Kim");
+  await button(interviewer, "Open room").click();
+  await page.goto(await interviewer.getByLabel("Candidate link").inputValue());
+  await interviewer.keyboard.press("Escape");
+  await page.getByLabel("Your name").fill("Noor", longTimeout);
+  await page.keyboard.press("Enter");
+  return [page, interviewer];
+}
+
+for (const [where, name] of [
+  ["in a second window", "Interviewer"],
+  ["in a room", "Kim"],
+] as const) {
+  test(`an interviewer ${where} can point, and can edit only with permission`, async ({
+    page: first,
+    browser,
+    faults,
+  }) => {
+    const other = await browser.newContext();
+    await collectPageErrors(other, faults);
+    const [page, interviewer] = await (name === "Kim"
+      ? startInRoom(first, await other.newPage())
+      : startInTwoWindows(first));
+    await expect(button(page, "Participants")).toBeVisible(longTimeout);
+    await quickAdd(page, "Browsers -> api");
+    await componentNode(interviewer, "API").click();
+    await interviewer.keyboard.press("Delete");
+    await expect(interviewer.getByText("This design is read-only.")).toBeVisible();
+    await expect(page.locator("[data-outline], [data-pointer]")).toHaveCount(0);
+    await pressButton(interviewer, "Show my pointer and selection");
+    await expect(page.locator("[data-outline]")).toHaveText(name);
+
+    await setAccess(page, name, "Can edit");
+    await expect(interviewer.getByRole("toolbar", { name: "Tools" })).toBeVisible();
+    await quickAdd(interviewer, "API -> Ledger");
+    // The new component may be outside the candidate's viewport.
+    await expect(page.getByRole("link", { name: /^Ledger, / })).toBeAttached(longTimeout);
+    await setAccess(page, name, "Can point");
+    await expect(interviewer.getByRole("toolbar", { name: "Tools" })).toHaveCount(0);
+    await expect(componentNode(interviewer, "Ledger")).toBeAttached();
+    await other.close();
+  });
+}

@@ -1,0 +1,75 @@
+import { addComponent, boxOf, componentNodes, connections, openEmptyDesign } from "./support/canvas.ts";
+import { componentNode, runCommand } from "./support/editor.ts";
+import { expect, test } from "./support/test.ts";
+
+test("the command palette adds components and explains unavailable commands", async ({ page }) => {
+  await openEmptyDesign(page);
+
+  await test.step("an unavailable command shows the reason and runs nothing else", async () => {
+    await runCommand(page, "connect");
+    const commands = page.getByRole("dialog", { name: "Commands" });
+    await expect(commands.getByRole("status")).toHaveText(
+      "“Connect to component” is unavailable: Select one component first.",
+    );
+    await page.keyboard.press("Escape");
+    await expect(componentNodes(page)).toHaveCount(0);
+  });
+
+  await test.step("a name and Enter add the component after the selected one", async () => {
+    await addComponent(page, "service");
+    await expect(componentNode(page, "Service")).toBeFocused();
+    await page.keyboard.press("Control+k");
+    await page.keyboard.type("redis");
+    await expect(page.getByRole("option", { name: /^Add Redis after Service/ })).toHaveAttribute(
+      "aria-selected",
+      "true",
+    );
+    await page.keyboard.press("Escape");
+    await addComponent(page, "redis");
+    await expect(componentNode(page, "Redis")).toBeFocused();
+    await expect(page.getByRole("group", { name: /^Service to Redis/ })).toHaveCount(1);
+    await expect(page.getByRole("button", { name: "Clear what-if" })).toHaveCount(0);
+
+    // With nothing selected, the new component isn't connected.
+    for (const [query, name] of [
+      ["group", "Boundary"],
+      ["rabbit", "RabbitMQ classic queue"],
+      ["lambda", "AWS Lambda"],
+    ] as const) {
+      await page.keyboard.press("Escape");
+      await addComponent(page, query);
+      await expect(page.getByRole("group", { name: new RegExp(`^${name}, `) })).toHaveCount(1);
+    }
+    await expect(connections(page)).toHaveCount(1);
+  });
+});
+
+test("Enter adds the first component search result, and dropping a connection on empty canvas opens the same search", async ({
+  page,
+}) => {
+  await openEmptyDesign(page);
+  const search = page.getByRole("searchbox", { name: "Search components" });
+  for (const [query, name] of [
+    ["client", "Client"],
+    ["cdn", "CDN"],
+  ] as const) {
+    await search.fill(query);
+    await search.press("Enter");
+    await page.keyboard.press("Enter");
+    await expect(componentNode(page, name)).toBeFocused();
+  }
+  await expect(search).toHaveValue("cdn");
+
+  const cdn = await boxOf(componentNode(page, "CDN"));
+  await componentNode(page, "CDN").locator('[data-side="bottom"]').hover();
+  await page.mouse.down();
+  await page.mouse.move(cdn.x + 60, cdn.y + 160, { steps: 6 });
+  await page.mouse.up();
+  await expect(page.getByRole("combobox", { name: "Suggested after CDN" })).toBeFocused();
+  await page.keyboard.type("service");
+  await page.keyboard.press("Enter");
+  await page.keyboard.press("Enter");
+  await expect(componentNode(page, "Service")).toBeFocused();
+  await expect(page.getByRole("group", { name: /^CDN to Service/ })).toHaveCount(1);
+  await expect(componentNodes(page)).toHaveCount(3);
+});

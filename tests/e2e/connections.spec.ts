@@ -1,0 +1,209 @@
+import type { Locator, Page } from "@playwright/test";
+import { boxOf, drag, openEmptyDesign } from "./support/canvas.ts";
+import { componentNode, runCommand } from "./support/editor.ts";
+import { expect, test } from "./support/test.ts";
+
+const connection = (page: Page, name: RegExp): Locator => page.getByRole("group", { name });
+
+/** Returns the midpoint of the connection's path, which can differ from the center of its bounding box. */
+async function midpointOf(edge: Locator): Promise<{ readonly x: number; readonly y: number }> {
+  return edge
+    .locator("path")
+    .first()
+    .evaluate((path: SVGPathElement) => {
+      const { x, y } = path.getPointAtLength(path.getTotalLength() / 2);
+      const { x: clientX, y: clientY } = new DOMPoint(x, y).matrixTransform(path.getScreenCTM() ?? undefined);
+      return { x: clientX, y: clientY };
+    });
+}
+
+/** Selects the arrow tool and waits for it, because the drawing tools load on first use. */
+async function selectArrowTool(page: Page): Promise<void> {
+  await page.keyboard.press("a");
+  await expect(page.locator('[data-tool="arrow"]')).toBeAttached();
+}
+
+async function drawPair(page: Page): Promise<Locator> {
+  await openEmptyDesign(page);
+  const palette = page.getByLabel("Component palette");
+  await palette.getByRole("button", { name: "Client", exact: true }).click();
+  await page.mouse.click(330, 300);
+  await palette.getByRole("button", { name: "Service", exact: true }).click();
+  await page.mouse.click(740, 300);
+  await page.keyboard.press("Escape");
+  await componentNode(page, "Client").hover();
+  await componentNode(page, "Client").locator('[data-side="right"]').hover();
+  await page.mouse.down();
+  const service = await boxOf(componentNode(page, "Service"));
+  await page.mouse.move(service.x + 90, service.y + 50, { steps: 6 });
+  await page.mouse.up();
+  return connection(page, /^Client to Service/);
+}
+
+test("a connection can be labeled by mouse and by keyboard", async ({ page }) => {
+  const edge = await drawPair(page);
+  const { x, y } = await midpointOf(edge);
+  await page.mouse.dblclick(x, y);
+  await page.keyboard.type("book");
+  await page.keyboard.press("Enter");
+  await expect(connection(page, /^Client to Service, .*book/)).toBeFocused();
+
+  // The arrow keys select a suggested label.
+  await page.keyboard.press("Enter");
+  await expect(page.getByLabel("Label of Client → Service")).toHaveValue("book");
+  await page.keyboard.press("ArrowDown");
+  await expect(page.getByRole("option", { name: "GET", exact: true })).toHaveAttribute("aria-selected", "true");
+  await page.keyboard.press("Enter");
+  await expect(connection(page, /^Client to Service, .*GET/)).toBeVisible();
+
+  await page.keyboard.press("ControlOrMeta+z");
+  await expect(connection(page, /^Client to Service, .*book/)).toBeVisible();
+});
+
+test("a connection can be reversed and rerouted", async ({ page }) => {
+  const edge = await drawPair(page);
+
+  await test.step("a connection to a client is excluded from the analysis, with the reason", async () => {
+    const { x, y } = await midpointOf(edge);
+    await page.mouse.click(x, y);
+    await page.keyboard.press("Shift+H");
+    await expect(connection(page, /^Service to Client, display only/)).toBeVisible();
+    await expect(
+      page.getByText("This connection is display-only and carries no traffic. A client can't receive calls."),
+    ).toBeVisible();
+    await page.keyboard.press("Shift+H");
+    await expect(connection(page, /^Client to Service, synchronous/)).toBeVisible();
+    await page.mouse.click(x, y, { button: "right" });
+    await page.getByRole("menuitemcheckbox", { name: "Display only" }).click();
+    await expect(connection(page, /^Client to Service, display only/)).toBeVisible();
+    await page.keyboard.press("ControlOrMeta+z");
+    await expect(connection(page, /^Client to Service, synchronous/)).toBeVisible();
+  });
+
+  await test.step("a moved segment stays pinned until the connection is rerouted", async () => {
+    await drag(page, componentNode(page, "Service"), { by: { x: 0, y: 180 } });
+    const { x, y } = await midpointOf(edge);
+    await page.mouse.click(x, y);
+    const segmentHandle = page.getByRole("slider", { name: "Connection segment 1" });
+    const before = await boxOf(segmentHandle);
+    await page.mouse.move(before.x + before.width / 2, before.y + before.height / 2);
+    await page.mouse.down();
+    await page.mouse.move(before.x + before.width / 2 + 40, before.y, { steps: 5 });
+    await page.mouse.up();
+    await expect(segmentHandle).toHaveAttribute("aria-valuetext", "pinned");
+    await expect.poll(async () => Math.round((await boxOf(segmentHandle)).x - before.x)).toBe(40);
+    // The arrow keys also move the segment.
+    await segmentHandle.press("ArrowLeft");
+    await expect.poll(async () => Math.round((await boxOf(segmentHandle)).x - before.x)).toBe(32);
+    await page.mouse.click(x + 32, y, { button: "right" });
+    await page.getByRole("menuitem", { name: "Reset route" }).click();
+    await expect(segmentHandle).toHaveAttribute("aria-valuetext", "free");
+  });
+});
+
+test("a connection accepts a dropped component and stays visible at any zoom", async ({ page }) => {
+  const edge = await drawPair(page);
+
+  await test.step("dropping a component on it inserts the component in one undo step", async () => {
+    const { x, y } = await midpointOf(edge);
+    const pane = await boxOf(page.locator(".react-flow__pane"));
+    const worker = page.getByLabel("Component palette").getByRole("button", { name: "Worker", exact: true });
+    await worker.dragTo(page.locator(".react-flow__pane"), { targetPosition: { x: x - pane.x, y: y - pane.y } });
+    await expect(connection(page, /^Client to Worker/)).toBeVisible();
+    await expect(connection(page, /^Worker to Service/)).toBeVisible();
+    await expect(connection(page, /^Client to Service/)).toHaveCount(0);
+    await page.keyboard.press("Escape");
+    await page.keyboard.press("ControlOrMeta+z");
+    await expect(connection(page, /^Client to Service/)).toBeVisible();
+    await expect(componentNode(page, "Worker")).toHaveCount(0);
+  });
+
+  await test.step("zooming keeps arrowheads visible without rendering connections again", async () => {
+    await page.keyboard.press("Escape");
+    const arrowheadSize = () => page.evaluate(measureArrowhead);
+    await page.evaluate(countEdgeMutations);
+    for (const _ of [1, 2, 3]) {
+      await page.keyboard.press("Control+-");
+      await expect.poll(arrowheadSize).toBeGreaterThanOrEqual(9);
+    }
+    expect(await page.evaluate(() => Reflect.get(window, "changedConnections"))).toBe(0);
+    // Arrowheads also stay visible at zoom levels where components show only their names.
+    for (const _ of [1, 2, 3, 4]) await page.keyboard.press("Control+-");
+    await expect.poll(arrowheadSize).toBeGreaterThanOrEqual(9);
+  });
+});
+
+test("dragging one call number onto another makes the calls parallel, and a command separates them", async ({
+  page,
+}) => {
+  await openEmptyDesign(page);
+  await page.keyboard.press("/");
+  await page.keyboard.type("api -> pg, redis");
+  await page.keyboard.press("Enter");
+  await page.keyboard.press("Escape");
+  await componentNode(page, "API").click();
+  const numbers = page.locator("[data-call]");
+  await expect(numbers).toHaveText(["1", "2"]);
+  const [first, second] = [await boxOf(numbers.first()), await boxOf(numbers.last())];
+  await page.mouse.move(second.x + second.width / 2, second.y + second.height / 2);
+  await page.mouse.down();
+  await page.mouse.move(first.x + first.width / 2, first.y + first.height / 2, { steps: 5 });
+  await page.mouse.up();
+  await expect(numbers).toHaveText(["1", "1"]);
+  await connection(page, /^API to Redis/).focus();
+  await page.keyboard.press("Enter");
+  await runCommand(page, "run sequentially");
+  await componentNode(page, "API").click();
+  await expect(numbers).toHaveText(["1", "2"]);
+});
+
+test("the arrow tool attaches an annotation to a component, or connects two components", async ({ page }) => {
+  await drawPair(page);
+  await page.keyboard.press("Escape");
+  await selectArrowTool(page);
+  const service = await boxOf(componentNode(page, "Service"));
+  await page.mouse.move(service.x + 60, service.y + 200);
+  await page.mouse.down();
+  await page.mouse.move(service.x + 90, service.y + 50, { steps: 6 });
+  await page.mouse.up();
+  const annotation = page.getByRole("group", { name: "Arrow", exact: true });
+  await expect(annotation).toBeFocused();
+  await page.keyboard.press("Enter");
+  await page.keyboard.type("later?");
+  await page.keyboard.press("ControlOrMeta+Enter");
+  const labeledAnnotation = page.getByRole("group", { name: "Arrow: later?" });
+  const before = await boxOf(labeledAnnotation);
+  await drag(page, componentNode(page, "Service"), { by: { x: 0, y: -80 } });
+  await expect
+    .poll(async () => Math.round((await boxOf(labeledAnnotation)).height - before.height))
+    .toBeGreaterThan(60);
+
+  await selectArrowTool(page);
+  const [from, to] = [await boxOf(componentNode(page, "Service")), await boxOf(componentNode(page, "Client"))];
+  await page.mouse.move(from.x + 90, from.y + 50);
+  await page.mouse.down();
+  await page.mouse.move(to.x + 90, to.y + 50, { steps: 6 });
+  await page.mouse.up();
+  await expect(connection(page, /^Service to Client, display only/)).toBeVisible();
+});
+
+/**
+ * Returns the on-screen length of the first arrowhead, in pixels. The marker scales with the stroke width. Runs in the
+ * page.
+ */
+function measureArrowhead(): number {
+  const head = document.querySelector<SVGPathElement>(".react-flow__edge path[marker-end]");
+  if (head === null) return 0;
+  return Math.round(Number.parseFloat(getComputedStyle(head).strokeWidth) * (head.getScreenCTM()?.a ?? 0) * 100) / 100;
+}
+
+/** Counts DOM mutations inside the edge layer, excluding the layer's own attributes. Runs in the page. */
+function countEdgeMutations(): void {
+  const layer = document.querySelector(".react-flow__edges");
+  if (layer === null) throw new Error("The edge layer is missing");
+  Reflect.set(window, "changedConnections", 0);
+  new MutationObserver((changes) => {
+    const inside = changes.filter(({ target, type }) => target !== layer || type === "childList").length;
+    Reflect.set(window, "changedConnections", Number(Reflect.get(window, "changedConnections")) + inside);
+  }).observe(layer, { attributes: true, childList: true, subtree: true });
+}

@@ -1,0 +1,97 @@
+import type { Page } from "@playwright/test";
+import { openPage, pageNames } from "./support/analysis-pane.ts";
+import { captureDownload, componentNode, designName, dropFile, openTemplate, storedDesigns } from "./support/editor.ts";
+import { expect, test } from "./support/test.ts";
+
+/**
+ * Visits every feature under the production Content Security Policy. The test fixture fails on any violation or page
+ * error.
+ */
+test("no feature violates the Content Security Policy or calls another origin", async ({ page, context, baseURL }) => {
+  const foreignOrigins = new Set<string>();
+  context.on("request", (request) => {
+    const { origin, protocol } = new URL(request.url());
+    if (protocol.startsWith("http") && origin !== new URL(baseURL ?? "").origin) foreignOrigins.add(origin);
+  });
+  const workers: string[] = [];
+  page.on("worker", (worker) => workers.push(new URL(worker.url()).pathname));
+
+  await openTemplate(page);
+  await expect(componentNode(page, "Redirect API")).toHaveAccessibleName(/p99/);
+  for (const name of pageNames) await expect(await openPage(page, name)).not.toBeEmpty();
+  await openPage(page, "Load curve");
+  await expect(page.getByRole("figure").first().locator("canvas")).toBeVisible();
+
+  await page.getByRole("button", { name: "Auto layout" }).click();
+  await expect(page.getByRole("button", { name: "Undo: Auto layout" })).toBeEnabled();
+  for (const worker of ["/assets/analysis.worker-", "/assets/elk-worker"]) {
+    expect(workers).toContainEqual(expect.stringContaining(worker));
+  }
+
+  await componentNode(page, "Redirect API").click();
+  await page.getByRole("button", { name: "How it's modeled" }).click();
+  await expect(page.getByRole("dialog")).toContainText("Service");
+  await page.keyboard.press("Escape");
+
+  for (const name of await listExportNames(page)) {
+    await page.getByRole("button", { name: "Export" }).click();
+    const { bytes } = await captureDownload(page, () =>
+      page.getByRole("menuitem").getByText(name, { exact: true }).click(),
+    );
+    expect(bytes.length, name).toBeGreaterThan(100);
+  }
+  await dropFile(page, "not-a-design.txt", "nothing");
+  await page.getByRole("dialog").getByRole("button", { name: "Close" }).first().click();
+
+  for (const route of ["/#/", "/#/recover", "/#/design/not-there", "/#/nowhere"]) {
+    await page.goto("about:blank");
+    await page.goto(route);
+    await expect(page.locator("#root").getByRole("heading").first()).toBeVisible();
+  }
+  expect([...foreignOrigins]).toEqual([]);
+});
+
+test("markup, styles, and scripts in a malicious file render as plain text", async ({ page }) => {
+  await page.goto("/");
+  await expect(page.getByRole("button", { name: "New design" })).toBeVisible();
+  const hostile = `"><img src=x onerror="document.title='breached'"><script>document.title='breached'</script>`;
+  const file = {
+    format: "plimsoll",
+    version: 1,
+    name: hostile,
+    journeys: [{ id: "j", name: hostile, source: "constructor", ratePerSecond: 1 }],
+    nodes: [
+      { id: "constructor", kind: "client", name: hostile, reason: `[x](javascript:alert(1)) ${hostile}` },
+      { id: "hasOwnProperty", kind: "service", name: hostile },
+    ],
+    edges: [{ id: "toString", source: "constructor", target: "hasOwnProperty" }],
+  };
+  await dropFile(page, "hostile.json", JSON.stringify(file));
+  await expect(designName(page)).toHaveValue(hostile);
+  await expect(page.getByRole("heading", { name: /^Handles/ })).toBeVisible();
+  for (const name of pageNames) await openPage(page, name);
+  await page.getByRole("button", { name: "Export" }).click();
+  const { bytes } = await captureDownload(page, () => page.getByRole("menuitem", { name: /SVG/ }).first().click());
+  const svgPage = await page.context().newPage();
+  await svgPage.setContent("<title>picture</title>");
+  const parsed = await svgPage.evaluate((text) => {
+    const svg = new DOMParser().parseFromString(text, "image/svg+xml");
+    return [...svg.querySelectorAll("parsererror, script, img, foreignObject")].map(({ tagName }) => tagName);
+  }, bytes.toString());
+  expect(parsed).toEqual([]);
+  await page.getByRole("button", { name: "All designs" }).click();
+  await expect(page.getByRole("heading", { name: hostile })).toBeVisible();
+  expect(await storedDesigns(page)).toHaveLength(1);
+  await expect(page).not.toHaveTitle("breached");
+});
+
+async function listExportNames(page: Page): Promise<readonly string[]> {
+  await page.getByRole("button", { name: "Export" }).click();
+  const entries = page.getByRole("menuitem").filter({ hasText: /^Export (design|as|report)/ });
+  await expect(entries.first()).toBeVisible();
+  const names: string[] = [];
+  for (const entry of await entries.all()) names.push((await entry.getByText(/^Export/).innerText()).trim());
+  await page.keyboard.press("Escape");
+  expect(names.length).toBeGreaterThanOrEqual(4);
+  return names;
+}

@@ -1,0 +1,63 @@
+import type { Page } from "@playwright/test";
+import { boxOf, componentNodes } from "./support/canvas.ts";
+import { componentNode, dropFile, savedIndicator } from "./support/editor.ts";
+import { expect, test } from "./support/test.ts";
+import { ticketBooking } from "./support/ticket-booking.ts";
+
+async function openTicketBooking(page: Page): Promise<void> {
+  await page.goto("/");
+  await expect(page.getByRole("heading", { level: 1 })).toBeVisible();
+  await dropFile(page, "board.plimsoll.json", ticketBooking());
+  await expect(componentNodes(page)).toHaveCount(11);
+  await expect(savedIndicator(page)).toBeVisible();
+}
+
+/** Returns the bounding box of every component. */
+const nodeBoxes = async (page: Page) => Promise.all((await componentNodes(page).all()).map(boxOf));
+
+test("a design shows no metrics until its client has a rate, which takes five keystrokes", {
+  tag: "@quick",
+}, async ({ page }) => {
+  await openTicketBooking(page);
+  const metrics = componentNodes(page)
+    .getByText(/\d\s?%|\d\/s|^p99/u)
+    .filter({ visible: true });
+  await expect(metrics).toHaveCount(0);
+  await expect(componentNodes(page).getByTitle(/for this component$/)).toHaveCount(0);
+
+  await componentNode(page, "Fans").click();
+  await expect(page.getByPlaceholder("Requests per second")).toBeVisible();
+  for (const key of ["1", "k", "/", "s", "Enter"]) await page.keyboard.press(key);
+  await expect(componentNode(page, "Fans")).toHaveAccessibleName(/1,000 per second/u);
+  await expect(componentNode(page, "Booking API").getByText(/%/).filter({ visible: true })).toBeVisible();
+  await expect(page.getByPlaceholder("Requests per second")).toBeHidden();
+});
+
+test("the = key toggles metrics without moving components, and the choice is saved per design", async ({ page }) => {
+  await openTicketBooking(page);
+  // If no rate is set, the key opens the rate prompt.
+  await page.keyboard.press("=");
+  const ratePrompt = page.getByRole("textbox", { name: "Requests per second" });
+  await expect(ratePrompt).toBeFocused();
+  await ratePrompt.fill("many");
+  await ratePrompt.press("Enter");
+  await expect(ratePrompt).toHaveAttribute("aria-invalid", "true");
+  await expect(ratePrompt).toHaveValue("many");
+  await ratePrompt.fill("1k");
+  await ratePrompt.press("Enter");
+  const metric = componentNode(page, "Booking API").getByText(/%/).filter({ visible: true });
+  await expect(metric).toBeVisible();
+
+  const before = await nodeBoxes(page);
+  await page.keyboard.press("=");
+  await expect(metric).toBeHidden();
+  expect(await nodeBoxes(page)).toEqual(before);
+  await page.reload();
+  await expect(componentNodes(page)).toHaveCount(11);
+  await expect(componentNode(page, "Booking API")).toBeVisible();
+  await expect(componentNodes(page).getByText(/%/).filter({ visible: true })).toHaveCount(0);
+  const hidden = await nodeBoxes(page);
+  await page.keyboard.press("=");
+  await expect(metric).toBeVisible();
+  expect(await nodeBoxes(page)).toEqual(hidden);
+});

@@ -1,0 +1,107 @@
+import type { Page } from "@playwright/test";
+import { settledBoxOf } from "./support/canvas.ts";
+import { componentNode, openTemplate } from "./support/editor.ts";
+import { expect, test } from "./support/test.ts";
+
+test.use({ storageState: { cookies: [], origins: [] } });
+
+/** Viewport sizes in CSS pixels. Browser zoom of 200% halves a 1440 × 900 window. */
+const viewports = [
+  ["a phone", 390, 844],
+  ["a phone in landscape", 844, 390],
+  ["200% zoom on a laptop", 720, 450],
+  ["a tablet", 820, 1180],
+  ["a small laptop", 1280, 800],
+  ["a laptop", 1440, 900],
+  ["a wide screen", 1920, 1080],
+] as const;
+
+for (const pointer of ["mouse", "finger"] as const) {
+  test.describe(`with a ${pointer}`, () => {
+    test.use(pointer === "finger" ? { hasTouch: true, isMobile: true } : {});
+
+    test(`no control is covered or clipped at any viewport size with a ${pointer}`, async ({ page }) => {
+      await openTemplate(page);
+      await componentNode(page, "Redirect API").click();
+      for (const [name, width, height] of viewports) {
+        await page.setViewportSize({ width, height });
+        // The selection toolbar appears after the layout settles.
+        await settledBoxOf(page.getByRole("banner"));
+        expect(await findCoveredControls(page), name).toEqual([]);
+        if (height >= 500) continue;
+        const dock = page.getByRole("button", { name: "Load 1× and quick add" });
+        await dock.click();
+        await expect(page.getByRole("slider", { name: "Load" })).toBeInViewport({ ratio: 1 });
+        expect(await findCoveredControls(page), `${name}, with the dock expanded`).toEqual([]);
+        await dock.click();
+        await expect(page.getByRole("slider", { name: "Load" })).toBeHidden();
+      }
+    });
+  });
+}
+
+/**
+ * Lists controls outside the canvas that overlap or extend past the viewport. Ignores scrollable and nested controls.
+ */
+function findCoveredControls(page: Page): Promise<readonly string[]> {
+  return page.evaluate(() => {
+    const controls = [
+      ...document.querySelectorAll<HTMLElement>("button, input, textarea, select, [role=slider], a[href]"),
+    ]
+      .filter(
+        (element) => element.closest(".react-flow") === null && element.checkVisibility({ visibilityProperty: true }),
+      )
+      .map((element) => ({ element, box: element.getBoundingClientRect() }))
+      .filter(({ box }) => box.width > 2 && box.height > 2);
+    const nameOf = (element: HTMLElement) =>
+      element.getAttribute("aria-label") ?? (element.textContent.trim() || element.tagName);
+    const problems: string[] = [];
+    for (const { element, box } of controls) {
+      const scrolls = element.closest("[role=tabpanel], [aria-label='Component palette']") !== null;
+      if (scrolls) continue;
+      const isClipped = box.left < -1 || box.top < -1 || box.right > innerWidth + 1 || box.bottom > innerHeight + 1;
+      if (isClipped) problems.push(`${nameOf(element)} extends past the viewport`);
+      for (const other of controls) {
+        if (other.element === element || element.contains(other.element) || other.element.contains(element)) continue;
+        const overlapX = Math.min(box.right, other.box.right) - Math.max(box.left, other.box.left);
+        const overlapY = Math.min(box.bottom, other.box.bottom) - Math.max(box.top, other.box.top);
+        if (overlapX > 1 && overlapY > 1) problems.push(`${nameOf(element)} and ${nameOf(other.element)}`);
+      }
+    }
+    return problems;
+  });
+}
+
+test("the canvas fills most of the window, and opening side panes doesn't move the diagram", async ({ page }) => {
+  await page.setViewportSize({ width: 1440, height: 900 });
+  await openTemplate(page);
+  const api = componentNode(page, "Redirect API");
+  const readBox = () => api.boundingBox();
+  const before = await readBox();
+  const canvasFraction = () => page.evaluate(measureCanvasFraction);
+  expect(await canvasFraction()).toBeGreaterThanOrEqual(0.8);
+  const paletteToggle = page.getByRole("button", { name: "Component palette" });
+  await paletteToggle.click();
+  expect(await canvasFraction()).toBeGreaterThanOrEqual(0.95);
+  await page.getByRole("button", { name: "Analysis pane" }).click();
+  await paletteToggle.click();
+  // While its search field has focus, the palette expands over the canvas.
+  await page.getByRole("searchbox", { name: "Search components" }).press("Escape");
+  await expect.poll(canvasFraction).toBeGreaterThanOrEqual(0.65);
+  const palette = page.getByRole("complementary", { name: "Component palette" });
+  await expect(palette.getByText("Load balancer", { exact: true })).not.toBeInViewport();
+  await palette.hover();
+  await expect(palette.getByText("Load balancer", { exact: true })).toBeInViewport();
+  expect(await readBox()).toEqual(before);
+});
+
+/**
+ * Returns the fraction of the window's width that the toolbar and side panes leave for the canvas. Runs in the page.
+ */
+function measureCanvasFraction(): number {
+  const stage = document.querySelector("main")?.getBoundingClientRect();
+  if (stage === undefined) return 0;
+  const left = [...document.querySelectorAll("[aria-label=Tools], [aria-label='Component palette']")];
+  const leftEdge = Math.max(stage.left, ...left.map((element) => element.getBoundingClientRect().right));
+  return (stage.right - leftEdge) / innerWidth;
+}

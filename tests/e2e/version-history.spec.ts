@@ -1,0 +1,179 @@
+import type { Locator, Page } from "@playwright/test";
+import {
+  clickMenuItem,
+  componentNode,
+  designName,
+  openTemplate,
+  renameDesign,
+  savedIndicator,
+  storedSnapshots,
+} from "./support/editor.ts";
+import { expect, test } from "./support/test.ts";
+
+const pane = (page: Page): Locator => page.getByRole("region", { name: "Version history", exact: true });
+const version = (page: Page, name: string | RegExp): Locator => pane(page).getByRole("radio", { name });
+const sideOption = (page: Page, name: string): Locator =>
+  page.getByRole("group", { name: "Version shown on canvas" }).getByLabel(name);
+
+async function deleteEverything(page: Page): Promise<void> {
+  await page.keyboard.press("Control+a");
+  await page.keyboard.press("Delete");
+  await expect(page.getByRole("group", { name: /, service, / })).toHaveCount(0);
+  await expect.poll(async () => (await storedSnapshots(page)).length).toBeGreaterThan(1);
+  await expect(savedIndicator(page)).toBeVisible();
+}
+
+test("an emptied design can be restored from version history after a reload, with undo and redo", async ({ page }) => {
+  await openTemplate(page);
+  await deleteEverything(page);
+  await page.reload();
+  await clickMenuItem(page, "Version history");
+  await expect(pane(page).getByRole("heading", { name: "All components removed" })).toBeVisible();
+
+  await sideOption(page, "Before").click();
+  await expect(page.getByRole("status").filter({ hasText: /^This is the version from \d/ })).toHaveCount(1);
+  await expect(componentNode(page, "Link cache")).toContainText("p99");
+  await expect(designName(page)).not.toBeEditable();
+  await componentNode(page, "Link cache").click();
+  await page.keyboard.press("Delete");
+  await expect(componentNode(page, "Link cache")).toBeVisible();
+  const instances = pane(page).getByRole("textbox", { name: "Instances", exact: true });
+  await instances.pressSequentially("9");
+  await expect(instances).toHaveValue("3");
+  await expect(page.getByText(/after you restore this version/)).toBeVisible();
+  await expect(pane(page).getByRole("combobox").first()).toBeDisabled();
+  await pane(page).getByRole("button", { name: "Changes" }).click();
+
+  await page.getByRole("button", { name: "Restore this version" }).click();
+  await expect(pane(page)).toHaveCount(0);
+  await expect(componentNode(page, "Link cache")).toBeVisible();
+  await page.getByRole("button", { name: /^Undo: Restore / }).click();
+  await expect(componentNode(page, "Link cache")).toHaveCount(0);
+  await page.getByRole("button", { name: /^Redo: Restore / }).click();
+  await expect(componentNode(page, "Link cache")).toBeVisible();
+});
+
+test("versions can be opened, browsed, compared, named, and restored by keyboard", async ({ page }) => {
+  await openTemplate(page);
+  await deleteEverything(page);
+  await page.keyboard.press("Shift+H");
+  await expect(version(page, /Oldest/)).toBeFocused();
+  await page.keyboard.press("ArrowUp");
+  await expect(pane(page).getByText("Select an earlier version below")).toBeVisible();
+  await page.keyboard.press("ArrowDown");
+  await expect(pane(page).getByRole("heading", { name: "All components removed" })).toBeVisible();
+
+  await page.keyboard.press("Shift+Tab");
+  await expect(page.getByRole("button", { name: "Name this version" })).toBeFocused();
+  await page.keyboard.press("Enter");
+  await page.keyboard.type("Before the accident");
+  await page.keyboard.press("Enter");
+  await expect(version(page, /^Before the accident/)).toBeChecked();
+  await expect(page.getByRole("button", { name: "Rename this version" })).toBeFocused();
+
+  await page.keyboard.press("Escape");
+  await expect(pane(page)).toHaveCount(0);
+  await page.keyboard.press("Shift+H");
+  await expect(version(page, /^Before the accident/)).toBeFocused();
+  await page.keyboard.press("Shift+F6");
+  await expect(sideOption(page, "Both")).toBeFocused();
+  await page.keyboard.press("ArrowLeft");
+  await expect(componentNode(page, "Link cache")).toBeVisible();
+  await page.keyboard.press("Tab");
+  await expect(page.getByRole("button", { name: "Restore “Before the accident”" })).toBeFocused();
+  await page.keyboard.press("Enter");
+  await expect(pane(page)).toHaveCount(0);
+  await expect(componentNode(page, "Link cache")).toBeVisible();
+  await page.keyboard.press("Control+z");
+  await expect(componentNode(page, "Link cache")).toHaveCount(0);
+});
+
+test("an unreadable version shows an error, and the others still compare with explained metrics", async ({ page }) => {
+  await openTemplate(page);
+  await renameDesign(page, "Second");
+  await expect.poll(async () => (await storedSnapshots(page)).length).toBe(2);
+  await componentNode(page, "Link cache").click();
+  await page.keyboard.press("Delete");
+  await expect.poll(async () => (await storedSnapshots(page)).length).toBe(3);
+  await corruptSnapshot(page, 2);
+  await page.keyboard.press("Shift+H");
+  await expect(pane(page).getByText("Can't load this version")).toBeVisible();
+  await version(page, /Oldest/).check();
+  await expect(pane(page).getByText("Link cache: cache, 3 × 80% hits")).toBeVisible();
+  await expect(pane(page).getByRole("row", { name: /^Max throughput .* worse$/ })).toContainText("% less");
+  await pane(page)
+    .getByRole("button", { name: /explain Max throughput, before/ })
+    .click();
+  await expect(page.getByRole("region", { name: /^Explanation: / })).toContainText("1.84×");
+  await expect(componentNode(page, "Link cache")).toBeVisible();
+});
+
+test("version history opens from the home page and shows an empty state for a new design", async ({ page }) => {
+  await openTemplate(page);
+  await page.getByRole("button", { name: "All designs" }).click();
+  await page.getByRole("button", { name: "More actions for URL shortener" }).click();
+  await page.getByRole("menuitem", { name: "Version history" }).click();
+  await expect(pane(page).getByText("No earlier versions yet")).toBeVisible();
+  await page.keyboard.press("Escape");
+  await expect(pane(page)).toHaveCount(0);
+});
+
+test("consecutive small saves appear as one expandable version, and each change links to its component", async ({
+  page,
+}) => {
+  await openTemplate(page);
+  await componentNode(page, "Link cache").click();
+  for (let step = 2; step <= 7; step += 1) {
+    await page.keyboard.press("Shift+ArrowDown");
+    await expect.poll(async () => (await storedSnapshots(page)).length).toBe(step);
+  }
+  await page.keyboard.press("Escape");
+  await page.keyboard.press("Shift+H");
+  const expandButton = pane(page).getByRole("button", { name: "Show all 4 versions" });
+  await expect(pane(page).getByRole("radio")).toHaveCount(4);
+  await expect(version(page, /^1 component moved/)).toHaveCount(2);
+  await expandButton.click();
+  await expect(pane(page).getByRole("radio")).toHaveCount(7);
+  await expandButton.click();
+  await expect(pane(page).getByRole("radio")).toHaveCount(4);
+
+  await page.keyboard.press("Escape");
+  await componentNode(page, "Link cache").click();
+  await page.keyboard.press("Delete");
+  await expect(componentNode(page, "Link cache")).toHaveCount(0);
+  await page.keyboard.press("Shift+H");
+  await componentNode(page, "Create API").hover();
+  await page.mouse.wheel(0, 3000);
+  const ghost = page.locator("s").filter({ hasText: "Link cache" });
+  await expect(ghost).not.toBeInViewport();
+  await pane(page)
+    .getByRole("button", { name: /^Removed: Link cache/ })
+    .click();
+  await expect(ghost).toBeInViewport();
+});
+
+/** Truncates the text of one saved version, bypassing the app. */
+async function corruptSnapshot(page: Page, revision: number): Promise<void> {
+  await page.evaluate(
+    (targetRevision) =>
+      new Promise<void>((resolve, reject) => {
+        const openRequest = indexedDB.open("plimsoll");
+        openRequest.onerror = () => reject(openRequest.error);
+        openRequest.onsuccess = () => {
+          const database = openRequest.result;
+          const transaction = database.transaction("snapshots", "readwrite");
+          const table = transaction.objectStore("snapshots");
+          const readRequest = table.getAll();
+          readRequest.onsuccess = () => {
+            const found = readRequest.result.find((row) => row.revision === targetRevision);
+            table.put({ ...found, text: found.text.slice(0, 100) });
+          };
+          transaction.oncomplete = () => {
+            database.close();
+            resolve();
+          };
+        };
+      }),
+    revision,
+  );
+}

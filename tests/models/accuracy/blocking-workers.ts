@@ -1,0 +1,49 @@
+import { catalog, kindDirectory } from "#library/catalog.ts";
+import { prepareAnalysis } from "#src/core/compile/analyze.ts";
+import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
+import { quantile } from "#src/core/engine/latency/quantile.ts";
+import { layeredAccuracy } from "#src/core/engine/solve/bounded-waits.ts";
+import { solveModel } from "#src/core/engine/solve/solve-model.ts";
+import { blockingDesign } from "../blocking-workers/designs.ts";
+import simulated from "../tables/held-workers-simulated.json" with { type: "json" };
+import { summarizeErrors } from "./compare.ts";
+import type { AccuracyRow } from "./row.ts";
+
+type SimulatedRow = (typeof simulated.rows)[number];
+
+function solveDesign({ design, load }: SimulatedRow): Pick<SimulatedRow, "meanMs" | "p99" | "mostPerSecond"> {
+  const read = readDesignFile(blockingDesign(design).file, kindDirectory);
+  const analysis = read.ok ? prepareAnalysis(read.value, catalog) : read;
+  if (!analysis.ok) throw new Error(`Design ${design} is invalid`);
+  const { prepared, breaksFirst } = analysis.value;
+  const distribution = solveModel(prepared, load, { details: false }).journeys[0]?.distribution ?? null;
+  if (distribution === null) throw new Error(`Design ${design} has no steady state`);
+  const perSecond = prepared.model.journeys.reduce((sum, { ratePerSecond }) => sum + ratePerSecond, 0);
+  return {
+    meanMs: distribution.meanMs,
+    p99: quantile(distribution, 0.99),
+    mostPerSecond: perSecond * (breaksFirst[0]?.load ?? 0),
+  };
+}
+
+/** Compares the blocking I/O model with simulations of random designs. */
+export function measureBlockingWorkerAccuracy(): readonly AccuracyRow[] {
+  const cases = simulated.rows.map((truth) => ({ truth, model: solveDesign(truth) }));
+  const row = (key: keyof ReturnType<typeof solveDesign>, figure: string, tolerancePercent: number): AccuracyRow => ({
+    model: layeredAccuracy.model,
+    exactness: "approximation",
+    against: "simulation of 100,000 requests at 50% to 80% of the load limit (±3%; load limit ±1%)",
+    breaksWhere:
+      "very regular or very variable service times behind a small thread pool; blocking calls modeled as open traffic, which underestimates the load limit (the report warns about this)",
+    figure,
+    ...summarizeErrors(
+      cases.map(({ truth, model }) => ({
+        name: blockingDesign(truth.design).style,
+        model: model[key],
+        truth: truth[key],
+      })),
+    ),
+    tolerancePercent,
+  });
+  return [row("mostPerSecond", "load limit", 6), row("meanMs", "mean latency", 15), row("p99", "p99 latency", 25)];
+}

@@ -1,0 +1,171 @@
+import { autoscalingMetrics } from "#src/core/metrics/definitions/autoscaling-metrics.ts";
+import { backlogMetrics } from "#src/core/metrics/definitions/backlog-metrics.ts";
+import { cacheMetrics } from "#src/core/metrics/definitions/cache-metrics.ts";
+import { circuitBreakerMetrics } from "#src/core/metrics/definitions/circuit-breaker-metrics.ts";
+import { closedJourneyMetrics } from "#src/core/metrics/definitions/closed-journey-metrics.ts";
+import {
+  costLineMetrics,
+  costMetrics,
+  elementCostMetric,
+  journeyCostMetrics,
+} from "#src/core/metrics/definitions/cost-metrics.ts";
+import { dataStoreMetrics } from "#src/core/metrics/definitions/data-store-metrics.ts";
+import { designMetrics, saturationLoadMetric } from "#src/core/metrics/definitions/design-metrics.ts";
+import { edgeMetrics } from "#src/core/metrics/definitions/edge-metrics.ts";
+import { edgeResourceMetrics, edgeResourceUsage } from "#src/core/metrics/definitions/edge-resource-metrics.ts";
+import type { MetricReference } from "#src/core/metrics/definitions/explain-metric.ts";
+import { growthLimitMetrics, growthMetrics, volumeMetrics } from "#src/core/metrics/definitions/growth-metrics.ts";
+import { imbalanceMetrics } from "#src/core/metrics/definitions/imbalance-metrics.ts";
+import { importanceMetrics, improvementMetrics } from "#src/core/metrics/definitions/importance-metrics.ts";
+import { journeyMetrics } from "#src/core/metrics/definitions/journey-metrics.ts";
+import type { DisplayMetric } from "#src/core/metrics/definitions/metric-definition.ts";
+import { nodeMetrics, workloadMetrics } from "#src/core/metrics/definitions/node-metrics.ts";
+import {
+  cutSetMetrics,
+  outageMetrics,
+  requestAvailabilityMetric,
+} from "#src/core/metrics/definitions/outage-metrics.ts";
+import { hopMetrics, latencyTargetMetric, pathMetrics } from "#src/core/metrics/definitions/path-metrics.ts";
+import { priorityMetrics, quotaMetrics } from "#src/core/metrics/definitions/priority-and-quota-metrics.ts";
+import { rateLimitMetrics } from "#src/core/metrics/definitions/rate-limit-metrics.ts";
+import { readSourceMetrics } from "#src/core/metrics/definitions/read-source-metrics.ts";
+import { recoveryMetrics } from "#src/core/metrics/definitions/recovery-metrics.ts";
+import {
+  quorumMissMetric,
+  replicaMetrics,
+  staleReadMetric,
+} from "#src/core/metrics/definitions/replication-metrics.ts";
+import { retryMetrics } from "#src/core/metrics/definitions/retry-metrics.ts";
+import { shardMetrics } from "#src/core/metrics/definitions/shard-metrics.ts";
+import { shardingMetrics } from "#src/core/metrics/definitions/sharding-metrics.ts";
+import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
+
+/** A metric definition, the report row that it reads, and the reference that requests its explanation. */
+export interface BoundMetric {
+  readonly reference: MetricReference;
+  readonly metric: DisplayMetric<never>;
+  readonly row: never;
+}
+
+type MetricDefinitions = Readonly<Record<string, DisplayMetric<never>>>;
+
+/** Binds every metric of one family to one row. `rest` contains the reference fields that identify the row. */
+const bindMetrics = (
+  of: MetricReference["of"],
+  definitions: MetricDefinitions,
+  row: object | null,
+  rest: object,
+): BoundMetric[] =>
+  row === null
+    ? []
+    : Object.entries(definitions).map(([name, figure]) => ({
+        reference: { of, ...rest, figure: name } as unknown as MetricReference,
+        metric: figure,
+        row: row as never,
+      }));
+
+const { size: _ofConnections, ...linkMetrics } = edgeResourceMetrics;
+const { transmissionMs: _ofLinks, ...connectionMetrics } = edgeResourceMetrics;
+
+/**
+ * Lists every metric of every family in a report. New metrics are included automatically, but a new family must be
+ * added here.
+ */
+export function listReportMetrics(report: AnalysisReport): readonly BoundMetric[] {
+  const { breakingLoads, journeys, nodes, edges, outages, cost, data } = report;
+  return [
+    ...bindMetrics("design", designMetrics, report, {}),
+    ...breakingLoads.flatMap((first) =>
+      bindMetrics("breaking-load", { load: saturationLoadMetric }, first, { id: first.node }),
+    ),
+    ...[{ ...report, id: null }, ...nodes].flatMap((subject) =>
+      bindMetrics("retries", retryMetrics, subject, { id: subject.id }),
+    ),
+    ...bindMetrics("outages", { requestAvailability: requestAvailabilityMetric }, outages, { id: null }),
+    ...[{ ...outages, id: null }, ...journeys].flatMap((system) => [
+      ...bindMetrics("outages", outageMetrics, system, { id: system.id }),
+      ...system.cutSets.flatMap((set, cutSet) => bindMetrics("cut-set", cutSetMetrics, set, { id: system.id, cutSet })),
+    ]),
+    ...outages.improvements.flatMap((row) => bindMetrics("improvement", improvementMetrics, row, { id: row.node })),
+    ...journeys.flatMap(bindJourneyMetrics),
+    ...nodes.flatMap(bindNodeMetrics),
+    ...nodes.flatMap(({ id, priorities = [], quotas = [] }) => [
+      ...priorities.flatMap((row) => bindMetrics("priority", priorityMetrics, row, { id, priority: row.priority })),
+      ...quotas.flatMap((row) => bindMetrics("quota", quotaMetrics, row, { id, journey: row.journey })),
+    ]),
+    ...edges.flatMap(bindEdgeMetrics),
+    ...bindMetrics("cost", costMetrics, cost, {}),
+    ...cost.lines.flatMap((line) =>
+      bindMetrics("cost-line", costLineMetrics, line, { id: line.id, resource: line.resource }),
+    ),
+    ...bindDataMetrics(data),
+  ];
+}
+
+function bindJourneyMetrics(journey: AnalysisReport["journeys"][number]): readonly BoundMetric[] {
+  const { id, paths, breakdown, targets, closed } = journey;
+  return [
+    ...bindMetrics("journey", journeyMetrics, journey, { id }),
+    ...bindMetrics("journey-cost", journeyCostMetrics, journey, { id }),
+    ...bindMetrics("closed", closedJourneyMetrics, closed === null ? null : journey, { id }),
+    ...paths.flatMap((row, path) => bindMetrics("path", pathMetrics, row, { journey: id, path })),
+    ...breakdown.flatMap((hop) => bindMetrics("hop", hopMetrics, hop, { journey: id, node: hop.node })),
+    ...targets.flatMap((row, target) => bindMetrics("target", { actualMs: latencyTargetMetric }, row, { id, target })),
+  ];
+}
+
+function bindNodeMetrics(node: AnalysisReport["nodes"][number]): readonly BoundMetric[] {
+  const { id, imbalance, rateLimit, cache, backlog, importance } = node;
+  return [
+    ...bindMetrics("node", nodeMetrics, node, { id }),
+    ...bindMetrics("work", workloadMetrics, node, { id }),
+    ...bindMetrics("imbalance", imbalanceMetrics, imbalance === null ? null : node, { id }),
+    ...bindMetrics("rate-limit", rateLimitMetrics, rateLimit, { id }),
+    ...bindMetrics("cache", cacheMetrics, cache ?? null, { id }),
+    ...bindMetrics("backlog", backlogMetrics, backlog, { id }),
+    ...bindMetrics("importance", importanceMetrics, importance, { id }),
+  ];
+}
+
+function bindEdgeMetrics(edge: AnalysisReport["edges"][number]): readonly BoundMetric[] {
+  const { id, circuitBreaker } = edge;
+  return [
+    ...bindMetrics("edge", edgeMetrics, edge, { id }),
+    ...bindMetrics("edge-cost", { monthlyCost: elementCostMetric }, edge, { id }),
+    ...bindMetrics("connections", connectionMetrics, edgeResourceUsage(edge, "connections"), { id }),
+    ...bindMetrics("link", linkMetrics, edgeResourceUsage(edge, "link"), { id }),
+    ...bindMetrics("circuit-breaker", circuitBreakerMetrics, circuitBreaker, { id }),
+  ];
+}
+
+function bindDataMetrics(data: AnalysisReport["data"]): readonly BoundMetric[] {
+  const stale = (id: string, row: { readonly staleAfter: readonly { readonly afterMs: number }[] | null }) =>
+    (row.staleAfter ?? []).flatMap(({ afterMs }) =>
+      bindMetrics("stale-read", { probability: staleReadMetric(afterMs) }, row, { id, afterMs }),
+    );
+  return [
+    ...data.replicas.flatMap((replica) => [
+      ...bindMetrics("copy", replicaMetrics, replica, { id: replica.edge }),
+      ...stale(replica.edge, replica),
+    ]),
+    ...data.quorums.flatMap((store) => [
+      ...bindMetrics("quorum", { missProbability: quorumMissMetric }, store, { id: store.node }),
+      ...stale(store.node, store),
+    ]),
+    ...data.journeys.flatMap(({ id, sources }) =>
+      sources.flatMap((source) => bindMetrics("read-source", readSourceMetrics, source, { id, node: source.node })),
+    ),
+    ...data.autoscaling.flatMap((row) => bindMetrics("autoscaling", autoscalingMetrics, row, { id: row.node })),
+    ...data.stores.flatMap((row) => bindMetrics("store", dataStoreMetrics, row, { id: row.node })),
+    ...data.sharding.flatMap((row) => bindMetrics("sharding", shardingMetrics, row, { id: row.node })),
+    ...data.sharding
+      .flatMap(({ perShard }) => perShard)
+      .flatMap((row) => bindMetrics("shard", shardMetrics, row, { id: row.node, index: row.index })),
+    ...data.recovery.flatMap((row) => bindMetrics("recovery", recoveryMetrics, row, { id: row.region })),
+    ...data.growth.stores.flatMap((row) => bindMetrics("growth", growthMetrics, row, { id: row.node })),
+    ...data.growth.limits.flatMap((row) =>
+      bindMetrics("limit", growthLimitMetrics, row, { id: row.node, resource: row.resource }),
+    ),
+    ...bindMetrics("volume", volumeMetrics, data.volume, {}),
+  ];
+}

@@ -1,0 +1,202 @@
+import { expect, it } from "vitest";
+import { findExceededLimit } from "#src/core/findings/exceeded-limit.ts";
+import { findingsByTier, type RiskTier } from "#src/core/findings/rank-findings.ts";
+import {
+  client,
+  type DesignText,
+  designOf,
+  type EdgeText,
+  type NodeText,
+  reportAfter,
+  reportOf,
+  serves,
+} from "../design-reports.ts";
+import { findRisk } from "../documents/helpers.ts";
+import { chain, directDesign, neverFails, twoNines } from "./structure-designs.ts";
+
+const withTarget = (ms: number, overrides: object = {}) => [
+  { id: "j", source: "client", ratePerSecond: 100, latencyTargets: [{ percentile: 50, ms }], ...overrides },
+];
+
+it("groups five single points of failure into one risk and keeps all five in the report", () => {
+  const { risks } = reportOf(chain(5)).report;
+  expect(risks.filter(({ rule }) => rule === "structure.single-point-of-failure")).toHaveLength(5);
+  const { proven, waiting } = findingsByTier(risks);
+  expect(proven.map(({ title }) => title)).toEqual([expect.stringMatching(/point of failure \(and 4 similar\)$/)]);
+  expect(waiting[0]?.rule).toBe("structure.synchronous-chain");
+});
+
+it("ranks a single point of failure above the availability SLO miss that it causes, despite its lower weight", () => {
+  const { risks } = reportOf({
+    nodes: [client, ["a", "service", twoNines], ["b", "service", twoNines]],
+    edges: [
+      ["client", "a"],
+      ["a", "b"],
+    ],
+    journeys: withTarget(1000, { availabilityTarget: 0.999 }),
+  }).report;
+  expect(risks[0]?.rule).toBe("target.availability-missed");
+  expect(findingsByTier(risks).proven.map(({ rule }) => rule)).toEqual([
+    "structure.single-point-of-failure",
+    "target.availability-missed",
+  ]);
+});
+
+it("reports a missing circuit breaker even if the dependency has 50 instances", () => {
+  const text = directDesign(
+    [
+      ["a", "service", neverFails],
+      ["b", "service", { ...twoNines, instances: 50 }],
+    ],
+    {
+      edges: [
+        ["client", "a"],
+        ["a", "b"],
+      ],
+    },
+  );
+  expect(findRisk(text, "structure.no-circuit-breaker")?.evidence["worstAvailability"]).toBe(1);
+});
+
+const calling = (server: object, call: object): DesignText =>
+  directDesign(
+    [
+      ["a", "service", server],
+      ["b", "service", { instances: 50 }],
+    ],
+    {
+      edges: [
+        ["client", "a"],
+        ["a", "b", call],
+      ],
+    },
+  );
+const rulesInTier = (text: DesignText, tier: RiskTier = "waiting") =>
+  findingsByTier(reportOf(text).report.risks)[tier].map(({ rule }) => rule);
+
+it("reports cascading thread exhaustion even with 10,000 threads or a 30 s timeout", () => {
+  const blocking = (workers: number) => serves(10, workers, { holdsWorkerWhileWaiting: true });
+  expect(findRisk(calling(blocking(10_000), {}), "gateway.cascade")?.evidence["workers"]).toBe(10_000);
+  expect(rulesInTier(calling(blocking(10_000), {}))).toContain("gateway.cascade");
+  expect(rulesInTier(calling(blocking(200), { timeoutMs: 30_000 }))).toEqual(["gateway.cascade"]);
+  expect(rulesInTier(calling({}, { timeoutMs: 30_000 }))).toEqual(["structure.long-timeout"]);
+  expect(rulesInTier(calling(blocking(200), { timeoutMs: 500 }))).toEqual([]);
+});
+
+it("treats missing timeouts as unset settings until one call has a timeout, and then as a design risk", () => {
+  const text = (timeout: object): DesignText =>
+    directDesign(
+      ["a", "b", "c"].map((id) => [id, "service"]),
+      {
+        edges: [
+          ["client", "a"],
+          ["a", "b", timeout],
+          ["a", "c"],
+        ],
+      },
+    );
+  expect(rulesInTier(text({}), "aboutFile")).toContain("structure.no-circuit-breaker");
+  expect(rulesInTier(text({ timeoutMs: 500 }))).toEqual(["structure.no-circuit-breaker"]);
+});
+
+it("merges risks that describe the same problem and lists the merged titles", () => {
+  const { risks } = reportOf(
+    directDesign(
+      [
+        ["a", "service"],
+        ["db", "relational-database", twoNines],
+      ],
+      {
+        edges: [
+          ["client", "a"],
+          ["a", "db"],
+        ],
+      },
+    ),
+  ).report;
+  expect(findingsByTier(risks).proven).toMatchObject([
+    {
+      title: "db has no failover replica (and 1 similar)",
+      impact: expect.stringMatching(/Also: a is a single point of failure\.$/),
+    },
+  ]);
+});
+
+it.each([
+  ["a cache with no database", "cache", {}, "only-in-cache"],
+  ["a cache with a TTL", "cache", { ttlMs: 60_000 }, undefined],
+  ["one server's local disk", "web-server", { localFileRatio: 1 }, "local-files"],
+])("evaluates data loss for writes that end in %s: %s %o", (_, kind, settings, reason) => {
+  const text = directDesign(
+    [
+      ["a", "service"],
+      ["kept", kind, settings],
+    ],
+    {
+      operation: "write",
+      edges: [
+        ["client", "a"],
+        ["a", "kept"],
+      ],
+    },
+  );
+  expect(findRisk(text, "structure.data-dies-with-instance")?.evidence["reason"]).toBe(reason);
+});
+
+it("reports a day of data at risk with daily backups even if no RPO is set", () => {
+  const text = (settings: object) => directDesign([["db", "relational-database", settings]], { operation: "write" });
+  expect(findRisk(text({ backupEveryHours: 24 }), "database.corruption")?.evidence["dataAtRiskMs"]).toBe(86_400_000);
+  expect(findRisk(text({ backupEveryHours: 24, archiveEveryMinutes: 5 }), "database.corruption")).toBeUndefined();
+});
+
+it.each([
+  [1000, 200, null],
+  [10, 200, "j would miss its p50 latency SLO of 10\u00a0ms"],
+  [1000, 4, "more j requests would fail"],
+])("checks the write-through fix against a %d ms SLO and %d database workers: %s", (ms, workers, exceededLimit) => {
+  const text: DesignText = {
+    nodes: [
+      client,
+      ["cache", "cache", { strategy: "write-behind", coalescedWrites: 10 }],
+      ["db", "relational-database", serves(50, workers)],
+    ],
+    edges: [
+      ["client", "cache"],
+      ["cache", "db"],
+    ],
+    journeys: withTarget(ms, { operation: "write" }),
+  };
+  const after = reportAfter(text, findRisk(text, "structure.write-behind-loss")?.fix?.edit ?? {});
+  expect(findExceededLimit(designOf(text), { before: reportOf(text).report, after })).toBe(exceededLimit);
+});
+
+it("reports a database as overloaded even if caller timeouts keep it below 100%, including during a cache outage", () => {
+  // Four queries for each of 60 req/s are 2.4× the database's capacity. A caller that times out skips its remaining
+  // queries.
+  const db: NodeText = ["db", "relational-database", serves(10)];
+  const bare = directDesign([["a", "service"], db], {
+    edges: [
+      ["client", "a"],
+      ["a", "db", { calls: 4, timeoutMs: 5000 }],
+    ],
+    ratePerSecond: 60,
+  });
+  const { report, node } = reportOf(bare);
+  expect(node("db").saturated).toBe(false);
+  expect(findingsByTier(report.risks).proven[0]).toMatchObject({ rule: "structure.saturated", nodes: ["db"] });
+  expect(findRisk(bare, "database.slow-query")).toBeUndefined();
+
+  const cached: DesignText = {
+    ...bare,
+    nodes: [...bare.nodes, ["cache", "cache", { hitRatio: 0.99, instances: 2 }]],
+    edges: [["a", "cache"], ...bare.edges],
+  };
+  expect(findRisk(cached, "cache.down")?.nodes).toEqual(["cache", "db"]);
+});
+
+it("excludes optional calls from a synchronous chain", () => {
+  const text = chain(5);
+  const edges = text.edges.map(([from, to], index): EdgeText => [from, to, index === 4 ? { optional: true } : {}]);
+  expect(findRisk(text, "structure.synchronous-chain")).toBeDefined();
+  expect(findRisk({ ...text, edges }, "structure.synchronous-chain")).toBeUndefined();
+});

@@ -1,0 +1,171 @@
+import fc from "fast-check";
+import { expect } from "vitest";
+import { catalog, kindDirectory } from "#library/catalog.ts";
+import type { Annotation, Design, DesignEdge, DesignNode, Journey } from "#src/core/design/document.ts";
+import { emptyDesign } from "#src/core/design/empty-design.ts";
+import { normalizeForSearch } from "#src/core/util/search-match.ts";
+import { writeTextSyntax } from "#src/io/text-syntax/write-text-syntax.ts";
+import { applyTextSyntax, contentOf } from "#tests/support/io/text-syntax.ts";
+import { randomQuickAddInput, randomSketchText } from "./random-text-syntax.ts";
+
+/** Realistic names, names that resemble syntax, and random strings. */
+const name = fc
+  .oneof(
+    {
+      weight: 3,
+      arbitrary: fc.constantFrom(
+        "Redis",
+        "pg",
+        "Search API",
+        "x4",
+        "C#",
+        "a -> b",
+        "eu-west",
+        "{}",
+        "1k/s",
+        "async",
+        "10%",
+        "3 apps",
+        "a calls b",
+        "[a]",
+        "DB 5GB",
+      ),
+    },
+    { weight: 2, arbitrary: fc.string({ minLength: 1, maxLength: 12 }) },
+    { weight: 1, arbitrary: fc.string({ unit: "grapheme", minLength: 1, maxLength: 6 }) },
+  )
+  .filter((text) => text.trim() !== "" && !text.includes("⏎"));
+
+const words = name.map((text) => text.trim());
+const perSecond = fc.oneof(fc.integer({ min: 1, max: 1e7 }), fc.double({ min: 1e-3, max: 1e7, noNaN: true }));
+const choices = fc.record({
+  kind: fc.constantFrom(...catalog.keys()),
+  instances: fc.option(fc.integer({ min: 1, max: 20 }), { nil: undefined }),
+  rate: fc.option(perSecond, { nil: undefined }),
+  operation: fc.constantFrom("read" as const, "write" as const),
+  /** Selects an earlier node, as a fraction of the number of candidates. */
+  parent: fc.option(fc.double({ min: 0, max: 0.999, noNaN: true }), { nil: undefined }),
+  callee: fc.double({ min: 0, max: 0.999, noNaN: true }),
+  sign: fc.constantFrom("calls", "asynchronous", "replication", "fallback", "shown"),
+  flow: fc.record(
+    {
+      condition: fc.constantFrom("always", "read", "write", "hit", "miss"),
+      calls: fc.constantFrom(0, 0.001, 0.1, 1 / 3, 1, 3),
+      weight: fc.constantFrom(0.25, 1, 20),
+      batch: fc.integer({ min: 1, max: 1e6 }),
+      timeoutMs: fc.constantFrom(0.5, 1500, 2000),
+      retries: fc.integer({ min: 0, max: 5 }),
+    },
+    { requiredKeys: [] },
+  ),
+  label: fc.option(words, { nil: undefined }),
+  note: fc.option(words, { nil: undefined }),
+});
+
+type Choices = typeof choices extends fc.Arbitrary<infer Value> ? Value : never;
+
+/** Designs that the text syntax can fully express. */
+const expressibleDesign: fc.Arbitrary<Design> = fc
+  .tuple(
+    fc.uniqueArray(name, { selector: normalizeForSearch, minLength: 1, maxLength: 12 }),
+    fc.array(choices, { minLength: 12, maxLength: 12 }),
+  )
+  .map(([names, generated]) => {
+    const nodes = new Map<string, DesignNode>();
+    const edges = new Map<string, DesignEdge>();
+    const journeys = new Map<string, Journey>();
+    const annotations = new Map<string, Annotation>();
+    for (const [index, title] of names.entries()) {
+      const choice = generated[index];
+      if (choice === undefined) continue;
+      const id = `n${index}`;
+      const before = [...nodes.values()];
+      const containers = before.filter(({ kind }) => kindDirectory.isContainer(kind));
+      const container =
+        choice.parent === undefined ? undefined : containers[Math.floor(choice.parent * containers.length)];
+      nodes.set(id, { ...nodeOf(id, title, choice), ...(container === undefined ? {} : { parent: container.id }) });
+      if (choice.note !== undefined)
+        annotations.set(`t${index}`, { id: `t${index}`, type: "note", text: choice.note, pinnedTo: id });
+      if (kindDirectory.isContainer(choice.kind)) continue;
+      const { rate, operation } = choice;
+      if (rate !== undefined)
+        journeys.set(`j${index}`, { id: `j${index}`, source: id, operation, ratePerSecond: rate });
+      const callees = before.filter(
+        ({ kind }) => !kindDirectory.isContainer(kind) && catalog.get(kind)?.role !== "source",
+      );
+      const callee = callees[Math.floor(choice.callee * callees.length)];
+      if (callee !== undefined) edges.set(`e${index}`, edgeOf(`e${index}`, id, callee.id, choice));
+    }
+    return { ...emptyDesign(), nodes, edges, journeys, annotations };
+  });
+
+function nodeOf(id: string, title: string, { kind, instances }: Choices): DesignNode {
+  const settings = instances === undefined ? {} : { instances };
+  const fits = kindDirectory.checkSettings(kind, settings).length === 0 && instances !== undefined;
+  return { id, kind, name: title, ...(fits ? { settings } : {}) };
+}
+
+function edgeOf(
+  id: string,
+  source: string,
+  target: string,
+  { sign: connectionType, label, flow }: Choices,
+): DesignEdge {
+  const settings = {
+    ...flow,
+    ...(connectionType === "fallback"
+      ? { condition: connectionType }
+      : connectionType === "calls"
+        ? {}
+        : { mode: connectionType }),
+  };
+  return {
+    id,
+    source,
+    target,
+    ...(label === undefined ? {} : { name: label }),
+    ...(connectionType === "shown" ? { drawnOnly: true } : { settings }),
+  };
+}
+
+/** Checks that exporting, parsing, and exporting again gives the same text for any input. */
+export function checkTypedLines(options: fc.Parameters<[string]>): void {
+  fc.assert(
+    fc.property(randomQuickAddInput, (typed) => {
+      const once = writeTextSyntax(applyTextSyntax(typed).design);
+      expect(writeTextSyntax(applyTextSyntax(once).design)).toBe(once);
+    }),
+    options,
+  );
+}
+
+/** Checks that an expressible design and its text both survive an export and import. */
+export function checkWrittenDesigns(options: fc.Parameters<[Design]>): void {
+  fc.assert(
+    fc.property(expressibleDesign, (design) => {
+      const text = writeTextSyntax(design);
+      const again = applyTextSyntax(text).design;
+      expect(contentOf(again)).toEqual(contentOf(design));
+      expect(writeTextSyntax(again)).toBe(text);
+    }),
+    options,
+  );
+}
+
+/**
+ * Checks that export and import preserve explicit values, and that types and labels are inferred the same way again.
+ */
+export function checkTypedSketches(options: fc.Parameters<[string]>): void {
+  const labeled = ({ edges }: Design): readonly string[] =>
+    [...edges.values()]
+      .map(({ source, target, name, literalName }) => `${source} ${target} ${name} ${literalName}`)
+      .sort();
+  fc.assert(
+    fc.property(randomSketchText, (typed) => {
+      const { design } = applyTextSyntax(typed);
+      const again = applyTextSyntax(writeTextSyntax(design)).design;
+      expect([contentOf(again), labeled(again)]).toEqual([contentOf(design), labeled(design)]);
+    }),
+    options,
+  );
+}

@@ -1,0 +1,260 @@
+import fc from "fast-check";
+import { describe, expect, it } from "vitest";
+import { catalog, kindDirectory } from "#library/catalog.ts";
+import { computeSensitivity } from "#src/core/assumptions/sensitivity/analyze-sensitivity.ts";
+import type { MetricSensitivity, SensitivityResult } from "#src/core/assumptions/sensitivity/sensitivity-result.ts";
+import { setRange } from "#src/core/design/commands/set-range.ts";
+import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
+import { triangularQuantile } from "#src/core/engine/uncertainty/triangular-quantile.ts";
+import { templates } from "#src/io/templates/templates.ts";
+import { randomDesign } from "../models/random-designs.ts";
+import { bySize } from "../support/sample-size.ts";
+
+interface NodeOverrides {
+  readonly settings?: object;
+  readonly ranges?: object;
+}
+
+/** Computes the sensitivity of client → first → second, with exponential service times and no network latency. */
+function sensitivityOf(
+  { rate = {}, first = {}, second }: { rate?: object; first?: NodeOverrides; second?: NodeOverrides },
+  options: Parameters<typeof computeSensitivity>[2] = {},
+): SensitivityResult {
+  const defaults = { concurrency: 1, capacityPerSecond: 100, latencyMs: 10, variability: 1 };
+  const service = (id: string, { settings, ...rest }: NodeOverrides) => ({
+    id,
+    kind: "service",
+    settings: { ...defaults, ...settings },
+    ...rest,
+  });
+  const file = JSON.stringify({
+    format: "plimsoll",
+    version: 1,
+    journeys: [{ id: "j", source: "client", ratePerSecond: 80, ...rate }],
+    nodes: [{ id: "client", kind: "client" }, service("first", first), ...(second ? [service("second", second)] : [])],
+    edges: [
+      { id: "e1", source: "client", target: "first", settings: { networkMs: 0 } },
+      ...(second ? [{ id: "e2", source: "first", target: "second", settings: { networkMs: 0 } }] : []),
+    ],
+  });
+  const read = readDesignFile(file, kindDirectory);
+  if (!read.ok) throw new Error(JSON.stringify(read.problem));
+  const outcome = computeSensitivity(read.value, catalog, options);
+  if (!outcome.ok) throw new Error(JSON.stringify(outcome.problem));
+  return outcome.value;
+}
+
+function findMetric(result: SensitivityResult, name: string): MetricSensitivity {
+  const match = result.metrics.find(({ figure: metric }) => metric.figure === name);
+  if (match === undefined) throw new Error(`No metric ${name}`);
+  return match;
+}
+
+/** Returns elasticities keyed by "id setting". */
+function elasticities(result: SensitivityResult, name: string): Readonly<Record<string, number | null>> {
+  return Object.fromEntries(
+    findMetric(result, name).influences.map(({ factor, elasticity }) => {
+      const { id, setting } = result.factors[factor] ?? { id: "", setting: "" };
+      return [`${id} ${setting}`, elasticity];
+    }),
+  );
+}
+
+describe("elasticities of an M/M/1 queue in a design file", () => {
+  it("match theory for the mean and percentiles: ρ/(1−ρ) for the rate and −1/(1−ρ) for the capacity", () => {
+    for (const rho of [0.5, 0.8, 0.9]) {
+      const result = sensitivityOf({ rate: { ratePerSecond: 100 * rho } });
+      for (const name of ["mean", "p99"]) {
+        const values = elasticities(result, name);
+        expect(Math.abs((values["j ratePerSecond"] ?? 0) / (rho / (1 - rho)) - 1)).toBeLessThan(1e-6);
+        expect(Math.abs((values["first capacityPerSecond"] ?? 0) / (-1 / (1 - rho)) - 1)).toBeLessThan(1e-6);
+      }
+      const load = elasticities(result, "maxLoad");
+      expect(load["j ratePerSecond"]).toBeCloseTo(-1, 7);
+      expect(load["first capacityPerSecond"]).toBeCloseTo(1, 7);
+    }
+  });
+
+  it("use ±10% of each value, and no samples, if no range is set", () => {
+    const result = sensitivityOf({});
+    expect(result.samples).toBe(0);
+    expect(findMetric(result, "p99").interval).toBeNull();
+    const basis = new Map(result.factors.map((factor) => [`${factor.id} ${factor.setting}`, factor.basis]));
+    expect(basis.get("j ratePerSecond")).toBe("stated");
+    expect(basis.get("first capacityPerSecond")).toBe("stated");
+    // No other instance count is within 10% of 1.
+    expect(basis.has("first instances")).toBe(false);
+    // The latency is all service time, so it varies with the capacity.
+    expect(basis.has("first latencyMs")).toBe(false);
+    const rate = result.factors.find(({ setting }) => setting === "ratePerSecond");
+    expect([rate?.low, rate?.high]).toEqual([72, 88]);
+  });
+
+  it("use the user count and think time for a closed workload", () => {
+    // With 100 users, 4 s of think time, and a capacity of 100 req/s, the rate is N / (Z + R), where R is much less
+    // than Z.
+    const result = sensitivityOf({ rate: { ratePerSecond: undefined, users: 100, thinkTimeMs: 4000 } });
+    const values = elasticities(result, "completedPerSecond");
+    expect(values["j users"]).toBeCloseTo(1, 2);
+    expect(values["j thinkTimeMs"]).toBeCloseTo(-1, 2);
+    expect(result.factors.some(({ setting }) => setting === "ratePerSecond")).toBe(false);
+  });
+
+  it("hold a configured latency constant if the capacity varies", () => {
+    // Service takes 10 ms, and delay takes 10 ms. A shorter service time keeps the configured 20 ms, so only queueing
+    // shrinks.
+    const result = sensitivityOf({ rate: { ratePerSecond: 50 }, first: { settings: { latencyMs: 20 } } });
+    const wait = (capacity: number) => 1000 / (capacity - 50) - 1000 / capacity;
+    const slope = (Math.log(20 + wait(100.01)) - Math.log(20 + wait(99.99))) / (Math.log(100.01) - Math.log(99.99));
+    expect(elasticities(result, "mean")["first capacityPerSecond"]).toBeCloseTo(slope, 5);
+  });
+});
+
+describe("intervals from ranges", () => {
+  it("for max throughput are proportional to the capacity's interval", () => {
+    const result = sensitivityOf({ first: { ranges: { capacityPerSecond: [60, 160] } } });
+    const { interval, likely, influences } = findMetric(result, "maxLoad");
+    expect(likely).toBeCloseTo(100 / 80, 12);
+    for (const [value, probability] of [
+      [interval?.low, 0.05],
+      [interval?.high, 0.95],
+    ] as const) {
+      // Each of the 200 strata has one sample, so a sample quantile is within two strata of the true quantile.
+      const between = [-0.01, 0.01].map((offset) => triangularQuantile(60, 100, 160, probability + offset) / 80);
+      expect(value).toBeGreaterThan(between[0] ?? Number.NaN);
+      expect(value).toBeLessThan(between[1] ?? Number.NaN);
+    }
+    expect(influences).toHaveLength(1);
+    expect(influences[0]?.rankCorrelation).toBeCloseTo(1, 12);
+    expect(influences[0]?.atLow).toBeCloseTo(0.75, 12);
+    expect(influences[0]?.atHigh).toBeCloseTo(2, 12);
+  });
+
+  it("report the probability that latency is unbounded", () => {
+    const result = sensitivityOf({ first: { ranges: { capacityPerSecond: [60, 160] } } });
+    const { interval, influences } = findMetric(result, "p99");
+    // P(capacity ≤ 80) = 20² / (100 · 40).
+    expect(interval?.unboundedShare).toBeCloseTo(0.1, 2);
+    expect(interval?.high).toBeNull();
+    expect(interval?.low).toBeGreaterThan(0);
+    expect(influences[0]?.atLow).toBeNull();
+    expect(influences[0]?.rankCorrelation).toBeCloseTo(-1, 2);
+  });
+
+  it("list the possible bottlenecks with their probabilities", () => {
+    const ranges = { capacityPerSecond: [80, 120] };
+    const even = sensitivityOf({ first: { ranges }, second: { ranges } }, { samples: 300 });
+    expect(even.breaksFirst.map(({ share }) => share).reduce((sum, share) => sum + share, 0)).toBeCloseTo(1, 12);
+    for (const { share } of even.breaksFirst) expect(Math.abs(share - 0.5)).toBeLessThan(0.08);
+    const uneven = sensitivityOf({
+      first: { ranges },
+      second: { settings: { capacityPerSecond: 400, latencyMs: 2.5 } },
+    });
+    expect(uneven.breaksFirst).toEqual([{ node: "first", share: 1 }]);
+  });
+
+  it("rank inputs by swing, and omit inputs that have no effect", () => {
+    const result = sensitivityOf({
+      rate: { ratePerSecond: 50, ranges: { ratePerSecond: [45, 55] } },
+      first: { ranges: { capacityPerSecond: [70, 130], mtbfHours: [1000, 9000] } },
+      second: { settings: { capacityPerSecond: 1000, latencyMs: 1 }, ranges: { capacityPerSecond: [900, 1100] } },
+    });
+    const order = findMetric(result, "mean").influences.map(({ factor }) => result.factors[factor]?.title);
+    expect(order).toEqual(["first: capacity per instance", "j: rate", "second: capacity per instance"]);
+    expect(findMetric(result, "availability").influences.map(({ factor }) => result.factors[factor]?.setting)).toEqual([
+      "mtbfHours",
+    ]);
+    const [widest] = findMetric(result, "mean").influences;
+    expect(widest?.rankCorrelation).toBeLessThan(-0.9);
+  });
+
+  it("are the same for the same seed, and use integer samples for integer settings", () => {
+    const overrides = { first: { settings: { instances: 2 }, ranges: { instances: [1, 5], variability: [0.5, 2] } } };
+    expect(sensitivityOf(overrides)).toEqual(sensitivityOf(overrides));
+    expect(sensitivityOf(overrides, { seed: 2 })).not.toEqual(sensitivityOf(overrides));
+    const result = sensitivityOf(overrides);
+    expect(result.unusableSamples).toBe(0);
+    const { interval } = findMetric(result, "maxLoad");
+    // Each instance has a capacity of 100 req/s, and the load is 80 req/s.
+    expect([1.25, 2.5, 3.75, 5, 6.25]).toContain(Number(interval?.low?.toPrecision(12)));
+  });
+
+  it("narrow when the ranges do", () => {
+    const width = (capacity: readonly number[]): number => {
+      const { interval } = findMetric(
+        sensitivityOf({ rate: { ratePerSecond: 40 }, first: { ranges: { capacityPerSecond: capacity } } }),
+        "p99",
+      );
+      return (interval?.high ?? 0) - (interval?.low ?? 0);
+    };
+    expect(width([95, 105])).toBeLessThan(width([80, 120]));
+    expect(width([100, 100])).toBe(0);
+  });
+});
+
+describe("a random design with ranges", () => {
+  it("has numeric or unbounded metrics, ordered intervals, and no invalid samples", () => {
+    fc.assert(
+      fc.property(randomDesign, ({ file, constructs }) => {
+        // Nested fixed-point iterations are slow and add no coverage here.
+        if (constructs.includes("style:holding")) return;
+        const read = readDesignFile(file, kindDirectory);
+        if (!read.ok) return;
+        let design = read.value;
+        let ranges = 0;
+        for (const { id, kind, settings } of design.nodes.values()) {
+          const capacity = kindDirectory.numberOf(kind, settings ?? {}, "capacityPerSecond");
+          if (typeof capacity !== "number") continue;
+          const range = [capacity / 2, capacity * 3] as const;
+          const outcome = setRange(design, { of: "nodes", id, key: "capacityPerSecond", range, kinds: kindDirectory });
+          if (!outcome.ok) continue;
+          design = outcome.value;
+          ranges += 1;
+        }
+        const outcome = computeSensitivity(design, catalog, { samples: 6 });
+        if (!outcome.ok) return;
+        const { samples, unusableSamples, metrics } = outcome.value;
+        // A design without ranges has no samples.
+        expect([samples, unusableSamples]).toEqual([ranges === 0 ? 0 : 6, 0]);
+        for (const { likely, interval } of metrics) {
+          for (const value of [likely, interval?.low, interval?.high]) {
+            expect(value == null || value >= 0).toBe(true);
+          }
+          expect(interval?.low ?? Number.NEGATIVE_INFINITY).toBeLessThanOrEqual(
+            interval?.high ?? Number.POSITIVE_INFINITY,
+          );
+        }
+      }),
+      { seed: 20261122, numRuns: bySize({ small: 5, full: 15 }) },
+    );
+  }, 120_000);
+});
+
+describe("templates", () => {
+  // The other templates are slower and have no other kinds of input.
+  const templateIds = ["three-tier-vpc", "primary-replicas", "sharded-database"];
+  it.each(templates.filter(({ id }) => templateIds.includes(id)).map((template) => [template.id, template] as const))(
+    "%s lists its influential inputs",
+    async (_, { load }) => {
+      const read = readDesignFile(await load(), kindDirectory);
+      if (!read.ok) throw new Error(JSON.stringify(read.problem));
+      const outcome = computeSensitivity(read.value, catalog);
+      if (!outcome.ok) throw new Error(JSON.stringify(outcome.problem));
+      const result = outcome.value;
+      expect(result.factors.length).toBeGreaterThan(5);
+      const { likely, influences } = findMetric(result, "maxLoad");
+      expect(likely).toBeGreaterThan(0);
+      // Scaling all rates lowers the max load proportionally, so their elasticities sum to −1.
+      const byRate = influences
+        .filter(({ factor }) => result.factors[factor]?.of === "journey")
+        .reduce((sum, { elasticity }) => sum + (elasticity ?? 0), 0);
+      expect(byRate).toBeCloseTo(-1, 3);
+      for (const { influences: moved } of result.metrics) {
+        const swings = moved.map(({ atLow, atHigh }) =>
+          atLow === null || atHigh === null ? Number.POSITIVE_INFINITY : Math.abs(atHigh - atLow),
+        );
+        expect(swings).toEqual([...swings].sort((a, b) => (a === b ? 0 : b - a)));
+      }
+    },
+  );
+});
