@@ -53,7 +53,7 @@ test("a range gives metrics an interval, and the top assumption links to its fie
   // The most likely value is 16,000.
   await low.fill("18000");
   await low.press("Enter");
-  await expect(low).toHaveAccessibleDescription(/^Must be at most 16000\.$/u);
+  await expect(low).toHaveAccessibleDescription(/^Must be at most 16,000\.$/u);
   await low.fill("8000");
   await low.press("Enter");
   await expect(low).not.toHaveAttribute("aria-invalid", "true");

@@ -12,7 +12,7 @@ import { callsFrom } from "#src/core/design/queries.ts";
 import { edgeNumberOf } from "#src/core/design/ranges.ts";
 import { formatEdgeCondition } from "#src/core/metrics/format-condition.ts";
 import type { EdgeReport } from "#src/core/results/analysis-report.ts";
-import { formatNumber } from "#src/core/util/format.ts";
+import { formatNumber, inSentence } from "#src/core/util/format.ts";
 import { GuessMark } from "#src/editor/shared/guess-mark.tsx";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { SwitchField } from "#src/editor/widgets/switch-field.tsx";
@@ -98,7 +98,7 @@ function CallSettings({ design, edge, edgeName }: EdgeInspectorProps & { readonl
           likelyOf: (field) => edgeNumberOf(settings, field.name),
           onChange: (field, range) =>
             run(
-              `Set ${field.title.toLowerCase()} range of ${edgeName}`,
+              `Set ${inSentence(field.title)} range of ${edgeName}`,
               setRange,
               { of: "edges", id: edge.id, key: field.name, range, kinds: kindDirectory },
               `${edge.id} ${field.name} range`,
@@ -106,7 +106,7 @@ function CallSettings({ design, edge, edgeName }: EdgeInspectorProps & { readonl
         }}
         onChange={(field, value) =>
           run(
-            `Set ${field.title.toLowerCase()} of ${edgeName}`,
+            `Set ${inSentence(field.title)} of ${edgeName}`,
             setEdgeSetting,
             { id: edge.id, key: field.name, value },
             `${edge.id} ${field.name}`,

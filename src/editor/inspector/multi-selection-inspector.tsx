@@ -3,6 +3,7 @@ import type { ReactNode } from "react";
 import { catalog, kindDirectory } from "#library/catalog.ts";
 import { setSetting } from "#src/core/design/commands/set-setting.ts";
 import type { Command, Design, DesignNode, JsonValue } from "#src/core/design/document.ts";
+import { inSentence } from "#src/core/util/format.ts";
 import { kindIcons } from "#src/editor/shared/kind-assets.ts";
 import { useAction, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
@@ -63,7 +64,7 @@ export function MultiSelectionInspector({ design, nodes, edges }: MultiSelection
             mixed={common.mixed}
             onChange={(field, value) =>
               session.run(
-                `Set ${field.title.toLowerCase()} of ${selectedNodes.length} components`,
+                `Set ${inSentence(field.title)} of ${selectedNodes.length} components`,
                 setSettingOnNodes,
                 { ids: selectedNodes.map(({ id }) => id), key: field.name, value },
                 `several ${field.name}`,

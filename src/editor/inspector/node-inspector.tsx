@@ -6,7 +6,7 @@ import { setReason } from "#src/core/design/commands/set-reason.ts";
 import { setSetting } from "#src/core/design/commands/set-setting.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { nodeCaption } from "#src/core/metrics/appearance/node-appearance.ts";
-import { formatCount } from "#src/core/util/format.ts";
+import { formatCount, inSentence } from "#src/core/util/format.ts";
 import { defaultNodeName } from "#src/editor/shared/node-creation.ts";
 import { useInstances } from "#src/editor/shared/use-instances.ts";
 import { useKindMenu } from "#src/editor/shared/use-kind-menu.ts";
@@ -91,7 +91,7 @@ export function NodeInspector({ design, node }: NodeInspectorProps) {
             likelyOf: (field) => kindDirectory.numberOf(node.kind, node.settings ?? {}, field.name),
             onChange: (field, range) =>
               run(
-                `Set ${field.title.toLowerCase()} range of ${displayName}`,
+                `Set ${inSentence(field.title)} range of ${displayName}`,
                 setRange,
                 { of: "nodes", id: node.id, key: field.name, range, kinds: kindDirectory },
                 `${node.id} ${field.name} range`,
@@ -99,7 +99,7 @@ export function NodeInspector({ design, node }: NodeInspectorProps) {
           }}
           onChange={(field, value) =>
             run(
-              `Set ${field.title.toLowerCase()} of ${displayName}`,
+              `Set ${inSentence(field.title)} of ${displayName}`,
               setSetting,
               { id: node.id, key: field.name, value, kinds: kindDirectory },
               `${node.id} ${field.name}`,

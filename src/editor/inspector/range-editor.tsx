@@ -2,7 +2,7 @@ import { MoveHorizontal } from "lucide-react";
 import { useContext } from "react";
 import type { SettingRange } from "#src/core/design/document.ts";
 import type { Unit } from "#src/core/design/settings.ts";
-import { formatNumber } from "#src/core/util/format.ts";
+import { formatNumber, inSentence } from "#src/core/util/format.ts";
 import { fieldUnit, toDisplayUnit, toFileUnit } from "#src/editor/shared/amount-units.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { FieldScope } from "#src/editor/widgets/field-store.ts";
@@ -35,7 +35,7 @@ export function formatBounds([low, high]: SettingRange, unit: Unit): string {
 /** Edits the uncertainty range of a numeric setting. An unset bound defaults to the most likely value. */
 export function RangeEditor({ title, unit, integer, likely, range, onChange, variant = "icon" }: RangeEditorProps) {
   const fieldScope = useContext(FieldScope);
-  const name = title.toLowerCase();
+  const name = inSentence(title);
   const label = range === undefined ? `Add range for ${name}` : `Range for ${name}: ${formatBounds(range, unit)}`;
   const trigger =
     variant === "text" ? (

@@ -1,6 +1,7 @@
 import { setRequirements } from "#src/core/design/commands/set-requirements.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { type RequirementField, requirementFields } from "#src/core/design/requirements.ts";
+import { inSentence } from "#src/core/util/format.ts";
 import { AmountField } from "#src/editor/shared/amount-field.tsx";
 import { formatDefaultValue } from "#src/editor/shared/amount-units.ts";
 import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
@@ -23,7 +24,7 @@ export function RequirementFields({ design: { requirements }, heading, isShort =
   function set({ name, title }: RequirementField, amount: number | undefined): string | null {
     const { [name]: _, ...others } = requirements;
     return run(
-      `Set ${title.toLowerCase()}`,
+      `Set ${inSentence(title)}`,
       setRequirements,
       { requirements: amount === undefined ? others : { ...others, [name]: amount } },
       `requirements ${name}`,

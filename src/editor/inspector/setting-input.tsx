@@ -2,6 +2,7 @@ import { RotateCcw } from "lucide-react";
 import type { JsonValue } from "#src/core/design/document.ts";
 import type { SettingField } from "#src/core/design/settings.ts";
 import { formatSetting } from "#src/core/metrics/format-setting.ts";
+import { inSentence } from "#src/core/util/format.ts";
 import { AmountField } from "#src/editor/shared/amount-field.tsx";
 import { formatDefaultValue } from "#src/editor/shared/amount-units.ts";
 import { GuessMark } from "#src/editor/shared/guess-mark.tsx";
@@ -59,7 +60,7 @@ export function SettingInput(props: SettingInputProps) {
           <p className={styles["guessed"]}>
             <GuessMark />
             Guessed
-            <button type="button" aria-label={`Confirm ${label.toLowerCase()}`} onClick={() => change(explicitValue)}>
+            <button type="button" aria-label={`Confirm ${inSentence(label)}`} onClick={() => change(explicitValue)}>
               Confirm
             </button>
           </p>
@@ -71,7 +72,7 @@ export function SettingInput(props: SettingInputProps) {
       <span className={styles["aside"]}>
         {(value === undefined || isGuessed) && revertEdit === null ? null : (
           <IconButton
-            label={`${revertEdit === null ? "Reset" : "Revert"} ${label.toLowerCase()}`}
+            label={`${revertEdit === null ? "Reset" : "Revert"} ${inSentence(label)}`}
             size="small"
             className={styles["mini"]}
             icon={<RotateCcw size={13} />}

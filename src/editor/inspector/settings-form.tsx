@@ -2,6 +2,7 @@ import { ChevronRight } from "lucide-react";
 import { useState } from "react";
 import type { Guesses, JsonValue, Ranges, SettingRange, Settings } from "#src/core/design/document.ts";
 import type { SettingField } from "#src/core/design/settings.ts";
+import { inSentence } from "#src/core/util/format.ts";
 import { useLabelsWithDrafts } from "#src/editor/widgets/use-text-editing.ts";
 import styles from "./inspector.module.css";
 import { SettingInput, type SettingInputProps } from "./setting-input.tsx";
@@ -71,7 +72,7 @@ function Group({ title, fields, ...rest }: SettingsFormProps & { readonly title:
           <span>
             {isOpen
               ? "Hide advanced settings"
-              : `${collapsed.length} more: ${collapsed.map((field) => field.title.toLowerCase()).join(", ")}`}
+              : `${collapsed.length} more: ${collapsed.map((field) => inSentence(field.title)).join(", ")}`}
           </span>
         </button>
       )}

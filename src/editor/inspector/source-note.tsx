@@ -1,5 +1,6 @@
 import { Info } from "lucide-react";
 import type { SettingSource } from "#src/core/design/settings.ts";
+import { inSentence } from "#src/core/util/format.ts";
 import { Badge } from "#src/editor/widgets/badge.tsx";
 import { IconButton } from "#src/editor/widgets/icon-button.tsx";
 import { Popover } from "#src/editor/widgets/popover.tsx";
@@ -33,7 +34,7 @@ export function SourceNote({ title, help, defaultText, range, source }: SourceNo
       side="left"
       trigger={
         <IconButton
-          label={`About ${title.toLowerCase()}`}
+          label={`About ${inSentence(title)}`}
           size="small"
           className={styles["mini"]}
           icon={<Info size={13} />}

@@ -225,6 +225,6 @@ test("an error says what to enter, and formats the bound in the field's unit", (
   expect(message("2 GB", { unit: "min" })).toBe("Enter a duration, such as 5 ms, 90 minutes, or 1h 30m.");
   expect(message("soon", {})).toBe("Enter a number, such as 250, 10k, or 1.5M.");
   expect(message("€5", { unit: "$" })).toBe("Enter an amount in US dollars, such as 250 or $1.5k.");
-  expect(message("20k", { max: 16_000 })).toBe("Must be at most 16000.");
+  expect(message("20k", { max: 16_000 })).toBe("Must be at most 16,000.");
   expect(message("9".repeat(201), {})).toBe("The input is too long. Enter a shorter number.");
 });

@@ -89,7 +89,7 @@ const formatHints: Readonly<Record<Measure, string>> = {
 /** Returns an error message if the value is out of range or must be an integer. Otherwise, returns null. */
 export function validateBounds(value: number, { min, max, integer }: AmountField): string | null {
   if (integer === true && !Number.isInteger(value)) return "Enter a whole number.";
-  if (min !== undefined && value < min) return `Must be at least ${formatFieldAmount(min)}.`;
-  if (max !== undefined && value > max) return `Must be at most ${formatFieldAmount(max)}.`;
+  if (min !== undefined && value < min) return `Must be at least ${formatNumber(min, { digits: 12 })}.`;
+  if (max !== undefined && value > max) return `Must be at most ${formatNumber(max, { digits: 12 })}.`;
   return null;
 }
