@@ -8,7 +8,7 @@ export class GenerationalCache<Value, Key = string> {
   private older = new Map<Key, Value>();
   private weight = 0;
   private hasRounds = false;
-  /** True if the newer generation started in the current round. */
+  /** True if a new generation has started since `beginRound`. At most one can start per round. */
   private startedThisRound = false;
 
   /** @param maxWeight the total weight (at least 1) at which a new generation starts */
@@ -44,8 +44,8 @@ export class GenerationalCache<Value, Key = string> {
   }
 
   /**
-   * Starts a round of work that might reuse many entries. Regardless of their weight, they stay cached through the next
-   * round.
+   * Starts a batch of work, called a round. The entries that it uses stay cached through the next round, even if they
+   * exceed `maxWeight`.
    */
   beginRound(): void {
     this.hasRounds = true;

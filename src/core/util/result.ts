@@ -1,4 +1,4 @@
-/** A value or an expected error from a fixed set. Violated invariants throw instead. */
+/** Either a value or an expected error. Unexpected errors, such as violated invariants, are thrown instead. */
 export type Result<Value, Problem> =
   | { readonly ok: true; readonly value: Value }
   | { readonly ok: false; readonly problem: Problem };

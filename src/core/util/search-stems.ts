@@ -2,7 +2,7 @@ import { normalizeForSearch } from "./search-match.ts";
 
 type Rewrite = readonly [pattern: RegExp, replacement: string];
 
-/** Applied in order. The minimum lengths protect short words such as "hour", "DNS", and "ring". */
+/** Stemming rules, applied in order. The minimum lengths keep short words such as "hour", "DNS", and "ring" intact. */
 const stemRules: readonly Rewrite[] = [
   [/^practis/, "practic"],
   [/^grey$/, "gray"],

@@ -14,7 +14,10 @@ export function spend(steps: number): void {
   if (spent > deadline) throw new BudgetExceededError();
 }
 
-/** A pool of steps that several tasks share. It counts steps instead of time, so the machine's speed doesn't affect results. */
+/**
+ * A limit on computation that several tasks share. It counts steps instead of time, so the machine's speed doesn't
+ * affect results.
+ */
 export class WorkBudget {
   private remaining: number;
 
@@ -25,8 +28,7 @@ export class WorkBudget {
   /**
    * Returns the task's result, or undefined if the task exceeds the budget. An enclosing budget is charged too, but it
    * doesn't interrupt this task.
-   *
-   * @param ownSteps used before the pool, so that a cheap task still finishes after an expensive one has drained it
+   * @param ownSteps steps reserved for this task, so that a cheap task finishes even if the shared budget is exhausted
    */
   run<Value extends NonNullable<unknown> | null>(task: () => Value, ownSteps = 0): Value | undefined {
     const enclosing = deadline;

@@ -18,15 +18,16 @@ export interface SolvedState {
 const ratesCache = new WeakMap<Design, Design>();
 
 /**
- * Prunes the design to the journeys that a change to these nodes and edges can affect. Returns the whole design for a
- * container.
+ * Returns only the part of the design that a change to these nodes and edges can affect. If one of them is a container,
+ * returns the whole design.
  */
 export function affectedSubgraph({ design, analysis }: SolvedState, ids: readonly string[]): Design {
   const nodes = ids.map((id) => analysis.compiled.resolved.nodeById.get(design.edges.get(id)?.source ?? id));
   const nodeIndexes = nodes.flatMap((node) => (node === undefined || node.kind.isContainer ? [] : [node.index]));
   if (nodeIndexes.length === 0 || nodeIndexes.length < nodes.length) return design;
   const subgraph = journeyGroupsOf(analysis).subdesignFor(nodeIndexes);
-  // Rates derived from the requirements depend on all journeys, so resolve them before pruning.
+  // A request rate derived from the requirements depends on all journeys, so compute the rates before dropping any
+  // journey.
   const withRates = ratesCache.get(design) ?? withExplicitRates(design);
   ratesCache.set(design, withRates);
   return {

@@ -70,7 +70,8 @@ export function assessOutage(baseline: Baseline, outage: Outage): Consequence | 
     lasting !== null && outage.repairMs !== null && (isDeferred || affectedJourneys(journeys).length > 0);
   const failoverDelay = failover === null ? null : computeRecoveryDelay(baseline, initial, failover.afterMs);
   const repairDelay = hasImpact ? computeRecoveryDelay(baseline, lasting, outage.repairMs) : null;
-  // Prefer an unbounded delay. Otherwise, use the delay after the event that determines the recovery time.
+  // Report a recovery delay that never ends, if there is one. Otherwise, report the delay after the repair or after the
+  // failover, whichever restores service.
   const isRepairAwaited =
     (interruption === null && failoverDelay === null) ||
     isDeferred ||

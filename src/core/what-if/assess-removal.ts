@@ -15,7 +15,7 @@ import { journeyGroupsOf } from "./scenario-analysis.ts";
 /** The result of checking whether the design still meets its SLOs if a node is removed. */
 export interface RemovalResult {
   readonly node: string;
-  /** Null if the node can't be removed because it routes to multiple targets. */
+  /** How callers adapt to the removal. Null if the node can't be removed because it routes to multiple targets. */
   readonly bypass: Bypass | null;
   readonly isSpared: boolean;
   /** The nodes that would be overloaded, sorted by descending utilization. */
@@ -63,7 +63,7 @@ export function assessRemoval(baseline: Baseline, id: string): RemovalResult | n
   const overloaded = nodeLoads(compiled.value, solution)
     .filter(({ id: node, saturated, demandUtilization }) => {
       const now = baseline.nodes.get(node);
-      // A node can be overloaded even if timeouts or limits bound its queue.
+      // Also compare demand with capacity, because timeouts or limits can keep an overloaded node's queue from growing.
       return (
         now?.saturated === false &&
         (saturated || (demandUtilization > 1 && now.unclippedUtilization <= 1 && now.offeredUtilization <= 1))

@@ -8,7 +8,7 @@ import type { BacklogConsequence, DataLoss } from "./consequence.ts";
 import type { Outage } from "./outage.ts";
 import type { SettledCascade } from "./settle-cascade.ts";
 
-/** Lower message rates are rounding errors. */
+/** Message rates below this value are treated as rounding errors. */
 const minMessageRate = 1e-6;
 
 /**

@@ -49,7 +49,7 @@ export interface Consequence {
 }
 
 export interface RecoveryDelay {
-  /** The node with the longest request backlog, or the node that `by` refers to. */
+  /** The node that delays recovery: the one with the longest backlog, or the target of an open circuit breaker. */
   readonly node: string;
   /** The cause, if it isn't a request backlog: an open circuit breaker or a message backlog. */
   readonly by?: "breaker" | "messages";
@@ -67,7 +67,7 @@ export interface JourneyConsequence {
   readonly id: string;
   readonly verdict: Verdict;
   readonly offeredPerSecond: number;
-  /** The increase over the baseline. */
+  /** The increase in failed requests compared with no outage. */
   readonly failedPerSecond: number;
   /** The p99 latency of successful requests. Null if none succeed or some are stuck in an unbounded queue. */
   readonly p99BeforeMs: number | null;

@@ -39,7 +39,10 @@ export function scenarioResults({ consequences }: WhatIf): readonly Consequence[
   return consequences.filter(({ loss }) => loss.scope === "scenario");
 }
 
-/** Returns the removal results for nodes whose work can move elsewhere. Only the user can judge the other nodes. */
+/**
+ * Returns the removal results for nodes whose work other nodes can take over. For the rest, only the user knows whether
+ * the work is needed.
+ */
 export function conclusiveRemovals({ spared: removals }: WhatIf): readonly RemovalResult[] {
   return removals.filter(({ bypass }) => bypass !== null && bypass !== "goes-without");
 }
@@ -212,7 +215,7 @@ export function describeBacklogs(design: Design, { backlogs, loss, aftermath }: 
   return backlogs.map(({ node, growthPerSecond, messages, drainMs, lostMessages, senders }) => {
     const name = nodeName(design, node);
     if (messages === null) return `The backlog for ${name} grows by ${formatRateOf(growthPerSecond, "messages")}.`;
-    // The recovery delay sentence already reports the drain time.
+    // Omit the drain time if the sentence about the recovery delay already gives it.
     const isReported = aftermath?.by === "messages" && aftermath.node === node;
     const drained =
       drainMs === null

@@ -21,8 +21,8 @@ export function computeJourneyImpacts(
     const earlier = baseline.journeys.get(id);
     const reported = baseline.report.journeys.find((journey) => journey.id === id);
     if (earlier === undefined || reported === undefined || earlier.offeredPerSecond === 0) continue;
-    // Closed-loop users send fewer requests during an outage, so use their baseline rate. Open-loop traffic uses the
-    // scenario's rate.
+    // A fixed number of users sends fewer requests during an outage, so use the rate from before it. For other traffic,
+    // use the current rate.
     const { offeredPerSecond } = reported.closed === null ? now : earlier;
     const failed = Math.max(0, earlier.successFraction - now.successFraction);
     const latency = isSameDistribution(now.distribution, earlier.distribution)
@@ -80,7 +80,10 @@ export function slowestOf(journeys: readonly Latencies[]): Consequence["slowest"
   return { journey: id, beforeMs: p99BeforeMs, afterMs: p99AfterMs };
 }
 
-/** Compares only the mean and variance. A changed distribution is very unlikely to match both exactly. */
+/**
+ * Compares two latency distributions by mean and variance only. Different distributions are very unlikely to match in
+ * both.
+ */
 export function isSameDistribution(now: LatencyDistribution | null, earlier: LatencyDistribution | null): boolean {
   return now?.meanMs === earlier?.meanMs && now?.varianceMs2 === earlier?.varianceMs2;
 }

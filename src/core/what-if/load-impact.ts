@@ -12,7 +12,7 @@ interface NodeLoad {
   readonly utilization: number;
 }
 
-/** Smaller utilization increases aren't reported. */
+/** Utilization increases below this value aren't reported. */
 const minUtilizationGain = 0.01;
 const maxNodes = 10;
 

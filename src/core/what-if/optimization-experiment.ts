@@ -7,15 +7,15 @@ export type OptimizationId = (typeof optimizationIds)[number];
 
 export interface ExperimentOptions {
   /**
-   * A single optimization is tried on the busiest components that support it. "all" tries each on its busiest
-   * candidate.
+   * The optimization to try on the busiest components that support it. "all" tries every optimization, each on the
+   * busiest such component.
    */
   readonly remedy: OptimizationId | "all";
   readonly load: number;
 }
 
 export interface ExperimentMetrics {
-  /** The component's utilization, or that of the replicas that share its load if theirs is higher. */
+  /** The higher of the component's utilization and that of the replicas that share its load. */
   readonly utilization: number;
   readonly maxLoad: number | null;
   /** The p99 latency of the experiment's journey. */

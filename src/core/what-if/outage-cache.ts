@@ -29,7 +29,7 @@ export class OutageCache {
   }
 
   recall(outage: Outage, solve: () => Consequence | null): Consequence | null {
-    // The canonical form doesn't cover replica sets or failed shards.
+    // Bypass the cache for scenarios, replica sets, and failed shards, because the cache key doesn't describe them.
     const { resolved, state } = this.#baseline.analysis.compiled;
     const hasReplicaSets = isDerivedId(resolved.nodes.at(-1)?.node.id ?? "");
     if (outage.scope === "scenario" || hasReplicaSets || state.failedInstances !== undefined) {
@@ -49,7 +49,7 @@ export class OutageCache {
     if (known === undefined) {
       const consequence = solve();
       this.solved += 1;
-      // Store the result under the representative node's ID.
+      // Interchangeable nodes share one cache entry, so store the result under the first one's ID.
       this.#results.set(key, { consequence, ids: swapIds(shape.ids, outage.target, representative) });
       return consequence;
     }

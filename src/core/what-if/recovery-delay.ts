@@ -13,7 +13,9 @@ import { findOpenBreakers } from "./open-breakers.ts";
 import type { SettledCascade } from "./settle-cascade.ts";
 
 interface Flows {
-  /** Conditions for synchronous calls from open-loop traffic, which keeps arriving during an outage. */
+  /**
+   * Outcome probabilities without async calls. They apply to fixed-rate traffic, which keeps arriving during an outage.
+   */
   readonly conditions: OutcomeProbabilities;
   readonly synchronous: Traffic;
   /** Traffic at peak load if every retryable attempt times out. */
@@ -73,7 +75,7 @@ function requestBacklogDelays(baseline: Baseline, during: SettledCascade, forMs:
     const station = compiled.stationOfNode[node.index] ?? -1;
     const normal = prepared.unthrottled.arrivals[station] ?? 0;
     const utilization = utilizationOf(node.index);
-    // A node that was already saturated has no normal state to return to.
+    // Skip a node that has no backlog or was saturated before the outage, because it has nothing to recover from or to.
     if (!((pendingArrivals[station] ?? 0) > 0 && utilization > 0 && utilization < 1)) return [];
     const msPerRequest = (1000 * utilization) / (normal * baseline.load);
     const edges = upstreamEdges(compiled.resolved.edges, node);
@@ -83,7 +85,8 @@ function requestBacklogDelays(baseline: Baseline, during: SettledCascade, forMs:
     );
     const lastsMs = backlogRecoveryMs({
       workMs,
-      // A downstream queue grows only to the extent that the node is slower than its upstream nodes.
+      // Requests queue at a downstream node only to the extent that it's slower than the upstream nodes that drain into
+      // it.
       waitMs: first.has(node.index) ? workMs : workMs * Math.max(0, 1 - upstreamUtilization / utilization),
       utilization,
       utilizationWithRetries: (utilization * (retried.arrivals[station] ?? 0)) / normal,
@@ -98,7 +101,7 @@ function longestOf(found: readonly RecoveryDelay[]): RecoveryDelay | null {
   return found.reduce<RecoveryDelay | null>((longest, item) => (msOf(item) > msOf(longest) ? item : longest), null);
 }
 
-/** Returns the visits that are still pending when the outage ends. */
+/** Returns the requests that are still queued or retrying when the outage ends. */
 function pendingVisits(baseline: Baseline, { compiled: compiledDuring, solution }: SettledCascade, forMs: number) {
   const { resolved, model, callsOfEdge } = baseline.analysis.compiled;
   const queued = compiledDuring.resolved.nodes.flatMap(({ node, index }) => {
@@ -191,7 +194,7 @@ function flowsOf(baseline: Baseline): Flows {
   const { prepared, compiled } = baseline.analysis;
   const { model, graph } = prepared;
   const conditions = withoutAsyncCalls(model, prepared.conditions);
-  // Closed-loop clients block on each response, so their requests don't accumulate.
+  // Skip journeys with a fixed number of users. Each user waits for a response, so requests don't accumulate.
   const journeys = model.journeys.filter(({ closed }) => closed === null);
   const all = copyOutcomes(prepared.conditions);
   for (const edge of compiled.resolved.edges.filter(accumulatesRetries)) {

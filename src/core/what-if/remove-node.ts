@@ -49,7 +49,7 @@ export function restrictToSubgraph(design: Design, subgraph: Design): Design {
     ...design,
     nodes,
     edges: new Map([...design.edges].filter(([, { source, target }]) => nodes.has(source) && nodes.has(target))),
-    // Drop journeys whose source was removed.
+    // Drop journeys that started at the removed node.
     journeys: new Map([...subgraph.journeys].filter(([id]) => design.journeys.has(id))),
   };
 }
@@ -67,7 +67,7 @@ function bypassOf(
   const hasOthers = incoming.every((edge) => {
     const targets = outgoing[edge.source.index] ?? [];
     if (edge.source.kind.role !== "router" || targets.length < 2) return false;
-    // No other target can replace a fallback.
+    // A router's other targets can't replace its fallback target.
     if (edge.condition === "fallback") return false;
     return journeysWithoutAlternative(design, edge, targets, isRemoved).length === 0;
   });
@@ -79,7 +79,7 @@ function withoutCacheConditions(design: Design, resolved: readonly ResolvedEdge[
   const edges = new Map(design.edges);
   for (const call of resolved) {
     const { edge, source } = call;
-    // The cache's own calls are removed with it.
+    // Skip the cache's outgoing calls, which are removed with the cache.
     if (source.node.id === cache || !dependsOnCacheOutcome(call, cache)) continue;
     const siblings = resolved.filter((other) => other.source === source);
     const open = withoutCaches(design, call, siblings, new Set([cache]));
@@ -88,7 +88,7 @@ function withoutCacheConditions(design: Design, resolved: readonly ResolvedEdge[
       continue;
     }
     const { condition: _, of: _of, ...settings } = edge.settings ?? {};
-    // Set the condition explicitly. Otherwise, it would be inferred from another cache that the caller uses.
+    // Set the call's condition to "always". If unset, it would be inferred from another cache that the caller uses.
     const explicit = open.condition === "always" && open.exceptions.size === 0 ? { condition: "always" } : {};
     edges.set(edge.id, { ...edge, settings: { ...settings, ...explicit, calls: open.calls } });
   }

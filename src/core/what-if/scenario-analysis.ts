@@ -9,7 +9,7 @@ import { fail, type Result } from "#src/core/util/result.ts";
 const groupsCache = new WeakMap<PreparedAnalysis, JourneyGroups>();
 const analysisCache = new WeakMap<PreparedAnalysis, Map<string, PreparedAnalysis | null>>();
 
-/** Returns the journey groups, cached per analysis. */
+/** Returns the index that finds which journeys a change can affect. It's cached per analysis. */
 export function journeyGroupsOf(analysis: PreparedAnalysis): JourneyGroups {
   const groups = groupsCache.get(analysis) ?? new JourneyGroups(analysis);
   groupsCache.set(analysis, groups);
@@ -17,8 +17,8 @@ export function journeyGroupsOf(analysis: PreparedAnalysis): JourneyGroups {
 }
 
 /**
- * Applies effects on top of the analyzed state, pruned to the affected journeys. Returns null if an effect's target
- * doesn't exist.
+ * Applies effects, such as an outage, to the analyzed design and keeps only the affected journeys. Returns null if an
+ * effect's target doesn't exist.
  */
 export function prunedStateWithEffects(
   analysis: PreparedAnalysis,

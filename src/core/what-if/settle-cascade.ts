@@ -17,14 +17,12 @@ export interface SettledCascade {
 const minGrowthFraction = 1e-6;
 
 /**
- * Solves an outage and follows any cascading failure until it stabilizes. Returns null if the state can't be analyzed.
+ * Solves an outage repeatedly until no further nodes fail. Returns null if the design can't be analyzed.
  *
- * Each solution already models timeouts, retries, breakers, fallbacks, and blocked threads around a node with an
- * unbounded queue. Between solutions, each router drops its saturated targets, because health checks wait in the same
- * queue. A router whose targets are all saturated keeps them. Each round drops at least one edge, so the number of
- * edges bounds the number of rounds.
- *
- * @param wasSaturated whether a node was already saturated in the baseline
+ * Each solution already models timeouts, retries, breakers, fallbacks, and blocked threads around an overloaded node.
+ * Between solutions, each router drops its saturated targets, because their health checks queue behind requests. If all
+ * of its targets are saturated, it keeps them. The loop ends because each round drops at least one edge.
+ * @param wasSaturated whether a node was already saturated before the outage
  */
 export function settleCascade(
   state: ScenarioState,

@@ -8,12 +8,15 @@ import { rankOutages } from "./drill/rank-outages.ts";
 import type { Outage } from "./outage.ts";
 import type { StressedState, WhatIf } from "./what-if.ts";
 
-/** Larger designs get no stress diagrams, because three large diagrams are too hard to compare. */
+/**
+ * The report omits its diagrams of the design under stress above this size, because three large diagrams are too hard
+ * to compare.
+ */
 const maxNodes = 100;
 
 /**
- * Adds two stressed states: the design at its load limit, and during the outage that causes the highest utilization. If
- * no outage exceeds the utilization target, uses the top-ranked outage.
+ * Adds metrics for two stress cases: the design at its load limit, and during the outage that causes the highest
+ * utilization. If no outage exceeds the utilization target, uses the top-ranked outage.
  */
 export function withStressedStates(analysis: PreparedAnalysis, catalog: Catalog, whatIf: WhatIf): WhatIf {
   const { state } = analysis.compiled;

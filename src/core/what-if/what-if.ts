@@ -70,7 +70,7 @@ export function* assessOutages(
   const budget = sharedBudget();
   const ownSteps = stepsForModel(analysis.prepared);
   const baselineReport = report ?? reportAt(analysis, load, { mayBePending: true });
-  // Outages are compared with the baseline percentiles, so those must be available.
+  // Without latency percentiles for the healthy design, there's nothing to compare with, so skip all outages.
   const isComparable =
     baselineReport.omitted?.some(({ what, node }) => what === "percentiles" && node === undefined) !== true;
   if (!isComparable)
@@ -80,7 +80,7 @@ export function* assessOutages(
   const targetIds = new Set(outages.map(({ target }) => target));
   const { nodes, design } = analysis.compiled.resolved;
   const sources = new Set([...design.journeys.values()].map(({ source }) => source));
-  // Skip journey sources, because removing one removes its traffic.
+  // Skip nodes where a journey starts, because removing one also removes its traffic.
   const removalCandidates = withSpared
     ? nodes.filter(({ kind, node }) => {
         const isSelected = outages.length === allOutages.length || targetIds.has(node.id);

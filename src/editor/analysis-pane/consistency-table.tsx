@@ -15,7 +15,7 @@ interface ConsistencyTableProps {
   readonly rows: readonly ReadReport[];
 }
 
-/** Shows each read journey's required and actual consistency, and its sources of stale reads. */
+/** Shows each read journey's required and actual consistency, and what causes its stale reads. */
 export function ConsistencyTable({ design, rows }: ConsistencyTableProps) {
   const columns: readonly Column<ReadReport>[] = [
     {
@@ -64,7 +64,7 @@ function StaleSources({ design, row }: { readonly design: Design; readonly row: 
   ));
 }
 
-/** Shows the total stale read rate of all sources. The link explains the first source. */
+/** Shows a journey's total stale read rate. The link explains only the first cause. */
 function StaleReads({ design, row }: { readonly design: Design; readonly row: ReadReport }) {
   const measuredSources = row.sources.filter(({ staleReadsPerSecond }) => staleReadsPerSecond !== null);
   const [first] = measuredSources;

@@ -23,7 +23,7 @@ function costMetricOf({ of, id }: ElementCost): MetricReference {
 interface CostBarsProps {
   readonly design: Design;
   readonly items: readonly ElementCost[];
-  /** The number of bars. The remaining items are summed in a note. */
+  /** The number of items shown as bars. The rest are summed in a note. */
   readonly count?: number;
 }
 

@@ -24,7 +24,7 @@ const builtInPages: Readonly<Record<Exclude<DetailPage, ExternalPage>, ReactNode
   "what-if": <WhatIfTab />,
 };
 
-/** Renders a detail page that the analysis pane implements, as opposed to an external page. */
+/** Renders one of the analysis pane's built-in detail pages. */
 export function DetailPageContent({ page }: { readonly page: keyof typeof builtInPages }) {
   return builtInPages[page];
 }

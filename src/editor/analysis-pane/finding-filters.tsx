@@ -10,7 +10,7 @@ import { categories, categoryTitles } from "#src/editor/shared/category-titles.t
 import styles from "./finding-filters.module.css";
 import { SeverityIcon } from "./severity-icon.tsx";
 
-/** An empty set matches every finding. */
+/** The selected filters. An empty set doesn't filter anything out. */
 export interface FindingFilter {
   readonly severities: ReadonlySet<Risk["severity"]>;
   readonly categories: ReadonlySet<Category>;

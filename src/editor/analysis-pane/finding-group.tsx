@@ -10,7 +10,7 @@ import { RiskSummary } from "./risk-summary.tsx";
 import risks from "./risks.module.css";
 
 interface FindingGroupProps {
-  /** The shared rule or component. Null for a single finding. */
+  /** The name of the rule or component that the findings share. Null for a single finding. */
   readonly title: string | null;
   readonly cause: CauseGroup;
   readonly expandedKey: string | null;

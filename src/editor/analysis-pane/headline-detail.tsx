@@ -39,7 +39,7 @@ export function HeadlineDetail({ detail, children }: HeadlineDetailProps) {
   );
 }
 
-/** Shows the 90% interval of the saturation point if any input is a range. */
+/** If any input is an uncertainty range, shows the 90% interval of the load at which the design saturates. */
 function SaturationInterval() {
   const session = useSessionCommands();
   const hasRanges = useHasRanges();

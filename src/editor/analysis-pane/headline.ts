@@ -27,7 +27,9 @@ export interface Headline {
   readonly needsTraffic?: true;
 }
 
-/** Formats the peak load as the request rate of open journeys and the user count of closed journeys. */
+/**
+ * Formats the peak load as a request rate, a number of users, or both, depending on how the journeys define traffic.
+ */
 function formatPeakTraffic(ratePerSecond: number, users: number): string {
   const terms = [];
   if (ratePerSecond > 0) terms.push(formatRateOf(ratePerSecond));
@@ -35,7 +37,7 @@ function formatPeakTraffic(ratePerSecond: number, users: number): string {
   return terms.join(" and ");
 }
 
-/** Leads with a failed verdict at the slider's load, or else with the load limit. */
+/** Builds the analysis headline. It reports a failure at the current load if there is one, or else the load limit. */
 export function buildAnalysisHeadline(design: Design, report: AnalysisReport | null, hasProblems = false): Headline {
   const unsolved = report === null ? null : describeUnsolved(design, report);
   if (unsolved !== null) return { title: unsolved.summary, detail: [`${unsolved.cause}.`], isWarning: true };
@@ -78,7 +80,7 @@ function solvedHeadline(design: Design, report: AnalysisReport, peak: string): H
   const limits = [...limitDetail(design, report), ` ${peak}`, ...omitted];
   const failure = formatFailure(design, report);
   if (failure !== null) {
-    // Percentiles such as "p99" stay lowercase, and so do names.
+    // Don't capitalize text that starts with a percentile, such as "p99", or with a component name.
     const reason = verdict.overloaded || /^p\d/.test(failure) ? failure : capitalize(failure);
     return {
       title: `${formatVerdict(design, report)} ${atLoad}`,
@@ -111,7 +113,7 @@ function solvedHeadline(design: Design, report: AnalysisReport, peak: string): H
   };
 }
 
-/** Names the cause of the load limit, and the saturation point if that isn't the cause. */
+/** Explains what limits the load. If it isn't saturation, also gives the load at which the design saturates. */
 function limitDetail(design: Design, report: AnalysisReport): readonly DetailSegment[] {
   const {
     loadLimit,

@@ -127,7 +127,10 @@ function retryMarkers(report: AnalysisReport, maxChartLoad: number) {
   ];
 }
 
-/** Describes the loads above which a retry storm is possible and above which it needs no trigger. */
+/**
+ * Describes two thresholds: the load above which a disruption can start a retry storm, and the load above which one
+ * starts by itself.
+ */
 function RetriesNote({ report }: { readonly report: AnalysisReport }) {
   const { retrySafeUpToLoad: safe, retryStableUpToLoad: stable, maxLoad } = report;
   if (safe === null) return null;

@@ -186,7 +186,9 @@ function Percentiles({ journey }: { readonly journey: JourneyReport }) {
   );
 }
 
-/** Shows a closed journey's throughput and bounds, and any journey's retry amplification. */
+/**
+ * Shows a journey's retry amplification and, if it has a fixed number of users, its throughput and the bounds on it.
+ */
 function UsersAndRetries({ journey: { id, closed, retryAmplification } }: { readonly journey: JourneyReport }) {
   const saturation = closed?.bounds?.saturationUsers ?? null;
   const maxThroughput = closed?.bounds?.asymptotic.throughputPerSecond.most ?? null;

@@ -6,7 +6,10 @@ import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session
 
 /** Debounces the analysis while the user types or drags the load slider. */
 const debounceMs = 400;
-/** Above this size, the analysis costs more than the report, so a load change reruns it only if fixes are needed. */
+/**
+ * With more nodes than this, the analysis is slower than the main report, so a load change reruns it only if fixes are
+ * needed.
+ */
 const maxNodesForAutoRefresh = 50;
 
 export interface SupportingAnalysisState {
@@ -19,7 +22,10 @@ export interface SupportingAnalysisState {
   refresh(): void;
 }
 
-/** Runs the supporting analysis while the calling component is mounted, after the metrics and findings are ready. */
+/**
+ * Computes the assumptions that decide the verdict and, optionally, suggested fixes. Runs while the calling component
+ * is mounted, after the metrics and findings are ready.
+ */
 export function useSupportingAnalysis(withFixes: boolean): SupportingAnalysisState {
   const session = useSessionCommands();
   const analysis = useSession((state) => state.backing.result?.value ?? null);

@@ -30,7 +30,8 @@ export function WhatIfDetail({ design, consequence, removal, onClose }: WhatIfDe
   const { loss: outage } = consequence;
   const name = formatOutageName(design, outage);
   const isScenario = outage.scope === "scenario";
-  // Scenarios and saved answers can only refer to components in the design.
+  // A replica set is generated from settings and isn't a node in the design, so scenarios and saved answers can't refer
+  // to it.
   const isReplicaSet = isDerivedId(outage.target);
   const isNodeOutage = !isScenario && outage.scope !== "connection";
   return (

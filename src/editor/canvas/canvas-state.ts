@@ -47,9 +47,7 @@ export interface CanvasState {
   /** Horizontal offsets that move container titles away from crossing edges, computed by `syncContainerTitles`. */
   readonly titleShifts: ReadonlyMap<string, number>;
   readonly detail: Detail;
-  /**
-   * Canvas units per screen pixel when the zoom last settled, with a minimum of 1. Labels are scaled by this factor.
-   */
+  /** The scale factor for labels: canvas units per screen pixel (at least 1), updated when zooming stops. */
   readonly unitsPerPixel: number;
   readonly size: ScreenSize;
   readonly hovered: string | null;
@@ -65,13 +63,13 @@ export interface CanvasState {
   readonly guides: readonly Guide[];
   readonly connection: PendingConnection | null;
   readonly renaming: string | null;
-  /** ID of the client that shows a request rate prompt. */
+  /** ID of the client node that is prompting the user for a request rate. */
   readonly ratePromptId: string | null;
   /** ID of the most recently added image, which can show an alt text prompt. */
   readonly altTextPromptId: string | null;
   readonly menu: OpenMenu | null;
   readonly next: NextNodeRequest | null;
-  /** ID of the node whose kind picker is open. */
+  /** ID of the node whose component type picker is open. */
   readonly kindPickerNodeId: string | null;
   /** If true, the active tool stays selected after use. */
   readonly isToolLocked: boolean;

@@ -46,8 +46,8 @@ export interface CanvasStore extends StoreApi<CanvasState> {
   changeNodes(changes: readonly NodeChange<FlowNode>[]): void;
   changeEdgeSelection(changes: readonly EdgeSelectionChange[]): void;
   /**
-   * Starts dragging nodes. `offset` is the pointer movement since pointer down, in canvas units. Frames move their
-   * contents unless `isAlone` is true.
+   * Starts dragging nodes. `offset` is the pointer movement since pointer down, in canvas units. A frame annotation
+   * moves the items inside it unless `isAlone` is true.
    */
   startDrag(nodes: readonly FlowNode[], offset: Position, isAlone: boolean): void;
   /** Returns false after a drag is canceled, even if the button is still down. */
@@ -77,10 +77,10 @@ export function createCanvasStore(session: Session): CanvasStore {
   let syncedDesign: Design | null = null;
   /** IDs of the nodes being dragged. React Flow owns their positions until the drop. */
   let dragged: ReadonlySet<string> = new Set();
-  /** Items that move with dragged frames. `frameDescendants` also includes their descendants. */
+  /** IDs of the items inside the frame annotations being dragged. `frameDescendants` adds their descendants. */
   let frameContents: readonly string[] = [];
   let frameDescendants: ReadonlySet<string> = new Set();
-  /** Pointer movement before the drag threshold. React Flow measures from the drag start, not from pointer down. */
+  /** How far the pointer moved before it counted as a drag. React Flow leaves this distance out of its positions. */
   let initialOffset: Position = { x: 0, y: 0 };
   let isCanceled = false;
   /** IDs of the dragged items and their descendants. */

@@ -43,7 +43,10 @@ import { syncContainerTitles } from "./text/sync-container-titles.ts";
 import { useDetailLevel } from "./use-detail-level.ts";
 
 interface CanvasProps {
-  /** A feature's layer above the diagram. It can use the canvas context. `frame` is null until the canvas has mounted. */
+  /**
+   * A layer that a feature renders above the diagram. It can use the canvas context. `frame` is null until the canvas
+   * mounts.
+   */
   readonly Overlay: ComponentType<{ readonly frame: HTMLElement | null }>;
 }
 

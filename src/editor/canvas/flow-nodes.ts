@@ -153,7 +153,7 @@ export function areRenderPropsEqual(before: RenderProps, next: RenderProps): boo
 
 const placeholderSuffix = " stays";
 
-/** The suffix contains a space, so it can't match a real node ID. */
+/** A placeholder's ID suffix contains a space, so it can't match a real node ID. */
 export function isPlaceholderId(id: string): boolean {
   return id.endsWith(placeholderSuffix);
 }

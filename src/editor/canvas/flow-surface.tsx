@@ -118,7 +118,7 @@ export function FlowSurface() {
   );
 }
 
-/** These elements are created once. Each layer subscribes to the state that it needs. */
+/** The overlay layers are created once, and each subscribes to the state that it needs. */
 const layers = (
   <>
     <EdgeHeads />
@@ -151,7 +151,7 @@ function useHandlers(setIsAutoPanEnabled: (isAutoPanEnabled: boolean) => void) {
       pointerDownPoint = pointer(event);
     };
     let lastViewport = view.viewport();
-    /** Cached for the whole drag, because reading it forces a browser layout. */
+    /** The canvas bounds, cached for the whole drag because reading them forces a browser layout. */
     let frame: Box | null = null;
     const canAutoPan = (event: globalThis.MouseEvent | TouchEvent) => {
       const source = "changedTouches" in event ? event.changedTouches[0] : event;

@@ -9,6 +9,6 @@ test("unitsPerPixel never renders below the requested pixel size, and under 20% 
     expect(units * zoom).toBeGreaterThanOrEqual(1 - 1e-9);
     if (zoom < 1) expect(units * zoom).toBeLessThan(1.2);
   }
-  // The whole zoom range uses only a few distinct values.
+  // The scale is rounded to steps, so the whole zoom range yields only a few distinct values.
   expect(steps.size).toBeLessThan(20);
 });

@@ -35,7 +35,10 @@ export interface FlowView {
   reveal(box: Box, isInstant?: boolean): void;
   /** Pans to a box, or zooms to fit it if it's larger than the visible area. */
   revealOrFit(box: Box): void;
-  /** If a box isn't visible, zooms out to show `rest` too, down to 50%. If `rest` doesn't fit, centers on the box. */
+  /**
+   * Brings an offscreen box into view together with `rest`, zooming out to 50% at most. If both don't fit, centers on
+   * the box.
+   */
   revealWithContext(box: Box, rest: Box, isInstant?: boolean): void;
 }
 

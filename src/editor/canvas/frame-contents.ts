@@ -5,7 +5,7 @@ import { outermost } from "./containers.ts";
 import type { FlowNode } from "./flow-nodes.ts";
 
 /**
- * Returns the items that move with a frame. Frames have no children, so membership is computed from positions each
+ * Returns the items that move with a frame annotation. Frames have no children, so this is computed from positions each
  * time.
  */
 export function findFrameContents(design: Design, boxes: ReadonlyMap<string, Box>, frame: string): readonly string[] {
@@ -15,7 +15,7 @@ export function findFrameContents(design: Design, boxes: ReadonlyMap<string, Box
     const [offsetX, offsetY] = [x + width / 2 - area.x, y + height / 2 - area.y];
     const isInside = offsetX >= 0 && offsetX <= area.width && offsetY >= 0 && offsetY <= area.height;
     const isSmaller = width * height < area.width * area.height;
-    // Pinned notes move with their node instead.
+    // Skip pinned notes, which move with their node.
     const isPinned = design.annotations.get(id)?.pinnedTo !== undefined;
     return isInside && isSmaller && !isPinned && id !== frame ? [id] : [];
   });

@@ -14,7 +14,7 @@ export function findPinTarget(
   const type = design.annotations.get(dropped.id)?.type;
   if (type !== "note" && type !== "image") return null;
   for (const [id, box] of obstacles) {
-    // The obstacle boxes also include notes, such as the one being dropped.
+    // Skip obstacles that aren't nodes, such as the note being dropped.
     if (!design.nodes.has(id)) continue;
     const containsPoint = x >= box.x && x <= box.x + box.width && y >= box.y && y <= box.y + box.height;
     if (containsPoint) return type === "image" && dropped.box !== undefined && surrounds(dropped.box, box) ? null : id;

@@ -2,7 +2,7 @@ import { useCallback, useEffect, useLayoutEffect, useRef } from "react";
 import { useCanvasTools } from "./canvas-context.ts";
 import { useOnZoom, useUnitsPerPixel } from "./flow-view.ts";
 
-/** Only the layers that contain edges get the variable, because changing it restyles all descendants. */
+/** `--pixel` is set only on the layers that contain edges, because changing it restyles all descendants. */
 const edgeLayerSelector = ".react-flow__edges, .react-flow__edgelabel-renderer, .react-flow__viewport-portal";
 /** Labels are repositioned for their new size after the zoom has been stable for this long. */
 const settleMs = 150;

@@ -4,8 +4,8 @@ import { sizeAt } from "./detail-levels.ts";
 import { useOnZoom } from "./flow-view.ts";
 
 /**
- * Sets the size class as one `data-size` attribute that node styles depend on, so crossing a zoom step rerenders nodes
- * only at "far" detail.
+ * Sets the canvas's `data-size` attribute from the zoom level. CSS adapts the nodes to it, so they rerender only when
+ * switching to or from the lowest detail ("far").
  */
 export function useDetailLevel(canvas: CanvasStore, frame: HTMLElement | null): void {
   const applyZoom = useCallback(

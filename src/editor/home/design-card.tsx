@@ -32,7 +32,7 @@ export function DesignCard({ design, load, entries, renaming, isLatest = false }
   const [isVisible, setIsVisible] = useState(false);
   const analysis = useDesignAnalysis(version, load, isVisible && isOpenable);
   const verdict = analysis === null ? null : shortVerdict(analysis.design, analysis.report);
-  // The other designs are listed under an `h2`.
+  // Use `h3` for cards that are listed under a section's `h2`.
   const Name = isLatest || !isOpenable ? "h2" : "h3";
   const thumbnail = (
     <Thumbnail version={version} load={load} report={analysis?.report ?? null} onVisible={() => setIsVisible(true)} />

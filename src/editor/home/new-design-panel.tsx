@@ -16,7 +16,7 @@ interface NewDesignPanelProps {
   readonly onShowTemplates: () => void;
 }
 
-/** Features one template from each of the first four groups to show the variety. */
+/** One template from each of the first four groups, to show the variety. */
 const featuredTemplates = [...new Map(templates.toReversed().map((template) => [template.group, template])).values()]
   .toReversed()
   .slice(0, 4);

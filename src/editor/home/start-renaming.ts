@@ -20,7 +20,7 @@ export function startRenaming(
   let hasFailed = false;
   let writeQueue: Promise<void> = Promise.resolve();
 
-  /** Saves the latest name, which batches the keystrokes typed during the previous write. */
+  /** Saves only the latest name, so keystrokes typed during the previous write need just one more write. */
   async function persist(): Promise<void> {
     const name = pendingName;
     pendingName = null;

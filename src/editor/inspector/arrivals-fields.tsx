@@ -25,7 +25,7 @@ const initialThinkTimeMs = 5000;
 /** Edits a journey's workload: open (a fixed arrival rate) or closed (a number of users with think time). */
 export function ArrivalsFields({ journey, derivedRate, onChange, onWrite }: ArrivalsFieldsProps) {
   const isClosed = journey.users !== undefined;
-  // A recorded trace defines the rate.
+  // With a recorded trace, the rate comes from the trace.
   const isRecorded = journey.arrivals?.pattern === "trace";
   return (
     <>

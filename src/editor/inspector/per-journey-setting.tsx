@@ -30,7 +30,10 @@ interface PerJourneySettingProps {
   readonly setting: keyof typeof labels;
 }
 
-/** Edits a connection setting for each journey. An empty field means no calls, or the default work of 1. */
+/**
+ * Edits a connection's call count or relative work per journey. An empty field means no calls, or the default work of
+ * 1.
+ */
 export function PerJourneySetting({ design, edge, setting }: PerJourneySettingProps) {
   const {
     same: uniformNote,

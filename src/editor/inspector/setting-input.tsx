@@ -22,7 +22,7 @@ export interface SettingInputProps {
   readonly explicitValue: JsonValue | undefined;
   /** The inferred value that applies while the setting is unset, such as "synchronous". */
   readonly inferred?: string | undefined;
-  /** Inference set the value, and can change it until the user confirms it. */
+  /** True if the value was inferred. It can change automatically until the user confirms it. */
   readonly isGuessed?: boolean;
   /** True if the selected components have different values. The field stays empty until the user sets one for all. */
   readonly isMixed?: boolean;

@@ -41,7 +41,7 @@ export function SettingsForm({ fields, ...rest }: SettingsFormProps) {
 
 function Group({ title, fields, ...rest }: SettingsFormProps & { readonly title: string }) {
   const [isOpen, setOpen] = useState(false);
-  // A rejected value stays visible, so that its field can apply it when it becomes valid.
+  // Don't collapse a field that has rejected input. It must stay mounted to apply the input if it becomes valid.
   const rejected = useLabelsWithDrafts(fields.map((field) => field.title));
   const isAlwaysVisible = (field: SettingField) =>
     !field.advanced ||

@@ -9,7 +9,6 @@ export function LoadSliderBar() {
   return useSession(shouldShowMetrics) ? <SessionLoadSlider /> : null;
 }
 
-/** Metrics update live while the user drags the slider. */
 function SessionLoadSlider() {
   const session = useSessionCommands();
   const load = useSession((state) => state.load);

@@ -1,6 +1,6 @@
 const files = import.meta.glob<string>("../../../docs/*.md", { query: "?raw", import: "default" });
 
-/** Earlier page names, which are released as routes. */
+/** Maps old page names to current ones, so that published links keep working. */
 const renamedPages: ReadonlyMap<string, string> = new Map([
   ["assistants", "mcp"],
   ["findings", "risks"],

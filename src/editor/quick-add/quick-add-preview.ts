@@ -32,7 +32,7 @@ export function previewQuickAdd(
   return { plan: plan.summary === "" ? plan : { ...plan, summary }, after };
 }
 
-/** The footer fits only one line of text. */
+/** The footer has one line, so it lists at most this many component types. */
 const maxListedTypes = 2;
 
 /** Lists the inferred component types and connection settings that the typed text doesn't show. */

@@ -2,7 +2,10 @@ import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
 import { type AnalysisEngine, type AnalysisResponse, type Clock, followUpResponseTypes } from "./ports.ts";
 
 const minRequestIntervalMs = 1000 / 60;
-/** A load curve takes about 20 solves. Designs with up to this many nodes get one even if no view has subscribed. */
+/**
+ * Designs with up to this many nodes get a load curve even if no view needs it. A curve solves the model about 20
+ * times.
+ */
 const maxNodesForEagerCurve = 50;
 
 export interface AnalysisScheduler {
@@ -32,8 +35,8 @@ export interface AnalysisSchedulerOptions {
 }
 
 /**
- * Sends analysis requests for the open design. Load changes are limited to one request in flight and 60 per second, and
- * the latest load wins.
+ * Sends analysis requests for the open design. Load changes are throttled to one request in flight and 60 per second,
+ * always with the latest load.
  */
 export function createAnalysisScheduler({
   engine,

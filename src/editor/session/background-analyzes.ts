@@ -27,15 +27,15 @@ export interface BackgroundAnalyses {
   stop(type: BackgroundAnalysisQuery["type"]): void;
   stopAll(): void;
   /**
-   * Carries results over to a new model revision in which only names or reasons changed. Results that refer to nodes by
-   * ID stay valid, and results that include node names become stale.
+   * Reuses results after an edit that changed only names or reasons. Results that refer to nodes by ID stay valid, and
+   * results that include node names become stale.
    */
   carryOverResults(revision: number): void;
 }
 
 interface RunningAnalysis {
   readonly question: BackgroundAnalysisQuery;
-  /** The model revision. */
+  /** The session's `modelRevision` when the analysis started. */
   revision: number;
   stop: () => void;
 }
@@ -192,7 +192,10 @@ function completedState<Value>(
   return { progress: null, failure: null, result: { value, question, revision, isComplete: true } };
 }
 
-/** Returns the supporting analysis if it matches the current model revision, load, and what-if, or null otherwise. */
+/**
+ * Returns the analysis of deciding assumptions and fixes, or null if the design, load, or what-if has changed since it
+ * ran.
+ */
 export function currentSupportingAnalysis({
   backing: { result },
   modelRevision,

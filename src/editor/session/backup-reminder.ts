@@ -19,9 +19,9 @@ export interface BackupReminder {
 
 const dayMs = 86_400_000;
 export const snoozeMs = 7 * dayMs;
-/** Applies if storage is persistent, so the remaining risk is a device failure. */
+/** The backup age that triggers a reminder if storage is persistent, so the only remaining risk is a device failure. */
 const maxBackupAgeDays = 28;
-/** Applies if the browser can evict the designs at any time. */
+/** The backup age that triggers a reminder if the browser can evict the designs at any time. */
 const maxBackupAgeDaysIfEvictable = 7;
 
 /** Computes the home page's backup reminder. `savedAtMs` has the last-modified time of each design. */

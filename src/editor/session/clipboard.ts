@@ -101,7 +101,7 @@ export function createClipboard(options: ClipboardOptions): Clipboard {
     notify("info", `Pasted the components and traffic of ${whole.name}, but not its ${joinWithAnd(omitted)}.`, action);
   }
 
-  /** Journeys and scenarios change the results, but the canvas doesn't show them. */
+  /** Notifies the user of pasted journeys and scenarios, which change the results but don't appear on the canvas. */
   function reportAdded(before: Design): void {
     const { journeys, scenarios } = current().design;
     const added = [
@@ -220,7 +220,7 @@ function withDerivedRates(source: Design, fragment: Fragment): Fragment {
   return derivedRates.length === 0 ? fragment : { ...fragment, derivedRates };
 }
 
-/** A journey keeps its derived rate as a fixed rate if the target has no requirements to derive one from. */
+/** Gives a pasted journey a fixed rate if its rate came from requirements that the target design doesn't have. */
 function withRatesFor(target: Design, fragment: Fragment): Fragment {
   const journeys = (fragment.journeys ?? []).map((journey) => {
     const derived = fragment.derivedRates?.find((rate) => rate.journey === journey.id);

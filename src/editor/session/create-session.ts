@@ -292,7 +292,8 @@ export function createSession(options: SessionOptions): Session {
     undo: edits.undo,
     redo() {
       edits.redo();
-      // The initial auto layout isn't part of the undo step, so redone nodes can lack positions.
+      // Redone nodes can lack positions, because the initial auto layout isn't part of the undo step. Lay them out
+      // again.
       void layoutIfNeeded();
     },
     enterField: edits.enterField,

@@ -34,13 +34,16 @@ export type RoomState =
 export interface SendOptions {
   /** The recipient's member ID. If omitted, the message goes to all other members. */
   readonly to?: string;
-  /** If true, the message is encrypted with the inner key. It isn't sent if that key is missing. */
+  /**
+   * If true, the message is encrypted with the key for restricted messages. It isn't sent if this member lacks that
+   * key.
+   */
   readonly isInner?: boolean;
 }
 
 /**
  * Carries JSON messages of one type, up to 32 MB each. Messages from one sender arrive in order and at most once. A
- * disconnected member misses messages, and every gap is followed by `onMemberConnected` on both sides.
+ * disconnected member misses messages, but `onMemberConnected` fires on both sides when it reconnects.
  */
 export interface Channel<Message> {
   send(message: Message, options?: SendOptions): void;

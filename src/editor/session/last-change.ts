@@ -5,16 +5,16 @@ import type { MergeKey } from "./undo-history.ts";
 
 interface AnalyzedSnapshot {
   readonly state: EvaluatedState;
-  /** The model revision. */
+  /** The session's `modelRevision` at this snapshot. */
   readonly revision: number;
   /** The ID of the field edit that produced this state, if any. */
   readonly fieldEdit: number | null;
 }
 
 /**
- * Maintains `lastChange`: the states before and after the latest edit or what-if change, once all their findings are
- * known. All edits within one field edit count as one change. Changing the load clears `lastChange`, because the
- * earlier state wasn't analyzed at that load.
+ * Keeps `lastChange` set to the results before and after the latest edit or what-if change, once all findings are
+ * known. Keystrokes in one field count as one change. Changing the load clears `lastChange`, because the earlier
+ * results are for another load.
  * @param getMergeKey returns the merge key of the newest undo step
  */
 export function trackLastChange(store: StoreApi<SessionState>, getMergeKey: () => MergeKey | null): void {

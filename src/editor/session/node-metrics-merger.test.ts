@@ -29,7 +29,7 @@ test("a report for an older load doesn't overwrite newer load metrics", () => {
   const early = merger.withLoads(none, loads(3, nodeMetrics("a", 0.9)));
   const late = merger.withReport(early, report(2, nodeMetrics("a", 0.6, 7)));
   expect(late.get("a")).toMatchObject({ offeredUtilization: 0.9, residenceMs: { p99: 7 } });
-  // Small designs send no early load metrics, so every report applies.
+  // For small designs, the worker sends no utilization ahead of the report, so the report's values always apply.
   const small = createNodeMetricsMerger();
   expect(small.withReport(none, report(2, nodeMetrics("a", 0.6))).get("a")?.offeredUtilization).toBe(0.6);
 });

@@ -11,7 +11,9 @@ import type { AnalysisResponse } from "./ports.ts";
 /** Metrics keyed by node ID. Unchanged entries keep their object identity, so that only changed nodes rerender. */
 export type MetricsByNode = ReadonlyMap<string, NodeCanvasMetrics>;
 
-/** Merges the early load metrics and the later full report into per-node canvas metrics. */
+/**
+ * Builds per-node canvas metrics from two worker responses: the load metrics, which arrive first, and the full report.
+ */
 export function createNodeMetricsMerger() {
   /** Load metrics that arrived before their full report. */
   let earlyLoads: { readonly revision: number; readonly loads: LoadsReport } | null = null;

@@ -60,26 +60,33 @@ export interface SaveExtras {
   /** The images that `editing` references, keyed by name, so that undo can restore a deleted image. */
   readonly images?: ImageDataByRef;
   /**
-   * Set if the previous revision was saved during the same field edit. Its version is then deleted unless it's named.
+   * Set if the user was editing the same field during the previous save. That save is then removed from the version
+   * history, unless it's named.
    */
   readonly replacesPreviousVersion?: true;
-  /** For a closing page: the last revision that storage confirmed to it. Defaults to the revision before the one to save. */
+  /**
+   * The last revision confirmed as saved, for a save during page unload. Defaults to one less than the revision being
+   * saved.
+   */
   readonly baseRevision?: number;
 }
 
 export interface LoadedDesign {
   readonly design: Design;
   readonly summary: DesignSummary;
-  /** Present if `design` has edits from an earlier page that storage still rejects. `summary` describes the stored revision. */
+  /**
+   * Present if `design` includes edits that an earlier page load failed to save and that still can't be saved.
+   * `summary` excludes those edits.
+   */
   readonly unsaved?: UnsavedEdits;
 }
 
 export interface UnsavedEdits {
   /** Why the save failed. */
   readonly message: string;
-  /** Undo steps and field drafts that belong to the edits. */
+  /** The serialized undo steps and field drafts for the unsaved edits. */
   readonly editing: string | null;
-  /** Declares that this page's next saves include the edits. Otherwise, storage recovers them as a separate design. */
+  /** Tells storage that this page will save the edits. Otherwise, storage recovers them as a separate design. */
   claim(): void;
 }
 
@@ -128,8 +135,8 @@ export interface DesignStorage {
   /** Returns the editing state that was saved with the current revision, or null if there is none. */
   loadEditingState(id: string): Promise<Result<string | null, StorageError>>;
   /**
-   * To rename on each keystroke, pass the previous keystroke's revision as `since`, which removes it from the version
-   * history.
+   * Renames a design. To avoid one version per keystroke, pass the previous rename's revision as `since`, which removes
+   * it from the history.
    */
   rename(id: string, name: string, since?: number): Promise<Result<DesignSummary, StorageError>>;
   duplicate(id: string): Promise<Result<DesignSummary, StorageError>>;
@@ -176,7 +183,7 @@ export interface AnalysisEngine {
 }
 
 export type AnalysisResponse =
-  /** Sent before the report if the report takes longer than a frame to compute. */
+  /** Per-node load, sent ahead of the report if the report takes longer than one animation frame to compute. */
   | { readonly type: "loads"; readonly revision: number; readonly loads: LoadsReport }
   | {
       readonly type: "report";
@@ -187,7 +194,7 @@ export type AnalysisResponse =
       readonly pending?: number;
     }
   | { readonly type: "curve"; readonly revision: number; readonly points: readonly LoadCurvePoint[] }
-  /** Sent after a report whose load limit was still pending. */
+  /** The load limit, sent separately if it wasn't ready in time for the report. */
   | {
       readonly type: "target-load";
       readonly revision: number;
@@ -225,9 +232,9 @@ export type BackgroundAnalysisQuery =
   | ({ readonly type: "backing" } & SupportingAnalysisOptions)
   /** Computes the effect of a proposed edit. */
   | ({ readonly type: "fix" } & FixOptions)
-  /** Computes the traffic and utilization for each alternative to a guess. */
+  /** Computes the traffic and utilization for each alternative to an inferred value. */
   | ({ readonly type: "guess" } & GuessTrialOptions)
-  /** Computes the effects of the guide's optimizations. */
+  /** Computes the effect of each scaling optimization in the guide. */
   | ({ readonly type: "trials" } & ExperimentOptions);
 
 export interface BackgroundAnalysisRequest {

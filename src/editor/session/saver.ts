@@ -13,8 +13,8 @@ import type { SaveState } from "./session.ts";
 
 const debounceMs = 150;
 /**
- * Limits the debounce. If the browser is killed during continuous typing, at most 500 ms of input is lost: this delay
- * plus one save.
+ * The longest that the debounce can delay a save. If the browser is killed during continuous typing, at most 500 ms of
+ * input is lost: this delay plus one save.
  */
 const maxWaitMs = 400;
 const firstRetryMs = 1000;
@@ -159,7 +159,7 @@ export function createSaver(options: SaverOptions): Saver {
       return;
     }
     retryMs = firstRetryMs;
-    // If the browser lost its storage during the save, this revision might be lost too.
+    // If the browser lost its storage during the save, treat this revision as unsaved.
     savedRevision = storageLossCount === lossCountBefore ? revision : Number.NaN;
     options.onStateChange(isDirty() ? { state: "unsaved" } : { state: "saved", atMs: clock.nowMs() });
   }
@@ -233,7 +233,7 @@ export function createSaver(options: SaverOptions): Saver {
       if (closed) acquired?.release();
       else if (acquired !== null) adoptLock(acquired);
       else {
-        // The tab that has the lock saves the unsaved edits, so this tab can follow it.
+        // The tab that holds the lock will save the pending edits, so treat them as saved and become read-only.
         if (options.unsaved !== undefined) savedRevision = openedRevision;
         becomeReadOnly(lockedMessage);
       }
@@ -290,7 +290,7 @@ export function createSaver(options: SaverOptions): Saver {
       const loaded = await storage.load(designId);
       if (!loaded.ok) {
         acquired.release();
-        // Another takeover would fail the same way, so the user must reload the page.
+        // Don't offer to take the lock again, because loading would fail the same way. The user must reload the page.
         becomeReadOnly(loaded.problem.message, false);
         return;
       }

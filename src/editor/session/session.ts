@@ -27,7 +27,7 @@ export interface BackgroundAnalysisState<Value> {
   readonly result: {
     readonly value: Value;
     readonly question: BackgroundAnalysisQuery;
-    /** The model revision. */
+    /** The `modelRevision` that the result was computed for. */
     readonly revision: number;
     readonly isComplete: boolean;
   } | null;
@@ -44,7 +44,7 @@ export type SaveState =
   | { readonly state: "lent"; readonly message: string }
   /**
    * `canTakeOver` is false if no tab can write, such as when a newer app version is in use. `isFollowing` is set if the
-   * design is stored elsewhere, and `message` then says where.
+   * session mirrors a design stored elsewhere, and `message` then says where.
    */
   | {
       readonly state: "read-only";
@@ -124,8 +124,8 @@ export interface SessionState {
   /** Increments on every change to saved data. */
   readonly revision: number;
   /**
-   * Increments on every change that isn't purely visual. Metrics, findings, and simulations are versioned by it. Edits
-   * to names and reasons increment it on blur and don't change the metrics.
+   * Increments on every change that isn't purely visual, which marks earlier metrics, findings, and simulations as
+   * stale. Editing a name or reason increments it only on blur, and doesn't change the metrics.
    */
   readonly modelRevision: number;
   readonly canUndo: boolean;
@@ -171,8 +171,8 @@ export interface SessionState {
   /** The user's choice. Use `shouldShowMetrics` for the effective value. */
   readonly metricsVisibility: MetricsVisibility;
   /**
-   * Null unless an interview hides the metrics. While it does, `report` is null, and this lists the nodes that still
-   * show metrics.
+   * While an interview hides the metrics, the IDs of the nodes that still show theirs (`report` is then null).
+   * Otherwise null.
    */
   readonly redaction: readonly string[] | null;
   readonly explainedMetric: MetricReference | null;
@@ -206,11 +206,11 @@ export interface Session {
   setDraft(key: string, draft: FieldDraft | null): void;
   undo(): void;
   redo(): void;
-  /** Applies a remote change. A follower session also shows `message` as its status. */
+  /** Applies a remote change. If the session mirrors a design stored elsewhere, `message` becomes its status. */
   applyRemoteChange(change: Change, message?: string): void;
   /** Makes undo preserve other users' changes. New IDs get the given suffix and are never reused. */
   enableCollaboration(collaborativeUndo: CollaborativeUndo, idSuffix: string): void;
-  /** Enables or disables editing in a follower session, and shows `message` as its status. */
+  /** Enables or disables editing of a design stored elsewhere, and shows `message` as the status. */
   setFollowerEditable(message: string, canEdit: boolean): void;
   /** Calls the listener with each change and its source. Returns an unsubscribe function. */
   onChange(listener: ChangeListener): () => void;

@@ -141,7 +141,7 @@ export function createSimulationController({
       earlier,
       comparedWith: earlier.some((run) => run.number === simulation.comparedWith) ? simulation.comparedWith : null,
     });
-    // The engine can respond synchronously, before `start` returns the handle.
+    // The run can end synchronously, before `start` returns. In that case, don't store it as running.
     let hasEnded = false;
     const started = engine.start({ design, options, mode }, (response) => {
       if (hasEnded || count !== number) return;

@@ -2,7 +2,7 @@ import { createStore, type StoreApi } from "zustand/vanilla";
 import type { BackupFileState } from "./backup-file.ts";
 import type { BackupTimestamps } from "./backup-reminder.ts";
 
-/** Unsaved edits that were found after their design was saved without them. */
+/** Unsaved edits that were found only after a newer save of their design, so they're recovered as a separate design. */
 export interface RecoveredEdits {
   /** ID and name of the original design. */
   readonly id: string;

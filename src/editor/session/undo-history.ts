@@ -21,9 +21,9 @@ export interface UndoStep {
 }
 
 /**
- * Identifies edits that merge into one undo step. A gesture merges until it pauses, but a field edit or an operation
- * has no time limit. A field edit also merges into a gesture that's named after its field, so adding a note and typing
- * its text is one step.
+ * Identifies edits that merge into one undo step. Edits in a gesture, such as a drag, merge until the user pauses.
+ * Edits in one field or operation merge with no time limit. A field edit also joins a gesture whose ID is the field's
+ * name, so adding a note and typing its text is one step.
  */
 export type MergeKey =
   | { readonly operationId: string }

@@ -36,7 +36,7 @@ export function whatIfActions(session: Session): readonly Action[] {
         keywords,
         disabledReason: (state) => {
           if (state.redaction !== null) return metricsHiddenMessage;
-          // The canvas shows the live simulation, so failures must be injected there.
+          // During a live simulation, the canvas shows the simulation's results, so a what-if wouldn't be visible.
           if (hasLiveSimulation(state)) return "Stop the live simulation first, or inject the failure into it.";
           const target = selectedTarget(state);
           if (target === null) return "Select one component or connection first.";

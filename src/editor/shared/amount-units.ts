@@ -49,7 +49,7 @@ export function formatDefaultValue(field: Pick<SettingField, "defaultValue" | "u
   if (field.defaultValue === null || field.defaultValue === undefined) return null;
   const choice = field.choices?.find(({ value }) => value === field.defaultValue);
   if (choice !== undefined) return choice.title;
-  // The field already shows the unit.
+  // Omit the unit, which the field already shows.
   if (typeof field.defaultValue === "number" && field.unit !== "bytes") {
     return formatNumber(toDisplayUnit(field.defaultValue, field.unit), { digits: 12 });
   }

@@ -12,15 +12,18 @@ const { Component: GuessMenu, preload: fetchMenu } = preloadableComponent(
 interface GuessChipProps extends GuessKey {
   readonly subject: string;
   readonly label: string;
-  /** Replaces the label on screen, with line breaks, or empty to show only the question mark. */
+  /** Content to show instead of `label`, such as wrapped text. If it's empty, only the question mark appears. */
   readonly children?: ReactNode;
   readonly tabIndex?: number;
   readonly onOpenChange?: (isOpen: boolean) => void;
-  /** Deciding a guess removes its chip, so the caller must move the focus. */
+  /**
+   * Called after the user confirms or changes the inferred value. That removes the chip, so the caller must move the
+   * focus.
+   */
   readonly onDecided: () => void;
 }
 
-/** A dashed chip that opens the reason for a guess and its alternatives. */
+/** A dashed chip for an inferred value. Clicking it shows the reason and the alternatives. */
 export function GuessChip({
   type,
   record,

@@ -41,7 +41,7 @@ function Choices({ design, guess, onClose }: ChoicesProps) {
   const { type, record, subject } = guess;
   const edge = type === "connection" ? design.edges.get(record) : undefined;
   const first = useRef<HTMLButtonElement>(null);
-  // This code can load after the popover has taken the focus.
+  // Focus the first button here, because this menu can load after the popover has already set the focus.
   useEffect(() => first.current?.focus(), []);
   const confirm = (): void =>
     onClose(session.runOrNotify(`Confirm guess for ${subject}`, acceptGuesses, { guesses: [guess] }));
@@ -113,7 +113,7 @@ function useOutcomes({ type, record, alternatives }: Guess): readonly (GuessOutc
   const revision = useSession((state) => state.modelRevision);
   const load = useSession((state) => state.load);
   const effects = useSession((state) => state.whatIfEffects);
-  // Every report creates new, equal alternatives.
+  // Memoize by content, because every report creates new objects for the same alternatives.
   const json = JSON.stringify(alternatives.map(({ values }) => values));
   const question = useMemo(
     () => ({

@@ -27,7 +27,7 @@ export interface NodeSuggestion {
   readonly named?: ComponentEntry["named"];
 }
 
-/** Fallback suggestions for component types that have fewer than two successors in the templates. */
+/** Suggestions by role, for component types that call fewer than two other types in the templates. */
 const successorsByRole: Readonly<Record<Role, readonly string[]>> = {
   source: ["load-balancer", "service", "cdn"],
   router: ["service"],
@@ -53,7 +53,7 @@ export function likelySuccessorKinds(design: Design, from: string): readonly str
   const kind = design.nodes.get(from)?.kind ?? "";
   const templateSuccessors = successorsByKind[kind]?.split(" ") ?? [];
   const role = catalog.get(kind)?.role ?? "server";
-  // A dead-letter queue doesn't continue the request flow, so it isn't counted.
+  // Don't count dead-letter queues, which aren't a next step for normal requests.
   const needsFallback = templateSuccessors.filter((next) => next !== "dead-letter-queue").length < 2;
   const likely = needsFallback ? [...new Set([...templateSuccessors, ...successorsByRole[role]])] : templateSuccessors;
   const called = new Set(edgesFrom(design, from).map(({ target }) => design.nodes.get(target)?.kind));
@@ -133,7 +133,7 @@ function searchSuggestions(query: string, isAllowed: (kind: string) => boolean):
         ...newNodeSuggestion(choice, choice.preset === undefined ? title : productName(title), hint),
         named,
       }))
-      // List only the first size of each product.
+      // If a product has presets for several sizes, list only the first.
       .filter(({ title }, index, all) => all.findIndex((other) => other.title === title) === index)
       .slice(0, maxSearchResults)
   );

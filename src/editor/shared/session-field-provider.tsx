@@ -16,7 +16,8 @@ export function SessionFieldProvider({ children }: { readonly children: ReactNod
       setDraft: session.setDraft,
       version() {
         const { design, canRedo, saveState } = session.store.getState();
-        // An automatic edit after an undo would discard the redo steps.
+        // Return null while redo is available, so that fields don't reapply their drafts. That edit would discard the
+        // redo steps.
         return canRedo || saveState.state === "read-only" ? null : design;
       },
       subscribe: (listener) => session.store.subscribe(listener),

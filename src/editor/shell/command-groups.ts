@@ -70,9 +70,10 @@ function searchGroups(sources: CommandSources, query: string): readonly PaletteG
     ["Commands", enabled(actions.exact)],
     ["Add component", added.exact],
     ["Go to component", exactNodes],
-    // A type's keyword outranks a disabled command of the same name: "group" adds a boundary if nothing is selected.
+    // If the query names a disabled command, rank component types with that keyword first: "group" adds a boundary if
+    // nothing is selected.
     ["Add component", actions.exact.some((action) => !canRun(action)) ? added.byKeyword : []],
-    // Disabled commands rank here too, so that "undo" shows why it can't run and doesn't add a box.
+    // Include disabled commands, so that typing "undo" shows why it can't run instead of adding a box named "undo".
     ["Commands", [...actions.exact, ...actions.term]],
     ["Go to component", wordNodes],
     ["Add component", added.byKeyword],
@@ -83,7 +84,7 @@ function searchGroups(sources: CommandSources, query: string): readonly PaletteG
     ["Commands", enabled([...actions.partial, ...(isName ? [] : actions.mention)])],
     ["Add component", added.partial],
     ["Guide", isName ? [] : findPagesForLastWord(sources, normalizedQuery)],
-    // A query such as "Feed" is more likely a name for a box than a search for the weak matches below.
+    // Rank this above weak matches, because a query such as "Feed" is more likely the name of a new box.
     ["Add plain box", [sources.plain(query)]],
     ["More", [...added.weak, ...nodes, ...enabled([...actions.mention, ...substringMatches])]],
     ["Guide", pages],
@@ -107,7 +108,7 @@ function toGroups(sections: readonly Section[]): readonly PaletteGroup[] {
   return groups;
 }
 
-/** Assigns the component types that match to the strongest kind of match. "Add a cache" searches for "cache". */
+/** Groups the component types that match the query by match strength. "Add a cache" searches for "cache". */
 function matchAddable(
   { addable }: CommandSources,
   normalizedQuery: string,
@@ -135,7 +136,10 @@ function findPagesForLastWord({ pages }: CommandSources, normalizedQuery: string
   return lastSpace === -1 ? [] : pages(normalizedQuery.slice(lastSpace + 1)).filter(({ isNamed }) => isNamed);
 }
 
-/** "Share service" and "Order history" are names, but "service cost" and "API latency" are searches. */
+/**
+ * Returns true if the query looks like a component name ("Share service", "Order history") and not a search ("service
+ * cost", "API latency").
+ */
 function isComponentName(query: string): boolean {
   return /^\p{Lu}\p{Ll}|\s(api|cache|database|db|queue|server|service|store|worker)$/u.test(query);
 }

@@ -7,7 +7,10 @@ interface SettingMatch {
   readonly setting: string;
 }
 
-/** Returns the component types with a setting that the query names. A one-word query must be the whole title. */
+/**
+ * Returns the component types that have a setting named in the query. A one-word query must match the setting's whole
+ * title.
+ */
 export function findKindsWithSetting(kinds: Iterable<ComponentKind>, text: string): readonly SettingMatch[] {
   const query = toSearchPhrase(text);
   const isMatch = query.words.length > 1 ? containsPhrase : isSamePhrase;

@@ -8,7 +8,7 @@ import {
   toSearchPhrase,
 } from "./search-phrase.ts";
 
-/** Both tables are keyed by action ID. */
+/** Synonyms for the command palette's search, keyed by action ID. */
 export interface SynonymTables {
   readonly formerLabels: Readonly<Record<string, readonly string[]>>;
   readonly terms: Readonly<Record<string, readonly string[]>>;
@@ -24,7 +24,7 @@ export interface ActionMatches {
   readonly word: readonly PaletteCommand[];
   /** The query is the start of a synonym, or combines words from several. */
   readonly partial: readonly PaletteCommand[];
-  /** The query has a standard term and other words: "database latency". Longer terms come first. */
+  /** The query contains a standard term among other words, as in "database latency". Longer terms rank first. */
   readonly mention: readonly PaletteCommand[];
 }
 
@@ -46,7 +46,8 @@ export function matchActions(actions: readonly PaletteCommand[], tables: Synonym
   const isLiteral = ({ literal }: SearchPhrase) => literal === query.literal;
   const isSame = (phrase: SearchPhrase) => isSamePhrase(phrase, query);
   const startsWithQuery = ({ literal }: SearchPhrase) => query.literal !== "" && literal.startsWith(query.literal);
-  // One word from inside a synonym is too weak a hint: "Orders" is a name, not a search for "call order".
+  // A one-word query must match the start of a synonym. Otherwise, the component name "Orders" would match "call
+  // order".
   const isOneWord = query.words.length === 1;
   return {
     exact: matching(
@@ -88,7 +89,10 @@ function indexAction(action: PaletteCommand, { formerLabels, terms }: SynonymTab
   };
 }
 
-/** Returns the length, in characters, of the longest label or term in the query, or 0 if there's none. */
+/**
+ * Returns the length of the action's longest label or standard term that the query contains, in characters, or 0 if
+ * there's none.
+ */
 function longestMention({ label, terms }: IndexedAction, query: SearchPhrase): number {
   const mentioned = [label, ...terms].filter((phrase) => containsPhrase(query, phrase));
   return Math.max(0, ...mentioned.map(({ words }) => words.join("").length));

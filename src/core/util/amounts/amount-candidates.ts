@@ -1,7 +1,7 @@
 import { type FieldUnit, unitSizesOf } from "./field-units.ts";
 import { interpretNumber, type NumberInterpretation } from "./number-interpretations.ts";
 
-/** One possible value of the input text, in the field's unit. */
+/** One way to interpret typed text as a number, in the field's unit. */
 export interface AmountCandidate extends NumberInterpretation {
   /** True if the text has no unit or multiplier. */
   readonly isBare: boolean;

@@ -1,7 +1,7 @@
 /** The quantity that a field measures. The base units are milliseconds, per second, bytes, fractions, and dollars. */
 export type Measure = "time" | "rate" | "bytes" | "share" | "factor" | "money" | "percentile" | "number";
 
-/** Returns the possible sizes of a unit name, most likely first, or null if the name isn't a unit of this measure. */
+/** Returns a unit name's possible values in the base unit, most likely first, or null if the name isn't recognized. */
 type UnitParser = (word: string) => readonly number[] | null;
 
 const SECOND = 1000;
@@ -132,8 +132,8 @@ export function fieldUnitOf(word = "", given?: Measure): FieldUnit {
 }
 
 /**
- * Returns every possible size of a suffix in a field. Units take precedence over multipliers, so "5m" in a time field
- * is five minutes.
+ * Returns every factor that a number's suffix can stand for. Units take precedence over multipliers, so "5m" in a time
+ * field is five minutes.
  */
 export function unitSizesOf(word: string, { measure, size, label: fieldLabel }: FieldUnit): readonly number[] {
   if (word === "" || word.toLowerCase() === fieldLabel.toLowerCase()) return [size];

@@ -42,7 +42,8 @@ export function interpretNumber(digits: string): readonly NumberInterpretation[]
   if (!isDecimalSeparator || separators.length > 1) return grouped(digitGroups);
   const [whole = "", fraction = ""] = digitGroups;
   const thousands = grouped(digitGroups);
-  // People don't type trailing zeros in decimals, and programs that print them use a period.
+  // Trailing zeros after a comma suggest thousands: people don't type them in decimals, and programs that print them
+  // use a period.
   const isUnlikely = thousands.length > 0 && first === "," && fraction.endsWith("0");
   return [...thousands, { value: Number(`${whole}.${fraction}`), isUnlikely, isGrouped: false }];
 }

@@ -3,7 +3,7 @@ import { isManagedService, type OutageFacts } from "./outage-facts.ts";
 
 const hoursPerYear = 8766;
 const millisecondsPerHour = 3_600_000;
-/** Lower rates, such as on an idle fallback, count as no traffic. */
+/** Request rates below this value, such as on an idle fallback, count as no traffic. */
 const minRate = 1e-6;
 
 /** Describes what fails, how often, and how much traffic it currently receives. */

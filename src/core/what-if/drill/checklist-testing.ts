@@ -2,7 +2,10 @@ import { formatShortList } from "../format-what-if.ts";
 import type { Answers, ChecklistAnswer, NodeOutages } from "./checklist-answer.ts";
 import type { OutageFacts } from "./outage-facts.ts";
 
-/** A design can't answer the testing questions, except by listing the scenarios that simulate the outage. */
+/**
+ * Answers the checklist's questions about testing. The only evidence in a design is its scenarios that simulate the
+ * outage.
+ */
 export function testingAnswers({ whole, smallest }: NodeOutages): Answers<"tested" | "runbook" | "lastFailover"> {
   return {
     tested: tested(whole),

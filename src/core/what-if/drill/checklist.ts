@@ -75,7 +75,7 @@ export function countOpenQuestions(items: readonly ChecklistItem[]): number {
 
 const consequenceCache = new WeakMap<WhatIf, ReadonlyMap<string, Consequence>>();
 
-/** Indexes the outage results by scope and target. */
+/** Indexes the outage results by the outage's extent (such as one instance) and target ID. */
 function consequencesOf(whatIf: WhatIf): ReadonlyMap<string, Consequence> {
   const cached =
     consequenceCache.get(whatIf) ??

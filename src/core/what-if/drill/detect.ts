@@ -58,9 +58,9 @@ function describeDetector(facts: OutageFacts): string {
     : `${unchecked}.`;
 }
 
-/** Default error rate increase to alert on. The threshold is lower if the outage causes few errors. */
+/** The suggested alert fires at this increase in error rate, or at half of the outage's increase if that's lower. */
 const defaultAlertRate = 0.01;
-/** Lower error rates are too small to measure. */
+/** Error rates below this value are too small to measure. */
 const minMeasurableRate = 1e-6;
 
 function describeAlert({ consequence, design, report, name }: OutageFacts): string {

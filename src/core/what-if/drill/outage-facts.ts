@@ -42,7 +42,7 @@ export interface Call {
   readonly metrics: EdgeReport;
 }
 
-/** Shared by all nodes without settings, because component types cache parsed settings by object identity. */
+/** One empty object for all nodes without settings, because parsed settings are cached by object identity. */
 const noSettings: Settings = Object.freeze({});
 
 export function settingsOf({ settings = noSettings }: DesignNode): Settings {
@@ -53,7 +53,7 @@ export function extentOf({ scope }: Outage): FailureExtent {
   return scope === "instance" ? "instance" : "whole";
 }
 
-/** Returns null for connections and scenarios. */
+/** Collects the data for a failure drill. Returns null if the outage is a connection failure or a scenario. */
 export function outageFacts(context: DrillContext, consequence: Consequence): OutageFacts | null {
   const { design, catalog } = context;
   const { target } = consequence.loss;
@@ -131,15 +131,15 @@ export function callersOf({ calls, catalog }: OutageFacts, role?: Role): readonl
   return [...new Set(callers.map(({ from }) => from.name ?? from.id))];
 }
 
-/** A standby is promoted if there is one. A replica is promoted only if no other instance has the keys. */
+/** Failover promotes a standby if there is one. It promotes a replica only if no other instance has the same keys. */
 function instanceFailover(kind: ComponentKind, settings: unknown, replicas: number): Failover | null {
   const { units, unitsActive = units } = kind.reliability(settings);
   return unitsActive < units || units === 1 ? kind.failover(settings, replicas) : null;
 }
 
 /**
- * Matches by rule ID. The primary-down and broker-down rules apply to any outage, and other down rules only to a total
- * one.
+ * Returns true if a risk rule describes this outage. Rule IDs that end in `.primary-down` or `.broker-down` match any
+ * outage, and `.down` matches only a total outage.
  */
 function isOutageRule(rule: string, extent: FailureExtent): boolean {
   return (extent === "instance" ? /\.(?:primary|broker)-down$/ : /\.(?:primary-|broker-)?down$/).test(rule);

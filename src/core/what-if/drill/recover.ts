@@ -29,7 +29,10 @@ export function countFailedRequests({ failedPerSecond, loss: outage, interruptio
   };
 }
 
-/** Returns an empty string if there's a recovery delay, because that sentence includes the RTO comparison. */
+/**
+ * Compares the recovery time with the RTO. Empty if there's a recovery delay, whose description already makes that
+ * comparison.
+ */
 function rtoClause({ consequence, design }: OutageFacts): string {
   return consequence.aftermath === null ? formatRtoClause(design, consequence) : "";
 }

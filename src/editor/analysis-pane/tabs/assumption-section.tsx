@@ -7,9 +7,9 @@ import places from "./tabs.module.css";
 interface AssumptionSectionProps {
   readonly title: string;
   readonly count: number;
-  /** Applies to all rows. Hidden if there are none. */
+  /** A button that acts on all rows. It's hidden if there are no rows. */
   readonly action?: { readonly label: string; readonly run: () => void };
-  /** The heading takes the focus when a row that had it disappears. */
+  /** Lets the caller focus the heading when the focused row disappears. */
   readonly headingRef?: Ref<HTMLHeadingElement>;
   readonly children: ReactNode;
 }

@@ -12,7 +12,7 @@ import { DefaultValues } from "./default-values.tsx";
 import { GuessList } from "./guess-list.tsx";
 import { hasVerdict } from "./has-verdict.ts";
 
-/** Everything that the results depend on and that the user didn't set. */
+/** Lists the values that the results depend on but the user didn't set. */
 export function Assumptions() {
   const design = useSession((state) => state.design);
   const report = useSession((state) => state.report);

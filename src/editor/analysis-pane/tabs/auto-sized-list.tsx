@@ -21,7 +21,10 @@ interface InstanceCount {
   readonly isAuto: boolean;
 }
 
-/** The design decides what's auto-sized, because the report can be one edit behind. */
+/**
+ * Lists instance counts. Whether a count is auto-sized is read from the design, because the report can be one edit
+ * behind.
+ */
 export function instanceCounts({ nodes }: Design, report: AnalysisReport | null): readonly InstanceCount[] {
   return (report?.nodes ?? []).flatMap((row) => {
     const node = nodes.get(row.id);
@@ -42,7 +45,8 @@ const pinCounts: Command<readonly InstanceCount[]> = (design, counts) =>
 export function AutoSizedList({ counts }: { readonly counts: readonly InstanceCount[] }) {
   const session = useSessionCommands();
   const heading = useRef<HTMLHeadingElement>(null);
-  // The first digit pins the count, and the row must stay until the user leaves it.
+  // Typing a digit makes the count no longer auto-sized, so track the edited row to keep it listed until it loses
+  // focus.
   const [editing, setEditing] = useState<string | null>(null);
   const auto = counts.filter(({ isAuto }) => isAuto);
   const { rows, more } = usePagedRows(counts.filter(({ node, isAuto }) => isAuto || node.id === editing));

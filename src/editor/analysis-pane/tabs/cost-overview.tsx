@@ -17,7 +17,6 @@ import styles from "./tabs.module.css";
 
 const maxItems = 3;
 
-/** The Cost tab's main page. */
 export function CostOverview() {
   const design = useSession((state) => state.design);
   const report = useSession((state) => state.report);

@@ -12,11 +12,11 @@ import styles from "./tabs.module.css";
 
 const keyOf = ({ of, id, setting }: KeyAssumption): string => `${of} ${id} ${setting}`;
 
-/** The defaults that affect the verdict most. */
+/** Lists the default values that affect the verdict most. */
 export function DefaultValues({ analysisState }: { readonly analysisState: SupportingAnalysisState }) {
   const design = useSession((state) => state.design);
   const { analysis, isCurrent, hasFailed, staleLoad, refresh } = analysisState;
-  // Typing the first digit sets the value, so its row is pinned until it loses focus.
+  // Typing a digit replaces the default, which would remove the row. Keep the row in place until it loses focus.
   const [pinned, setPinned] = useState<{ readonly assumption: KeyAssumption; readonly index: number } | null>(null);
   const newest = analysis?.deciding ?? [];
   const others = newest.filter((assumption) => pinned === null || keyOf(assumption) !== keyOf(pinned.assumption));

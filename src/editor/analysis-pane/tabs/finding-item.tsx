@@ -39,7 +39,7 @@ export function FindingItem({ risk, isInHeadline = false }: FindingItemProps) {
 }
 
 /**
- * The title stays hidden until analysis shows that the fix harms no journey. Its space is reserved to avoid layout
+ * Shows a fix's title only after analysis confirms that the fix harms no journey. Its space is reserved to avoid layout
  * shift.
  */
 function FixTitle({ risk, title }: { readonly risk: Risk; readonly title: string }) {

@@ -17,7 +17,7 @@ export function formatHeadroom(design: Design, report: AnalysisReport): Headroom
   const { load, loadLimit } = report;
   if (loadLimit === null || loadLimit.load === 0) return null;
   const peakPerSecond = totalPeakRate(design);
-  // Closed journeys have no fixed request rate, so the load is shown as a multiple.
+  // If traffic is defined only by user counts, there's no request rate to show, so show a multiple of peak load.
   const formatMax = (multiple: number): string =>
     peakPerSecond === 0 ? `${formatLimit(multiple)} peak load` : formatMaxRate(multiple * peakPerSecond);
   const format = (multiple: number): string =>

@@ -20,7 +20,7 @@ export function InitialRateField({ design, onEditingChange }: InitialRateFieldPr
   const [journey] = design.journeys.values();
   const source = journey?.source ?? findLikelySource(design, catalog);
   if (source === null) return <p className={styles["quiet"]}>Add a client and connect it to a component first.</p>;
-  // Typing the first digit can split the rate into reads and writes.
+  // Typing the first digit can split the client's traffic into read and write journeys, so look up their combined rate.
   const single = findSingleRates(design).rates.find((rate) => rate.journey.source === source);
   const set = (ratePerSecond: number): string | null =>
     run("Set request rate", setRate, {

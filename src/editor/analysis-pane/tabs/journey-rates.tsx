@@ -60,7 +60,7 @@ function JourneyTrafficField({ design, journey }: { readonly design: Design; rea
       />
     );
   }
-  // A replayed trace determines the rate.
+  // The rate isn't editable if it comes from a replayed trace.
   if (journey.arrivals?.pattern === "trace") return <span>from trace</span>;
   const { ratePerSecond, ...others } = journey;
   return (

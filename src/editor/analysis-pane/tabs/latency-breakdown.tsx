@@ -14,7 +14,7 @@ interface LatencySegment {
   readonly ms: number;
 }
 
-/** The remaining components are merged into one segment. */
+/** The number of components that get their own bar segment. The rest share one. */
 const maxNodes = 3;
 
 /** Splits a journey's mean latency into its slowest components and total queueing delay. */

@@ -11,7 +11,6 @@ import { SectionBlock } from "./section-block.tsx";
 import { DetailPageLinks, TabFrame } from "./tab-frame.tsx";
 import { TopUtilization } from "./top-utilization.tsx";
 
-/** The Load tab's main page. */
 export function LoadOverview() {
   const design = useSession((state) => state.design);
   const report = useSession((state) => state.report);

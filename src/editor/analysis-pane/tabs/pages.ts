@@ -47,7 +47,7 @@ export function detailPagesOf(tab: TopLevelPage): readonly DetailPage[] {
     .filter((page) => detailPages[page].tab === tab);
 }
 
-/** Pages that other modules supply. They render without the analysis error banners. */
+/** Pages that are implemented outside the analysis pane. They render without its error banners. */
 export type ExternalPage = "simulation" | "journeys" | "numbers";
 
 export function isExternalPage(page: DetailPage): page is ExternalPage {

@@ -30,7 +30,6 @@ const maxBottlenecks = 3;
 const maxFindings = 2;
 const maxJourneys = 4;
 
-/** The Summary tab's main page. */
 export function Summary() {
   const design = useSession((state) => state.design);
   const report = useSession((state) => state.report);

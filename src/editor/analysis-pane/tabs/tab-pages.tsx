@@ -13,7 +13,6 @@ const { Component: Assumptions, preload } = preloadableComponent<object>(
 
 export const fetchAssumptions: () => void = preload;
 
-/** The main page of each tab. */
 export const tabPages: Readonly<Record<TopLevelPage, ReactNode>> = {
   summary: <Summary />,
   load: <LoadOverview />,

@@ -15,7 +15,7 @@ export function usePageFocus(page: PanePage): RefObject<HTMLDivElement | null> {
   useEffect(
     () =>
       store.subscribe((now, before) => {
-        // Subscribers run before React renders, so the clicked link is still mounted.
+        // Record the focus now. Store subscribers run before React renders, so the clicked link is still mounted.
         if (now.requestedPage !== before.requestedPage)
           hadFocus.current = pane.current?.contains(document.activeElement) ?? false;
       }),

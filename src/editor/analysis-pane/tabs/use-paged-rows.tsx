@@ -1,7 +1,9 @@
 import { type ReactNode, useState } from "react";
 import styles from "./tabs.module.css";
 
-/** A large design has hundreds of assumptions, and their lists render again at each step of the load slider. */
+/**
+ * Rows are paged because a large design has hundreds of assumptions, which rerender on each step of the load slider.
+ */
 const pageSize = 20;
 
 /** Returns the first rows of a list and a button that shows more. */

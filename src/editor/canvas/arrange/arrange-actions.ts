@@ -122,7 +122,7 @@ export function arrangeActions(session: Session, onWrap: () => void): readonly A
         saveState.state === "read-only" ? saveState.message : design.nodes.size === 0 ? "The design is empty." : null,
       run() {
         const { ids, description } = selection();
-        // This shortcut originally ran auto layout, and still does if nothing is selected.
+        // With nothing selected, run auto layout, which was this shortcut's original action.
         if (ids.length === 0) {
           void session.autoLayout();
           return;

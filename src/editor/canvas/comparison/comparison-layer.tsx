@@ -11,7 +11,10 @@ import { allItemIds, boundsOfItems, fitToItems } from "../reveal-items.ts";
 import styles from "./comparison-layer.module.css";
 import { layoutRemovedItems, type RemovedItem, type RemovedItems } from "./removed-items.ts";
 
-/** Marks added, removed, and changed items with a symbol, an outline, and a label. Color stays reserved for load. */
+/**
+ * Marks added, removed, and changed items with a symbol, an outline, and a label. It avoids color, which indicates
+ * load.
+ */
 export function ComparisonLayer() {
   const comparison = useUi(comparisonSlice);
   return comparison === null ? null : <ComparisonMarkers comparison={comparison} />;

@@ -15,8 +15,8 @@ function findAttachableItemAt(design: Design, { x, y }: Position): string | null
 }
 
 /**
- * Returns a free arrow's endpoint for a point, given both in client pixels and in canvas units relative to the arrow.
- * The endpoint attaches to the item at that point, unless the other end is already attached to it.
+ * Returns an annotation arrow's endpoint. It attaches to the item at the point, unless the other end is already
+ * attached to that item. The point is passed twice: in client pixels, and in canvas units relative to the arrow.
  */
 export function arrowEndAt(
   design: Design,

@@ -5,7 +5,7 @@ import { boundingBoxOf } from "#src/core/design/geometry/scene.ts";
 import { anchorIdOf } from "#src/core/design/queries.ts";
 import { boxesOf, type FlowNode } from "../flow-nodes.ts";
 
-/** Returns a free arrow's segment in absolute canvas units, or null if an item it's attached to is missing. */
+/** Returns an annotation arrow's segment in absolute canvas units, or null if an item it's attached to is missing. */
 export function resolveArrowSegment(record: Annotation, boxes: ReadonlyMap<string, Box>): LineSegment | null {
   const parentBox = boxes.get(anchorIdOf(record) ?? "");
   const { x, y } = record.position ?? { x: 0, y: 0 };
@@ -13,8 +13,8 @@ export function resolveArrowSegment(record: Annotation, boxes: ReadonlyMap<strin
 }
 
 /**
- * Sizes each free arrow's node to its segment, which depends on the positions of other items. Unchanged nodes keep
- * their object identity.
+ * Sizes each annotation arrow's React Flow node to fit the arrow, which follows the items it's attached to. Unchanged
+ * nodes keep their object identity.
  */
 export function withArrowBoxes(nodes: readonly FlowNode[], previous: ReadonlyMap<string, FlowNode>): FlowNode[] {
   if (!nodes.some(isArrow)) return [...nodes];
@@ -43,7 +43,10 @@ function isArrow({ data }: FlowNode): boolean {
   return "type" in data.record && data.record.type === "arrow";
 }
 
-/** Returns the position to store after a node moves. A free arrow applies the offset to its stored position. */
+/**
+ * Returns the position to save after a node moves. An annotation arrow's saved position can differ from its node's, so
+ * it's shifted by the distance moved.
+ */
 export function storedPositionAfterMove({ data: { record } }: FlowNode, from: Position, to: Position): Position {
   if (!("type" in record) || record.type !== "arrow") return { x: to.x, y: to.y };
   const { x, y } = record.position ?? { x: 0, y: 0 };

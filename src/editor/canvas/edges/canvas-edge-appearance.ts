@@ -16,7 +16,7 @@ import type { CanvasComparison, Presentation } from "#src/editor/ui-store/canvas
  */
 const widthStep = 0.25;
 
-/** Returns an edge's appearance, based on its metrics if they're shown and on the sketch style otherwise. */
+/** Returns an edge's appearance, which reflects its metrics only if metrics are shown. */
 export function computeCanvasEdgeAppearance(
   design: Design,
   edge: DesignEdge,
@@ -36,8 +36,8 @@ export function computeCanvasEdgeAppearance(
 }
 
 /**
- * Caches each edge without its inferred settings, because settings are parsed once per object and labels are recomputed
- * for every report.
+ * Caches a copy of each edge without its inferred settings. Settings are parsed once per object, so a new copy for
+ * every report would repeat the parsing.
  */
 const userEdges = new WeakMap<DesignEdge, DesignEdge>();
 
@@ -48,8 +48,8 @@ function withoutGuesses(edge: DesignEdge): DesignEdge {
 }
 
 /**
- * Splits an edge's label into a chip for the inferred values and the remaining text. Returns null if nothing is
- * inferred.
+ * Splits an edge's label into the inferred values, which appear in a clickable chip, and the remaining text. Returns
+ * null if nothing is inferred.
  */
 export function splitLabel(
   design: Design,
@@ -66,7 +66,7 @@ export function splitLabel(
   };
 }
 
-/** An edge counts as unchanged only if its target is also unchanged. */
+/** Returns true if an edge and its target are both the same in the two versions being compared. */
 export function isUnchangedEdge(comparison: CanvasComparison | null, id: string, target: string): boolean {
   return comparison !== null && !comparison.markers.has(id) && !comparison.markers.has(target);
 }

@@ -1,6 +1,9 @@
 import { type LabelShape, labelShapes } from "#src/core/design/geometry/label-shapes.ts";
 
-/** The space for a connection's label, with its chip above it. `lines` is empty if there's only a chip. */
+/**
+ * The size of a connection's label plus the chip above it that shows inferred values. `lines` is empty if there's only
+ * a chip.
+ */
 export interface ChipShape extends LabelShape {
   readonly chip?: LabelShape;
 }
@@ -8,7 +11,9 @@ export interface ChipShape extends LabelShape {
 /** Size that a chip adds to its text, in pixels: the question mark, border, and padding in guess-chip.module.css. */
 const chipPadding = { width: 27, height: 2, minHeight: 24 };
 
-/** Returns candidate shapes, widest first. A chip and its label form one box so that they can't overlap. */
+/**
+ * Returns the possible layouts of a label and its chip, widest first. The two form one box so that they can't overlap.
+ */
 export function chipShapes(chipText: string, label: string, scale: number): readonly ChipShape[] {
   const labels = label === "" ? [] : labelShapes(label, scale);
   if (chipText === "") return labels;

@@ -59,7 +59,7 @@ export function startConnection(
 
   function onMove(event: PointerEvent): void {
     const mode = canvas.getState().connection?.mode;
-    // The Escape key handler may have canceled the connection.
+    // Stop tracking the pointer if Escape canceled the connection.
     if (mode === undefined) stop();
     else update(event, mode);
   }

@@ -114,7 +114,7 @@ function EdgeBody(props: EdgeBodyProps) {
     split === null ? appearance.label : [split.label, `guessed: ${split.chip}`].filter(Boolean).join(", ");
   const center = labelPlacement?.center ?? route.label;
   const chip = labelPlacement?.shape.chip;
-  // If there's no space for a chip, it appears with the selection.
+  // If the chip with inferred values doesn't fit, show it only while the edge is selected or the chip is open.
   const showsChip =
     split !== null && !isFar && !isEditing && !isDimmed && (chip !== undefined || selected || isChipOpen);
   const chipHeight = showsChip ? (chip?.height ?? 24) : 0;

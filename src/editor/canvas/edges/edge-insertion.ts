@@ -40,7 +40,7 @@ export function canInsertIntoEdge(design: Design, id: string): boolean {
   return ![...design.edges.values()].some(({ source, target }) => source === id || target === id);
 }
 
-/** Returns the nearest free center at, above, or below a point. Other nodes don't move. */
+/** Returns the nearest position in the same column where a node overlaps no others. Other nodes don't move. */
 export function findFreeCenterInColumn(others: readonly Box[], center: Position, size: Omit<Box, "x" | "y">): Position {
   const [below, above] = ([1, -1] as const).map((direction) => movePastOverlaps(others, center, size, direction));
   if (below === undefined || above === undefined) return center;
@@ -57,7 +57,7 @@ function movePastOverlaps(
   direction: 1 | -1,
 ): Position {
   let point = center;
-  // Each iteration passes one box, so the number of boxes bounds the loop.
+  // Each iteration moves the point past one box, so one iteration per box is enough.
   for (let remaining = others.length; remaining > 0; remaining -= 1) {
     const overlapping = others.find(
       ({ x, y, width, height }) =>

@@ -19,7 +19,7 @@ interface GestureOptions {
    * selects.
    */
   readonly isShared?: boolean;
-  /** If true, one finger doesn't pan the viewport during a shared gesture. */
+  /** If true, one finger doesn't pan the viewport, even if `isShared` passes the events to the canvas. */
   readonly blocksPanning?: boolean;
 }
 
@@ -66,7 +66,7 @@ export function captureGestures(
     },
     options,
   );
-  // React Flow listens to mouse and touch events, not pointer events.
+  // Also intercept mouse and touch events, because React Flow listens to those instead of pointer events.
   for (const type of ["mousedown", "touchstart", "click", "dblclick"] as const) {
     const isExclusive = !isShared || (blocksPanning && type === "touchstart");
     frame.addEventListener(type, (event) => isCaptured && isExclusive && event.stopPropagation(), options);

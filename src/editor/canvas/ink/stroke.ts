@@ -53,7 +53,7 @@ function distanceToSegment(point: Position, from: Position, to: Position): numbe
   const length = dx * dx + dy * dy;
   const along = length === 0 ? 0 : ((point.x - from.x) * dx + (point.y - from.y) * dy) / length;
   const clamped = Math.min(1, Math.max(0, along));
-  // `Math.hypot` is several times slower.
+  // Avoid `Math.hypot`, which is several times slower.
   return Math.sqrt((point.x - from.x - clamped * dx) ** 2 + (point.y - from.y - clamped * dy) ** 2);
 }
 

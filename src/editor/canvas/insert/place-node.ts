@@ -157,7 +157,7 @@ export function positionAnnotation(
   const { container } = dropLocationAt({ session, canvas }, center);
   const topLeft = snapToGrid({ x: center.x - size.width / 2, y: center.y - size.height / 2 });
   return {
-    // The ID prefix for images is stored in files, so it must not follow the display label.
+    // The ID prefix for images is hard-coded instead of following the UI label, because IDs are stored in files.
     id: nextId(session.store.getState().design, type === "image" ? "picture" : annotationLabels[type]),
     size,
     position: relativeTo(canvas, container, topLeft),

@@ -14,7 +14,10 @@ export function getPlacementArea(view: FlowView): PlacementArea {
   return { center: view.center(), ...(screen === null ? {} : { viewport: screen }) };
 }
 
-/** This zoom gives the largest result on a tablet for diagrams typed line by line. See `typed-boards.test.ts`. */
+/**
+ * The zoom assumed for layout on a portrait canvas. On a tablet, it displays diagrams typed line by line at the largest
+ * size. See `typed-boards.test.ts`.
+ */
 const portraitZoom = 0.95;
 
 /** Returns the visible size of a portrait canvas at a zoom level, in canvas units. Returns null for landscape. */

@@ -58,7 +58,7 @@ export function toolActions(tools: CanvasTools): readonly Action[] {
         name: `Add ${type}`,
         group: "tools",
         shortcuts,
-        // In the interviewer console and the review, this key adds an interview note instead.
+        // In the interviewer console and the interview review, the note shortcut adds an interview note instead.
         isLowPriority: type === "note",
         keywords: annotationKeywords,
         disabledReason: alwaysEnabled,
@@ -71,7 +71,7 @@ export function toolActions(tools: CanvasTools): readonly Action[] {
       group: "tools",
       shortcuts: ["9"],
       keywords: ["image", "photo", "screenshot", "file"],
-      // Opening a file dialog can't be undone if a second letter follows.
+      // Delay this shortcut in case the user is typing text, because opening a file dialog can't be undone.
       isIrreversible: true,
       disabledReason: alwaysEnabled,
       run: () => chooseImages(tools),

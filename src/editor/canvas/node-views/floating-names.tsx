@@ -19,11 +19,14 @@ import { layoutNameLabels, type NameLabelRequest } from "./layout-name-labels.ts
 
 /** Minimum font size on screen, in pixels. */
 const minFontSize = 11;
-/** Font size of the selected node's full name. The next constant offsets it below the connection handles. */
+/**
+ * Font size of the label that shows the selected node's full name. `selectedNameOffset` moves it below the connection
+ * handles.
+ */
 const selectedNameFontSize = 13;
 const selectedNameOffset = 26;
 const hoverSettleMs = 120;
-/** The widest utilization text of a node that isn't saturated. */
+/** Stands in for the utilization when checking whether a name fits. It's the widest value below saturation. */
 const typicalUtilizationText = "99%";
 
 /**

@@ -85,7 +85,7 @@ function NodeBody(props: NodeBodyProps) {
   const kind = catalog.get(record.kind);
   if (kind === undefined) return <div className={styles["card"]}>{record.name ?? id}</div>;
   const baseAppearance = nodeAppearance(record, kind, report);
-  // During playback, the component can recover from the what-if.
+  // Omit the what-if caption if the component is up at this point in the simulation playback.
   const analyzed =
     props.caption === null || live?.isDown === false ? baseAppearance : { ...baseAppearance, caption: props.caption };
   const appearance =

@@ -3,8 +3,9 @@ import { indexReports } from "#src/core/metrics/appearance/edge-appearance.ts";
 import type { AnalysisReport, EdgeReport, NodeReport, Risk } from "#src/core/results/analysis-report.ts";
 
 /**
- * The count and highest severity of the risks that start at a node and that metrics confirm at the current load.
- * Excludes accepted and review-only risks. A failure's impact is counted only at the node that fails.
+ * The count and highest severity of a node's risks. It includes only risks that the metrics confirm at the current
+ * load, not accepted or review-only ones. Each risk counts at the node that causes it, not at the nodes that it
+ * affects.
  */
 export interface RiskSummary {
   readonly count: number;

@@ -30,20 +30,21 @@ export function applyKindFromName(session: Session, id: string, isNew: boolean):
   if (node === undefined) return;
   const isInferred = isGuessed(node, "kind");
   if (isInferred) {
-    // Inference already set the kind during the rename, so only normalize the spelling.
+    // The rename already inferred the component type, so only normalize the name's spelling.
     const { kind, name } = recognizeName(node.name ?? "");
     if (kind === node.kind && name !== node.name) session.runOrNotify(`Rename to ${name}`, renameNode, { id, name });
   }
   if (implied === null) return;
   const settings = userSettings(node);
-  // Unless the user's settings rule out the name's kind, inference chose another kind because of the connections.
+  // Inference chose a different type than the name implies. If the settings allow the name's type, the connections
+  // caused that choice, so keep it.
   if (isInferred && kindDirectory.checkSettings(implied.kind, settings).length === 0) return;
   const isUndecided = node.kind === plainKind;
   const kind = catalog.get(implied.kind);
-  // A service can be named "Web". Only a plain box with no callers can become a client.
+  // A name such as "Web" can also mean a service, so only a plain box with no callers becomes a client.
   const isClient = kind?.role === "source";
   if (isClient && (!isUndecided || edgesTo(design, id).length > 0)) return;
-  // A container's name identifies a location, not a type, so use the kind's title.
+  // Label a container by its type, because its name is a location.
   const label = `Change to ${kind?.isContainer === true ? kind.title : implied.name}`;
   const change = () => void session.runOrNotify(label, changeKindAndName, { id, ...implied });
   const canChangeDirectly = isUndecided || (isNew && Object.keys(settings).length === 0);

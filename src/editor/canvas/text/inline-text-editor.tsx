@@ -59,7 +59,8 @@ export function InlineTextEditor({ record, className }: InlineTextEditorProps) {
         const isEnd = event.key === "Enter" && (event.ctrlKey || event.metaKey);
         if (!isEnd && event.key !== "Escape") return;
         event.currentTarget.blur();
-        // An empty note was just removed. A pending focus request would blur the next note, which reuses its ID.
+        // Don't focus a note that was deleted for being empty. The next note reuses its ID, so the pending focus
+        // request would blur that note's editor.
         if (session.store.getState().design.annotations.has(id)) focusItem(id);
       }}
     />

@@ -46,7 +46,7 @@ export function NameEditor({ id, name, className }: NameEditorProps) {
       if (typedText.current === "") return;
       const { drawn, warnings } = planName(session.store.getState().design, id, typedText.current);
       const hasChanges = drawn.nodes.length + drawn.edges.length + drawn.journeys.length > 0;
-      // The field is still active, so this joins the rename's undo step.
+      // The name field is still active, so these changes join the rename's undo step.
       if (hasChanges) run(label, upsertRecords, { records: drawn, kinds: kindDirectory });
       const [warning] = warnings;
       if (warning !== undefined) session.notify("info", warning.text);

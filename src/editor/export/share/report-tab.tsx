@@ -30,7 +30,8 @@ const fields: readonly AboutField[] = [
 export function ReportTab() {
   const session = useSessionCommands();
   const isReadOnly = useIsReadOnly();
-  // These fields don't affect the diagram, so use a snapshot to avoid rendering it on every keystroke.
+  // Snapshot the design so that the diagram doesn't rerender on every keystroke. This tab's fields don't affect the
+  // diagram.
   const [design] = useState(session.store.getState().design);
   const about = useSession((state) => state.design.about);
   const isAnalyzed = useSession((state) => state.report !== null);
