@@ -82,7 +82,7 @@ export default defineConfig({
     environment: "node",
     pool: "threads",
     isolate: false,
-    // The default leaves one core idle, which is half of a two-core machine.
+    // Use every core. The default leaves one idle, which is half of a two-core machine.
     maxWorkers: availableParallelism(),
     // These timeouts only catch hangs. They're generous because a shared machine can be five times slower.
     testTimeout: isFullSize ? 3_600_000 : 180_000,

@@ -92,7 +92,7 @@ export function formatSimulationResponse(design: Design, { report, comparison }:
   return [
     `Simulated ${report.replications} × ${report.seconds} s with seed ${report.seed}. ± shows the 95% confidence interval. ${comparison.withoutTheory ?? ""}`.trim(),
     summarizeCompletion(design, report),
-    // A scenario that changes over time has no analytic results, and therefore no comparison rows.
+    // A scenario that changes over time has no analytic results to compare with, so list the simulated metrics alone.
     ...(rows.length > 0 ? [] : report.journeys).map(
       ({ id, offeredPerSecond, completedPerSecond, errorRate, latencyMs: { p50, p99 } }) =>
         `${journeyName(design, id)}: offered ${formatRateOf(offeredPerSecond)}, completed ${formatRateOf(completedPerSecond)}, error rate ${formatPercent(errorRate)}, p50 ${formatDurationMs(p50.value)}, p99 ${formatDurationMs(p99.value)}`,
@@ -105,7 +105,7 @@ export function formatSimulationResponse(design: Design, { report, comparison }:
   ];
 }
 
-/** More outages wouldn't fit in a response. */
+/** The maximum number of outages that fit in a response. */
 const maxOutages = 100;
 
 export function formatWhatIfResponse(

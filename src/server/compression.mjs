@@ -1,10 +1,10 @@
 import { promisify } from "node:util";
 import { brotliCompress, constants, gzip } from "node:zlib";
 
-/** Smaller responses fit in one packet without compression. */
+/** Responses below this size aren't compressed, because they already fit in one packet. */
 const MIN_BYTES = 1000;
 
-/** Excludes images and fonts that are already compressed. */
+/** Content types to compress. Fonts and most image formats are already compressed. */
 const COMPRESSIBLE = /^(?:text\/|application\/(?:json|manifest\+json|wasm)|image\/(?:svg\+xml|x-icon))/;
 
 /** @typedef {"br" | "gzip"} Encoding */

@@ -53,7 +53,8 @@ export function createStaticServer(files, relay = null) {
     const served = files.has(name) ? name : extname(path) === "" ? "/index.html" : "";
     const file = files.get(served);
     if (file === undefined) return sendError(response, 404, "File not found.");
-    // Asset URLs are relative so that the app works in any subdirectory. They would break under a nested path.
+    // Redirect unknown nested paths to the root. Asset URLs are relative, so index.html wouldn't load under such a
+    // path.
     if (served !== name && path.lastIndexOf("/") > 0) return void response.writeHead(302, { Location: "/" }).end();
     send(request, response, file, served).catch((/** @type {unknown} */ error) => response.destroy(asError(error)));
   });

@@ -5,7 +5,7 @@ const pane = "src/editor/canvas/note.tsx";
 const unitTest = "src/core/util/format.test.ts";
 const e2eTest = "tests/e2e/draw.spec.ts";
 
-/** Some strings are split so that this file passes the rules itself. */
+/** Some strings are split so that this file doesn't itself violate the code rules that it tests. */
 export const rejectedCode: readonly RejectedExample[] = [
   [pure, "const u = Math.random();", "pass in a seeded Random"],
   [pure, `const u = Math["random"]();`, "pass in a seeded Random"],

@@ -67,7 +67,7 @@ function findImpurity(node: SyntaxNode, parent: SyntaxNode | null): string | nul
   return null;
 }
 
-/** False for property names, object keys, and type members. */
+/** Returns true if an identifier refers to a variable, not to a property, object key, or type member. */
 function isReference(node: SyntaxNode, parent: SyntaxNode | null): boolean {
   if (parent === null) return true;
   const isProperty = parent.type === "MemberExpression" && parent["computed"] !== true && parent["property"] === node;
@@ -112,7 +112,7 @@ function findTaskComments(path: string, text: string): readonly Violation[] {
     .map(({ start }) => ({ line: lineAt(text, start), message: "finish the work or document the limitation" }));
 }
 
-/** The single-letter character classes stop these patterns from matching this file. */
+/** Brackets such as `roo[t]` stop these patterns from matching their own source text. */
 const localReference = new RegExp(
   [
     /(?<![\w.])\/(?:roo[t]|home\/\w+|Users\/\w+|wor[k])\//,

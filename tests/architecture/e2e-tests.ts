@@ -5,7 +5,7 @@ import { dottedName, nodeAt, nodesAt, parse, walk } from "./syntax.ts";
 export interface E2eTest {
   readonly file: string;
   readonly title: string;
-  /** Tagged `@prove`, so CI doesn't run it. */
+  /** True if the test is tagged `@prove`. */
   readonly isExcludedFromCi: boolean;
 }
 

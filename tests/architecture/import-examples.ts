@@ -1,5 +1,5 @@
 export type AcceptedExample = readonly [file: string, code: string];
-/** The violation's message must contain `message`. */
+/** An import that must be rejected with an error that contains `message`. */
 export type RejectedExample = readonly [file: string, code: string, message: string];
 
 const util = "src/core/util/result.ts";
@@ -36,7 +36,7 @@ const versionsUi = "src/features/versions/ui/history.tsx";
 const app = "src/app/main.ts";
 const cli = "src/cli/main.ts";
 
-/** A fictional tree, so that the examples keep working if real files move. */
+/** A fictional file tree, so that the examples keep working if real files move. */
 export const exampleTree: ReadonlySet<string> = new Set([
   ...[util, utilTest, design, engine, componentApi, cache, catalog, compile, metrics, findings, io],
   ...[session, workerClient, workers, storage, widget, uiStore, componentViews, shared, canvas, palette],
@@ -150,7 +150,7 @@ export const rejectedImports: readonly RejectedExample[] = [
   [testOf(interviewModel), importOf(session), "feature-model may not import session"],
 ];
 
-/** Counterparts of the rejected examples, which catch a rule that rejects everything. */
+/** Valid counterparts of the rejected imports. They catch a check that rejects everything. */
 export const acceptedImports: readonly AcceptedExample[] = [
   [design, importOf(util)],
   [design, importOf("valibot")],

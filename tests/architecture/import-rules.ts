@@ -75,7 +75,7 @@ function checkNonSourceFile({ path, layer }: SourceLocation, target: string): st
   const isDoc = target.startsWith("docs/");
   const isAllowed =
     ((isManifest || isDoc) && (layer.runsOnNode || isTest(path))) ||
-    // Reports include the version that wrote them.
+    // The io layer reads package.json, because reports include the app version.
     (isManifest && layer.name === "io") ||
     (isDoc && path.startsWith("src/editor/manual/")) ||
     (target.startsWith("public/") && path.endsWith(".html"));

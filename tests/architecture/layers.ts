@@ -2,12 +2,12 @@ export interface Layer {
   readonly name: string;
   /** Matches paths from the repository root. The first capture group, if any, names a module, such as a pane. */
   readonly files: RegExp;
-  /** Names of earlier layers. A layer may always import itself. */
+  /** The layers that this one may import, besides itself. They must come earlier in the list. */
   readonly mayImport: readonly string[];
-  /** Additional layers for tests, which may also import every earlier pure layer. */
+  /** Additional layers that this layer's tests may import. Tests may also import every earlier pure layer. */
   readonly testsMayImport?: readonly string[];
   readonly packages?: readonly string[];
-  /** Additional packages, by module. */
+  /** Additional packages that individual modules of the layer may import. */
   readonly modulePackages?: Readonly<Record<string, readonly string[]>>;
   /** The layer's modules may not import one another. */
   readonly hasIsolatedModules?: true;

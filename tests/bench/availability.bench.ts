@@ -49,9 +49,9 @@ function zonePairs(count: number): Design {
 }
 
 const sizes = [50, 200, 800, 3200] as const;
-/** Max time ratio if the component count doubles. Linear growth is 2, and garbage collection adds to it. */
+/** Max slowdown if the component count doubles. Linear growth gives 2×, and garbage collection adds to that. */
 const MAX_RATIO_PER_DOUBLING = 3;
-/** Max ratio of the full availability analysis time to the load curve time, at 200 components. */
+/** At 200 components, the full availability analysis may take at most this many times as long as the load curve. */
 const MAX_RATIO_TO_LOAD_CURVE = 1;
 
 describe("scaling of the availability analysis with downtime, cut sets, and importance", () => {

@@ -4,16 +4,20 @@ import { gestures, movesPerGesture, openBare, openLarge } from "./support/gestur
 
 // Compares the canvas with a bare React Flow canvas of the same size (plain nodes, two handles, step edges, no
 // metrics). Measures main-thread CPU time per mouse move, because frame times follow the refresh rate and show nothing
-// until frames drop. If `PLIMSOLL_EARLIER` is the URL of an earlier version, that version is also measured on the
-// smaller design, and no gesture may be slower than it. The versions alternate for `PLIMSOLL_ROUNDS` rounds. The
-// minimum counts, because other processes only add time.
+// until frames drop.
+//
+// If `PLIMSOLL_EARLIER` is the URL of an earlier version, that version is also measured on the smaller design, and no
+// gesture may be slower than it. The versions alternate for `PLIMSOLL_ROUNDS` rounds. The fastest round is used,
+// because other processes can only add time.
 
 const sizes = [500, 1000];
 const rounds = Number(process.env["PLIMSOLL_ROUNDS"] ?? 3);
 
 const earlierUrl = process.env["PLIMSOLL_EARLIER"];
 
-/** Max ratio of a gesture's CPU time to the bare canvas, at `assertedSize` components. */
+/**
+ * At `assertedSize` components, a gesture may use at most this many times the CPU time that it uses on the bare canvas.
+ */
 const maxRatioToBare = 1.2;
 const assertedSize = 1000;
 

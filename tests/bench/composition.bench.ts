@@ -46,7 +46,7 @@ function percentiles(distribution: LatencyDistribution | null): void {
 /** Solves at a different load on each call, as if the user dragged the load slider. */
 function solveAtNewLoads(prepared: PreparedModel): () => void {
   return () => {
-    // A new load prevents cache hits.
+    // Vary the load so that the solver can't reuse a cached result.
     solveCount += 1;
     const solution = solveModel(prepared, 0.85 + (solveCount % 40) / 400 + solveCount * 1e-9);
     for (const { waitDistribution, sojournDistribution } of solution.stations) {
@@ -64,7 +64,7 @@ function stations(): void {
   for (let iteration = 0; iteration < 200; iteration++) {
     percentiles(
       solveStation({
-        // A new rate prevents cache hits.
+        // Vary the rate so that the solver can't reuse a cached result.
         arrivalRatePerSecond: 400 + iteration + (evaluations++ % 1000) / 1000,
         serviceTimeMs: 10,
         serviceVariability: 0.5,

@@ -48,7 +48,7 @@ const SYSTEMS = 20;
 const RUNS = 5;
 const WARM_UPS = 4;
 
-/** In this case, the caller blocks a thread while it waits. */
+/** The label of the call pattern in which the caller blocks a thread while it waits. */
 const blockingLabel = "blocking call";
 
 function design(addCalls: AddCalls, caller: Readonly<Record<string, unknown>>) {

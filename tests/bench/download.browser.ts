@@ -1,7 +1,8 @@
 import { expect, test } from "@playwright/test";
 import { type Chunk, closureOf, readChunks, readEntryPaths } from "../e2e/support/chunks.ts";
 
-// Reports the gzipped and parsed size of each chunk that the first visit and the first design download.
+// Reports the gzipped and parsed size of each chunk that's downloaded on the first visit and on opening the first
+// design.
 
 test("script and style sizes by the first screen that needs them", async ({ page, request }) => {
   const chunks = await readChunks(request);

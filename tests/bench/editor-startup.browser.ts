@@ -4,15 +4,15 @@ import { serveBareCanvas } from "./support/bare-canvas.ts";
 import { assertRatio, printRows } from "./support/ratios.ts";
 
 // Measures the time to open an editable new design, compared with a bare React Flow page. Times are main-thread CPU
-// time. The minimum of several rounds counts, because other processes only add time. Sizes are compressed bytes as
+// time, from the fastest of several rounds because other processes can only add time. Sizes are compressed bytes as
 // served.
 
 const rounds = 5;
 
 /**
- * The same ratio for a page with only `<Excalidraw />` from @excalidraw/excalidraw 0.18.1, built by Vite and served by
- * this server: time from navigation to the canvas, relative to the bare canvas in the same run. The package has 240 MB
- * of dependencies, so it was measured once (Chromium 147, December 2026, minimum of five rounds).
+ * Excalidraw's time from navigation to canvas, as a multiple of the bare React Flow page's time in the same run. The
+ * page had only `<Excalidraw />` from @excalidraw/excalidraw 0.18.1, built by Vite and served by this server. The
+ * package has 240 MB of dependencies, so it was measured once (Chromium 147, December 2026, fastest of five rounds).
  */
 const excalidraw = { cold: 2.6, warm: 2.6 };
 

@@ -31,7 +31,9 @@ const largeInputs: Readonly<Record<string, string>> = {
   "a gateway with 130 routes": gateway(130),
 };
 
-/** Writes the resource usage at the first progress line, or else at exit. */
+/**
+ * Code that makes the CLI print its resource usage on exit. With STOP_AT_PROGRESS, it exits at the first progress line.
+ */
 const usageHook = `
   const print = () => writeSync(2, "\\nUSAGE " + JSON.stringify(process.resourceUsage()) + "\\n");
   const write = process.stderr.write.bind(process.stderr);
@@ -40,7 +42,7 @@ const usageHook = `
   process.on("exit", print);
   import { writeSync } from "node:fs";`;
 
-/** A child process inherits its parent's peak memory, so a small process starts the command. */
+/** A small launcher process starts the command, because a child process inherits its parent's peak memory usage. */
 const launcher = `
   const options = { stdio: "inherit", timeout: ${TIMEOUT_MS} };
   process.exitCode = require("node:child_process").spawnSync(process.execPath, process.argv.slice(1), options).status ?? 1;`;
@@ -71,7 +73,7 @@ async function run(text: string, [command = "", ...rest]: readonly string[], sto
       stderr += chunk;
     });
     const status = await new Promise<number | null>((resolve) => child.on("close", resolve));
-    // Mermaid export has its own size limit.
+    // The simulator and the Mermaid export may reject a design. Mermaid export has its own size limit.
     const isRejected = (command === "simulate" || rest.includes("out.mmd")) && status === UNUSABLE_INPUT;
     if (status !== 0 && !isRejected) throw new Error(`${command} exited with ${status}: ${stderr}`);
     const { userCPUTime, maxRSS }: NodeJS.ResourceUsage = JSON.parse(stderr.split("USAGE ")[1] ?? "");
@@ -81,7 +83,7 @@ async function run(text: string, [command = "", ...rest]: readonly string[], sto
   }
 }
 
-/** Solves only the first failures. All 500 would take many minutes and run the same code. */
+/** Builds a report but solves only the first three outages. All 500 would take many minutes and run the same code. */
 async function writeReport(text: string): Promise<void> {
   const context = reportContextOf(designOf(text), { date: "2026-01-01" }, (failures) => {
     for (let count = 0; count < 3; count++) failures.next();

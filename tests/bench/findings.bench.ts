@@ -9,7 +9,7 @@ import { assertRatio, measuredOnce, medianCpuMs, once, printRows } from "./suppo
 interface Shape {
   readonly design: (count: number) => Design;
   readonly sizes: readonly number[];
-  /** Max time ratio if the node count doubles. Linear growth is 2, and quadratic growth is 4. */
+  /** Max slowdown if the node count doubles. Linear growth gives 2×, and quadratic growth gives 4×. */
   readonly maxRatioPerDoubling: number;
 }
 

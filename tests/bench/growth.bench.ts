@@ -52,11 +52,11 @@ function ternaryTree(count: number): Design {
 
 const sizes = [10, 50, 500, 5000] as const;
 /**
- * Max time ratio if the node count doubles. Linear growth is 2, and quadratic growth is 4. Garbage collection adds to
- * it.
+ * Max slowdown if the node count doubles. Linear growth gives 2× plus garbage collection, and quadratic growth gives
+ * 4×.
  */
 const MAX_RATIO_PER_DOUBLING = 3;
-/** The limit applies to the whole process, including the topologies measured earlier. */
+/** Memory limit for the whole process, including memory from the topologies measured earlier. */
 const MAX_MEGABYTES = 2500;
 
 describe("scaling from 10 to 5,000 nodes: prepare and solve with all percentiles", () => {
@@ -70,7 +70,7 @@ describe("scaling from 10 to 5,000 nodes: prepare and solve with all percentiles
         for (const nodes of sizes) {
           // The client counts as a node.
           const sizedDesign = design(nodes - 1);
-          // A new load on each run prevents cache hits.
+          // Vary the load so that the solver can't reuse a cached result.
           const ms = medianCpuMs(
             nodes >= 5000 ? 1 : 5,
             (run) => void reportAt(analysisOf(sizedDesign), 0.8 + run / 100),
@@ -91,7 +91,7 @@ describe("scaling from 10 to 5,000 nodes: prepare and solve with all percentiles
 
 /**
  * Builds four layers of services and databases, with two connections per component and one journey per 50 components.
- * Most calls are occasional.
+ * Most calls happen on only some requests.
  */
 function layered(nodeCount: number): Design {
   const clients = Math.ceil(nodeCount / 50);
@@ -127,7 +127,7 @@ function layered(nodeCount: number): Design {
 
 /** Number of outages solved per design. A report solves 500. */
 const OUTAGES = 25;
-/** Max ratio of the time per component in the larger design to the smaller one. Linear growth is 1. */
+/** Max ratio of the larger design's time per component to the smaller design's. Linear growth gives 1. */
 const MAX_RATIO_PER_NODE = 2;
 
 describe("CLI scaling from 10 to 5,000 components with two connections each", () => {

@@ -14,7 +14,8 @@ const warmUpRuns = 300;
 const budgetMs = 5;
 
 /**
- * Returns the text for ten components. The second source's rate stays unsplit, which forces the second inference pass.
+ * Returns the text for ten components. The second client's rate isn't split into reads and writes, which forces a
+ * second inference pass.
  */
 function system(id: number): string {
   return [

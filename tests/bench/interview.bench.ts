@@ -76,7 +76,7 @@ describe("interview overhead", () => {
       printRows("Milliseconds (no limit)", [["all outages of the design, for failure conditions", outagesMs]]);
       assertRatios("Milliseconds", "reference", [
         ["all conditions vs. the analysis", evaluationMs, analysis, 0.5],
-        // This covers only the session's work. Rendering and metrics take 100 times as long.
+        // This ratio covers only the editing session's own work. Rendering and metrics take 100 times as long.
         ["a recorded edit vs. an unrecorded edit", recorded, plain, 1.8],
         [
           "the longest seek in 1,000 steps vs. a full replay",

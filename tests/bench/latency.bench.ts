@@ -10,7 +10,10 @@ function chain(hops: number): LatencyDistribution {
   return sequence(Array.from({ length: hops }, (_, i) => exponentialDistribution(1 + (i % 7))));
 }
 
-/** Counts the transform evaluations per hop for five percentiles, using a probe hop with negligible latency. */
+/**
+ * Counts how many times each hop's Laplace transform is evaluated to compute five percentiles. It counts by adding a
+ * hop with negligible latency.
+ */
 function pointsPerHop(distribution: LatencyDistribution): number {
   let points = 0;
   const probe = smoothDistribution({
@@ -29,7 +32,7 @@ const VECTOR = 64;
 const re = new Float64Array(VECTOR).fill(0.999);
 const im = new Float64Array(VECTOR).fill(0.01);
 
-/** Runs only the complex multiplications, as a lower bound for a chain. */
+/** Runs only the complex multiplications, as a lower bound on the time to evaluate a chain of hops. */
 function bareLoop(multiplications: number): number {
   let x = 1;
   let y = 0;

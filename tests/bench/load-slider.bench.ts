@@ -8,12 +8,9 @@ import { linkedSystemsFile } from "./support/linked-systems.ts";
 import type { StepTimes } from "./support/load-slider-driver.ts";
 import { assertRatios, measuredOnce, once, type RatioRow } from "./support/ratios.ts";
 
-// Measures the worker's time for a load slider step. `load-slider.browser.ts` also includes the page.
+// Measures the analysis worker's time for a load slider step. `load-slider.browser.ts` adds the page's time.
 
-/**
- * Each size does the same total work, for warm-up and for measurement. With less, JIT compilation takes half of the
- * time.
- */
+/** Components × steps is the same for each size. With fewer steps, JIT compilation would take half of the time. */
 const sizes = [
   { parts: 100, presses: 20, mostToLoads: 1 / 3 },
   { parts: 1000, presses: 2, mostToLoads: 1 / 4 },

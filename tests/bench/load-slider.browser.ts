@@ -11,9 +11,11 @@ import { assertRatios, type RatioRow } from "./support/ratios.ts";
 // browser processes counts, which covers the worker, the page, and painting.
 
 const STEPS = 5;
-/** The two versions alternate. The minimum counts, because other processes only add time. */
+/**
+ * The current and baseline versions alternate. The fastest round is used, because other processes can only add time.
+ */
 const ROUNDS = 2;
-/** The browser is idle if it uses at most `maxCpuMs` of CPU time in `windowMs`. */
+/** The browser is idle if it uses at most `mostMs` of CPU time in `whileMs`. */
 const IDLE = { mostMs: 20, whileMs: 700 };
 
 test("time from a load slider step to updated metrics, compared with the baseline commit", ({ browser, baseURL }) =>
@@ -39,7 +41,7 @@ test("time from a load slider step to updated metrics, compared with the baselin
 /** Returns the median CPU time of several steps, each to a new load. */
 async function measureStepMs(browser: Browser, url: string, nodeCount: number): Promise<number> {
   const system = await browser.newBrowserCDPSession();
-  // The progress animation would add more CPU time on a busier machine.
+  // Disable the progress animation, which would add more CPU time on a busier machine.
   const page = await browser.newPage({ reducedMotion: "reduce" });
   const cpuMsWhenIdle = async (before = Number.NEGATIVE_INFINITY): Promise<number> => {
     await page.waitForTimeout(IDLE.whileMs);

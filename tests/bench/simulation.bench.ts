@@ -18,7 +18,8 @@ describe("simulator events per CPU second", () => {
           ["M/M/1 with network latency", singleOfC],
           ["20 services in a chain", twentyOfC],
         ]);
-        // The measured ratios are 0.31 and 0.55. The C loop supports one component type and measures one mean.
+        // The simulator was measured at 0.31 and 0.55 times the speed of C. The C code supports only one component type
+        // and computes one mean.
         assertRatio("C speed relative to the simulator, M/M/1", 1 / singleOfC, 4.5);
         assertRatio("C speed relative to the simulator, 20 services", 1 / twentyOfC, 2.6);
       }
@@ -26,8 +27,8 @@ describe("simulator events per CPU second", () => {
         ["requests in flight", "ratio", "ratio of logarithms"],
         ...growth.map(({ users, ratio, ratioOfLogarithms }) => [String(users), ratio, ratioOfLogarithms]),
       ]);
-      // The targets are 50% and 25% of the loop's speed. The measured slowdowns are 1.3 to 1.6 and 1.4 to 2.6,
-      // depending on how V8 optimizes the loop.
+      // The simulator must reach 50% (M/M/1) and 25% (20 services) of the bare loop's speed. It was measured as 1.3 to
+      // 1.6 and 1.4 to 2.6 times slower, depending on how V8 optimizes the loop.
       assertRatio("bare loop speed relative to the simulator, M/M/1", 1 / single, 2);
       assertRatio("bare loop speed relative to the simulator, 20 services", 1 / twenty, 4);
       for (const { users, ratio, ratioOfLogarithms } of growth) {

@@ -76,7 +76,7 @@ const cases = [10, 100, 1000].map((count) => {
   const file = fileOf(count);
   const design = parseDesign(file);
   const analysis = prepareDesign(design);
-  // Warms the results that a session caches across loads: the load limit and the solutions without caches.
+  // Precomputes the results that the editor reuses across loads: the load limit and the solutions with caches down.
   const report = reportAt(analysis, 0.9);
   findRisks(analysis, report);
   return { count, file, design, analysis, report };

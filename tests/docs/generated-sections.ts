@@ -83,7 +83,7 @@ function formatServerConfigs(): string {
   ].join("\n\n");
 }
 
-/** Formats the public type declarations that come before, or start at, the first result type. */
+/** Formats the function declarations or the result types from src/api/types.ts as a code block. */
 function formatApiTypes(section: "functions" | "results"): string {
   const source = readText("src/api/types.ts");
   const resultsStart = source.indexOf("export interface Analysis ");

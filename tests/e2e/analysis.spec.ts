@@ -154,7 +154,8 @@ test("the analysis pane links to the canvas, and validates settings and requirem
     await panel.getByRole("button", { name: /^Shorten a link/ }).click();
     const journey = panel.getByRole("article", { name: "Shorten a link" });
     const rate = journey.getByRole("textbox", { name: "Peak rate" });
-    // 100 million users × 11 requests / 86,400 s × 3. One request in 11 is a write.
+    // The total peak rate is 100 million users × 11 requests / 86,400 s × a peak ratio of 3. One request in 11 is a
+    // write.
     await expect(rate).toHaveAttribute("placeholder", /^3,470 from requirements$/u);
     await panel.getByRole("textbox", { name: "Peak-to-average ratio" }).fill("6");
     await panel.getByRole("textbox", { name: "Peak-to-average ratio" }).press("Enter");
@@ -182,7 +183,7 @@ test("a risk's fix can be undone, and an accepted risk stays accepted after a re
   await expect(page.getByRole("button", { name: "Only Link cache" })).toBeVisible();
   await expect(timeoutRisk).toBeHidden();
   const outageRisk = page.getByRole("button", { name: /^\w+ An outage of Link cache overloads/ });
-  // Clicking the badge expanded its risk.
+  // The risk's buttons are visible because clicking the badge expanded it.
   await page.getByRole("button", { name: "Accept risk…" }).click();
   await page.getByRole("textbox", { name: "Reason for accepting this risk" }).fill("The shards are resized in spring.");
   await page.getByRole("button", { name: "Accept", exact: true }).click();

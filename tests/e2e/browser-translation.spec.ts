@@ -28,7 +28,7 @@ test("browser translation leaves metrics correct and breaks no pane", async ({ p
   }
   await expect(page.getByText(/Can't display/)).toHaveCount(0);
 
-  // The chart library inserts its own DOM nodes.
+  // Also open the load curve, because the chart library inserts its own DOM nodes.
   await analysisTab(page, "Load").click();
   await links.filter({ hasText: "Load curve" }).click();
   await expect(page.locator("figure canvas").first()).toBeVisible();
@@ -47,7 +47,7 @@ test.describe("a pane that throws while rendering", () => {
         Node.prototype.removeChild = removeChild;
         throw new DOMException("The node to be removed is not a child of this node.", "NotFoundError");
       };
-      // Pending metrics can trigger recovery immediately, so the error message might appear only briefly.
+      // Record the error message when it appears. A metrics update can make the pane recover and remove it immediately.
       new MutationObserver((changes) => {
         const added = changes.flatMap((change) => [...change.addedNodes]);
         if (added.some((node) => /Can't display the analysis pane/.test(node.textContent ?? "")))

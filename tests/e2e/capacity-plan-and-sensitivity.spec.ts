@@ -4,7 +4,7 @@ import { expect, test } from "./support/test.ts";
 
 test("a capacity plan explains each instance count and applies in one undo step", async ({ page }) => {
   await openTemplate(page);
-  // The design can't handle 3× peak load.
+  // Raise the load to 3× peak, which the design can't handle.
   await loadSlider(page).press("PageUp");
   await openPage(page, "Capacity");
   await page.getByRole("button", { name: "Plan capacity" }).click();
@@ -50,7 +50,7 @@ test("a range gives metrics an interval, and the top assumption links to its fie
   const editor = page.getByRole("dialog", { name: "Range for capacity per instance" });
   const low = editor.getByRole("textbox", { name: "Low" });
   await expect(low).toBeFocused();
-  // The most likely value is 16,000.
+  // The low end of the range can't exceed the setting's value of 16,000.
   await low.fill("18000");
   await low.press("Enter");
   await expect(low).toHaveAccessibleDescription(/^Must be at most 16,000\.$/u);

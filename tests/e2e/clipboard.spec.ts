@@ -63,7 +63,7 @@ test("pasted plain text becomes a text item or a note at the pointer", async ({ 
     const note = page.getByRole("group", { name: /^Note: \{ web \}/ });
     await expect(note).toBeVisible();
     expect((await boxOf(note)).y).toBeGreaterThan(y + height);
-    // A note can't be the source of a connection.
+    // The "-" key starts a connection, which a note can't have.
     await page.keyboard.press("-");
     await expect(page.getByText("Select a component first.")).toBeVisible();
   });

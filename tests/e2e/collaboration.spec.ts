@@ -51,7 +51,7 @@ test("two users edit one design from separate browsers", async ({ page: firstTab
 
   await test.step("participants see each other's pointer, selection, and viewport", async () => {
     await componentNode(ben, "Redirect API").click();
-    // A pointer move right after joining can be missed, and only the next move sends a position.
+    // Retry the hover. A pointer move right after joining can be missed, and only the next move sends a position.
     await expect(async () => {
       await componentNode(ben, "Redirect API").hover();
       await expect(ada.locator("[data-pointer]")).toHaveText("Ben", { timeout: 2000 });
@@ -167,7 +167,7 @@ for (const [where, name] of [
     await setAccess(page, name, "Can edit");
     await expect(interviewer.getByRole("toolbar", { name: "Tools" })).toBeVisible();
     await quickAdd(interviewer, "API -> Ledger");
-    // The new component may be outside the candidate's viewport.
+    // Look for the component's link, because the component itself may be outside the candidate's viewport.
     await expect(page.getByRole("link", { name: /^Ledger, / })).toBeAttached(longTimeout);
     await setAccess(page, name, "Can point");
     await expect(interviewer.getByRole("toolbar", { name: "Tools" })).toHaveCount(0);

@@ -7,7 +7,6 @@ import { openTemplate, savedIndicator, storedDesign } from "./support/editor.ts"
 import { createRandom, type KillableBrowser, launchKillableBrowser, sleep } from "./support/killable-browser.ts";
 import { expect, test } from "./support/test.ts";
 
-// The slow test suite (`npm run prove`) kills the browser 10 times.
 const kills = bySize({ small: 1, full: 10 });
 const seed = 20_261_222;
 /** A crash can lose 500 ms of typing: the max save debounce (400 ms) plus a typical save (100 ms). */
@@ -36,11 +35,11 @@ test("killing the browser while a note is being typed loses at most the last 500
       await browser.page.keyboard.press("n");
       await browser.page.keyboard.press("Enter");
       await expect(browser.page.getByLabel("Edit note")).toBeFocused();
-      // The first character identifies each note.
+      // Start each note with a distinct digit so that it can be found after the restart.
       const prefix = `${"0123456789"[kill - 1]}. `;
       const typing = typeUntilKilled(browser.page, prefix, random);
       await sleep(1_000 + random() * 2_000);
-      // Saves take longer on a busy machine, so the allowance scales with the slowest observed save.
+      // Saves take longer on a busy machine, so the allowed loss of typing grows with the slowest observed save.
       const allowedMs = maxDebounceMs + Math.max(typicalSaveMs, 2 * browser.longestSaveMs());
       const killedAtMs = Date.now();
       await browser.kill();

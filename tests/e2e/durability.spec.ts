@@ -16,9 +16,10 @@ import {
 import { createRandom, type KillableBrowser, launchKillableBrowser, sleep } from "./support/killable-browser.ts";
 import { expect, test } from "./support/test.ts";
 
-// A page gets no event when its browser is killed. `npm run prove` runs more kills. In rare cases, the browser treats a
-// torn write as corruption on its second restart and deletes the whole database. This test simulates that by repeatedly
-// deleting the database itself.
+// Checks that saved designs survive killing the browser, which gives the page no warning. `npm run prove` runs more
+// kills.
+// In rare cases, the browser treats a torn write as corruption on its second restart and deletes the whole database.
+// The test simulates that by repeatedly deleting the database.
 const kills = bySize({ small: 6, full: 40 });
 const seed = 20_261_121;
 const maxSaveWaitMs = 3_000;
@@ -45,7 +46,7 @@ test("edits shown as saved survive killing the browser at any time", async ({ la
 
     for (let kill = 1; kill <= kills; kill += 1) {
       const lifetimeMs = 40 + random() * 1_400;
-      // Every second kill happens during a save, if one starts in time.
+      // Every other kill is timed to happen during a save, if one starts in time.
       const [killTiming] = await Promise.all([
         killLater(instance, lifetimeMs, kill % 2 === 0 ? random() * 12 : null),
         editUntilKilled(instance.page, issued, random).then((last) => {
@@ -69,7 +70,7 @@ test("edits shown as saved survive killing the browser at any time", async ({ la
       await expectConsistentRecords(instance.page);
       const designs = await storedDesigns(instance.page);
       expect(designs.filter(({ name }) => !name.startsWith("Edit "))).toEqual(otherDesigns);
-      // The recovered edit is the baseline for the next iteration.
+      // The recovered edit must also survive the next kill.
       acknowledged = recoveredEdit;
       issued = Math.max(issued, recoveredEdit);
     }

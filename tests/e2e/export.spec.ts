@@ -52,7 +52,7 @@ test("PNG export offers two sizes and two themes, and reopens as the design", { 
   expect(png1x.name).toBe(`${title}.png`);
   expect(png1x.bytes.includes("plimsoll-design")).toBe(true);
 
-  // The image embeds the design, so it reopens as one.
+  // The PNG embeds the design, so dropping it opens an editable design.
   const url = page.url();
   await dropFile(page, png1x.name, png1x.bytes);
   await expect(page).not.toHaveURL(url);
@@ -63,7 +63,7 @@ test("exported images can be copied and use the bundled font", async ({ page, co
   await openTemplate(page, title);
 
   await test.step("a PNG and an SVG render text in the same font", async () => {
-    // The two exports match only after the metrics are computed.
+    // Wait for the metrics so that both exports have the same content.
     await expect(componentNode(page, "Read balancer")).toHaveAccessibleName(/p99/);
     const image = await exportFile(page, "Export as PNG");
     const svgText = (await exportFile(page, "Export as SVG")).bytes.toString("utf8");

@@ -96,7 +96,6 @@ test("a dragged component stays under the pointer", async ({ page }) => {
       }
     }
 
-    // Both selected components move by the same offset.
     await page.keyboard.press("Control+a");
     const [client, service] = [await positionOf(page, "Client"), await positionOf(page, "Service")];
     await drag(page, componentNode(page, "Service"), { by: { x: 0, y: 90 }, steps: 1 });

@@ -48,7 +48,6 @@ test("Ctrl+G, R groups three components in a region, and ungrouping moves nothin
   await expect(page.getByRole("group", { name: /^EU, region with 3 components/ })).toBeVisible();
   expect(await relativePositions()).toEqual(before);
 
-  // Dragging a component out of the region removes it from the region.
   await drag(page, componentNode(page, "Web"), { by: { x: 0, y: -180 } });
   await expect(page.getByRole("group", { name: /^EU, region with 2 components/ })).toBeVisible();
   await page.keyboard.press("Control+z");
@@ -78,7 +77,6 @@ test("Ctrl+G, R groups three components in a region, and ungrouping moves nothin
   await expect(page.getByRole("button", { name: "Undo: Resize eu-west to fit" })).toBeVisible();
   expect(await relativePositions()).toEqual(before);
 
-  // A highlight color can be copied from one component to another.
   await componentNode(page, "API").click();
   await runCommand(page, "highlight in violet");
   await page.keyboard.press("Control+Alt+c");

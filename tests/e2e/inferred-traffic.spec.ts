@@ -78,7 +78,7 @@ test("only writes reach the payment provider of a web shop, and two clicks chang
   });
 
   await test.step("confirm every guess and count in the Assumptions list", async () => {
-    // At this rate, every request would overload the payment provider.
+    // At this rate, the payment provider would be overloaded if every request called it.
     await (await openTab(page, "Traffic"))
       .getByRole("textbox", { name: /^Rate of/ })
       .first()

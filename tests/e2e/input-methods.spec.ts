@@ -15,7 +15,7 @@ test.use({
 });
 test.describe.configure({ timeout: 240_000 });
 
-/** At small size, each input method draws a different design. */
+/** The quick test run samples the designs. Each input method starts at its own offset, so it draws a different one. */
 const designsFrom = (first: number) =>
   sampleOf([...interviewDesigns.slice(first), ...interviewDesigns.slice(0, first)], 3);
 

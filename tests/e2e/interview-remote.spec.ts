@@ -15,7 +15,7 @@ import { waitForScores } from "./support/interview-review.ts";
 import { collectPageErrors, expect, test } from "./support/test.ts";
 
 test.describe.configure({ timeout: 240_000 });
-// The browser logs every request that fails because it's offline or the room is closed.
+// Allow console errors for requests that fail because the browser is offline or the room is closed.
 test.use({ expectedFaults: /^console: Failed to load resource.*\/rooms\/[\w-]+\)$/ });
 
 const secret = "Sketches before asking";

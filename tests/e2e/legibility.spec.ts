@@ -124,7 +124,7 @@ test("names and metrics are legible and not truncated at any zoom", async ({ pag
 
 /** Returns the smallest font size among three component names, in pixels. */
 async function measureNameSize(page: Page): Promise<number> {
-  // A closing dialog still captures keystrokes.
+  // Wait for dialogs to close, because a closing dialog still captures keystrokes.
   await expect(page.getByRole("dialog")).toHaveCount(0);
   await page.keyboard.press("Shift+1");
   await settledBoxOf(componentNode(page, "Booking API"));

@@ -35,7 +35,7 @@ test("a design shows no metrics until its client has a rate, which takes five ke
 
 test("the = key toggles metrics without moving components, and the choice is saved per design", async ({ page }) => {
   await openTicketBooking(page);
-  // If no rate is set, the key opens the rate prompt.
+  // The design has no request rate yet, so "=" prompts for one.
   await page.keyboard.press("=");
   const ratePrompt = page.getByRole("textbox", { name: "Requests per second" });
   await expect(ratePrompt).toBeFocused();

@@ -3,7 +3,7 @@ import { root } from "../../scripts/lib/processes.mjs";
 import { provideBrowser } from "../support/browser.mjs";
 import { findFreePort } from "../support/free-port.mjs";
 
-// Each worker reloads this file and inherits the first load's choices through environment variables.
+// Each Playwright worker reloads this file. Environment variables make them all use the same browser and port.
 process.env.PLIMSOLL_CHROMIUM = await memoizeInEnv("PLIMSOLL_CHROMIUM_PROVED", provideBrowser);
 const port = await memoizeInEnv("PLIMSOLL_E2E_PORT", async () => String(await findFreePort()));
 
@@ -26,7 +26,7 @@ export default defineConfig({
   outputDir: "../../test-results",
   fullyParallel: true,
   forbidOnly: true,
-  // On a shared machine, a page can stall for seconds. The summary lists every test that needed a retry.
+  // Retry once, because a page can stall for seconds on a shared machine. The summary lists every retried test.
   retries: 1,
   workers: 2,
   timeout: 60_000,

@@ -62,7 +62,7 @@ test("typing renames the selection, typing an amount changes its settings, and n
   await page.keyboard.type("Booking DB");
   await page.keyboard.press("Enter");
   await expect(componentNode(page, "Booking DB")).toBeFocused();
-  // Alone, X starts a what-if and V selects a tool. Two characters in a row count as text.
+  // X and V are shortcuts (start a what-if, select a tool), but typing two characters in a row enters text instead.
   await componentNode(page, "API").click();
   await page.keyboard.type("x4");
   await page.keyboard.press("Enter");

@@ -78,7 +78,7 @@ test("the command palette ranks the expected result first for standard terms and
       const rank = results[index]?.findIndex((result) => result.id === id);
       return rank === 0 ? [] : [{ id, rank }];
     });
-    // The metrics toggle had the same label as the estimates page, so it ranks second.
+    // The metrics toggle ranks second for its old label, because the estimates page had the same one.
     expect.soft(misses).toEqual([{ id: "figures", rank: 1 }]);
   });
 

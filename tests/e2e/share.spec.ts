@@ -109,7 +109,7 @@ test("the print view matches the HTML report and prints as text", { tag: "@prove
   await file.setContent(bytes.toString());
   expect(stripWhitespace(printText)).toBe(stripWhitespace(await reportText(file.getByRole("main"))));
   await file.close();
-  // Without a full page load, the app would revert the URL before the reload.
+  // Go through about:blank to force a full page load. Otherwise, the app would revert the URL change.
   const url = `${page.url()}/report`;
   await page.goto("about:blank");
   await page.goto(url);

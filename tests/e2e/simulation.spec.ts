@@ -17,7 +17,7 @@ import { expect, test } from "./support/test.ts";
 
 /** At 2,000 req/s, this template simulates quickly. */
 const template = "Three-tier web application in two zones";
-/** Simulations compete for CPU with other tests. */
+/** The timeout is long because simulations compete for CPU with other tests. */
 const longTimeout = { timeout: 45_000 };
 
 function panel(page: Page): Locator {
@@ -118,7 +118,8 @@ test("the browser and the CLI produce identical simulation results", async ({ pa
   expect(status).toBe(0);
   const inBrowser: Readonly<Record<string, unknown>> = JSON.parse(bytes.toString());
   const inNode: Readonly<Record<string, unknown>> = JSON.parse(stdout);
-  // The event rate depends on the wall clock, and the analytic comparison depends on the JavaScript engine's Math.log.
+  // Ignore two fields that can differ: the event rate depends on the wall clock, and the analytic comparison depends on
+  // the JavaScript engine's Math.log.
   const { eventsPerSecond: _browser, comparison: _browserComparison, ...actual } = inBrowser;
   const { eventsPerSecond: _node, comparison: _nodeComparison, ...expected } = inNode;
   expect(actual["events"]).toBeGreaterThan(100_000);

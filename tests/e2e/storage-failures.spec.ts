@@ -16,7 +16,7 @@ test("if storage is full, the editor warns about unsaved edits, preserves saved 
 }) => {
   await page.goto("/");
   const session = await context.newCDPSession(page);
-  // The browser ignores an origin without a trailing slash, and rechecks the quota only when space runs low.
+  // The quota override needs an origin with a trailing slash. The browser rechecks the quota only when space runs low.
   const origin = new URL("/", baseURL).href;
   await session.send("Storage.overrideQuotaForOrigin", { origin, quotaSize: 80_000 });
   await openTemplate(page);

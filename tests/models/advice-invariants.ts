@@ -34,7 +34,10 @@ export interface Tally {
   bottlenecks: number;
 }
 
-/** Describes each invariant that the advice violates. Checking fixes takes ten times as long as the rest. */
+/**
+ * Describes each invariant that the verdict, bottleneck, or suggested fixes violate. Checking fixes takes ten times as
+ * long as the rest.
+ */
 export function findAdviceViolations(testCase: AdviceCase, tally: Tally, withFixes: boolean): readonly string[] {
   const state = stateOf(testCase, withFixes);
   if (state === null) return [];
@@ -69,13 +72,16 @@ function stateOf(
 
 const fastOptions = { mayBePending: true, pathsOf: [] };
 
-/** Solves the whole design as the UI does, instead of the subset that the advice uses. */
+/** Solves the whole design as the UI does. The code that generates advice solves only part of it. */
 function reportOn(design: Design, load: number): AnalysisReport | null {
   const prepared = prepareAnalysis(design, catalog);
   return prepared.ok ? reportAt(prepared.value, load, fastOptions) : null;
 }
 
-/** Checks SLO verdicts against raw rates and component states, independently of the verdict's own metric. */
+/**
+ * Finds SLOs that are wrongly reported as met, judging by raw rates and component saturation instead of the SLO's own
+ * metric.
+ */
 function findFalsePasses({ design, report }: SolvedState, tally: Tally): readonly string[] {
   const rejectsByDesign = [...design.nodes.values()].some(({ kind }) =>
     catalog
@@ -148,15 +154,16 @@ function findWrongBottlenecks(state: SolvedState, tally: Tally): readonly string
 }
 
 /**
- * Returns whether 100× the capacity for this component alone raises the max throughput of the design or the component.
- * It doesn't count if the component's threads only block longer on a callee. Returns null if this can't be tested.
+ * Returns true if giving only this component 100× the capacity raises the max throughput of the design or the
+ * component. A gain doesn't count if the component's threads just block longer on a callee. Returns null if this can't
+ * be tested.
  */
 export function helpsToScale({ design, report }: SolvedState, id: string): boolean | null {
   const node = design.nodes.get(id);
   const serving = catalog.get(node?.kind ?? "")?.serving(node?.settings ?? {});
   if (node === undefined || serving == null) return null;
   const factor = 100;
-  // Raise the other limits too, including defaults, because one of them may be reached at the same load.
+  // Also scale the component's rate limits, including defaults, because one may be reached at the same load.
   const limits = Object.entries(catalog.get(node.kind)?.resolve(node.settings ?? {}) ?? {}).flatMap(([name, limit]) =>
     /^(?:rateLimitPerSecond|messagesPerConnectionPerSecond)$/.test(name) && typeof limit === "number"
       ? [[name, limit * factor]]

@@ -2,9 +2,7 @@ import { client, type DesignText, serves } from "./design-reports.ts";
 
 const content = { ...serves(0.01, 8), keys: 10_000, memoryBytes: 1000, objectBytes: 1, skew: 0.8 };
 
-/**
- * Together with `retriedDesign`, uses every feature that has its own metric, so their reports cover all numeric fields.
- */
+/** This design and `retriedDesign` use every feature that has a metric, so their reports cover all numeric fields. */
 export const allFeaturesDesign: DesignText = {
   nodes: [
     client,
@@ -63,7 +61,8 @@ export const allFeaturesDesign: DesignText = {
 };
 
 /**
- * Has a retry storm before any component saturates. It's a separate design because the search for the onset is slow.
+ * A design that has a retry storm before any component saturates. It's separate because finding the load that starts
+ * the storm is slow.
  */
 export const retriedDesign: DesignText = {
   nodes: [client, ["batch", "service", serves(0.001)], ["flaky", "service", serves(10)]],

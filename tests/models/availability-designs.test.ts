@@ -13,9 +13,9 @@ function designText(nodes: readonly NodeText[], edges: readonly EdgeText[], jour
   };
 }
 
-/** 1% unavailability. */
+/** A component that's down 1% of the time. */
 const twoNines = { mtbfHours: 99, mttrMinutes: 60 };
-/** 0.1% unavailability. */
+/** A component that's down 0.1% of the time. */
 const threeNines = { mtbfHours: 999, mttrMinutes: 60 };
 
 describe("design availability, compared with manual calculations", () => {
@@ -92,7 +92,7 @@ describe("design availability, compared with manual calculations", () => {
     const zoneUnavailability = 1 - 0.99 * 0.999;
     expect(1 - journey("j0").availability).toBeCloseTo(zoneUnavailability * zoneUnavailability, 14);
     expect(journey("j0").cutSets.map(({ nodes }) => nodes.join())).toEqual(["a,b", "z2,a", "z1,b", "z1,z2"]);
-    // Both journeys need zone 1, c, and either a or b in zone 2.
+    // For both journeys to work, zone 1 and c must be up, and so must either a, or b and its zone 2.
     const both = 0.999 * 0.99 * (1 - 0.01 * zoneUnavailability);
     expect(report.outages.availability).toBeCloseTo(both, 13);
     expect(report.outages.singlePoints).toEqual(["z1", "c"]);
@@ -298,7 +298,8 @@ describe("design availability, compared with manual calculations", () => {
     const minutes = slow.downtimeMinutesPerYear - zoneUnavailability * zoneUnavailability * 525_960;
     expect(minutes).toBeGreaterThan(failuresPerYear * (60 / 61) * 0.98);
     expect(minutes).toBeLessThan(failuresPerYear);
-    // A local standby has the same failover time, and the replica accepts no writes in the meantime.
+    // A local standby doesn't reduce the downtime: it takes as long to fail over, and the replica accepts no writes
+    // meanwhile.
     const both = reportOf(text(1, 60_000)).journey();
     expect(both.downtimeMinutesPerYear).toBeGreaterThan(failuresPerYear * (60 / 61) * 0.98);
   });

@@ -19,7 +19,9 @@ function failuresOf(structure: StructureFunction, down: readonly number[]): Syst
   return result.value;
 }
 
-/** The most links for which the round-based structure fits in the decision diagram. */
+/**
+ * The max link count for the round-by-round reachability function. With more, its binary decision diagram is too large.
+ */
 const linksForRounds = 24;
 
 describe("system availability, compared with tables and enumeration", () => {

@@ -34,7 +34,7 @@ interface Entry {
   expiresAt: number;
 }
 
-/** Simulates one cache per key. LFU caches the lowest key numbers, which are the most popular. */
+/** A cache that tracks individual keys. With LFU, it stores the lowest key numbers, which are the most popular. */
 class SimulatedCache {
   private readonly entries = new Map<number, Entry>();
   /** The cached keys, unordered, for random eviction. `keyIndexes` maps each key to its index. */

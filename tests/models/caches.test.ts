@@ -71,7 +71,7 @@ describe("hit ratio with a TTL", () => {
     const configured = cacheOf(chain([{ ...content, readsPerSecond: 1000 }]));
     expect(solved.hitRatio).toBe(configured.hitRatio);
     expect(solved.weighedReadsPerSecond).toBeCloseTo(1000, 9);
-    // Σ p·λD / (1 + λD), with 500 reads in total per TTL.
+    // The hit ratio is Σ p·λD / (1 + λD). A key with popularity p gets λD = 500p reads per TTL.
     const weights = Array.from({ length: 1000 }, (_, rank) => (rank + 1) ** -0.9);
     const total = weights.reduce((sum, weight) => sum + weight, 0);
     const expected = weights.reduce((sum, weight) => {
@@ -107,7 +107,7 @@ describe("chained caches", () => {
     const [first, second] = [cacheOf(text), cacheOf(text, "cache-2")];
     expect(second.behind).toEqual(["cache-1"]);
     expect(second.readsPerSecond).toBeCloseTo(first.missPerSecond, 8);
-    // Alone, the second cache would hit 43.666% of requests. Together, they can't beat one cache of their combined
+    // Alone, the second cache would hit 43.666% of requests. The two caches together can't beat one of their combined
     // size.
     expect(second.hitRatio).toBeLessThan(0.37);
     const combined = 1 - (1 - first.hitRatio) * (1 - second.hitRatio);

@@ -4,7 +4,7 @@ import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import { fullReportAt } from "#src/core/metrics/full-report.ts";
 import { findReportViolations, hasConverged, sequentialViolations } from "./report-invariants.ts";
 
-/** Load levels to solve, as multiples of the max load, or of 1 if the load is unlimited. */
+/** Load levels to solve, as multiples of the design's max load. If it has no max, they're multiples of peak load. */
 const loadFactors = [0.5, 0.95, 1.4];
 
 /**
@@ -24,7 +24,7 @@ export function findDesignViolations(file: string): readonly string[] | null {
   );
   const [light, heavy] = reports;
   if (light === undefined || heavy === undefined) throw new Error("Expected at least two load levels");
-  // A report that didn't converge is flagged and exempt from the invariants between metrics.
+  // Invariants that relate metrics to each other apply only if the solver converged.
   const isHeld = hasConverged(light) && hasConverged(heavy);
   if (isHeld && !/queueLimit|maxInstances|patienceMs|timeoutMs|hedgeAfterMs|rateLimitPerSecond/.test(file)) {
     light.nodes.forEach((node, index) => {
@@ -32,7 +32,8 @@ export function findDesignViolations(file: string): readonly string[] | null {
       if (later < node.utilization - 1e-9)
         violations.push(`${node.id}: utilization falls from ${node.utilization} to ${later}`);
     });
-    // Some component types make parallel calls or reject requests without any setting.
+    // Check the compiled model, because some component types make parallel calls or reject requests without any
+    // setting.
     const programs = JSON.stringify(prepared.value.compiled.model.routines);
     if (!/"op":"(parallel|fallback|reject|limit)"/.test(programs))
       violations.push(...[light, heavy].flatMap((report) => report.journeys.flatMap(sequentialViolations)));
@@ -46,12 +47,12 @@ export function findDesignViolations(file: string): readonly string[] | null {
 }
 
 /**
- * Compares two solutions. Strings must be equal, and numbers may differ by the rounding of sums cached from earlier
- * loads. A CLI test checks that fresh runs are byte-identical.
+ * Lists the differences between two reports. Numbers may differ by rounding error, because the solver reuses sums from
+ * earlier loads. A CLI test checks that fresh runs are byte-identical.
  */
 function differences(first: unknown, second: unknown, path: string): readonly string[] {
   if (typeof first === "number" && typeof second === "number") {
-    // Tail probabilities are inverted to about 1e-9, so smaller differences are rounding error.
+    // Tail probabilities are computed to about 1e-9, so smaller differences are rounding error.
     const isSame = Math.abs(first - second) <= 1e-8 * Math.max(Math.abs(first), Math.abs(second)) + 1e-12;
     return isSame ? [] : [`nondeterministic result: ${path} is ${first}, then ${second}`];
   }

@@ -70,7 +70,7 @@ describe("contention with a fixed number of users", () => {
   ])("agrees with the simulator for %s", (_, design) => {
     const { journey, report } = reportOf(design);
     const run = simulated(design, 60, { warmUpSeconds: 10 });
-    // The solver reports a typical error of 10%.
+    // The tolerance is the 10% typical error that the solver reports.
     expectNear(journey().latencyMs.mean, run.journey().latencyMs.mean.value, 0.1);
     expect(report.warnings.join()).not.toMatch(/Throughput didn't converge/);
   });

@@ -63,8 +63,8 @@ describe("a cache with a configured hit ratio", () => {
     const { ratios, keys } = simulateCache(effect);
     const emptied = emptiedAtMs / intervalMs;
     const firstColdInterval = emptied + ("forMs" in effect ? 1 : 0);
-    // Three standard deviations are 0.01 for the 20,000 reads before and after (more if misses cluster), and 0.034 for
-    // the first 2,000.
+    // The tolerances are about three standard deviations. That's 0.01 for the 20,000 reads before and after the flush
+    // (more if misses cluster), and 0.034 for the first 2,000 reads on the empty cache.
     expect(Math.abs(mean(ratios.slice(0, emptied)) - 0.75)).toBeLessThan(0.012);
     expect(Math.abs((ratios[firstColdInterval] ?? 0) - expectedColdHitRatio(keys))).toBeLessThan(0.034);
     expect(expectedColdHitRatio(keys)).toBeLessThan(0.5);

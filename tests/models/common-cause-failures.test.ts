@@ -5,9 +5,9 @@ import { explainMetric } from "#src/core/metrics/definitions/explain-metric.ts";
 import { client, type DesignText, designOf, type NodeText, reportOf } from "./design-reports.ts";
 import { expectNear } from "./simulation-helpers.ts";
 
-/** 0.1% unavailability, a tenth of which is shared with its replicas. */
+/** A machine that's down 0.1% of the time. A tenth of its failures also take down its replicas. */
 const machine = { mtbfHours: 999, mttrMinutes: 60, commonCauseShare: 0.1 };
-/** For a data store, 99.9% would be interpreted as an SLA. */
+/** Data stores use 99% availability, because 99.9% would be interpreted as an SLA. */
 const unreliable = { ...machine, mtbfHours: 99 };
 const commonCause = 1 / (9990 + 1);
 const independent = (0.001 - commonCause) / (1 - commonCause);

@@ -17,7 +17,8 @@ const failing = (effect: object): DesignText => ({
 
 describe("a circuit breaker that counts consecutive failures", () => {
   it("stays closed for the 62 calls that five consecutive failures take on average if half of the calls fail", () => {
-    // It then stays open for two cycles on average, each with 20 rejected calls and one probe.
+    // After those 62 calls, the breaker stays open for two periods on average, each with 20 rejected calls and one
+    // probe.
     const passed = (100 * (62 + 2)) / (62 + 2 * 21);
     const text = failing({ amount: 0.5 });
     expectNear(reportOf(text, { scenario: "s" }).node("api").arrivalsPerSecond, passed, 1e-3);

@@ -57,7 +57,7 @@ describe("a dead-letter queue", () => {
       ["dead", 12.5],
       ["looks", 12.5],
     ] as const) {
-      // Deliveries of one message are correlated, so allow four deviations of twice the Poisson size.
+      // Allow four standard deviations. Redeliveries are correlated, so assume twice the Poisson standard deviation.
       expect(Math.abs((arrivals.get(id) ?? 0) - expected), id).toBeLessThan(8 * Math.sqrt(expected / seconds));
     }
   });

@@ -7,7 +7,7 @@ import { prepareModel } from "#src/core/engine/solve/prepare-model.ts";
 import { findMaxLoad } from "#src/core/engine/solve/saturation-loads.ts";
 import { solveModel } from "#src/core/engine/solve/solve-model.ts";
 
-/** Not a power of two, so that rounding errors don't cancel. */
+/** The factor for changing the time unit. It isn't a power of two, which would hide rounding errors. */
 const timeFactor = 3.7;
 /** Fixed-point iterations stop at a relative change of 1e-9. */
 const relativeTolerance = 1e-5;
@@ -40,8 +40,9 @@ export function findInvariantViolations(file: string): readonly string[] | null 
   )
     return [];
   const violations = [...timeUnitViolations(model, solution), ...idleViolations(model, limit * 1e-9)];
-  // Compare only unconstrained flows: if more traffic gets through, downstream and blocked upstream components can
-  // queue longer. The listed component types have a built-in limit, circuit breaker, or blocking I/O.
+  // Skip the extra-server check if anything limits traffic. An extra server would let more through, which can lengthen
+  // queues downstream and at blocked callers. The listed component types have a built-in limit, circuit breaker, or
+  // blocking I/O.
   if (
     !/queueLimit|patienceMs|contention|coherency|timeoutMs|hedgeAfterMs|rateLimit|connectionPool|circuitBreaker|holdsWorker|rate-limiter|websocket-gateway|circuit-breaker|serverless-function/.test(
       file,
@@ -134,7 +135,8 @@ function extraServerViolations(model: AnalysisModel, before: Solution): readonly
     const maxWait = (station.meanWaitMs ?? 0) * (1 + relativeTolerance) + negligibleWait * station.meanServiceMs;
     const waitIn = ({ stations }: Solution) => stations[index]?.meanWaitMs ?? Number.NaN;
     if (station.saturated || waitIn(after) <= maxWait) return [];
-    // More upstream servers smooth arrivals less, which can add queueing here. Adding a server only here must help.
+    // Extra servers upstream can make arrivals burstier and add queueing here, so retry with an extra server at only
+    // this station.
     const wait = waitIn(solveWithExtraServer((other) => other === index));
     const name = model.nodeIds[model.stations[index]?.node ?? -1];
     return unless(

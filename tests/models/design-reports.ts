@@ -122,7 +122,6 @@ export function named<Item extends { readonly id: string }>(items: readonly Item
   return item;
 }
 
-/** Returns the value, or throws if it's null. */
 export function present(value: number | null): number {
   if (value === null) throw new Error("Expected a number, but got null");
   return value;

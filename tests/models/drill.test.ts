@@ -86,7 +86,7 @@ test("the drill for all instances reports 270,000 failed requests in 30 minutes 
 test("outages are ranked by failed requests", () => {
   const { context, found: results } = analyzeOutages(shop);
   const order = rankOutages(context.design, results).map(({ consequence: { loss } }) => `${loss.scope} ${loss.target}`);
-  // Full outages of 1 hour, 30 minutes, and 15 s come before the one that users don't notice.
+  // Outages of 1 hour, 30 minutes, and 15 s rank in that order, above the failure that users don't notice.
   expect(order.indexOf("part db")).toBeLessThan(order.indexOf("part api"));
   expect(order.indexOf("part api")).toBeLessThan(order.indexOf("instance db"));
   expect(order.indexOf("instance db")).toBeLessThan(order.indexOf("instance lb"));

@@ -118,7 +118,7 @@ test.each(templates.filter(({ id }) => ["image-upload", "queue-backlog"].include
         9,
       );
       for (const { id, arrivalsPerSecond } of before.values()) {
-        // The retry rate varies with latency.
+        // Allow 1% less traffic, because the retry rate varies with latency.
         if (id !== experiment.node)
           expect
             .soft(after.get(id)?.arrivalsPerSecond, `${experiment.optimization} ${id}`)

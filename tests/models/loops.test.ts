@@ -274,7 +274,8 @@ describe("an unbounded loop", () => {
       ratePerSecond: 0.1,
     };
     const { report, node } = reportOf(text);
-    // Service n gets 2^(n − 2) calls on the way forward, and the first gets one back from each of them.
+    // Per request, service n gets 2^(n − 2) calls from earlier services. Each of those calls also calls back to the
+    // first service.
     expectNear(node("l").arrivalsPerSecond, 0.1 * 2 ** 10);
     expectNear(node("a").arrivalsPerSecond, 0.1 * 2 ** 11);
     const [risk] = topFindings(report.risks);

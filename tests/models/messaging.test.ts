@@ -124,7 +124,7 @@ describe("batches", () => {
   });
 
   it("match the closed-form fill at high and low arrival rates", () => {
-    // At a high rate, B messages arrive in (B − 1)/λ, and the average message waits half of that.
+    // At a high rate λ, a batch of B messages fills in (B − 1)/λ, and the average message waits half of that.
     expect(batchFill(11, 1000, 10)).toMatchObject({
       meanItems: expect.closeTo(11, 9),
       meanItemWaitMs: expect.closeTo(0.5, 9),

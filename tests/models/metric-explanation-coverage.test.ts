@@ -48,7 +48,7 @@ const nonMetrics = {
 const inputs: ReadonlySet<string> = new Set(Object.keys(nonMetrics));
 
 /**
- * Paths that never count as metrics. A risk's evidence repeats report metrics, its weight only sorts risks, and the
+ * Report fields that aren't metrics. A risk's evidence repeats other metrics, and its weight is only for sorting. The
  * typical error is part of every explanation.
  */
 const ignoredPaths = [/^risks\[\]\.(evidence\.|budgetShare$|fix\.)/, /(^|\.)exactness\.typicalErrorPercent$/];
@@ -181,7 +181,7 @@ describe("metric explanation coverage", () => {
       );
       const { refusedShare = 0, rejectedPerSecond = 0 } = breakerEdge?.circuitBreaker ?? {};
       expect(refusedShare).toBeGreaterThan(0);
-      // There are 0.5 calls per call to the cache, with three attempts each.
+      // The circuit breaker's connection gets half as many calls as the cache, with three attempts each.
       const calls = 0.5 * (cacheEdge?.callsPerSecond ?? 0);
       expect(rejectedPerSecond / (calls * refusedShare * 3)).toBeCloseTo(1, 3);
     }

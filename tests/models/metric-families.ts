@@ -40,7 +40,7 @@ import { shardMetrics } from "#src/core/metrics/definitions/shard-metrics.ts";
 import { shardingMetrics } from "#src/core/metrics/definitions/sharding-metrics.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 
-/** A metric definition, the report row that it reads, and the reference that requests its explanation. */
+/** A metric's definition, the report row that has its value, and the reference used to look up its explanation. */
 export interface BoundMetric {
   readonly reference: MetricReference;
   readonly metric: DisplayMetric<never>;
@@ -49,7 +49,9 @@ export interface BoundMetric {
 
 type MetricDefinitions = Readonly<Record<string, DisplayMetric<never>>>;
 
-/** Binds every metric of one family to one row. `rest` contains the reference fields that identify the row. */
+/**
+ * Pairs each of the metric definitions with one report row. `rest` contains the reference fields that identify the row.
+ */
 const bindMetrics = (
   of: MetricReference["of"],
   definitions: MetricDefinitions,
@@ -68,8 +70,8 @@ const { size: _ofConnections, ...linkMetrics } = edgeResourceMetrics;
 const { transmissionMs: _ofLinks, ...connectionMetrics } = edgeResourceMetrics;
 
 /**
- * Lists every metric of every family in a report. New metrics are included automatically, but a new family must be
- * added here.
+ * Lists every metric in a report. New metrics are included automatically, but a new table of definitions must be added
+ * here.
  */
 export function listReportMetrics(report: AnalysisReport): readonly BoundMetric[] {
   const { breakingLoads, journeys, nodes, edges, outages, cost, data } = report;

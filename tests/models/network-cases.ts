@@ -111,7 +111,7 @@ function closedCases(): readonly NetworkCase[] {
   ];
 }
 
-/** Networks with a closed and an open journey, or with two closed journeys. */
+/** Networks with two journeys: a closed workload, plus an open or a second closed workload. */
 function mixedCases(): readonly NetworkCase[] {
   const withOpenJourney = [5, 15, 30].map((ratePerSecond): NetworkCase => {
     const builder = new ModelBuilder();

@@ -49,8 +49,8 @@ describe("request priorities", () => {
     }
   });
 
-  // For exact cases, the tolerance covers simulation noise. The others had errors of up to 7%, and 16% for the lowest
-  // priority in a short, overloaded queue.
+  // If the model is exact, the tolerance covers only simulation noise. Approximate models had errors of up to 7%, or
+  // 16% for the lowest priority in a short, overloaded queue.
   it.each([
     ["M/M/4", priorityDesign(140, 140, serves(10, 4)), 0.08],
     ["M/D/1", priorityDesign(35, 35, { variability: 0 }), 0.08],

@@ -51,7 +51,7 @@ const settings = fc.record(
   { requiredKeys: ["concurrency", "serviceMs"] },
 );
 
-/** Queueing settings. Only the "waiting" style uses them, which keeps the other designs simple. */
+/** Queueing settings. Only designs of the "waiting" style get them, which keeps the others simple. */
 const waitingSettings = new Set(["instanceWeights", "discipline", "patienceMs", "contention", "coherency"]);
 
 /** Settings for cache contents, key distribution, and scatter-gather reads. */
@@ -160,9 +160,8 @@ const edgeSettings = fc.record({
 });
 
 /**
- * The feature that a design exercises. Combining parallel calls, blocking I/O, retries, and call loops nests
- * fixed-point iterations, which is too slow for thousands of runs, so each design has only one. Any design can have
- * queue limits.
+ * Selects the one feature that a design exercises. Combining parallel calls, blocking I/O, retries, and call loops
+ * would nest fixed-point iterations, which is too slow for thousands of runs. Any design can have queue limits.
  */
 const style = fc.oneof(
   { weight: 16, arbitrary: fc.constant("plain") },
@@ -227,7 +226,7 @@ export const randomDesign = randomDesignOf(
   [...catalog.values()].filter((kind) => !kind.isContainer && kind.role !== "source"),
 );
 
-/** Serializes a generated shape as a design file. */
+/** Converts the randomly generated values into a design file. */
 function serializeShape(generated: Shape, kinds: readonly ComponentKind[]): RandomDesign {
   const constructs = new Set<string>();
   const recordConstruct = (construct: string): void => {
@@ -251,7 +250,7 @@ function serializeShape(generated: Shape, kinds: readonly ComponentKind[]): Rand
     const applicable = Object.entries(candidates).filter(
       ([name, value]) =>
         minimums.has(name) &&
-        // Only some component types accept 0.
+        // Skip values below the setting's minimum, because only some component types accept 0.
         !(typeof value === "number" && value < (minimums.get(name) ?? 0)) &&
         (name !== "holdsWorkerWhileWaiting" || generated.style === "holding") &&
         (!waitingSettings.has(name) || generated.style === "waiting") &&

@@ -4,7 +4,7 @@ import { SystemFailures } from "#src/core/engine/reliability/system-failures.ts"
 import { enumerateSystemStates } from "./enumerate-system-states.ts";
 import { seededRandom } from "./seeded-random.ts";
 
-/** A system whose gates share components and other gates as inputs. */
+/** A random availability model made of logic gates. A component or gate can be an input to several gates. */
 interface RandomSystem {
   readonly structure: StructureFunction;
   readonly unavailability: readonly number[];

@@ -70,7 +70,7 @@ const label = fc.constantFrom(
 );
 const arrow = fc.constantFrom("->", "->", "->", "~>", "=>", "..>", "publishes to", "reads from");
 
-/** Generates well-formed sketches with both explicit and inferred values. */
+/** Generates valid text syntax in which some values are explicit and others are left to inference. */
 export const randomSketchText: fc.Arbitrary<string> = fc
   .array(fc.tuple(component, arrow, component, label), { minLength: 1, maxLength: 10 })
   .map((rows) => rows.map(([source, operator, target, text]) => `${source} ${operator} ${target}${text}`).join("\n"));

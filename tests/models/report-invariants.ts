@@ -7,7 +7,7 @@ function isClose(first: number, second: number, scale: number): boolean {
   return Math.abs(first - second) <= TOLERANCE * Math.max(Math.abs(scale), 1e-9);
 }
 
-/** Returns whether the flows have a steady state and every fixed-point iteration converged. */
+/** Returns true if the traffic has a steady state and every fixed-point iteration converged. */
 export function hasConverged(report: AnalysisReport): boolean {
   return report.isUnsolved !== true && !report.warnings.some((warning) => /didn't converge/.test(warning));
 }
@@ -49,7 +49,7 @@ export function findReportViolations(report: AnalysisReport): readonly string[] 
       ),
     ]),
     ...report.journeys.flatMap(journeyViolations),
-    // Rejected requests finish sooner, even with a fallback, so the bounds apply only if nothing is rejected.
+    // Check the throughput bounds only if nothing is rejected. Rejected requests finish sooner, even with a fallback.
     ...(hasConverged(report) && report.nodes.every(({ rejectedPerSecond }) => rejectedPerSecond === 0)
       ? report.journeys.flatMap(closedJourneyViolations)
       : []),

@@ -261,7 +261,8 @@ describe("risks", () => {
       };
       return risks(stored, "structure.single-point-of-failure")[0]?.budgetShare;
     });
-    // 99.9% is both the provider's SLA and the SLO. 99.8% counts as a measured value.
+    // A component availability of 99.9% is treated as the provider's SLA, and 99.8% as a measured value. The SLO is
+    // 99.9%.
     expect(budgetFractions[0]).toBeCloseTo(0.1, 9);
     expect(budgetFractions[1]).toBeCloseTo(2, 9);
   });

@@ -17,7 +17,6 @@ export function seededRandom(seed: number): () => number {
   return next;
 }
 
-/** Samples an exponential distribution. */
 export function exponential(random: () => number, mean: number): number {
   return -mean * Math.log1p(-random());
 }

@@ -79,8 +79,8 @@ test("rejects a range bound that isn't a valid value for the setting", () => {
   expect(errorsOf({ edge: { ranges: { networkMs: [-1, 4] } } })).toMatchObject([
     { path: "$.edges[0].ranges.networkMs[0]" },
   ]);
-  // The lowest capacity implies a service time above the configured latency. That's valid because sampling adjusts the
-  // latency with it.
+  // The range's lowest capacity implies a service time above the configured latency. That's valid, because sampling a
+  // capacity also adjusts the latency.
   const node = { settings: { capacityPerSecond: 1000, latencyMs: 16 }, ranges: { capacityPerSecond: [500, 2000] } };
   expect(errorsOf({ node })).toEqual([]);
 });

@@ -153,7 +153,7 @@ describe("a replicated partition", () => {
   });
 
   it("fails the key ranges that lose their quorum", () => {
-    // On a ring of six, two neighbors share two of the six ranges.
+    // On a ring of six instances, two failed neighbors are both replicas for two of the six key ranges.
     expectErrorRate(design("wide-column-store", quorum, { operation: "write" }, 2), 2 / 6);
     const writeAll = { ...quorum, writeQuorum: 3, readQuorum: 1 };
     expectErrorRate(design("wide-column-store", writeAll, { operation: "write" }), 3 / 6);

@@ -231,7 +231,8 @@ it("gives the same results for settings as for the same topology drawn component
       expectNear(bySettings.report.cost.monthlyTotal, explicit.report.cost.monthlyTotal);
       for (const id of ["read", "write"]) {
         const [actual, expected] = [bySettings.journey(id), explicit.journey(id)];
-        // A synchronous write waits for the slowest replica of its own shard; one station mixes the replicas of all shards.
+        // Allow 5% for synchronous writes. They wait for their own shard's slowest replica, but the single-node form
+        // models the replicas of all shards as one station.
         const isMixed = id === "write" && settings.replication === "synchronous";
         expectNear(actual.latencyMs.mean, expected.latencyMs.mean, isMixed ? 0.05 : 1e-4);
         expectNear(actual.latencyMs.p99, expected.latencyMs.p99, isMixed ? 0.05 : 0.005);

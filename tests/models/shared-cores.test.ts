@@ -35,8 +35,8 @@ describe("fractional CPU limit", () => {
 
 describe("components that share a machine's cores", () => {
   /**
-   * Has enough threads that requests queue only for cores. The API uses a core for all of its 2 ms, and the database
-   * for half of its 6 ms.
+   * Builds a machine with enough threads that requests queue only for cores. The API uses a core for all of its 2 ms,
+   * and the database for half of its 6 ms.
    */
   const machine = (cores: number, ratePerSecond: number, overrides: object = {}, workers = 200): DesignText => ({
     nodes: [
@@ -88,7 +88,7 @@ describe("components that share a machine's cores", () => {
     expect(risk?.prevention).toContain("the cores");
     const { consequences } = whatIf(reportOf(machine(4, 400)).analysis, catalog, { load: 1, withSpared: true });
     expect(consequences.find(({ loss }) => loss.target === "db")?.verdict).toBe("lost");
-    // Setting cores on a boundary that never fails doesn't create a failure case for it.
+    // The machine is a boundary that never fails, so it has no outage to analyze even though it has cores.
     expect(consequences.filter(({ loss }) => loss.target === "box")).toEqual([]);
   });
 

@@ -24,13 +24,13 @@ export interface StationRun {
   /** Queueing delay of each request that started service before the run ended. */
   readonly waits: Float64Array;
   readonly sojourns: Float64Array;
-  /** Number of initial arrivals that have been rejected or have started service. */
+  /** Every arrival before this index has been rejected or has started service. */
   readonly resolvedCount: number;
   /** Server utilization over the whole run. */
   readonly utilization: number;
   /**
-   * Difference between the two sides of Little's law over the whole run. `lost` is accepted − completed − still in the
-   * station.
+   * Difference between the two sides of Little's law over the whole run. `lost` counts accepted requests that neither
+   * completed nor remain in the station.
    */
   readonly littlesLawGap: number;
   readonly lost: number;

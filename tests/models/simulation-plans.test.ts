@@ -96,7 +96,7 @@ describe("simulation plan", () => {
           ),
           nodes: text.nodes.map((node) => {
             const known = new Set(catalog.get(node.kind ?? "")?.form.map(({ name }) => name));
-            // Batching always uses its own FIFO queue.
+            // Don't set a queue discipline on types that batch, because they always use their own FIFO queue.
             const fitting = Object.entries(extra.nodes).filter(
               ([name]) => known.has(name) && !(name === "discipline" && known.has("batchSize")),
             );
@@ -108,7 +108,7 @@ describe("simulation plan", () => {
               id: "s",
               effects: extra.effects.map(({ target, type, ...effect }) => {
                 if (type === "traffic") return { ...effect, type };
-                // Only a partition can target an edge.
+                // Only a network partition can target an edge. Other effects target nodes.
                 const candidates = type === "partition" ? ids : ids.slice(0, text.nodes.length);
                 return { ...effect, type, target: candidates[target % candidates.length] };
               }),
@@ -124,7 +124,7 @@ describe("simulation plan", () => {
           if ("edges" in effect) expect(effect.edges.every((edge) => edge in model.edgeIds)).toBe(true);
           expect(effect.endMs === null || effect.endMs >= effect.startMs).toBe(true);
           if (effect.type === "cold") {
-            // A cache that can hit needs keys to evict and fetch again.
+            // Flushing a cache requires keys that the simulator can evict and fetch again.
             const cache = behavior.nodes[effect.node]?.cache;
             if (cache != null) expect(cache.content.keys).toBeGreaterThan(0);
           }

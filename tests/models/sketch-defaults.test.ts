@@ -83,9 +83,9 @@ it("doesn't let the fallback for a write-only provider replace the database on r
 
 describe("metrics", () => {
   it.each([
-    // 30,000 connections at 70% of 20,000 per instance.
+    // 30,000 connections need three instances, at 70% of 20,000 each.
     ["websocket-gateway", { messagesPerConnectionPerSecond: 0.1 }, 3],
-    // This limit is shared by all instances.
+    // The rate limit is shared by all instances, so more instances don't raise it.
     ["api-gateway", { rateLimitPerSecond: 2000 }, 1],
   ])("counts the limit of a %s in the instances needed only if instances raise it", (kind, settings, needed) => {
     const text = chain(

@@ -32,7 +32,7 @@ export const randomStation: fc.Arbitrary<RandomStation> = fc
     weighted: fc.boolean(),
     queueLimit: fc.constantFrom(null, null, 0, 1, 7, 200),
     discipline: fc.constantFrom("first-come" as const, "first-come" as const, "processor-sharing" as const),
-    /** In units of the service time. */
+    /** Time until a queued request gives up, as a multiple of the service time. */
     patience: fc.constantFrom(null, null, 0.1, 2, 50),
     scalability: fc.constantFrom(
       null,

@@ -213,7 +213,7 @@ describe("published open networks", () => {
     );
     expectPublished(numbers[0] ?? [], [2.5, 0.342, 0.186], 3);
     expectPublished(numbers[1] ?? [], [2.5, 0.451, 0.362], 3);
-    // Each station's own sojourn distribution must give the sum of both class populations.
+    // The number of requests at each station, derived from its sojourn time, must equal the sum over both classes.
     stationMetrics(solution).forEach(({ number }, index) => {
       expect(number).toBeCloseTo((numbers[0]?.[index] ?? 0) + (numbers[1]?.[index] ?? 0), 6);
     });

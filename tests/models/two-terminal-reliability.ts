@@ -34,8 +34,9 @@ export function reachesByRounds(links: Links, to: number): StructureFunction {
 }
 
 /**
- * Builds the same function link by link, memoized on which frontier vertices are connected. The function is monotone,
- * so "(link up and merged) or not merged" covers both states of a link.
+ * Builds the function "vertex 0 reaches `to`" one link at a time, memoized on which of the still relevant vertices are
+ * connected. An extra working link never breaks a path, so each step is "(link up and reachable with it) or reachable
+ * without it."
  */
 export function reachesByFrontier(links: Links, to: number): StructureFunction {
   const lastUse = new Map<number, number>();

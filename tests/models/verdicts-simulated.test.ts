@@ -17,8 +17,8 @@ const MAX_EVENTS = 400_000;
 const HEALTHY = 0.9;
 
 /**
- * Allows four standard errors at half the sample size, because rejections from a full queue are correlated. Adds 2% for
- * the analysis's independence assumptions.
+ * Returns the tolerance for a success rate: four standard errors, plus 2% for the analysis's independence assumptions.
+ * It halves the sample size, because rejections from a full queue are correlated.
  */
 function tolerance(successRate: number, requests: number): number {
   return 0.02 + 4 * Math.sqrt((2 * successRate * (1 - successRate)) / requests);

@@ -47,7 +47,8 @@ it("a design pruned for an effect has the same flows as the full design, and flo
       const before = flowsOf(analysis);
       const prunedFlows = flowsOf(pruned);
       for (const [id, value] of flowsOf(whole.value)) {
-        // Nodes at the edge of the pruned design exist only for inference and get no traffic in it.
+        // The pruned design keeps its boundary nodes only for inference and sends them no traffic. Use their original
+        // rates.
         const found = prunedFlows.get(id) ?? 0;
         expect(found > 0 || value === 0 ? found : before.get(id), id).toBeCloseTo(value, 6);
       }

@@ -73,7 +73,7 @@ describe("a 15 s network partition", () => {
   ])("recovers if %s", (_, text) => {
     const { recoveryMs, meetsRecoveryTime } = consequenceOf(text);
     expect(meetsRecoveryTime).toBe(true);
-    // The simulation is sampled once per second, and such a short queue can occur by chance.
+    // Allow 3 s, because the simulation is sampled once per second and the queue can be short by chance.
     expect(Math.abs(present(recoveryMs) - present(simulatedMs(text, 15_000, 40)))).toBeLessThanOrEqual(3000);
   });
 

@@ -7,7 +7,7 @@ import { client, type DesignText, present, reportOf, serves } from "./design-rep
 
 const fast = serves(0.1, 10);
 
-/** Returns the consequence of one failure. */
+/** Returns the what-if result for one outage. */
 function consequenceOf(text: DesignText, scope: OutageScope, target: string): Consequence {
   const { analysis } = reportOf(text);
   const { consequences } = whatIf(analysis, catalog, { load: 1 });

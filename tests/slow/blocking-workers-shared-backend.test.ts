@@ -8,7 +8,7 @@ import { expectMeanWithin } from "../support/sampling-error.ts";
 const FULL_DESIGNS = 49;
 const designs = bySize({ small: 12, full: FULL_DESIGNS });
 const REQUESTS = 5000;
-/** Widens one 95% interval to the interval that holds for all designs, with two pools each, with 99.9% confidence. */
+/** Factor that widens a 95% confidence interval so that those of all designs (two pools each) hold jointly at 99.9%. */
 const JOINT = studentTFactor(1 - 0.001 / (2 * designs), REPLICATIONS - 1) / studentTFactor(0.95, REPLICATIONS - 1);
 
 it("both solvers agree on random designs in which blocking workers share a backend with other callers", () => {
@@ -20,7 +20,7 @@ it("both solvers agree on random designs in which blocking workers share a backe
     const outOfTolerance = metrics.filter(({ isAllowed }) => !isAllowed);
     expect(outOfTolerance, file).toEqual([]);
     const means = metrics.filter(({ metric }) => metric === "mean");
-    // Max throughput has half the error of latency, and errors stay below three times their mean.
+    // Allow three times the typical error of max throughput, which is half the typical error of latency.
     const allowedPercent = (3 * Math.max(...means.map(({ typicalPercent }) => typicalPercent))) / 2;
     expect(limits.length, file).toBeGreaterThan(0);
     for (const { theory, measured, halfWidth } of limits) {
@@ -30,7 +30,8 @@ it("both solvers agree on random designs in which blocking workers share a backe
     }
     meanErrors.push(...means.map(({ theory, measured }) => 100 * (theory / measured - 1)));
   }
-  // The means over all designs catch errors that the wide intervals let pass. Simulation noise adds about 2% to the absolute error.
+  // The per-design tolerances are wide, so also check the mean error. Simulation noise adds about 2% to the absolute
+  // error.
   const fraction = designs / FULL_DESIGNS;
   expectMeanWithin(limitErrors.map(Math.abs), 3.5, fraction);
   expectMeanWithin(limitErrors, 1.5, fraction);

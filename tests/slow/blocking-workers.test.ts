@@ -10,14 +10,14 @@ const FULL_DESIGNS = 1000;
 const designs = bySize({ small: 50, full: FULL_DESIGNS });
 const BATCH_SIZE = 50;
 /**
- * Requests per design. Queueing delays are then uncertain by 25%, so the means over all designs provide the tight
- * check.
+ * Requests per design. This leaves queueing delays uncertain by 25%, so only the mean error over all designs is checked
+ * tightly.
  */
 const REQUESTS = 5000;
 const TYPICAL_ERROR_PERCENT = layeredAccuracy.typicalErrorPercent ?? 0;
-/** Max throughput has half the error of latency, and errors stay below three times their mean. */
+/** Allows three times the typical error of max throughput, which is half the typical error of latency. */
 const LIMIT_PERCENT = (3 * TYPICAL_ERROR_PERCENT) / 2;
-/** Widens one 95% interval to the interval that holds for all designs with 99.9% confidence. */
+/** Factor that widens a 95% confidence interval so that those of all designs hold jointly at 99.9%. */
 const JOINT = studentTFactor(1 - 0.001 / designs, REPLICATIONS - 1) / studentTFactor(0.95, REPLICATIONS - 1);
 
 const limitErrors: number[] = [];

@@ -6,9 +6,7 @@ import { randomDesign } from "../models/random-designs.ts";
 import { bySize, isFullSize, range } from "../support/sample-size.ts";
 
 const { batches, batchSize } = bySize({ small: { batches: 1, batchSize: 80 }, full: { batches: 10, batchSize: 500 } });
-/**
- * Four reports with their searches take at most 2 s on an idle machine. A much longer time indicates a scaling problem.
- */
+/** A design's four reports take at most 2 s on an idle machine, so exceeding this limit indicates a scaling problem. */
 const maxSecondsPerDesign = 60;
 
 /** Checks that the results of random designs are balanced, finite, and repeatable. Each batch has its own seed. */

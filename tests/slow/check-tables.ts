@@ -7,7 +7,10 @@ import { coverageRange, meanOf } from "../support/sampling-error.ts";
 const countValues = (cells: readonly TableCell[]): number =>
   cells.reduce((sum, { references }) => sum + references.length, 0);
 
-/** Checks each cell against its reference values, and all cells together for coverage and bias. */
+/**
+ * Simulates each reference table cell and checks its values. Then checks all cells together for interval coverage and
+ * bias.
+ */
 export function checkTables(title: string, allCells: readonly TableCell[]): void {
   const tables = new Set(allCells.map(({ table }) => table));
   const cells = [...tables].flatMap((name) =>
@@ -30,12 +33,13 @@ export function checkTables(title: string, allCells: readonly TableCell[]): void
 
     afterAll(() => {
       expect(results.length).toBe(valueCount);
-      // Joint intervals are wide. The coverage of the plain 95% intervals catches errors that they let pass.
+      // The per-cell tolerances are wide, so also check how often the plain 95% intervals contain the reference values.
       const covered = results.filter(({ isCovered }) => isCovered).length / valueCount;
       const { min, max } = coverageRange(valueCount / countValues(allCells));
       expect(covered).toBeGreaterThan(min);
       expect(covered).toBeLessThan(max);
-      // A deviation of 0.5 is one standard deviation. The limit is about four standard errors, because values of one run correlate.
+      // `deviation` has a standard deviation of 0.5. The limit is about four standard errors, allowing for correlation
+      // within a run.
       const bias = meanOf(results.map(({ deviation }) => deviation));
       expect(Math.abs(bias)).toBeLessThan(2.5 / Math.sqrt(valueCount));
     });

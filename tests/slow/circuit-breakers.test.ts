@@ -122,7 +122,7 @@ describe("the circuit breaker cycle", () => {
     [defaultBreaker, 2, 0.5, 10, 0.05],
     [defaultBreaker, 2, 0.7, 10, 0.12],
     [defaultBreaker, 2, 1, 10, 0.02],
-    // On average, a window has fewer calls than the minimum.
+    // At this rate, the breaker's window has fewer calls on average than the minimum that it needs to open.
     [defaultBreaker, 1.5, 0.7, 10, 0.16],
     [defaultBreaker, 1.5, 1, 10, 0.02],
     [strictBreaker, 100, 0.05, 10, 0.005],

@@ -29,7 +29,7 @@ function unreliableTransport() {
     const request = new AbortController();
     requests.push(request);
     init.signal?.addEventListener("abort", () => request.abort());
-    // With `redirect: "error"`, Node.js 20 also loses the signal.
+    // Override `redirect: "error"`, with which Node.js 20 can lose the abort signal.
     return fetch(relayUrl, { ...init, redirect: "follow", signal: request.signal });
   };
   async function disconnectFor(ms: number): Promise<void> {

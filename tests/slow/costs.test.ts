@@ -32,7 +32,8 @@ describe("monthly cost matches a manual calculation", () => {
     // The single journey accounts for the whole cost, with 1,314 million requests.
     expect(journey().monthlyCost).toBeCloseTo(516.84, 6);
     expect(journey().costPerMillionRequests).toBeCloseTo(516.84 / 1314, 9);
-    // At 2× load, the monthly average rate also doubles. At 4×, the doubled rates require 12 instances.
+    // At 2× load, the monthly average rate also doubles. At 4× load, `doubledMonthlyTotal` covers 8×, which requires 12
+    // instances.
     expect(reportOf(design, { load: 2 }).report.cost.monthlyTotal).toBeCloseTo(753.36, 6);
     // Above 10,240 GB, the price is $0.085/GB.
     expect(reportOf(design, { load: 4 }).report.cost.doubledMonthlyTotal).toBeCloseTo(

@@ -75,7 +75,8 @@ describe("loads and means of extreme designs", () => {
   test("match a geometric number of rounds in a loop with gain 0.999999", () => {
     const report = analyze(loop(0.999999, { service, journey: { ratePerSecond: 5e-4 } }));
     expectJackson(report, 5e-4, [1e6, 1e6, 1e6]);
-    // A geometric sum of a million rounds is exponential (Rényi's theorem).
+    // Latency is a sum over a geometric number of loop iterations (mean 1 million), so it's exponential by Rényi's
+    // theorem.
     const { mean = 0, p99 } = report.journeys[0]?.latencyMs ?? {};
     expectRatio(p99, Math.log(100) * (mean ?? 0), 3);
   });
@@ -110,7 +111,7 @@ describe("past the work budget", () => {
   const journey = { ratePerSecond: 10, latencyTargets: [{ percentile: 99, ms: 1e6 }] };
 
   test("keeps loads and means, and doesn't pass the latency SLO", () => {
-    // Each timeout in the loop needs a distribution's tail in every sweep, but none of them ever fires.
+    // The timeouts never fire, but they make the solver compute a latency tail for each call in every iteration.
     const analysis = prepare(mesh(16, { service, journey, edge: { timeoutMs: 60_000 } }));
     const report = fullReportAt(analysis, catalog, 1);
     expectJackson(report, 10, meshVisits(16));

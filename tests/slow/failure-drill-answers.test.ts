@@ -23,7 +23,7 @@ function allAnswers(file: string): readonly string[] {
   const context = { design: read.value, catalog, report: fullReportAt(prepared.value, catalog, 1) };
   const result = whatIf(prepared.value, catalog, { load: 1, withSpared: true });
   expect(result.consequences).toHaveLength(listOutages(prepared.value).length);
-  // The source of a journey is never reported as removable.
+  // The client that starts a journey must never be reported as removable.
   const sources = new Set([...read.value.journeys.values()].map(({ source }) => source));
   expect(result.spared.filter(({ node, isSpared }) => isSpared && sources.has(node))).toEqual([]);
   const drills = result.consequences.flatMap((consequence) => {

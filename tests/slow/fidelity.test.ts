@@ -39,7 +39,7 @@ test("the model accuracy page matches the measurements (to update it, run `npm r
   for (const [index, row] of rows.entries()) {
     const { meanErrorPercent, worstErrorPercent, worstCase, ...textFields } = row;
     expect(publishedRows[index]).toMatchObject(textFields);
-    // Rounding errors differ between CPUs, but model errors don't.
+    // Skip tiny errors. They come from floating-point rounding, which differs between CPUs.
     if (worstErrorPercent > 1e-4) {
       expect(publishedRows[index]?.worstErrorPercent).toBeCloseTo(worstErrorPercent, 1);
       expect(publishedRows[index]?.meanErrorPercent).toBeCloseTo(meanErrorPercent, 1);

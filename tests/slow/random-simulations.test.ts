@@ -9,7 +9,7 @@ import { bySize } from "../support/sample-size.ts";
 
 const runs = bySize({ small: 25, full: 400 });
 const activeMs = 1500;
-/** This is long after all effects and arrivals, so every request has finished. */
+/** A time long after the last arrival and injected effect, when every request has finished. */
 const drainedMs = 3e7;
 /** Designs with more events are skipped, because they test nothing that smaller designs don't. */
 const maxEvents = 60_000;
@@ -18,7 +18,8 @@ function findInvalidNumbers(value: unknown, path = "record"): string[] {
   if (typeof value === "number") return Number.isNaN(value) || value < -1e-9 ? [`${path} is ${value}`] : [];
   if (value === null || typeof value !== "object") return [];
   return Object.entries(value).flatMap(([name, inner]) =>
-    // An interval with no samples has no mean, and a span can lack a parent, an edge, or a node.
+    // Skip fields that can have missing values. An empty interval has no mean, and a trace span can lack a parent,
+    // edge, or node.
     name === "series" || name === "traces" || name === "happenings" || name === "minimum" || name === "maximum"
       ? []
       : findInvalidNumbers(inner, `${path}.${name}`),

@@ -82,9 +82,9 @@ describe("elasticities of an M/M/1 queue in a design file", () => {
     const basis = new Map(result.factors.map((factor) => [`${factor.id} ${factor.setting}`, factor.basis]));
     expect(basis.get("j ratePerSecond")).toBe("stated");
     expect(basis.get("first capacityPerSecond")).toBe("stated");
-    // No other instance count is within 10% of 1.
+    // The instance count isn't varied, because ±10% of 1 contains no other integer.
     expect(basis.has("first instances")).toBe(false);
-    // The latency is all service time, so it varies with the capacity.
+    // Latency isn't a separate input. It's all service time, so it follows from the capacity.
     expect(basis.has("first latencyMs")).toBe(false);
     const rate = result.factors.find(({ setting }) => setting === "ratePerSecond");
     expect([rate?.low, rate?.high]).toEqual([72, 88]);
@@ -101,7 +101,7 @@ describe("elasticities of an M/M/1 queue in a design file", () => {
   });
 
   it("hold a configured latency constant if the capacity varies", () => {
-    // Service takes 10 ms, and delay takes 10 ms. A shorter service time keeps the configured 20 ms, so only queueing
+    // The configured 20 ms is 10 ms of service plus 10 ms of delay. More capacity keeps that total, so only queueing
     // shrinks.
     const result = sensitivityOf({ rate: { ratePerSecond: 50 }, first: { settings: { latencyMs: 20 } } });
     const wait = (capacity: number) => 1000 / (capacity - 50) - 1000 / capacity;
@@ -119,7 +119,8 @@ describe("intervals from ranges", () => {
       [interval?.low, 0.05],
       [interval?.high, 0.95],
     ] as const) {
-      // Each of the 200 strata has one sample, so a sample quantile is within two strata of the true quantile.
+      // Sampling takes one value from each of 200 equally probable strata, so a quantile is off by at most two strata
+      // (0.01).
       const between = [-0.01, 0.01].map((offset) => triangularQuantile(60, 100, 160, probability + offset) / 80);
       expect(value).toBeGreaterThan(between[0] ?? Number.NaN);
       expect(value).toBeLessThan(between[1] ?? Number.NaN);
@@ -196,7 +197,7 @@ describe("a random design with ranges", () => {
   it("has numeric or unbounded metrics, ordered intervals, and no invalid samples", () => {
     fc.assert(
       fc.property(randomDesign, ({ file, constructs }) => {
-        // Nested fixed-point iterations are slow and add no coverage here.
+        // Skip designs with blocking I/O. They're slow to solve and add no coverage here.
         if (constructs.includes("style:holding")) return;
         const read = readDesignFile(file, kindDirectory);
         if (!read.ok) return;

@@ -15,8 +15,8 @@ type StationCase = Omit<StationPlan, "seed" | "replication">;
 const REPLICATIONS = 10;
 const SEEDS = 40;
 /**
- * Minimum number of the 40 intervals at 95% confidence that must cover the exact value. By chance, 1 set in 500 has
- * fewer.
+ * At least this many of the 40 confidence intervals (95%) must contain the exact value. That fails by chance 1 time in
+ * 500.
  */
 const MIN_COVERING = 34;
 

@@ -90,7 +90,7 @@ it("loses no messages and leaks no plaintext to Redis or logs if a relay is kill
 
 it("releases a member's slot if the member's relay dies", async () => {
   const redis = await startTestRedis();
-  // The default lease is 30 s. The small size shortens it, and its renewal interval, before the relay starts.
+  // The default membership lease is 30 s. The quick test shortens it and its renewal interval before the relay starts.
   const limitsUrl = new URL("../../src/server/rooms/limits.mjs", import.meta.url);
   const shortLease = `import { limits } from "${limitsUrl}"; Object.assign(limits, { placeMs: 3000, beatMs: 200 });`;
   const nodeFlags = bySize({ small: ["--import", `data:text/javascript,${encodeURIComponent(shortLease)}`], full: [] });

@@ -31,7 +31,7 @@ describe("the analytic model and the simulation on random designs", () => {
   afterAll(() => {
     const found = summarizeSolverDifferences(solutions);
     expect(found.designs).toBeGreaterThan(designs.length / 2);
-    // The published error table describes the full set of designs.
+    // Only a full run can be compared with the published error table, which covers all designs.
     if (!isFullSize) return;
     if (isWriting) writeFileSync(file, `${JSON.stringify(found, null, 2)}\n`);
     else expectMatchesPublished(found, solverDifferences);
@@ -41,7 +41,7 @@ describe("the analytic model and the simulation on random designs", () => {
   });
 });
 
-/** Samples each style separately, so that the small size includes all of them. */
+/** Samples each style of random design separately, so that the quick test includes every style. */
 function sampleByStyle(all: readonly IndexedDesign[]): readonly IndexedDesign[] {
   const styleOf = ({ design }: IndexedDesign) => design.constructs.find((construct) => construct.startsWith("style:"));
   const styles = [...new Set(all.map(styleOf))];

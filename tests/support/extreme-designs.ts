@@ -2,7 +2,7 @@ type Fields = Readonly<Record<string, unknown>>;
 type Call = readonly [source: number, target: number, settings?: Fields];
 
 export interface ExtremeOptions {
-  /** Default: 10 req/s. */
+  /** Journey settings. The default rate is 10 req/s. */
   readonly journey?: Fields;
   readonly service?: Fields;
   readonly edge?: Fields;
@@ -69,7 +69,9 @@ export function loop(calls: number, options: ExtremeOptions = {}): string {
   return services(3, [...links(3), [2, 0, { calls }]], options);
 }
 
-/** Each route has a service and a database, so 2 ** routes minimal cut sets are equally probable. */
+/**
+ * A gateway whose routes each have a service and a database, which gives 2 ** routes equally probable minimal cut sets.
+ */
 export function gateway(routes: number): string {
   return fileOf(
     { ratePerSecond: 1000 },

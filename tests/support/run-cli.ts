@@ -11,7 +11,7 @@ export function runCli(args: readonly string[], options: Pick<SpawnSyncOptions, 
   const { status, stdout, stderr } = spawnSync(process.execPath, [cliPath, ...args], {
     ...options,
     encoding: "utf8",
-    // The catalog is larger than the default limit of 1 MB.
+    // The printed component catalog exceeds the default buffer size of 1 MB.
     maxBuffer: 64 * 1024 * 1024,
   });
   return { status, stdout, stderr };

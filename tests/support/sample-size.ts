@@ -1,7 +1,7 @@
-/** True under `npm run prove`. Every other command, including CI, runs the small size. */
+/** True under `npm run prove`, which runs tests at full size. Every other command, including CI, uses small samples. */
 export const isFullSize: boolean = process.env["PLIMSOLL_PROVE"] === "full";
 
-/** Returns the value for the size of this run. */
+/** Returns `full` under `npm run prove`, and `small` otherwise. */
 export function bySize<Value>(sizes: { readonly small: Value; readonly full: Value }): Value {
   return isFullSize ? sizes.full : sizes.small;
 }

@@ -6,8 +6,8 @@ import type { Amounts, ParsedNode, ParseWarning } from "./parsed-text.ts";
 import { resolvePercentage } from "./plan-settings.ts";
 
 /**
- * Sets each SLO on the journeys that start at its component. If there are none, sets it on the journeys that reach the
- * component.
+ * Applies the SLOs written next to a component to the journeys that start there. If none do, applies them to the
+ * journeys that reach the component.
  * @param ids the node ID of each parsed component
  */
 export function planSlos(

@@ -14,9 +14,9 @@ import { planSlos } from "./plan-slos.ts";
 
 export interface PlanContext extends PlacementArea {
   readonly design: Design;
-  /** The selected IDs. A leading arrow connects from them. */
+  /** IDs of the selected items. If the text starts with an arrow, it connects from them. */
   readonly selected?: ReadonlySet<string>;
-  /** The maximum number of components to add. Files allow more than quick add does. */
+  /** The maximum number of components to add. A file can add more than the quick add field can. */
   readonly maxNodes?: number;
 }
 
@@ -35,7 +35,6 @@ export interface TextPlan {
   readonly undoLabel: string;
   /** A preview such as "3 new components, 3 connections, from Booking API". */
   readonly summary: string;
-  /** Sorted by position in the text. */
   readonly mentions: readonly Mention[];
   readonly warnings: readonly ParseWarning[];
 }
@@ -95,8 +94,8 @@ export function planText(parsed: ParsedText, context: PlanContext): TextPlan {
 }
 
 /**
- * Returns the indexes of the called components, except plural names that call nothing. For example, "phones" receive
- * pushes, but an "app" serves requests.
+ * Returns the indexes of the components that serve requests: those that are called, unless the name is plural and the
+ * component calls nothing. For example, "phones" only receive pushes, but an "app" serves requests.
  */
 function findServing({ nodes, arrows }: ParsedText): ReadonlySet<number> {
   const calls = arrows.filter(({ meaning }) => meaning !== "shows" && meaning !== "both");
@@ -150,7 +149,7 @@ function positionNewNodes(draft: Draft, added: ReadonlySet<string>, { center, vi
   }
 }
 
-/** Uses the same rule as the analysis: an edge without a mode takes the default of its target's type. */
+/** Returns a check for async edges. As in the analysis, an edge without a mode uses its target type's default mode. */
 function createAsyncCheck(draft: Draft): (edge: DesignEdge) => boolean {
   return ({ settings, target }) => {
     const node = draft.nodes.get(target);

@@ -25,7 +25,9 @@ function toMs(digits = "", unit = "ms"): number | null {
   return unit === "ms" && /^\d+\.\d+$/.test(digits) ? Number(digits) : amountOf(`${digits} ${unit}`, "ms");
 }
 
-/** Picks the most likely value of an ambiguous amount, because the parser can't prompt the user. */
+/**
+ * Parses a number with a unit. If it's ambiguous, picks the most likely value, because the parser can't ask the user.
+ */
 function amountOf(text: string, unit: string): number | null {
   const read = parseAmount(text, { unit, min: 0 });
   if (read.kind === "value") return read.value;
@@ -40,7 +42,7 @@ function labeledSuffixes(label: string, value: string, read: Suffix<Amounts>["re
   ];
 }
 
-/** These suffixes describe a call, so they're also valid as call options on a connection. */
+/** Trailing phrases that configure a call, such as "timeout 2s". They're also valid on a connection. */
 export const callSuffixes: readonly Suffix<Amounts>[] = [
   ...labeledSuffixes("time-?out", duration, ([digits, unit]) => {
     const timeoutMs = toMs(digits, unit);
@@ -89,7 +91,7 @@ function readRate(groups: readonly (string | undefined)[], verb: string | undefi
   };
 }
 
-/** The first match wins, so labeled numbers are listed before bare numbers. */
+/** The first matching pattern wins, so patterns for labeled numbers come before those for bare numbers. */
 const suffixes: readonly Suffix<Amounts>[] = [
   ...callSuffixes,
   suffix(
@@ -145,7 +147,7 @@ const suffixes: readonly Suffix<Amounts>[] = [
  * amount
  */
 export function readAmounts(text: string, followsName = false): { readonly amounts: Amounts; readonly rest: number } {
-  // Most names are one word, and every amount has a digit or a space.
+  // Fast path for one-word names: text with no digit and no space can't contain an amount.
   if (!/\d|\S\s+\S/.test(text)) return { amounts: {}, rest: text.trimEnd().length };
   const { values, rest } = readSuffixes(text, suffixes, followsName ? "with" : "");
   return { amounts: values.reduce(mergeAmounts, {}), rest };
@@ -175,7 +177,7 @@ export function readCountBefore(text: string): { readonly instances: number; rea
   const [name, instances] = [start.slice(found[0].length).trim(), toCount(found[1])];
   if (explicit === null) {
     if (startsWithUnit(name) || startsWithCompound(name)) return null;
-    // "3 redis" is a count, but "404 handler" isn't.
+    // In "3 redis", the number is an instance count. In "404 handler", it's part of the name.
     const isCounted = /[^s]s$/i.test(name) || (/^\d\d?$/.test(found[1] ?? "") && recognizeName(name).kind !== null);
     if (!isCounted) return null;
   }

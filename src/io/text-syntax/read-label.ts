@@ -11,7 +11,7 @@ export interface ParsedLabel {
   readonly at: TextRange;
   readonly text: string;
   readonly end: Pick<ParsedEndpoint, "label" | "isLiteral" | "flow">;
-  /** Null unless the whole text consists of amounts, such as "95% hit rate". */
+  /** The parsed quantities if the label contains nothing else, as in "95% hit rate". Otherwise null. */
   readonly amounts: Amounts | null;
 }
 
@@ -75,7 +75,9 @@ export function takeLabel(cursor: Cursor, isInList: boolean): ParsedLabel {
   };
 }
 
-/** A backslash escapes punctuation. A leading backslash makes call options parse as a label. */
+/**
+ * Matches backslash escapes. A leading backslash turns text such as "on write" into a label instead of a call option.
+ */
 const escaped = /^\\(\S)|\\([^\p{L}\p{N}\s])/gu;
 
 /** Advances to the next operator. Returns the offset after the last colon, or null if there's no colon. */

@@ -1,6 +1,6 @@
 /**
- * A phrase at the end of a text. `read` receives the capture groups and the preceding text, and returns null to reject
- * the match.
+ * A pattern for a phrase at the end of a text, such as "timeout 2s". `read` receives the capture groups and the
+ * preceding text, and returns null to reject the match.
  */
 export interface Suffix<Value> {
   readonly pattern: RegExp;

@@ -61,7 +61,7 @@ describe("parsing takes linear time", () => {
   test.each(units)("for %j repeated", (unit) => {
     const cursor = new Cursor(unit.repeat(length / unit.length));
     const parsed = parseTextSyntax(cursor.text, cursor);
-    // Each character is examined once per character of an operator, plus a few more times.
+    // Parsing is linear: it reads each character at most once per character of an operator, plus a few more times.
     expect(cursor.charsExamined).toBeLessThan(40 * length);
     expect(() => planText(parsed, { design: emptyDesign() })).not.toThrow();
   });

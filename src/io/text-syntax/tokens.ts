@@ -6,8 +6,8 @@ export type Token =
   | { readonly is: "arrow"; readonly meaning: ArrowMeaning; readonly isBackward: boolean };
 
 /**
- * Has one capture group per arrow meaning, with longer arrows before their prefixes. Also accepts the dashes and arrow
- * characters that autocorrect substitutes for "--" and "->".
+ * Matches an arrow, with one capture group per entry of `meanings`. Longer arrows come before their prefixes. Also
+ * accepts the dashes and arrow characters that autocorrect substitutes for "--" and "->".
  */
 const arrows = /^(?:(<[-–—]+>|↔)|(<[-–—]+|←)|(-\.+->|~+>|⇢)|(==+>|-{2,}>?|[-–—]+>|→)|(=>|⇒)|(\.{2,}>|…\.?>|⋯>))/;
 
@@ -42,7 +42,7 @@ export function takeToken(cursor: Cursor): Token | null {
   if (first === "\n" || first === "\r") return take(first === "\r" && after === "\n" ? 2 : 1, { is: "row" });
   if (first === "#") return isBlank(before) ? take(1, { is: "note" }) : null;
   if (first === ":") return isBlank(after) ? take(1, { is: "label" }) : null;
-  // "10,000/s" and "1,5k/s" are numbers.
+  // A comma between digits, as in "10,000/s" or "1,5k/s", is part of a number.
   if (first === "," && isDigit(before) && isDigit(after)) return null;
   for (const token of punctuation) if (text.startsWith(token, offset)) return take(token.length, { is: token });
   const found = cursor.match(arrows);

@@ -4,7 +4,7 @@ const unit = String.raw`(?:%|\/\s?\p{L}+|(?:[kmgtp]i?b(?:ps|it)?|bytes?|[mµn]s|
 const compound = String.raw`(?:factor|phase|tier|way|step|layer|bit|d)(?![\p{L}\d])`;
 const number = String.raw`\d[\d.,]{0,24}`;
 
-/** In "tier 2 servers", the number belongs to the noun before it. */
+/** Nouns that take a number as an identifier. For example, "tier 2 servers" doesn't mean two servers. */
 export const numberedNoun = "(?:shard|zone|az|dc|region|cell|tier|layer|level|stage|phase|rack|site|type|gen)";
 
 const leadingUnit = new RegExp(`^${unit}`, "iu");
@@ -14,7 +14,9 @@ export function startsWithUnit(text: string): boolean {
   return leadingUnit.test(text);
 }
 
-/** In "2 factor auth", the number belongs to the next word. */
+/**
+ * Returns true if the text starts with a word that forms a compound with a number, like "factor" in "2 factor auth".
+ */
 export function startsWithCompound(text: string): boolean {
   return leadingCompound.test(text);
 }

@@ -6,7 +6,10 @@ interface Verb {
   readonly source: string;
   readonly meaning: ArrowMeaning;
   readonly isBackward?: true;
-  /** The connection's label. Inference uses it to decide which requests follow the connection. */
+  /**
+   * The label that this verb gives the connection. Traffic inference uses it to decide which requests take the
+   * connection.
+   */
   readonly label?: string;
 }
 
@@ -37,7 +40,7 @@ const verbs: readonly Verb[] = [
   },
   { source: `reads${notAfterAmount}${notAmount}(?! ~?\\d)|polls`, meaning: "reads", label: "reads" },
   { source: `writes${notAfterAmount}${notAmount}(?! ~?\\d)`, meaning: "calls", label: "writes" },
-  // After the excluded words, "calls" is a noun, as in "video calls service".
+  // After a word such as "video", "calls" is a noun and not a verb, as in "video calls service".
   {
     source: `(?<!\\b(?:video|voice|phone|audio|conference|missed|sales) )(?:calls|(?<=s )call)${notAmount}`,
     meaning: "calls",
@@ -53,7 +56,7 @@ const verb = new RegExp(
   "iuy",
 );
 
-/** Separates two targets of a verb. Before a number, "and" joins amounts instead. */
+/** Matches an "and" between two targets of a verb. It doesn't match before a number, where "and" joins quantities. */
 export const conjunction = / and(?= [\p{L}"“])(?! (?:an? (?:read |hot )?(?:replica|standby)|timeout|retries)\b)/iuy;
 
 /** Matches a verb after the space at the cursor and returns it as an arrow token, without advancing. */

@@ -42,7 +42,7 @@ export function writeSettings(kind: string, settings: Settings): readonly (reado
     if (typeof value !== "number" || !kindDirectory.numericSettings(kind).includes(key)) return [];
     const text = hasWith ? format(value).replace(/^with/, "and") : format(value);
     hasWith ||= text.startsWith("with");
-    // With a count of 0, "read replicas" sets nothing, so it wouldn't survive a round trip.
+    // The parser ignores "0 read replicas", so write "0 failover replicas" to preserve the value.
     return [[key, value === 0 ? text.replace("read", "failover") : text] as const];
   });
 }
@@ -56,7 +56,7 @@ export function writeJourneys(journeys: readonly Journey[]): readonly string[] {
     [singleRateRule, writeShareRule].includes(guessed?.["operation"] ?? ""),
   );
   const total = rated.reduce((sum, { ratePerSecond = 0 }) => sum + ratePerSecond, 0);
-  // The total is rounded, because inference rounds it when splitting it into reads and writes.
+  // Round the total, because traffic inference rounds a rate when it splits it into reads and writes.
   const rates = isSingleRate
     ? [formatRate(total, rounded)]
     : rated.map(

@@ -16,7 +16,7 @@ export interface EdgeText {
   readonly label: string;
 }
 
-/** Converts the connections that the text syntax can distinguish, in order. */
+/** Converts connections to text, in order. Drops duplicates that the syntax can't tell apart. */
 export function writeEdges(design: Design): readonly EdgeText[] {
   const weighted = findWeightedEdges(design);
   const kindOf = (id: string): string => design.nodes.get(id)?.kind ?? "";
@@ -42,7 +42,8 @@ function writeCallOptions(edge: DesignEdge, isWeighted: boolean): readonly strin
   const { condition, operation, calls, weight, batch, timeoutMs, retries, endsLoop } = userSettings(edge);
   const number = (value: JsonValue | undefined, format: (value: number) => string): readonly string[] =>
     typeof value === "number" ? [format(value)] : [];
-  // A percentage parses as either the weight or the call count, so the other setting is written as a plain number.
+  // The parser reads a percentage as the weight on a weighted connection, and as the call count on any other. Only that
+  // setting can be written as a percentage.
   const isPercentage = (value: number): boolean => value < 1 && Number(value.toPrecision(4)) === value;
   return [
     ...(condition === undefined || condition === "fallback"
@@ -63,7 +64,7 @@ function writeCallOptions(edge: DesignEdge, isWeighted: boolean): readonly strin
   ];
 }
 
-/** Inference ignores quoted labels, so a label that inference uses is escaped instead of quoted. */
+/** Traffic inference ignores quoted labels, so a label that it depends on is escaped instead of quoted. */
 function writeLabel({ name = "", literalName, guessed }: DesignEdge, flow: string): string {
   const suffix = flow === "" ? "" : `: ${flow}`;
   if (name.trim() === "") return suffix;

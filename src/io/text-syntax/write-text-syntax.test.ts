@@ -21,7 +21,7 @@ test.each([
   // Ambiguous names are quoted. A type is written only if the name doesn't imply it.
   ['"Search & rank, sorted" -> "API x4"\n', '"Search & rank, sorted" -> "API x4"\n'],
   ["orders (shard) -> api (object-storage)", "Orders (shard) -> API (object storage)\n"],
-  // Guessed types, settings, replies, and the split of a rate are omitted.
+  // The output omits everything inferred: types, settings, replies, and the read/write split of a rate.
   ["users 1M/day -> foo -> stripe -> foo", "Users 1M/day -> Foo\nFoo -> Stripe -> Foo\n"],
   ["users reads 1k/s -> foo (plain box)", "Users reads 1k/s -> Foo (plain box)\n"],
   ["+worker, +worker, +worker", "Worker\nWorker 2\nWorker 3\n"],

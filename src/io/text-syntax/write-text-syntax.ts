@@ -28,7 +28,10 @@ export function writeSelectionAsText(design: Design, ids: Iterable<string>): str
   return writeTextSyntax({ ...design, nodes: byId(nodes), edges: byId(edges), annotations: byId(annotations) });
 }
 
-/** Inference treats the later of two opposite connections as the reply, so grouping by source must not reorder them. */
+/**
+ * If two connections run in opposite directions, the later one is inferred to be the reply. Grouping connections by
+ * caller must therefore keep their order.
+ */
 function splitAtReplies(edges: readonly EdgeText[]): readonly (readonly EdgeText[])[] {
   const batches: EdgeText[][] = [[]];
   const targets = new Map<string, Set<string>>();

@@ -11,9 +11,9 @@ const STREAM_HEADERS = {
 };
 
 /**
- * Manages the server-sent event streams of the members connected to this relay. A stream starts at the first member
- * list that includes it and ends at the first that doesn't, so it carries only the messages sent during the membership.
- *
+ * Manages the server-sent event streams of the members connected to this relay. A stream opens when a broadcast member
+ * list first includes it and closes when one no longer does. Members therefore get only the messages sent while they're
+ * in the room.
  * @param {import("./limits.mjs").Limits} limits
  */
 export function createEventStreams(limits) {

@@ -1,4 +1,5 @@
-// Both canvases show this grid. Each subsystem has a client and four services, with 1.5 connections per component.
+// The benchmark design for both Plimsoll's canvas and plain React Flow. Each subsystem has a client and four services,
+// with 1.5 connections per component.
 
 export const nodesPerRow = 25;
 

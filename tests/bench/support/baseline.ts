@@ -8,7 +8,10 @@ import { root } from "../../../scripts/lib/processes.mjs";
 /** The commit that the benchmarks compare against. */
 export const baselineCommit = "ce0ebc1";
 
-/** The Git blob of the load slider driver in commit fcac63f1. It uses the baseline's module paths and option names. */
+/**
+ * The Git blob of an older load-slider-driver.ts (from commit fcac63f1) that works with the baseline commit's module
+ * paths and option names.
+ */
 const baselineDriverBlob = "ec2406ecf4b0";
 
 /**

@@ -50,7 +50,7 @@ async function canvasCenter(page: Page): Promise<{ x: number; y: number; width: 
 async function zoomIn(page: Page): Promise<void> {
   const { x, y } = await canvasCenter(page);
   await page.mouse.move(x, y);
-  // Without Control, the wheel pans.
+  // Hold Control so that the wheel zooms instead of panning.
   await page.keyboard.down("Control");
   for (let step = 0; step < 60; step += 1) {
     const zoom = await page.evaluate(currentZoom);
@@ -103,7 +103,7 @@ async function selectFifty(page: Page): Promise<void> {
   const [first, last] = [await boxOf(nodeLocator(page, "n2")), await boxOf(nodeLocator(page, lastOfFifty))];
   await page.mouse.move(first.x - 2, first.y - 20);
   await page.mouse.down();
-  // The first step leaves the canvas border, where the view would auto-pan.
+  // The first of the two moves takes the pointer away from the canvas border, where the view would auto-pan.
   await page.mouse.move(last.x + last.width + 2, last.y + last.height + 2, { steps: 2 });
   await page.mouse.up();
   await expect(page.locator(".react-flow__node.selected")).toHaveCount(50);

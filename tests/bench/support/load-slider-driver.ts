@@ -35,7 +35,10 @@ const loop = createAnalysisLoop({
   nowMs: () => performance.now(),
 });
 
-/** Waits only for the report, like a user who keeps moving the slider. Risks that need more solves aren't awaited. */
+/**
+ * Sends a request and waits only for the report, like a user who keeps moving the slider. Slower risk checks aren't
+ * awaited.
+ */
 function request(message: Parameters<typeof loop.receive>[0]): Promise<void> {
   return new Promise((resolve) => {
     onReport = resolve;

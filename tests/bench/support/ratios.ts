@@ -11,7 +11,6 @@ export function medianCpuMs(runs: number, work: (run: number) => void): number {
   return times[runs >> 1] ?? 0;
 }
 
-/** Prints rows as an aligned table. */
 export function printRows(title: string, rows: readonly (readonly (string | number)[])[]): void {
   const texts = rows.map((row) => row.map((cell) => (typeof cell === "number" ? cell.toFixed(2) : cell)));
   const widths: number[] = [];
@@ -24,7 +23,6 @@ export function printRows(title: string, rows: readonly (readonly (string | numb
   console.log(`\n${title}\n${lines.map((row) => row.join("  ")).join("\n")}`);
 }
 
-/** Fails the benchmark if the ratio exceeds the limit. */
 export function assertRatio(name: string, ratio: number, limit: number): void {
   if (!(ratio <= limit)) throw new Error(`${name}: ${ratio.toFixed(2)} exceeds ${limit}`);
 }
@@ -48,7 +46,7 @@ export function measuredOnce(work: () => void | Promise<void>): () => Promise<vo
   return () => {
     if (result === null) {
       result = (async () => work())();
-      // Later callers also receive the rejection.
+      // Suppress the unhandled rejection warning. Callers still get the error from the returned promise.
       result.catch(() => {});
     }
     return result;

@@ -6,7 +6,7 @@ import { type DesignText, designOf, type EdgeText, type NodeText, serves } from 
 import { compileCReference } from "./c-reference.ts";
 import { medianCpuMs } from "./ratios.ts";
 
-/** A round takes a few milliseconds, so some rounds run without interference from other processes. */
+/** Events per round. A round takes only a few milliseconds, so other processes leave some rounds undisturbed. */
 const EVENTS = 50_000;
 const ROUNDS = 120;
 /** Warm-up events, enough for JIT compilation and for the requests in flight to reach steady state. */

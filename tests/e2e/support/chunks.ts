@@ -54,7 +54,7 @@ async function fetchText(request: APIRequestContext, path: string): Promise<stri
 }
 
 function readChunk(path: string, text: string): Chunk {
-  // Chunk names end with an 8-character hash. Other matches are leftover paths inside bundled packages.
+  // The patterns require a chunk name's 8-character hash, to skip leftover paths inside bundled packages.
   const paths = (pattern: RegExp) => [...text.matchAll(pattern)].map(([, file = ""]) => `/assets/${file}`);
   const imports = paths(/(?:from|import)\s*["'`]\.\/([\w.-]+-[\w-]{8}\.js)["'`]/g);
   const lazyImports = [

@@ -64,7 +64,6 @@ export async function openTemplate(page: Page, title = "URL shortener"): Promise
   await expect(savedIndicator(page)).toBeVisible();
 }
 
-/** Clicks an item in the main menu. */
 export async function clickMenuItem(page: Page, name: string): Promise<void> {
   await page.getByRole("banner").getByRole("button", { name: "Menu", exact: true }).click();
   await page.getByRole("menu").getByText(name, { exact: true }).click();
@@ -130,7 +129,6 @@ export async function captureDownload(page: Page, trigger: () => Promise<void>):
   return { name: download.suggestedFilename(), bytes: readFileSync(await download.path()) };
 }
 
-/** Simulates dropping a file on the window. */
 export async function dropFile(page: Page, name: string, content: Buffer | string): Promise<void> {
   const bytes = Buffer.from(content).toString("base64");
   await page.evaluate(drop, { name, bytes });

@@ -4,7 +4,9 @@ import { collectPageErrors } from "./test.ts";
 /** A browser process with a persistent profile. */
 export interface KillableBrowser {
   readonly page: Page;
-  /** Returns the highest edit number (from the design name) that the UI has reported as saved. */
+  /**
+   * Returns the number of the latest edit that the UI has shown as saved. Each edit puts its number in the design name.
+   */
   readonly acknowledged: () => number;
   /** Returns the longest time that the UI has shown the saving state, including a save in progress. */
   readonly longestSaveMs: () => number;
@@ -65,8 +67,8 @@ async function browserProcessId(context: BrowserContext): Promise<number> {
 }
 
 /**
- * Reports each save state that the UI shows to the test. The page title updates after the design name renders, so the
- * title is never newer than the save state. Runs in the page.
+ * Reports each save status that the UI shows to the test, along with the page title. The title updates after the design
+ * name renders, so it never names a newer edit than the status refers to. Runs in the page.
  */
 function reportSaveStates(): void {
   new MutationObserver(() => {

@@ -5,7 +5,10 @@ interface SearchTerms {
   readonly synonyms: string;
 }
 
-/** Standard terms and their first result in the URL shortener template, with nothing selected. */
+/**
+ * Common search terms and the first command palette result for each, in the URL shortener template with nothing
+ * selected.
+ */
 export const searchTerms: readonly SearchTerms[] = [
   {
     label: "Show summary",

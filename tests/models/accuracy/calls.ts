@@ -25,7 +25,7 @@ function bergerWhitt(utilization: number, burst: number): number {
   return 1 - v / (1 + utilization * v);
 }
 
-/** Returns the expected fraction of a Poisson count that exceeds the limit, summed term by term. */
+/** Returns the fraction of Poisson arrivals in a window that exceed the limit, summed term by term. */
 function meanExcess(mean: number, limit: number): number {
   let weight = Math.exp(-mean);
   let sum = 0;
@@ -146,7 +146,10 @@ function linkCases(): readonly Comparison[] {
   });
 }
 
-/** Compares the stability limit of M/M/1 with retries, which is the maximum of x / Σ e^{−k(1 − x)τ} over x. */
+/**
+ * Compares the highest stable load of an M/M/1 queue with retries against theory: the maximum over x of x / Σ e^{−k(1 −
+ * x)τ}. Here, x is the utilization, k indexes the attempts, and τ is the timeout in service times.
+ */
 function retryLimitCases(): readonly Comparison[] {
   return [
     [10, 3],

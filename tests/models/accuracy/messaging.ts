@@ -96,7 +96,8 @@ function consistentReadCases(): readonly Comparison[] {
         const afterMs = delaysMs[index] ?? 0;
         return {
           name: `N = ${quorum.replicas}, W = ${quorum.writeQuorum}, R = ${quorum.readQuorum}, read ${afterMs} ms after a ${writeMs} ms write`,
-          // Compare consistent reads, because the relative error of a stale read rate near 0 can't be simulated.
+          // Compare the fraction of consistent reads. A stale read rate near 0 is too small to simulate with low
+          // relative error.
           model: 1 - model,
           truth: 1 - simulateStaleness(quorum, writeMs, 1, afterMs, 100_000, seed),
         };

@@ -2,7 +2,6 @@ import type { Tolerance } from "../tolerances.ts";
 import { type Comparison, summarizeErrors } from "./compare.ts";
 import type { AccuracyRow } from "./row.ts";
 
-/** Builds an accuracy table row from its cases and its tolerance. */
 export function accuracyRow(
   description: Pick<AccuracyRow, "model" | "exactness" | "against" | "figure">,
   tolerance: Tolerance,

@@ -48,7 +48,7 @@ it("adding threads never lowers the load limit, which converges to the data stor
     present(reportOf(blockingService(workers)).report.maxLoad),
   );
   expect(limits[0]).toBeCloseTo(1000 / 29 / 150, 9);
-  // Above 256 threads, calls to the store are modeled as open traffic, which lowers the limit by under 0.5%.
+  // Above 256 threads, calls to the store are modeled as an open workload, which lowers the max load by under 0.5%.
   for (const [index, limit] of limits.entries()) expect(limit).toBeGreaterThan((limits[index - 1] ?? 0) * 0.995);
   expect(limits[6]).toBeCloseTo(200 / 150, 6);
 });
@@ -67,7 +67,7 @@ it("under overload, requests queue for threads, and the data store sees seven us
   const { node, journey } = reportOf(blockingService(7), { load: 2 });
   expect(node("desk")).toMatchObject({ saturated: true, waitsFor: "store" });
   expect(node("store").saturated).toBe(false);
-  // Little's law for the thread pool.
+  // By Little's law, throughput × time per request equals the seven threads.
   expect((present(journey().completedPerSecond) * (29 + present(node("store").waitMs.mean))) / 1000).toBeCloseTo(7, 6);
 });
 
@@ -135,7 +135,8 @@ it("one blocking thread and open traffic delay each other at a shared data store
   const perMs = (14 - Math.sqrt(14 * 14 - 80)) / 40;
   expect(reportOf(text).report.maxLoad).toBeCloseTo(perMs * 20, 6);
   const { node, journey } = reportOf(text, { load: 2 });
-  // At 2× load, the thread spends 10 ms of its 14 ms cycle at the store, and open traffic 10 · (1 + 10/14) ms.
+  // At 2× load, the thread spends 10 ms of its 14 ms cycle at the store. The other journey spends 10 · (1 + 10/14) ms
+  // there.
   expect(node("desk").completedPerSecond).toBeCloseTo(1000 / 14, 3);
   expect(journey("k").latencyMs.mean).toBeCloseTo(1 + 10 * (1 + 10 / 14), 2);
 });

@@ -11,7 +11,7 @@ function pools(generator: DesignGenerator, shared: Subsystem, count: number): re
   return Array.from({ length: count }, () => generator.pool([[splitCapacity(shared, count)]]));
 }
 
-/** Each style returns the entry components of its journeys. */
+/** Ways to share a backend. Each builder returns the entry components of its journeys. */
 const styles: Readonly<Record<string, (generator: DesignGenerator) => readonly Subsystem[]>> = {
   "two pools": (generator) => pools(generator, generator.store(), 2),
   "three pools": (generator) => pools(generator, generator.store(), 3),

@@ -73,7 +73,7 @@ function compareBelowLimit(file: string, loadFraction: number, index: number, re
   const { journeys } = analysis.value.prepared.model;
   const perSecond = journeys.reduce((sum, { ratePerSecond }) => sum + ratePerSecond, 0);
   const loadLimit = analysis.value.breaksFirst[0]?.load ?? 0;
-  // The user count must be an integer, so closed journeys aren't scaled.
+  // Journeys with a fixed number of users stay at load 1, because the user count must be an integer.
   const isClosed = journeys.some(({ closed }) => closed !== null);
   const load = isClosed ? 1 : loadFraction * loadLimit;
   const seconds = requests / REPLICATIONS / (perSecond * Math.min(load, loadLimit));

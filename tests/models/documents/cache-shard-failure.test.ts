@@ -43,7 +43,7 @@ describe.each([
     const ratios = seriesOf(text, "lost", 12_000, 3000).hitRatios.find((series) => series !== null) ?? [];
     for (const interval of [0, 3]) {
       const unfetched = Math.exp((-(readsPerSecond / 4) * 3 * (interval + 0.5)) / 20_000);
-      // Three standard deviations for at least 4,000 reads.
+      // The tolerance is three standard deviations for at least 4,000 reads.
       expect(Math.abs((ratios[interval] ?? 0) - 0.9 * (1 - unfetched / 4))).toBeLessThan(0.022);
     }
   });

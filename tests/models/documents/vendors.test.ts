@@ -82,7 +82,7 @@ it("a crashed Kafka consumer's partitions stall for 45 s while the others contin
   };
   const station = reportOf(text).analysis.compiled.stationOfNode[2] ?? -1;
   const waiting = seriesOf(text, "lost", 70_000, 1000).stations[station]?.waiting ?? [];
-  // Half of 100 messages/s for 44.5 s, within three standard deviations.
+  // The backlog is half of 100 messages/s for 44.5 s. The tolerance is three standard deviations.
   expect(Math.abs((waiting[49] ?? 0) - 2225)).toBeLessThan(142);
   expect(waiting[65]).toBeLessThan(1);
 });

@@ -41,7 +41,7 @@ function guessFor(design: Design, subject: RegExp, type: Guess["type"] = "connec
   return found;
 }
 
-/** Runs a command as the session does. */
+/** Runs an edit command and then traffic inference, as the editor does. */
 function run<Args>(design: Design, command: Command<Args>, args: Args): Design {
   const outcome = command(design, args);
   if (!outcome.ok) throw new Error(outcome.problem.message);

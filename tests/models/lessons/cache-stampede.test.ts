@@ -38,7 +38,8 @@ describe("cache stampede lesson", () => {
       .station("plain-renderer", "busy")
       .map(({ values }) => Math.max(...values.slice(2000, 2100)));
     const { low, high } = meanOf(peakConcurrency);
-    // Averaging over the last 10 ms lowers the peak by half of that interval's arrivals.
+    // The 33 concurrent fetches appear slightly lower, because each sample is a 10 ms average that includes only half
+    // of that interval's arrivals.
     expect(low).toBeLessThan(33);
     expect(high).toBeGreaterThan(32);
     expect(low).toBeGreaterThan(20);

@@ -30,7 +30,8 @@ describe("failover lesson", () => {
     const lost = meanOf(run.nodes("late-primary").map(({ lostWrites }) => lostWrites));
     expect(lost.low).toBeLessThan(expected);
     expect(lost.high).toBeGreaterThan(expected);
-    // Lost writes are Poisson: ±10 in one run, and ±10 for the mean of 16 runs at 99.9% confidence.
+    // The number of lost writes is Poisson with a standard deviation of 10. The 99.9% confidence interval for the mean
+    // of 16 runs is about ±10.
     expect(lost.high - lost.low).toBeLessThan(40);
   });
 

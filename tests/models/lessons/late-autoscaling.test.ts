@@ -33,7 +33,8 @@ describe("autoscaling", () => {
       const drainedAt = findFirstTime(points, scaleOutAt + 1, (waiting) => waiting < 1);
       expect(Math.abs(drainedAt - scaleOutAt - 3000 / (160 - 120))).toBeLessThan(2);
     }
-    // Request 120x is served at 80 req/s for the first 75 s, so a request that arrives 50 s into the spike waits 25 s.
+    // For the first 75 s, requests arrive at 120/s and are served at 80/s, so one that arrives 50 s into the spike
+    // waits 25 s.
     expect(Math.abs(run.longestSeconds("late-visit") - 25)).toBeLessThan(0.5);
     for (const rate of run.rates("late-visit", "failed", 0, 300)) expect(rate).toBe(0);
   });

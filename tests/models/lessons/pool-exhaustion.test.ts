@@ -24,7 +24,8 @@ describe("pool exhaustion lesson", () => {
     ];
     // At 100 queries/s, 20 connections fill in 0.2 s.
     expect(database).toBeLessThan(0.5);
-    // Arrivals over t seconds vary by √(100 t), which is ±0.2 s and ±0.3 s for the mean of eight runs.
+    // The arrival count over t seconds varies by √(100 t). That shifts the two times by ±0.2 s and ±0.3 s in the mean
+    // of eight runs.
     expect(Math.abs(application - 3.6)).toBeLessThan(0.5);
     expect(Math.abs(web - 7.6)).toBeLessThan(0.8);
   });

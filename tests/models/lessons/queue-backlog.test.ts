@@ -25,7 +25,8 @@ describe("queue backlog lesson", () => {
   });
 
   test("has the longest delay for the last order served during the slowdown", () => {
-    // Order 75x completes at 3x while 75x ≤ 25 · 40, so the order that arrives at x = 13.3 s waits 26.7 s.
+    // An order that arrives x seconds into the 40 s slowdown completes at 3x. The last one served arrives at 13.3 s and
+    // waits 26.7 s.
     for (const { messageAgeMs } of run.nodes("endless-workers")) {
       expect(Math.abs(messageAgeMs.maximum / 1000 - 80 / 3)).toBeLessThan(0.3);
     }

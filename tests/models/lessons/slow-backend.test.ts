@@ -170,7 +170,7 @@ describe("one backend that fails fast", () => {
       expectedFractionOfA("least", 90, [instant, 100, 100]),
       expectedFractionOfA("two", 90, [instant, 100, 100]),
     ];
-    // For least connections, the states with zero, one, and two other backends busy have weights 1, 0.6, and 0.135.
+    // With least connections, zero, one, or two other backends are busy with relative probabilities 1, 0.6, and 0.135.
     expect(least).toBeCloseTo((1 / 3 + 0.6 / 2 + 0.135) / 1.735, 3);
     expectWithin(measuredFractionOfA(run, "random"), 1 / 3, 0.03);
     expectWithin(measuredFractionOfA(run, "rotation"), 1 / 3, 0.002);

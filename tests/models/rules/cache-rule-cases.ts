@@ -70,7 +70,8 @@ export function cacheRuleCases(kind: string, baseSettings: object = { hitRatio: 
     cacheAside({ ratePerSecond, cache: { ...serves(10), instances: 2, keys: 2, skew: 1 } });
   return {
     "cache.miss-storm": {
-      // (1 − h) × 800 req/s equals the 400 req/s capacity at h = 0.5, and 0.9 / 2 is below that.
+      // At 800 req/s, the 400 req/s database saturates below a hit ratio of 0.5. Halving the 0.9 hit ratio crosses that
+      // threshold.
       fires: cacheAside({ ratePerSecond: 800 }),
       evidence: { hitRatio: 0.9, saturatesBelowHitRatio: 0.5, utilizationNow: 0.2, utilizationAtHalfTheHits: 1.1 },
       silent: cacheAside({ ratePerSecond: 700 }),

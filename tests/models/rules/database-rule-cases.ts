@@ -47,7 +47,7 @@ export function databaseRuleCases(kind: string, plain: object = {}): Readonly<Re
   });
   return {
     "database.primary-down": {
-      // 100 writes/s fail for an hour.
+      // Without a standby, all 100 writes/s fail during the one-hour outage.
       fires: writeDesign({}),
       evidence: { writesPerSecond: 100, outageMs: 3_600_000, failedWrites: 360_000, copies: 1 },
       silent: writeDesign({ standbys: 1 }),

@@ -36,7 +36,7 @@ export function externalRuleCases(kind: string): Readonly<Record<string, RuleCas
       silent: callerDesign({ rateLimitPerSecond: 120, burst: 1000 }),
     },
     "external.slow": {
-      // 100 calls/s accumulate for a minute.
+      // With no timeout, 100 calls/s pile up for a minute, so 6,000 are waiting.
       fires: callerDesign({}),
       evidence: { callsPerSecond: 100, callsWaiting: 6000, longestWaitMs: null },
       silent: callerDesign({}, { timeoutMs: 2000 }),

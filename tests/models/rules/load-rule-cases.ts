@@ -95,7 +95,7 @@ export const loadRuleCases: Readonly<Record<string, RuleCase>> = {
     evidence: { safeUpToLoad: 25 / 30, mostAttemptsPerRequest: 4 },
     silent: retried(24),
   },
-  // At most 69.4 req/s can succeed on the first attempt.
+  // With retries, the highest stable load is 69.4 req/s.
   "retries.unstable": {
     fires: retried(71),
     evidence: { load: 1 },
@@ -123,7 +123,7 @@ export const loadRuleCases: Readonly<Record<string, RuleCase>> = {
     evidence: { utilization: 0.71, capacityPerSecond: 100 },
     silent: connectionDesign(69, { payloadBytes: 1e4, bandwidthBytesPerSecond: 1e6 }),
   },
-  // Half of exponential service times with a 10 ms mean exceed 10 ms × ln 2.
+  // Service times are exponential with a 10 ms mean, so a timeout of 10 ms × ln 2 fails half of the calls.
   "edge.breaker-open": {
     fires: connectionDesign(10, { circuitBreaker: true, timeoutMs: 10 * Math.LN2 }),
     evidence: { failureRatio: 0.5 },

@@ -310,7 +310,8 @@ const cases: Readonly<Record<string, RuleCase>> = {
     evidence: { percentile: 50, targetMs: 30, fullestUtilizationWithout: 0.2 },
     silent: cachedForSpeed(10),
   },
-  // 10 req/s block the thread for 1 ms + 10 ms, or 11% utilization. It saturates at a slowdown of 1 + 0.89 / 0.1.
+  // 10 req/s block the thread for 1 ms + 10 ms, or 11% utilization. It saturates if the callee is 1 + 0.89 / 0.1 times
+  // slower.
   "gateway.cascade": {
     fires: serviceCallDesign({ timeoutMs: 30_000 }, { holdsWorkerWhileWaiting: true }, {}, { calls: 0 }),
     evidence: { smallestSlowdown: 9.9, workers: 1, busyWorkers: 0.11, fullAfterMs: 89 },

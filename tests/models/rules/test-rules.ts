@@ -5,14 +5,15 @@ import type { Risk } from "#src/core/results/analysis-report.ts";
 import type { Evidence } from "#src/core/results/finding.ts";
 import { type DesignText, designOf, reportAfter, reportOf } from "../design-reports.ts";
 
-/** Two small designs on opposite sides of a rule's threshold. */
+/** Two small designs on opposite sides of a risk rule's threshold. `fires` triggers the rule, and `silent` doesn't. */
 export interface RuleCase {
   readonly fires: DesignText;
   /**
-   * Independently derived evidence for the single risk in `fires`. Needs at least one number, accurate to nine digits.
+   * The evidence that the rule must report for `fires`, derived independently. Needs at least one number, accurate to
+   * nine digits.
    */
   readonly evidence: Evidence;
-  /** Differs from `fires` only in the value that the rule checks, and doesn't trigger the rule. */
+  /** Differs from `fires` only in the value that the rule checks. */
   readonly silent: DesignText;
 }
 

@@ -6,11 +6,11 @@ import { type MeasuredDesign, measureDesign, sampleMean, samplePercentile } from
 import type { CellMetric, CellReference, TableCell } from "./table-cells.ts";
 
 /**
- * Replications per cell. With 20, the family-wise interval is three times as wide as the 95% interval. With 10, it's
- * four times.
+ * Runs per reference table cell. With 20, the Bonferroni-adjusted interval is three times as wide as the 95% interval.
+ * With 10, it's four times.
  */
 const REPLICATIONS = 20;
-/** Probability that all intervals in a family of cells contain their reference values. */
+/** Probability that the confidence intervals of all tested cells contain their reference values. */
 const FAMILY_CONFIDENCE = 0.999;
 
 export interface CellResult {
@@ -18,7 +18,10 @@ export interface CellResult {
   readonly metric: CellMetric;
   readonly reference: number;
   readonly measured: number;
-  /** Tolerance: the family-wise half-width, including the reference's uncertainty and the sketch error. */
+  /**
+   * Tolerance: the adjusted interval's half-width, including the reference's uncertainty and the quantile sketch's
+   * error.
+   */
   readonly allowed: number;
   /** True if the unadjusted 95% interval contains the reference value. */
   readonly isCovered: boolean;
@@ -27,9 +30,9 @@ export interface CellResult {
 }
 
 /**
- * Simulates a cell and compares it with its reference values. Each of a family's n intervals has confidence 1 −
- * 0.001/n, so all n contain their reference values with probability 99.9%, regardless of dependence (C. E. Bonferroni
- * 1936).
+ * Simulates a reference table cell and compares the results with its values. Each of the n values under test gets an
+ * interval with confidence 1 − 0.001/n. All n then contain their reference values with probability 99.9%, even if
+ * they're correlated (C. E. Bonferroni 1936).
  * @param valueCount n
  */
 export function evaluateCell(cell: TableCell, valueCount: number, seed: number): readonly CellResult[] {

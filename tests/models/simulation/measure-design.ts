@@ -64,7 +64,6 @@ function required<Item>(item: Item | undefined): Item {
   return item;
 }
 
-/** Returns the sample mean and its confidence interval. */
 export function sampleMean(
   records: readonly ReplicationRecord[],
   sample: (record: ReplicationRecord) => SketchData,

@@ -3,8 +3,8 @@ import { bySize } from "../../support/sample-size.ts";
 import { expectedOutcomeFraction, retryCases } from "./retry-collapse.ts";
 
 /**
- * Two runs can't estimate a fraction, so the small test size includes only cases in which every run has the same
- * outcome.
+ * The quick test has only two runs per case, too few to estimate a fraction. It uses only cases whose outcome is
+ * certain.
  */
 const { cases, runs } = bySize({
   small: { cases: retryCases.filter(({ minFraction }) => minFraction === 1), runs: 2 },

@@ -6,9 +6,7 @@ export interface RetryCase {
   /** Arrivals per service time. */
   readonly rate: number;
   readonly retries: number;
-  /**
-   * If true, the service runs 10× slower for 60 service times, which costs about as much as a full stop of that length.
-   */
+  /** If true, the service runs 10× slower for 60 ms, which has about the same effect as stopping for that long. */
   readonly stalls: boolean;
   /** `recovers` means that requests succeed at the end of the run. `collapses` means that none do. */
   readonly end: "recovers" | "collapses";
@@ -20,7 +18,10 @@ const STALL_AT_MS = 20_000;
 const STALL_MS = 60;
 const END_MS = 50_000;
 
-/** Worst-case retry load stays below capacity up to a rate of 0.25 with four attempts, or 0.5 with two. */
+/**
+ * Even if every attempt is retried, the load stays below capacity up to a rate of 0.25 with four attempts, or 0.5 with
+ * two.
+ */
 export const retryCases: readonly RetryCase[] = [
   { rate: 0.2, retries: 3, stalls: true, end: "recovers", minFraction: 1 },
   { rate: 0.24, retries: 3, stalls: true, end: "recovers", minFraction: 1 },

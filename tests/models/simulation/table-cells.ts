@@ -19,7 +19,7 @@ export interface CellReference {
   readonly halfWidth95: number;
 }
 
-/** One design from a reference table. The mean service time is 1 ms. */
+/** One entry of a reference table, as a design to simulate and its expected values. The mean service time is 1 ms. */
 export interface TableCell {
   readonly table: string;
   readonly name: string;
@@ -39,9 +39,9 @@ const MAX_REQUESTS = 600_000;
 const RELAXATIONS = 5;
 
 /**
- * Returns the requests needed for a half-width of ε on the number in the system. M/M/1 needs 2(1 + ρ)z²/(ρ(1 − ρ)²ε²)
- * service times (W. Whitt, Management Science 35, 1989, equation 23), multiplied by (1 + c²)/2 for general service.
- * Multiple servers need no more requests than that.
+ * Returns the requests needed to estimate the mean number in the system with relative half-width ε. M/M/1 needs 2(1 +
+ * ρ)z²/(ρ(1 − ρ)²ε²) service times, with z = 1.96 (W. Whitt, Management Science 35, 1989, equation 23). General service
+ * times multiply this by (1 + `serviceScv`)/2. Multiple servers need no more requests than one.
  */
 function requestsFor(rho: number, serviceScv = 1): number {
   const widths = 1.96 / TARGET_HALF_WIDTH;
@@ -155,7 +155,8 @@ function forkJoinCells(): readonly TableCell[] {
       branches === 2
         ? { reference: (12 - rho) / 8 / (1 - rho), halfWidth95: 0 }
         : { reference: row.mean, halfWidth95: row.meanHalfWidth95 };
-    // The table has intervals only for means. At the same sample size, they're about 2× as wide at p95 and 3× at p99.
+    // The table has confidence intervals only for means. At the same sample size, they're about 2× as wide for p95 and
+    // 3× for p99.
     const relative = row.meanHalfWidth95 / row.mean;
     return {
       table: "Fork-join",

@@ -53,7 +53,7 @@ describe("timeouts and retries", () => {
   });
 
   it("doubles the backoff on each attempt, and samples it uniformly from 0 with jitter", () => {
-    // Failed requests have no latency distribution, so an instant fallback makes the backoff measurable. The target
+    // Latency excludes failed requests, so an instant fallback makes them succeed and exposes the backoff. The callee
     // always fails, which gives three attempts with pauses of 8 and 16 ms, or half that on average with jitter.
     const text = (jitter: boolean): DesignText => ({
       nodes: [client, ["s", "service", noTime], ["a", "service", serves(1)], ["b", "service", noTime]],

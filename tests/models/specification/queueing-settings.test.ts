@@ -82,7 +82,7 @@ describe("discipline", () => {
     for (const variability of [0, 0.5, 1, 3]) {
       const shared = serves(10, 4, { discipline: "processor-sharing", variability });
       const { node, journey } = reportOf(service(shared, 320));
-      // Erlang C(4, 3.2) = 0.596432; S + C / (cμ − λ).
+      // Erlang C(4, 3.2) = 0.596432, and the mean latency is the service time plus C / (cμ − λ).
       expect(present(journey().latencyMs.mean)).toBeCloseTo(10 + (0.59643247 / 80) * 1000, 4);
       expect(node("a").utilization).toBeCloseTo(0.8, 12);
     }
@@ -97,7 +97,7 @@ describe("discipline", () => {
     const prepared = prepareModel(builder.build());
     if (!prepared.ok) throw new Error("Model preparation failed");
     const { journeys, stations } = solveModel(prepared.value, 1);
-    // ρ = 0.3 + 0.3.
+    // Each journey adds 0.3 to the utilization, so ρ = 0.6.
     expect(journeys[0]?.distribution?.meanMs).toBeCloseTo(25, 6);
     expect(journeys[1]?.distribution?.meanMs).toBeCloseTo(75, 6);
     expect(stations[0]?.sojournDistribution?.meanMs).toBeCloseTo((30 * 25 + 10 * 75) / 40, 6);
@@ -127,7 +127,7 @@ describe("contention and coherency", () => {
   });
 
   it("reduce capacity beyond the optimal concurrency", () => {
-    // N* = √(0.95 / 0.002) = 21.8.
+    // The optimal concurrency is √(0.95 / 0.002) = 21.8.
     const at = (servers: number) =>
       reportOf(service(serves(10, servers, contended), 100)).node("a").capacityPerSecond ?? 0;
     expect(at(22)).toBeGreaterThan(at(12));
@@ -175,7 +175,7 @@ describe("reported queueing metrics", () => {
     const { imbalance } = node("a");
     expect(imbalance?.busiestOverMean).toBeGreaterThan(1);
     expect(imbalance?.busiestOverMean).toBeLessThan(1.5);
-    // A simulation gives 1.16.
+    // The expected 1.16 comes from a simulation.
     expect(present(imbalance?.expectedOverMean ?? null)).toBeCloseTo(1.16, 1);
     expect(imbalance?.range99OverMean?.[0]).toBeLessThan(0.8);
     expect(reportOf(service(serves(10, 1, { instances: 3 }), 10)).node("a").imbalance).toBeNull();
@@ -194,7 +194,7 @@ describe("instanceWeights", () => {
   it("solves an instance that gets every second request as E2/M/1 under round robin", () => {
     const weighted = serves(1000, 1, { instances: 3, instanceWeights: "2, 1, 1", dispatch: "round-robin" });
     const { node } = reportOf(service(weighted, 1.6));
-    // σ = (Nρ/(Nρ + 1 − σ))^N, T = 1/(1 − σ).
+    // Mean sojourn time of E_N/M/1 with N phases: T = 1/(1 − σ), where σ = (Nρ/(Nρ + 1 − σ))^N.
     const sojourn = (phases: number, rho: number): number => {
       let sigma = 0;
       for (let k = 0; k < 500; k++) sigma = ((phases * rho) / (phases * rho + 1 - sigma)) ** phases;

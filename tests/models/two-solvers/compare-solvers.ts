@@ -12,15 +12,15 @@ import type { RandomDesign } from "../random-designs.ts";
 /** Reason that a design was skipped. */
 export type SkipReason = "refused" | "nothing-happens" | "no-steady-state" | "too-slow" | "grows";
 
-/** One metric of a design, as computed by both solvers. */
+/** One metric of a design, as computed by the analytic model and by the simulator. */
 export interface SolverMetric {
   readonly subject: string;
   readonly metric: SimulatedMetricName;
   readonly theory: number;
   readonly measured: number;
   /**
-   * Half-width of the 99.9% confidence interval that covers all of the design's metrics jointly, in percent of the
-   * scale.
+   * Half-width of the confidence interval, in the same unit as `differencePercent`. The intervals of all of a design's
+   * metrics hold jointly with 99.9% confidence.
    */
   readonly intervalPercent: number;
   /** Difference between the solvers, in percent of the metric's scale (see `scaleOf`). */
@@ -28,8 +28,8 @@ export interface SolverMetric {
   /** Amount by which the difference exceeds the confidence interval. */
   readonly beyondPercent: number;
   /**
-   * Typical error that the analytic model reports, or 0 if it's exact. For rates, includes the other models in the
-   * design.
+   * Typical error that the analytic model reports, or 0 if it's exact. For a rate, it includes the errors of the
+   * design's other components.
    */
   readonly typicalPercent: number;
   readonly model: string;
@@ -47,11 +47,11 @@ export interface SolverComparison {
 
 /** Models report their mean error. Errors are roughly exponential, so 95% are below three times the mean. */
 export const ALLOWED_TYPICAL_ERRORS = 3;
-/** Allowance for percentile tables and finite warm-up. It also applies to exact models. */
+/** Extra tolerance, even for exact models, to cover percentile tables and the finite warm-up. */
 export const ALLOWED_PERCENT = 2;
 /**
- * Cap on the error that other components add to a rate, set by the least accurate network model. A rate with a larger
- * error reports it directly.
+ * Cap on the error that a rate inherits from other components, taken from the least accurate network model. It doesn't
+ * cap the error that the rate itself reports.
  */
 const MAX_FLOW_ERROR_PERCENT = 12;
 const REPLICATIONS = 10;
@@ -61,7 +61,7 @@ const loadFractions = [0.3, 0.5, 0.7, 0.85];
 const PILOT_EVENTS = 10_000;
 const PILOT_SECONDS = 1e5;
 const WARM_UP_FRACTION = 0.5;
-/** A design with slow dynamics may use up to this multiple of the event budget. */
+/** A design that's slow to reach steady state may simulate up to this multiple of the usual number of events. */
 const MAX_BUDGET_FACTOR = 6;
 /** Run length as a multiple of the design's longest time setting. */
 const RUN_LENGTH_FACTOR = 20;
@@ -107,7 +107,7 @@ interface ComparisonOptions {
   readonly seed: number;
   /** Measured time per replication, after a warm-up of half this length. */
   readonly seconds: number;
-  /** Events per slice. After about 24 slices, the design is assumed to be unstable. */
+  /** Events to simulate between progress checks. After about 24 checks, the design is assumed to be unstable. */
   readonly sliceEvents: number;
 }
 
@@ -135,7 +135,7 @@ export function compareSolvers(
     studentTFactor(1 - (1 - FAMILY_CONFIDENCE) / comparable.length, degreesOfFreedom) /
     studentTFactor(0.95, degreesOfFreedom);
   const simulatedSeconds = report.seconds * REPLICATIONS;
-  // If only the simulator reports a residence time, it still sets the scale for that node's queueing delay.
+  // Include node latencies that only the simulator reports, because `scaleOf` needs them to scale queueing delays.
   const scales = [
     ...comparable,
     ...comparison.rows.filter(({ theory, figure }) => theory === null && figure.startsWith("residence")),
@@ -151,7 +151,7 @@ function settings(load: number, index: number) {
   return { load, seed: index, scenario: null, tracedRequests: 0 } as const;
 }
 
-/** Closed designs stay at load 1 because user counts are integers. */
+/** Designs with a fixed number of users stay at load 1, because user counts are integers. */
 function loadOf(prepared: PreparedAnalysis, style: string, index: number): number {
   const limit = prepared.breaksFirst[0]?.load ?? null;
   if (limit === null || style === "crowded") return 1;
@@ -243,8 +243,11 @@ function isFlow({ unit, figure }: ComparisonRow): boolean {
 
 /**
  * Returns the denominator for a metric's relative difference. It's the value itself for times and rates, and 1 for
- * fractions. Queueing delay uses the node's latency, queue length uses the requests at the node, and rejections use
- * arrivals. This keeps a large relative error in a negligible wait from failing the comparison.
+ * fractions. Three metrics use a larger scale, so that a large relative error in a negligible value doesn't fail the
+ * comparison:
+ * - Queueing delay uses the node's latency.
+ * - Queue length uses the number of requests at the node.
+ * - Rejections use the arrival rate.
  */
 function scaleOf({ figure, part: subject, theory, measured }: ComparisonRow, rows: readonly ComparisonRow[]): number {
   const magnitude = Math.max(Math.abs(theory ?? 0), Math.abs(measured.value ?? 0));

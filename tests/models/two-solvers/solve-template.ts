@@ -7,7 +7,7 @@ import { planDesignRun } from "#src/core/metrics/simulation/simulate-design.ts";
 import { compareSolvers, type SolverMetric } from "./compare-solvers.ts";
 
 const PILOT_EVENTS = 20_000;
-/** Low enough that requests complete during the pilot run. */
+/** The load for the short pilot run. It's low enough that requests complete before the run ends. */
 const PILOT_LOAD = 0.01;
 const REPLICATIONS_WITH_WARM_UP = 15;
 /** Run length as a multiple of the design's longest mean latency. */

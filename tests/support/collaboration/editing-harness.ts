@@ -29,7 +29,8 @@ interface Write {
 }
 
 /**
- * These nodes are never removed, so a lost write to them is always a bug. Editors often write the same field of them.
+ * These nodes are never removed, so a lost write to them is always a bug. Editors often write to the same field on
+ * them.
  */
 const permanentIds = ["a", "b", "c"];
 const maxItems = 30;
@@ -159,7 +160,8 @@ export function createEditingHarness([hostTransport, ...guestTransports]: readon
   }
 
   /**
-   * Returns applied writes that are neither the first delivery of their author's edit nor an exact undo or redo of one.
+   * Returns writes that the host applied but shouldn't have. A valid write is the first delivery of an edit, or an
+   * exact undo or redo of one.
    */
   function findUnexplainedWrites(): readonly Write[] {
     const arrived = new Set<Write>();
@@ -182,7 +184,7 @@ export function createEditingHarness([hostTransport, ...guestTransports]: readon
       serial += 1;
       editRandomly(sessions[editorIndex] ?? first, random, serial);
     },
-    /** Equals `convergedState` after all messages are delivered. */
+    /** Returns the synchronization status, which equals `convergedState` after all messages are delivered. */
     standing: () => ({
       behind: guests.filter(({ store }) => !store.getState().isInSync).length,
       waiting: guests.reduce((sum, { store }) => sum + store.getState().pendingCount, 0),

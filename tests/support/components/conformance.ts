@@ -176,7 +176,8 @@ export const conformanceRules: readonly ConformanceRule[] = [
     ...(new Set(kind.rules.map(({ id }) => id)).size === kind.rules.length
       ? []
       : ["definition.ts lists two rules with the same ID. Rename or remove one."]),
-    // proveRules itself fails if a rule lacks a design that triggers it and one that doesn't.
+    // It's enough to find the call, because proveRules fails unless each rule has a triggering and a non-triggering
+    // design.
     ...(kind.rules.length === 0 || new RegExp(`^proveRules\\(\\s*"${name}",`, "m").test(test)
       ? []
       : [`Add a top-level proveRules("${name}", …) call to ${name}.test.ts.`]),
@@ -273,7 +274,7 @@ function checkField(field: SettingField, defaults: Readonly<Record<string, unkno
 function checkServing(kind: ComponentKind, raw: unknown): readonly string[] {
   const serving = kind.serving(raw);
   const servesNothing = kind.role === "container" || kind.role === "source";
-  // A server can have no station if it only forwards calls.
+  // A server that only forwards calls may return null from `serving`.
   if (serving === null)
     return servesNothing || kind.role === "server"
       ? []

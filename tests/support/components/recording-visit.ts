@@ -13,8 +13,8 @@ const defaultOutgoingCalls: readonly OutgoingCall[] = [
 ];
 
 /**
- * Returns a component type's visit program as a string, such as `serve(route hash)` or `serve() then deliver each`. It
- * stubs the compiler: each builder returns a named placeholder, and the result is printed using those names.
+ * Returns the steps that a component type runs for one request, as a string such as `serve(route hash)` or `serve()
+ * then deliver each`. It stubs the model compiler so that each step is a named placeholder.
  */
 export function recordVisit(kind: ComponentKind, raw: unknown, visit: VisitOptions = {}): string | null {
   const names = new WeakMap<Program, string>();

@@ -114,7 +114,6 @@ export function testJpeg(id = "photo", width = 16, height = 9): DesignImage {
   return { id, type: "image/jpeg", width, height, data: toBase64(jpegBytes(width, height)) };
 }
 
-/** Builds a design with one image annotation per image. */
 export function designWithImages(...images: readonly DesignImage[]): Design {
   const annotations = images.map(({ id, width, height }) => {
     const bounds = { position: { x: 0, y: 0 }, size: { width, height } };

@@ -31,7 +31,7 @@ class MemoryStorage {
   stored: { design: Design; revision: number } | null;
   readonly created: Design[] = [];
   readonly saves: string[] = [];
-  /** Design names written to recovery notes on unload. */
+  /** Names of the designs that were written to crash recovery notes on page unload. */
   readonly notes: string[] = [];
   /** Editing state saved with the design. */
   editing: string | null = null;
@@ -188,7 +188,7 @@ const baseOptions = {
   clock: { nowMs: () => Date.now() },
 };
 
-/** Creates a read-only follower session that has no storage. */
+/** Creates a read-only session with no storage, such as the one that shows a recording. */
 export function followSession(design: Design, follows: string) {
   const fakes = createFakeEngines();
   const session = createSession({ ...baseOptions, ...fakes, design, follows });

@@ -78,7 +78,7 @@ export class ModelBuilder {
     return { op: "limit", limiter: this.limiters.length - 1 };
   }
 
-  /** Adds a routine to a node. To build a call loop, omit `program` and set it later with `define`. */
+  /** Adds a request handler to a node. To build a call loop, omit `program` and set it later with `define`. */
   routine(node: string, program: Program = sequence(), journey = 0, outcome: "hit" | "miss" | null = null): number {
     this.routines.push({ node: this.nodeIndex(node), edge: null, journey, outcome, program });
     return this.routines.length - 1;
@@ -91,7 +91,8 @@ export class ModelBuilder {
   }
 
   /**
-   * Adds a node with one station and a routine that runs `after` once served. Service times are exponential by default.
+   * Adds a node with one station, and a request handler that runs `after` once the request is served. Service times are
+   * exponential by default.
    */
   server(
     node: string,

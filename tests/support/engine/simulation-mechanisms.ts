@@ -30,7 +30,8 @@ import {
 } from "#src/core/engine/simulation/write-mechanisms.ts";
 import { assertWeights } from "#src/core/engine/simulation/write-stations.ts";
 
-// Builds individual kernel mechanisms by serializing their settings, the same way that a plan does.
+// The kernel's mechanisms, such as circuit breakers, read their settings from a serialized plan. This builds one for a
+// single mechanism.
 
 function serializeSettings(write: (plan: PlanWriter) => void): PlanReader {
   const plan = new PlanWriter({ seed: 0, replication: 0 });

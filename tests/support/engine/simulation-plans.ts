@@ -26,7 +26,7 @@ export interface PartialPlan {
   readonly routines: readonly (Partial<Routine> & { readonly node: number; readonly program: Program })[];
   readonly calls?: readonly (Partial<CallSite> & { readonly edge: number; readonly routine: number })[];
   readonly limiters?: AnalysisModel["limiters"];
-  /** Each journey's entry routine and its rate or closed-loop users. */
+  /** Each journey's first request handler, and its request rate or fixed number of users. */
   readonly journeys: readonly (Partial<JourneyEntry> & Partial<JourneyBehavior>)[];
   readonly timeline?: readonly TimedEffect[];
   readonly seed?: number;
@@ -135,7 +135,7 @@ export function replicationOf(partial: PartialPlan): Replication {
   return createScriptReplication(planOf(partial));
 }
 
-/** Runs a plan and returns the record measured after the warm-up. Throws if a conservation check fails. */
+/** Runs a plan and returns the measurements after the warm-up. Throws if any request is unaccounted for. */
 export function recordAfter(partial: PartialPlan, timeMs: number, warmUpMs = 0) {
   const run = replicationOf(partial);
   if (warmUpMs > 0) {
@@ -156,8 +156,8 @@ export function latenciesOf(partial: PartialPlan, timeMs: number): readonly (num
 }
 
 /**
- * Counts the resources that a run has in use: frames, pending records, cancel tokens, busy servers, queued requests,
- * and messages.
+ * Counts the resources that a run has in use: call frames, pending operations, cancel tokens, busy servers, queued
+ * requests, and messages.
  */
 export function resourcesInUse(replication: Replication) {
   const run: unknown = Reflect.get(replication, "run");

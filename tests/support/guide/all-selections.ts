@@ -1,7 +1,7 @@
 import { guidePages } from "#src/features/guide/model/contents.ts";
 import type { Selection } from "#src/features/guide/model/selection/selection.ts";
 
-/** All of the guide's selectors, in page order. */
+/** The interactive choices on all guide pages, in page order. */
 export const allSelections: readonly Selection[] = guidePages.flatMap(({ blocks }) =>
   blocks.flatMap((block) => (block.type === "choice" ? [block.selection] : [])),
 );

@@ -11,7 +11,10 @@ export async function questionOf(id: string): Promise<Question> {
   return read.value;
 }
 
-/** Returns the conditions whose result for the reference design contradicts the question's `reference.misses` list. */
+/**
+ * Returns the grading conditions that the reference design unexpectedly passes or fails. `reference.misses` lists the
+ * expected failures.
+ */
 export async function findReferenceMismatches(question: Question): Promise<readonly EvaluatedCondition[]> {
   const evaluated = evaluateConditions(await loadReferenceDesign(question), question, await loadSpec(question));
   return evaluated
@@ -20,8 +23,8 @@ export async function findReferenceMismatches(question: Question): Promise<reado
 }
 
 /**
- * For a design question, returns the fraction of conditions up to senior level that a minimal design misses. For a
- * repair question, returns the number of conditions that the initial design misses.
+ * For a design question, returns the fraction of grading conditions up to senior level that a minimal design fails. For
+ * a repair question, returns the number that the initial design fails.
  */
 export async function countBaselineMisses(question: Question): Promise<number> {
   const spec = await loadSpec(question);
