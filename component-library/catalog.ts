@@ -28,5 +28,5 @@ export const catalog: ReadonlyMap<string, ComponentKind> = new Map(
     .map((kind) => [kind.id, kind]),
 );
 
-/** The view of the catalog that the design document uses. */
+/** Component type lookups for the code that parses and edits designs. */
 export const kindDirectory = createKindDirectory(catalog);

@@ -11,7 +11,7 @@ const records = readFileSync(log, "utf8")
   .filter((line) => line !== "")
   .map((line) => JSON.parse(line));
 
-// A command that crashes doesn't log its failure.
+// A command that crashes logs no failed step, so add one.
 if (status !== "0" && records.every(({ failed }) => failed === 0))
   records.push({ name: "a command exited with an error outside its steps", passed: 0, failed: 1, seconds: 0 });
 

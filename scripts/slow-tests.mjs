@@ -26,7 +26,7 @@ const e2eFiles = files.filter(isE2eTest);
 const vitestFiles = files.filter((file) => !isE2eTest(file));
 const isFiltered = filters.length > 0;
 
-// With a filter, both commands run all tests of the selected files and differ only in size.
+// With a filter, `test:slow` also runs the fast tests in the selected files, as `prove` does.
 const isSlowOnly = values.small === true && !isFiltered;
 const env = { PLIMSOLL_PROVE: values.small ? "" : "full", PLIMSOLL_TESTS: isSlowOnly ? "slow" : "" };
 const label = (/** @type {string} */ tests) => (values.small ? `slow ${tests}` : `${tests} at full size`);

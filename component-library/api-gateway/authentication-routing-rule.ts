@@ -21,7 +21,7 @@ export const authenticationRoutingRule: FailureRule<{ readonly passesTo: string 
         !call.isSet("calls"),
     );
     if (authCall === undefined || node.callees.length < 2) return null;
-    // A low weight represents sign-in traffic, which belongs at the authentication service.
+    // If another target has a higher weight, assume that the authentication service gets only sign-in traffic.
     if (node.callees.some(({ weight }) => weight > authCall.weight)) return null;
     const misroutedFraction = authCall.callsPerSecond / node.metrics.completedPerSecond;
     return {

@@ -24,7 +24,10 @@ export default defineKind({
   })),
   serving: servingOf,
   rateLimit: rateLimitOf,
-  /** Rejects unauthorized requests. Routes the rest to the connection that lists their journey, or else by weight. */
+  /**
+   * Rejects unauthorized requests. Routes each other request over the connection that lists its journey, or else by
+   * weight.
+   */
   visit: (context) => {
     const { authenticationMs, transformationMs, unauthorizedRatio, passesTo } = context.settings;
     const workFactor = 1 + (authenticationMs + transformationMs) / serviceTimeMs(context.settings);

@@ -38,7 +38,7 @@ const rateLimit: FailureRule<ApiGatewaySettings> = {
   },
 };
 
-/** By convention, most traffic spikes stay below twice the current load. */
+/** Headroom below this factor is a risk. By convention, most traffic spikes stay below twice the current load. */
 const minHeadroom = 2;
 
 const bottleneck: FailureRule<ApiGatewaySettings> = {
@@ -75,7 +75,7 @@ const bottleneck: FailureRule<ApiGatewaySettings> = {
         ? `Raise the rate limit of ${node.name}.`
         : `Add an instance of ${node.name}, which is stateless.`,
       prevention: "Size the gateway above the combined capacity of its services, and move slow work out of it.",
-      // More instances don't raise a rate limit.
+      // Offer no fix if the gateway is rate limited, because more instances don't raise the limit.
       ...(isRateLimited
         ? {}
         : setInstancesFix(

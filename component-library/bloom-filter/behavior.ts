@@ -4,7 +4,7 @@ import { falsePositiveRatio } from "#src/core/engine/caching/bloom-filter.ts";
 import type { Program } from "#src/core/engine/model/analysis-model.ts";
 import type { BloomFilterSettings } from "./settings.ts";
 
-/** Forwards writes and reads of keys that may exist. Reads of keys that are definitely absent end at the filter. */
+/** Forwards all writes, and reads whose key may exist. A read whose key is definitely absent ends at the filter. */
 export function visit(context: VisitContext<BloomFilterSettings>): Program {
   if (context.operation === "write") return serveThenCall(context);
   const forwardedRatio = forwardedReadRatio(context.settings);

@@ -11,7 +11,7 @@ export default defineKind({
   id: "consensus-store",
   title: "Consensus store",
   category: "coordination",
-  // The role isn't "store", so a cache with the same caller isn't treated as caching this component.
+  // With the "store" role, the analysis would assume that a caller's cache sits in front of this component.
   role: "server",
   summary: "A small, strongly consistent, quorum-based store for locks, leader election, and configuration.",
   keywords: [

@@ -8,7 +8,7 @@ export function visit(context: VisitContext<DataWarehouseSettings>): Program {
   const { scannedBytes, instances, writeWork, replication } = context.settings;
   if (context.operation === "read") return context.serve(context.callsInOrder(), scannedBytes === null ? 1 : instances);
   const after = context.sequence(context.callsInOrder(), context.replicate(replication === "synchronous"));
-  // The service time includes the scan, but a write doesn't scan, so scale its work down.
+  // The service time includes a table scan. Writes don't scan, so remove that fraction of the work.
   const withoutScanMs = serviceTimeMs(context.settings);
   const nonScanFraction = withoutScanMs / (withoutScanMs + scanMs(context.settings));
   return context.serve(after, 1, writeWork * nonScanFraction);

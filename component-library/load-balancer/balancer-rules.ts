@@ -18,7 +18,7 @@ export const singleBalancerRule: FailureRule<LoadBalancerSettings> = {
   check({ node, design }) {
     const { name, metrics, visits } = node;
     const hasAlternative = node.callers.some(({ from }) => from.role === "router" && from.callees.length > 1);
-    // A provider runs a managed load balancer on many machines.
+    // A managed load balancer isn't a single point of failure, because the provider runs it on many machines.
     const isManaged = metrics.availabilityFrom === "service-level";
     if (isManaged || metrics.units > 1 || hasAlternative || metrics.availability === 1) return null;
     const totalRate = design.journeys.reduce((sum, { offeredPerSecond }) => sum + offeredPerSecond, 0);

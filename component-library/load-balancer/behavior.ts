@@ -13,7 +13,7 @@ export function visit(context: VisitContext<LoadBalancerSettings>): Program {
   const workFactor = 1 + settings.handshakeMs / serviceTimeMs(settings);
   const route = () => context.routeToOne(effectivePolicy(settings));
   if (settings.holdsWorkerWhileWaiting) return serveWithSlowFraction(context, handshakeRatio, workFactor, route);
-  // Requests with and without a handshake share one routing step, and so one round-robin counter.
+  // Route after the handshake branch, so that all requests share one round-robin counter.
   return context.sequence(serveWithSlowFraction(context, handshakeRatio, workFactor, context.nothing), route());
 }
 

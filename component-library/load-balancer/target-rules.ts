@@ -153,9 +153,7 @@ export const slowBackendRule: FailureRule<LoadBalancerSettings> = {
   },
 };
 
-/**
- * A cheap bound that avoids solving the design. Returns false if one slow instance can't make the journey miss an SLO.
- */
+/** Returns false if one slow instance can't make the journey miss an SLO. This cheap check avoids a full analysis. */
 function mayMissSlo({ targets }: JourneyFacts, { metrics }: NodeFacts): boolean {
   const slowedMs = (metrics.residenceMs.p99 ?? Number.POSITIVE_INFINITY) * slowFactor * 2;
   const isSteady = metrics.offeredUtilization * slowFactor < 0.7;

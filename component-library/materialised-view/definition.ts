@@ -30,7 +30,7 @@ export default defineKind({
   settings,
   cost: databaseCost,
   serving: servingOf,
-  /** Serves covered reads. Other reads and all writes go to the database. */
+  /** Serves the reads that the view can answer. Other reads and all writes go to the database. */
   visit: (context) => {
     const { coveredRatio, maintenance, maintenanceWork } = context.settings;
     const covered = context.hitRatio ?? coveredRatio;

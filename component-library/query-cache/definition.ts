@@ -32,7 +32,7 @@ export default defineKind({
   visit: (context) => serveOrFetch(context, context.hitRatio ?? effectiveHitRatio(context.settings)),
   hitRatio: effectiveHitRatio,
   content: (settings) =>
-    // If writes invalidate results, use the reduced hit ratio instead of modeling keys.
+    // If writes invalidate results, use a fixed, reduced hit ratio instead of computing it from key popularity.
     contentOf(survivalRatio(settings) === 1 ? settings : { ...settings, hitRatio: effectiveHitRatio(settings) }, {
       writesUpdateEntries: true,
     }),

@@ -4,7 +4,7 @@ import { writersOf } from "#src/core/component-api/rules/node-queries.ts";
 import { formatCount, formatRateOf } from "#src/core/util/format.ts";
 import type { SearchIndexSettings } from "./settings.ts";
 
-/** Estimated duration of one network partition per year. */
+/** Estimated time that the network is partitioned, assuming one incident per year. */
 const partitionMinutesPerYear = 15;
 
 export const splitBrain: FailureRule<SearchIndexSettings> = {

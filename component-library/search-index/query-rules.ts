@@ -22,7 +22,8 @@ export const queryOfDeath: FailureRule<SearchIndexSettings> = {
     if (saturated || offeredUtilization === 0) return null;
     const { queryTimeoutMs } = settings;
     if (queryTimeoutMs === null && !node.isSet("queryTimeoutMs")) return { needs: ["queryTimeoutMs"] };
-    // Solves ρ · (1 − f + f · factor) = 1, where f is the fraction of expensive queries.
+    // Finds the query cost factor that saturates the index: ρ · (1 − f + f · factor) = 1, where ρ is the utilization
+    // and f is the fraction of expensive queries.
     const factor = 1 + (1 - offeredUtilization) / (offeredUtilization * expensiveQueryFraction);
     const saturatingQueryMs = factor * serviceTimeMs(settings);
     if (queryTimeoutMs !== null && queryTimeoutMs <= saturatingQueryMs) return null;

@@ -65,7 +65,7 @@ testRules("search-index", {
     silent: freshnessDesign(1050),
   },
   "search.query-of-death": {
-    // 0.5 · (0.999 + 0.001 · 1 001) = 1
+    // At 50% utilization, 0.1% of queries at 1,001× the cost saturate the index: 0.5 · (0.999 + 0.001 · 1,001) = 1.
     fires: searchDesign({ queryTimeoutMs: 11_000 }),
     evidence: { costFactor: 1001, queryMsThatFills: 10_010 },
     silent: searchDesign({ queryTimeoutMs: 10_000 }),

@@ -1,10 +1,10 @@
 /**
- * Returns the fraction of Poisson requests that find no warm instance: Σ (B(k − 1) − B(k)) · exp(−λ B(k − 1) T). B(k)
- * is Erlang B for k instances at load λ · L, and T is the idle timeout. Requests go to the first idle instance in a
- * fixed order.
+ * Returns the fraction of Poisson requests that find no warm instance: Σ (B(k − 1) − B(k)) · exp(−λ B(k − 1) T).
+ * λ is the request rate, T is the idle timeout, and B(k) is Erlang B for k instances at load λ · `timeMs`.
  *
- * The result is exact if requests don't overlap. Otherwise, overflow traffic is approximated as Poisson, so the result
- * is a third too low at a mean concurrency of 3 and up to four times too low at 50.
+ * Requests go to the first idle instance in a fixed order. The result is exact if requests don't overlap. Otherwise,
+ * the traffic that overflows to later instances is approximated as Poisson. The result is then a third too low at a
+ * mean concurrency of 3, and up to four times too low at 50.
  * @param ratePerSecond Request rate, 0 or more. At 0, every request is a cold start.
  * @param timeMs Time that a request occupies an instance. Must be positive.
  * @param idleMs Idle timeout, 0 or more.

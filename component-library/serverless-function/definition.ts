@@ -25,7 +25,7 @@ export default defineKind({
       : {
           policy: "token-bucket",
           ratePerSecond: requestsPerCopyPerSecond * concurrency * instances,
-          // The burst allows one second of requests.
+          // The token bucket stores one second of requests.
           burst: Math.max(1, Math.round(requestsPerCopyPerSecond * concurrency * instances)),
           windowMs: 1000,
           growsWithInstances: true,

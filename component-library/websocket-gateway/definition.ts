@@ -121,11 +121,11 @@ function maxConnectionsOf(settings: WebsocketGatewaySettings): number {
 }
 
 /**
- * Models the connection limit as a token bucket. A load of C connections above the limit loses the fraction 1 − limit /
- * C of its messages. The bucket size is one second of messages, so lower loads aren't rejected.
+ * Models the connection limit as a token bucket on messages. If C connections exceed the limit, the fraction 1 − limit
+ * / C of messages is rejected. The bucket stores one second of messages, so lower loads aren't rejected.
  */
 function connectionLimit(gateway: WebsocketGatewaySettings): RateLimit | null {
-  // Message rates differ by orders of magnitude between applications, so no default can give the connection count.
+  // The connection count is derived from the message rate per connection, which varies too widely to have a default.
   if (gateway.messagesPerConnectionPerSecond === null) return null;
   const ratePerSecond = maxConnectionsOf(gateway) * gateway.messagesPerConnectionPerSecond;
   return {

@@ -3,7 +3,7 @@ import { serveAndReplicate } from "#src/core/component-api/visit-programs.ts";
 import type { Program } from "#src/core/engine/model/analysis-model.ts";
 import type { WideColumnStoreSettings } from "./settings.ts";
 
-/** If `replicas` is set, a read queries R replicas. A write goes to all replicas and waits for W acknowledgments. */
+/** If `replicas` is set, a read queries a read quorum. A write goes to all replicas and waits for a write quorum. */
 export function visit(context: VisitContext<WideColumnStoreSettings>): Program {
   const { instances, replicas, readQuorum, writeQuorum, replication, writeWork } = context.settings;
   const synchronous = replication === "synchronous";

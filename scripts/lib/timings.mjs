@@ -10,7 +10,7 @@ const SLOWEST_FILE_COUNT = 10;
 export function formatTimings(records, totalSeconds) {
   /** @type {Map<string, number>} */
   const secondsByFile = new Map();
-  // An e2e file can have tests in several steps.
+  // Sum the times per file, because an e2e file can have tests in several CI steps.
   for (const [file, seconds] of records.flatMap((record) => Object.entries(record.secondsByFile ?? {})))
     secondsByFile.set(file, (secondsByFile.get(file) ?? 0) + seconds);
   const slowest = [...secondsByFile].sort(([, first], [, second]) => second - first).slice(0, SLOWEST_FILE_COUNT);

@@ -20,7 +20,7 @@ export function analysisOf(design: Design, circumstances: Circumstances = {}): A
   return solvedStateOf(design, circumstances).report;
 }
 
-/** Returns the analysis report along with the state that follow-up analyses need. */
+/** Returns the analysis report with the design and the prepared model, which follow-up analyses reuse. */
 export function solvedStateOf(design: Design, { load = 1, scenario }: Circumstances): SolvedState {
   const analysis = unwrapOrThrow(prepareWithScenario(design, scenario));
   const scenarioEffects = design.scenarios.get(scenario ?? "")?.effects ?? [];

@@ -9,7 +9,10 @@ import { formatNumber } from "#src/core/util/format.ts";
 import { throwInvalidValue, unwrapOrThrow } from "./design-error.ts";
 import type { SimulateOptions } from "./types.ts";
 
-/** Events per slice. The event limit is checked between slices, so a fixed size keeps the check deterministic. */
+/**
+ * The simulation runs in slices of this many events. A fixed size makes the event limit check between slices
+ * deterministic.
+ */
 const SLICE_EVENTS = 100_000;
 
 /** Simulates a design. Yields to the event loop between slices so that an abort signal takes effect promptly. */

@@ -69,16 +69,21 @@ export interface Analysis {
   readonly version: 1;
   readonly load: number;
   readonly verdict: Verdict;
-  /** The lowest of saturation, a missed latency SLO, and the onset of a retry storm. Null if nothing limits the load. */
+  /**
+   * The lowest load at which a component saturates, a latency SLO is missed, or a retry storm starts. Null if there is
+   * none.
+   */
   readonly loadLimit: {
-    /** Multiple of the peak load, just below the cause. 0 if a latency SLO is missed at any load. */
+    /**
+     * Multiple of the peak load, just below the point where `cause` occurs. 0 if a latency SLO is missed at any load.
+     */
     readonly load: number;
     readonly cause: "saturation" | "latency" | "retry-storm";
-    /** ID of the component that saturates or that retries overload. */
+    /** ID of the component that saturates or is overloaded by retries. */
     readonly node: string | null;
     /** ID of the journey that misses its latency SLO. */
     readonly journey: string | null;
-    /** A search exceeded the work budget, so this limit and `maxLoadWithinTargets` may be too high. */
+    /** Set if the analysis ran out of compute budget, so this limit and `maxLoadWithinTargets` may be too high. */
     readonly isUpperBound?: true;
   } | null;
   /** Highest multiple of the peak load at which no component is saturated. Null if nothing limits the load. */
@@ -98,22 +103,33 @@ export interface Analysis {
   /** The traffic, types, and settings that Plimsoll guessed. Those that can change the verdict come first. */
   readonly guesses: readonly {
     readonly type: "connection" | "rate" | "type" | "product" | "worker" | "replica";
-    /** ID of a connection for "connection", of a journey for "rate", and otherwise of a component. */
+    /**
+     * ID of what the guess is about: a connection if `type` is "connection", a journey if it's "rate", and otherwise a
+     * component.
+     */
     readonly record: string;
     /** IDs of the inference rules that made the guess. */
     readonly rules: readonly string[];
-    /** The guessed values, by setting. A rate has `mix`: "reads", "writes", or "both". */
+    /** The guessed values, by setting name. A "rate" guess has the key `mix`: "reads", "writes", or "both". */
     readonly values: Readonly<Record<string, unknown>>;
-    /** These five are display text, which can change between versions. */
+    /**
+     * `subject`, `label`, `reason`, `effect`, and `alternatives` are display text, which can change between versions.
+     */
     readonly subject: string;
     readonly label: string;
     readonly reason: string;
     readonly effect: string;
     readonly alternatives: readonly string[];
-    /** Whether an alternative changes the verdict or whether anything exceeds its capacity. Null if the design is too large to try them. */
+    /**
+     * True if an alternative would change the verdict, or change whether any component exceeds its capacity. Null if
+     * the design is too large to test the alternatives.
+     */
     readonly changesVerdict: boolean | null;
   }[];
-  /** Results that exceeded the work budget, by journey or component ID, or for the whole design. Absent if there are none. */
+  /**
+   * Results that were too expensive to compute, for a journey, a component, or the whole design. Absent if there are
+   * none.
+   */
   readonly omitted?: readonly {
     readonly what: "means" | "percentiles" | "paths" | "load-limit" | "risks";
     readonly journey?: string;
@@ -126,10 +142,13 @@ export interface Verdict {
   readonly passed: boolean;
   /** A queue grows without bound or a journey completes no requests. */
   readonly overloaded: boolean;
-  /** ID of a connection that closes a loop that never ends. The metrics then count one round of the loop. */
+  /** ID of a connection that closes an infinite call loop. If set, the metrics count only one round of that loop. */
   readonly unboundedLoopEdge?: string;
   readonly slos: readonly {
-    /** Units, in order: milliseconds, fraction of requests, and US dollars per month. */
+    /**
+     * `target` and `actual` are in milliseconds (latency), a fraction of requests (availability), or US dollars per
+     * month (budget).
+     */
     readonly type: "latency" | "availability" | "budget";
     readonly journey?: string;
     readonly percentile?: number;
@@ -137,7 +156,7 @@ export interface Verdict {
     /** Null if latency is unbounded or the journey has no traffic. */
     readonly actual: number | null;
     readonly met: boolean;
-    /** The percentile exceeded the work budget. `actual` is null and `met` is false. */
+    /** Set if the percentile was too expensive to compute. `actual` is then null and `met` is false. */
     readonly isNotEvaluated?: true;
   }[];
 }
@@ -153,7 +172,7 @@ export interface AnalysedJourney {
   readonly availability: number;
   readonly maxPerSecond: number | null;
   readonly bottleneck: string | null;
-  /** Also true if the journey has no SLOs. */
+  /** True if the journey meets all of its SLOs or has none. */
   readonly meetsTargets: boolean;
   readonly targets: readonly Readonly<{ percentile: number; ms: number; actualMs: number | null; met: boolean }>[];
   /** The paths that the journey's requests take. */
@@ -190,7 +209,7 @@ export interface AnalysedPart {
   readonly residenceMs: Pick<Percentiles<number | null>, "mean" | "p99">;
   /** Instances in use. Null if the component serves no requests. */
   readonly instances: number | null;
-  /** Present if the design sets no count. `instances` then keeps utilization at or below 70% at peak load with one instance down. */
+  /** Set if Plimsoll chose `instances`, to keep utilization at or below 70% at peak load with one instance down. */
   readonly autoSized?: true;
   /** Instances needed to keep utilization at or below 70%. */
   readonly instancesNeeded: number | null;
@@ -248,7 +267,7 @@ export interface Consequences {
     readonly aftermath: {
       readonly node: string;
       readonly lastsMs: number | null;
-      /** Set if the cause is an open circuit breaker or a message backlog instead of queued requests. */
+      /** Set if an open circuit breaker or a message backlog delays recovery, rather than queued requests. */
       readonly by?: "breaker" | "messages";
     } | null;
   }[];

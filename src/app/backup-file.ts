@@ -47,7 +47,7 @@ export function startAutoBackup(): void {
   setInterval(() => void backupFile.update(), backupIntervalMs);
 }
 
-/** Called when the user returns to the home page. */
+/** Updates the backup file immediately. Runs when the user returns to the home page. */
 export function updateBackupFile(): void {
   if (getSaveFilePicker() !== null) void backupFile.update();
 }

@@ -125,7 +125,7 @@ export function EditorScreen({ id, overlay, onAdd, onOpenFile, onSaveBackup }: E
           run: goHome,
         },
       ]);
-      // After a save conflict, the session switches to a new record. Update the URL without reopening the design.
+      // After a save conflict, the design continues under a new ID. Update the URL without reopening the design.
       const unsubscribe = session.store.subscribe((now, before) => {
         if (now.designId !== before.designId) replaceRoute({ screen: "design", id: now.designId });
       });

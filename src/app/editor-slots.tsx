@@ -36,14 +36,15 @@ export const estimatesPage = (
   </Suspense>
 );
 
-/** The elements that fill the editor shell. */
+/** The panes and other elements that plug into the editor's layout. */
 export type EditorSlots = Pick<
   ComponentProps<typeof Shell>,
   "bar" | "notices" | "palette" | "tools" | "touchBar" | "canvas" | "quickAdd" | "loadSlider" | "pane" | "paneName"
 >;
 
 /**
- * The default shell content. The canvas isn't lazy-loaded, because a placeholder would swallow keystrokes meant for it.
+ * The editor's default panes. The canvas isn't lazy-loaded, because a placeholder would swallow keystrokes meant for
+ * it.
  */
 export const editorSlots = {
   palette: <ComponentPalette />,

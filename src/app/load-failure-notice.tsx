@@ -53,7 +53,7 @@ export function LoadFailureNotice() {
     setBlocker(null);
     const [current, isSaved] = await Promise.all([findCause(), saveOpenDesigns()]);
     setCause(current);
-    // Without a server, a reload would replace the editor with the browser's error page.
+    // If the server is unreachable, a reload would replace the editor with the browser's error page.
     if (current === "unreachable") setBlocker("The server still isn't responding, so the page wasn't reloaded.");
     else if (isSaved && unsavedInterviews.size === 0) location.reload();
     else

@@ -34,7 +34,7 @@ async function isPlimsollServer(): Promise<boolean> {
   }
 }
 
-/** Also returns true if storage is unreadable, because it might contain designs. */
+/** Returns true if this origin has designs, or if its storage is unreadable and so might contain some. */
 async function hasStoredDesigns(): Promise<boolean> {
   try {
     const stored = await readRawRecords(indexedDB);

@@ -17,7 +17,7 @@ export type Route =
   | { readonly screen: "manual"; readonly page: string }
   | { readonly screen: "on-call"; readonly id: string; readonly seed: number }
   | { readonly screen: "shared"; readonly data: string }
-  /** `data` is a collaboration invitation. After the invitation is parsed, it's only the room ID. */
+  /** `data` is a collaboration invitation. After the invitation is parsed, `data` is only the room ID. */
   | { readonly screen: "together"; readonly data: string }
   | { readonly screen: "design"; readonly id: string; readonly overlay?: DesignOverlay };
 

@@ -13,10 +13,15 @@ import { type DesignOverlay, navigate } from "./route.ts";
 
 export const clock = { nowMs: () => Date.now() };
 
-/** The designs that are open in this tab. `sessions.ts` opens and closes them, and it loads with the editor. */
+/**
+ * The designs that are open in this tab. `sessions.ts`, which is lazy-loaded with the editor, opens and closes them.
+ */
 export const openDesigns = {
   session: null as Session | null,
-  /** The session of a design that is stored elsewhere. Guests and interviewers can edit it if the host allows. */
+  /**
+   * The editor session for a design that another browser or window stores. Guests and interviewers can edit it if the
+   * host allows.
+   */
   mirror: null as Session | null,
   /** Resolves after the previously open design is saved and its lock is released. */
   closing: Promise.resolve(),

@@ -17,7 +17,7 @@ export function useVersionHistory(
       const focused = captureFocus();
       const onClose = () => {
         setOpen(null);
-        // The editor's buttons are back in the DOM on the next frame.
+        // Wait one animation frame, until the editor's buttons are back in the DOM.
         requestAnimationFrame(() => restoreFocus(focused));
       };
       setOpen(openVersionHistory(session, onClose));
@@ -31,7 +31,7 @@ export function useVersionHistory(
         shortcuts: ["Shift+H"],
         isLowPriority: true,
         keywords: ["history", "restore", "bring back", "compare", "snapshot", "changes"],
-        // Version comparisons would reveal hidden metrics.
+        // Disable version history while metrics are hidden, because version comparisons would reveal them.
         disabledReason: ({ redaction }) => (redaction === null ? null : metricsHiddenMessage),
         run: () => void show(),
       },

@@ -31,7 +31,7 @@ function createWriter({ title, needs = "", write }: Format): Writer {
     const exportInput = {
       design,
       table,
-      // Lazy, because only some formats need the analysis.
+      // A getter, because only some formats need the analysis report.
       get report() {
         const prepared = prepareWithScenario(design);
         return prepared.ok ? fullReportAt(prepared.value, catalog, 1) : null;

@@ -6,7 +6,7 @@ import { withDesign } from "./read-design.ts";
 import { formatSimulationSummary } from "./simulation-summary.ts";
 
 const PROGRESS_AFTER_MS = 1000;
-/** Log output uses CPU time so that a short run stays silent on a busy machine. */
+/** Progress lines in a log are timed by CPU time, so that a short run prints none even on a busy machine. */
 const FIRST_LOG_CPU_MS = 2000;
 const LOG_EVERY_CPU_MS = 10_000;
 

@@ -133,7 +133,10 @@ function formatEventLog(design: Design, { happenings }: SimulationReport): reado
   ];
 }
 
-/** Returns each distinct reason. Drops the sample count of the smallest run, which differs between percentiles. */
+/**
+ * Returns the distinct reasons that metrics are missing. Strips the sample counts, which would make equal reasons
+ * differ.
+ */
 function missingReasons({ journeys, nodes }: SimulationReport): readonly string[] {
   const measured = [
     ...journeys.flatMap(({ latencyMs }) => latencyStats.map((stat) => latencyMs[stat])),

@@ -76,7 +76,7 @@ function writeNew(file: string, content: string | Uint8Array): void {
     try {
       linkSync(tempFile, file);
     } catch (error) {
-      // Some file systems don't support hard links.
+      // Fall back to a rename, because some file systems don't support hard links.
       if (errorCodeOf(error) === "EEXIST" || existsSync(file)) throw error;
       renameSync(tempFile, file);
     }
@@ -95,7 +95,7 @@ function replace(file: string, old: Stats, content: Uint8Array): void {
   try {
     tempFile = writeTempFile(file, content, old.mode);
   } catch (error) {
-    // The file can be writable even if its directory isn't.
+    // If the directory is read-only, overwrite the file in place, because it might still be writable.
     if (!["EACCES", "EPERM", "EROFS"].includes(errorCodeOf(error))) throw error;
     overwriteInPlace(file, content);
     return;

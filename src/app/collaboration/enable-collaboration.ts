@@ -29,7 +29,7 @@ export function enableCollaboration(session: Session, actions: ActionRegistry): 
 
   async function resume(): Promise<void> {
     if (readHostedRoom(session.store.getState().designId) === null) return;
-    // After a flush, the session knows whether another tab has the writer lock.
+    // Flush first, so that the session learns whether another tab has the lock for saving this design.
     const [{ resumeRoom }] = await Promise.all([loadHostRoom(), session.flush()]);
     if (!resumeRoom(session, controller.signal)) return;
     const manage = { label: "Manage room", run: () => showShareDialog(session, "together") };

@@ -120,7 +120,7 @@ export function startGuestSession(room: GuestRoom, name: string) {
       const { pendingCount, design } = guest.store.getState();
       return pendingCount > 0 && !isDiscarded && (design === null || design !== savedDesign);
     },
-    /** Stops syncing, so the caller must leave the room. */
+    /** Drops the guest's pending edits and stops syncing. The caller must then leave the room. */
     discardChanges(): void {
       isDiscarded = true;
       guest.close();

@@ -29,7 +29,10 @@ export function resumeRoom(session: Session, signal: AbortSignal): boolean {
   return hostedRoom !== null && hostRoom(session, hostedRoom, signal);
 }
 
-/** Hosts until the design or the room closes, or another tab takes over: only the tab that saves the design can accept changes. */
+/**
+ * Hosts the room until it or the design closes, or another tab starts saving the design. Only the saving tab can accept
+ * guests' edits.
+ */
 function hostRoom(session: Session, hostedRoom: HostedRoom, signal: AbortSignal): boolean {
   const ui = uiStore(session);
   const isReadOnly = session.store.getState().saveState.state === "read-only";
@@ -87,7 +90,7 @@ function hostRoom(session: Session, hostedRoom: HostedRoom, signal: AbortSignal)
     async closeRoom() {
       const error = await transport.closeForAll();
       if (error === null) return;
-      // The link is useless without the host, so leaving also ends access to the design.
+      // Closing the room failed, so leave it permanently. Guests can't access the design without the host.
       persist(null);
       leave();
       session.notify("info", `${error.message} You left the room permanently, but the guests weren't notified.`);

@@ -8,7 +8,8 @@ const storedRoom = (designId: string) => jsonItem(() => localStorage, `plimsoll.
  * so that exports, share links, and backups can't contain their keys.
  */
 export function readHostedRoom(designId: string): unknown {
-  // Older releases stored the room in the tab. It is also the fallback if `localStorage` is full or blocked.
+  // Check `sessionStorage` first. Older releases stored the room there, and it's the fallback if `localStorage` is full
+  // or blocked.
   return tabRoomStorage(designId).read() ?? storedRoom(designId).read();
 }
 

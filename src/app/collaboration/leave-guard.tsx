@@ -33,7 +33,7 @@ export function LeaveGuard({ visit, roomId }: { readonly visit: GuestSession; re
   };
   const save = async () => {
     const id = await visit.saveCopy();
-    // If storage rejected the design, open it: the editor retries and offers a download.
+    // If the browser couldn't save the design, open it in the editor, which retries and offers a download.
     navigate(id !== null && openDesigns.unstored.has(id) ? { screen: "design", id } : destination);
   };
   return (

@@ -15,7 +15,6 @@ import styles from "./canvas-frame.module.css";
 interface CanvasFrameProps {
   readonly title: string;
   readonly top: ReactNode;
-  /** An overlay on the canvas. */
   readonly overlay?: ReactNode;
   readonly below: ReactNode;
   readonly side: ReactNode;

@@ -21,11 +21,11 @@ interface ConsoleScreenProps {
 export function ConsoleScreen({ console, remote, boardId }: ConsoleScreenProps) {
   const { recording } = console.log.store.getState();
   const hasRoom = useSyncExternalStore(remote.store.subscribe, () => remote.store.getState().membership !== null);
-  // The interview was just created in this console, so the candidate doesn't have a window yet.
+  // True if the interview was just created in this console, so the candidate hasn't been invited yet.
   const isNew =
     recording.people.some(({ role }) => role === "interviewer") &&
     recording.events.every(({ type }) => type === "lead" || type === "figures");
-  // In a room, the candidate edits a design in their own browser, so the local design moves to the trash.
+  // A remote candidate edits a design in their own browser, so opening a room moves the local design to the trash.
   const invite = (
     <InviteButton
       label="Invite"

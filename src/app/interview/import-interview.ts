@@ -43,8 +43,8 @@ export async function importInterviewFile(bytes: Uint8Array): Promise<readonly P
 }
 
 /**
- * Merges a recording into storage without overwriting anything, for example to add a colleague's scores. The user joins
- * a new recording as an interviewer unless a backup supplies their ID in `me`.
+ * Merges a recording into storage without overwriting anything, for example to add a colleague's scores. `me` is the
+ * user's participant ID from a backup. It defaults to a new interviewer ID.
  */
 export async function importRecording(
   recording: Recording,

@@ -65,7 +65,7 @@ function openInterviewSession(
   function showReview(): void {
     closeView();
     const review = startReview(session, log, engine);
-    // If the interviewer sends the full question, restart the review to evaluate its conditions.
+    // If the interviewer sends the full question later, restart the review so that it uses that question's criteria.
     const { question } = log.store.getState().recording;
     const unsubscribe = log.store.subscribe(({ recording }) => recording.question !== question && showReview());
     closeView = () => {

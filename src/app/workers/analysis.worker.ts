@@ -5,7 +5,10 @@ import { parseBackgroundAnalysisMessage } from "#src/editor/workers/background-a
 import { runBackgroundAnalysis } from "#src/editor/workers/run-background-analysis.ts";
 import { runExperiments } from "#src/features/guide/model/experiments/run-experiments.ts";
 
-/** A message to this worker runs after the pending ones, without a timer's minimum delay. */
+/**
+ * Yield by posting a message to this worker. Pending messages run first, and there is no minimum delay as with
+ * `setTimeout`.
+ */
 const pendingYields: (() => void)[] = [];
 const { port1, port2 } = new MessageChannel();
 port1.onmessage = () => pendingYields.shift()?.();

@@ -9,7 +9,8 @@ if (self.name === "on-call") serveRequests(createOnCallHandlers());
 else serveSimulations();
 
 function serveSimulations(): void {
-  // A message to this worker runs after the pending ones, without a timer's minimum delay.
+  // Yield by posting a message to this worker. Pending messages run first, and there is no minimum delay as with
+  // `setTimeout`.
   const pendingYields: (() => void)[] = [];
   const { port1, port2 } = new MessageChannel();
   port1.onmessage = () => pendingYields.shift()?.();

@@ -12,7 +12,7 @@ const typst = once(async () => {
   return TypstCompilerBuilder;
 });
 
-/** The Typst compiler's code for diagnostics as lines of text. */
+/** The Typst option value that requests diagnostics as lines of text. */
 const TEXT_DIAGNOSTICS = 2;
 
 /** Renders a document as a reproducible, tagged PDF. The compiler can access only the files passed to it. */

@@ -12,11 +12,12 @@ export const setInDesign = "set in this design";
 const autoSizeSource = "auto-sized for at most 70% utilization at peak load with one instance down";
 export const guessedFromDiagram = "guessed from the diagram";
 
-/** These settings are listed only if they have a value. */
+/** Settings that are listed as assumptions only if they have a value. */
 const omittedIfNull = ["cpuLimit", "cores"];
 
 /**
- * Lists a node's named settings as assumptions, each with its source: the design, a preset, a guess, or the default.
+ * Lists the settings in `names` as assumptions, each with the source of its value: the design, a preset, a guess, or
+ * the default.
  */
 export function settingAssumptions(
   node: DesignNode,

@@ -16,7 +16,7 @@ export function componentGuesses(design: Design, node: DesignNode): readonly Gue
   const subject = nodeName(design, node.id);
   const guesses: Guess[] = [];
   if (node.guessed["kind"] === "position") guesses.push(typeGuess(design, node, kind));
-  // Confirming a preset must not pin the instance count of an auto-sized component.
+  // Exclude an auto-sized instance count, so that confirming a preset doesn't make the count fixed.
   const isSized = (key: string): boolean => key === "instances" && isAutoSized(node, kind);
   for (const type of ["product", "replica", "worker"] as const) {
     const values = Object.fromEntries(
@@ -83,7 +83,7 @@ function describeProduct(node: DesignNode, kind: ComponentKind, values: Settings
     key in values && defaultValue !== null ? [[key, defaultValue as JsonValue] as const] : [],
   );
   const generic: Alternative = { label: `generic ${inSentence(kind.title)}`, values: Object.fromEntries(defaults) };
-  // A null default can't be stored, so inference would overwrite that setting again.
+  // Offer the generic defaults only if none is null. A null can't be stored, so that setting would be guessed again.
   const isStorable =
     defaults.length === Object.keys(values).length &&
     kindDirectory.checkSettings(kind.id, { ...node.settings, ...generic.values }).length === 0;

@@ -72,7 +72,8 @@ export function connectionGuess(design: Design, edge: DesignEdge, report: EdgeRe
     subject: `${source} → ${target}`,
     question: `${"condition" in values || "calls" in values ? "When" : "How"} does ${source} call ${target}?`,
     label: formatGuessedTraffic(design, guesses),
-    // Name the cache only if there are several. The engine finds a single cache even after the user replaces it.
+    // Store the cache's ID only if the caller has several caches. The engine finds a single cache itself, even after
+    // the user replaces it.
     values: cache !== null && callees(design, edge, "cache").length > 1 ? { ...values, of: cache } : values,
     rules: firstPerRule.map(({ rule }) => rule),
     reason:
@@ -136,7 +137,7 @@ function alternativesTo(design: Design, edge: DesignEdge, guessed: Settings): re
     offer(`as ${operation}s`, { operation });
     if (isConditionOpen && operation === "read") offer("writes only", { condition: "write" });
   }
-  // Letting the loop continue isn't an option, because its traffic would be unbounded.
+  // Offer only "no traffic" as an alternative, because a loop that never ends would have unbounded traffic.
   if ("endsLoop" in guessed) alternatives.push({ label: "no traffic", values: { drawnOnly: true } });
   return alternatives;
 }
@@ -149,7 +150,7 @@ const trafficNouns: Readonly<Record<string, string>> = {
   fallback: "failed calls",
 };
 
-/** Names the requests that a percentage or a fan-out applies to. */
+/** Returns the noun for the requests that use a connection, such as "reads" or "cache misses". */
 export function trafficNoun({ settings }: DesignEdge, guessed: Settings): string {
   return trafficNouns[String(guessed["condition"] ?? settings?.["condition"])] ?? "requests";
 }
@@ -163,7 +164,7 @@ export function fractionValues(design: Design, edge: DesignEdge, fraction: numbe
   if (peers.length === 0 || fraction >= 1) return { calls: fraction };
   const weights = peers.map((peer) => userSettings(peer)["weight"]);
   const fixed = weights.reduce((sum: number, weight) => sum + Number(weight ?? 0), 0);
-  // Inference assigns the remaining traffic to peers that have no weight.
+  // If a competing connection has no explicit weight, inference gives it the remaining traffic.
   const isRestGuessed = peers.some((peer, index) => weights[index] === undefined && peer.guessed !== undefined);
   if (isRestGuessed && fixed + fraction < 1) return { weight: fraction };
   const others = weights.reduce((sum: number, weight) => sum + Number(weight ?? 1), 0);

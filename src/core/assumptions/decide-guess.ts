@@ -17,7 +17,9 @@ export interface Decision extends GuessKey {
   readonly values: Settings;
 }
 
-/** Each round resolves at least one more key or peer. In practice, one round is enough. */
+/**
+ * Max number of times to rerun inference. Each round makes at least one more guess explicit, and one is usually enough.
+ */
 const maxRounds = 4;
 
 /** Converts guesses to explicit settings without changing any traffic. */
@@ -30,7 +32,7 @@ export const acceptGuesses: Command<{ readonly guesses: readonly Decision[] }> =
       for (const journey of [rate?.journey, rate?.writeJourney])
         if (journey) journeys.set(journey.id, confirmAll(journey));
     } else if (type === "connection" && edge !== undefined) {
-      // An inferred "on cache miss" condition isn't in the edge's settings yet, so store it now.
+      // Store the values, because an inferred "on cache miss" condition isn't in the edge's settings yet.
       const { drawnOnly, ...settings } = values;
       const stored = drawnOnly === undefined ? { ...edge, settings: { ...edge.settings, ...settings } } : edge;
       edges.set(record, confirmAll(stored));
@@ -44,8 +46,8 @@ function confirmAll<Item extends Pick<DesignEdge, "guessed">>(record: Item): Ite
 }
 
 /**
- * Also confirms guesses that inference would now drop or change. Some guesses, such as an even split, are valid only as
- * a set.
+ * Confirms any other guess that rerunning inference would drop or change. Some guesses, such as an even traffic split,
+ * are valid only together.
  */
 function preserveTraffic(design: Design): Design {
   let current = design;
@@ -90,7 +92,7 @@ function replaceComponent(design: Design, id: string, values: Settings): Command
   return setSettings({ ...design, nodes }, { id, settings: { ...node.settings, ...values }, kinds: kindDirectory });
 }
 
-/** No-op values. Storing one prevents a lower-precedence rule from guessing that setting. */
+/** Values that don't change traffic. Storing one prevents another inference rule from guessing that setting. */
 const neutral: Settings = { condition: "always", calls: 1, batch: 1 };
 
 function replaceTraffic(design: Design, id: string, values: Settings): CommandResult {
@@ -109,8 +111,8 @@ function replaceTraffic(design: Design, id: string, values: Settings): CommandRe
 }
 
 /**
- * Confirms the peers' percentages. Inference splits calls only if no peer has an explicit percentage, so the peers
- * would otherwise jump to 100%.
+ * Makes a guessed traffic split explicit for all of the caller's connections. Inference splits traffic only if none has
+ * an explicit percentage, so editing one would otherwise reset the others to 100%.
  */
 function preservePeerSplit(design: Design, id: string, { calls }: Settings): Design {
   const edge = design.edges.get(id);

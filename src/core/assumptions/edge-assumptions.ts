@@ -13,7 +13,10 @@ import { formatSetting } from "#src/core/metrics/format-setting.ts";
 import { inSentence } from "#src/core/util/format.ts";
 import { formatDefaultSource, guessedFromDiagram, setInDesign } from "./assumptions.ts";
 
-/** Lists an edge's named settings as assumptions, each with its source: the design, a guess, or the default. */
+/**
+ * Lists the requested settings of an edge as assumptions, each with the source of its value: the design, a guess, or
+ * the default.
+ */
 export function edgeAssumptions(edge: DesignEdge, names: readonly EdgeSettingName[]): Explanation["assumptions"] {
   const explicit = edgeSettingsOf(edge);
   return edgeSettingFields

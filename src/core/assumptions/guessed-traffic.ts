@@ -5,7 +5,7 @@ import type { EdgeRule } from "#src/core/inference/rule-ids.ts";
 import type { EdgeReport } from "#src/core/results/analysis-report.ts";
 import { formatNumber, formatPercent } from "#src/core/util/format.ts";
 
-/** The engine infers "cache-miss" at compile time, so that rule is never stored in a design. */
+/** The inference rule behind a guess. The engine applies "cache-miss" during analysis, so a design never stores it. */
 export type TrafficRule = Exclude<EdgeRule, "push"> | "cache-miss";
 
 export interface GuessedValue {
@@ -15,10 +15,13 @@ export interface GuessedValue {
   readonly rule: string;
 }
 
-/** Ordered from most to least important. */
+/** The connection settings that can be guessed, most important first. */
 const keys = ["drawnOnly", "condition", "calls", "weight", "batch", "mode", "endsLoop", "operation"] as const;
 
-/** Returns the guesses on a connection that the user can accept or replace. Excludes pushes, which can't be calls. */
+/**
+ * Returns the guesses on a connection that the user can accept or replace. Excludes "push" guesses, which mark
+ * connections that can't be calls, such as one to a client.
+ */
 export function guessedTraffic(edge: DesignEdge, report: EdgeReport | undefined): readonly GuessedValue[] {
   const { guessed, settings = {}, drawnOnly } = edge;
   if (guessed === undefined) return [];
@@ -32,9 +35,8 @@ export function guessedTraffic(edge: DesignEdge, report: EdgeReport | undefined)
 }
 
 /**
- * Returns the cache whose misses the engine routes over a connection with no explicit condition. Returns null for a
- * cache's call to its own origin, which isn't a guess, and for a condition that varies by journey, which can't be
- * stored.
+ * Returns the cache's ID if the engine inferred that this connection is used only on a cache miss. Returns null if the
+ * caller is the cache itself, which isn't a guess, or if the condition varies by journey, which can't be stored.
  */
 export function inferredCache({ source, settings }: DesignEdge, report: EdgeReport | undefined): string | null {
   if (settings?.["condition"] !== undefined || report?.conditionByJourney !== undefined) return null;

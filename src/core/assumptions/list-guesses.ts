@@ -5,10 +5,7 @@ import { connectionGuess } from "./connection-guess.ts";
 import { type Guess, type GuessKey, guessId, isMinor } from "./guess.ts";
 import { rateGuesses } from "./rate-guesses.ts";
 
-/**
- * Maps each `guessId` to whether an alternative changes the verdict. Omits guesses that weren't tested within the work
- * budget.
- */
+/** Maps each `guessId` to whether an alternative changes the verdict. Omits guesses that were too expensive to test. */
 export type VerdictChanges = Readonly<Record<string, boolean>>;
 
 type Edges = Pick<AnalysisReport, "edges"> | null;

@@ -91,7 +91,10 @@ export function findVerdictChanges(state: SolvedState): VerdictChanges {
   return changes;
 }
 
-/** Sorts rates first, then connections by the target's utilization if it received all of the source's traffic. */
+/**
+ * Sorts guesses by risk. Request rates come first. Connections follow, by how busy the target would be with all of the
+ * caller's traffic.
+ */
 function sortByRisk(guesses: readonly Guess[], { design, report }: SolvedState): readonly Guess[] {
   const nodes = new Map(report.nodes.map((node) => [node.id, node]));
   const risk = (guess: Guess): number => {
@@ -113,7 +116,7 @@ function hasDifferentVerdict({ report }: SolvedState, trial: PreparedAnalysis): 
   const { parts } = loadReports(trial.compiled, solveModel(trial.prepared, load));
   const isSaturated = parts.some(({ saturated }) => saturated);
   if (isSaturated !== nodes.some(({ saturated }) => saturated)) return true;
-  // A quota rejects requests instead of saturating.
+  // Also compare offered load with capacity, because a component over its quota rejects requests and never saturates.
   if (parts.some(isOverCapacity) !== nodes.some(isOverCapacity)) return true;
   if (isSaturated || verdict.slos.length === 0) return false;
   const options = { mayBePending: true, pathsOf: [], isBrief: true, isTrial: true };

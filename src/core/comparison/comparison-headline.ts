@@ -77,7 +77,7 @@ function describeOtherEffects(metrics: readonly MetricComparison[], cost: Metric
     : "Max throughput is unchanged";
 }
 
-/** A 10% change in either direction, on a log scale. */
+/** Changes of up to 10% in either direction don't appear in the headline. The value is on a log scale. */
 const minLogChange = Math.log(1.1);
 
 function logChangeOf({ before, after }: MetricComparison): number {

@@ -8,7 +8,9 @@ export interface DesignChange {
   readonly changeType: ChangeType;
   /** The display name of the changed item. */
   readonly subject: string;
-  /** For example, "1 → 2 instances". If `isSentence` is set, a predicate such as "calls PostgreSQL". */
+  /**
+   * The description, such as "1 → 2 instances". If `isSentence` is set, it follows the item's name: "calls PostgreSQL".
+   */
   readonly description: string;
   readonly isSentence?: boolean;
   /** Prevents merging with other changes that have the same description. */

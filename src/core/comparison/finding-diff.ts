@@ -26,11 +26,14 @@ export interface FindingChange {
   readonly reason: string;
 }
 
-/** The changes to the top-ranked findings between two states. Each list is in display order. */
+/** The top-ranked findings that appeared or disappeared between two analyses. Each list is in display order. */
 export interface FindingDiff {
   readonly came: readonly FindingChange[];
   readonly went: readonly FindingChange[];
-  /** Findings that a failure masks: the predicted failure, or a worse one, has occurred. They aren't resolved. */
+  /**
+   * Findings that disappeared only because the failure they predict, or a worse one, has occurred. They aren't
+   * resolved.
+   */
   readonly masked: readonly Risk[];
   readonly unchangedCount: number;
 }
@@ -41,14 +44,15 @@ interface Cause {
   readonly at: readonly string[] | null;
 }
 
-/** Returns null if either state is unsolved, because an unsolved state has no findings. */
+/** Compares the findings of two analyses. Returns null if either is unsolved and so has no findings. */
 export function diffFindings(before: EvaluatedState, after: EvaluatedState, catalog: Catalog): FindingDiff | null {
   if (before.report.isUnsolved === true || after.report.isUnsolved === true) return null;
-  // Potential risks assume a healthy design, so a what-if scenario would change them only as a side effect.
+  // Under a what-if scenario, ignore most risks that no metric proves, because they assume a healthy design.
   const hasWhatIf = before.whatIfEffects.length + after.whatIfEffects.length > 0;
   const reported = hasWhatIf ? risksOfScenario : significantRisks;
   const [previous, current] = [reported(before.report.risks), reported(after.report.risks)];
-  // If a scenario blocks some requests, other single points of failure have less impact but aren't resolved.
+  // A risk that only drops in rank isn't resolved. For example, a scenario that blocks requests reduces the impact of
+  // other single points of failure.
   const remaining = hasWhatIf
     ? openRisks(after.report.risks).filter((risk) => !risk.waitsForReview || usesWholeBudget(risk))
     : current;
@@ -78,8 +82,8 @@ export function diffFindings(before: EvaluatedState, after: EvaluatedState, cata
 const usesWholeBudget = ({ budgetShare }: Risk): boolean => budgetShare >= severityLimits.critical;
 
 /**
- * Returns proven risks and potential risks that use the whole error budget. A scenario changes other potential risks
- * only as a side effect.
+ * Returns the risks to compare under a scenario: those that a metric proves, and those that could use the whole error
+ * budget.
  */
 function risksOfScenario(risks: readonly Risk[]): readonly Risk[] {
   return [
@@ -111,7 +115,10 @@ export function summarizeFindingDiff({ came: added, went: resolved, masked, unch
   return `${changesText}${unchangedText}.${maskedText}`;
 }
 
-/** Returns the IDs of nodes that are down, cold, saturated, unreached, or only on journeys that always fail. */
+/**
+ * Returns the IDs of nodes that are down, flushed, or saturated, get no traffic, or serve only journeys that always
+ * fail.
+ */
 function findFailingNodes({ design, report, whatIfEffects }: EvaluatedState): ReadonlySet<string> {
   const disruptions = whatIfEffects.filter(
     ({ type, amount }) => type === "cold" || (type === "down" && amount === undefined),
@@ -135,7 +142,7 @@ function findFailingNodes({ design, report, whatIfEffects }: EvaluatedState): Re
 
 const journeyNodeIds = ({ breakdown }: JourneyReport): readonly string[] => breakdown.map(({ node }) => node);
 
-/** Returns the IDs of all nodes that are reachable from the sources of these journeys. */
+/** Returns the IDs of all nodes that are reachable from these journeys' clients. */
 function findReachableNodes(design: Design, journeys: readonly JourneyReport[]): readonly string[] {
   const reached = new Set(journeys.flatMap(({ id }) => design.journeys.get(id)?.source ?? []));
   for (let previousSize = 0; previousSize < reached.size; ) {

@@ -44,7 +44,7 @@ function formatRatio(before: number, after: number): string {
 /** Higher is better for capacity. Lower is better for latency, downtime, and cost. */
 const isCapacity = (unit: MetricUnit): boolean => unit === "limit" || unit === "maxRate";
 
-/** Both values must be finite and differ as displayed. */
+/** Formats a difference, such as "39 ms faster". Both values must be finite and differ after rounding. */
 function formatDifference(unit: MetricUnit, before: number, after: number): string {
   if (isCapacity(unit)) return formatRatio(before, after);
   const amount = formatAmount(unit, Math.abs(roundedDifference(before, after)));

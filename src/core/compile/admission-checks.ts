@@ -4,9 +4,8 @@ import { meanCalls } from "./call-plan.ts";
 import type { ResolvedEdge, ResolvedNode } from "./resolved-design.ts";
 
 /**
- * Returns the authentication and rate limit calls that a gateway or rate limiter makes before it forwards a request. An
- * auth service or counter store is an ordinary target instead if the design routes traffic to it, either with a weight
- * or with journeys that have no other target.
+ * Returns the admission checks: the authentication and rate limit calls that a gateway or rate limiter makes before it
+ * forwards a request. A call isn't a check if it has a routing weight or is the only destination of its journeys.
  */
 export function findAdmissionChecks(
   design: Design,
@@ -46,8 +45,8 @@ export function findAdmissionChecks(
 }
 
 /**
- * Whether a router can substitute one call for the other: both go to its targets, or both make the same admission
- * check.
+ * Whether a router can use either edge for a request: both are routing targets, or both make the same auth or rate
+ * limit check.
  */
 export function areAlternatives(first: ResolvedEdge, second: ResolvedEdge): boolean {
   return (
@@ -56,7 +55,7 @@ export function areAlternatives(first: ResolvedEdge, second: ResolvedEdge): bool
   );
 }
 
-/** Groups the admission check edges into alternatives, in file order. A request uses one edge from each group. */
+/** Groups interchangeable auth and rate limit checks, in file order. A request uses one edge from each group. */
 export function groupAdmissionChecks(edges: readonly ResolvedEdge[]): readonly (readonly ResolvedEdge[])[] {
   const checks = edges.filter(({ isAdmissionCheck }) => isAdmissionCheck);
   return checks

@@ -51,9 +51,12 @@ export interface PreparedAnalysis {
   readonly breaksFirst: readonly SaturationPointReport[];
   /** The analysis at each journey's mean rate, computed on first use. Null if no journey defines a peak. */
   atMean(): PreparedAnalysis | null;
-  /** Computed on first use, because the search solves the model many times. */
+  /**
+   * The highest load that meets every latency SLO. Computed on first use, because the search solves the model many
+   * times.
+   */
   maxLoadWithinTargets(): number | null;
-  /** Computed by the same searches as `maxLoadWithinTargets`. Null if nothing limits the load. */
+  /** The highest load before saturation, a missed latency SLO, or a retry storm. Null if nothing limits the load. */
   loadLimit(): LoadLimit | null;
   /** The load at which a retry storm starts. Null if no call that can time out is retried. */
   retryStability(): RetryStability | null;
@@ -64,9 +67,12 @@ export interface PreparedAnalysis {
   isMaxLoadWithinTargetsKnown(): boolean;
 }
 
-/** The saturation search for a blocking thread pool solves the pool's callees many times. */
+/**
+ * Compute budget for finding saturation loads, in full solves. For a blocking thread pool, the search solves its
+ * callees many times.
+ */
 const SOLUTIONS_PER_SATURATION_SEARCH = 2;
-/** The load curve has 22 points, each with two percentiles. */
+/** Compute budget for the load curve, in full solves. The curve has 22 points, each with two percentiles. */
 const SOLUTIONS_PER_CURVE = 22;
 
 export function prepareAnalysis(
@@ -84,7 +90,7 @@ export function prepareAnalysis(
   const allSaturationLoads = once(() =>
     stageBudget(prepared.value, SOLUTIONS_PER_SATURATION_SEARCH).run(() => computeSaturationLoads(prepared.value)),
   );
-  // Without solve steps, the search covers only stations that make no blocking calls.
+  // If the full search exceeds its budget, search only the stations that make no blocking calls.
   const saturationLoads = once(() => allSaturationLoads() ?? computeSaturationLoads({ ...prepared.value, steps: [] }));
   const fixed = once(() => computeLoadIndependent(compiled.value, prepared.value, saturationLoads()));
   const breaksFirst = once(() => saturationOrderOf(compiled.value, saturationLoads()));
@@ -169,8 +175,8 @@ export interface ReportOptions {
   /** IDs of the journeys to compute paths for. Defaults to all. Paths take as long as the rest of the report. */
   readonly pathsOf?: readonly string[];
   /**
-   * Skips metrics that the findings and summary tables don't use. Combined outages become bounds, nodes get no
-   * importance, and journeys get a p99.9 only if an SLO is near it. Defaults to false.
+   * Skips metrics that the findings and summary tables don't use: exact design-wide downtime (only bounds remain), each
+   * node's effect on availability, and p99.9 latency unless an SLO is near it. Defaults to false.
    */
   readonly isBrief?: boolean;
   /** Set for a temporary variant, which must not evict the displayed design's cached solution. Defaults to false. */
@@ -275,7 +281,7 @@ export function* loadCurve(analysis: PreparedAnalysis): Generator<undefined, rea
       return values === undefined ? [] : [{ id, completedPerSecond, p50: values[0] ?? null, p99: values[1] ?? null }];
     });
     const journeys = journeyPoints.flat();
-    // End the curve if the work budget runs out, because a null percentile would mean saturation.
+    // End the curve if the compute budget runs out. A point with null percentiles would look like saturation.
     if (journeys.length < journeyPoints.length) break;
     points.push({ load, journeys });
   }

@@ -14,10 +14,13 @@ import { hashedKeysOf } from "./routing-fractions.ts";
 /** Above this utilization, a dependency is the bottleneck, and more caller instances would only queue for it. */
 const maxDependencyUtilization = 0.9;
 
-/** Each round propagates queueing delay up one level of blocking callers. */
+/** Max sizing rounds. Each round accounts for queueing delay in one more level of blocking callers. */
 const maxRounds = 4;
 
-/** With a hot key or partition, no count meets the target. The search gives up at this multiple of the count for even traffic. */
+/**
+ * Max instance count to try, as a multiple of the count for even traffic. With a hot key or partition, no count might
+ * be enough.
+ */
 const maxSkew = 4;
 
 const rounding = 1e-9;
@@ -28,7 +31,7 @@ interface SizingTarget {
   readonly station: number;
   /** Station indices of the per-instance connection pools. */
   readonly pools: readonly number[];
-  /** Offered load in instances, as measured by a per-instance limit such as WebSocket connections. */
+  /** Instances that the offered load would fill under a per-instance limit, such as max WebSocket connections. */
   readonly limitLoad: number;
   readonly maxInstances: number;
   stationWith(instances: number): Station;
@@ -50,7 +53,7 @@ export function autoSizeCounts(
   for (let round = 0; round < maxRounds && steps.length > 0; round++) {
     const [earlierBusy, earlierCounts] = [busy, counts];
     const loaded = busyServers(withHeadroom(prepared, targets, counts, busy), steps, 1);
-    // A blocking callee can saturate after its own queueing delay is included. The next round sizes its callers.
+    // If a callee saturates, its callers' demand is infinite. Use the previous value, and size them in the next round.
     busy = loaded.map((servers, index) => (Number.isFinite(servers) ? servers : (earlierBusy[index] ?? 0)));
     counts = targets.map((target) => computeInstanceCount(target, prepared, busy));
     if (loaded.every(Number.isFinite) && counts.every((count, index) => count === earlierCounts[index])) break;
@@ -89,7 +92,10 @@ function targetsOf(compiled: CompiledDesign, prepared: PreparedModel, nodes: rea
   });
 }
 
-/** The solver steps that give the holding times of these stations, callees first. Empty if none of them blocks. */
+/**
+ * Returns the solver steps, callees first, that compute how long a request occupies these stations. Empty if none makes
+ * blocking calls.
+ */
 function stepsNeededBy({ steps }: PreparedModel, stations: ReadonlySet<number>): readonly SolveStep[] {
   const isNeeded = steps.map(({ blockingStations }) => blockingStations.some((station) => stations.has(station)));
   for (let index = steps.length - 1; index >= 0; index--) {
@@ -98,7 +104,10 @@ function stepsNeededBy({ steps }: PreparedModel, stations: ReadonlySet<number>):
   return steps.filter((_, index) => isNeeded[index]);
 }
 
-/** Mean busy servers per station at the offered peak load (Little's law). Blocking calls take as long as they do at `load`. */
+/**
+ * Returns mean busy servers per station at the offered peak load (Little's law). The duration of blocking calls is
+ * evaluated at `load`.
+ */
 function busyServers(prepared: PreparedModel, steps: readonly SolveStep[], load: number): readonly number[] {
   const { unthrottled, conditions } = prepared;
   const callees = new Set(steps.flatMap(({ nonBlockingStations }) => nonBlockingStations));
@@ -128,7 +137,7 @@ function computeInstanceCount(target: SizingTarget, { model }: PreparedModel, bu
   if (!(load > 0 && Number.isFinite(load))) return node.serving?.instances ?? 1;
   const even = Math.max(1, Math.ceil(load / utilizationTarget - rounding));
   const last = Math.min(maxSkew * even, maxInstances);
-  // Above 200 instances, steps of 1% bound the number of hash rings to build.
+  // From 200 instances, increase the count by 1% per step, because each step can build a hash ring.
   for (let working = even; working <= last; working += Math.max(1, Math.floor(working / 100))) {
     const busiest = (load * busiestOverMean(stationWith(working))) / working;
     if (busiest <= utilizationTarget * (1 + rounding)) return Math.min(working + 1, maxInstances);

@@ -31,10 +31,12 @@ const statelessKinds: ReadonlySet<string> = new Set([
   "worker",
 ]);
 
-/** Marks an auto-sized instance count. It appears only in the engine's copy of a design. */
+/** The `guessed` value that marks an auto-sized count. It's never saved with the design. */
 const autoSizeRule = "auto-size";
 
-/** Whether the analysis computes the node's instance count. A count from a product preset doesn't pin it. */
+/**
+ * Whether the analysis computes the node's instance count. It overrides a count that was guessed from a product preset.
+ */
 export function isAutoSized(node: DesignNode, kind: ComponentKind): boolean {
   const { guessed, settings } = node;
   if (guessed === undefined || !statelessKinds.has(kind.id)) return false;
@@ -56,10 +58,10 @@ const partitionGrowth = { factor: 4, maxRounds: 5 };
 const sizedDesigns = new WeakMap<Design, Design>();
 
 /**
- * Returns the engine's copy of a design, with each auto-sized instance count in its settings. Never persist the result.
+ * Returns a copy of the design with each auto-sized instance count in its settings. Never persist the result.
  *
- * Existing counts are preserved, so a design derived from the result keeps them under different traffic or a failure.
- * Returns the input if it needs no counts or doesn't compile.
+ * Counts from an earlier call are preserved, so changing the copy's traffic or adding a failure doesn't resize it.
+ * Returns the input if nothing needs sizing or the design doesn't compile.
  */
 export function withAutoSizes(design: Design, catalog: Catalog): Design {
   const sized = sizedDesigns.get(design) ?? sizeDesign(design, catalog);
@@ -79,7 +81,10 @@ function sizeDesign(design: Design, catalog: Catalog): Design {
   return sized;
 }
 
-/** A partition has one consumer, so the default partition count must not cap the consumers. */
+/**
+ * Adds partitions to streams whose default partition count limits their consumers, because each partition has only one
+ * consumer.
+ */
 function withMorePartitions(base: Design, sized: Design, catalog: Catalog): Design {
   const grown = new Map<string, DesignNode>();
   for (const { source, target, drawnOnly } of base.edges.values()) {

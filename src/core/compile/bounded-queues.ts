@@ -4,7 +4,8 @@ import { ignoreFailure, sequenceOf } from "./program-steps.ts";
 import type { ResolvedDesign, ResolvedEdge, ResolvedNode } from "./resolved-design.ts";
 
 /**
- * A message queue with an overflow policy. The analytic model treats its capacity as its only consumer's queue limit.
+ * A message queue with an overflow policy. The analytic model represents its capacity as a queue limit on its single
+ * consumer.
  */
 interface BoundedQueue {
   readonly edge: ResolvedEdge;
@@ -51,8 +52,8 @@ export function boundedQueueAt(
 }
 
 /**
- * Returns the send program of each bounded queue, by edge index. Sets consumer queue limits in `stations` and appends
- * to `limiters`.
+ * Returns, by edge index, the steps that send a message through each bounded queue. Also sets consumer queue limits in
+ * `stations` and appends to `limiters`.
  */
 export function applyQueueBounds(
   resolved: ResolvedDesign,
@@ -81,9 +82,9 @@ export function applyQueueBounds(
     };
     sendPrograms.set(edge.index, (call) =>
       whenFull === "refuse"
-        ? // The consumer's queue rejects the message, and the same fraction of senders fails.
+        ? // The consumer's queue drops the overflow, and the capacity check fails the same fraction of senders.
           sequenceOf([{ op: "send", call }, capacityCheck])
-        : // A sender that finds the queue full waits about as long as a sync call to the consumer. This is exact for M/M/1.
+        : // If the queue is full, approximate the sender's wait as a sync call to the consumer. The two are equal for M/M/1.
           {
             op: "fallback",
             attempt: sequenceOf([capacityCheck, { op: "send", call }]),

@@ -4,7 +4,7 @@ import { meanCalls } from "./call-plan.ts";
 import { readersAt, receivesOnlyWrites } from "./operations.ts";
 import type { CallCondition, ResolvedEdge, ResolvedNode } from "./resolved-design.ts";
 
-/** An outgoing call whose condition isn't resolved yet. */
+/** An outgoing call before its condition, such as "on cache miss", is inferred. */
 export interface UnresolvedCall {
   readonly target: ResolvedNode;
   readonly settings: EdgeSettings;
@@ -74,7 +74,7 @@ function missOf(cacheId: string | null): CallCondition {
   return cacheId === null ? always : { condition: "miss", of: cacheId };
 }
 
-/** The caches that one node calls directly (cache-aside), and the calls that they guard. */
+/** Matches a node's cache-aside lookups to the data store calls that run only if a lookup misses. */
 class CacheAsideLookups {
   private readonly calls: readonly UnresolvedCall[];
   private readonly targetsOf: TargetsOf;
@@ -93,7 +93,7 @@ class CacheAsideLookups {
     );
     const hasCache = this.cacheIndices.length > 0 || calls.some(({ settings }) => settings.of !== undefined);
     this.readers = hasCache ? readersAt(design, source.node.id) : [];
-    // If call counts aren't set per journey, one reading journey represents all of them.
+    // If call counts aren't set per journey, all reading journeys behave the same, so check only the first.
     const readersOf = (call?: UnresolvedCall) =>
       typeof call?.settings.calls === "object" ? this.readers : this.readers.slice(0, 1);
     this.allReadersCheckAllCaches = this.cacheIndices.every((callIndex) =>
@@ -109,8 +109,8 @@ class CacheAsideLookups {
   }
 
   /**
-   * Whether a cache can guard a call. The target must be a data store, and not one that is queried alongside another
-   * store.
+   * Whether a cache hit can skip this call. The target must be a data store, and not one that has different data from
+   * another store that the caller reads.
    */
   canGuard(callIndex: number): boolean {
     const call = this.calls[callIndex];
@@ -121,7 +121,9 @@ class CacheAsideLookups {
     return !isSideStore || !this.readsOtherStoreKind(stores);
   }
 
-  /** Returns the cache miss that triggers a call, with exceptions per journey. */
+  /**
+   * Returns the "on cache miss" condition of a call, plus overrides for journeys that check a different cache or none.
+   */
   missesBefore(callIndex: number): {
     readonly defaultCondition: CallCondition;
     readonly exceptions: InferredCondition["exceptions"];

@@ -8,8 +8,9 @@ export interface CallGroup {
 }
 
 /**
- * Builds a call group. A failed optional call doesn't count toward a quorum and still triggers its fallback. In those
- * two cases, the optional flag moves to the group, which is optional only if all of its calls are.
+ * Builds a group of parallel calls and their fallbacks. A failed optional call must not count toward a quorum, and must
+ * still trigger its fallback. In those cases, the group becomes optional instead of its calls, and only if all of them
+ * were optional.
  */
 export function createCallGroup(edges: readonly ResolvedEdge[], fallbacks: readonly ResolvedEdge[]): CallGroup {
   if (!edges.some(({ optional }) => optional)) return { edges, fallbacks };
@@ -25,7 +26,7 @@ export function createCallGroup(edges: readonly ResolvedEdge[], fallbacks: reado
 export function groupByOrder(edges: readonly ResolvedEdge[], allEdges: readonly ResolvedEdge[]): readonly CallGroup[] {
   const cacheOrders = new Map<string, number>();
   for (const { target, operation, order } of edges) {
-    // If a visit reads a cache and then fills it, the read determines the cache's position.
+    // If a request reads a cache and later writes to it, order the cache by the read.
     const isFilled = operation === "write" && cacheOrders.has(target.node.id);
     if (target.kind.role === "cache" && !isFilled) cacheOrders.set(target.node.id, order);
   }
@@ -45,15 +46,14 @@ export function groupByOrder(edges: readonly ResolvedEdge[], allEdges: readonly 
   const groups = [...byOrder];
   for (const edge of sorted) {
     if (edge.condition !== "fallback") continue;
-    // A fallback with the same order as a call backs only that call. A visit that skips the call skips the fallback
-    // too.
+    // A fallback with the same `order` as a call applies only to that call. If the call is skipped, so is the fallback.
     const isBacked = (other: ResolvedEdge) => other.condition !== "fallback" && other.order === edge.order;
     if (allEdges.some(isBacked)) {
       const backed = edges.find(isBacked);
       if (backed !== undefined) byOrder.get(orderOf(backed))?.fallbacks.push(edge);
       continue;
     }
-    // Any other fallback backs the previous call, or else the first call. It never runs if there is no other call.
+    // Any other fallback applies to the previous call, or else to the first call. With no other call, it never runs.
     const before = groups.filter(([order]) => order <= orderOf(edge)).at(-1);
     (before ?? groups[0])?.[1].fallbacks.push(edge);
   }

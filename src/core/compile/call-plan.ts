@@ -14,16 +14,19 @@ import {
 import type { ResolvedEdge, ResolvedNode } from "./resolved-design.ts";
 import type { ShardConnections } from "./shard-routes.ts";
 
-/** Creates the call sites that a plan needs for the current journey. */
+/** Registers the current journey's calls in the queueing model. */
 export interface CallLinker {
   /**
-   * Returns the call site index for an edge. `outcome` selects a cache's hit or miss routine. `calls` share one round
-   * trip.
+   * Returns the index of the model's call over an edge. `outcome` fixes a cache hit or miss. `calls` is the number of
+   * calls in the round trip.
    */
   link(edge: ResolvedEdge, outcome: "hit" | "miss" | null, calls?: number, keys?: KeyRange): number;
-  /** Runs the step once for each key range with the same availability at the target, or once if nothing has failed. */
+  /**
+   * Splits a call by whether the target's failed instances affect its key, with one `step` per key range. Builds one
+   * step if nothing has failed.
+   */
   forEachKeyRange(edge: ResolvedEdge, step: (keys?: KeyRange) => Program): Program;
-  /** Returns the program that makes the call asynchronously. */
+  /** Returns the steps that make the call asynchronously. */
   send(edge: ResolvedEdge, call: number): Program;
 }
 
@@ -33,7 +36,7 @@ export interface PlanContext {
   readonly linker: CallLinker;
   /** Whether a node has outgoing calls, such as a cache that serves its own misses. */
   hasOutgoingCalls(node: ResolvedNode): boolean;
-  /** Whether the edge leads to a cache whose misses the caller serves itself. */
+  /** Whether the edge leads to a cache-aside cache, which the caller can skip. */
   isBypassable(edge: ResolvedEdge): boolean;
   /** The shards behind the current router. Null if it doesn't route by key. */
   readonly shards: readonly ShardConnections[] | null;
@@ -50,7 +53,7 @@ export function edgeProgram(edge: ResolvedEdge, context: PlanContext, isAwaited:
   if (calls <= 0) return emptyProgram;
   // The caller always waits for a broker's acknowledgment, regardless of mode. It doesn't wait for delivery.
   const isAsync = edge.mode !== "synchronous" && edge.target.kind.role !== "broker";
-  // Each write completes a batch with probability 1 / size.
+  // Batching sends one call per `size` writes, so each write triggers a call with probability 1 / size.
   const size = batchSize(edge, context.operation);
   const isSent = !isAwaited || isAsync || size > 1;
   return inRoundTrips(calls / size, size > 1 ? 1 : edge.callsPerTrip, (callsInTrip) =>
@@ -65,7 +68,7 @@ function syncCallProgram({ optional }: ResolvedEdge, call: number): Program {
   return optional ? ignoreFailure({ op: "call", call }) : { op: "call", call };
 }
 
-/** Multiplies each edge's call count, for a visit that represents several requests. */
+/** Multiplies each edge's call count, for a visit that handles several requests at once. */
 export function scaleCalls(edges: readonly ResolvedEdge[], times: number, journeyId: string): readonly ResolvedEdge[] {
   if (times === 1) return edges;
   return edges.map((edge) => {
@@ -96,13 +99,14 @@ export function applicableEdges(edges: readonly ResolvedEdge[], context: PlanCon
 }
 
 /**
- * Builds the program for all calls of a visit. Calls with the same `order` run in parallel and join on their quorum.
- * Other calls run in sequence. A cache lookup branches on hit or miss, and a fallback backs the preceding group.
+ * Builds the steps for all outgoing calls of a visit. Calls with the same `order` run in parallel and wait for their
+ * quorum. Other calls run in sequence. A cache lookup branches on hit or miss, and a fallback runs if the preceding
+ * calls fail.
  */
 export function planCallsInOrder(edges: readonly ResolvedEdge[], context: PlanContext): Program {
   const applicable = applicableEdges(edges, context);
   if (applicable.some((edge) => operationOver(edge, context.operation) !== context.operation)) {
-    // The remaining hit and miss conditions depend on the cache outcome, so plan the visit as a read.
+    // Plan a mix of reads and writes as a read, because only read plans branch on cache hits and misses.
     return planGroups(
       groupByOrder(
         planMixedOperations(applicable, context).map((edge) => tolerateCacheFailure(edge, context)),
@@ -126,7 +130,7 @@ function writeCalls(applicable: readonly ResolvedEdge[], context: PlanContext): 
     .map((edge) => tolerateCacheFailure(edge, context));
 }
 
-/** A request succeeds even if it can't update a cache-aside cache, just as a read continues without that cache. */
+/** Makes a write to a cache-aside cache optional, because the request can succeed without the cache. */
 function tolerateCacheFailure(edge: ResolvedEdge, context: PlanContext): ResolvedEdge {
   return operationOver(edge, context.operation) === "write" && context.isBypassable(edge)
     ? { ...edge, optional: true }
@@ -134,8 +138,8 @@ function tolerateCacheFailure(edge: ResolvedEdge, context: PlanContext): Resolve
 }
 
 /**
- * Assigns an operation to each call of a visit that both reads and writes. Only a cache read can hit or miss, and a
- * write depends on a miss only if the design sets that condition explicitly.
+ * Marks each call as a read or a write, for a visit that makes both. Only a cache read can hit or miss. A write is
+ * conditional on a miss only if the user set that condition.
  */
 function planMixedOperations(applicable: readonly ResolvedEdge[], context: PlanContext): readonly ResolvedEdge[] {
   const edges = applicable.map((edge) => ({ ...edge, operation: operationOver(edge, context.operation) }));
@@ -199,7 +203,7 @@ function matchesCacheOutcomes(edge: ResolvedEdge, outcomes: CacheOutcomes, conte
   return edge.of !== null && outcomes.get(edge.of) === edge.condition;
 }
 
-/** Plans a cache lookup. All groups up to the last edge that depends on the lookup branch on hit or miss. */
+/** Plans a cache lookup. The hit and miss branches extend to the last call that depends on the lookup's result. */
 function planLookup(
   cacheEdge: ResolvedEdge,
   edges: readonly ResolvedEdge[],

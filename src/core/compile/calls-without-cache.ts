@@ -4,8 +4,9 @@ import { meanCalls } from "./call-plan.ts";
 import type { CallCondition, ResolvedEdge } from "./resolved-design.ts";
 
 /**
- * Rewrites a call for a caller whose caches are down. Every lookup counts as a miss, so an on-miss call runs once per
- * lookup, and an on-hit call never runs (returns null). Writes and journeys that don't use these caches are unchanged.
+ * Adjusts an edge whose caller's caches are down, so that every lookup is a miss. An on-miss call then runs once per
+ * lookup. Returns null for an on-hit call, which never runs. Writes and journeys that don't use these caches are
+ * unchanged.
  * @param siblings All calls from the same caller.
  */
 export function withoutCaches(

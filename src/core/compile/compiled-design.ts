@@ -11,7 +11,7 @@ export interface CompiledDesign {
   readonly model: AnalysisModel;
   /** Station index by node index. Null if the node serves no requests. */
   readonly stationOfNode: readonly (number | null)[];
-  /** Call site indices by edge index. */
+  /** Indices into `model.calls`, by edge index. */
   readonly callsOfEdge: readonly (readonly number[])[];
   /** Connection pool and link stations by edge index. */
   readonly stationsOfEdge: ReadonlyMap<number, EdgeStations>;
@@ -19,15 +19,19 @@ export interface CompiledDesign {
   readonly rateLimits: ReadonlyMap<number, RateLimitRef>;
   /** Enforced per-user quotas by node index. */
   readonly quotas: ReadonlyMap<number, readonly EnforcedQuota[]>;
-  /** Placeholder routines for the targets of cut edges. They visit no node. */
+  /**
+   * Indices of the placeholder request handlers for calls that a network partition drops. They add no load to any node.
+   */
   readonly unreachable: ReadonlySet<number>;
-  /** Partition state by node index. */
+  /** Key distribution and failed instances of each partitioned node, by node index. */
   readonly partitions: ReadonlyMap<number, PartitionState>;
-  /** The closing edges of each unbounded loop. The analytic model runs one round of such a loop. */
+  /** For each infinite call loop, the edges that close it. The analytic model runs only one round of such a loop. */
   readonly unboundedLoops: readonly (readonly ResolvedEdge[])[];
-  /** The scenario that the design was compiled for. */
   readonly state: ScenarioState;
 }
 
-/** The simulator tracks a queue's messages itself. The analytic solver needs the queue's capacity in the model. */
+/**
+ * The solver to compile for. Only the analytic solver needs message queue limits in the model, because the simulator
+ * tracks each message.
+ */
 export type Solver = "analysis" | "simulator";

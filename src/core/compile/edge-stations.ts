@@ -95,8 +95,8 @@ export function edgeDeliveryDelayMs({ source }: ResolvedEdge): number {
 }
 
 /**
- * Builds the steps of an edge: wait for the delivery delay, acquire a connection, transmit, call, and release the
- * connection. `calls` is the number of payloads sent.
+ * Builds the steps of a call over an edge: wait for the delivery delay, acquire a connection, transmit, call, and
+ * release the connection. `calls` is the number of payloads sent.
  */
 export function edgeTransitProgram(
   edge: ResolvedEdge,
@@ -113,7 +113,10 @@ export function edgeTransitProgram(
     : sequenceOf([{ op: "delay", time: { meanMs: delayMs, variability: 0 } }, connected]);
 }
 
-/** Settings for the inner call of an edge routine. The outer call has the timeout, retries, and other protection. */
+/**
+ * Settings for a call that is nested in an edge's pool and link steps. The enclosing call already applies the timeout,
+ * retries, and circuit breaker.
+ */
 export const unprotectedCall = {
   payloadBytes: 0,
   timeoutMs: null,

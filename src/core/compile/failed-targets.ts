@@ -9,9 +9,9 @@ import type { ScenarioState } from "./scenario.ts";
 import { shardsBehind } from "./shard-routes.ts";
 
 /**
- * Removes the calls that avoid failed nodes. A router skips a failed target if the journey has another one, unless the
- * targets are hash shards. A caller bypasses a failed cache-aside cache and treats every read as a miss. All other
- * calls to a failed node remain and fail.
+ * Removes the calls to failed nodes that callers can avoid. A router skips a failed target if the journey has another
+ * one, unless the targets are hash shards. A caller bypasses a failed cache-aside cache and treats every read as a
+ * miss. All other calls to a failed node remain and fail.
  */
 export function routeAroundFailures(resolved: ResolvedDesign, state: ScenarioState): ResolvedDesign {
   if (state.down.size === 0 && state.cutEdges.size === 0) return resolved;
@@ -34,7 +34,7 @@ export function routeAroundFailures(resolved: ResolvedDesign, state: ScenarioSta
   return { ...resolved, outgoing };
 }
 
-/** Whether an edge leads to a cache whose misses the caller serves over another edge. */
+/** Whether an edge leads to a cache-aside cache, which the caller can skip by calling the origin itself. */
 export function isBypassable({ target }: ResolvedEdge, callerEdges: readonly ResolvedEdge[]): boolean {
   return target.kind.role === "cache" && callerEdges.some((other) => dependsOnCacheOutcome(other, target.node.id));
 }
@@ -84,8 +84,8 @@ function canRoute(edge: ResolvedEdge, { id, operation = "read" }: Journey): bool
 }
 
 /**
- * Returns the router's edges that can serve this edge's requests, including the edge itself. Only a shard's replicas
- * can replace it.
+ * Returns the router's edges that can serve this edge's requests, including the edge itself. With sharding, only edges
+ * to the same shard qualify.
  */
 function substitutesFor(edge: ResolvedEdge, edges: readonly ResolvedEdge[]): readonly ResolvedEdge[] {
   if (edge.source.expectations.callsAllTargets === true) return [edge];

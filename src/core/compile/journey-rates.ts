@@ -2,9 +2,9 @@ import type { Design, Journey } from "#src/core/design/document.ts";
 import { type RequiredRates, requiredRates } from "./requirement-estimates.ts";
 
 /**
- * Returns a journey's mean rate at 1× load. Journeys with no explicit rate equally split the remainder of the peak in
- * the requirements, separately for reads and writes if there is a read/write ratio. A trace defines its own rate.
- * Returns 0 for a closed journey (a fixed number of users).
+ * Returns a journey's mean rate at 1× load: its explicit rate, or the rate of its arrival trace. Journeys with neither
+ * equally split what remains of the peak rate in the requirements. If there is a read/write ratio, reads and writes are
+ * split separately. Returns 0 for a journey with a fixed number of users.
  */
 export function journeyRatePerSecond(design: Design, journey: Journey): number {
   if (journey.users !== undefined) return 0;
@@ -44,7 +44,9 @@ function explicitRatePerSecond({ ratePerSecond, arrivals }: Journey): number | u
   return (arrivals.timesMs.length / arrivals.periodMs) * 1000;
 }
 
-/** Returns the user count and mean think time of a closed journey, or null for an open journey. */
+/**
+ * Returns the user count and mean think time of a journey with a fixed number of users, or null for any other journey.
+ */
 export function closedPopulationOf({ users, thinkTimeMs }: Journey): {
   readonly users: number;
   readonly thinkTimeMs: number;

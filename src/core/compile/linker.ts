@@ -42,7 +42,10 @@ import { findSharedCoreUsage, type SharedCoreUsage } from "./shared-cores.ts";
 import { visitContext } from "./visit-context.ts";
 import { requestOverEdge, requestVariantKey, type VisitRequest } from "./visit-request.ts";
 
-/** Creates routines on demand, one for each combination of node, request, and cache outcome. */
+/**
+ * Builds the queueing model. Creates one routine (a compiled request handler) for each combination of node, request,
+ * and cache outcome that occurs.
+ */
 export class Linker {
   private readonly routines: Routine[] = [];
   private readonly pendingRoutines: {
@@ -160,8 +163,8 @@ export class Linker {
     if (existing !== undefined) return existing;
     const index = this.routines.length;
     this.routineIndex.set(key, index);
-    // Build the program later. Recursion could overflow the stack on a long call chain, and a loop refers to its own
-    // routine.
+    // Fill in the handler's steps later. Recursion could overflow the stack on a long call chain, and a call loop
+    // refers back to its own handler.
     this.routines.push({ node: node.index, edge: null, ...request, outcome: cacheOutcome, program: sequenceOf([]) });
     this.pendingRoutines.push({ index, node, request });
     if (this.layout.states.has(node.index)) this.partitionVisits.push({ routine: index, node, request });
@@ -174,7 +177,7 @@ export class Linker {
     this.routines[index] = { ...routine, program: this.programOf(node, request, routine.outcome) };
   }
 
-  /** Returns the routine for a call over a cut edge. It never responds and adds no load. */
+  /** Returns the request handler for a call that a network partition drops. It never responds and adds no load. */
   private unreachable(node: ResolvedNode, { journey, operation }: VisitRequest): number {
     const key = `${node.index}|${journey}|unreachable ${operation}`;
     const existing = this.routineIndex.get(key);
@@ -261,7 +264,10 @@ export class Linker {
     return this.callTo(edge, routine, networkMs);
   }
 
-  /** Returns the routine that a call runs to reach a visit, and the network time that this routine excludes. */
+  /**
+   * Returns the request handler that a call over this edge runs, and the network time to add. The time is 0 if the
+   * handler already includes it.
+   */
   private reach(
     edge: ResolvedEdge,
     visit: number,
@@ -295,7 +301,7 @@ export class Linker {
     );
   }
 
-  /** Wraps a visit in a routine that models the edge's connection pool, link, and delay. */
+  /** Wraps the target's request handler in one that models the edge's connection pool, link, and delay. */
   private edgeTransit(edge: ResolvedEdge, stations: EdgeStations, visit: number, request: VisitRequest): number {
     return this.edgeRoutine(`edge ${edge.index}|${visit}`, edge, request, () => {
       const call = withConnectionSetup(edge, (networkMs) => this.innerCall(edge, visit, networkMs));
@@ -303,7 +309,7 @@ export class Linker {
     });
   }
 
-  /** Creates a routine that runs on the caller's side of an edge and visits no node. */
+  /** Creates a request handler for work on the caller's side of an edge. It doesn't count as a visit to a node. */
   private edgeRoutine(key: string, edge: ResolvedEdge, request: VisitRequest, write: () => Program): number {
     const existing = this.routineIndex.get(key);
     if (existing !== undefined) return existing;

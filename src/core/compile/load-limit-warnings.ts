@@ -2,12 +2,15 @@ import type { SaturationLoad } from "#src/core/engine/solve/saturation-loads.ts"
 import { formatMultiple } from "#src/core/util/format.ts";
 import type { CompiledDesign } from "./compile-design.ts";
 
-/** Typical relative error of a blocking thread pool's load limit if the model accounts for the pool size. */
+/**
+ * Typical relative error of a thread pool's load limit, even with a model that accounts for the pool size. Smaller gaps
+ * get no warning.
+ */
 const TYPICAL_ERROR = 0.06;
 
 /**
- * Warns if the load limit may be too low because a thread pool's calls are modeled as open arrivals, and gives an upper
- * bound.
+ * Warns if the load limit may be too low because the model lets a thread pool make more concurrent calls than it has
+ * threads. The warning gives an upper bound.
  */
 export function findLoadLimitWarnings(
   { model }: CompiledDesign,

@@ -6,7 +6,7 @@ import { sharedBudget, stepsForModel } from "#src/core/engine/solve/solver-budge
 export interface LoadSearches {
   readonly latency: LatencyLimit | null;
   readonly retries: RetryStability | null;
-  /** False if a search exceeded the work budget. Its result is then null. */
+  /** False if a search exceeded its compute budget. That search's result is then null. */
   readonly isComplete: boolean;
 }
 

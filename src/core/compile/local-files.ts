@@ -2,9 +2,9 @@ import { sameJson } from "#src/core/util/same-json.ts";
 import type { ResolvedDesign, ResolvedNode } from "./resolved-design.ts";
 
 /**
- * Returns the fraction of reads that fail because the file is on another instance's local disk, either in this node or
- * in another target of its router. Files are distributed like requests, so hashing and sticky sessions always find
- * them. An autoscaled node uses its minimum size unless `instances` is set.
+ * Returns the fraction of reads that fail because the file is on another instance's local disk. That instance can
+ * belong to this node or to another target of the same router. With hashing or sticky sessions, reads always reach the
+ * instance that has the file. For an autoscaled node, `instances` defaults to the minimum count.
  */
 export function missingFileFraction(
   { incoming, outgoing }: ResolvedDesign,

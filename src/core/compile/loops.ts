@@ -10,14 +10,14 @@ export interface LoopProgress {
 }
 
 /**
- * Determines where requests stop under the `endsLoop` setting. A loop is a strongly connected component of the original
- * design, so failures don't change it.
+ * Tracks call loops, and stops a request from repeating one after it crosses an `endsLoop` edge. A loop is a strongly
+ * connected component of the original design, so failures don't change it.
  */
 export class Loops {
   readonly hasCycle: boolean;
   private readonly closing: ReadonlySet<number>;
   private readonly loopOf: Int32Array;
-  /** Replication edges inside a bounded replication loop, by source index. */
+  /** Edges between databases that replicate to each other in a loop that has an end, by source node index. */
   private readonly peerEdges = new Map<number, ResolvedEdge[]>();
   private readonly treeByOrigin = new Map<number, ReadonlySet<number>>();
 
@@ -66,7 +66,10 @@ export class Loops {
     return edges.map((edge) => (this.follows(edge, progress) ? edge : { ...edge, calls: 0 }));
   }
 
-  /** Every write is replicated, even in the last round. It reaches each peer once, over the fewest hops. */
+  /**
+   * Whether a request uses this edge. Replication continues even in a loop's last round, and reaches each database
+   * once, over the fewest hops.
+   */
   private follows(edge: ResolvedEdge, { isLastRound, origin }: LoopProgress): boolean {
     if (this.joinsPeers(edge)) return this.treeFrom(origin ?? edge.source.index).has(edge.index);
     return isLastRound !== true || edge.mode === "replication" || !this.contains(edge);
@@ -80,7 +83,7 @@ export class Loops {
     return this.peerEdges.get(source.index)?.some((edge) => edge.index === index) === true;
   }
 
-  /** Edge indices of the breadth-first spanning tree. */
+  /** Returns the replication edges that carry a write from `origin` to every peer, as a breadth-first spanning tree. */
   private treeFrom(origin: number): ReadonlySet<number> {
     const cached = this.treeByOrigin.get(origin);
     if (cached !== undefined) return cached;

@@ -28,7 +28,7 @@ export function buildNodeStation(
     partitionShares?.length ?? Number.POSITIVE_INFINITY,
   );
   const weights = scaling === null ? instanceWeights(serving, instances) : null;
-  // A shared backlog would ignore the user's instance weights.
+  // Competing consumers share one queue, unless the user set instance weights, which a shared queue would ignore.
   const unrouted = isCompetingConsumer && weights === null ? "shared-queue" : "random";
   const dispatch: Dispatch =
     instances <= 1
@@ -38,7 +38,7 @@ export function buildNodeStation(
         : serving.dispatch;
   const shared = dispatch === "shared-queue";
   const scalability = scalabilityOf(serving);
-  // Contention applies within an instance, so instances that have it can't be merged into one pool.
+  // Contention is modeled per instance, so merge the instances into one server pool only if they have none.
   const isSinglePool = shared && scalability === null;
   const virtualNodes = Number(router?.settings.virtualNodes ?? 0);
   return {
@@ -50,7 +50,7 @@ export function buildNodeStation(
     queueFractions:
       partitionShares !== null && dispatch === "random"
         ? unevenConsumerFractions(partitionShares, instances)
-        : // With autoscaling, the instances and their ring fractions change with the load.
+        : // Skip hash ring fractions under autoscaling, because they change with the instance count.
           dispatch === "hash" && scaling === null
           ? hashFractions(node.node.id, instances, virtualNodes, keys, weights)
           : dispatch === "random" || dispatch === "round-robin"
@@ -58,7 +58,7 @@ export function buildNodeStation(
             : null,
     queueLimit: serving.queueLimit,
     nominalServiceMs: serviceTimeMs(serving) + sharedBatchMs(serving),
-    // Every queueing discipline is modeled as FIFO here, regardless of its service order.
+    // Model every discipline as FIFO, except processor sharing on a non-blocking node.
     discipline:
       serving.holdsWorkerWhileWaiting || serving.discipline !== "processor-sharing" ? "first-come" : serving.discipline,
     patienceMs: serving.patienceMs,
@@ -79,7 +79,10 @@ export function buildNodeStation(
   };
 }
 
-/** Returns null for a blocking node, because a blocked thread doesn't contend with other threads. */
+/**
+ * Returns the contention and coherency coefficients. Null if both are 0 or the node uses blocking I/O, because blocked
+ * threads don't contend.
+ */
 function scalabilityOf({ contention, coherency, holdsWorkerWhileWaiting }: ServingSettings): Scalability | null {
   return holdsWorkerWhileWaiting || (contention === 0 && coherency === 0) ? null : { contention, coherency };
 }

@@ -34,7 +34,10 @@ export function buildNodeStations(
   });
 }
 
-/** Keys are spread uniformly at random unless they are hashed, which allows a ring or key skew. */
+/**
+ * Routes requests to instances by key. Hash dispatch models a ring or key skew. Without either, random dispatch spreads
+ * the keys evenly.
+ */
 function withKeyedDispatch(node: ResolvedNode, isHashed: boolean): ResolvedNode {
   const { serving } = node;
   if (serving === null || serving.dispatch === "random") return node;
@@ -44,7 +47,10 @@ function withKeyedDispatch(node: ResolvedNode, isHashed: boolean): ResolvedNode 
   };
 }
 
-/** A shard router assigns key ranges evenly, as it does for separate shard nodes, unless the user configures a ring. */
+/**
+ * Turns off a shard router's default hash ring, so that instances get equal key ranges, as separate shard nodes do.
+ * Keeps a ring that the user configured.
+ */
 function withoutDefaultRing(router: ResolvedNode | undefined): ResolvedNode | undefined {
   const isEven =
     router?.kind.keyPlacement(router.rawSettings) != null && router.node.settings?.["virtualNodes"] === undefined;

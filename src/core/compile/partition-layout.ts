@@ -14,7 +14,10 @@ import type { ResolvedDesign, ResolvedNode } from "./resolved-design.ts";
 import type { ScenarioState } from "./scenario.ts";
 import type { VisitRequest } from "./visit-request.ts";
 
-/** Limits program size. A scatter-gather read over more partitions does the same work in fewer, longer branches. */
+/**
+ * Max parallel branches per request. A scatter-gather read over more partitions does the same work in fewer, longer
+ * branches.
+ */
 const maxBranches = 1024;
 
 /** The instances that one visit uses in parallel. See `VisitContext.serve`. */
@@ -26,7 +29,6 @@ export interface Branches {
 
 /** Tracks the key distribution of each partitioned node, and which of its instances are down in a scenario. */
 export class PartitionLayout {
-  /** Partition state by node index. */
   readonly states = new Map<number, PartitionState>();
   private readonly resolved: ResolvedDesign;
   private readonly scenario: ScenarioState;
@@ -37,7 +39,7 @@ export class PartitionLayout {
   }
 
   /**
-   * Builds the node's station and records its layout. Call this for a database before its replica set.
+   * Builds the node's station and records its key distribution. Call this for a database before its replicas.
    * @param build Receives `true` if the key selects the instance, which overrides the caller's routing policy.
    */
   addStation(node: ResolvedNode, build: (isKeyed: boolean) => Station | null): Station | null {
@@ -81,8 +83,8 @@ export class PartitionLayout {
   }
 
   /**
-   * Splits the calls to a node by how a failure affects their keys. Empty if nothing has failed. The caller makes this
-   * choice, so that a retry requests the same key and fails again.
+   * Splits the calls to a node by whether failed instances affect their keys. Empty if nothing has failed. The split
+   * happens at the caller, so that a retry requests the same key and fails again.
    */
   split(target: ResolvedNode, request: VisitRequest): ReturnType<typeof splitByFailure> {
     if (request.keys !== undefined || this.scenario.failedInstances === undefined) return [];
@@ -104,7 +106,7 @@ export class PartitionLayout {
   }
 
   /**
-   * Adjusts the branches that a component type requests: every replica applies a write, and a scatter-gather reads
+   * Adjusts how many instances a request uses in parallel: every replica applies a write, and a scatter-gather reads
    * every partition.
    */
   branches(node: ResolvedNode, request: VisitRequest, requested: Branches): Branches {
@@ -121,7 +123,7 @@ export class PartitionLayout {
   }
 }
 
-/** Fraction of the keyed traffic per shard. */
+/** Returns each shard's fraction of the requests that are routed by key. */
 function shardFractionsOf({ partitioning, shares }: PartitionState): readonly number[] {
   const size = partitioning.instancesPerShard;
   return Array.from({ length: partitioning.shards }, (_, shard) =>
@@ -141,7 +143,10 @@ function withoutFailed(station: Station, instances: number, failed: number, shar
   };
 }
 
-/** Returns null for equal fractions, for which the solvers have exact and faster formulas. */
+/**
+ * Returns the fractions, or null if they're all equal, because the solvers have exact and faster formulas for that
+ * case.
+ */
 export function unlessEven(shares: readonly number[]): readonly number[] | null {
   const [first = 0] = shares;
   return shares.every((share) => Math.abs(share - first) <= 1e-12 * first) ? null : shares;

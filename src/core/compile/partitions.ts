@@ -12,7 +12,7 @@ import type { ResolvedDesign, ResolvedNode } from "./resolved-design.ts";
 export function partitioningOf(resolved: ResolvedDesign, node: ResolvedNode): Partitioning | null {
   if (node.kind.role === "replica") return replicaPartitioning(resolved, node);
   const partitioning = node.kind.partitioning(node.rawSettings);
-  // The keys of a failed cache instance become misses instead. See `withRehashedKeys`.
+  // If a cache has an origin, a failed instance causes misses rather than errors. See `withRehashedKeys`.
   return partitioning === null || isBackedCache(resolved, node) ? null : partitioning;
 }
 
@@ -23,7 +23,10 @@ export function isBackedCache({ incoming, outgoing }: ResolvedDesign, node: Reso
   return callers.some(({ index }) => outgoing[index]?.some((edge) => dependsOnCacheOutcome(edge, node.node.id)));
 }
 
-/** Each replica instance stores its whole shard. Only a replica set has more than one shard. */
+/**
+ * Returns a replica node's partitioning, where each instance stores its whole shard. Only nodes generated from
+ * `replicasPerShard` have several shards.
+ */
 function replicaPartitioning({ incoming }: ResolvedDesign, node: ResolvedNode): Partitioning | null {
   const instances = node.serving?.instances ?? 1;
   if (instances === 1) return null;
@@ -53,13 +56,13 @@ export interface KeyRange {
 }
 
 /**
- * A partitioned node and its failed instance count. The first instances always fail, which is the worst case with a hot
- * shard.
+ * A partitioned node and its failed instance count. Failures start at the first instance, which is the worst case if a
+ * shard is hot.
  */
 export interface PartitionState {
   readonly node: number;
   readonly partitioning: Partitioning;
-  /** Fraction of the keyed traffic per instance while all instances are up. */
+  /** Each instance's fraction of the requests that are routed by key, while all instances are up. */
   readonly shares: readonly number[];
   readonly failed: number;
 }
@@ -109,8 +112,8 @@ export function instancesUp({ partitioning, failed }: PartitionState, keys: KeyR
 }
 
 /**
- * Returns each healthy instance's fraction of the traffic for these keys. A shard's survivors split the keys of its
- * failed instances.
+ * Returns each healthy instance's fraction of the traffic for these keys. Within a shard, healthy instances split the
+ * keys of failed ones.
  */
 export function survivorFractions(
   { partitioning, shares, failed }: PartitionState,

@@ -15,8 +15,8 @@ export function ignoreFailure(attempt: Program): Program {
 }
 
 /**
- * Makes `meanCalls` calls on average, in sequential round trips of at most `perTrip` calls. `trip` receives its call
- * count.
+ * Makes `meanCalls` calls on average, in sequential round trips of at most `perTrip` calls. `trip` builds one round
+ * trip from its call count.
  */
 export function inRoundTrips(meanCalls: number, perTrip: number, trip: (calls: number) => Program): Program {
   const repeated = (times: number, calls: number): Program =>
@@ -34,8 +34,8 @@ export function inRoundTrips(meanCalls: number, perTrip: number, trip: (calls: n
 }
 
 /**
- * Branches on the number of missed keys, given that at least one missed. `isDrawnHere` means that this step decides the
- * outcome.
+ * Branches on the number of missed keys, given that at least one missed. Set `isDrawnHere` to false if the caller's
+ * lookup already decided the outcome.
  */
 export function branchOnMisses(
   keys: number,
@@ -49,7 +49,7 @@ export function branchOnMisses(
   return { op: "choice", options, ...(isDrawnHere && { maxMisses: classes.map(({ max }) => max) }) };
 }
 
-/** Draws the hit or miss outcome for one lookup of `keys` keys. `cache` is the cache's node index. */
+/** Randomly chooses the hits and misses for one lookup of `keys` keys. `cache` is the cache's node index. */
 export function drawCacheOutcome(
   cache: number,
   keys: number,
@@ -64,7 +64,7 @@ export function drawCacheOutcome(
   return { op: "choice", options, cache, ...(keys > 1 && { keys: { count: keys, hitRatio } }) };
 }
 
-/** A call over a cut edge gets no response. */
+/** The steps of a call that a network partition drops: it waits for the TCP connect timeout and then fails. */
 export const noResponse: Program = {
   op: "sequence",
   steps: [

@@ -9,8 +9,8 @@ import { journeyRatePerSecond } from "./journey-rates.ts";
 import type { ResolvedDesign, ResolvedNode } from "./resolved-design.ts";
 
 /**
- * A journey's per-user quota at the node that enforces it. More load means more identical users, so the rejection rate
- * is the same at any load.
+ * A journey's per-user quota at the node that enforces it. Higher load adds identical users, so the rejected fraction
+ * doesn't change.
  */
 export interface EnforcedQuota {
   readonly journey: number;
@@ -22,7 +22,7 @@ export interface EnforcedQuota {
 
 const recentSolutions = new GenerationalCache<ReturnType<typeof evaluatePerUserLimit>>(64);
 
-/** Returns the enforced quotas by node index. Parallel enforcing nodes share their counters. */
+/** Returns the enforced quotas by node index. Nodes that enforce a quota in parallel are assumed to share counters. */
 export function enforcedQuotas(
   resolved: ResolvedDesign,
   trafficFactor = 1,

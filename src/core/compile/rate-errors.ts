@@ -5,7 +5,7 @@ import { isLinkedToRequirements, journeyRatePerSecond } from "./journey-rates.ts
 /** About a million times today's worldwide request rate. A higher rate is a typo, and its sums lose precision. */
 const maxRatePerSecond = 1e15;
 
-/** Reports each journey with an unrealistic rate, at the path that defines the rate. */
+/** Reports each journey with an unrealistic rate, with the JSON path of the setting that defines the rate. */
 export function findRateErrors(design: Design): readonly Problem[] {
   return [...design.journeys.values()].flatMap((journey, index): readonly Problem[] => {
     const rate = journeyRatePerSecond(design, journey);
@@ -22,7 +22,7 @@ export function findRateErrors(design: Design): readonly Problem[] {
   });
 }
 
-/** More calls per visit than this amount to a batch job, and the model would have to compute each call. */
+/** Max calls per request. More would be a batch job, and the model would have to compute each call. */
 const maxCalls = 1e6;
 
 /** A call's work factor must be between 1 / maxWorkFactor and maxWorkFactor. */

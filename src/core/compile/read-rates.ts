@@ -7,7 +7,7 @@ import type { CompiledDesign } from "./compiled-design.ts";
 /** Returns reads per second at 1× load, by node index, using only the traffic equations. */
 export function readRates({ model, unreachable }: CompiledDesign): readonly number[] {
   const rates = new Array<number>(model.nodeIds.length).fill(0);
-  // The simulator rejects an unbounded loop later.
+  // Return zeros if there is an infinite call loop. The simulator reports that error later.
   if (!findCallLoops(model).ok) return rates;
   const graph = buildRoutineGraph(model);
   const { visits } = solveTraffic(model, graph, staticOutcomes(model, graph), 1);

@@ -30,8 +30,8 @@ export function isPartitionedCache({ serving, settings, kind, rawSettings }: Res
 }
 
 /**
- * Returns the nodes with their hit ratios just after cache shards fail, or null if no key moves. The rehashed keys all
- * miss, so each surviving shard's traffic grows by 1 / (1 − failed fraction) while its hits per second stay the same.
+ * Returns the nodes with their hit ratios just after cache shards fail, or null if no key moves. Every moved key
+ * misses. A remaining shard therefore gets 1 / (1 − failed fraction) times the traffic, but the same hits per second.
  */
 export function withRehashedKeys(resolved: ResolvedDesign, state: ScenarioState): readonly ResolvedNode[] | null {
   const { down, cutEdges, instancesLeft } = state;

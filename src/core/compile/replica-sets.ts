@@ -5,8 +5,8 @@ import { isDerivedId, ownerId, replicaSetId, replicationEdgeId } from "#src/core
 import type { ResolvedNode } from "./resolved-design.ts";
 
 /**
- * Appends one replica set node for each database that sets `replicasPerShard`, so that it is solved like an explicit
- * replica node.
+ * For each database that sets `replicasPerShard`, appends one node for all of its replicas (a replica set). It's solved
+ * like a replica that the user added.
  */
 export function withReplicaSets(nodes: readonly ResolvedNode[]): readonly ResolvedNode[] {
   const databases = nodes.filter(({ settings }) => replicasPerShardOf(settings) > 0);
@@ -89,7 +89,8 @@ function replicaKindOf(primary: ComponentKind, replicas: number): ComponentKind 
       const data = primary.data(raw);
       return data === null ? null : { ...data, replicas, keyPlacement: null };
     },
-    // Count one shard's replicas. They matter only together with that shard's primary, which accounts for all shards.
+    // Count only one shard's replicas. They matter only if that shard's primary is down, and the primary's reliability
+    // already covers all shards.
     reliability: (raw) => ({ ...primary.reliability(raw), units: replicas, unitsActive: replicas, partitions: 1 }),
   };
 }

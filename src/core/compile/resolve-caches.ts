@@ -3,7 +3,9 @@ import { missDemand } from "#src/core/engine/caching/steady-cache.ts";
 import type { ResolvedCache, ResolvedDesign, ResolvedNode } from "./resolved-design.ts";
 import { findUpstreamCacheMisses } from "./upstream-cache-misses.ts";
 
-/** Max iterations for the read rates of chained caches with a TTL. This exceeds the length of a realistic chain. */
+/**
+ * Max iterations to converge the read rates of chained caches with a TTL. Realistic chains have fewer caches than this.
+ */
 const maxRounds = 8;
 const tolerance = 1e-9;
 
@@ -58,7 +60,7 @@ function applyCacheModels(
   rates: readonly number[] | null,
 ): readonly ResolvedNode[] {
   const caches = new Map<string, ResolvedCache>();
-  // Sorting by upstream miss count puts each cache after the caches upstream of it.
+  // Process upstream caches first. They have fewer caches in front of them.
   const order = nodes
     .filter((node) => contents[node.index] !== null)
     .sort((first, second) => (upstreamMisses[first.index]?.size ?? 0) - (upstreamMisses[second.index]?.size ?? 0));
@@ -92,7 +94,7 @@ function resolveCache(
       other.content.skew === content.skew
     );
   });
-  // Use the nearest upstream cache, because its demand already reflects the caches before it.
+  // Use the nearest upstream cache, because its traffic already reflects the caches before it.
   const nearest = sameKeyCaches.reduce<string | null>(
     (best, id) =>
       best === null || (caches.get(id)?.behind.length ?? 0) >= (caches.get(best)?.behind.length ?? 0) ? id : best,

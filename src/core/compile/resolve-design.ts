@@ -27,7 +27,7 @@ export function resolveDesign(design: Design, nodes: readonly ResolvedNode[]): R
     }));
     return resolveEdgesOf(design, node, calls, targetsOf);
   });
-  // The array is filled out of order, and a preset length keeps it dense.
+  // Preallocate the array, because filling it out of order would make it sparse.
   const edges = new Array<ResolvedEdge>(all.length);
   for (const list of outgoing) for (const edge of list) edges[edge.index] = edge;
   const incoming = nodes.map((): ResolvedEdge[] => []);

@@ -30,8 +30,8 @@ export function resolveEdgesOf(
     const { edge, index, target, primary, settings, mode } = call;
     const inferred = conditionAt(position);
     return {
-      // Don't start with a spread. In Node 20, each object extended from a copy gets its own hidden class, which slows
-      // reads.
+      // Don't start this literal with a spread. In Node 20, each such object gets its own hidden class, which slows
+      // property reads.
       edge,
       ...edgeDefaults,
       ...settings,
@@ -67,8 +67,8 @@ function redeliveriesOf(source: ResolvedNode, calls: readonly UnresolvedCall[]):
 }
 
 /**
- * Calls to monitoring are usually async telemetry. If a client or proxy calls nothing else, they are the request
- * itself, such as a dashboard query.
+ * Whether a client or proxy calls only monitoring components. Those calls are then the request itself, such as a
+ * dashboard query, rather than async telemetry.
  */
 function endsAtTelemetry({ kind: { role }, expectations }: ResolvedNode, targets: readonly ResolvedNode[]): boolean {
   const forwards = role === "source" || role === "router" || expectations.cacheAside === false;

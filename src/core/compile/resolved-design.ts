@@ -14,7 +14,7 @@ export interface ResolvedNode {
   readonly kind: ComponentKind;
   readonly rawSettings: unknown;
   readonly settings: Readonly<Record<string, unknown>>;
-  /** For a container, describes the cores that its child nodes share. */
+  /** Capacity and service time settings. For a container, they describe the cores that its child nodes share. */
   readonly serving: ServingSettings | null;
   readonly expectations: EdgeHints;
   readonly hitRatio: number | null;
@@ -134,7 +134,7 @@ function servingOfCores(cores: number | null): ServingSettings | null {
     ...{ instances: 1, concurrency: cores, capacityPerSecond: 1000 * cores, latencyMs: 1, variability: 1 },
     ...{ dispatch: "shared-queue", discipline: "processor-sharing", instanceWeights: "", contention: 0, coherency: 0 },
     ...{ queueLimit: null, patienceMs: null, shedAfterMs: null, holdsWorkerWhileWaiting: false },
-    // The component type defines the machine's reliability.
+    // These placeholders add no failures, because the machine's component type defines its reliability.
     ...{ mtbfHours: Number.POSITIVE_INFINITY, mttrMinutes: 0 },
   };
 }

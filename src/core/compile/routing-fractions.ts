@@ -26,7 +26,7 @@ export function routingFractions(
 }
 
 /**
- * Returns the keys that are hashed across a node's instances: the node's keys, or its router's if it is the only
+ * Returns the key distribution across a node's instances: its own, or its router's if the node is the router's only
  * target.
  */
 export function hashedKeysOf(

@@ -17,7 +17,8 @@ export interface ScenarioState {
   /** Fraction of instances still up, for each partially failed node. */
   readonly instancesLeft: ReadonlyMap<string, number>;
   /**
-   * Failed instance counts of partitioned nodes and replicas, by node ID. Other nodes get fewer instances in `design`.
+   * Failed instance counts of partitioned nodes and replicas, by node ID. For other nodes, `design` has a reduced
+   * instance count instead.
    */
   readonly failedInstances?: ReadonlyMap<string, number>;
   /** Error rate by node ID. */
@@ -26,16 +27,21 @@ export interface ScenarioState {
   readonly cutEdges: ReadonlySet<string>;
   /** Multiplier that the scenario applied to rates and user counts. Omitted if 1. */
   readonly trafficFactor?: number;
-  /** Instances that a deployment removes from each autoscaled node. Other nodes get fewer instances in `design`. */
+  /**
+   * Instances that a deployment removes from each autoscaled node. For other nodes, `design` has a reduced instance
+   * count instead.
+   */
   readonly deployingInstances?: ReadonlyMap<string, number>;
   /** IDs of the nodes whose cache was flushed. */
   readonly flushedCaches?: ReadonlySet<string>;
 }
 
-/** Marks a value that a scenario derived from a default. It appears only in the engine's copy of a design. */
+/**
+ * The `guessed` value that marks a setting that a scenario derived from a default. It's never saved with the design.
+ */
 export const scenarioRule = "scenario";
 
-/** The error path for an effect that isn't stored in the design file. */
+/** The JSON path in errors about an effect that isn't stored in the design file. */
 const standaloneEffectPath = (index: number): string => `$.effects[${index}]`;
 
 /** Default effect amounts: multipliers for traffic and latency, and the error rate. */

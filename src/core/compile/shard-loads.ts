@@ -16,9 +16,9 @@ export interface Visit {
 }
 
 /**
- * Sets each instance's traffic fraction to its fraction of the work, if visits are distributed differently. For
- * example, a scatter-gather loads all shards evenly even if one is hot, and reads that fall back to a primary load only
- * that shard. The simulator doesn't need this, because it routes each request.
+ * Reweights the instances of partitioned nodes by the work that they do, rather than by their keys. For example, a
+ * scatter-gather loads all shards evenly even if one is hot, and reads that fall back to a primary load only that
+ * shard. The simulator doesn't need this, because it routes each request.
  */
 export function withShardLoads(
   model: AnalysisModel,
@@ -47,7 +47,7 @@ export function withShardLoads(
     for (const { routine, node, request } of visits.filter((visit) => visit.node.index === index)) {
       const program = model.routines[routine]?.program;
       const work = program === undefined ? 0 : (rates[routine] ?? 0) * workMs(program, stationIndex);
-      // Only the first branch follows the key. The other branches go to different shards.
+      // In a read of several shards, the key selects only the first. The rest of the work goes to the other shards.
       const fanOut = layout.fanOut(node, request);
       const keyed = Math.max(0, 1 - (fanOut - 1) / Math.max(1, state.partitioning.shards - 1, fanOut - 1)) / fanOut;
       for (const [instance, share] of survivorFractions(state, request.keys).entries())
@@ -58,7 +58,7 @@ export function withShardLoads(
   return { ...model, stations };
 }
 
-/** Mean time that one run of a program occupies a station, excluding downstream calls. */
+/** Returns the mean time that these steps occupy a station, excluding downstream calls. */
 function workMs(program: Program, station: number): number {
   if (program.op === "work") return program.station === station ? program.demand.meanMs : 0;
   if (program.op === "hold" && program.station === station) {

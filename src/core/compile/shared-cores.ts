@@ -45,7 +45,7 @@ export function sharedCoreProgram(
 ): Program {
   const stepVariability = variability / Math.hypot(fraction, 1 - fraction);
   return sequenceOf([
-    // Include the delay even if it is 0, because the first delay in a `hold` counts as service time.
+    // Include the delay even if it's 0, because reports treat the first delay after acquiring a thread as service time.
     { op: "delay", time: { meanMs: (1 - fraction) * meanMs, variability: fraction < 1 ? stepVariability : 0 } },
     { op: "work", station, demand: { meanMs: fraction * meanMs, variability: stepVariability } },
   ]);

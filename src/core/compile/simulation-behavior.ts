@@ -15,8 +15,8 @@ import { isPartitionedCache, siblingCacheShards } from "./rehashed-keys.ts";
 import type { ResolvedDesign, ResolvedEdge, ResolvedNode } from "./resolved-design.ts";
 
 /**
- * Builds the time-dependent settings that only the simulator uses, indexed like the model. The timeline determines
- * which caches must be able to refill.
+ * Builds the time-dependent settings that only the simulator uses, with the model's node, edge, and journey indices.
+ * `timeline` shows which caches get flushed and must refill.
  */
 export function simulationBehavior(
   { resolved, partitions }: CompiledDesign,
@@ -121,8 +121,8 @@ function flushedNodes(timeline: readonly TimedEffect[]): ReadonlySet<number> {
 }
 
 /**
- * A cache with a key count is simulated key by key. A cache with a fixed hit ratio draws hits at random until it is
- * flushed. It then uses a key set with the same long-run hit ratio, so that it can refill.
+ * A cache with a key count is simulated key by key. A cache with a fixed hit ratio hits at random until it's flushed.
+ * To model the refill, it then switches to a key set with the same long-run hit ratio.
  */
 function cacheBehavior(
   { cache, expectations }: ResolvedNode,

@@ -251,7 +251,7 @@ describe("caches", () => {
         startsWarm: false,
         usesHitRatioUntilFlush: true,
       });
-      // A cache of 1,000 entries hits 75% for a key count in this range. The inverse function has its own tests.
+      // A 1,000-entry cache has a 75% hit ratio for some key count in this range. Other tests check the exact count.
       expect(node("cache").cache?.content.keys).toBeGreaterThan(1500);
       expect(node("cache").cache?.content.keys).toBeLessThan(4000);
     }

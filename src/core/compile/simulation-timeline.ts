@@ -71,7 +71,7 @@ function timedEffectsOf(
     const edges = resolved.edges.filter(({ source, target }) => inside.has(source.index) !== inside.has(target.index));
     return succeed([{ ...time, type: "partition", edges: edges.map((crossing) => crossing.index) }]);
   }
-  // An instance count applies to a database's primaries, not its replicas.
+  // An effect with an instance count applies only to a database's primaries, unless it targets the replicas directly.
   const countsInstances = effect.type === "release" || (effect.type === "down" && effect.amount !== undefined);
   const nodes = targets.filter(
     ({ kind, node }) => !kind.isContainer && !(countsInstances && isDerivedId(node.id) && node.id !== effect.target),
@@ -102,7 +102,8 @@ function effectsAtNode(
       if (serving === null) return [];
       const instances = deploymentBatchSize(serving, amount);
       const affectsAllInstances = serving.autoscaling === undefined && instances >= serving.instances;
-      // No other instance can serve the keys of a restarting instance.
+      // Treat a deployment to a partitioned node as a failure, because no other instance can serve a restarting
+      // instance's keys.
       if (!affectsAllInstances && kind.partitioning(rawSettings) !== null)
         return [{ ...time, type: "down", node, instances }];
       return [

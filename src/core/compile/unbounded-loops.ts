@@ -9,8 +9,8 @@ import { Loops } from "./loops.ts";
 import type { ResolvedDesign, ResolvedEdge } from "./resolved-design.ts";
 
 /**
- * Links a design so that each unbounded loop runs one round, as if its closing edges had `endsLoop` set. The result
- * lists those edges in `unboundedLoops`.
+ * Compiles a design so that each infinite call loop runs only one round, as if the edges that close it had `endsLoop`
+ * set. The result lists those edges in `unboundedLoops`.
  */
 export function linkOneRound(resolved: ResolvedDesign, link: (loops: Loops) => CompiledDesign): CompiledDesign {
   const loops = new Loops(resolved);
@@ -34,7 +34,8 @@ interface Hop {
 }
 
 /**
- * Returns the indices of the back edges in a depth-first search of the unbounded loops, starting at their entry points.
+ * Returns the indices of the edges that close the infinite loops: the back edges of a depth-first search from each
+ * loop's entry point.
  */
 function closingEdges(model: AnalysisModel): ReadonlySet<number> {
   const graph = buildRoutineGraph(model);
@@ -62,7 +63,10 @@ function closingEdges(model: AnalysisModel): ReadonlySet<number> {
   return closing;
 }
 
-/** Returns, by source node, the calls within each cycle of routines whose gain per round is 1 or more. */
+/**
+ * Returns, by calling node, the calls in loops that never end, because each round triggers at least one more on
+ * average.
+ */
 function unboundedHops(model: AnalysisModel, graph: RoutineGraph): ReadonlyMap<number, readonly Hop[]> {
   const conditions = once(() => staticOutcomes(model, graph));
   const hopsFrom = new Map<number, Hop[]>();

@@ -23,7 +23,7 @@ export function findUnmodeledSettings(compiled: CompiledDesign): UnmodeledSettin
       `The analysis ignores priorities at ${model.nodeNames?.[node]} because it serves a fixed number of users. Simulate to see their effect.`,
   );
   warnings.push(...ineffectiveSettingWarnings(compiled));
-  // The arrival pattern also changes at every downstream node.
+  // Marks a node and all nodes downstream of it, because an ignored setting also changes their arrival patterns.
   const markDownstream = (start: number): void => {
     const pending = [start];
     const seen = new Set<number>();
@@ -72,7 +72,7 @@ export function findUnmodeledSettings(compiled: CompiledDesign): UnmodeledSettin
   return { warnings, nodes };
 }
 
-/** Returns the nodes that use priority scheduling and are visited by a closed journey. */
+/** Returns the nodes that use priority scheduling and serve a journey with a fixed number of users. */
 function priorityNodesWithClosedJourneys({
   model: { stations, routines, journeys },
 }: CompiledDesign): readonly number[] {

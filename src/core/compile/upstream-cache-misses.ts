@@ -3,7 +3,8 @@ import type { ResolvedDesign, ResolvedEdge } from "./resolved-design.ts";
 
 /**
  * Returns, by node index, the caches that every read has missed before it reaches the node. Null if no read reaches it.
- * Uses the iterative dominator algorithm (F. Allen and J. Cocke, CACM 19, 1976) from the sources of read journeys.
+ * Uses the iterative dominator algorithm (F. Allen and J. Cocke, CACM 19, 1976), starting at the clients of read
+ * journeys.
  */
 export function findUpstreamCacheMisses(resolved: ResolvedDesign): readonly (ReadonlySet<string> | null)[] {
   const missed: (ReadonlySet<string> | null)[] = resolved.nodes.map(() => null);

@@ -31,7 +31,7 @@ interface Servers {
   branches(requested: Branches): Branches;
 }
 
-/** Builds the API that a component type uses to define its visit, for one journey and cache outcome. */
+/** Builds the API that a component type uses to define how it handles a request, for one journey and cache outcome. */
 export function visitContext(
   node: ResolvedNode,
   perCallEdges: readonly ResolvedEdge[],
@@ -115,8 +115,8 @@ function serve(
 
 /**
  * Routes a request to one target. With routing by journey (API gateway), edges that name the journey in `calls` take
- * precedence. A router checks no cache, so its `hit` and `miss` edges never run. Fallbacks back the chosen target, but
- * never bypass an admission check.
+ * precedence. A router checks no cache, so its `hit` and `miss` edges never run. Fallbacks run if the chosen target
+ * fails, but not if an auth or rate limit check fails.
  */
 function routeToOne(
   router: ResolvedNode,
@@ -146,7 +146,7 @@ function routableGroupOf(edges: readonly ResolvedEdge[]) {
   );
 }
 
-/** Returns an empty list if there is no target. */
+/** Returns a list with the step that calls one of the targets, or an empty list if there is no target. */
 function oneOf(
   router: ResolvedNode,
   targets: readonly ResolvedEdge[],
@@ -164,7 +164,7 @@ function oneOf(
   return [{ op: "route", policy, options: steps.map((step, index) => ({ fraction: shares[index] ?? 0, step })) }];
 }
 
-/** Runs the admission checks before all other calls. */
+/** Runs the auth and rate limit checks before all other calls. */
 function afterAdmissionChecks(
   edges: readonly ResolvedEdge[],
   plan: PlanContext,
@@ -176,7 +176,7 @@ function afterAdmissionChecks(
   return sequenceOf([planCallsInOrder(checks, plan), gather(others, plan)]);
 }
 
-/** Calls all targets in parallel and waits for the last response. Fallbacks back the whole group. */
+/** Calls all targets in parallel and waits for the last response. Fallbacks apply to the group as a whole. */
 function callAllTargets(routable: readonly ResolvedEdge[], plan: PlanContext): Program {
   const group = routableGroupOf(routable);
   const targets = group.edges;
@@ -221,7 +221,7 @@ function callsForOutcome(
       }),
       plan,
     );
-  // A write goes to the cache's origin.
+  // Treat a write as a miss for every key, so that it reaches the cache's origin.
   if (plan.operation === "write") return planForMisses(count);
   if (outcome === null) return drawCacheOutcome(node.index, count, hitRatio, planForMisses);
   return outcome === "hit" ? planForMisses(0) : branchOnMisses(count, hitRatio, planForMisses, false);
@@ -251,7 +251,10 @@ function deliver(
   };
 }
 
-/** Returns the call site of a broker's dead-letter edge: its fallback edge, if it has a max delivery count. */
+/**
+ * Returns the index of a broker's call to its dead-letter queue. Null unless it has a fallback edge and a max delivery
+ * count.
+ */
 function deadLettersOf(node: ResolvedNode, outgoing: readonly ResolvedEdge[], plan: PlanContext): number | null {
   const edge = outgoing.find(({ condition }) => condition === "fallback");
   return edge === undefined || maxReceivesOf(node) === null ? null : plan.linker.link({ ...edge, batch: 1 }, null);

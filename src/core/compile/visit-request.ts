@@ -14,11 +14,14 @@ export interface VisitRequest extends Pick<Routine, "journey" | "calls" | "work"
   readonly operation: Operation;
   /** Set for a scatter-gather read, which queries every partition. */
   readonly isScatter?: true;
-  /** Set only while instances of a partitioned node are down. */
+  /** The key range that the request targets. Set only while instances of a partitioned node are down. */
   readonly keys?: KeyRange;
 }
 
-/** Returns a key suffix that distinguishes the request variants of a journey. Empty for the default request. */
+/**
+ * Returns a cache key suffix that distinguishes a journey's requests by size, key range, and loop progress. Empty for
+ * the default request.
+ */
 export function requestVariantKey({
   calls,
   work,
@@ -36,8 +39,8 @@ export function requestVariantKey({
 }
 
 /**
- * Returns the request that the edge's target receives for `calls` calls in one round trip. A router forwards its own
- * request's work factor.
+ * Returns the request that the edge's target receives for `calls` calls in one round trip. A router passes on the work
+ * factor that it received.
  */
 export function requestOverEdge(
   edge: ResolvedEdge,
@@ -51,13 +54,14 @@ export function requestOverEdge(
   const isForwarded = edgeWork === 1 && edge.source.kind.role === "router" && !edge.isAdmissionCheck;
   const work = (isForwarded ? from.work : edgeWork) ?? 1;
   const [size, incomingRecords] = [batchSize(edge, from.operation), from.records ?? 1];
-  // In a loop, nested batches would grow every round, and each batch size requires a separate routine.
+  // In a loop, don't multiply batch sizes. They would grow every round, and each size needs its own compiled request
+  // handler.
   const records = loops.contains(edge) ? Math.max(size, incomingRecords) : size * incomingRecords;
   const request: VisitRequest = {
     journey: from.journey,
     operation: operationOver(edge, from.operation),
     ...(edge.isScatter === true && { isScatter: true }),
-    // A write reaches only the replicas of its shard.
+    // Pass on the key range, so that a write reaches only the replicas of its shard.
     ...(from.keys !== undefined && isDerivedId(edge.edge.id) && { keys: from.keys }),
     ...(records > 1 && { records }),
     ...loops.after(edge, from),
@@ -86,7 +90,7 @@ export function serviceDemandOf(
 
 /**
  * Scales outgoing calls by the number of calls that arrived in one round trip. Routed and replicated calls stay in one
- * round trip, and admission checks run only once.
+ * round trip. Auth and rate limit checks run only once.
  */
 export function edgesForRequest(
   edges: readonly ResolvedEdge[],

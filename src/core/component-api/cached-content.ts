@@ -14,7 +14,7 @@ import { type CacheConfig, computeCache } from "#src/core/engine/caching/cache-c
 import { formatPercent } from "#src/core/util/format.ts";
 
 interface CachedContentDefaults {
-  /** Applies if neither the hit ratio nor the key count is set. */
+  /** The default hit ratio, used if neither the hit ratio nor the key count is set. */
   readonly hitRatio: number;
   readonly memoryBytes: number;
   readonly objectBytes: number;
@@ -161,8 +161,8 @@ function contentEntries(defaults: CachedContentDefaults) {
 }
 
 /**
- * Cache content settings. An explicit hit ratio takes precedence. Otherwise, it's computed if the key count is set, or
- * else the component type's default applies. Setting both to null is an error.
+ * Cache content settings. The hit ratio is the explicit value, or else is computed from the key count, or else is the
+ * component type's default. Explicitly setting both the hit ratio and the key count to null is an error.
  */
 export function contentSettings(defaults: CachedContentDefaults) {
   return v.pipe(
@@ -226,7 +226,9 @@ export function formatHitRatio({ hitRatio }: ContentSettings): string {
   return hitRatio === null ? "computed hit ratio" : `${formatPercent(hitRatio)} hits`;
 }
 
-/** Computing a hit ratio takes milliseconds for millions of keys, and each node's settings are read many times. */
+/**
+ * Memoized, because computing a hit ratio takes milliseconds for millions of keys and is needed many times per node.
+ */
 const hitRatioCache = new WeakMap<ContentSettings, number>();
 
 /**

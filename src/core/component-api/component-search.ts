@@ -70,7 +70,9 @@ function searchTextOf(kind: ComponentKind): string {
   return text;
 }
 
-/** Among equal matches, the name's default preset ranks first. If no title matches, it's the only result. */
+/**
+ * Returns a type's matching presets, best first. `defaultPreset` wins ties, and is the only result if no title matches.
+ */
 function matchPresets(
   kind: ComponentKind,
   query: string,
@@ -102,7 +104,7 @@ function searchKind(kind: ComponentKind, query: string): KindMatches | null {
     .sort((first, second) => first.rank - second.rank);
   const entry = findEntries(splitWords(query)).find((found) => found.kind === kind.id && found.scope !== "preset-only");
   const presets = matchPresets(kind, query, entry?.nameClass === "product" ? entry.preset : null);
-  // If two types share a keyword, the type assigned in the name table ranks first.
+  // If two types share a keyword, prefer the type that the table of known names assigns to it.
   const rankOfSynonym = entry === undefined ? 0.5 : 0.25;
   const [keyword] = keywords;
   const hint = byTitle !== null || keyword === undefined || keyword.rank === noMatchRank ? "" : keyword.text;
@@ -133,7 +135,7 @@ function searchKind(kind: ComponentKind, query: string): KindMatches | null {
 
 const noMatchRank = 100;
 
-/** `tieBreaker`, from 0 to 1, orders equal matches. */
+/** Converts a match to a sort key, where lower is better. `tieBreaker`, from 0 to 1, orders equal matches. */
 function rankOf(match: MatchRank, tieBreaker: number): number {
   return match === null ? noMatchRank : 2 * match + tieBreaker;
 }

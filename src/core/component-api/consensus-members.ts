@@ -2,7 +2,6 @@ import { estimate, quantity } from "#src/core/design/settings.ts";
 import type { ReliabilitySpec } from "./kind.ts";
 import { availabilityBasisOf, commonSlas } from "./visit-programs.ts";
 
-/** The member count setting of a consensus group. */
 export function membersSetting(defaultValue: number) {
   return quantity({
     title: "Members",

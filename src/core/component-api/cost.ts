@@ -79,9 +79,8 @@ export function noCost(explanation: string, location?: ComponentCost["location"]
 
 export interface MachineSettings extends CpuSettings {
   readonly cpusPerInstance: number;
-  /** Standbys are billed too. */
   readonly standbys?: number;
-  /** Each shard has its own standbys. */
+  /** Multiplies the standby count, because each shard has its own standbys. */
   readonly shards?: number;
   /** Members of a consensus group, each on a separate machine. */
   readonly members?: number;

@@ -13,7 +13,7 @@ interface DeliveryGuarantee {
 
 const group = "Messages";
 
-/** Delivery semantics of a broker. The defaults don't affect the model. */
+/** A broker's delivery guarantee settings. With their default values, they don't change the analysis. */
 export const deliveryGuaranteeSettings = {
   deliveryGuarantee: choice({
     title: "Delivery guarantee",

@@ -4,7 +4,6 @@ import { minutesPerAverageYear } from "./rules/failure-impact.ts";
 import type { FailureRule } from "./rules/failure-rule.ts";
 import { upstreamNodes } from "./rules/node-queries.ts";
 
-/** The timeout setting of a gateway or proxy. */
 export const longestAnswerMs = optionalQuantity({
   title: "Response timeout",
   unit: "ms",
@@ -23,7 +22,8 @@ export const gatewayTimeoutRule: FailureRule<{ readonly longestAnswerMs: number 
   firesWhen: "The p99 latency of user requests through the component exceeds its response timeout.",
   source: "Nygard 2018, Release It!, ch. 5: timeouts.",
   check({ node, settings: { longestAnswerMs: limitMs } }) {
-    // Behind a service or broker, journey latency doesn't reflect the latency of this call.
+    // Skip a gateway that is behind a service or broker, because the journey's latency doesn't reflect that call's
+    // latency.
     if (limitMs === null || [...upstreamNodes(node)].some(({ role }) => role === "server" || role === "broker"))
       return null;
     const timedOut = node.visits.flatMap(({ journey }) => {

@@ -4,7 +4,7 @@ import { normalizeForSearch } from "#src/core/util/search-match.ts";
 import { searchComponents } from "./component-search.ts";
 import type { ComponentKind } from "./kind.ts";
 
-/** Builds the document's component type lookup from a catalog. Unknown IDs never throw. */
+/** Builds the component type lookups that the code for parsing and editing designs uses. Unknown IDs never throw. */
 export function createKindDirectory(catalog: ReadonlyMap<string, ComponentKind>): KindDirectory {
   return {
     has: (kind) => catalog.has(kind),

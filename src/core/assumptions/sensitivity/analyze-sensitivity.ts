@@ -31,15 +31,15 @@ export interface SensitivityOptions {
 
 const defaultSamples = 200;
 const defaultSeed = 1;
-/** Factors beyond this limit aren't analyzed. */
+/** Max number of inputs to vary. */
 const maxFactors = 300;
 
 type SensitivityOutcome = Result<SensitivityResult, readonly Problem[]>;
 
 /**
- * Runs a sensitivity analysis. Latin hypercube sampling of the input ranges gives an interval for each metric. Central
- * differences and one-at-a-time runs at each factor's bounds rank the inputs. Yields after each solve so that the
- * caller can cancel.
+ * Computes how the metrics change with the inputs (factors). Latin hypercube sampling of the input ranges gives an
+ * interval for each metric. To rank the inputs, each is varied alone: slightly (central differences) and to its bounds.
+ * Yields after each solve so that the caller can cancel.
  */
 export function* analyzeSensitivity(
   design: Design,
@@ -77,7 +77,7 @@ export function* analyzeSensitivity(
       yield { done: ++done, total };
     }
     for (const value of [factor.low, factor.high]) {
-      // Fall back to the baseline if a bound conflicts with other settings.
+      // If the low or high value conflicts with other settings, use the baseline result.
       measurements.push(value === factor.likely ? base : (measureVariations([{ factor, value }]) ?? base));
       yield { done: ++done, total };
     }
@@ -165,13 +165,13 @@ function intervalOf(values: readonly number[]): MetricInterval {
 const noiseThreshold = 1e-9;
 
 /**
- * Sorts influences as in a tornado diagram: unbounded swings first, then by swing width, then by elasticity. Drops
- * factors that don't affect the metric.
+ * Sorts factors as in a tornado diagram: by swing (the metric's change from the factor's low to high value), unbounded
+ * first, then by elasticity. Drops factors that don't affect the metric.
  */
 function rankInfluences(influences: readonly Influence[], likely: number): readonly Influence[] {
   const swing = ({ atLow, atHigh }: Influence): number =>
     Math.abs((atHigh ?? Number.POSITIVE_INFINITY) - (atLow ?? Number.POSITIVE_INFINITY));
-  // If the metric is unbounded at both ends, the swing is zero.
+  // If the metric is unbounded at both the low and the high value, count the change as zero.
   const width = (influence: Influence): number =>
     influence.atLow === null && influence.atHigh === null ? 0 : swing(influence);
   const steepness = ({ elasticity }: Influence): number => Math.abs(elasticity ?? 0);

@@ -49,9 +49,8 @@ export function applyVariations(design: Design, variations: readonly Variation[]
 const tolerance = 1e-6;
 
 /**
- * Keeps an explicit latency at or above the service time, which is concurrency divided by capacity. A latency that
- * equals the service time follows it. A latency that includes extra delay is unchanged unless the service time exceeds
- * it.
+ * Adjusts an explicit latency so that it's never below the service time (concurrency / capacity). If the two were
+ * equal, they stay equal. Otherwise, the latency changes only if the new service time exceeds it.
  */
 function withConsistentLatency(before: DesignNode, after: DesignNode, catalog: Catalog): DesignNode {
   const kind = catalog.get(before.kind);

@@ -9,7 +9,7 @@ import { allowanceUsedBy, type VerdictMetric, verdictWeightOf } from "./verdict-
 /** A default or inferred value that the analysis uses because the design doesn't set it. */
 export interface AssumedValue {
   readonly of: "node" | "edge" | "requirements";
-  /** ID of the component or connection. Empty for the requirements. */
+  /** ID of the component or connection. Empty if the value belongs to the design's requirements. */
   readonly id: string;
   readonly setting: string;
   readonly value: number | string;
@@ -116,8 +116,8 @@ class CandidateFinder {
     return this.#state.report.breakingLoads.slice(0, maxBottlenecks).flatMap(({ node: id, load }) => {
       const resolvedNode = resolved.nodeById.get(id);
       if (resolvedNode === undefined) return [];
-      // Subtract the component's slack. If it saturates at 1.5× the load limit, only part of a doubling affects the
-      // limit.
+      // Discount the effect by the component's spare capacity. If it saturates at 1.5× the load limit, halving its
+      // capacity lowers the limit by less than half.
       const slack = Math.log2(load / maxLoad);
       const isBlocking = resolvedNode.serving?.holdsWorkerWhileWaiting === true;
       const called = isBlocking
@@ -153,7 +153,7 @@ class CandidateFinder {
     { edge, source, condition, conditionInferred }: ResolvedEdge,
     effect: number,
   ): readonly PartialCandidate[] {
-    // If the connection has `guessed`, the Assumptions list already shows this as a guess.
+    // Skip a connection that has guesses, because the Assumptions list already shows its condition.
     if (edge.guessed !== undefined) return [];
     if (!conditionInferred || condition !== "miss" || source.kind.role === "cache" || this.#factor < 1) return [];
     return [
@@ -208,7 +208,8 @@ class CandidateFinder {
     return (itemById(report.journeys, journey)?.cutSets ?? []).flatMap(({ nodes: [id = ""], shareOfDowntime }) => {
       const [resolvedNode, nodeReport] = [analysis.compiled.resolved.nodeById.get(id), itemById(report.nodes, id)];
       if (resolvedNode === undefined || nodeReport?.availabilityFrom !== "failures-and-repairs") return [];
-      // Redundant instances fail together far more often from a common cause than by coincidence.
+      // With a spare instance, vary the common-cause fraction: it causes far more outages than coinciding independent
+      // failures.
       const hasSpare = nodeReport.units > nodeReport.unitsNeeded;
       return this.#settings(
         resolvedNode,
@@ -240,7 +241,7 @@ class CandidateFinder {
     const explicit = this.#state.design.nodes.get(id)?.settings ?? {};
     const settings = kind.resolve(explicit);
     return kind.form.flatMap(({ name: setting, defaultValue, input, minimum = 0, maximum = Number.MAX_VALUE }) => {
-      // A default capacity that is only scaled by concurrency is still an assumption.
+      // If the user set only the concurrency, the capacity is a scaled default, so it's still an assumption.
       const isScaled =
         setting === "capacityPerSecond" &&
         Object.hasOwn(explicit, "concurrency") &&

@@ -28,7 +28,7 @@ interface WeightedAssumption {
 }
 
 const maxReported = 3;
-/** Maximum number of alternatives to solve. A large design solves only as many as are reported. */
+/** Max number of alternative values to analyze. A large design uses `maxReported` instead. */
 const maxTrials = 8;
 const largeDesignNodes = 50;
 /** Changes below 5% are insignificant. */
@@ -85,7 +85,8 @@ function tryAlternative(
     .filter(({ type }) => (type === "unanswered") === (affectedMetric.type === "unanswered"))
     .flatMap((before) => {
       const after = { ...before, value: evaluateMetric(before) };
-      // Cap latency changes lower. Unbounded latency means an overload, which the load limit describes better.
+      // Cap the score at one doubling for latency and two for other metrics. Unbounded latency means an overload, which
+      // the load limit describes better.
       const change = Math.min(before.type === "wait" ? 1 : 2, Math.abs(Math.log2(after.value / before.value)));
       const flipsVerdict = allowanceUsedBy(before) > 1 !== allowanceUsedBy(after) > 1;
       if (!(change > minLog2Change) && !flipsVerdict) return [];
@@ -94,7 +95,7 @@ function tryAlternative(
       const isWorse = after.value > before.value !== (before.type === "limit");
       if (isWorse === allowanceUsedBy(affectedMetric) > 1) return [];
       const weight = (change + (flipsVerdict ? 2 : 0)) * verdictWeightOf(before, metrics);
-      // Inferred conditions are usually correct, so they get half the weight.
+      // Halve the weight of an inferred call condition, such as "on cache miss", because it's usually correct.
       return [
         { value: { ...candidate, before, after }, weight: candidate.setting === "condition" ? weight / 2 : weight },
       ];
@@ -145,7 +146,8 @@ function createMetricEvaluator({ report }: SolvedState, analysis: PreparedAnalys
     const { distribution, successFraction } = getJourneyResults()(index);
     if (metric.type === "unanswered")
       return 1 - successFraction * (analysis.loadIndependent.journeyAvailability[index] ?? 1);
-    // A latency SLO counts all requests, but a plain percentile counts only successful ones.
+    // With an SLO, the percentile counts all requests, including failed ones. Without one, it counts only successful
+    // requests.
     const level = successQuantileLevel(metric.percentile, metric.bound === null ? 1 : successFraction);
     return distribution === null || level === null ? Number.POSITIVE_INFINITY : quantile(distribution, level);
   };

@@ -17,7 +17,7 @@ export type VerdictMetric =
   /** Fraction of requests that fail. `bound` is the error budget from the availability SLO. */
   | { readonly type: "unanswered"; readonly journey: string; readonly value: number; readonly bound: number };
 
-/** Returns the fraction of its allowance that a metric uses. Above 1, the design fails on that metric. */
+/** Returns how much of its limit a metric uses, as a fraction. Above 1, the design fails on that metric. */
 export function allowanceUsedBy({ type, value, bound }: VerdictMetric): number {
   if (bound === null) return 0;
   return type === "limit" ? bound / value : value / bound;

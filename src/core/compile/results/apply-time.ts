@@ -8,8 +8,8 @@ import type { LatencyDistribution } from "#src/core/engine/model/latency-distrib
 import type { ResolvedNode } from "../resolved-design.ts";
 
 /**
- * Returns the time for one replica instance to apply a write. The write's routine waits for the slowest instance, but a
- * read sees only one.
+ * Returns the time for one replica instance to apply a write. Staleness depends on the single instance that a read
+ * uses, whereas the write's latency is that of the slowest instance.
  * @param queueDelay Null if the instance is overloaded.
  */
 export function applyTimeAtInstance(

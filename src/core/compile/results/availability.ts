@@ -19,14 +19,14 @@ function nodeStructure(resolved: ResolvedDesign, nodeIndex: number, common: numb
 }
 
 /**
- * Builds a journey's availability structure function:
+ * Builds a journey's structure function, the Boolean expression for whether it's up:
  * - Every sync dependency on any branch must be up. Async targets aren't required.
  * - A router requires one target, or all targets if it shards keys across them.
  * - A fallback can replace its call, and a replica can replace a node after failover.
  * - A cache-aside cache can fail if its origin is up. A cache that serves stale data can replace its origin.
  * - Later rounds of a call loop add no dependencies.
- * @param failovers Failovers. Each is a separate failure component, indexed after the nodes.
- * @param components Failure components by node index, which identify the common causes of redundant nodes.
+ * @param failovers Each failover is a separate failure source, indexed after the nodes.
+ * @param components Failure sources by node index, with the common causes of redundant nodes.
  */
 export function journeyStructure(
   resolved: ResolvedDesign,
@@ -57,7 +57,7 @@ export function journeyStructure(
   const ofCall = (call: number): StructureFunction => {
     const site = model.calls[call];
     if (site === undefined) throw new Error(`No call site ${call}`);
-    // A routine with no structure yet is part of a call loop, which adds no dependencies.
+    // A callee with no expression yet is part of a call loop, so it adds no dependencies.
     return structureByRoutine.get(site.routine) ?? always;
   };
   const ofProgram = (program: Program): StructureFunction => {

@@ -38,7 +38,7 @@ export function backlogReportAt(
   const timeToDataLoss = (growthPerSecond: number): number | null =>
     minTime(
       logs.flatMap(({ maxMessages, whenFull, dropsWhenFull = whenFull === "drop", retentionMs }) => [
-        // A rejected or blocked send isn't silent data loss.
+        // A full queue loses data only if it drops messages, not if it rejects or blocks senders.
         maxMessages === null || !dropsWhenFull ? null : timeToOverflowMs(growthPerSecond, maxMessages),
         retentionMs === null ? null : timeToExpiryMs(rates.arrivalsPerSecond, growthPerSecond, retentionMs),
       ]),

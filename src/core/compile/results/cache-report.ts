@@ -113,7 +113,10 @@ function edgesByCache(resolved: ResolvedDesign) {
   return edges;
 }
 
-/** Returns the cache model's time unit in ms, from the read rate used for the TTL or else the current rate. */
+/**
+ * Converts the cache model's unit of time to milliseconds. Uses the read rate that the hit ratio assumed, or else the
+ * current rate.
+ */
 function timeUnitMsOf(computed: ComputedCache, readsNow: number): number | null {
   const reads = computed.readsPerSecond ?? readsNow;
   return reads > 0 ? demandTimeUnitMs(computed.demand, reads) : null;
@@ -143,7 +146,7 @@ function cacheMetricsOf(computed: ComputedCache): CacheMetrics {
 }
 
 function stalenessAt(computed: ComputedCache, { reads, stalingWrites }: Rates, unitMs: number): Staleness {
-  // The design's writes scale with its reads, but an explicit write rate is constant.
+  // Writes from the design's traffic scale with the reads. A write rate in the cache's settings stays constant.
   const explicitRate = computed.content.writesPerSecond;
   const perUnit =
     explicitRate === null

@@ -166,8 +166,8 @@ function numberOf(setting: unknown): number {
 type InstanceFailure = Omit<StoreReport["oneLost"], "meetsTime" | "meetsLoss">;
 
 /**
- * Reports the downtime and data loss if one instance fails. A failover loses the p99 lag of the most up-to-date
- * replica.
+ * Reports the downtime and data loss if one instance fails. A failover loses the writes within the p99 lag of the most
+ * up-to-date replica.
  */
 function instanceFailureAt(
   compiled: CompiledDesign,
@@ -191,7 +191,7 @@ function instanceFailureAt(
   if (isWaitedFor) return { ...recovery, lossMs: 0, lostWrites: 0 };
   const lags = replicas.flatMap(({ primary, lagMs }) => (primary === node.node.id ? [lagMs.p99] : []));
   if (standbys > 0) lags.push(standbyLagMs(compiled, solution, node));
-  // Replicas that receive no writes can't lose data.
+  // There are no lags if the replicas receive no writes, so a failover loses nothing.
   if (lags.length === 0) return { ...recovery, lossMs: 0, lostWrites: 0 };
   const boundedLags = lags.filter((lag) => lag !== null);
   if (boundedLags.length === 0) return { ...recovery, lossMs: null, lostWrites: null };
@@ -199,7 +199,7 @@ function instanceFailureAt(
   return { ...recovery, lossMs, lostWrites: (writesPerSecond * lossMs) / 1000 };
 }
 
-/** A standby applies writes at the same speed as the primary, half a round trip later. */
+/** Returns a standby's p99 lag: half a round trip plus the time that the primary takes for a write. */
 function standbyLagMs(compiled: CompiledDesign, solution: Solution, node: ResolvedNode): number | null {
   const applied = residenceDistribution(node, stationResultOf(compiled, solution, node.index));
   const distribution = replicationLagDistribution(

@@ -75,7 +75,8 @@ function isStrategy(configured: unknown): configured is keyof typeof recoveryStr
 }
 
 /**
- * Infers the strategy from the servers in other regions: active with capacity for the full load, some servers, or none.
+ * Infers the strategy from the servers in other regions: active-active if they serve traffic and can take the full
+ * load, pilot light if there are none, and otherwise warm standby.
  */
 function inferStrategy(
   nodes: readonly ResolvedNode[],

@@ -45,10 +45,7 @@ export function saturatedEdgeResourceOf(
   return null;
 }
 
-/**
- * Reports an edge's condition for the journeys that read over it, and the effective hit ratio of the cache that it
- * refers to.
- */
+/** Reports when reads use an edge, such as "miss of cache", and that cache's effective hit ratio. */
 function conditionReport(
   { resolved, model, callsOfEdge }: CompiledDesign,
   edge: ResolvedEdge,

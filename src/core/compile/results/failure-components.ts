@@ -56,8 +56,8 @@ export function nodeFailures(kind: ComponentKind, rawSettings: unknown): NodeFai
 }
 
 /**
- * Returns one failure component per node or container. A container's failure takes down everything inside it. A node
- * that is down in the scenario has an availability of 0.
+ * Returns the availability and failure rate of each node and container. A container's failure takes down everything
+ * inside it. A node that is down in the scenario has an availability of 0.
  */
 export function failureComponents(
   resolved: ResolvedDesign,
@@ -77,7 +77,7 @@ export function failureComponentOf(id: string, { unavailability, failuresPerHour
 interface AddedUnit {
   readonly node: ResolvedNode;
   readonly setting: "instances" | "standbys";
-  /** The resulting count. */
+  /** The number of instances or standbys after the addition. */
   readonly count: number;
   readonly failures: NodeFailures;
 }

@@ -71,7 +71,7 @@ interface StoredData {
   readonly report: Omit<StoreGrowthReport, "bytesAtHorizon">;
   /** Null if the record size is unknown. */
   readonly growth: StorageGrowth | null;
-  /** Total across all instances. */
+  /** Memory across all instances. */
   readonly memoryBytes: number | null;
   readonly instances: number;
   readonly isSharded: boolean;
@@ -144,9 +144,9 @@ function primaryOf({ incoming }: ResolvedDesign, node: ResolvedNode): ResolvedNo
 /**
  * Returns new records per day, before replication.
  *
- * If the requirements set a total, a data store gets the fraction of storing requests that write to it. Each request
- * counts once, unless an explicit `newRecordRatio` gives more. Otherwise, the count comes from the data store's peak
- * write rate divided by the peak factor.
+ * If the requirements set a daily total, split it by the fraction of data-writing requests that write to this store.
+ * Each request counts once, unless an explicit `newRecordRatio` gives more. With no total, the count comes from the
+ * store's peak write rate divided by the peak factor.
  */
 function newRecordsPerDay(
   { design }: ResolvedDesign,

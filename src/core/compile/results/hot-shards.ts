@@ -24,7 +24,7 @@ function behindRouters(compiled: CompiledDesign, prepared: PreparedModel): reado
   return compiled.resolved.outgoing.flatMap((edges) => {
     const rates = (shardsBehind(edges) ?? []).map(({ primary, edges: connections }) => ({
       node: primary.index,
-      // An edge to a node with several shards gets the traffic of all of them.
+      // Divide by the instance count, because an edge to a node with several shards carries the traffic of all of them.
       rate:
         connections
           .flatMap(({ index }) => compiled.callsOfEdge[index] ?? [])

@@ -33,8 +33,8 @@ export function journeyLatencies(
   const wantedLevels = latencyTargets.map(({ percentile }) =>
     successQuantileLevel(percentile, journey.successFraction),
   );
-  // One ascending search finds all percentiles and evaluates each point once. Omitting the highest percentile therefore
-  // doesn't change the others.
+  // A brief report can omit p99.9 without changing the other percentiles, because one search finds them in ascending
+  // order and evaluates each point once.
   const reportedLevels =
     isBrief && wantedLevels.every((level) => (level ?? 0) < highestLevel) ? levels.slice(0, -1) : levels;
   const found =
@@ -54,7 +54,7 @@ export function journeyLatencies(
   };
 }
 
-/** Returns only the mean, for a journey whose percentiles exceed the work budget. */
+/** Returns only the mean, for a journey whose percentiles are too expensive to compute. */
 export function meanLatencyOnly(entry: JourneyEntry, journey: JourneyResult): JourneyLatencies {
   return {
     latencyMs: { ...unknown, mean: journey.distribution?.meanMs ?? null },

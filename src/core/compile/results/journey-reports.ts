@@ -21,7 +21,8 @@ export function journeyReporter(
     const entry = model.journeys[index];
     if (entry === undefined) throw new Error(`No journey ${index}`);
     const latencies = (): ReturnType<typeof journeyLatencies> => journeyLatencies(entry, journey, isBrief);
-    // Skip the work budget if there is no distribution to evaluate, unless the budget caused it to be missing.
+    // Bypass the compute budget if there are no percentiles to find, unless the distribution is missing because the
+    // budget ran out.
     const isFree = !hasRequests(journey) || (journey.distribution === null && solution.isConverged);
     const { latencyMs, targets } = isFree
       ? latencies()
@@ -51,7 +52,7 @@ export function journeyReporter(
       meetsAvailabilityTarget: slos.find(({ type }) => type === "availability")?.met ?? null,
       meetsTargets: slos.every(({ met }) => met),
       targets,
-      // A journey whose requests all fail also has no distribution, but it isn't saturated.
+      // A missing latency distribution means saturation, unless all of the journey's requests fail.
       saturated: journey.distribution === null && journey.errorRate < 1 - 1e-9,
       paths: (hasPaths ? budget.forJourney("paths", index, () => pathReports(journey, nodeId)) : null) ?? [],
       ...(!hasPaths && { arePathsPending: true as const }),

@@ -19,7 +19,10 @@ export function lateRejectionsByNode(compiled: CompiledDesign, solution: Solutio
   return new Map([...rejectedRates].map(([node, rate]) => [node, rate / (visits.get(node) ?? rate)]));
 }
 
-/** Excludes rejections before service, by a scenario or rate limit. They use no server and are counted elsewhere. */
+/**
+ * Returns the fraction of requests rejected after service. Rejections by a scenario or rate limit happen before service
+ * and are counted elsewhere.
+ */
 function rejectedAfterService(program: Program): number {
   if (program.op === "hold") return rejectedFractionOf(program.body);
   if (program.op !== "sequence") return 0;

@@ -58,8 +58,8 @@ export function saturationOrderOf(
 }
 
 /**
- * Returns, for each blocked node, the root bottleneck and the servers that the node would use at 1× load without
- * queueing for it.
+ * For each node that saturates by waiting on a dependency, returns the root bottleneck. Also gives the servers that the
+ * node would use at 1× load without that queueing.
  */
 function blockingCausesOf(saturationLoads: readonly SaturationLoad[]): LoadIndependent["waitsFor"] {
   const byNode = new Map(saturationLoads.map((entry) => [entry.node, entry]));

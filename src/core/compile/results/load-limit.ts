@@ -4,7 +4,7 @@ import type { SaturationPointReport } from "#src/core/results/analysis-report.ts
 import type { LoadLimit } from "#src/core/results/verdict-report.ts";
 import type { CompiledDesign } from "../compile-design.ts";
 
-/** Returns the lowest of the three limits, or null if nothing limits the load. */
+/** Returns the lowest of the saturation, latency SLO, and retry storm limits, or null if nothing limits the load. */
 export function loadLimitOf(
   { model }: CompiledDesign,
   bottleneck: SaturationPointReport | undefined,
@@ -12,7 +12,7 @@ export function loadLimitOf(
   retries: RetryStability | null,
 ): LoadLimit | null {
   const limits: LoadLimit[] = [];
-  // At exactly 100% utilization, queues are already unbounded.
+  // Report a load just below saturation, because queues are already unbounded at exactly 100% utilization.
   if (bottleneck !== undefined)
     limits.push({
       load: bottleneck.load * BELOW_SATURATION,

@@ -22,7 +22,7 @@ interface NodeTraffic extends Omit<NodeLoad, "id" | "saturated"> {
   readonly limit: RateLimitResult | null;
 }
 
-/** Reports each node's utilization. This requires only the traffic flows, not the latencies. */
+/** Reports each node's utilization. This requires only request rates, not latencies. */
 export function loadReports(compiled: CompiledDesign, solution: Solution): LoadsReport {
   const trafficOf = trafficOfNodes(compiled, solution);
   return {

@@ -25,7 +25,7 @@ export function peakFactorOf(design: Design): number {
 /** Read and write rates per journey. The list is sparse, because few journeys visit any one node. */
 export type JourneyRates = { readonly journey: number; readonly isWrite: boolean; perSecond: number }[];
 
-/** Adds a routine's calls to the rate for its journey and operation. */
+/** Adds a request handler's call rate to the entry for its journey and operation. */
 export function addRate(
   rates: JourneyRates,
   { journey, operation, calls = 1 }: Routine,
@@ -38,7 +38,7 @@ export function addRate(
   else existing.perSecond += perSecond;
 }
 
-/** Returns visit rates by node index, excluding edge routines. */
+/** Returns each node's read and write rates per journey, by node index. */
 export function visitsByJourney(
   { model, unreachable, resolved }: CompiledDesign,
   solution: Solution,

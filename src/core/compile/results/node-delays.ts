@@ -54,7 +54,7 @@ export function variableWorkByNode(
     const { machine, fraction = 0 } = sharedCoresByNode.get(node.index) ?? {};
     const { servedWaitDistribution = null, meanServiceMs = 1 } =
       stationResultOf(compiled, solution, machine?.index ?? -1) ?? {};
-    // Under processor sharing, the wait is proportional to the length of the work.
+    // Under processor sharing, queueing delay is proportional to a request's CPU time.
     const shared =
       servedWaitDistribution === null
         ? []
@@ -69,8 +69,8 @@ type Delay = Extract<Program, { readonly op: "delay" }>;
 type Choice = Extract<Program, { readonly op: "choice" }>;
 
 /**
- * Returns a program's delay steps and the choices that contain delays. Skips the first delay in a `hold`, which is
- * service time.
+ * Returns the delay steps and the branches that contain delays. Skips the first delay after acquiring a thread
+ * (`hold`), which is service time.
  */
 function delaysOf(program: Program): readonly (Delay | Choice)[] {
   switch (program.op) {

@@ -50,7 +50,6 @@ interface NodeLoad extends Pick<NodeReport, "id" | "saturated"> {
   readonly demandUtilization: number;
 }
 
-/** Returns the utilization by node index. */
 export function nodeLoads(compiled: CompiledDesign, solution: Solution): readonly NodeLoad[] {
   return compiled.resolved.nodes.map(({ node, index }) => {
     const station = stationResultOf(compiled, solution, index);
@@ -224,8 +223,8 @@ function metricsOfNodes({ compiled, solution, loadIndependent }: SolvedDesign, b
 }
 
 /**
- * Returns the distribution of the sum. If `first` is undefined, returns `second` unchanged to preserve its closed-form
- * tail.
+ * Returns the distribution of the sum of two latencies. If `first` is undefined, returns `second` unchanged, so that
+ * its percentiles still have a closed form.
  */
 function addLatencies(
   first: LatencyDistribution | null | undefined,
@@ -250,8 +249,8 @@ function finiteOrNull(value: number): number | null {
 }
 
 /**
- * For an autoscaled node, this is the count that its load requires. A stream consumer uses at most one instance per
- * partition.
+ * Returns the instances that serve requests. An autoscaled node uses as many as its load requires, and a stream
+ * consumer at most one per partition.
  */
 export function instancesInUse(node: ResolvedNode, station: StationResult): number | null {
   return node.serving === null ? null : station.servers / node.serving.concurrency;

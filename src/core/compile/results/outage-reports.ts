@@ -14,7 +14,10 @@ import type { OutageComponent } from "./replica-failovers.ts";
 /** A year of 365.25 days. */
 const hoursPerYear = 8766;
 const minutesPerYear = hoursPerYear * 60;
-/** Max cut sets listed in a report. The total count is reported separately. */
+/**
+ * Max cut sets (combinations of failures that cause an outage) listed in a report. The total count is reported
+ * separately.
+ */
 const maxCutSets = 10;
 const maxImprovements = 10;
 
@@ -85,15 +88,15 @@ export type NodeOutages = Pick<
 >;
 
 /**
- * Returns outage data by node index. Importance refers to all journeys succeeding, and is null without an exact
- * solution.
+ * Returns outage data by node index. `importance` measures a node's effect on whether all journeys are up, and is null
+ * if only bounds are known.
  */
 export function nodeOutages(
   overall: SystemOutcome,
   resolved: ResolvedDesign,
   components: readonly OutageComponent[],
 ): readonly NodeOutages[] {
-  // By node index: the unavailability that related failure components would have if the node never failed.
+  // For each node, the unavailability of its failover and common-cause failure sources if the node itself never failed.
   const relatedByNode = new Map<number, ReadonlyMap<number, number>>();
   const add = (node: number, componentIndex: number, unavailability: number) =>
     relatedByNode.set(node, new Map(relatedByNode.get(node)).set(componentIndex, unavailability));
@@ -126,7 +129,7 @@ interface DesignSystem {
   readonly requestAvailability: number;
 }
 
-/** Omits the improvements, which are added after their cost is known. */
+/** Builds the design-wide outage report. The caller adds `improvements` after their cost is known. */
 export function designOutages(system: DesignSystem): Omit<DesignOutageReport, "improvements"> {
   const { overall, components, singlePoints, requestAvailability } = system;
   return {
@@ -140,7 +143,8 @@ export type Improvement = Omit<ImprovementReport, "monthlyCost">;
 
 /**
  * Ranks the availability gain from adding one instance or standby to each eligible node, largest first. System
- * availability is linear in each node's, so the gain is exactly I_B · (q − q′).
+ * availability is linear in each node's availability, so the gain is exactly the node's Birnbaum importance times the
+ * drop in its unavailability.
  */
 export function improvementsOf({ overall: outcome, resolved, components }: DesignSystem): readonly Improvement[] {
   if (!outcome.ok) return [];
@@ -153,7 +157,8 @@ export function improvementsOf({ overall: outcome, resolved, components }: Desig
       if (birnbaum === 0 || currentUnavailability === 0 || currentUnavailability === 1) return [];
       const upgrade = withExtraUnit(node);
       if (upgrade === null) return [];
-      // If a separate replica node handles failover, the extra unit doesn't change the failover downtime.
+      // If the node fails over to a separate replica node, exclude failover downtime, which an extra instance or
+      // standby doesn't change.
       const { units, metrics } = upgrade.failures;
       const improved = failoverNodes.has(node.index) ? units : metrics;
       const common = components[components[node.index]?.commonCauseIndex ?? -1];

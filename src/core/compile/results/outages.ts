@@ -25,7 +25,7 @@ export interface Outages {
   readonly nodeAvailability: readonly number[];
   /** Availability by journey index. A lower bound if the system is too large to solve exactly. */
   readonly journeyAvailability: readonly number[];
-  /** Computed on first use. */
+  /** Returns the detailed outage reports, computed on first use. */
   details(): OutageDetails;
 }
 
@@ -33,8 +33,8 @@ interface OutageDetails {
   readonly journeys: readonly OutageReport[];
   readonly singlePoints: SpofJourneys;
   /**
-   * Combines all journeys. Computed on first use, because it takes as long as all individual journeys. With `isBrief`,
-   * returns only bounds.
+   * Returns the outages of all journeys combined. Computed on first use, because it's as slow as all per-journey
+   * reports together. With `isBrief`, returns only bounds.
    */
   combined(isBrief: boolean): CombinedOutages;
 }
@@ -123,7 +123,7 @@ function combinedBounds(journeys: readonly SystemOutcome[]): SystemOutcome {
   return fail({ code: "too-large", maxNodes: 0, unavailability: { low, high: Math.min(1, sum) } });
 }
 
-/** Returns the upper bound if there is no exact value. */
+/** Returns the exact unavailability, or its upper bound if the system is too large to solve. */
 function unavailabilityOf(outcome: SystemOutcome): number {
   return outcome.ok ? outcome.value.unavailability : outcome.problem.unavailability.high;
 }

@@ -27,7 +27,7 @@ export function rateLimitAt(compiled: CompiledDesign, solution: Solution, node: 
         rejectedPerSecond: station.rejectedPerSecond,
         utilization: station.arrivalsPerSecond / ratePerSecond,
         waitMs: { mean: station.meanWaitMs, p99 },
-        // Requests leave one at a time, so a window passes at most its allowance plus the request in progress.
+        // A leaky bucket releases requests one at a time, so at most `burst` pass per window, plus the one in progress.
         mostAtOnce: { windowMs: (burst * 1000) / ratePerSecond, requests: burst + 1 },
         exactness: station.accuracy,
       },

@@ -6,7 +6,7 @@ import { isBackedCache } from "../partitions.ts";
 import type { ResolvedNode } from "../resolved-design.ts";
 import type { OperationRates } from "./operation-rates.ts";
 
-/** A source's staleness is reported for a read this long after a write. */
+/** Staleness is reported for a read that arrives this long after a write. */
 const stalenessProbeMs = 10;
 /** A write counts as converged when at most this fraction of reads is stale. */
 const convergedFraction = 0.001;
@@ -64,7 +64,10 @@ function staleSourceOf(
 ): StaleSource | null {
   const { id } = node.node;
   const ownWritesVisible = node.settings["ownWritesVisible"] === true;
-  /** Assumes that each write is read back once, and that this read is routed like any other. */
+  /**
+   * Converts a stale probability to stale reads per second. Assumes that each write is read back once, with normal
+   * routing.
+   */
   const readBack = (stale: number | null) => (stale === null ? null : (rates.records[node.index] ?? 0) * share * stale);
   const replica = replicas.find((candidate) => candidate.node === id && candidate.mode === "asynchronous");
   if (replica !== undefined) {

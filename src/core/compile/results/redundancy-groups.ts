@@ -16,7 +16,8 @@ export interface RedundancyGroup {
 
 /**
  * Groups a router's interchangeable targets of the same type, and each data store with its failover replicas. A group
- * uses its most reliable member's common-cause failures, so that grouping never increases a node's downtime.
+ * takes its common-cause failure rate from its most reliable member, so that grouping never increases a node's
+ * downtime.
  */
 export function findRedundancyGroups(
   { model, resolved, state }: CompiledDesign,
@@ -73,15 +74,18 @@ function interchangeableTargets(model: AnalysisModel, resolved: ResolvedDesign):
   return found;
 }
 
-/** Appends one common-cause component per group. Each member retains only its independent failures. */
+/**
+ * Moves each group's common-cause failures into one shared failure source. Members retain only their independent
+ * failures.
+ */
 export function withRedundancyGroups(
   components: readonly OutageComponent[],
   groups: readonly RedundancyGroup[],
 ): readonly OutageComponent[] {
   const all = [...components];
   for (const { nodes, commonCause } of groups) {
-    // Each shard has separate common causes. A replica set's component represents one shard, and its primary's
-    // represents all shards.
+    // Common-cause failures are per shard. A generated replica node's metrics cover one shard, but its primary's cover
+    // all shards.
     const shards = Number(nodes.find(({ node }) => isDerivedId(node.id))?.settings["shards"] ?? 1);
     const inAnyShard = inSeries(commonCause, shards);
     for (const { index, node } of nodes) {

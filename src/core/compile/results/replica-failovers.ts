@@ -26,7 +26,10 @@ export function findReplicaFailover(
   return times === null ? null : { node, replicas, afterMs: times.detectionMs + times.promotionMs };
 }
 
-/** Returns all possible failovers. Excludes nodes that are down, because a scenario models the time before failover. */
+/**
+ * Returns all possible failovers. Excludes nodes that a scenario takes down, because it models the time before failover
+ * completes.
+ */
 export function replicaFailoversOf(resolved: ResolvedDesign, down: ReadonlySet<string>): readonly ReplicaFailover[] {
   return resolved.nodes.flatMap((node) => {
     const failover = down.has(node.node.id) ? null : findReplicaFailover(resolved, node, down);
@@ -41,19 +44,22 @@ export interface OutageComponent extends FailureComponent {
     /** Unavailability due to failover if only the node's containers could fail. */
     readonly unavailabilityFromContainers: number;
   } | null;
-  /** For a member of a redundancy group: the index of the group's common-cause component. */
+  /** For a redundant node: the index of the common-cause failure source that it shares with its peers. */
   readonly commonCauseIndex?: number;
-  /** For a multi-instance synchronous replica: the index of the component that is up only if all instances are up. */
+  /**
+   * For a synchronous replica with several instances: the index of the failure source that is down if any instance is
+   * down.
+   */
   readonly everyInstance?: number;
-  /** For a common-cause component: the IDs of the affected nodes. */
+  /** For a common-cause failure: the IDs of the affected nodes. */
   readonly affectedNodeIds?: readonly string[];
 }
 
 /**
- * Appends one failure component per replica failover. It represents the downtime after the node or one of its
- * containers fails, plus any failover to the node's standby, during which replicas don't serve. The node's component
- * retains only its instance failures. The two components are treated as independent.
- * @param nodes Failure components by node index.
+ * Appends one failure source for each failover to a replica. It covers the downtime after the node or one of its
+ * containers fails. It also covers failovers to the node's standby, during which replicas don't serve. The node retains
+ * only its instance failures, which are treated as independent of the new source.
+ * @param nodes Failure sources by node index.
  */
 export function withReplicaFailovers(
   nodes: readonly FailureComponent[],

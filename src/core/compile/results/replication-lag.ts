@@ -23,7 +23,7 @@ const zeroLag: Percentiles = { mean: 0, p50: 0, p90: 0, p95: 0, p99: 0, p999: 0 
 /** A replica's report and lag distribution, which downstream replicas add to their own lag. */
 export interface ReplicaLag {
   readonly report: ReplicaReport;
-  /** Null if the replica is synchronous or is falling behind. */
+  /** The lag distribution. Null if the replica is synchronous or is falling behind. */
   readonly distribution: LatencyDistribution | null;
 }
 
@@ -36,7 +36,7 @@ export function replicaLagsAt(compiled: CompiledDesign, solution: Solution): rea
     const cached = lagByEdge.get(edge.index);
     if (cached !== undefined) return cached;
     const writes = replicatedWritesOver(compiled, solution, edge);
-    // Stop at a replication cycle, which has no first primary.
+    // Skip an edge that is already in progress, so that a replication cycle doesn't recurse forever.
     if (writes === null || inProgress.has(edge.index)) return null;
     inProgress.add(edge.index);
     const upstream = edges.filter((other) => feeds(compiled, other, edge)).map(lagOverEdge);
@@ -69,7 +69,7 @@ function feeds({ model }: CompiledDesign, first: ResolvedEdge, next: ResolvedEdg
 interface ReplicatedWrites {
   readonly ratePerSecond: number;
   readonly networkMs: number;
-  /** Null if the replica has no steady state. */
+  /** Time to apply a write. Null if the replica has no steady state. */
   readonly distribution: LatencyDistribution | null;
 }
 

@@ -8,15 +8,17 @@ import {
 import type { Omission } from "#src/core/results/omission.ts";
 import { WorkBudget } from "#src/core/util/work-budget.ts";
 
-/** Enough steps to compute a percentile for a node that doesn't depend on the rest of the design. */
+/** Compute budget per node: enough for one percentile, if the node's latency doesn't depend on other nodes. */
 const STEPS_PER_NODE = 1e6;
 /**
- * Paths get a smaller budget than other stages, because their steps allocate more and no SLO verdict depends on them.
+ * Compute budget for request paths. It's smaller than the others, because paths allocate more memory and no SLO verdict
+ * depends on them.
  */
 const SHARED_PATH_STEPS = 3e7;
 
 /**
- * Runs a report's expensive computations. A computation that exceeds the work budget is recorded and returns undefined.
+ * Runs a report's expensive computations within a step limit. One that exceeds it returns undefined and is recorded in
+ * `omitted`.
  */
 export class ReportBudget {
   readonly omitted: Omission[] = [];

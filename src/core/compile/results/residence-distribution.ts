@@ -28,6 +28,6 @@ export function residenceDistribution(
     ? sequence([station.servedWaitDistribution, work ?? serviceTimeDistribution(serviceTimeMs, serving.variability)])
     : station.sojournDistribution;
   if (pauses !== undefined) return sequence([served, pauses]);
-  // Avoid a needless `sequence`, which would lose the distribution's closed-form tail.
+  // Skip `sequence` if there is no delay, so that the distribution's percentiles still have a closed form.
   return delayMs > 0 ? sequence([served, constantDistribution(delayMs)]) : served;
 }

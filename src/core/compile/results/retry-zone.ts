@@ -5,8 +5,8 @@ import type { SolvedDesign } from "./solved-design.ts";
 type RetryZone = Pick<NodeReport, "retryZone" | "retrySafeUpToLoad" | "retryStableUpToLoad">;
 
 /**
- * Returns a node's retry storm zone at this load, and the zone boundaries. All are null if retries don't amplify its
- * traffic.
+ * Classifies a node's retry storm risk at this load as safe, vulnerable, or unstable, with the loads where that
+ * changes. All fields are null if retries don't amplify its traffic.
  */
 export function retryZone(
   { loadIndependent, solution: { load } }: SolvedDesign,

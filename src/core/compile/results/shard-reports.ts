@@ -63,7 +63,7 @@ export function shardReports(context: ShardContext, primary: ResolvedNode, shard
 
 const instancesOf = ({ serving }: ResolvedNode): number => serving?.instances ?? 1;
 
-/** Only a replica set is sharded. An explicit replica node replicates all shards of its primary. */
+/** Only replicas generated from `replicasPerShard` are sharded. A replica that the user added stores all shards. */
 const isSharded = ({ node }: ResolvedNode): boolean => isDerivedId(node.id);
 
 function isSame(first: number | null, second: number | null): boolean {

@@ -34,7 +34,8 @@ export function simulatedNodes(
     const { station, places: queues } = nodeStationsOf(compiled, pooled, index);
     const fanOutStation =
       station !== null && (kind.isContainer || fansOutToInstances(compiled, index)) ? station : null;
-    // As in the analysis, each subrequest of a fan-out counts as an arrival. So does all work sent to a machine.
+    // To match the analytic model, count each subrequest of a fan-out as an arrival, and all work sent to a shared
+    // machine.
     const arrivals = pooled.perSecond(
       fanOutStation === null
         ? (record) => of(record).arrivals

@@ -131,7 +131,7 @@ function percentilesOf(mean: Measured, found: readonly Measured[]): MeasuredPerc
   return { mean, p50, p90, p95, p99, p999 };
 }
 
-/** Returns null if the 95% confidence interval contains the target. */
+/** Whether a measured latency meets its SLO. Null if the 95% confidence interval contains the target. */
 function isMet({ value, halfWidth95 }: Measured, ms: number): boolean | null {
   if (value === null || halfWidth95 === null) return null;
   if (value + halfWidth95 <= ms) return true;

@@ -42,12 +42,12 @@ export function singlePointsOfFailure(
 }
 
 /**
- * Returns the components whose failure alone makes the structure function false, or null if it is false with all
- * components up. The result is exact because the function is monotone.
+ * Returns the critical components: those whose failure alone makes the availability expression false. Null if it's
+ * false with all components up. The result is exact because the expression is monotone.
  */
 function criticalComponents(structure: StructureFunction): ReadonlySet<number> | null {
   const live = new Set<StructureFunction>();
-  /** Critical components of each true subexpression that has redundancy. */
+  /** For each redundant subexpression that is up, the components whose failure alone takes it down. */
   const criticalByExpression = new Map<StructureFunction, ReadonlySet<number>>();
   for (const expression of structurePostOrder(structure)) {
     if (expression.op === "component") {
@@ -69,7 +69,7 @@ function neededOf(structure: Exclude<StructureFunction, { op: "component" }>): n
   return structure.op === "any" ? 1 : structure.needed;
 }
 
-/** Returns the components that are critical to more than `spare` of the operands. */
+/** Returns the components whose failure takes down more than `spare` operands. */
 function criticalToMoreThan(
   spare: number,
   operands: readonly StructureFunction[],
@@ -85,7 +85,10 @@ function criticalToMoreThan(
   return new Set([...failureCounts].flatMap(([component, count]) => (count > spare ? [component] : [])));
 }
 
-/** An expression that requires all its true operands has the union of their critical components. */
+/**
+ * Collects an expression's critical components. Without redundancy, they're the union of its working operands' critical
+ * components.
+ */
 function criticalOf(
   structure: StructureFunction,
   live: ReadonlySet<StructureFunction>,

@@ -35,16 +35,18 @@ export interface LoadIndependent {
   /** Indices of the nodes that are or contain a hot shard. */
   readonly hotShards: ReadonlySet<number>;
   /**
-   * Nodes whose threads or connections saturate only because they block on a dependency, by node index. Gives the root
-   * bottleneck, and the servers that peak load would use without it.
+   * By node index, the nodes whose threads or connections saturate only because they block on a dependency. Each entry
+   * has the root bottleneck, and the servers that the node would use at peak load without queueing for it.
    */
   readonly waitsFor: ReadonlyMap<
     number,
     { readonly node: number; readonly edge: number | null; readonly busyServers: number }
   >;
-  /** Each journey's rate at 1× load. For a closed journey, this is the rate with no queueing. */
+  /** Each journey's rate at 1× load. With a fixed number of users, this is the rate with no queueing. */
   readonly ratePerSecond: readonly number[];
-  /** Returns a closed journey's bounds at a load, or null for an open journey. */
+  /**
+   * Returns throughput and latency bounds for a journey with a fixed number of users, or null for any other journey.
+   */
   readonly boundsOfUsers: (journey: number, load: number) => ClosedBounds | null;
   /** Nodes that each journey visits, over sync or async calls. */
   readonly nodesOfJourney: readonly (readonly number[])[];

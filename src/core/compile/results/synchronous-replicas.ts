@@ -7,7 +7,8 @@ import { commonCauseFailuresOf } from "./redundancy-groups.ts";
 import type { OutageComponent } from "./replica-failovers.ts";
 
 /**
- * Appends a failure component for each multi-instance synchronous replica, because any one instance can block writes.
+ * Appends a failure source for each synchronous replica with several instances, because any one failed instance can
+ * block writes.
  */
 export function withSynchronousReplicas(
   components: readonly OutageComponent[],
@@ -20,11 +21,11 @@ export function withSynchronousReplicas(
     if (target.kind.role !== "replica" || instances === 1 || own === undefined) continue;
     const reliability = target.kind.reliability(target.rawSettings);
     const unit = kOfNFailureMetrics({ ...unitReliabilityOf(reliability), units: 1, needed: 1 });
-    // An SLA covers all replicas of a shard. The replica's existing component already represents one such group, or one
-    // instance.
+    // Count failures per instance, or per shard if an SLA covers the shard's replicas. Subtract one if the replica's
+    // own availability already covers exactly that unit.
     const size = reliability.basis === "service-level" ? reliability.units : 1;
     const count = instances / size - (size === reliability.units ? 1 : 0);
-    // Common-cause failures are already counted.
+    // Exclude common-cause failures, which are already counted.
     const common = commonCauseFailuresOf(target);
     const independent = common === null ? unit : withoutCommon(unit, common);
     all[target.index] = { ...own, everyInstance: all.length };
