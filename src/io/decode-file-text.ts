@@ -109,8 +109,8 @@ const windows1252: Decoder = (bytes) =>
   });
 
 /**
- * Decodes text that has no byte order mark and isn't UTF-8 as Windows-1252. Western European letters appear singly
- * among ASCII letters ("Köln"), whereas other legacy code pages produce pairs or runs.
+ * The fallback for text that has no byte order mark and isn't UTF-8. The text is probably Windows-1252 if its non-ASCII
+ * letters appear singly ("Köln"), because other legacy code pages produce pairs or runs.
  */
 function decodeWindows1252(bytes: Uint8Array): Result<FileText, UnreadableText> {
   if (bytes.some((byte) => byte < 0x20 && byte !== 0x09 && byte !== 0x0a && byte !== 0x0d)) return fail(notTextError);

@@ -100,7 +100,8 @@ describe("a design embedded in a PNG", () => {
     const [, text] = chunksOf(embedInPng(tinyPng(), "Straße 🦉"));
     const keyword = text?.data.subarray(0, text.data.indexOf(0)).toString("latin1") ?? "";
     expect(keyword).toBe("plimsoll-design");
-    // Compression flag (1), zlib method (0), empty language tag, and empty translated keyword.
+    // The keyword's NUL is followed by the compression flag (1), the zlib method (0), and two empty strings (language
+    // tag and translated keyword).
     expect([...(text?.data.subarray(keyword.length, keyword.length + 5) ?? [])]).toEqual([0, 1, 0, 0, 0]);
     expect(inflateSync(text?.data.subarray(keyword.length + 5) ?? Buffer.alloc(0)).toString("utf8")).toBe("Straße 🦉");
   });
@@ -152,7 +153,7 @@ describe("decompress", () => {
     const start = performance.now();
     expect(decompress(bomb, 1_000_000)).toBeNull();
     expect(performance.now() - start).toBeLessThan(2000);
-    // One 4 kB step expands by at most about 1,000×. The full output would be 200 MB.
+    // Memory stays far below the full output of 200 MB, because each 4 kB of input expands by at most about 1,000×.
     expect(process.memoryUsage().arrayBuffers - before).toBeLessThan(40_000_000);
   });
 

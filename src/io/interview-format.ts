@@ -1,6 +1,6 @@
 /**
- * The number of bytes to scan at each end of the file. If a tool sorts the JSON keys, a recording's `format` follows
- * its events and precedes its question and initial design.
+ * The number of bytes at each end of the file to search for the `format` key. It's near the end if a tool sorted the
+ * JSON keys: after the events, and before the question and initial design.
  */
 const scannedBytes = 500_000;
 

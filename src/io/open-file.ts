@@ -17,9 +17,7 @@ const readers: readonly FormatReader[] = readerEntries.map(({ folder }) => {
 });
 
 const maxFileBytes = 50_000_000;
-/**
- * Saving expands a design to at most 40 times its most compact form, so shorter input can't exceed the length limit.
- */
+/** Input shorter than this can't exceed the length limit when saved, because saving expands a design by at most 40×. */
 const alwaysSafeLength = limits.textLength / 40;
 
 /**

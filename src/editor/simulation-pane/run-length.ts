@@ -2,23 +2,26 @@ import type { Scenario } from "#src/core/design/document.ts";
 import { defaultReplications, secondsAfterChange } from "#src/core/metrics/simulation/run-defaults.ts";
 
 export interface RunLength {
-  /** Simulated seconds per replication. */
+  /** The simulated seconds in each repetition (replication) of the run. */
   readonly seconds: number;
   readonly replications: number;
 }
 
-/** Event budgets: the default takes a few seconds to compute, and the maximum applies to scenario runs. */
+/**
+ * Limits on the number of simulated events. The default takes a few seconds to compute. Scenario runs use the maximum.
+ */
 const defaultEventBudget = 10_000_000;
 const maxEventBudget = 30_000_000;
 /** Each arrival at a node causes about four events: arrival, service, departure, and call overhead. */
 const eventsPerArrival = 4;
 const roundDurations = [1, 2, 5, 10, 20, 30, 60, 120, 300];
-/** The fewest replications for an expensive scenario. They give a confidence interval, although a wide one. */
+/** Even an expensive scenario is repeated this many times, which gives a confidence interval, although a wide one. */
 const minReplications = 3;
 
 /**
- * Returns the default run length: the longest round duration that fits the event budget at the total arrival rate of
- * all nodes. A scenario runs through its last effect and the recovery, with as many replications as the budget allows.
+ * Returns the default run length: the longest of `roundDurations` that fits the event budget, given the arrival rate
+ * summed over all nodes. A scenario instead runs until its last effect is over, plus time to recover, and repeats as
+ * often as the budget allows.
  */
 export function computeDefaultRunLength(
   arrivalsPerSecond: number,

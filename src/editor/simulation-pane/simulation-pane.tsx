@@ -29,7 +29,8 @@ import { useRunLength } from "./use-run-length.ts";
 const throttleMs = 800;
 
 /**
- * Throttles run updates to about one per second. A new run, state, report, or first data point bypasses the throttle.
+ * Throttles run updates to about one per second. A new run, a state change, a report, or the first data point shows
+ * immediately.
  */
 function useThrottledRun(run: SimulationRun): SimulationRun {
   const [shown, setShown] = useState(run);

@@ -26,7 +26,10 @@ function totalArrivalRate({ nodes }: AnalysisReport): number {
   return nodes.reduce((sum, { arrivalsPerSecond }) => sum + arrivalsPerSecond, 0);
 }
 
-/** Estimates total arrivals until the analysis finishes, assuming that each request reaches half of the nodes. */
+/**
+ * A rough arrival rate, summed over all nodes, for use until the analysis finishes. Assumes that each request reaches
+ * half of the nodes.
+ */
 function estimateArrivalRate({ journeys, nodes }: Design): number {
   let perSecond = 0;
   for (const { ratePerSecond = 0 } of journeys.values()) perSecond += ratePerSecond;

@@ -7,7 +7,6 @@ import { useStartRun } from "./use-start-run.ts";
 const noTrafficReason = ({ design }: SessionState) =>
   design.journeys.size === 0 ? "Add a journey first. The design has no traffic to simulate." : null;
 
-/** Registers the simulation commands in the command palette. */
 export function useSimulationActions(): void {
   const session = useSessionCommands();
   const start = useStartRun();

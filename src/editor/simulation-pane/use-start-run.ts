@@ -8,7 +8,7 @@ import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import type { RunLength } from "./run-length.ts";
 import { useRunLength } from "./use-run-length.ts";
 
-/** A live run plays in real time, and the user can end it early. */
+/** The minimum length of a live run, which plays in real time and which the user can end early. */
 const minLiveSeconds = 60;
 
 /** Returns a function that starts the configured run, either at full speed in workers or live on the canvas. */
@@ -21,7 +21,7 @@ export function useStartRun(): (runMode: "measure" | "watch") => void {
   return useCallback(
     (runMode) => {
       const { load, design, whatIfEffects } = session.store.getState();
-      // An outage preview ends when its tab closes, so it becomes part of the what-if.
+      // A previewed outage would end when its tab closes, so add it to the active what-if effects.
       if (previewed !== undefined) session.setWhatIfEffects([...whatIfEffects, ...previewed]);
       const options = buildSimulationOptions(setup, length, load, (id) => design.scenarios.has(id));
       if (runMode === "measure") {

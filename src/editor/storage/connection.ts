@@ -9,7 +9,7 @@ export type ConnectionStatus =
   | { readonly state: "open" }
   /** Another tab has an older version of the database open. */
   | { readonly state: "blocked" }
-  /** A newer app version has upgraded the database, so it's read-only. */
+  /** A newer app version has upgraded the database, so this tab can only read it. */
   | { readonly state: "newer-version" }
   | { readonly state: "unavailable"; readonly message: string };
 

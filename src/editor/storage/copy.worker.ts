@@ -8,7 +8,9 @@ type OpenFile = SyncFile & { close(): void };
 /** `createSyncAccessHandle` exists only in workers, and only in newer browsers. */
 type SyncHandle = FileSystemFileHandle & { createSyncAccessHandle(): Promise<OpenFile> };
 
-/** Another tab locks a file only for the duration of one write. */
+/**
+ * Delays between attempts to open a locked file. They're short, because another tab holds the lock for only one write.
+ */
 const retryDelaysMs = [5, 20, 80, 200, 400] as const;
 
 let queue: Promise<void> = Promise.resolve();

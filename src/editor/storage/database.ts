@@ -12,7 +12,7 @@ export const recordVersion = 1;
 export interface DesignRecord {
   readonly id: string;
   readonly name: string;
-  /** A counter that increments on each save. It's never a timestamp. */
+  /** A counter that increments on each save. */
   readonly revision: number;
   readonly recordVersion: number;
   /** The design file in export format, with image references instead of image data. */
@@ -40,7 +40,7 @@ export interface VersionNameRecord {
   readonly name: string;
 }
 
-/** The undo history and field drafts, which are valid only for this revision. */
+/** The undo history and uncommitted field text. They're valid only for the design revision in `revision`. */
 export interface EditingRecord {
   readonly designId: string;
   readonly revision: number;

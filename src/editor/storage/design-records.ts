@@ -18,7 +18,8 @@ import { isConnectionError, newerRecordError, notFoundError, unavailableError } 
 
 /**
  * Issues all writes and the commit synchronously, so that the transaction can complete after the page closes. The
- * snapshot uses `add` instead of `put`, so the transaction fails if another tab has used this revision.
+ * snapshot is written with `add`, not `put`, so the transaction fails if another tab already saved this revision
+ * number.
  */
 export function writeAndCommit(
   database: IDBDatabase,

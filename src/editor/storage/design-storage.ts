@@ -57,7 +57,7 @@ export interface DesignStorageOptions {
   readonly clock: Clock;
   readonly generateId: () => string;
   readonly names: TextStore | null;
-  /** Each record is backed up here before its save resolves. Null if the browser doesn't support local backups. */
+  /** Each design is also written here before its save resolves. Null if the browser doesn't support local backups. */
   readonly copies: LocalBackups | null;
   /** Notifies other tabs when the design list changes. Null if the browser has no `BroadcastChannel`. */
   readonly channel: ChangeChannel | null;
@@ -165,7 +165,8 @@ export function createDesignStorage(options: DesignStorageOptions): DesignDataba
         const stored = await database.designs.get(id);
         if (stored === undefined) return fail(notFoundError(id));
         if (stored.recordVersion > recordVersion) return fail(newerRecordError);
-        // Identical text at the next revision means that this save already committed before the connection dropped.
+        // If the next revision already has this text, an earlier attempt at this save committed before the connection
+        // dropped.
         if (stored.revision === expectedRevision + 1 && stored.checksum === textChecksum && stored.text === text) {
           return succeed(stored);
         }
@@ -232,7 +233,8 @@ export function createDesignStorage(options: DesignStorageOptions): DesignDataba
   }
 
   /**
-   * Updates a record in one transaction, regardless of its revision. Removes revision `since` from the version history.
+   * Updates a record in one transaction, without checking for a revision conflict. If the update replaces revision
+   * `since`, that revision leaves the version history, unless it's named.
    */
   async function updateRecord(
     id: string,
@@ -337,7 +339,8 @@ export function createDesignStorage(options: DesignStorageOptions): DesignDataba
       return outcome;
     },
     async importFromBackup(design) {
-      // If the design was permanently deleted here, its revision must exceed the tombstone's, or it won't be backed up.
+      // A permanently deleted design leaves a tombstone that blocks local backups up to its revision, so start above
+      // that.
       const backup = (await copies?.find(design.id)) ?? null;
       const minRevision = backup?.text === null ? backup.revision + 1 : 1;
       const added = await write((database) => importBackupDesign(database, design, clock.nowMs(), minRevision));

@@ -34,7 +34,7 @@ test("images round-trip through storage, and the design record contains only ref
   expectStored(await storage.save(id, edited, 1));
   expect(expectStored(await storage.load(id)).design).toEqual(edited);
   expect(await listImages()).toHaveLength(2);
-  // Stored images aren't rewritten.
+  // Overwrite the stored images with a marker, to check that the next save doesn't rewrite them.
   await database.images.toCollection().modify({ text: "unchanged" });
   expectStored(await storage.save(id, original, 2));
   expect((await database.images.toArray()).map(({ text }) => text)).toEqual(["unchanged", "unchanged"]);

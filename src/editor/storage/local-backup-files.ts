@@ -1,10 +1,10 @@
 import { readBackupImages } from "./local-backup-images.ts";
 import { type BackupSlot, decodeSlot, isLocalBackupId, type LocalBackup, newestSlot } from "./local-backup-slot.ts";
 
-/** A new slot format must use a new folder, so that older app versions can't corrupt it. */
+/** If the backup file format changes, use a new folder, so that older app versions can't corrupt the new files. */
 const folderName = "design-copies-1";
 
-/** Returns the names of a design's two slot files, in lock order. */
+/** Returns the names of the two files (slots) that a design's backups alternate between, in the order to lock them. */
 export function slotFiles(id: string): readonly [string, string] {
   return [`${id}.a`, `${id}.b`];
 }
@@ -60,7 +60,7 @@ export async function listLocalBackupIds(folder: FileSystemDirectoryHandle): Pro
   return [...ids];
 }
 
-/** Reads the newest intact backup without locking. A slot that's being written is treated as a torn write. */
+/** Reads the newest intact backup without locking. A file that's being written looks corrupt, so it's skipped. */
 export async function readLocalBackup(folder: FileSystemDirectoryHandle, id: string): Promise<LocalBackup | null> {
   if (!isLocalBackupId(id)) return null;
   const newest = newestSlot(await Promise.all(slotFiles(id).map((name) => readSlot(folder, name))));
@@ -71,8 +71,8 @@ export async function readLocalBackup(folder: FileSystemDirectoryHandle, id: str
 }
 
 /**
- * Deletes the slot files of a permanently deleted design. The older slot is deleted first, because it can still contain
- * the design after an interrupted deletion.
+ * Deletes both backup files of a permanently deleted design. The older one goes first, because it can still contain the
+ * design after an interrupted deletion.
  */
 export async function removeTombstoneFiles(folder: FileSystemDirectoryHandle, id: string): Promise<void> {
   const [firstFile, secondFile] = slotFiles(id);

@@ -2,7 +2,8 @@ import { findImageRefs, type ImageDataByRef } from "#src/core/design/file/image-
 
 /**
  * Each image in a local backup is written once, to a file named `DESIGN_ID.CHECKSUM.picture`. Design IDs contain no
- * dots, so these names can't be mistaken for slot files. The checksum is verified when the image is displayed.
+ * dots, so these names can't be mistaken for a design's backup files. The checksum is verified when the image is
+ * displayed.
  */
 const extension = ".picture";
 const imageFileName = (id: string, name: string): string => `${id}.${name.slice(name.indexOf(":") + 1)}${extension}`;

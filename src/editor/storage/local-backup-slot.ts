@@ -9,7 +9,10 @@ export interface LocalBackup {
   readonly createdAtMs: number;
   readonly savedAtMs: number;
   readonly trashedAtMs: number | null;
-  /** The design file, or null for a tombstone, which marks all revisions up to this one as permanently deleted. */
+  /**
+   * The design file. Null makes this backup a tombstone, which marks all revisions up to this one as permanently
+   * deleted.
+   */
   readonly text: string | null;
   /** The serialized undo history and field drafts for this revision. */
   readonly editing: string | null;
@@ -21,8 +24,8 @@ export interface LocalBackup {
 }
 
 /**
- * One of a design's two backup files. `serial` orders the writes, because trashing a design doesn't change its
- * revision.
+ * One of a design's two backup files. `serial` shows which is newer. The revision can't, because trashing a design
+ * doesn't change it.
  */
 export interface BackupSlot {
   readonly serial: number;
@@ -36,10 +39,11 @@ const designHeaderPattern = new RegExp(`^${designMarker} (\\d+) (\\S+)$`);
 const editingHeaderPattern = new RegExp(`^${editingMarker} (\\d+) (\\d+) (\\S+)$`);
 
 /**
- * Encodes a slot as a header line (format marker, byte length, and checksum), a line of JSON metadata, and the design
- * file. An optional editing state section follows, with its own header (marker, serial, byte length, and checksum). Any
- * other trailing bytes are left over from a longer write. Because the sections are separate, older app versions can
- * still read the design, and corrupt editing state doesn't affect it.
+ * Encodes a backup file in two sections:
+ * 1. A header line (format marker, byte length, and checksum), a line of JSON metadata, and the design file.
+ * 2. Optionally, a header line (marker, serial, byte length, and checksum) and the editing state.
+ * Any further bytes are left over from a longer write. Because the sections are separate, older app versions can still
+ * read the design, and corrupt editing state doesn't affect it.
  */
 export function encodeSlot({ serial, copy }: BackupSlot): Uint8Array<ArrayBuffer> {
   const { text, editing, pictures: _, ...metadata } = copy;

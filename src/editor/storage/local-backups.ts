@@ -18,8 +18,9 @@ export interface LocalBackupWorker {
 }
 
 /**
- * Keeps a backup of every design outside IndexedDB, because browsers can discard a whole database after being killed
- * during a write. LevelDB appends after the torn record, and then treats the log as corrupt at the next start.
+ * Keeps a backup of every design outside IndexedDB, because a browser that's killed during a write can discard the
+ * whole database. Its storage engine, LevelDB, appends after the half-written record and then treats the log as corrupt
+ * at the next start.
  */
 export interface LocalBackups {
   /** Resolves when the backup is on disk, or after 1 s at most. Never rejects. Failed writes are retried later. */

@@ -1,9 +1,9 @@
 import type { MetricsVisibility } from "#src/editor/session/metrics-visibility.ts";
 
-// Metrics visibility is a local user preference, so it's stored outside the design.
+// Whether a design's metrics are shown is a local user preference, so it's stored outside the design.
 
 const key = "plimsoll.figures";
-/** Only the most recent choices are kept. */
+/** The number of designs whose preference is stored. The oldest entries are dropped. */
 const maxEntries = 500;
 
 function readAll(): readonly (readonly [id: string, choice: MetricsVisibility])[] {

@@ -7,15 +7,18 @@ const noteSchema = v.object({
   revision: v.number(),
   text: v.string(),
   checksum: v.string(),
-  /** Undo steps and field drafts, if they fit. */
+  /** The undo history and uncommitted field text, if they fit in the note. */
   editing: v.exactOptional(v.string()),
   /** Images that the database might not have yet, by name. */
   pictures: v.exactOptional(v.record(v.string(), v.string())),
-  /** The saves that the note includes: the last confirmed revision and the checksums of saves in flight. Older releases omit it. */
+  /**
+   * The saves whose edits this note contains: the last confirmed revision, and the checksums of saves in flight. Notes
+   * from older releases omit it.
+   */
   base: v.exactOptional(v.object({ revision: v.number(), pending: v.array(v.string()) })),
 });
 
-/** Edits that a closing page couldn't confirm in the database. */
+/** Edits that a closing page writes to localStorage, because it can't wait for the database to confirm the save. */
 export type RecoveryNote = v.InferOutput<typeof noteSchema>;
 
 const isIntact = (value: unknown): value is RecoveryNote =>
@@ -25,8 +28,8 @@ export const isSameNote = (left: RecoveryNote | null | undefined, right: Recover
   left != null && right != null && left.revision === right.revision && left.checksum === right.checksum;
 
 /**
- * Stores the notes of one design: the latest note, and diverged notes that wait to become separate designs.
- * No method throws if the store is full or blocked.
+ * Stores one design's recovery notes: the latest note, and diverged (conflicting) notes that will be recovered as
+ * separate designs. No method throws if the store is full or blocked.
  */
 export function noteSlots(store: WebStore, id: string) {
   const latestItem = jsonItem(() => store, `plimsoll.leaving.${id}`);
@@ -46,13 +49,13 @@ export function noteSlots(store: WebStore, id: string) {
     diverged,
     /** Moves the latest note to the diverged notes. Returns false, and changes nothing, if the store rejects it. */
     markDiverged(note: RecoveryNote): boolean {
-      // Remove it first, so that the move needs almost no free space.
+      // Clear the latest note first, so that the move needs almost no free space.
       latestItem.write(null);
       if (divergedItem.write([...diverged(), note])) return true;
       latestItem.write(note);
       return false;
     },
-    /** Removes the note from whichever slot has it. */
+    /** Removes the note, whether it's the latest or a diverged one. */
     remove(note: RecoveryNote): void {
       if (isSameNote(this.latest(), note)) latestItem.write(null);
       const rest = diverged().filter((other) => !isSameNote(other, note));

@@ -116,7 +116,10 @@ describe("recovery notes", () => {
 });
 
 describe("after storage was full", () => {
-  /** Revision 1 is stored. Failed saves used up revisions 2 to 5, and "Alpha" is only in a note. */
+  /**
+   * Closes a tab while the disk is full. Revision 1 is stored, saves 2 to 5 failed, and "Alpha" is only in a recovery
+   * note.
+   */
   async function leaveWhileFull() {
     const [factory, notes] = [new IDBFactory(), memoryNotes()];
     const first = openTab(factory, notes);

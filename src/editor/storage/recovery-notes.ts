@@ -26,16 +26,17 @@ type Saved = ReturnType<DesignStorage["save"]>;
 const maxNoteLength = 1_500_000;
 
 /**
- * A closing page can't wait for the database, so it also writes its last edits to a note in `localStorage`, which is synchronous.
- * The next load applies the note only if the note includes the stored revision. If the design was saved without those edits
- * since, the note becomes a separate design. A note is deleted only after the database has its edits.
+ * A closing page can't wait for the database, so it also writes its last edits to a recovery note in `localStorage`,
+ * which is synchronous. The next load applies the note if its edits build on the stored revision. If the design has
+ * since been saved without those edits, the note becomes a separate design. A note is deleted only after the database
+ * has its edits.
  */
 export function withRecoveryNotes(storage: DesignStorage, options: RecoveryNotesOptions): DesignStorage {
   const { store, kinds } = options;
   if (store === null) return storage;
   const slotsOf = (id: string) => noteSlots(store, id);
   const storedImages = new StoredImageSet();
-  /** The note whose edits this page has open, by design ID. Only that note can be overwritten, or cleared by a save. */
+  /** The recovery note whose edits this page has open, by design ID. The page may overwrite or clear only that note. */
   const claimed = new Map<string, RecoveryNote>();
   const pendingSaves = new Set<{ readonly id: string; readonly design: Design }>();
   const pendingLoads = new Map<string, Loaded>();
@@ -65,7 +66,10 @@ export function withRecoveryNotes(storage: DesignStorage, options: RecoveryNotes
     if (written !== undefined) claimed.set(id, written);
   }
 
-  /** A save includes the note that was claimed before it started, whatever their revision numbers are. */
+  /**
+   * Runs a save. On success, deletes the recovery note that this page had when the save started, because the save
+   * contains its edits regardless of revision numbers.
+   */
   async function trackSave(id: string, design: Design, extras: SaveExtras | undefined, start: () => Saved): Saved {
     const included = claimed.get(id);
     const save = { id, design };
@@ -89,7 +93,7 @@ export function withRecoveryNotes(storage: DesignStorage, options: RecoveryNotes
     return { design: resolveImageRefs(read.value, images), images };
   }
 
-  /** True if the save that the note backs up did complete. */
+  /** True if the note's edits reached the database after all. */
   async function isSaved(id: string, note: RecoveryNote, { design, summary }: LoadedDesign): Promise<boolean> {
     if (serializeForStorage(design) === note.text) return true;
     if (note.revision > summary.revision) return false;
@@ -112,7 +116,7 @@ export function withRecoveryNotes(storage: DesignStorage, options: RecoveryNotes
     if (edits === null) return succeed(stored);
     const { design, images } = edits;
     const { revision } = stored.summary;
-    // Without a base, the order of note and record is only likely, so the record must stay in the version history.
+    // A note without `base` is only probably newer than the stored design, so keep that design as a named version.
     if (note.base === undefined) await storage.nameSnapshot(id, revision, await recoveryPointName(id, revision));
     const extras = note.editing === undefined ? {} : { editing: note.editing, images };
     const saved = await storage.save(id, design, revision, extras);
@@ -143,7 +147,7 @@ export function withRecoveryNotes(storage: DesignStorage, options: RecoveryNotes
     if (note === null) return loaded;
     if (includesRecord(note, stored) && serializeForStorage(stored.design) !== note.text)
       return applyNote(id, note, stored);
-    // This page's own note can be older than a save that is still in flight, which then clears it.
+    // If this page wrote the note and is still saving, leave the note alone. The save deletes it.
     if (isSameNote(note, claimed.get(id)) && [...pendingSaves].some((save) => save.id === id)) return loaded;
     await recoverSeparately(id, note, stored);
     return loaded;
@@ -189,7 +193,10 @@ export function withRecoveryNotes(storage: DesignStorage, options: RecoveryNotes
   };
 }
 
-/** True if the page that wrote the note had the stored revision. Revision numbers alone can't show this: failed saves use them up. */
+/**
+ * True if the note's edits build on the stored design. Revision numbers alone can't show this, because failed saves
+ * also consume numbers.
+ */
 function includesRecord({ base, revision }: RecoveryNote, { design, summary }: LoadedDesign): boolean {
   if (base === undefined) return revision === summary.revision + 1;
   if (summary.revision <= base.revision) return true;

@@ -30,8 +30,8 @@ const hourMs = 3_600_000;
 const dayMs = 24 * hourMs;
 
 /**
- * Returns the revisions to prune: all except the newest ones and the last of each hour and day. Ordering uses
- * revisions, so an incorrect clock can affect only a few hourly and daily snapshots.
+ * Returns the revisions to delete: all except the newest ones and the last of each hour and day. Snapshots are sorted
+ * by revision, not time, so an incorrect clock can affect only a few hourly and daily ones.
  */
 export function findSnapshotsToPrune(snapshots: readonly SnapshotMetadata[], limits: SnapshotLimits): number[] {
   const newestFirst = [...snapshots].sort((left, right) => right.revision - left.revision);

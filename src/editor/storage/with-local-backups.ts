@@ -22,9 +22,10 @@ interface WithLocalBackupsOptions {
 }
 
 /**
- * Keeps the database and the local backups in sync. All missing designs are restored before the first listing and
- * whenever a design isn't found. On load, a record that's older than its backup is restored, and a missing or stale
- * backup is rewritten. The database is always read first, because a deletion reaches the backup before the database.
+ * Keeps the database and the local backups in sync:
+ * - Before the first listing, and whenever a design isn't found, restores all missing designs.
+ * - On load, restores a record that's older than its backup, and rewrites a missing or stale backup.
+ * The database is always read first, because a deletion reaches the backup before the database.
  */
 export function withLocalBackups({ database, copies, kinds, onRestored }: WithLocalBackupsOptions): DesignStorage {
   if (copies === null) return database;
@@ -128,7 +129,8 @@ export function withLocalBackups({ database, copies, kinds, onRestored }: WithLo
       const saved = await database.save(id, design, expectedRevision, extras);
       if (saved.ok || saved.problem.code !== "not-found") return saved;
       const revision = await restoreAndGetRevision(id);
-      // If the backup is stale, this page wrote it, so the design being saved includes all of its edits.
+      // The restored revision can be older than expected. Saving over it is safe, because this page wrote that backup
+      // and has all its edits.
       return revision === null ? saved : database.save(id, design, Math.min(revision, expectedRevision), extras);
     },
   };

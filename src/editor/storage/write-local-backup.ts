@@ -10,9 +10,10 @@ export interface SyncFile {
 }
 
 /**
- * Writes a backup to the older of a design's two slots, so that an interrupted write leaves the newer slot intact. A
- * tombstone overwrites both slots. A backup never replaces a later revision, and only a later revision replaces a
- * tombstone. If the disk is full, retries without the editing state. Throws if the write fails, without losing data.
+ * Writes a backup to the older of a design's two files, so that an interrupted write leaves the newer file intact. A
+ * tombstone (deletion marker) overwrites both files. A backup never replaces a later revision, and only a later
+ * revision replaces a tombstone. If the disk is full, retries without the editing state. Throws if the write fails,
+ * without losing data.
  */
 export function writeLocalBackup(files: readonly [SyncFile, SyncFile], backup: LocalBackup): void {
   const slots = files.map((file) => decodeSlot(readAll(file)));
@@ -32,7 +33,7 @@ export function writeLocalBackup(files: readonly [SyncFile, SyncFile], backup: L
 }
 
 function isOutdated(backup: LocalBackup, newest: LocalBackup): boolean {
-  // A tombstone can be written again, because the previous deletion might have stopped after the first slot.
+  // The same tombstone may be written twice, because a deletion might have stopped after the first of the two files.
   if (backup.text !== null && newest.text === null) return backup.revision <= newest.revision;
   return backup.revision < newest.revision;
 }

@@ -3,8 +3,9 @@ import type { WriterLock } from "#src/editor/session/ports.ts";
 type LockHandle = NonNullable<Awaited<ReturnType<WriterLock["acquire"]>>>;
 
 /**
- * Allows one writer per design across tabs by using the Web Locks API, which releases a lock if its tab closes or
- * crashes. Without that API, every tab can write, and the revision check in each save preserves both versions.
+ * Lets only one tab at a time write a design. Uses the Web Locks API, which releases a lock if its tab closes or
+ * crashes. Without that API, every tab can write, but each save detects revision conflicts, so both tabs' versions are
+ * preserved.
  */
 export function createWriterLock(locks: LockManager | undefined): WriterLock {
   return {

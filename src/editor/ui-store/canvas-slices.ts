@@ -6,7 +6,7 @@ import type { Session } from "#src/editor/session/session.ts";
 import { defineSlice, uiStore } from "./ui-store.ts";
 import { useSessionCommands } from "./use-session.ts";
 
-/** An uncommitted edit. The canvas draws the components that it adds as ghosts. */
+/** An uncommitted edit. The canvas draws its new components as previews. */
 interface Preview {
   readonly design: Design | null;
   /** Existing components that the edit refers to. */
@@ -17,7 +17,7 @@ const noPreview: Preview = { design: null, reusedNodeIds: [] };
 
 export const previewSlice = defineSlice<Preview>(() => noPreview);
 
-/** A null design clears the preview. */
+/** Previews an uncommitted design on the canvas. Pass null to clear the preview. */
 export function setPreview(session: Session, design: Design | null, reusedNodeIds: readonly string[] = []): void {
   uiStore(session).set(previewSlice, design === null ? noPreview : { design, reusedNodeIds });
 }
@@ -35,10 +35,10 @@ export interface CanvasComparison {
 
 export const comparisonSlice = defineSlice<CanvasComparison | null>(() => null);
 
-/** IDs from either compared version to outline. Each new array scrolls them into view. */
+/** IDs of the items to outline while two versions are compared. Setting a new array scrolls them into view. */
 export const comparisonFocusSlice = defineSlice<readonly string[]>(() => []);
 
-/** A stack of node ID lists. The canvas outlines only the last list. */
+/** The node IDs that each `useOutline` caller wants outlined. The canvas shows only the last caller's list. */
 export const outlinesSlice = defineSlice<readonly (readonly string[])[]>(() => []);
 
 /** Outlines components while the caller is mounted, without changing the selection. */

@@ -11,11 +11,11 @@ export interface GuideIndex {
   /** Pages that help choose between technologies. */
   readonly choicePages: readonly GuideLink[];
   pagesAbout(kind: string): readonly GuideLink[];
-  /** Returns matching pages, best first. "named" means that the query is one of the page's names. */
+  /** Returns matching pages, best first. `match` is "named" if the query is one of the page's names. */
   pagesFor(query: string): readonly { readonly page: GuideLink; readonly match: "named" | "about" | "loose" }[];
 }
 
-/** The guide feature implements this, so that the editor can link to its pages without importing it. */
+/** Lets the editor link to pages of the system design guide without importing the guide's code. */
 export interface GuidePort {
   /** Returns null until `loadIndex` has succeeded. */
   cachedIndex(): GuideIndex | null;

@@ -2,10 +2,13 @@ import type { FailureExtent } from "#src/core/design/failure-answers.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { defineSlice, uiStore } from "./ui-store.ts";
 
-/** Limits the risk list to one component. Each request sets a new object, which expands the first risk again. */
+/**
+ * Filters the risk list to one component. The ID is wrapped in an object, so that setting it again expands the first
+ * risk again.
+ */
 export const findingsNodeSlice = defineSlice<{ readonly id: string } | null>(() => null);
 
-/** Opens the risk list for one component. Null only clears the filter. */
+/** Opens the risk list, filtered to one component. Passing null clears the filter without opening the list. */
 export function showFindingsOf(session: Session, nodeId: string | null): void {
   uiStore(session).set(findingsNodeSlice, nodeId === null ? null : { id: nodeId });
   if (nodeId !== null) session.showPage("findings");
@@ -22,9 +25,9 @@ export const isPlannerOpenSlice = defineSlice<boolean>(() => false);
 
 export interface DrillView {
   readonly page: "answers" | "checklist" | "practice";
-  /** ID of a component or location. Null picks the one whose failure has the most impact. */
+  /** The ID of the component or location that fails. Null picks the one whose failure has the most impact. */
   readonly node: string | null;
-  /** Null picks the smallest extent. */
+  /** Whether one instance or the whole component fails. Null picks the smallest failure. */
   readonly extent: FailureExtent | null;
 }
 

@@ -14,7 +14,7 @@ interface PlaybackState {
   readonly atMs: number;
   /** True if playback follows the latest time of a run in progress. */
   readonly isLive: boolean;
-  /** True if a replay advances automatically. In live mode, the run's state applies instead. */
+  /** True while a replay is playing. A live run uses the simulation's own state instead. */
   readonly isPlaying: boolean;
   /** Simulated ms per wall-clock ms. */
   readonly speed: number;
@@ -39,11 +39,15 @@ interface Playback {
 
 const closedState: PlaybackState = { run: null, atMs: 0, isLive: false, isPlaying: false, speed: 1, live: null };
 
-/** The maximum wall-clock lag of live playback. The lag keeps the animation smooth between progress updates. */
+/**
+ * How far live playback may trail the simulation, in wall-clock time. Trailing keeps the animation smooth between
+ * progress updates.
+ */
 const maxLiveLagMs = 600;
 
 export const playbackSlice = defineSlice<PlaybackState>((session) => {
-  // Close playback if the what-if changes, so that the run on the canvas always matches the what-if banner.
+  // Close playback if the what-if effects change, so that the canvas never shows a run that contradicts the what-if
+  // banner.
   session.store.subscribe((state, before) => {
     if (state.whatIfEffects === before.whatIfEffects) return;
     const playback = playbackCommands(session);

@@ -5,8 +5,8 @@ import type { Session } from "#src/editor/session/session.ts";
 import { useSessionCommands } from "./use-session.ts";
 
 /**
- * A typed key into the UI store. Features define their own slices, so the editor doesn't have to import their types.
- * A slice notifies only its own subscribers: playback changes on every frame and must not run every other selector.
+ * A typed key for one piece of UI state. Features define their own slices, so the editor doesn't have to import their
+ * types. A change notifies only that slice's subscribers, because some state, such as playback, changes on every frame.
  */
 export interface Slice<State> {
   /** Runs once per session, when the slice is first used. */
@@ -46,7 +46,7 @@ function sliceStore<State>(session: Session, slice: Slice<State>): StoreApi<Stat
 export function uiStore(session: Session): UiStore {
   return {
     get: (slice) => sliceStore(session, slice).getState(),
-    // The wrapper stops zustand from calling a function-valued state as an updater.
+    // Pass an updater function, because if `state` itself is a function, zustand would call it instead of storing it.
     set: (slice, state) => sliceStore(session, slice).setState(() => state, true),
     subscribe: (slice, listener) => sliceStore(session, slice).subscribe(listener),
   };

@@ -7,7 +7,6 @@ interface BadgeProps {
   readonly children: ReactNode;
 }
 
-/** A small label for a count or a status. */
 export function Badge({ tone = "neutral", children }: BadgeProps) {
   return <span className={classNames(styles["badge"], tone !== "neutral" && styles[tone])}>{children}</span>;
 }

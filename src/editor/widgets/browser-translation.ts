@@ -1,7 +1,7 @@
 /**
- * Makes React work with browser translation, which replaces text nodes with elements. React still references the
- * original nodes, so updates would be invisible and removals would crash the component. This restores an original node
- * whenever React changes or uses it, and the browser then translates it again.
+ * Makes React work with the browser's page translation, which replaces text nodes with elements. React still references
+ * the original nodes, so updates would be invisible and removals would crash the component. This patch puts an original
+ * node back whenever React touches it, and the browser then translates it again.
  */
 export function supportBrowserTranslation(page: Document): void {
   const observer = new MutationObserver((changes) => {
@@ -29,7 +29,7 @@ export function supportBrowserTranslation(page: Document): void {
     removeChild.call(this, child);
     return child;
   };
-  // Some libraries omit the reference node or pass undefined to append.
+  // Some libraries append by calling `insertBefore` with an omitted or undefined second argument.
   Node.prototype.insertBefore = function <Child extends Node>(this: Node, child: Child, before?: Node | null): Child {
     if (before instanceof Node && before.parentNode !== this) restoreOriginalText(before);
     insertBefore.call(this, child, before ?? null);

@@ -17,7 +17,6 @@ interface ColorPickerProps {
   readonly onChange: (color: Color) => void;
 }
 
-/** Picks one of the highlight colors, or no color. */
 export function ColorPicker({ label, value, onChange }: ColorPickerProps) {
   return (
     <fieldset className={styles["choice"]}>

@@ -38,8 +38,8 @@ const TEXT_PAIRS = [
 ];
 
 /**
- * Controls and graphics need a contrast ratio of at least 3:1 (WCAG 2.2, 1.4.11). The `--mark` indicator has its own
- * panel-colored background.
+ * Controls and graphics need a contrast ratio of at least 3:1 (WCAG 2.2, 1.4.11). The utilization target marker
+ * (`--mark`) has its own panel-colored background.
  */
 const NON_TEXT_PAIRS = [
   ...pairs(

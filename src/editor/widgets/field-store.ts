@@ -1,14 +1,17 @@
 import { createContext } from "react";
 import type { FieldDraft } from "#src/core/util/field-draft.ts";
 
-/** Tracks which field is being edited, and stores drafts of rejected input. */
+/** Tracks which field is being edited, and stores drafts: typed text that hasn't been accepted. */
 export interface FieldStore {
   /** Starts an edit. All changes until `leave` form one undo step. */
   enter(field: string): void;
   leave(field: string): void;
   getDraft(key: string): FieldDraft | undefined;
   setDraft(key: string, draft: FieldDraft | null): void;
-  /** Identifies the state that values are validated against. Null while rejected values must not be retried. */
+  /**
+   * Returns an object that changes whenever a rejected value might have become valid. Null while such values must not
+   * be retried.
+   */
   version(): object | null;
   /** Calls the listener when a draft might have changed. Returns a function that unsubscribes. */
   subscribe(listener: () => void): () => void;
@@ -40,7 +43,7 @@ export const pageFieldStore = createPageFieldStore();
 export const FieldStoreContext = createContext<FieldStore>(pageFieldStore);
 
 /**
- * Identifies the subject of the descendant fields, such as a node ID. A draft's key is this scope plus the field's
- * label.
+ * Identifies the item that the enclosed fields edit, such as a node ID. A field's draft is stored under this ID plus
+ * its label.
  */
 export const FieldScope = createContext("");

@@ -8,7 +8,7 @@ import { logTicks, positionOf } from "./slider-scale.ts";
 interface Bar {
   readonly id: string;
   readonly label: string;
-  /** A positive number. Null or infinity means no limit. */
+  /** A positive number. Null or infinity means that no limit was found. */
   readonly value: number | null;
   readonly state?: GaugeState;
 }

@@ -37,7 +37,10 @@ export interface LineChartSpec {
   readonly cursorGroup?: string | undefined;
 }
 
-/** Returns a key for the chart's structure. If it's unchanged, the chart can update its data in place. */
+/**
+ * Returns a key for the chart's scales and series. While the key is unchanged, new data doesn't require rebuilding the
+ * chart.
+ */
 export function chartStructureKey({ series, xAxis, yAxis, cursorGroup }: LineChartSpec): string {
   const lines = series.map(({ label, tone, dash }) => [label, tone, dash]);
   return JSON.stringify([xAxis.scale, yAxis.scale, cursorGroup, lines]);
@@ -104,7 +107,8 @@ export function layoutLabelRow(
 }
 
 /**
- * Returns a start position where no marker crosses the label. Tries `first`, and then the right side of each marker.
+ * Returns an x position for a label that no vertical marker line crosses. Tries `first`, and then just right of each
+ * marker.
  */
 export function findLabelStart(
   first: number,

@@ -10,14 +10,14 @@ interface LineChartProps extends LineChartSpec {
   readonly label: string;
   /** The height in pixels. */
   readonly height?: number;
-  /** The source of the playback position. A null position hides the playhead. */
+  /** Supplies the playback position, which is marked on the chart unless it's null. */
   readonly playhead?: Playhead | undefined;
   /** Called with the x value when the user clicks the plot. */
   readonly onPick?: ((x: number) => void) | undefined;
 }
 
 export interface Playhead {
-  /** Calls the listener immediately and on every move. Returns a function that unsubscribes. */
+  /** Calls the listener immediately and whenever the position changes. Returns a function that unsubscribes. */
   readonly subscribe: (listener: (x: number | null) => void) => () => void;
 }
 
@@ -31,7 +31,7 @@ export function LineChart({ label, height = 200, playhead, onPick, ...specProps 
   const showTable = useCallback(() => setAsTable(true), []);
   // Callers pass inline arrays and formatters, so compare by content to avoid needless redraws.
   const contents = JSON.stringify(specProps);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: `contents` represents the spec.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: `contents` is `specProps` in serialized form.
   const spec = useMemo((): LineChartSpec => specProps, [contents]);
   return (
     <figure className={styles["chart"]} aria-label={label}>

@@ -11,11 +11,11 @@ interface LoadSliderProps {
   readonly load: number;
   /** The total req/s of all journeys at peak load, or null if the design has no traffic. */
   readonly peakRate: number | null;
-  /** The highest sustainable multiple. Null if unknown, and infinite if there's no limit. */
+  /** Max throughput, as a multiple of peak load. Null if unknown, and infinite if there's no limit. */
   readonly sustainable?: number | null;
-  /** The highest multiple below saturation, a missed latency SLO, and a retry storm. */
+  /** The highest multiple of peak load that causes no saturation, missed latency SLO, or retry storm. */
   readonly loadLimit?: number | null;
-  /** Names the pending computation, such as "the load limit". */
+  /** The name of the value that's still being computed, such as "the load limit". */
   readonly pending?: string | null;
   readonly onChange: (load: number) => void;
   readonly onCommit: (load: number) => void;

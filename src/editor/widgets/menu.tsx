@@ -53,7 +53,8 @@ interface Submenu {
 }
 
 /**
- * Entries, or an element that renders `MenuEntries`. An element subscribes to its state only while the menu is open.
+ * A list of entries, or an element that renders `MenuEntries`. The element is mounted only while the menu is open, so a
+ * closed menu subscribes to nothing.
  */
 type Items = readonly MenuEntry[] | ReactElement;
 
@@ -151,7 +152,7 @@ export function MenuEntries({ entries }: { readonly entries: readonly MenuEntry[
 }
 
 interface MenuProps {
-  /** A single button element. */
+  /** The button that opens the menu. Must be a single element. */
   readonly trigger: ReactNode;
   readonly items: Items;
   readonly align?: "start" | "center" | "end";

@@ -34,8 +34,9 @@ interface NumberFieldProps extends Omit<FieldProps, "label"> {
 }
 
 /**
- * A numeric input that commits as the user types. Invalid text stays and shows an error on blur, and ambiguous text
- * prompts for the intended value. A value typed in another unit is converted and shown below the field.
+ * A numeric input that commits as the user types. Invalid text stays in the field, with an error on blur. If the text
+ * is ambiguous, the field asks which value was meant. A value typed in another unit is converted and shown below the
+ * field.
  */
 export function NumberField({
   label,

@@ -6,7 +6,7 @@ interface ResizablePaneProps {
   readonly label: string;
   /** The screen edge that the pane is docked to. The resize handle is on the opposite edge of the pane. */
   readonly side: "left" | "right" | "bottom";
-  /** The size in pixels, like `min` and `max`. */
+  /** `size`, `min`, and `max` are in pixels. */
   readonly size: number;
   readonly min: number;
   readonly max: number;

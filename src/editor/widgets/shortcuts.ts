@@ -61,7 +61,7 @@ function isTypedWithAltGr(keystroke: Keystroke): boolean {
 function matchesShortcut(keystroke: Keystroke, key: string, shortcut: Shortcut): boolean {
   if (key !== shortcut.key || keystroke.altKey !== shortcut.alt) return false;
   if ((keystroke.ctrlKey || keystroke.metaKey) !== shortcut.command) return false;
-  // A symbol such as "?" requires Shift on some layouts but not on others.
+  // Ignore an extra Shift for a symbol such as "?", which requires Shift on some layouts but not on others.
   const isSymbol = key.length === 1 && !/[a-z0-9]/.test(key);
   return keystroke.shiftKey === shortcut.shift || (isSymbol && !shortcut.shift);
 }
@@ -77,15 +77,17 @@ const symbolsByCode: ReadonlyMap<string, string> = new Map([
 
 /** Returns the physical key's character on a US layout, or null if only the typed character should match. */
 function usLayoutKey({ key, code, altKey }: Keystroke): string | null {
-  // The top row has digits on every layout, but French and Czech layouts require Shift to type them.
+  // Match digits by physical key, because French and Czech layouts type them only with Shift.
   if (/^Digit[0-9]$/.test(code)) return /^[0-9]$/.test(key) ? null : code.slice(5);
-  // On macOS, Alt changes Latin letters ("D" becomes "Î"), so ignore the changed character.
+  // On macOS, Alt changes Latin letters ("D" becomes "Î"), so use the physical key in that case.
   const usesTypedKey = altKey ? /^[a-z]$/i.test(key) : /^[\p{Script=Latin}!-~]$/u.test(key);
   if (usesTypedKey) return null;
   return /^Key[A-Z]$/.test(code) ? code.slice(3).toLowerCase() : (symbolsByCode.get(code) ?? null);
 }
 
-/** True if a shortcut types a character because it has no Ctrl or Alt. It must not fire while the user is typing. */
+/**
+ * True if a shortcut is a plain character, without Ctrl or Alt. Such a shortcut must not fire while the user is typing.
+ */
 export function typesCharacter(text: string): boolean {
   const { command, alt, key } = parseShortcut(text);
   return !command && !alt && key.length === 1;

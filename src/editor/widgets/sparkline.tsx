@@ -9,7 +9,6 @@ interface SparklineProps {
   readonly height?: number;
 }
 
-/** A small inline line chart without axes. */
 export function Sparkline({ label, values, target, width = 72, height = 20 }: SparklineProps) {
   const finiteValues = values.filter((value): value is number => value !== null && Number.isFinite(value));
   const low = Math.min(0, ...finiteValues, target ?? 0);

@@ -10,12 +10,10 @@ interface StepperProps {
   readonly ownerName: string;
   /** The count, which is at least 1. */
   readonly value: number;
-  /** Disables both buttons. */
   readonly isReadOnly?: boolean;
   readonly onChange: (value: number) => void;
 }
 
-/** A count with decrement and increment buttons. */
 export function Stepper({ itemName, ownerName, value, isReadOnly = false, onChange }: StepperProps) {
   return (
     <span className={styles["stepper"]}>

@@ -8,7 +8,7 @@ interface TooltipProps {
   readonly content: ReactNode;
   readonly shortcut?: string | undefined;
   readonly side?: "top" | "right" | "bottom" | "left";
-  /** A single focusable element. */
+  /** The tooltip's trigger. Must be a single focusable element. */
   readonly children: ReactNode;
 }
 
@@ -17,7 +17,7 @@ const openDelayMs = 500;
 const skipDelayMs = 300;
 let lastLeaveMs = Number.NEGATIVE_INFINITY;
 
-/** A screen has dozens of tooltips, so each adds only a few event listeners until it opens. */
+/** A screen has dozens of tooltips, so a closed tooltip is limited to a few event listeners. */
 export function Tooltip({ children, ...tip }: TooltipProps) {
   const id = useId();
   const [box, setBox] = useState<DOMRect | null>(null);

@@ -7,7 +7,8 @@ export function useRevalidation(isRejected: boolean, retry: () => void): void {
   const version = useSyncExternalStore(fieldStore.subscribe, () => (isRejected ? fieldStore.version() : null));
   const onVersion = useEffectEvent(retry);
   useEffect(() => {
-    // If another field just applied its value, this field's props are stale. It renders again and retries then.
+    // Skip the retry if another field has changed the design since this render. This field then renders again and
+    // retries with fresh props.
     if (version !== null && version === fieldStore.version()) onVersion();
   }, [fieldStore, version]);
 }

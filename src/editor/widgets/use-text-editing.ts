@@ -28,7 +28,7 @@ export interface TextEditingOptions {
   readonly commit: (text: string) => string | null;
   /** Normalizes the text on blur, given the value before the edit. Defaults to trimming. */
   readonly normalize?: (text: string, before: string) => string;
-  /** The ID of the undo step to continue, if this field extends the edit that opened it. */
+  /** The ID of an earlier edit, if this field's changes belong in the same undo step. */
   readonly editId?: string;
   readonly onLeave?: () => void;
 }

@@ -43,8 +43,8 @@ export function createAnalysisEngine(startWorker: () => WorkerLike<AnalysisMessa
   }
 
   /**
-   * Returns true if the response completes the latest request. Load metrics precede their report, and a report can be
-   * for an earlier load.
+   * Returns true if the response finishes the latest request. Early utilization metrics (`loads`) don't, and neither
+   * does a report for an earlier load slider value.
    */
   function isFinalResponse(response: AnalysisResponse): boolean {
     if (response.type === "report")
@@ -67,7 +67,7 @@ export function createAnalysisEngine(startWorker: () => WorkerLike<AnalysisMessa
     const response = parseAnalysisResponse(data);
     if (response === null) return;
     if (isFinalResponse(response)) markIdle();
-    // This report is for an earlier load, so restart the timeout for the next report.
+    // This report is for an earlier load slider value. Restart the timeout while waiting for the current one.
     else if (response.type === "report") restartTimeout(response.revision);
     if (response.type === "report") hasCrashed = false;
     emit(response);

@@ -28,7 +28,7 @@ function design(ratePerSecond: number, targetMs?: number): Design {
   };
 }
 
-/** The default clock is frozen. Pass a fast clock to exhaust every time budget. */
+/** By default, time stands still, so no time budget runs out. Pass a fast clock to exhaust them all. */
 function loop(nowMs: () => number = () => 0) {
   const responses: AnalysisResponse[] = [];
   const yieldTurn = () => new Promise<void>((resolve) => setImmediate(resolve));
@@ -71,7 +71,8 @@ test("a slow search for the max load within SLOs finishes after the report, and 
   expect(responses.map((response) => response.type)).toEqual(["loads", "report", "target-load", "curve"]);
   const [, first, followUp] = responses;
   expect(first).toMatchObject({ report: { maxLoadWithinTargets: null, isMaxLoadWithinTargetsPending: true } });
-  // M/M/1 plus 0.5 ms of network latency: p99 = 0.5 ms + ln 100 / (100 − λ) s.
+  // An M/M/1 queue that serves 100 req/s at arrival rate λ, plus 0.5 ms of network latency: p99 = 0.5 ms + ln 100 /
+  // (100 − λ) s.
   const load = followUp?.type === "target-load" ? followUp.maxLoadWithinTargets : null;
   expect(Math.abs(((load ?? 0) * 50) / (100 - Math.log(100) / 0.0595) - 1)).toBeLessThan(2e-4);
   await receive({ type: "change-load", revision: 1, load: 0.5 });
@@ -134,7 +135,10 @@ test("paths are computed only for the requested journeys", async () => {
   expect(journey).not.toHaveProperty("arePathsPending");
 });
 
-/** The cache shields a 200 req/s database. Detecting that risk requires solving the design without the cache. */
+/**
+ * The database handles only 200 req/s and depends on the cache. Detecting that risk takes an extra analysis without the
+ * cache.
+ */
 function designWithCache(): Design {
   const { edges, nodes, ...rest } = design(500);
   const capacitySettings = { capacityPerSecond: 1000, concurrency: 1, latencyMs: 1 };

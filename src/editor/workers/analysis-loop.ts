@@ -16,9 +16,12 @@ export interface AnalysisLoopOptions {
   readonly nowMs: () => number;
 }
 
-/** The first report includes the load limit if the search finishes within this time. */
+/** A design's first report waits at most this long for the search that finds its load limit. */
 const loadLimitBudgetMs = 30;
-/** If a report takes longer than this (half a frame), the load metrics are sent first and the full report follows. */
+/**
+ * If a report takes longer than this (half a 60 Hz frame), the quick load metrics are sent first and the full report
+ * follows.
+ */
 const reportBudgetMs = 8;
 
 interface CurveJob {
@@ -29,13 +32,13 @@ interface CurveJob {
 interface PreparedDesign {
   readonly revision: number;
   readonly analysis: PreparedAnalysis;
-  /** Cached reports, keyed by load and by the journeys whose paths they include. */
+  /** Cached reports, keyed by load and by which journeys have path details (`pathsOf`). */
   readonly reports: GenerationalCache<CheckedReport>;
   /** True if the load curve computation has started. */
   hasCurve: boolean;
 }
 
-/** The revision, load, and journey paths that a report is requested for. */
+/** The parameters of a report: the design revision, the load, and the journeys that need path details. */
 type ReportRequest = Pick<AnalysisRequest, "revision" | "load" | "pathsOf"> & { readonly withCurve?: boolean };
 
 /** A report that's being computed. */
@@ -43,13 +46,13 @@ interface ReportJob {
   readonly preparedDesign: PreparedDesign;
   readonly reportRequest: ReportRequest;
   readonly steps: Generator<undefined, IncrementalReport, undefined>;
-  /** The load limit search takes priority over the report until this time. */
+  /** Until this time, the job searches for the load limit instead of computing the report. */
   readonly searchUntilMs: number;
-  /** Null after the load metrics have been sent. */
+  /** Quick load metrics to send early if the full report is slow. Null once they've been sent. */
   loads: LoadsReport | null;
 }
 
-/** A report and its remaining rule checks. `remainingChecks` is null once all findings are included. */
+/** A report and the risk checks that haven't run yet. `remainingChecks` is null once all have run. */
 interface CheckedReport {
   report: AnalysisReport;
   remainingChecks: IncrementalReport | null;
@@ -62,9 +65,9 @@ interface RuleCheckJob {
   lastSentMs: number;
 }
 
-/** A report includes the findings that can be computed within this time (half a frame). */
+/** Risk checks run for at most this long (half a 60 Hz frame) before a report is sent. The rest follow later. */
 const ruleCheckBudgetMs = 8;
-/** The interval between partial findings updates. */
+/** While risk checks are still running, their results so far are sent at this interval. */
 const findingsIntervalMs = 250;
 
 /**
@@ -73,10 +76,11 @@ const findingsIntervalMs = 250;
 const maxCachedNodes = 20_000;
 
 /**
- * Schedules analysis work in the worker, newest request first. A new design cancels all other work. A new load gets its
- * load metrics immediately, and its report starts after the current report finishes, so that reports keep arriving
- * while the load slider moves. The load limit and then the load curve are computed incrementally when the worker is
- * idle.
+ * Schedules analysis work in the worker, newest request first:
+ * - A new design cancels all other work.
+ * - A new load slider value gets quick load metrics immediately. Its full report waits for the current one to finish,
+ * so that reports keep arriving while the slider moves.
+ * - When idle, the worker computes the load limit and then the load curve, in small steps.
  */
 export function createAnalysisLoop({ catalog, post, yieldToEventLoop, nowMs }: AnalysisLoopOptions) {
   let pendingRequest: AnalysisRequest | null = null;
@@ -284,7 +288,7 @@ export function createAnalysisLoop({ catalog, post, yieldToEventLoop, nowMs }: A
     if (remainingChecks.pending() === 0) checkedReport.remainingChecks = null;
   }
 
-  /** Analyzes one more design variant for the rule checks that need it. */
+  /** Runs one step of the remaining risk checks, which analyzes one modified copy of the design. */
   function advanceRuleChecks(current: RuleCheckJob): void {
     const { checkedReport } = current;
     if (checkedReport.remainingChecks?.step() === false && nowMs() < current.lastSentMs + findingsIntervalMs) return;

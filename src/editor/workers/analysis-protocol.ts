@@ -13,7 +13,7 @@ export type AnalysisMessage =
 const revision = v.pipe(v.number(), v.integer());
 const load = v.pipe(v.number(), v.finite(), v.gtValue(0));
 
-/** Checks only that the design's tables are maps. The main thread validated the records when it loaded them. */
+/** Checks only that `nodes`, `edges`, and `journeys` are maps. The main thread validated their contents on load. */
 export const shallowDesignSchema = v.custom<Design>(
   (value) =>
     typeof value === "object" &&
@@ -26,7 +26,7 @@ export const shallowDesignSchema = v.custom<Design>(
     value.journeys instanceof Map,
 );
 
-/** What-if effects are validated against the design when they're applied. */
+/** A shallow check. What-if effects are fully validated when they're applied to the design. */
 export const whatIfEffectsSchema = v.custom<readonly ScenarioEffect[]>(
   (value) => Array.isArray(value) && value.every((effect) => typeof effect === "object" && "type" in effect),
 );

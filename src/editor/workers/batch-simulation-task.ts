@@ -13,7 +13,8 @@ import { SliceSize } from "./slice-size.ts";
 const progressIntervalMs = 200;
 
 /**
- * Runs one worker's subset of the replications. After each phase, it waits for the main thread to start the next phase.
+ * Runs one worker's share of a simulation's repetitions (replications). After each phase, it waits for the main thread
+ * to start the next.
  */
 export class BatchSimulationTask implements SimulationTask {
   private readonly run: DesignRun;

@@ -24,7 +24,7 @@ const tracedRequests = 300;
 const nodeEffects = ["down", "slow", "errors", "partition"] as const;
 const edgeEffects = ["partition"] as const;
 
-/** Runs one replication at the speed that the user selects. */
+/** Runs a single simulation at the speed that the user selects. */
 export class LiveSimulationTask implements SimulationTask {
   private readonly run: DesignRun;
   private readonly liveRun: InteractiveRun;
@@ -152,7 +152,8 @@ export class LiveSimulationTask implements SimulationTask {
     });
     if (!timeline.ok) this.post({ type: "problem", problems: timeline.problem, endsRun: false });
     else for (const timed of timeline.value) this.liveRun.recover(timed);
-    // The analytic results assume that the planned effects last for the whole run.
+    // Clearing a scenario's effects also breaks the comparison with the analytic model, which assumes that they last
+    // the whole run.
     this.hasInjectedFailure ||= timeline.ok && this.run.plan.timeline.length > 0;
   }
 
@@ -186,7 +187,7 @@ export class LiveSimulationTask implements SimulationTask {
     });
   }
 
-  /** Returns the unsent points of completed intervals. */
+  /** Returns the time series points that are complete and haven't been sent yet. */
   private takeNewPoints(record: ReplicationRecord, timeMs: number): readonly SeriesPoint[] {
     const completedIntervals = Math.floor(timeMs / record.series.intervalMs);
     const points = seriesPoints(this.run.compiled, [record], this.sentPointCount).slice(

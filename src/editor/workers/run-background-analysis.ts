@@ -18,7 +18,7 @@ export interface BackgroundAnalysisRunOptions {
   readonly catalog: Catalog;
   readonly post: (response: BackgroundAnalysisResponse) => void;
   readonly nowMs: () => number;
-  /** The app supplies this, because the optimizations belong to the guide. */
+  /** Runs the system design guide's experiments. It's passed in, because that code belongs to the guide feature. */
   readonly runTrials: (
     design: Design,
     catalog: Catalog,

@@ -27,9 +27,9 @@ export interface SimulationEngineOptions {
 }
 
 /**
- * Runs simulations in dedicated workers. In measure mode, the replications are split across workers that advance
- * through the phases in lockstep, and the worker count doesn't affect the results. Stopping a run terminates its
- * workers. The workers of a completed run are reused.
+ * Runs simulations in dedicated workers. In "measure" mode, the repetitions (replications) are split across workers,
+ * and each phase ends on all workers before the next starts. The worker count doesn't affect the results. Stopping a
+ * run terminates its workers. The workers of a completed run are reused.
  */
 export function createSimulationEngine(options: SimulationEngineOptions): SimulationEngine {
   const idle: SimulationWorker[] = [];
@@ -120,7 +120,7 @@ class SimulationCoordinator implements RunningSimulation {
   private handleWorkerMessage(assignment: WorkerAssignment, workerMessage: SimulationWorkerMessage): void {
     switch (workerMessage.type) {
       case "ready":
-        // All workers build the same plan, so the phases are derived from the first worker's plan.
+        // All workers compute the same run plan, so take the phases from the first worker.
         if (assignment !== this.assignments[0]) return;
         this.phases = new RunPhases(workerMessage.course);
         this.startPhase();
@@ -138,7 +138,7 @@ class SimulationCoordinator implements RunningSimulation {
         this.emit(workerMessage, null);
         return;
       case "problem":
-        // The other workers might still report the same error, so they aren't reused.
+        // Reuse only this worker, because the others might still report the same error.
         if (workerMessage.endsRun) this.end(workerMessage, [assignment]);
         else this.emit(workerMessage, null);
         return;
@@ -228,7 +228,7 @@ class SimulationCoordinator implements RunningSimulation {
     this.emit({ type: "progress", progress }, null);
   }
 
-  /** Sends the final response. Terminates all workers except those of the given assignments, which are reused. */
+  /** Sends the final response and terminates all workers except the `reusable` ones. */
   private end(response: SimulationResponse, reusable: readonly WorkerAssignment[]): void {
     this.hasEnded = true;
     for (const assignment of this.assignments) {

@@ -22,7 +22,7 @@ export type SimulationMessage =
       readonly replications: readonly number[];
     }
   | { readonly type: "leg"; readonly leg: RunPhase }
-  /** Requests the report from one worker, using the records of all workers. */
+  /** Asks one worker to build the final report from the results of all workers. */
   | { readonly type: "conclude"; readonly result: RunResult; readonly eventsPerSecond: number }
   | {
       readonly type: "watch";

@@ -41,7 +41,7 @@ export function subsetFont(sources: readonly Uint8Array[], text: string): Uint8A
   }
   if (glyphsByCodePoint.size === 0) return null;
   const outlines: Uint8Array[] = [];
-  // Accented characters append their component glyphs to this list during the loop.
+  // `glyphs` grows during this loop, because an accented character adds the glyphs that it's composed of.
   for (let index = 0; index < glyphs.length; index++) {
     const { font, glyph } = glyphs[index] ?? { font: main, glyph: notdefGlyph };
     outlines.push(remapComponents(font.outline(glyph), (component) => glyphIdOf(font, component)));

@@ -13,8 +13,8 @@ export interface ExportInput {
 }
 
 /**
- * Registers a reader. `openFile` is synchronous, so it imports the reader itself. An import here would add every reader to
- * the editor's first download.
+ * Describes a file reader without importing it, which would add every reader to the editor's initial bundle. `openFile`
+ * imports the readers itself, because it's synchronous.
  */
 interface ReaderEntry {
   /** The folder in this directory whose `reader.ts` exports `reader`. */
@@ -31,7 +31,7 @@ export interface Format {
   readonly extension: string;
   readonly preserves: string;
   readonly loses: string;
-  /** Describes the format's requirement if `write` can return null. */
+  /** Describes what a design needs for this export to work. Set if `write` can return null. */
   readonly needs?: string;
   readonly write: (input: ExportInput) => Promise<string | null>;
   readonly reader?: ReaderEntry;
@@ -102,7 +102,7 @@ export const readerEntries: readonly ReaderEntry[] = registry
   .flatMap(({ reader }) => reader ?? [])
   .sort((a, b) => a.order - b.order);
 
-/** Includes design files, which `openFile` reads if no reader recognizes a file. */
+/** The file types that can be opened: every reader's types, plus JSON design files, which `openFile` reads itself. */
 export const readableFileTypes: readonly string[] = [
   ".json",
   ".jsonc",

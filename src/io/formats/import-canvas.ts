@@ -113,7 +113,7 @@ export function importCanvas(
     const fields = { ...withDisplayedName(arrow, ""), ...(isForeign(arrow) && { guessed: {} }) };
     const [id = "", before] = [ids.get(arrow.key), edges.length];
     for (const source of sources) {
-      // Stops at one edge over the limit, which is enough for validation to reject the file.
+      // Stop once the edge limit is exceeded, which is enough for validation to reject the file.
       if (edges.length > limits.edges) break;
       for (const target of targets)
         edges.push({ ...fields, id: edges.length === before ? id : freeId(id), source, target });

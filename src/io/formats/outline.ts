@@ -10,7 +10,7 @@ import type { ExportInput } from "./formats.ts";
 export type ShapeClass = "person" | "external" | "service" | "data" | "cache" | "messaging" | "zone";
 
 export interface OutlineNode {
-  /** Derived from the node's index in the file, never from its name. */
+  /** The node's ID in the export. It's derived from the node's index in the design file, never from its name. */
   readonly key: string;
   readonly node: DesignNode;
   readonly name: string;

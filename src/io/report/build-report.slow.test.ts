@@ -132,7 +132,7 @@ test("the report shows the diagram at the load limit and after the worst outage,
 
 test("the report estimates rates and storage from the requirements", async () => {
   const markdown = reportFor(await templateDesign("url-shortener"));
-  // Rate: 100,000,000 × 11 / 86,400 × 3. Storage: 100,000,000 × 500 B × 1,825 × 3.
+  // Peak rate: 100,000,000 × 11 / 86,400 s × 3. Total storage: 100,000,000 × 500 B × 1,825 days × 3.
   expect(markdown).toContain("| Peak rate | 38,200/s | journeys total 38,200\u00a0req/s | average rate × peak");
   expect(markdown).toContain("| Total storage | 274\u00a0TB |");
 });

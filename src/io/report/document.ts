@@ -64,7 +64,10 @@ export type Block =
   | {
       readonly type: "pictures";
       readonly items: readonly ReportDiagram[];
-      /** Additional states. They're selectable on screen, printed after the sections, and omitted from Markdown. */
+      /**
+       * Diagrams of further states. They're selectable on screen, printed after the sections, and omitted from
+       * Markdown.
+       */
       readonly others?: readonly ReportDiagram[];
     }
   | {
@@ -76,7 +79,7 @@ export type Block =
       readonly type: "table";
       readonly columns: readonly Column[];
       readonly rows: readonly (readonly string[])[];
-      /** For each row, the anchors of the diagram components that link to it. */
+      /** For each row, the anchor IDs that components in the diagram use to link to it. */
       readonly anchors?: readonly (readonly string[])[];
     }
   /** Reference material, collapsed by default. */

@@ -15,7 +15,7 @@ export interface ReportContext {
   readonly certainty: SensitivityResult | null;
   /** The default values that affect the verdict most. Absent if they weren't computed. */
   readonly keyAssumptions?: readonly KeyAssumption[];
-  /** Absent if alternatives to the inferred values weren't evaluated. */
+  /** How the verdict changes if the inferred values are different. Absent if that wasn't computed. */
   readonly verdictChanges?: VerdictChanges;
   /** The impact of each component's failure. */
   readonly whatIf: WhatIf | null;

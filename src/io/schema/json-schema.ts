@@ -13,7 +13,7 @@ export function jsonSchema(): JsonSchema {
   const shared = new Map<string, readonly [name: string, shape: JsonSchema]>();
   const byKind = [...catalog.values()].map(({ id, form }) => {
     const settings = form.map((field) => {
-      // Defaults vary by component type, so they're dropped to let types share one definition.
+      // Drop the default value, which varies by component type, so that types can share one definition of a setting.
       const { default: _, ...shape } = fieldToJsonSchema(field);
       const entry = shared.get(JSON.stringify(shape)) ?? ([uniqueName(field.name), shape] as const);
       shared.set(JSON.stringify(shape), entry);
@@ -34,7 +34,7 @@ export function jsonSchema(): JsonSchema {
       const keyPath = path === "" ? key : `${path}.${key}`;
       return [key, { description: keyDescriptions[keyPath], ...annotate(property, keyPath) }] as const;
     });
-    // The parser assigns missing edge and journey IDs by index.
+    // Edge and journey IDs are optional, because the parser generates missing ones from their index.
     const hasOptionalId = path === "edges" || path === "journeys";
     return {
       ...shape,

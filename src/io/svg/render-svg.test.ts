@@ -147,8 +147,8 @@ describe.each(templates.map(({ id }) => id))("the diagram of the template %s", (
         expect(isSeparated, `${JSON.stringify(box)} ${JSON.stringify(other)}`).toBe(true);
       }
     }
-    // A group contains its children and has space for its title. Five nested groups use less padding to fit on a
-    // screen.
+    // A group must enclose its children and leave space for its title. With five levels of nesting, the padding shrinks
+    // to fit on a screen.
     const [top, padding] = containers.some(({ depth }) => depth >= 4) ? [28, 6] : [32, 16];
     for (const node of design.nodes.values()) {
       const groupBox = containers.find((container) => container.id === node.parent)?.box;

@@ -33,7 +33,7 @@ test.each<[string, Record<string, number>]>([
   ["vector-search", { vectors: 300 + 50, "index-1": 300 + 50 / 4 }],
 ])("the components of %s receive the request rates given in its notes and reasons", async (id, rates) => {
   const { nodes } = await analyzeTemplate(id);
-  // The notes round to three digits.
+  // Compare approximately, because the rates in the notes are rounded to three digits.
   for (const [nodeId, rate] of Object.entries(rates))
     expect((byId(nodes, nodeId)?.arrivalsPerSecond ?? 0) / rate, nodeId).toBeCloseTo(1, 2);
 });

@@ -31,7 +31,9 @@ test("searchTemplates ranks title matches first, then tags, group, and summary",
   expect(search("zebra")).toEqual([]);
 });
 
-/** A left-to-right layout needs one crossing if two callers call the same two components. */
+/**
+ * The number of unavoidable edge crossings, by template ID. Two callers that call the same two components force one.
+ */
 const crossingsNeeded: Readonly<Record<string, number>> = { "social-feed": 1 };
 
 /** Journeys that fail on purpose to demonstrate a problem, by template ID. */
@@ -45,7 +47,8 @@ describe.each(templates.map(({ id }) => id))("the template %s", (id) => {
 
   test("renders every label, and no connection or label covers any text", async () => {
     const design = await templateDesign(id);
-    // Starts at the lowest zoom that shows full node details. Labels have a constant on-screen size.
+    // Test from the lowest zoom that shows full node details. Zoom affects overlap, because labels keep their on-screen
+    // size.
     for (const zoom of [0.85, 0.92, 1]) {
       const { errors, crossings } = findLayoutErrors(design, report, zoom);
       expect(errors, `at ${zoom}`).toEqual([]);

@@ -15,7 +15,7 @@ interface ChainItem {
   readonly label?: Label;
 }
 
-/** The result of ending a list of components. */
+/** The arrow, if any, that's complete once a list of components ends. */
 interface ChainStep {
   readonly arrow: ParsedArrow | null;
   /** Labels on components that have no incoming arrow. */

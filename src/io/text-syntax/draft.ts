@@ -27,7 +27,7 @@ export class Draft {
     return { ...this.before, nodes, edges, journeys, annotations };
   }
 
-  /** Creates a unique ID from the first candidate that contains usable characters. */
+  /** Creates a unique ID from the first of `candidates` that has characters allowed in an ID. */
   newId(...candidates: readonly string[]): string {
     const prefix = candidates.map((candidate) => toIdSlug(candidate)).find((slug) => slug !== "item") ?? "item";
     const id = nextId(this.before, prefix.slice(0, 48), this.#ids);

@@ -27,7 +27,7 @@ export class EdgePlanner {
   readonly #byEnds = new Map<string, string[]>();
   /** The IDs of the edges that this text labeled. */
   readonly #labeledIds = new Set<string>();
-  /** The conditions that this text set, by edge ID. */
+  /** The call conditions, such as "on write", that this text set, by edge ID. */
   readonly #conditions = new Map<string, JsonValue>();
   readonly #fractions = new Map<string, { readonly fraction: number; readonly calls: number | undefined }>();
   readonly #dashed = new Set<string>();
@@ -90,8 +90,8 @@ export class EdgePlanner {
   }
 
   /**
-   * A percentage entered while a router had one target was stored as `calls`. Converts it to a weight once another
-   * target has a percentage.
+   * While a router has only one target, that target's percentage is stored as `calls`. This converts it to a routing
+   * weight once another target gets a percentage.
    */
   #reweighSiblings(weighted: ReadonlySet<string>): void {
     const { before, edges } = this.#draft;
@@ -121,7 +121,7 @@ export class EdgePlanner {
   }
 
   #drawMembers(planned: PlannedEdge): readonly string[] {
-    // A display-only connection can point at a group itself.
+    // A display-only connection attaches to the group itself, not to its members.
     if (planned.meaning === "shows") return this.#draw(planned);
     const [sources = [], targets = []] = (["source", "target"] as const).map((end) => {
       const { ids, note } = this.#groups.resolve(planned, end);

@@ -26,9 +26,11 @@ export class GroupResolver {
   }
 
   /**
-   * Resolves one end of a connection to components, with a note for the user. A component or an empty group resolves to
-   * itself. A target group resolves to its first member that no other member calls, and a source group to its last
-   * member that calls no other member. Other such members of the same type are included.
+   * Returns the components that one end of a connection attaches to, with a note for the user.
+   * - A component or an empty group: itself.
+   * - A target group: its first member that no other member calls.
+   * - A source group: its last member that calls no other member.
+   * Other members that qualify and have the same type are also included.
    */
   resolve(link: Link, end: keyof Link): { readonly ids: readonly string[]; readonly note: string | null } {
     const id = link[end];

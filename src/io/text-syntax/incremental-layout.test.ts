@@ -56,7 +56,7 @@ const canvases = {
     room: { viewport: { width: 863, height: 1183 } },
     free: { width: 780, height: 930 },
     leastZoom: 0.8,
-    // With three columns, some connection must route around a node.
+    // This canvas fits three columns, so some connection must detour around a node.
     mostDetour: 200,
   },
 } as const;

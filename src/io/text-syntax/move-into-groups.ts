@@ -6,9 +6,9 @@ import { descendantsOf } from "#src/core/design/queries.ts";
 import type { Draft } from "./draft.ts";
 
 /**
- * Moves existing components into the groups whose braces name them. A new group is drawn around them in place if
- * nothing else is in that area. Otherwise, they're repositioned like new components. Returns the IDs that still need a
- * position.
+ * Moves existing components into a group if the text lists them in that group's braces. A new group is drawn around
+ * their current positions if nothing else is in that area. Otherwise, they're repositioned like new components. Returns
+ * the IDs that still need a position.
  */
 export function moveIntoGroups(draft: Draft, added: ReadonlySet<string>): ReadonlySet<string> {
   const { before, nodes } = draft;

@@ -9,8 +9,8 @@ const kindsByTitle: ReadonlyMap<string, string> = new Map(
 );
 
 /**
- * A name that ends in one of these nouns determines its type. A topic such as "metrics" or "events" only suggests a
- * type.
+ * A name that ends in one of these nouns, such as "service", has a definite type. A word such as "metrics" or "events"
+ * only suggests one.
  */
 const typeNoun =
   /(?:^| )(?:(?:micro)?service|svc|api|server|backend|worker|consumer|job|gateway|balancer|lb|proxy|cdn|queue|topic|replica)s?$/;

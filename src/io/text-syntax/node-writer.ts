@@ -14,12 +14,12 @@ import { quoteText } from "./quoted.ts";
 import { parseCallOptions } from "./read-label.ts";
 import { writeJourneys, writeSettings } from "./write-amounts.ts";
 
-/** A component's first mention, with and without its type in parentheses. */
+/** The text that introduces a component, with (`typed`) and without (`untyped`) its type in parentheses. */
 interface Mention {
   readonly typed: string;
   /** Null if omitting the type would change the type or lose a preset. */
   readonly untyped: string | null;
-  /** The node that `untyped` parses to, before inference. */
+  /** The node that parsing `untyped` produces, before its type is inferred from its connections. */
   readonly read: DesignNode;
 }
 
@@ -39,7 +39,7 @@ export class NodeWriter {
       let own = name;
       for (let number = 2; taken.has(normalizeForSearch(own)); number += 1) own = `${name} ${number}`;
       taken.add(normalizeForSearch(own));
-      // Without quotes, "API" could match "API (Go)".
+      // Quote a name such as "API" if it could otherwise match "API (Go)".
       const plain = baseNames.has(normalizeForSearch(own)) ? quoteText(own) : writeName(own);
       this.#names.set(node.id, plain);
       mentions.push(
@@ -63,7 +63,8 @@ export class NodeWriter {
   }
 
   /**
-   * Returns the text for a component's first mention, with its amounts, and with its type if the name doesn't imply it.
+   * Returns the text that introduces a component: its name, its numeric settings, and its type unless the name implies
+   * it.
    */
   first(id: string): string {
     return this.#first.get(id) ?? this.repeatMention(id);
@@ -72,9 +73,9 @@ export class NodeWriter {
 
 function writeName(name: string): string {
   const component = parseSingleNode(name);
-  // The whole name must survive parsing, because a shorter name could match another component.
+  // Quote the name unless it parses back unchanged, because a shortened name could match another component.
   const isPlain = component !== null && component.name === name && resolveNewNode(component).name === name;
-  // A name that parses as call options would continue the previous label after a comma.
+  // Also quote a name that looks like a call option. After a comma, it would parse as part of the previous label.
   return isPlain && parseCallOptions(name) === null ? name : quoteText(name);
 }
 
@@ -106,7 +107,8 @@ function writeMention(node: DesignNode, name: string, plain: string, journeys: r
     if (named === kind || isGuessable)
       return { typed, untyped: textOf(plain), read: { ...read, kind: named, guessed: { kind: "name" } } };
   }
-  // Inference doesn't change the type of a group or of a quoted name.
+  // Type inference never changes a group or a quoted name, so omit the type if the text already parses to the right
+  // one.
   const fixed = [textOf(plain), textOf(inQuotes)].find(
     (text) => product === null && (isGroup || text.startsWith(inQuotes)) && kindOf(text) === kind,
   );
@@ -114,8 +116,8 @@ function writeMention(node: DesignNode, name: string, plain: string, journeys: r
 }
 
 /**
- * Finds the product whose preset the user chose. Returns null if the name already implies the preset or the amounts
- * express all of it.
+ * Finds the product preset that the user chose. Returns null if it needn't be written, because the name implies it or
+ * the written values cover all its settings.
  */
 function findProduct(
   name: string,
@@ -141,7 +143,10 @@ function findProduct(
   return best === undefined || sameJson(best.preset, presetForName(name, kind)) ? null : best;
 }
 
-/** Returns the IDs of the components whose type inference can recover from their names and connections. */
+/**
+ * Returns the IDs of the components whose type can be omitted, because it can be inferred from their names and
+ * connections.
+ */
 function findInferable(design: Design, mentions: readonly Mention[]): ReadonlySet<string> {
   const nodes = new Map(mentions.map(({ read }) => [read.id, read]));
   const inferable = new Set(mentions.flatMap(({ untyped, read }) => (untyped === null ? [] : [read.id])));

@@ -10,7 +10,7 @@ export type ParsedNodeFields = Omit<ParsedNode, "parentIndex" | "isGroup">;
 
 interface NodeParseResult {
   readonly component: ParsedNodeFields;
-  /** The same amounts are also merged into `component`. */
+  /** The numeric values after the name, such as "x4". They're also merged into `component`. */
   readonly amounts: Amounts;
   readonly warnings: readonly ParseWarning[];
 }
@@ -18,7 +18,10 @@ interface NodeParseResult {
 interface ParseContext {
   readonly isInList: boolean;
   readonly isSentence: boolean;
-  /** In "postgres with 8 shards, 2 replicas", the text after the comma isn't a component. */
+  /**
+   * True if the text after a comma can be more values instead of a new component, as in "postgres with 8 shards, 2
+   * replicas".
+   */
   readonly continuesAmounts: boolean;
 }
 
@@ -111,8 +114,8 @@ export function takeNode(cursor: Cursor, context: ParseContext | null): NodePars
 }
 
 /**
- * Parses the text in parentheses. Returns null if anything but amounts follows, because the parentheses are then part
- * of the name.
+ * Parses the text in parentheses. Returns null if anything but numeric values follows, because the parentheses are then
+ * part of the name.
  */
 function parseParentheses(text: string, pair: TextRange, endOfName: number) {
   const inside = decodeLineBreaks(text.slice(pair.from + 1, Math.min(pair.to, endOfName)));
@@ -124,7 +127,10 @@ function parseParentheses(text: string, pair: TextRange, endOfName: number) {
   return { open: pair.from, amounts, ...(rest === 0 ? {} : { kind }) };
 }
 
-/** Parses a name field such as "api x4" or "bookings (postgres)". The name is empty if the field has only amounts. */
+/**
+ * Parses a name field such as "api x4" or "bookings (postgres)". The name is empty if the field has only values, such
+ * as "x4".
+ */
 export function parseNameField(text: string): NodeParseResult | null {
   return takeNode(new Cursor(text), null);
 }

@@ -19,7 +19,7 @@ import { conjunction, matchVerb } from "./verbs.ts";
 
 const bracket = /[ \t]{0,16}(?:[-*•] )?([[\]])/y;
 
-/** A scope: the inside of a pair of braces, or the whole text. */
+/** The parser's state inside one pair of braces, or at the top level. */
 interface Scope {
   readonly groupIndex: number | undefined;
   readonly chain: Chain;
@@ -134,7 +134,8 @@ class TextSyntaxParser {
       !component.isQuoted &&
       component.typeText === undefined &&
       Object.keys(amounts).length > 0;
-    // A bare rate, count, or latency creates an unnamed component. Other amounts apply to the previous component.
+    // A rate, instance count, or latency on its own creates an unnamed component. Other values without a name apply to
+    // the previous component.
     if (
       isNameless &&
       ((follows && previous !== undefined) ||
@@ -148,7 +149,7 @@ class TextSyntaxParser {
     this.#add(component);
   }
 
-  /** Adds amounts to the last component, or to each component of the list that just closed. */
+  /** Applies numeric values to the last component, or to each component of the list that just closed. */
   #addAmounts(amounts: Amounts, at: TextRange): void {
     if (this.#nodes.length === 0) this.#warnings.push({ at, text: "Write this value after a component name." });
     for (const component of this.#nodes.splice(-Math.max(1, this.#closedListSize)))

@@ -18,13 +18,13 @@ export interface ParseWarning {
 export interface ParsedRate {
   readonly operation: "read" | "write";
   readonly perSecond: number;
-  /** True if the text doesn't specify reads or writes. */
+  /** True if this is a total rate, because the text doesn't specify reads or writes. */
   readonly isTotal?: true;
 }
 
 /**
- * The numbers after a name, which the planner maps to settings of the component's type. Percentages are stored as
- * fractions.
+ * The numbers after a name, such as "x4" or "8 shards". They later become the component's settings. Percentages are
+ * stored as fractions.
  */
 export interface Amounts {
   readonly instances?: number;
@@ -49,16 +49,16 @@ export interface Amounts {
 /** The call options set on a connection, such as "on write" or "timeout 2s". */
 export interface CallOptions {
   readonly settings: Settings;
-  /** Becomes `weight` or `calls` after all connections are known. */
+  /** The connection's percentage. It's stored as a routing `weight` or as `calls` once all connections are known. */
   readonly fraction?: number;
   readonly isNoReply?: true;
   readonly text: string;
 }
 
-/** A component as it appears in the text. The planner decides whether it's new or existing. */
+/** A component as it appears in the text. Whether it's new or already exists is decided after parsing. */
 export interface ParsedNode extends Amounts {
   readonly at: TextRange;
-  /** The name without quotes and amounts. Empty if the text has only amounts or braces. */
+  /** The name without quotes and numeric values. Empty if the text has only values or braces. */
   readonly name: string;
   /** A quoted name is used verbatim and doesn't imply a type. */
   readonly isQuoted: boolean;
@@ -67,7 +67,8 @@ export interface ParsedNode extends Amounts {
   /** True if the component is distinct from all others in the text, even those with the same name. */
   readonly isDistinct?: boolean;
   /**
-   * True if the text calls this component. With an instance count, a client word such as "app" then means a service.
+   * True if an arrow points at this component. If it also has an instance count, a name such as "app" means a service,
+   * not a client.
    */
   readonly isServing?: boolean;
   /** The type to use if nothing else implies one. */
@@ -95,8 +96,13 @@ export interface ParsedEndpoint {
 }
 
 /**
- * `sends` is async, `copies` is replication, `shows` is display-only, and `both` is a call with a server push. `reads`
- * is reversed if its target is a broker. `dashed` is async, unless the connection is a reply or replication.
+ * The meaning of an arrow:
+ * - `sends`: an async call.
+ * - `copies`: replication.
+ * - `shows`: display-only.
+ * - `both`: a call with a server push.
+ * - `reads`: a read, drawn in reverse if the target is a message broker.
+ * - `dashed`: async, unless the connection is a reply or replication.
  */
 export type ArrowMeaning = "calls" | "sends" | "copies" | "shows" | "both" | "reads" | "dashed";
 
@@ -104,7 +110,7 @@ export type ArrowMeaning = "calls" | "sends" | "copies" | "shows" | "both" | "re
 export interface ParsedArrow {
   readonly at: TextRange;
   readonly meaning: ArrowMeaning;
-  /** The label that a verb implies. An endpoint's label overrides it. */
+  /** The label that a verb such as "reads from" implies. An endpoint's own label overrides it. */
   readonly label?: string;
   /** Null if the text starts with the arrow, which then connects from the selection. */
   readonly from: readonly ParsedEndpoint[] | null;

@@ -36,7 +36,7 @@ export function planConnections(
     if (from === null || to === null)
       warn({ at: arrow.at, text: "Select a component first, or write its name before the arrow." });
     for (const start of from ?? []) {
-      // The draft's edge limit doesn't bound this list, because repeated arrows add no edges.
+      // Cap this list separately, because repeated arrows add no edges and so never reach the design's edge limit.
       if (plannedEdges.length >= 10 * limits.edges) break;
       for (const end of to ?? [])
         plannedEdges.push({ ...toPlannedEdge(arrow, start, end, draft), callee: end.nodeIndex });

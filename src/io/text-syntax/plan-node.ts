@@ -123,7 +123,7 @@ function newNode(
   };
 }
 
-/** Inference can revise a type that only the name suggests. */
+/** Returns true if the type is only a guess, such as from the name, so that later inference may change it. */
 function isTypeGuessed(
   { isQuoted, fallbackKind }: ParsedNode,
   { isExplicit, kind }: ResolvedName,
@@ -165,7 +165,8 @@ function withKind(
   if (kind === null) return node;
   const confirmed = resolved.isExplicit ? confirmGuesses(node, ["kind"]) : node;
   if (kind === node.kind) return confirmed;
-  // If a type was inferred from graph position, a rate or count doesn't override it, because inference already uses both.
+  // A rate or instance count doesn't override a type inferred from the node's connections, because that inference
+  // already uses both.
   const isStateful = kind !== "client" && kind !== "service";
   const canChangeKind =
     node.kind === undecided ||

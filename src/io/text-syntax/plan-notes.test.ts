@@ -26,7 +26,7 @@ test("a note on an existing component uses free space and moves no components", 
   const before = applyTextSyntax("web -> api\npg").design;
   const { design } = applyTextSyntax("web # 900 a second", { design: before });
   expect([...design.nodes]).toEqual([...before.nodes]);
-  // Another component occupies the space below.
+  // The note goes above the component, because another component is below it.
   const [note] = design.annotations.values();
   expect(note).toMatchObject({ pinnedTo: "web", position: { x: 0 } });
   expect(note?.position?.y).toBeLessThan(0);

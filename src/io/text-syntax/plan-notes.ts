@@ -78,7 +78,7 @@ export class NotePlanner {
   /** Places the remaining notes. Call it after all components have positions. */
   placeOthers(): void {
     if (this.#later.length > 0) this.#placeLater();
-    // Restores the order of the text, regardless of when each note was placed.
+    // Reinsert the notes, so that they're stored in the text's order and not in the order of placement.
     const { annotations } = this.#draft;
     for (const { annotation } of this.#all) {
       const placed = annotations.get(annotation.id) ?? annotation;

@@ -6,7 +6,10 @@ import { limits } from "#src/core/design/limits.ts";
 import type { Draft } from "./draft.ts";
 import type { ParsedNode, ParsedRate, ParseWarning } from "./parsed-text.ts";
 
-/** Assigns rates, in order, to the journeys that start at this component and have the same operation. */
+/**
+ * Assigns the typed rates, in order, to the journeys that start at this component, matching read rates to reads and
+ * write rates to writes.
+ */
 export function planRates(
   node: DesignNode,
   component: ParsedNode,

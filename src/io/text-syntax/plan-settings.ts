@@ -8,14 +8,14 @@ function firstSetting(kind: string, ...keys: readonly string[]): string | undefi
   return keys.find((key) => known.includes(key));
 }
 
-/** Returns the key of the setting that counts all replicas of an item, including the primary. */
+/** Returns the key of this component type's replication factor setting, which counts the primary too. */
 export function replicationFactorKey(kind: string): string | undefined {
   return firstSetting(kind, "replicas", "replicationFactor", "messageCopies", "copies");
 }
 
 /**
- * Interprets an unlabeled percentage by component type. `fraction` is the fraction of the caller's requests that reach
- * the component.
+ * Decides what an unlabeled percentage means for this component type, such as a cache's hit ratio. In the result,
+ * `fraction` is the portion of the caller's requests that reach the component.
  */
 export function resolvePercentage(amounts: Amounts, kind: string): Amounts & { readonly fraction?: number } {
   const role = catalog.get(kind)?.role;
@@ -27,7 +27,7 @@ export function resolvePercentage(amounts: Amounts, kind: string): Amounts & { r
       return { fraction: percentage, ...resolved };
     availability ??= percentage;
   }
-  // A vendor's availability is its SLA, not the user's SLO.
+  // For a third-party service, a typed availability is the vendor's SLA, not the user's SLO.
   if (role === "external") [availability, sla] = [undefined, sla ?? availability];
   const { availability: _availability, ...others } = resolved;
   return { ...others, ...(availability !== undefined && { availability }), ...(sla !== undefined && { sla }) };
@@ -57,7 +57,7 @@ function assignmentsOf(amounts: Amounts, { kind, settings = {} }: DesignNode): r
       assignments.push(["replicasPerShard", count, "replicas"]);
       if (purpose !== "failover" && count > 0) assignments.push(["readFrom", "replicas", "replicas"]);
     } else if (factorKey !== undefined || kind === "search-index") {
-      // Caches and search indexes count replicas in addition to the primary.
+      // For caches and search indexes, "2 replicas" excludes the primary, so add one.
       replicaCount = purpose !== null || role === "cache" || factorKey === undefined ? count + 1 : count;
       if (factorKey !== undefined) assignments.push([factorKey, replicaCount, "replicas"]);
     } else if (isStateful || purpose !== null) assignments.push([has("standbys"), count, "replicas"]);
@@ -78,7 +78,10 @@ function assignmentsOf(amounts: Amounts, { kind, settings = {} }: DesignNode): r
   ];
 }
 
-/** Applies a component's typed values, and then the preset of a product in parentheses, as user-set values. */
+/**
+ * Applies the values typed after a component's name, and then fills the rest from its product preset, as in
+ * "(dynamodb)". All count as set by the user.
+ */
 export function withAmounts(
   node: DesignNode,
   component: ParsedNode,
@@ -101,7 +104,7 @@ export function withAmounts(
     else warn({ at: component.at, text: `${error.message} Expected ${error.expected}.` });
   }
   const absent = Object.entries(preset ?? {}).filter(([key]) => !Object.hasOwn({ ...userValues, ...added }, key));
-  // A typed count can invalidate a preset value, such as three replicas on one instance.
+  // Skip preset values that conflict with typed values, such as three replicas on one instance.
   const isPresetValid = absent.length > 0 && validate(Object.fromEntries(absent)) === undefined;
   for (const [key, value] of absent) if (isPresetValid || validate({ [key]: value }) === undefined) added[key] = value;
 

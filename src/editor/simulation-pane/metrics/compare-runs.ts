@@ -13,7 +13,7 @@ export interface RunDifference {
   readonly unit: MetricUnit;
   readonly before: Measured;
   readonly now: Measured;
-  /** Current minus previous. Null if either value is missing. */
+  /** The current run's value minus the previous run's. Null if either is missing. */
   readonly difference: number | null;
   /** Whether the confidence intervals overlap. It's `unknown` if either run has no interval. */
   readonly verdict: "apart" | "overlap" | "unknown";

@@ -26,7 +26,10 @@ export function displayScaleOf(unit: MetricUnit, value: number): Scale {
   }
 }
 
-/** Returns the decimals needed for two significant digits of a half-width that starts with 1, or else for one digit. */
+/**
+ * Returns how many decimals to show for a ± margin: enough for two significant digits if it starts with 1, or else for
+ * one.
+ */
 function decimalsFor(halfWidth: number): number {
   const exponent = Math.floor(Math.log10(halfWidth));
   const digits = halfWidth / 10 ** exponent < 1.95 ? 2 : 1;
@@ -46,8 +49,8 @@ function withUnit(text: string, unit: string): string {
 }
 
 /**
- * Formats a value to the precision of its interval, such as "40.9 ± 0.6 ms". Uses three significant digits if there's
- * no interval.
+ * Formats a value to the precision of its confidence interval, such as "40.9 ± 0.6 ms". Without an interval, uses three
+ * significant digits.
  */
 export function formatMeasurement({ value, halfWidth95 }: Measured, unit: MetricUnit, scale?: Scale): string {
   if (value === null) return NO_VALUE;
@@ -59,8 +62,8 @@ export function formatMeasurement({ value, halfWidth95 }: Measured, unit: Metric
 }
 
 /**
- * Formats an analytic value with a measurement's unit and decimals, but uses decimals for at most three significant
- * digits.
+ * Formats the analytic model's value with the simulated value's unit and decimals. Decimals stop at the third
+ * significant digit.
  */
 export function formatAnalyticValue(
   analyticValue: number | null,
@@ -76,7 +79,7 @@ export function formatAnalyticValue(
   return withUnit(fixed(scaled, Math.min(decimalsForThreeDigits, decimalsFor(halfWidth95 * factor))), displayUnit);
 }
 
-/** Formats the analytic value's deviation from the measurement, such as "+2.1%". */
+/** Formats how far the analytic model's value is from the simulated value, such as "+2.1%". */
 export function formatDeviation(deviation: number | null): string {
   if (deviation === null) return "";
   const percent = deviation * 100;

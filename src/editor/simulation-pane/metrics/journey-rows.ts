@@ -13,7 +13,7 @@ export interface JourneyRow extends JourneyCompletion {
   readonly latency: string | null;
 }
 
-/** Uses the final report, or the last few seconds of data until the report is ready. */
+/** Builds the rows from the run's final report or, until that's ready, from the last few seconds of data. */
 export function journeyRows({ report, points }: SimulationRun): readonly JourneyRow[] {
   const { journeys } = report === null ? recentCompletion(points) : reportCompletion(report);
   return journeys.map((completion, index) => {

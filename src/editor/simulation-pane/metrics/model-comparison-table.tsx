@@ -57,7 +57,7 @@ interface ModelComparisonTableProps {
 /** Compares each analytic metric with its simulated value and confidence interval. */
 export function ModelComparisonTable({ design, run, comparison, journey }: ModelComparisonTableProps) {
   const [setup, updateSetup] = useSimulationSetup();
-  // Explanations use the current design and load, so link to them only if the run matches both.
+  // A metric's explanation is computed from the current design and load, so link to it only if the run used both.
   const isExplained = useSession(
     ({ modelRevision, load }) => run.revision === modelRevision && run.config.options.load === load,
   );

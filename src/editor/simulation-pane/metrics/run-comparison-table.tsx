@@ -23,7 +23,6 @@ const verdictTooltips = {
 } as const;
 const verdictLabels = { apart: "differs", overlap: "no clear difference", unknown: "unknown" } as const;
 
-/** Compares the current run with an earlier one. */
 export function RunComparisonTable({ design, run }: RunComparisonTableProps) {
   const session = useSessionCommands();
   const earlier = useSession((state) => state.simulation.earlier);
@@ -104,7 +103,7 @@ function formatDifference({ difference, unit, now }: RunDifference): string {
   if (difference === null) return "";
   const text =
     unit === "ratio"
-      ? // Use percentage points, because a percentage would read as a relative change.
+      ? // Show a difference between ratios in percentage points, because "%" would read as a relative change.
         `${formatNumber(difference * 100)} points`
       : formatMeasurement(
           { value: difference, halfWidth95: null },

@@ -4,7 +4,7 @@ import { edgeName } from "#src/core/what-if/format-effect.ts";
 
 type EffectType = ScenarioEffect["type"];
 
-/** An effect as the UI offers it. Several choices can map to one stored effect type. */
+/** A failure or load change that the UI offers for a scenario. Several choices can map to one stored effect type. */
 export type EffectChoice =
   | "part-down"
   | "instances-down"
@@ -36,7 +36,7 @@ interface ChoiceDetails {
   /** The type of target. Null if the effect applies to all traffic. */
   readonly targetType: "part" | "served-part" | "scaling-part" | "container" | "edge" | "cache" | null;
   readonly amount: EffectAmountField | null;
-  /** False for a cache flush, which is instantaneous because the cache refills automatically. */
+  /** Whether the effect has a duration. A cache flush has none, because the cache refills automatically. */
   readonly hasEnd: boolean;
 }
 
@@ -121,7 +121,7 @@ export interface EffectTarget {
   readonly name: string;
 }
 
-/** Returns the valid targets for a choice, in design order. */
+/** Returns the items that this type of effect can apply to, in the design's order. */
 export function findEffectTargets(design: Design, kindOf: KindOf, choice: EffectChoice): readonly EffectTarget[] {
   const { targetType } = effectChoices[choice];
   if (targetType === null) return [];
@@ -145,7 +145,7 @@ export function findEffectTargets(design: Design, kindOf: KindOf, choice: Effect
 }
 
 /**
- * Switches an effect to another choice with the default amount. Keeps the timing, and the target if it's still valid.
+ * Changes an effect's type and resets its amount to the default. Keeps the timing, and the target if it's still valid.
  */
 export function withChoice(
   design: Design,

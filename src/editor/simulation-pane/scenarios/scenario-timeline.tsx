@@ -24,7 +24,7 @@ interface Drag {
   readonly handle: "whole" | "end";
   readonly fromX: number;
   readonly effect: ScenarioEffect;
-  /** The effect at the current pointer position. Null until the pointer moves. */
+  /** The dragged effect with its new timing. Null until the pointer moves. */
   result: ScenarioEffect | null;
 }
 

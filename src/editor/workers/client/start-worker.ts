@@ -1,7 +1,9 @@
 import { loadFailureEvent } from "#src/core/util/load-error.ts";
 import { trustedWorkerUrl } from "./trusted-worker-url.ts";
 
-/** Engines restart a failed worker after each edit, so each URL is reported only once. */
+/**
+ * Worker scripts that failed to load. Each is reported only once, although its worker is restarted after every edit.
+ */
 const reportedUrls = new Set<string>();
 
 /** Starts one of the application's workers, and reports it if its script fails to load. */

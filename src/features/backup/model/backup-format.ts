@@ -12,7 +12,10 @@ export const versionPath = (id: string, revision: number): string => `versions/$
 
 export const interviewPath = (id: string): string => `interviews/${id}.${recordingExtension}`;
 
-/** Returns the path of an image that an earlier version references. The current design embeds its images. */
+/**
+ * Returns the path in the backup of an image that an earlier design version uses. The current version embeds its images
+ * instead.
+ */
 export const imagePath = (id: string, name: string, type: DesignImage["type"]): string =>
   `pictures/${id}/${name.slice(name.indexOf(":") + 1)}.${type === "image/png" ? "png" : "jpg"}`;
 

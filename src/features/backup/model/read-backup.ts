@@ -28,7 +28,7 @@ export interface BackupEntry {
   read(): Result<ReadableDesign, readonly Problem[]>;
 }
 
-/** A UTF-16 code unit takes at most 3 bytes in UTF-8. */
+/** The text length limit, in bytes. A UTF-16 code unit takes at most 3 bytes in UTF-8. */
 const maxFileBytes = 3 * limits.textLength;
 
 /** Detects a ZIP file or a recovery page export from its first bytes. */

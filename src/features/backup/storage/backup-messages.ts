@@ -21,7 +21,7 @@ export interface WrittenBackup {
  */
 export type BackupReaderRequest = { readonly type: "open"; readonly file: Blob } | { readonly type: "next" };
 
-/** `Recording` is a type parameter because the interview depends on this feature. */
+/** `Recording` is a type parameter to avoid a circular import: the interview feature imports the backup feature. */
 export type BackupReaderMessage<Recording> =
   | { readonly type: "opened"; readonly count: number }
   | { readonly type: "refused"; readonly problems: readonly Problem[] }

@@ -20,7 +20,7 @@ const hostedRoomSchema = v.object({
   ),
 });
 
-/** `name` is null until the invitation is accepted. */
+/** `name` is null until the guest accepts the invitation. */
 const guestRoomSchema = v.object({
   ticket: v.object({ room: text, key: text }),
   from: text,
@@ -29,7 +29,6 @@ const guestRoomSchema = v.object({
   unsettled: v.object({ settled: number, proposals: v.array(proposalSchema) }),
 });
 
-/** The host's stored room. */
 export type HostedRoom = v.InferOutput<typeof hostedRoomSchema>;
 
 /** A guest's room, stored for the lifetime of the tab. */

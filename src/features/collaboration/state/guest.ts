@@ -119,7 +119,8 @@ export function startGuest(options: GuestOptions): Guest {
 
   function updateRoster(people: readonly Participant[], me = getState().me): void {
     const [ownEntry, state] = [people.find(({ number }) => number === me), transport.state()];
-    // If the member ID differs, a duplicate of this tab has replaced this guest.
+    // If the host lists another member ID for this guest, a duplicate of this tab has taken over, so this tab becomes
+    // read-only.
     const right = state.is === "in" && ownEntry?.member === state.me ? ownEntry.right : "look";
     setState({ people, me, access: right, hostName: people.find(({ number }) => number === 0)?.name ?? "" });
   }
@@ -132,7 +133,7 @@ export function startGuest(options: GuestOptions): Guest {
     }
     const from = parsed?.value ?? confirmed?.design;
     if (from === undefined) return;
-    // The message can be a response to an earlier hello, so skip changes that are already applied.
+    // This message can be a late reply to an earlier "hello", so skip changes that are already applied.
     const missed = state.missed.filter(({ revision }) => revision > (confirmed?.revision ?? 0));
     const design = missed.reduce((current, { change }) => applyChange(current, change), from);
     confirmed = { hostId, epoch: state.epoch, revision: state.revision, design };
@@ -177,7 +178,8 @@ export function startGuest(options: GuestOptions): Guest {
       else if (message.type === "changed" && message.epoch === confirmed.epoch) applyEntry(message.entry);
       else if (message.type === "refused") {
         notifyRejection(message.refusal);
-        // If the guest is out of sync, earlier accepted proposals might not have arrived yet.
+        // While out of sync, keep the pending changes, because the host might have accepted earlier ones that haven't
+        // arrived yet.
         if (!getState().isInSync) return;
         acknowledge(message.refusal.number);
         showPendingChanges();

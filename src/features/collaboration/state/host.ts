@@ -18,7 +18,7 @@ import { otherMembersOf, syncChannel, type Transport } from "./transport.ts";
 /** The host's record of a guest. The record remains after the guest disconnects. */
 export interface GuestRecord extends Participant {
   readonly token: string;
-  /** The number of the guest's last acknowledged proposal. */
+  /** The number of the guest's last change that the host accepted or rejected. */
   readonly settled: number;
   readonly refusal: ProposalRejection | null;
 }
@@ -42,7 +42,7 @@ export interface HostOptions {
   readonly transport: Transport;
   readonly kinds: KindDirectory;
   readonly name: string;
-  /** Must be unique for each host instance. */
+  /** Identifies this host's sequence of revision numbers. Must be unique for each host instance. */
   readonly epoch: string;
   readonly defaultAccess: AccessLevel;
   /** Guest records that `persist` saved before a reload. */
@@ -121,7 +121,7 @@ export function startHost(options: HostOptions): Host {
   }
 
   function handleProposal({ number, change, isUndo }: Proposal, from: GuestRecord): void {
-    // Ignore duplicate and out-of-order proposals. The guest resends its pending proposals in order when it reconnects.
+    // Ignore duplicate and out-of-order changes. The guest resends its pending changes in order when it reconnects.
     if (number !== from.settled + 1) return;
     const before = design();
     const { design: next, says: rejectionMessage } =

@@ -25,8 +25,8 @@ interface Named {
 }
 
 /**
- * Merges a change into a design. The host uses the result as authoritative, and guests use it optimistically. An undo
- * preserves later edits by other users.
+ * Merges a change into a design. The host's result is authoritative, and a guest shows its own result until the host
+ * responds. Undoing a change preserves later edits by other users.
  */
 export function mergeChange(design: Design, change: Change, isUndo: boolean, kinds: KindDirectory): MergeResult {
   const conflicts = new Set<string>();

@@ -75,7 +75,7 @@ export function startPresence(session: Session, transport: Transport, roster: Ro
     refreshOthers();
     send();
     const { others, canPoint } = store.getState();
-    // The laser pointer button is now hidden, so the user couldn't turn the tool off.
+    // Switch off the laser pointer when its button is hidden, because the user no longer can.
     if ((others.length === 0 || !canPoint) && session.store.getState().tool === "laser") session.setTool("select");
   }
 

@@ -8,7 +8,7 @@ import type { Transport } from "#src/features/collaboration/state/transport.ts";
 export interface Collaboration {
   readonly transport: Transport;
   readonly presence: Presence;
-  /** Available only to the host. */
+  /** Changes a guest's access level. Only the host has this function. */
   readonly setAccess?: (guest: number, access: AccessLevel) => void;
   /** Present if a room is open for this design. */
   readonly invitation?: {

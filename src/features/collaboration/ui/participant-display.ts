@@ -11,7 +11,10 @@ export function participantName({ name, number }: Pick<Participant, "name" | "nu
   return name.trim() || (number === 0 ? "Host" : `Guest ${number}`);
 }
 
-/** Light and dark theme pairs. They differ from the utilization colors, and panel-colored text is legible on each. */
+/**
+ * Participant colors, as [light theme, dark theme]. They differ from the utilization colors, and text in the panel
+ * color is legible on each.
+ */
 const colors = [
   ["#6d28d9", "#b79cff"],
   ["#0f766e", "#4fd1c0"],
@@ -21,7 +24,7 @@ const colors = [
   ["#155e75", "#7fd4ee"],
 ] as const;
 
-/** Sets `--person`. Always show the participant's name with the color. */
+/** Sets the CSS variable `--person` to the participant's color. Always show the name along with the color. */
 export function participantStyle(number: number): CSSProperties {
   const [light, dark] = colors[number % colors.length] ?? colors[0];
   return { "--person": `var(--in-light, ${light}) var(--in-dark, ${dark})` } as CSSProperties;

@@ -8,7 +8,6 @@ const ParticipantsBar = lazyComponent(
   () => <FailedOverlay />,
 );
 
-/** Lazy-loads the participants bar when a shared session starts. */
 export function ParticipantsBarHost() {
   const collaboration = useUi(collaborationSlice);
   return <Suspense>{collaboration !== null && <ParticipantsBar collaboration={collaboration} />}</Suspense>;

@@ -8,7 +8,6 @@ const PresenceLayer = lazyComponent(
   () => <FailedOverlay />,
 );
 
-/** Lazy-loads the presence layer when a shared session starts. */
 export function PresenceLayerHost({ frame }: { readonly frame: HTMLElement | null }) {
   const collaboration = useUi(collaborationSlice);
   if (collaboration === null || frame === null) return null;

@@ -8,7 +8,7 @@ export interface Chapter {
   readonly pages: readonly GuidePage[];
 }
 
-/** Covers one design topic and must fit on one screen. */
+/** A guide page. It covers one design topic and must fit on one screen. */
 export interface GuidePage {
   readonly id: string;
   readonly title: string;
@@ -18,7 +18,9 @@ export interface GuidePage {
   readonly lead: string;
   /** Comma-separated search keywords. */
   readonly keywords: string;
-  /** Component types whose nodes are listed with their metrics. Users can add the first type from the page. */
+  /**
+   * The page lists the open design's components of these types, with metrics, and offers to add one of the first type.
+   */
   readonly kinds?: readonly string[];
   /** Other component types whose reference pages link to this page. */
   readonly relatedKinds?: readonly string[];
@@ -54,7 +56,10 @@ export type Block = ReturnType<
   typeof sides | typeof steps | typeof table | typeof note | typeof links | typeof workedExample | typeof choice
 >;
 
-/** Returns a block's statements with their sources. Selections return none because they cite sources inline. */
+/**
+ * Returns a block's statements with their sources. A questionnaire block returns none, because it cites its sources
+ * inline.
+ */
 export function claimsOf(block: Block): readonly Claim[] {
   switch (block.type) {
     case "sides":

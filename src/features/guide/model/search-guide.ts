@@ -56,7 +56,10 @@ function weightOf({ title, words, text }: Entry, stem: string): number {
   return 6 * matchStrength(words) + 4 * matchStrength(title) || matchStrength(text);
 }
 
-/** Corrects an unmatched stem to a keyword that's one edit away or whose "ing" suffix is partly typed. */
+/**
+ * Corrects a search term that matches nothing to a keyword that's one edit away, or to one whose "ing" suffix is partly
+ * typed.
+ */
 function correctTypo(stem: string): string {
   if (stem.length < 4 || entries.some((entry) => weightOf(entry, stem) > 0)) return stem;
   const isNear = (word: string) =>
@@ -71,7 +74,8 @@ export interface GuideHit {
 }
 
 /**
- * Returns matching pages, best first. Partial matches need the top score, or half of it if no page matches every term.
+ * Returns matching pages, best first. A page that matches only some terms is included if it has the top score, or at
+ * least half of it if no page matches every term.
  */
 export function searchGuide(query: string): readonly GuideHit[] {
   const typedStems = stemsOf(query.slice(0, maxQueryLength));

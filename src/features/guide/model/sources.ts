@@ -3,7 +3,6 @@ import { ruleOfThumb } from "./selection/selection.ts";
 const citeAccessed = (work: string) => `${work}; accessed December 2026`;
 const citeFromMemory = (work: string) => `${work}; cited from memory`;
 
-/** The sources that the guide cites. */
 export const sources = {
   thumb: ruleOfThumb,
   arithmetic: "Arithmetic",

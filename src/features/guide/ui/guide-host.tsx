@@ -30,7 +30,10 @@ export function GuideHost({ children, inspector, onAdd }: GuideHostProps) {
   );
 }
 
-/** Registers the guide's command and port. Stays mounted when the right pane is collapsed. */
+/**
+ * Registers the command that opens the guide, and the API that links to its pages. Stays mounted when the right pane is
+ * collapsed.
+ */
 export function GuideActions() {
   const session = useSessionCommands();
   usePublish(

@@ -4,7 +4,7 @@ import type { GuideIndex, GuidePort } from "#src/editor/ui-store/guide-port.ts";
 import { defineSlice, uiStore } from "#src/editor/ui-store/ui-store.ts";
 
 export interface GuideView {
-  /** Null for the table of contents. */
+  /** The ID of the open page, or null for the table of contents. */
   readonly page: string | null;
 }
 

@@ -3,7 +3,6 @@ import { findGuidePage } from "#src/features/guide/model/contents.ts";
 import styles from "./guide.module.css";
 import { showGuide } from "./guide-view.ts";
 
-/** Links to a guide page, using the page's label as the link text. */
 export function PageLink({ to }: { readonly to: string }) {
   const session = useSessionCommands();
   const page = findGuidePage(to);

@@ -136,7 +136,8 @@ export function startAutomatedInterviewer(
       if (question === null) return;
       const questionId = question.asked.id;
       log.add({ type: "answered", asked: questionId, value });
-      // A human interviewer decides when to reveal an answer. For a prediction, the canvas shows the answer.
+      // Reveal the answer, unless a human interviewer asked and so decides when. Always reveal a prediction, because
+      // the canvas shows its outcome.
       if (question.by === candidate || isPrediction(question.asked)) log.add({ type: "revealed", asked: questionId });
       if (isPrediction(question.asked)) dismissQuestion();
     },

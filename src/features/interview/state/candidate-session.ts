@@ -21,8 +21,8 @@ export interface CandidateSession {
 }
 
 /**
- * Records the editor's changes and syncs the editor with the round: adds disclosed requirements and shows or hides
- * metrics.
+ * Records the editor's changes, and updates the editor as the interview progresses: adds disclosed requirements and
+ * shows or hides metrics.
  */
 export function startCandidateSession(session: Session, log: InterviewLog, engine: InterviewEngine): CandidateSession {
   const recorder = recordChanges(session, log);

@@ -14,7 +14,8 @@ export interface CanvasSync {
 }
 
 /**
- * Syncs the canvas with the round: which metrics are visible and which what-if effects an answer or curveball applies.
+ * Updates the canvas as the interview progresses: shows or hides metrics, and applies the what-if effects of an answer
+ * or curveball.
  */
 export function startCanvasSync(session: Session, log: InterviewLog): CanvasSync {
   const store = createStore<string | null>(() => null);
@@ -37,8 +38,8 @@ export function startCanvasSync(session: Session, log: InterviewLog): CanvasSync
   }
 
   /**
-   * Clearing the what-if scenario ends the answer or curveball, like the button on its card. Other what-if effects are
-   * added on top.
+   * If the user clears all what-if effects, ends the shown answer or curveball. If the user sets other effects, keeps
+   * the interview's effects too.
    */
   function preserveEffects(): void {
     const state = session.store.getState();
@@ -61,7 +62,7 @@ export function startCanvasSync(session: Session, log: InterviewLog): CanvasSync
     session.store.subscribe((now, before) => {
       if (now.design.nodes !== before.design.nodes) {
         sync();
-        // Undo might have restored a component that the curveball affects.
+        // Reapply the curveball's effects, because an undo might have restored a component that they target.
         const applicable = pruneWhatIfEffects(now.design, activeEffects);
         if (applicable.length > session.store.getState().whatIfEffects.length) session.setWhatIfEffects(applicable);
       } else if (now.whatIfEffects !== before.whatIfEffects) preserveEffects();

@@ -13,7 +13,8 @@ const coalesceMs = 1000;
 export const canWrite = ({ store }: Session): boolean => store.getState().saveState.state !== "read-only";
 
 /**
- * Logs each edit as a diff against the design that the log replays to, so the two can't diverge, even after a crash.
+ * Logs each edit as a diff against the design rebuilt from the log, so that the log and the editor can't diverge, even
+ * after a crash.
  */
 export function recordChanges(session: Session, log: InterviewLog) {
   const edits = () => eventsOf(log.store.getState().recording.events, "design");
@@ -24,7 +25,7 @@ export function recordChanges(session: Session, log: InterviewLog) {
 
   function record(design: Design, disclosure?: Disclosure): void {
     if (!canWrite(session) || log.store.getState().round.endedAtMs !== null) return;
-    // Another tab might have logged edits since the last call.
+    // First replay any edits that another tab has logged since the last call.
     const all = edits();
     replayed = { design: designAfter(replayed.design, all.slice(replayed.steps)), steps: all.length };
     const change = diffDesigns(replayed.design, design);

@@ -22,7 +22,7 @@ export interface InterviewLog {
   add(data: InterviewEventData): void;
   /** Applies and persists events from another machine. */
   receive(message: LogSyncMessage): void;
-  /** Updates the metadata that's known only after two machines connect. */
+  /** Updates the question and participant details, which a remote interview learns only after connecting. */
   amend(change: Partial<Pick<Recording, "question" | "people"> & Pick<StoredInterview, "me">>): void;
   /** Returns the exact elapsed interview time. */
   nowMs(): number;
@@ -30,7 +30,7 @@ export interface InterviewLog {
   whenSaved(): Promise<void>;
   /** Links the interview to a different design ID. */
   setDesignId(boardId: string): void;
-  /** Returns the interview if it couldn't be saved, or null if it was saved. */
+  /** Closes the log. Returns the interview if it couldn't be saved, or else null. */
   close(): Promise<StoredInterview | null>;
 }
 
@@ -127,7 +127,8 @@ export function openInterviewLog({
         round,
       } = getState();
       const last = events.at(-1);
-      // Order the event after another author's last event, even if the clock is paused.
+      // If another participant wrote the last event, add 1 ms, so that this event sorts after it even while the clock
+      // is paused.
       const atMs = Math.max(nowMs(), last === undefined ? 0 : last.atMs + Number(last.by !== by));
       const event = { atMs, by, seq: (events.findLast((earlier) => earlier.by === by)?.seq ?? 0) + 1, ...data };
       unsavedEvents.push(event);

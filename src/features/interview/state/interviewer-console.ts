@@ -18,7 +18,7 @@ import { showDesign } from "./review.ts";
 export interface ConsoleState {
   /** Questions and curveballs for the current design. Null while they're being computed. */
   readonly prompts: InterviewPrompts | null;
-  /** Covers only the current design. The review computes when each condition was first met. */
+  /** The evaluation of the current design only. When each condition was first met is computed later, in the review. */
   readonly analysis: RecordingAnalysis | null;
 }
 
@@ -43,7 +43,7 @@ export function startConsole(session: Session, log: InterviewLog, engine: Interv
   const { question } = state().recording;
   const spec = specOf(state().recording);
   const store = createStore<ConsoleState>(() => ({ prompts: null, analysis: null }));
-  /** The candidate gets no credit for conditions that the starting design already meets. */
+  /** Evaluate the starting design too, because the candidate gets no credit for conditions that it already meets. */
   const initialAnalysis = engine.call("study", { ...state().recording, events: [] });
 
   let designOverride: Design | null = null;

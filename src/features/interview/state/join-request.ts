@@ -20,11 +20,11 @@ export interface JoinRequest {
 interface JoinRequestOptions {
   readonly isColleague: boolean;
   readonly token: string;
-  /** Called with the recording in file format. */
+  /** Called with the interview's recording, as file text, once the host accepts the request. */
   readonly onWelcome: (file: string) => void;
 }
 
-/** The request stays active until the caller leaves the room. */
+/** Asks the host for permission to join. The request stays active until the caller leaves the room. */
 export function requestToJoin(
   room: EncryptedRoom,
   { isColleague: isInner, token, onWelcome }: JoinRequestOptions,

@@ -41,8 +41,8 @@ export function createLogSync(room: EncryptedRoom, log: InterviewLog) {
       channel.send({ type: "has", token, keys: visibleEvents(isInner).map(eventKey) }, { to, isInner });
     },
     /**
-     * Sends events only after they're saved, so a crash can't cause a sequence number that a peer has seen to be
-     * reused.
+     * Sends only saved events. Otherwise, after a crash, a new event could reuse a sequence number that a peer has
+     * already seen.
      */
     sendNews(peer: Peer, disclosed?: UpdateMessage["told"], sendIfEmpty = false): void {
       const events = visibleEvents(peer.isInner).filter((event) => !peer.eventKeys.has(eventKey(event)));

@@ -33,8 +33,8 @@ export interface OnCall {
 }
 
 /**
- * Runs the exercise at its nominal speed, or slower if the machine can't keep up. It starts paused until the user
- * acknowledges the page.
+ * Runs the exercise at its nominal speed, or slower if the machine can't keep up. It's paused until the user
+ * acknowledges the alert.
  */
 export function startOnCall(design: Design, seed: number, engine: OnCallEngine): OnCall {
   const store = createStore<OnCallState>(() => ({ view: null, problem: null, isPaused: true, pendingAction: null }));

@@ -46,7 +46,10 @@ export interface LogSyncMessage {
   /** The sender's elapsed interview time. */
   readonly nowMs: number;
   readonly events: readonly InterviewEvent[];
-  /** Sent by a window that just joined: its last sequence number for each author. Peers reply with the later events. */
+  /**
+   * Set by a window that just joined: the last sequence number that it has from each author. Other windows reply with
+   * later events.
+   */
   readonly has?: ReadonlyMap<string, number>;
 }
 

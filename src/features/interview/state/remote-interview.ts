@@ -64,7 +64,7 @@ export function startRemoteInterview(
   let isClosed = false;
 
   function updateMembership(change: Partial<RoomMembership>): void {
-    // Another window might have changed the membership.
+    // Read the stored membership first, because another window might have changed it.
     const membership = memberships.get(id) ?? store.getState().membership;
     if (membership === null) return;
     memberships.set(id, { ...membership, ...change });
@@ -145,7 +145,7 @@ export function startRemoteInterview(
       isClosed = true;
       stop();
       for (const stopEndpoint of endpoint?.cleanups ?? []) stopEndpoint();
-      // Leave after the save, because the last events are sent only once they're stored.
+      // Leave the room only after the save, because the last events aren't sent until they're stored.
       void log.whenSaved().then(leave);
     },
   };

@@ -110,7 +110,7 @@ export function startReview(session: Session, log: InterviewLog, engine: Intervi
     if (recording === before.recording) return;
     const { endMs } = getState();
     setState(visibleState());
-    // The end time changed, so an imported file added events.
+    // Rebuild the replay and the analysis only if the end time changed, which means that an imported file added events.
     if (getState().endMs === endMs) return;
     designAt = createReplay(recording);
     void analyze();

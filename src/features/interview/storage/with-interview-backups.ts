@@ -14,7 +14,9 @@ export function withInterviewBackups(storage: InterviewStorage): InterviewStorag
     return queue;
   };
 
-  /** Reads the interview from the database, because the candidate's window doesn't have all events. */
+  /**
+   * Backs up the interview as stored in the database, because the candidate's window doesn't have all events in memory.
+   */
   async function write(id: string): Promise<void> {
     const interview = await storage.load(id);
     const folder = interview.ok ? await interviewBackupFolder(true) : null;

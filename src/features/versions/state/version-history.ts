@@ -66,7 +66,7 @@ export interface VersionHistoryOptions {
   /** The read-only session that displays the selected version. */
   readonly viewer: Session;
   readonly storage: Pick<DesignStorage, "snapshots" | "loadSnapshot" | "nameSnapshot">;
-  /** A dedicated engine instance. */
+  /** An analysis engine that nothing else uses. */
   readonly engine: AnalysisEngine;
   readonly clock: Clock;
 }

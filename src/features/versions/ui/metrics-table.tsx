@@ -11,10 +11,9 @@ import type { ShownSide } from "#src/features/versions/state/version-history.ts"
 import styles from "./versions.module.css";
 import { useVersionsContext } from "./versions-context.ts";
 
-/** Additional journeys are collapsed. Journeys with changed metrics take priority. */
+/** The number of journeys to show before collapsing the rest. Journeys with changed metrics take priority. */
 const maxJourneys = 5;
 
-/** Compares the key metrics of two versions. */
 export function MetricsTable({ metrics }: { readonly metrics: readonly MetricComparison[] }) {
   const [showsAll, setShowsAll] = useState(false);
   const journeys = metrics.filter(({ metric }) => metric.of === "journey");

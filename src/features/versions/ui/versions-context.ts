@@ -4,7 +4,6 @@ import type { DesignStorage } from "#src/editor/session/ports.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import type { Version, VersionHistory, VersionHistoryState } from "#src/features/versions/state/version-history.ts";
 
-/** The context shared by all version history components. */
 export interface VersionsContextValue {
   readonly versions: VersionHistory;
   /** The editable session. */

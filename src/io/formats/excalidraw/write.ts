@@ -24,8 +24,8 @@ export function writeExcalidraw(input: ExportInput): string {
   const bound = new Map(shapes.map(({ key }): [string, object[]] => [key, []]));
   for (const { key, source, target } of arrows)
     for (const end of new Set([source, target])) bound.get(end)?.push({ id: key, type: "arrow" });
-  // A scene has no field for custom data, so the rest of the design file is stored on the first client. Without that
-  // client, the design has no traffic anyway.
+  // Excalidraw has no file-level custom data, so the rest of the design file is stored on the first client's shape.
+  // Deleting that shape loses the data, but the design then has no traffic anyway.
   const fileDataShape = shapes.find(({ form }) => form === "person") ?? shapes[0];
   const elements = [
     ...shapes.flatMap((shape) => {

@@ -5,7 +5,7 @@ import type { TextRange } from "../../text-syntax/parsed-text.ts";
 import { Chart, type ChartNode, splitLines } from "./chart.ts";
 import { parseLabelLines } from "./label.ts";
 
-// Both patterns match in linear time, because input lines have no consecutive spaces and IDs have no consecutive
+// The two patterns below run in linear time, because input lines have no consecutive spaces and IDs have no consecutive
 // hyphens.
 
 /** Matches a declaration such as "service db(database)[Orders] in api". The label can be quoted. */
@@ -19,7 +19,7 @@ const declarationPattern =
 const edgePattern =
   /^(\w+(?:-\w+)*)(?:\{group\})?(?:\s*:\s*[LRTB])?\s*(<)?-(?:-|\[("[^"]*"|[^[\]]*)\]-)(>)?\s*(?:[LRTB]\s*:\s*)?(\w+(?:-\w+)*)(?:\{group\})?\s*$/;
 
-/** Infers the direction of an undirected edge: the role with the lower rank is the caller. */
+/** Ranks component roles to give an undirected edge a direction: the end with the lower rank is the caller. */
 const callRanks: Readonly<Record<Role, number>> = {
   source: 0,
   router: 1,
@@ -101,7 +101,7 @@ function declareGroup(chart: Chart, id: string, at: number): string {
   return id;
 }
 
-/** Connects each caller to each callee. Undirected endpoints are classified by the rank of their role. */
+/** Connects each caller to each callee. If an endpoint has no direction, `callRanks` decides which of the two it is. */
 function connectEndpoints(chart: Chart, at: TextRange, ends: readonly Endpoint[], label: string): void {
   const known = ends.filter(({ id }) => chart.nodes.has(id));
   const idsOf = (direction: Direction) => known.filter((end) => end.direction === direction).map(({ id }) => id);

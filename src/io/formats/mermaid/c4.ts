@@ -45,7 +45,7 @@ function addElement(chart: Chart, name: string, args: readonly string[], from: n
   const [id = "", title = id, third = "", fourth = ""] = args;
   const hasTechnology = type === "Container" || type === "Component";
   const [technology, description] = hasTechnology ? [third, fourth] : ["", third];
-  // A title that names data, such as "Ledger", is a weaker hint for the type than the technology is.
+  // If the title only names data, such as "Ledger", take the component type from the technology instead.
   const typeName = kindOf(title, ["store", "broker"]) !== null && kindOf(technology) !== null ? technology : undefined;
   const component = chart.component(id, from, type === "Person" ? "client" : typeName);
   chart.label(component, title);
@@ -56,7 +56,7 @@ function addElement(chart: Chart, name: string, args: readonly string[], from: n
   chart.addToOpenGroup(component);
 }
 
-/** Returns the component type that the text names, or null if that type has none of the given roles. */
+/** Returns the component type that the text names. Returns null if `roles` is given and excludes that type's role. */
 function kindOf(text: string, roles?: readonly string[]): string | null {
   const { kind } = recognizeName(text);
   const role = catalog.get(kind ?? "")?.role;

@@ -28,8 +28,8 @@ const maxRows = 10;
 const maxNames = 12;
 
 /**
- * Shows the expected downtime and the user-visible failures that are routine or that saturate other components. Each
- * row has the frequency, impact, duration, detection, and response.
+ * Shows the expected downtime and the user-visible failures that are common or that saturate other components. Each row
+ * has the frequency, impact, duration, detection, and response.
  */
 export function availabilitySection(context: ReportContext): Blocks {
   const { design, report, whatIf } = context;
@@ -65,7 +65,7 @@ function describeHarmlessFailures(design: Design, harmless: readonly Consequence
   const [instances = [], whole = []] = [true, false].map((isInstance) =>
     harmless.flatMap(({ loss }) => ((loss.scope === "instance") === isInstance ? nodeName(design, loss.target) : [])),
   );
-  // Names aren't merged, because "2 × Zone" would suggest that both zones fail together.
+  // List the names individually, because a merged "2 × Zone" would suggest that both zones fail together.
   const componentNames =
     whole.length > maxNames ? [...whole.slice(0, maxNames - 1), `${whole.length - maxNames + 1} others`] : whole;
   const phrases = [
@@ -128,7 +128,7 @@ function failureRow(facts: OutageFacts, similar: readonly Consequence[]): readon
     similar.length === 0
       ? `${loss.isLeast ? "" : "All of "}${formatOutageName(design, loss)}`
       : `${loss.scope === "instance" ? "1 instance of one" : "One"} of ${formatGroupName([consequence, ...similar].map((each) => nodeName(design, each.loss.target)))}`,
-    // An SLA gives an uptime percentage but no failure frequency, so the percentage needs a label.
+    // A component with an SLA has an uptime percentage instead of a failure frequency, so label it as uptime.
     loss.isLeast
       ? formatFailureFrequency(facts).replace(/%$/, "% uptime (SLA)")
       : "rare, except after a bad deployment or misconfiguration",

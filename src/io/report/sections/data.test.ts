@@ -21,7 +21,7 @@ test("the data section shows the impact of a region outage, and which reads can 
 test("the data section names the recovery strategy that the RTO and RPO require", async () => {
   const design = await templateDesign("three-tier-vpc");
   const text = textOf(design);
-  // The RTO is two minutes.
+  // This design's recovery time objective (RTO) is two minutes.
   expect(text).toContain("| Active-active can meet the RTO and RPO, at cost tier 4 of 4 |");
 });
 
@@ -42,7 +42,7 @@ test("the data section shows the data loss if a write-behind cache crashes", () 
     ]),
   };
   const text = textOf(design);
-  // 100 writes/s are buffered for 1 s.
+  // The cache buffers 100 writes/s for 1 s, so a crash loses 100 writes.
   expect(text).toContain("| cache | 1 s (misses objective) | 100 |");
 });
 

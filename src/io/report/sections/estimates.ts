@@ -5,8 +5,8 @@ import { type Blocks, heading, table } from "../document.ts";
 import type { ReportContext } from "../report-context.ts";
 
 /**
- * Maps each specialized estimate to the component type that makes it relevant. Null hides the estimate, because no
- * component type implies it.
+ * A specialized estimate is shown only if the design has the component type listed here. Null hides the estimate,
+ * because no type implies it.
  */
 const requiredKindByEstimate: Readonly<Record<string, string | null>> = {
   "access-time": "cache",

@@ -13,7 +13,9 @@ import {
 import { type Blocks, heading, list, type Run, strong } from "../document.ts";
 import type { ReportContext } from "../report-context.ts";
 
-/** The number of failures that get a six-step drill, in addition to those with user-written answers. */
+/**
+ * The number of failures that get a full six-question failure drill, in addition to those with user-written answers.
+ */
 const maxDrills = 3;
 
 /**

@@ -10,7 +10,8 @@ async function textOf(template: string): Promise<string> {
 
 test("the outage appendix shows each cause of downtime and its duration", async () => {
   const text = await textOf("url-shortener");
-  // A region has one four-hour outage per 175,320 hours: 525,960 min × 4 / 175,324.
+  // A region has one 4-hour outage per 175,320 hours of uptime, so yearly downtime is 525,960 min × 4 / 175,324 = 12
+  // min.
   expect(text).toContain("| Region eu-west | 16% | 12 min |");
   expect(text).toContain("| Region eu-west | from MTBF and MTTR | 16% |");
 });

@@ -135,8 +135,8 @@ function cost({ design, report }: ReportContext): KeyMetric {
 }
 
 /**
- * Returns the top risk of each of the most severe causes. Excludes risks about the design file rather than the system,
- * which are left for review.
+ * Returns the most severe risks, one per cause. Excludes risks about the design file rather than the system, which are
+ * left for review.
  */
 export function keyRisks({ report }: Pick<ReportContext, "report">): readonly KeyRisk[] {
   return topFindings(report.risks)

@@ -47,7 +47,10 @@ function formatErrorBudget(slo: SloResult): string {
   return `${formatPercent(sloUsage(slo), { digits: 2 })} (${downtime(slo.actual)} of ${downtime(slo.target)} per year)`;
 }
 
-/** Formats the incoming traffic: the request rate of open-loop journeys and the user count of closed-loop journeys. */
+/**
+ * Formats the incoming traffic: req/s for journeys with a fixed arrival rate, and a user count for journeys with a
+ * fixed number of users.
+ */
 function formatTraffic({ journeys }: AnalysisReport): string {
   const open = journeys.filter(({ closed }) => closed === null);
   const rate = open.reduce((sum, { offeredPerSecond }) => sum + offeredPerSecond, 0);

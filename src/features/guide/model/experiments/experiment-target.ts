@@ -31,7 +31,7 @@ export function withSettings<Item extends DesignNode | DesignEdge>(item: Item, s
 }
 
 export function updateTargetSettings({ design, resolvedNode }: ExperimentTarget, settings: Settings): GraphChanges {
-  // The analyzed node can contain an auto-sized count, which must not be stored.
+  // Start from the stored node, because the analyzed one can have an auto-sized instance count that must not be saved.
   const node = design.nodes.get(resolvedNode.node.id) ?? resolvedNode.node;
   return { nodes: [confirmGuesses(withSettings(node, settings), Object.keys(settings))], edges: [] };
 }

@@ -21,7 +21,9 @@ interface Optimization {
   /** A noun phrase for what the design must contain to run the experiment. */
   readonly prerequisite: string;
   readonly appliesTo: (target: ExperimentTarget) => boolean;
-  /** The amounts to test, in ascending order. The first is the current design. */
+  /**
+   * The sizes of the change to test, such as replica counts, in ascending order. The first equals the current design.
+   */
   readonly amounts: (target: ExperimentTarget) => readonly [number, ...number[]];
   /**
    * A fixed amount for values that users can't choose, such as a hit ratio. If omitted, the smallest amount that meets
@@ -63,8 +65,8 @@ function callsOf(call: ResolvedEdge, journeys: readonly string[]): Settings {
 }
 
 /**
- * Adds a cache-aside cache. Uses read-through instead if the callers have custom call settings or use other stores or
- * caches, which would be inferred to be behind the new cache.
+ * Adds a cache-aside cache. Uses read-through instead if a caller has custom call settings, or calls another store or
+ * cache, because the analysis would assume that the new cache fronts that one too.
  */
 function addCache(target: ExperimentTarget, hitRatio: number): GraphChanges {
   const allowsCacheAside = (call: ResolvedEdge) =>
@@ -192,7 +194,8 @@ export const optimizations: Readonly<Record<OptimizationId, Optimization>> = {
   },
   replicas: {
     title: "replicating",
-    // Replicas have no table scan setting, so they would falsely appear to eliminate scans.
+    // Exclude databases with table scans. Replicas have no setting for scans, so adding replicas would falsely appear
+    // to eliminate them.
     prerequisite: "a single relational database without full table scans, and journeys that either read or write",
     appliesTo: (target) =>
       isSinglePrimary(target) &&

@@ -36,7 +36,7 @@ const everyOption = allSelections.flatMap((selection) =>
     .map((option) => [`${selection.id}: ${option.id}`, selection, option] as const),
 );
 
-/** Covers every answer: all together for a multiple-choice question, and one at a time otherwise. */
+/** Returns sets of answers that cover every answer: all at once if a question allows several, or else one at a time. */
 function answerSets({ criteria }: Selection): readonly Answers[] {
   return criteria.flatMap((criterion) =>
     criterion.isMultiple

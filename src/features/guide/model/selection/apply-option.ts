@@ -11,14 +11,14 @@ import { nextId } from "#src/core/design/ids.ts";
 import { type BlueprintNode, type OptionBlueprint, optionBlueprints } from "./option-blueprints.ts";
 import type { Answers, Option, Selection } from "./selection.ts";
 
-/** Returns an option's blueprint. Every option must have one. */
+/** Returns the nodes, edges, and settings that implement a questionnaire option. Throws if none are defined. */
 export function getOptionBlueprint(selection: Selection, option: Option): OptionBlueprint {
   const blueprint = optionBlueprints[selection.id]?.[option.id];
   if (blueprint === undefined) throw new Error(`Option ${option.id} of selection ${selection.id} has no blueprint`);
   return blueprint;
 }
 
-/** Builds an auto-laid-out fragment from an option's blueprint, with settings that match the answers. */
+/** Builds the nodes and edges for an option, with automatic layout and settings that match the user's answers. */
 export function buildOptionFragment(option: Option, blueprint: OptionBlueprint, answers: Answers): Fragment {
   const ids = blueprint.nodes.map(({ kind }, index) => `${kind}-${index + 1}`);
   const idAt = (index: number) => ids[index] ?? "";
@@ -54,7 +54,7 @@ function settingsOf({ kind, preset, settings }: BlueprintNode): Settings {
   return { ...(matchingPreset?.settings as Settings | undefined), ...settings };
 }
 
-/** Merges the answer-specific settings with the option's defining settings, which take precedence. */
+/** Merges the settings that the user's answers imply with the option's own settings, which take precedence. */
 function settingsForAnswers({ definingSettings, settingsByAnswer = {} }: OptionBlueprint, answers: Answers): Settings {
   const answerKeys = Object.entries(answers).flatMap(([criterion, ids]) => ids.map((id) => `${criterion}.${id}`));
   return Object.assign({}, ...answerKeys.map((answer) => settingsByAnswer[answer] ?? {}), definingSettings);
@@ -83,7 +83,7 @@ export const addOptionNodes: Command<{ readonly fragment: Fragment; readonly sou
   return addEdge(placed.value, { edge: { id, source, target } });
 };
 
-/** Returns the existing nodes that the option can be applied to as settings. */
+/** Returns the existing nodes that can adopt the option through a settings change alone. */
 export function findNodesForOption(
   design: Design,
   { nodes, definingSettings }: OptionBlueprint,

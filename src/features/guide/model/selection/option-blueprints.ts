@@ -20,8 +20,8 @@ export interface OptionBlueprint {
   /** Edges, given as indexes into `nodes`. */
   readonly edges?: readonly (readonly [from: number, to: number, settings?: Settings])[];
   /**
-   * The settings of the first node that define the option, which can also be applied to an existing node of the same
-   * kind. Omitted if the option requires new nodes.
+   * The first node's settings that make it this option. They can also be applied to an existing node of the same type.
+   * Omitted if the option requires new nodes.
    */
   readonly definingSettings?: Settings;
   /** Extra settings for the first node, keyed by answer, such as "loss.never". */
@@ -193,7 +193,7 @@ const replicationBlueprints: Readonly<Record<string, OptionBlueprint>> = {
 const secondRegion = { kind: "region", name: "Second region" } as const;
 const remoteReplica = { kind: "read-replica", name: "Data replica", parentIndex: 1 } as const;
 
-/** The standby resources in a second region, from backups only to a full deployment. */
+/** Disaster recovery options: the standby resources in a second region, from backups only to a full deployment. */
 const recoveryBlueprints: Readonly<Record<string, OptionBlueprint>> = {
   backup: {
     nodes: [database, { kind: "object-storage", name: "Backups", preset: "Amazon S3, reads and writes" }],

@@ -1,12 +1,12 @@
 /**
- * A technology selection questionnaire. Each verdict weights one option for one answer and cites a source. Options are
- * ranked only by the sum of their weights.
+ * A questionnaire for choosing a technology. Each `Verdict` scores one option for one answer and cites a source.
+ * Options are ranked only by their total score.
  */
 export interface Selection {
   readonly id: string;
   readonly title: string;
   readonly criteria: readonly Criterion[];
-  /** Ordered simplest to operate first, which breaks ties. */
+  /** Ordered from simplest to hardest to operate. In a tie, the simpler option wins. */
   readonly options: readonly Option[];
   readonly verdicts: readonly Verdict[];
 }

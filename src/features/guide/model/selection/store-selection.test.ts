@@ -183,7 +183,7 @@ const examples: readonly (readonly [useCase: string, expected: string, answers: 
   ],
 ];
 
-/** The conventional choice for each need: first if the data fits on one machine, then if it doesn't. */
+/** Each row has a need, the usual store if the data fits on one machine, and the usual store if it doesn't. */
 const needs: readonly (readonly [need: string, one: string, many: string, answers: Answers])[] = [
   [
     "strong consistency",

@@ -19,7 +19,7 @@ const cstore = "Stonebraker et al. 2005, C-Store";
 const helland = "Helland 2007, Life beyond distributed transactions";
 const cassandra = "Lakshman and Malik 2010, Cassandra";
 
-/** The weights are judgments based on the facts in each reason. */
+/** The weights are judgment calls, based on the facts in the reason next to each one. */
 export const storeSelection: Selection = {
   id: "store",
   title: "Choosing a database",

@@ -10,8 +10,8 @@ import { applyRequirementChanges, requirementChangeDimension } from "./requireme
 import { type PreparedCurveball, predictionId } from "./throw-curveball.ts";
 
 /**
- * Returns the curveballs that apply to this design: the question's first, then the generic ones that have different
- * effects.
+ * Returns the curveballs that apply to this design: those written for the question, then generic ones that don't repeat
+ * their effects.
  */
 export function prepareCurveballs(
   analyzed: AnalyzedDesign,

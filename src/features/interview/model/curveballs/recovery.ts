@@ -8,7 +8,7 @@ import type { Curveball } from "../questions/question.ts";
 export interface ActiveCurveball {
   readonly curveball: Curveball;
   readonly effects: readonly ScenarioEffect[];
-  /** The spec, including requirement changes from this and earlier curveballs. */
+  /** The question's required traffic and SLOs, including changes from this and earlier curveballs. */
   readonly spec: Design;
 }
 

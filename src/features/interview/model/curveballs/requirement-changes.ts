@@ -21,6 +21,9 @@ export function requirementChangeDimension({ targets, requirements }: Curveball)
   return Object.values(targets ?? {}).some(({ latencyTargets }) => latencyTargets !== undefined) ? "scale" : "data";
 }
 
-/** Returns the current spec. Requirement changes stay in effect after their curveball ends. */
+/**
+ * Returns the question's requirements as changed by all curveballs so far. A change stays in effect after its curveball
+ * ends.
+ */
 export const currentSpec = (spec: Design, { curveballs }: PromptState): Design =>
   [...curveballs.values()].reduce((design, { curveball }) => applyRequirementChanges(design, curveball), spec);

@@ -28,8 +28,8 @@ export function awaitsPrediction(round: PromptState, curveball: Curveball): bool
 }
 
 /**
- * Returns the unused curveballs in their original order. Before the first one is thrown, one for the current phase
- * moves to the front.
+ * Returns the unused curveballs in order. If none has been used yet, one that's meant for the current interview phase
+ * comes first.
  */
 export function nextCurveballs(curveballs: readonly PreparedCurveball[], round: Round): readonly PreparedCurveball[] {
   const remaining = curveballs.filter(({ curveball }) => !round.curveballs.has(curveball.id));
@@ -39,7 +39,9 @@ export function nextCurveballs(curveballs: readonly PreparedCurveball[], round: 
     : [first, ...remaining.filter((one) => one !== first)];
 }
 
-/** Returns the events that throw a curveball. If metrics are hidden, a prediction question precedes it. */
+/**
+ * Returns the events that start a curveball. If metrics are hidden, the candidate is first asked to predict its impact.
+ */
 export function throwCurveballEvents(
   { curveball, effects, prediction }: PreparedCurveball,
   round: Round,

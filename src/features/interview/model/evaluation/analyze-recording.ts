@@ -12,7 +12,7 @@ import { stableSnapshotTimes } from "./stable-snapshot-times.ts";
 
 export interface ConditionHistory extends EvaluatedCondition {
   /**
-   * The time from which the condition passed until the end. Zero if the initial design passed, and null if the final
+   * The time since which the design has met this condition. Zero if the initial design met it, and null if the final
    * design doesn't.
    */
   readonly sinceMs: number | null;
@@ -20,12 +20,15 @@ export interface ConditionHistory extends EvaluatedCondition {
 
 /** The evaluation of an interview's final design and its history. */
 export interface RecordingAnalysis {
-  /** The fraction of snapshots evaluated so far. They're evaluated newest first, so `sinceMs` only decreases. */
+  /**
+   * The fraction of design snapshots evaluated so far. They're evaluated newest first, so each `sinceMs` can only
+   * decrease.
+   */
   readonly progress: number;
   readonly headline: string;
   /** True if the candidate made a functional change and at least one journey is connected. */
   readonly isAttempted: boolean;
-  /** The conditions for all levels. */
+  /** The pass/fail conditions for every seniority level. */
   readonly conditions: readonly ConditionHistory[];
   /**
    * The load limit over time, as a multiple of the required load. It's null while a journey isn't connected or there's

@@ -8,7 +8,9 @@ import { analysisWithEffects } from "#src/core/what-if/scenario-analysis.ts";
 import { type WhatIf, whatIf } from "#src/core/what-if/what-if.ts";
 import type { Effect } from "../questions/question.ts";
 
-/** A design with the analysis results that conditions are evaluated against. Outages are computed lazily. */
+/**
+ * A design with the analysis results needed to check an interview's pass/fail conditions. Outages are computed lazily.
+ */
 export interface AnalyzedDesign {
   readonly design: Design;
   readonly analysis: PreparedAnalysis;
@@ -63,7 +65,7 @@ export function matchNodes(
   });
 }
 
-/** Resolves an effect's patterns to specific nodes in this design. */
+/** Converts an effect that selects nodes by pattern, such as `cache`, to effects on specific nodes in this design. */
 export function resolveEffect(
   analyzed: AnalyzedDesign,
   { type, parts, amount, take = "all" }: Effect,

@@ -11,7 +11,7 @@ import { type CheckResult, evaluateTest } from "./evaluate-test.ts";
 /** Matches the utilization target that the gauges show. */
 const utilizationTarget = 0.7;
 
-/** Returns the conditions that apply to every question. */
+/** Returns the pass/fail conditions that apply to every interview question. */
 function commonConditions(spec: Design): readonly Condition[] {
   const ids = [...spec.journeys.keys()];
   const none = (rules: readonly string[]) => ({ type: "finding", none: rules }) as const;
@@ -102,7 +102,10 @@ export interface EvaluatedCondition extends Condition {
   readonly result: CheckResult;
 }
 
-/** Evaluates every condition up to the given level: the question's conditions first, then the common ones. */
+/**
+ * Evaluates the conditions up to the given seniority level: the question's own first, then those common to all
+ * questions.
+ */
 export function evaluateConditions(
   design: Design,
   question: Question,
@@ -119,7 +122,7 @@ export function analyzeAgainstSpec(design: Design, spec: Design): AnalyzedDesign
   return analyzeForEvaluation(applySpec(design, spec), [...spec.journeys.keys()]);
 }
 
-/** Returns the conditions for all levels, omitting common conditions that duplicate the question's. */
+/** Returns the conditions for every seniority level. Omits a common condition if the question has the same one. */
 export function conditionsOf({ expects }: Question, spec: Design): readonly Condition[] {
   const common = commonConditions(spec).filter(({ test }) => !expects.some((own) => sameJson(own.test, test)));
   return [...expects, ...common.map((condition) => ({ ...condition, id: `common ${condition.id}` }))];

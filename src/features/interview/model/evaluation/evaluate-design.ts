@@ -11,16 +11,16 @@ export interface EvaluationRequest {
   readonly design: Design;
   readonly question: Question;
   readonly spec: Design;
-  /** Skips the common conditions. */
+  /** Skips the conditions that are common to all questions. */
   readonly skipsCommonConditions?: boolean;
-  /** The active curveball, with the spec that includes its requirement changes. */
+  /** The active curveball, with the requirements as it changed them. */
   readonly activeCurveball?: ActiveCurveball | undefined;
 }
 
 /** The evaluation of a design at the load that the question requires. */
 export interface Evaluation {
   readonly headline: string;
-  /** The conditions for all levels. */
+  /** The pass/fail conditions for every seniority level. */
   readonly conditions: readonly EvaluatedCondition[];
   /** Whether the design meets the active curveball's expectations. */
   readonly curveball?: CheckResult & { readonly id: string };

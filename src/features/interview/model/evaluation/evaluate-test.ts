@@ -189,7 +189,8 @@ function checkOutage({ extent, parts, journey, atWorst }: TestOfType<"loss">, an
   if (unconnected !== null) return inconclusive(unconnected);
   const name = `"${journeyName(analyzed.design, journey)}"`;
   const { consequences, lostBefore } = analyzed.outages();
-  // An outage changes nothing for a journey that already fails, but that must not count as a pass.
+  // Fail explicitly if the journey is down even without an outage. Otherwise, it would pass because no outage makes it
+  // worse.
   if (lostBefore.includes(journey)) {
     const [found, overload] = [`${name} fails even without an outage`, describeOverload(analyzed)];
     return {

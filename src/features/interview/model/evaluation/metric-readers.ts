@@ -8,7 +8,7 @@ import { type AnalyzedDesign, matchNodes } from "./analyzed-design.ts";
 export interface MetricReading {
   /** Null if the metric is unbounded or there's no steady state. */
   readonly value: number | null;
-  /** IDs of the source nodes and journeys. Empty if the metric doesn't apply to this design. */
+  /** IDs of the nodes and journeys that the value comes from. Empty if the metric doesn't apply to this design. */
   readonly sourceIds: readonly string[];
 }
 

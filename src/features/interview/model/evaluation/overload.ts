@@ -14,8 +14,8 @@ export function findOverloadedNode({ report }: AnalyzedDesign, { breakdown }: Jo
 const maxListedNodes = 3;
 
 /**
- * Example: "API needs 19× its capacity, Links 7.1×". Includes nodes that an upstream bottleneck shields. Returns null
- * if no node is overloaded.
+ * Describes the overloaded nodes: "API needs 19× its capacity, Links 7.1×". Includes nodes that only an upstream
+ * bottleneck protects from overload. Returns null if there are none.
  */
 export function describeOverload({ design, report }: AnalyzedDesign): string | null {
   const overloaded = report.breakingLoads.filter(

@@ -7,8 +7,8 @@ const minStableMs = 5000;
 const maxSnapshots = 80;
 
 /**
- * Returns the timestamps of the design snapshots to evaluate: those that stayed unchanged for a while, those during
- * which a non-edit event occurred, and the final one.
+ * Returns the times of the design versions to evaluate. A version qualifies if it stayed unchanged for a while, was
+ * current during an event other than an edit, or is the final one.
  */
 export function stableSnapshotTimes(events: readonly InterviewEvent[]): readonly number[] {
   const snapshots: { atMs: number; unchangedMs: number }[] = [];

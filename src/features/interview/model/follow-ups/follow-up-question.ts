@@ -19,7 +19,7 @@ export type ExpectedAnswer =
 
 /** A generated question about a design, with the answer that was correct when it was generated. */
 export interface FollowUpQuestion {
-  /** Combines the probe ID and the subject, so the ID is stable when metrics change. */
+  /** Built from the generator's ID and the question's subject, so it stays the same when metrics change. */
   readonly id: string;
   readonly dimension: Dimension;
   readonly text: string;

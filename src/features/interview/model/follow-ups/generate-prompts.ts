@@ -43,7 +43,7 @@ export const probes: readonly Probe[] = [
   incidentWalkthroughProbe,
 ];
 
-/** Wraps the question author's follow-ups, which apply to any design, in a probe. */
+/** Wraps the question author's fixed follow-ups, which apply to any design, as a question generator (`Probe`). */
 const authoredFollowUpProbe = ({ followUps }: Question): Probe => ({
   id: "follow-up",
   dimension: "reasons",
@@ -59,7 +59,7 @@ const authoredFollowUpProbe = ({ followUps }: Question): Probe => ({
     })),
 });
 
-/** A follow-up question with its minimum level and earliest phase. */
+/** A follow-up question with its minimum seniority level and earliest interview phase. */
 export interface EligibleQuestion {
   readonly followUp: FollowUpQuestion;
   readonly from: Level;

@@ -7,8 +7,8 @@ import type { InterviewPrompts } from "./generate-prompts.ts";
 export const probeIdOf = ({ id }: FollowUpQuestion) => id.split(" ")[0];
 
 /**
- * Returns the remaining questions for this level and phase in priority order. New questions about new nodes rank first
- * and postponed questions last. Ties are broken by severity, then by ID.
+ * Returns the remaining follow-up questions for this seniority level and phase, in priority order. Those about new
+ * topics and nodes come first, and postponed ones last. Ties are broken by severity, then by ID.
  */
 export function nextQuestions(
   { questions }: Pick<InterviewPrompts, "questions">,

@@ -7,14 +7,14 @@ import { findOverloadedNode } from "../evaluation/overload.ts";
 import type { Dimension, Level, Phase } from "../questions/question.ts";
 import type { ExpectedAnswer, FollowUpQuestion } from "./follow-up-question.ts";
 
-/** A question that a probe generated. `of` distinguishes it from the probe's other questions. */
+/** A generated question. `of` is its subject, which distinguishes it from other questions of the same generator. */
 export type ProbeResult = Pick<FollowUpQuestion, "text" | "weight" | "answer" | "worked"> &
   Partial<Pick<FollowUpQuestion, "about" | "shows" | "supposed">> & {
     readonly of?: string;
     readonly figure?: MetricReference;
   };
 
-/** Inspects a design and generates questions with computed answers. */
+/** A question generator: inspects a design and returns follow-up questions with computed answers. */
 export interface Probe {
   readonly id: string;
   readonly dimension: Dimension;
@@ -71,8 +71,8 @@ export const handlesPeakLoad = ({ report }: AnalyzedDesign): boolean =>
 const maxOptions = 4;
 
 /**
- * Builds a multiple-choice answer from node names, listed in design order so that the order gives no hint. `ranked`
- * starts with the correct nodes. `none` is an extra option that's correct if no node is.
+ * Builds a multiple-choice answer whose options are node names, in the design's order so that position gives no hint.
+ * `ranked` lists the candidate nodes, correct ones first. `none` labels an extra option for when no node is correct.
  */
 export function buildNodeChoice(
   { design }: AnalyzedDesign,

@@ -14,7 +14,7 @@ export const userImpactAnswer = (...right: readonly UserImpact[]): ExpectedAnswe
   right: right.map((impact) => optionIndexes[impact]),
 });
 
-/** Users miss a latency increase below the first factor and always notice one above the second. */
+/** Users don't notice if latency grows by less than 1.2×, and always notice if it grows by more than 2×. */
 const [minNoticeableFactor, obviousFactor] = [1.2, 2];
 
 export function classifyLatencyImpact(

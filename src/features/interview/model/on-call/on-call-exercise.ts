@@ -20,7 +20,9 @@ import {
 import { type Incident, pickIncident } from "./pick-incident.ts";
 import { buildPostmortem } from "./postmortem.ts";
 
-/** A single bad tick can be noise, so two of the last three must exceed a limit. */
+/**
+ * A journey is unhealthy only if it exceeded a limit in two of the last three ticks, because one bad tick can be noise.
+ */
 const [windowTicks, minBadTicks] = [3, 2];
 /** More in-flight requests than this don't fit in a browser tab's memory. */
 const maxInFlight = 1_000_000;
@@ -139,7 +141,7 @@ export class OnCallExercise {
     return this.state.admittedTenths * (type === "traffic" ? amount : 1) < 10;
   }
 
-  /** Returns the journeys that recently exceeded their limits, by descending error rate. */
+  /** Returns the journeys that recently exceeded their error rate or latency limit, highest error rate first. */
   private unhealthyJourneys() {
     return [...this.incident.limits]
       .flatMap(([id, limits]) => {

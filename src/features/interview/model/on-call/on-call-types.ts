@@ -38,7 +38,7 @@ export interface Sample {
   readonly nodes: ReadonlyMap<string, NodeSample>;
 }
 
-/** Users are affected if a journey exceeds either limit. */
+/** A journey's error rate and p99 latency limits. Exceeding either means that users are affected. */
 export interface JourneyLimits {
   readonly errorRate: number;
   readonly p99Ms: number;
@@ -63,7 +63,7 @@ export type OnCallAction =
   /** `target` is the ID of a node, group, or edge. */
   | { readonly type: "repair"; readonly target: string }
   | { readonly type: "take-out" | "put-back"; readonly target: string }
-  /** Sets the admitted traffic, in tenths of the incoming traffic. */
+  /** Sheds load by admitting only `tenths` out of every 10 requests. */
   | { readonly type: "let-in"; readonly tenths: number };
 
 export type ExerciseEnding = "held" | "time" | "given-up" | "swamped";

@@ -20,12 +20,15 @@ export interface Incident {
  * The highest request rate that a typical machine can simulate at 10× real time. Busier designs run at off-peak load.
  */
 const maxRatePerSecond = 2000;
-/** The maximum backlog growth, in requests per second, for which 30 minutes of backlog fits in memory. */
+/**
+ * The fastest that a backlog may grow, in requests per second. At this rate, 30 minutes of backlog still fits in
+ * memory.
+ */
 const maxBacklogGrowthPerSecond = 400;
 const pilotTicks = 4;
 const maxPilotRuns = 16;
 
-/** Picks a user-visible fault based on the seed. Each candidate is tested in a short simulation first. */
+/** Picks a random fault from the seed. A short simulation first checks that the fault affects users. */
 export function pickIncident(design: Design, seed: number): Result<Incident, string> {
   const prepared = hasTraffic(design) ? prepareAnalysis(design, catalog) : null;
   if (prepared === null) return fail("This design has no traffic. Set a request rate on a journey first.");
@@ -63,7 +66,7 @@ export function pickIncident(design: Design, seed: number): Result<Incident, str
     : succeed({ load, limits, fault });
 }
 
-/** Returns one list of candidates per fault type. */
+/** Returns the possible faults, grouped by type. */
 function candidateFaults(design: Design, baseline: AnalysisReport, surges: readonly number[]): ScenarioEffect[][] {
   const syncIds = new Set(baseline.journeys.flatMap(({ breakdown }) => breakdown.map(({ node }) => node)));
   const components = baseline.nodes.filter(
@@ -98,7 +101,7 @@ function shuffled<Item>(items: readonly Item[], random: Random): Item[] {
     .map(({ item }) => item);
 }
 
-/** Interleaves the faults two per type, so that types with many candidates aren't picked more often. */
+/** Shuffles the faults, taking two of each type in turn, so that types with many faults aren't picked more often. */
 function interleaveByType(groups: readonly (readonly ScenarioEffect[])[], random: Random): readonly ScenarioEffect[] {
   return shuffled(groups, random)
     .flatMap((group) => shuffled(group, random).map((fault, index) => ({ fault, turn: Math.floor(index / 2) })))

@@ -29,8 +29,8 @@ export async function loadInitialDesign(question: Question): Promise<Design> {
 }
 
 /**
- * Removes the variant letter that lesson templates add to names, as in "Store A", because an interview shows only one
- * variant.
+ * Removes the letter from names such as "Store A". Lesson templates show variants side by side, but an interview shows
+ * only one.
  */
 function stripVariantLetter<Item extends { readonly name?: string }>(item: Item): Item {
   if (item.name === undefined) return item;

@@ -11,7 +11,7 @@ import type { SloResult } from "#src/core/results/verdict-report.ts";
 export const levels = ["junior", "mid", "senior", "staff"] as const;
 export type Level = (typeof levels)[number];
 
-/** Returns true if a requirement that starts at level `from` applies to `level`. */
+/** Returns true if a requirement that starts at seniority level `from` applies to `level`. */
 export const appliesAtLevel = (from: Level, level: Level): boolean => levels.indexOf(from) <= levels.indexOf(level);
 
 export const phases = ["ask", "numbers", "draw", "deepen", "break", "close"] as const;
@@ -109,14 +109,14 @@ export type Test =
     }
   | { readonly type: "setting"; readonly parts: readonly string[]; readonly setting: string; readonly is: JsonValue }
   | { readonly type: "finding"; readonly none: readonly string[] }
-  /** Reads these SLO types from the design's verdict. */
+  /** Checks that the design meets its SLOs of these types. */
   | { readonly type: "slos"; readonly types: readonly SloResult["type"][] }
   | { readonly type: "all" | "any"; readonly of: readonly Test[] };
 
 export interface Condition {
   readonly id: string;
   readonly dimension: Dimension;
-  /** The lowest level at which this condition is required. */
+  /** The lowest seniority level at which this condition is required. */
   readonly from: Level;
   readonly says: string;
   readonly test: Test;

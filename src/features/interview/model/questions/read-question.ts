@@ -8,7 +8,7 @@ import { fail, type Result, succeed } from "#src/core/util/result.ts";
 import type { Question } from "./question.ts";
 import { questionSchema } from "./question-schema.ts";
 
-/** Parses a question file. References in its tests aren't resolved until a design is evaluated. */
+/** Parses a question file. Node and journey references in its checks aren't resolved until a design is evaluated. */
 export function readQuestion(text: string): Result<Question, readonly Problem[]> {
   const parsed = parseJsonText(text);
   if (!parsed.ok) return parsed;

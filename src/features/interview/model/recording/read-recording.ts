@@ -84,7 +84,10 @@ export function validateEventLog(start: Design, events: readonly InterviewEvent[
   return [];
 }
 
-/** Returns the ID of a record that the change adds even though it exists, or modifies even though it doesn't. */
+/**
+ * Returns the ID of a record that the change can't apply to: it adds one that already exists, or modifies one that
+ * doesn't.
+ */
 function findConflictingId(design: Design, change: Change): string | undefined {
   const findInTable = (table: Table<unknown>, { records }: TableChange<{ readonly id: string }> = { records: [] }) =>
     records.find(({ id, before, after }) => table.has(id) !== (before !== undefined) || (after?.id ?? id) !== id)?.id;

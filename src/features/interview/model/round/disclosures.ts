@@ -41,7 +41,10 @@ const rates = {
 
 const areRatesDue = (round: Round): boolean => round.numbers.size > 0 || !isBeforeDesignPhase(round.phase);
 
-/** Returns true if the design has any rates. Rates from a remote interviewer arrive shortly after they're due. */
+/**
+ * Returns true if the design has any request rates. With a remote interviewer, disclosed rates arrive after a short
+ * delay.
+ */
 const hasRates = ({ journeys, requirements }: Design): boolean =>
   [...journeys.values()].some((journey) => rates.journeys.some((field) => journey[field] !== undefined)) ||
   rates.requirements.some((field) => requirements[field] !== undefined);
@@ -106,8 +109,8 @@ function withSpecFields(design: Design, spec: Design, { journeys = [], requireme
 }
 
 /**
- * If `from` sets any of these fields, copies all of them, because a request rate and a user count are mutually
- * exclusive.
+ * If `from` sets any of `fields`, replaces all of them, so that a journey can't end up with both a request rate and a
+ * user count.
  */
 function withFields<Item extends object>(item: Item, from: Item, fields: readonly (keyof Item)[]): Item {
   if (fields.every((field) => from[field] === undefined)) return item;

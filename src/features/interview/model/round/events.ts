@@ -9,7 +9,7 @@ export type PromptEventData =
   | { readonly type: "asked"; readonly asked: FollowUpQuestion }
   | { readonly type: "answered"; readonly asked: string; readonly value: CandidateAnswer }
   | { readonly type: "revealed"; readonly asked: string }
-  /** The card was dismissed. An unanswered question can be asked again. */
+  /** The candidate's question card was dismissed. An unanswered question can be asked again. */
   | { readonly type: "put-away"; readonly asked: string }
   /** `effects` are the curveball's effects, resolved against the design at that time. */
   | { readonly type: "curve-ball"; readonly ball: Curveball; readonly effects: readonly ScenarioEffect[] }
@@ -18,23 +18,23 @@ export type PromptEventData =
   | { readonly type: "over"; readonly ball: string };
 
 export type InterviewEventData =
-  /** `cause` is set if the interview made the edit instead of the candidate. */
+  /** A design edit. `cause` is set if the app made it, such as to add a disclosed requirement. */
   | { readonly type: "design"; readonly label: string; readonly change: Change; readonly cause?: string }
   | { readonly type: "phase"; readonly phase: Phase }
   | { readonly type: "pause" }
   | { readonly type: "resume" }
   | { readonly type: "end" }
-  /** `taken` is the candidate's assumption if the question doesn't specify an answer. */
+  /** A clarifying question. `taken` is the candidate's assumption if the interview question has no answer for it. */
   | { readonly type: "topic"; readonly topic: Topic; readonly taken?: string }
   /** `value` is null if the candidate skipped the estimate. */
   | { readonly type: "number"; readonly number: string; readonly value: number | null }
   | { readonly type: "figures"; readonly shown: boolean }
   | PromptEventData
-  /** While an interviewer leads, questions and curveballs aren't triggered automatically. */
+  /** While a human interviewer leads, questions and curveballs aren't triggered automatically. */
   | { readonly type: "lead"; readonly isLed: boolean }
   /**
-   * A person's latest score for a dimension wins. A null `step` means "not observed." `proposed` is the score that was
-   * suggested at the time.
+   * A rubric score. Only a person's latest score for each dimension counts. `step` is the score, or null for "not
+   * observed." `proposed` is the automatic suggestion at the time.
    */
   | {
       readonly type: "mark";

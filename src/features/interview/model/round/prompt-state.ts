@@ -19,7 +19,7 @@ export interface ThrownCurveball {
   readonly curveball: Curveball;
   readonly effects: readonly ScenarioEffect[];
   readonly atMs: number;
-  /** Equals `atMs` if the design handled the curveball without changes. */
+  /** When the design first met the curveball's expectations. Equals `atMs` if it needed no changes. */
   readonly recoveredAtMs: number | null;
   readonly endedAtMs: number | null;
 }

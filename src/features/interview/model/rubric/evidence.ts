@@ -33,8 +33,10 @@ export interface Evidence {
   /** True if the answer was shown before the condition first passed. */
   readonly isHelped: boolean;
   /**
-   * `given`: the initial design already passed. `beyond`: required only at a higher level. `highest`: required, and
-   * already at the top level.
+   * How the observation relates to the candidate's seniority level:
+   * - `given`: the initial design already passed.
+   * - `beyond`: required only at a higher level.
+   * - `highest`: required, and already at the top level.
    */
   readonly standing: "wanted" | "highest" | "beyond" | "given";
 }
@@ -90,7 +92,7 @@ function topicEvidence({ recording, round, analysis, endMs }: EvidenceContext): 
         kind: "topic",
         dimension: "scope",
         says: `Clarified early: ${topicTitles[topic].toLowerCase()}`,
-        // If there's no design, the order of events is meaningless.
+        // Whether the candidate asked early can't be judged if they never started a design.
         holds: analysis.isAttempted ? isEarly : null,
         found: `${late}${topicEvent === undefined ? "The answer would have been" : "Answer"}: ${answerForTopic(topic, question, specOf(recording))}`,
         atMs: topicEvent?.atMs ?? decisive?.atMs ?? endMs,
@@ -111,7 +113,7 @@ function estimateEvidence({ recording, round, analysis, endMs }: EvidenceContext
       kind: "number",
       dimension: "numbers",
       says: asks,
-      // With a live interviewer, the candidate might have given the estimate aloud.
+      // With a human interviewer, a missing estimate isn't a failure, because the candidate might have said it aloud.
       holds:
         estimate !== null
           ? errorFactor(estimate, value) <= toleranceFactor
@@ -149,7 +151,10 @@ function conditionEvidence(context: EvidenceContext, condition: ConditionHistory
   };
 }
 
-/** Revealing metrics counts as a hint because it also shows the conditions. So does a question about the same nodes. */
+/**
+ * Returns true if the candidate got a hint before meeting a condition: either metrics were revealed, which also shows
+ * the conditions, or a question was asked about the same nodes.
+ */
 function hadHint(
   { recording, round }: EvidenceContext,
   { dimension, result }: ConditionHistory,
@@ -200,7 +205,8 @@ function curveballEvidence({ round, analysis }: EvidenceContext): readonly Evide
       id: `ball ${curveball.id}`,
       kind: "curve ball",
       dimension: requirementChangeDimension(curveball) ?? "failure",
-      // A single data store is always consistent, so a requirement change that needed no edits earns no credit.
+      // Give no credit for a new requirement that the design met without edits. For example, a single data store is
+      // always consistent.
       standing: effects.length === 0 && recoveredAtMs === atMs ? "given" : "wanted",
       says: curveball.says,
       holds: curveball.expects.length === 0 || !analysis.isAttempted ? null : recoveredAtMs !== null,

@@ -34,7 +34,7 @@ export function SuggestedQuestions({
   const { question, level } = log.store.getState().recording;
   const open = findOpenQuestion(round);
   const sentQuestion = open === null || isPrediction(open.asked) ? null : open;
-  // An interviewer can ask questions from later phases.
+  // Override the phase, because a human interviewer can also ask questions from later phases.
   const next = nextQuestions(prompts ?? { questions: [] }, { ...round, phase: "break" }, level)
     .filter(({ id }) => !skippedIds.includes(id) && !round.questions.has(id))
     .filter((followUp, index, all) => all.findIndex((other) => probeIdOf(other) === probeIdOf(followUp)) === index)

@@ -27,8 +27,8 @@ function timelineActions(review: Review): readonly Action[] {
 }
 
 /**
- * Shortcuts that still work while the timeline has focus. Other sliders block letter keys, but this one has focus by
- * default.
+ * Shortcuts that work while the timeline slider has focus. Sliders normally block letter shortcuts, but this one is
+ * focused by default.
  */
 const passthroughActionIds = ["write-note", "fit"];
 

@@ -10,7 +10,7 @@ interface EvidenceListProps {
   readonly evidence: readonly Evidence[];
   /** Shows each row's details without requiring a click. */
   readonly showsDetails?: boolean;
-  /** Omitted while the interview is in progress. */
+  /** Seeks the playback to a time. Omitted while the interview is in progress. */
   readonly onGoTo?: ((atMs: number) => void) | undefined;
 }
 

@@ -8,7 +8,7 @@ import { questionEntries } from "#src/features/interview/model/questions/questio
 import { lessonGroup, templates } from "#src/io/templates/templates.ts";
 import styles from "./start.module.css";
 
-/** Adds each question's common name, unless that name would reveal the answer. */
+/** Adds the familiar name of each question's system, except for repair questions, where it would reveal the flaw. */
 const entries = questionEntries.map((entry) => {
   const template = templates.find(({ id }) => id === entry.id);
   const isRepair = template?.group === lessonGroup;

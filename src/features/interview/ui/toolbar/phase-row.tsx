@@ -58,7 +58,7 @@ export function PhaseRow({ log, canChangePhase }: { readonly log: InterviewLog; 
 
 function useNotifyOnce(message: string | null): void {
   const session = useSessionCommands();
-  // Don't repeat a notification that already applied when the page loaded.
+  // Treat the initial message as already shown, so that a reload doesn't repeat it.
   const notified = useRef(new Set([message]));
   useEffect(() => {
     if (message === null || notified.current.has(message)) return;

@@ -40,7 +40,7 @@ function userImpactOf({ verdict, journeys, interruption, slowest }: Consequence)
   const isFailing = journeys.some(
     ({ failedPerSecond, offeredPerSecond }) => failedPerSecond > 0.001 * offeredPerSecond,
   );
-  // During a failover, both answers are correct.
+  // If a journey is down during a failover, accept both answers: requests fail, or they stall.
   if (interruption?.journeys.some((journey) => journey.verdict === "lost")) return ["failures", "standstill"];
   if (isFailing || interruption !== null) return ["failures"];
   return classifyLatencyImpact(slowest?.beforeMs ?? null, slowest?.afterMs ?? null, journeys.length > 0);
@@ -85,7 +85,7 @@ function outageQuestionFields(
   return {
     of: loss.target,
     about: [loss.target],
-    // Region outages are rare, and few designs need to survive one.
+    // Give region outages a low priority, because they're rare and few designs need to survive one.
     weight:
       design.nodes.get(loss.target)?.kind === "region" ? 0.2 : impactWeights[userImpactOf(consequence)[0] ?? "nothing"],
     worked: [...loads, ...describeAffectedUsers(design, consequence)].join(" "),
