@@ -1,7 +1,7 @@
 import { kernelBinary } from "./kernel-binary.ts";
 import { type KernelRun, ScriptRun } from "./kernel-run.ts";
 
-/** The exports of `entry.as`. Runs, arrays, and tapes are pointers into WebAssembly memory. */
+/** The WebAssembly exports of `entry.as`. Runs, arrays, and output buffers (`tape`) are passed as pointers. */
 interface KernelExports {
   readonly memory: WebAssembly.Memory;
   allocate(count: number): number;
@@ -23,10 +23,10 @@ interface KernelExports {
 /** Starts a run from a plan serialized by `writePlan`. */
 export type KernelRunFactory = (plan: Float64Array<ArrayBuffer>) => KernelRun;
 
-/** Browsers allow about 100 WebAssembly memories regardless of usage. Each memory can hold 4 GB. */
+/** Runs share a WebAssembly memory (up to 4 GB) because browsers allow only about 100, however small. */
 const RUNS_PER_MEMORY = 16;
 
-/** Undefined until first use. Null if the binary is missing or WebAssembly is blocked. */
+/** The kernel module. Undefined until first use, and null if the binary is missing or WebAssembly is blocked. */
 let compiled: WebAssembly.Module | null | undefined;
 
 /** Creates runs in WebAssembly if possible. The runs share memory, which is freed when all of them are unreachable. */
@@ -66,7 +66,7 @@ function instantiateKernel(module: WebAssembly.Module): KernelExports | null {
     const kernel = exports as unknown as KernelExports;
     return kernel;
   } catch {
-    // Some browsers throw a RangeError, and Firefox throws a string.
+    // If memory allocation fails, some browsers throw a RangeError, and Firefox throws a string.
     return null;
   }
 }
@@ -79,7 +79,6 @@ function throwKernelError(memory: WebAssembly.Memory, message: number): never {
   throw new Error(String.fromCharCode(...charCodes));
 }
 
-/** A simulation run that executes in WebAssembly. */
 export class CompiledRun implements KernelRun {
   private readonly kernel: KernelExports;
   private readonly run: number;

@@ -19,7 +19,7 @@ const replicationsOf = (count: number, seed: number): QuantileSketch[] =>
 describe("meanInterval", () => {
   it("uses Student's t distribution", () => {
     const estimate = meanInterval([9, 10, 11, 10]);
-    // s² = 2/3, t₃ = 3.18244630528371.
+    // The sample variance is 2/3, and Student's t for 3 degrees of freedom is 3.18244630528371.
     expect(estimate).toMatchObject({ kind: "interval", value: 10, replications: 4 });
     if (estimate.kind === "interval") expect(estimate.halfWidth).toBeCloseTo(3.18244630528371 * Math.sqrt(1 / 6), 12);
   });
@@ -30,7 +30,7 @@ describe("meanInterval", () => {
       const stream = randomStream({ seed, replication: 0, owner: "mean", purpose: "normal" });
       if (covers(meanInterval(Array.from({ length: 5 }, () => stream.normal())), 0)) covered++;
     }
-    // Allow four standard deviations around 950.
+    // About 950 of 1,000 intervals should contain the mean. Allow four standard deviations.
     expect(Math.abs(covered - 950)).toBeLessThan(28);
   });
 

@@ -10,7 +10,9 @@ export type Estimate =
   | {
       readonly kind: "too-short";
       readonly reason: "replications" | "observations" | "tail-observations";
-      /** The actual count (in the smallest replication) and the required count. */
+      /**
+       * The number of replications or observations available (in the smallest replication), and the number required.
+       */
       readonly has: number;
       readonly needs: number;
     };
@@ -19,10 +21,11 @@ const CONFIDENCE = 0.95;
 const MIN_REPLICATIONS = 2;
 
 /**
- * The number of observations beyond a percentile that each replication requires. The bias of a sample quantile falls as
- * 1/n and its standard error as 1/√n, so small samples give intervals that are too narrow. This count ignores
- * autocorrelation: for the p99 of M/M/1 with 10 replications of 12,000 visits, 37 of 40 intervals covered the true
- * value at 50% load, and 34 at 90% load.
+ * Each replication needs this many observations beyond a percentile to estimate it. With few observations n, intervals
+ * are too narrow, because the bias (order 1/n) is large relative to the standard error (order 1/√n).
+ *
+ * This minimum ignores autocorrelation. For the p99 of M/M/1 with 10 replications of 12,000 visits, 37 of 40 intervals
+ * contained the true value at 50% load, and 34 at 90% load.
  */
 const MIN_TAIL_OBSERVATIONS = 100;
 
@@ -68,9 +71,9 @@ export function quantileInterval(
 }
 
 /**
- * Computes the interval on a log scale and uses the wider side. Percentiles of small samples are right-skewed, so a
- * missed true value is almost always above the interval. For the p99 of M/M/3 at 80% load with 10 replications of
- * 11,000 visits, coverage over 800 intervals is 93%, compared with 92% on a linear scale.
+ * Computes the interval on a log scale and uses its wider side as the half-width. Percentiles of small samples are
+ * right-skewed, so an interval that misses is almost always too low. For the p99 of M/M/3 at 80% load (10 replications
+ * of 11,000 visits), 93% of 800 intervals contained the true value, versus 92% on a linear scale.
  */
 function logScaleInterval(value: number, observations: readonly number[], confidence: number): Estimate {
   if (!(value > 0 && observations.every((observation) => observation > 0)))

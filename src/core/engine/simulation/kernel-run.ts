@@ -11,7 +11,7 @@ export interface KernelRun {
   /** `maxEvents` must be an integer below 2³¹. */
   advance(untilMs: number, maxEvents: number): boolean;
   startMeasuring(): void;
-  /** `disturb` and `recover` take an effect serialized by `serializeEffect`. */
+  /** `disturb` starts a fault or load change, and `recover` ends it. Both take the output of `serializeEffect`. */
   disturb(effect: Float64Array<ArrayBuffer>): void;
   recover(effect: Float64Array<ArrayBuffer>): void;
   record(): Float64Array<ArrayBuffer>;

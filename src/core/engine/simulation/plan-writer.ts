@@ -6,7 +6,7 @@ export class PlanWriter {
   private readonly seed: number;
   private readonly replication: number;
 
-  /** @param key The seed and replication number, which determine all random streams. */
+  /** @param key The seed and replication number, which determine all random numbers in the run. */
   constructor(key: Pick<StreamKey, "seed" | "replication">) {
     this.seed = key.seed;
     this.replication = key.replication;

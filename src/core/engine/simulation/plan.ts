@@ -2,8 +2,8 @@ import type { CacheConfig } from "../caching/cache-config.ts";
 import type { AnalysisModel, OverflowPolicy } from "../model/analysis-model.ts";
 
 /**
- * The input to a simulation: the analytic solver's model, time-dependent behavior, and a timeline of effects. It is
- * plain data, so it can be posted to a worker. Times are in ms from the start of the run, including the warm-up.
+ * The input to a simulation: the analytic model, time-dependent behavior, and a timeline of faults and load changes. It
+ * is plain data, so it can be posted to a worker. Times are in ms from the start of the run, including the warm-up.
  */
 export interface SimulationPlan {
   readonly model: AnalysisModel;
@@ -14,9 +14,9 @@ export interface SimulationPlan {
   readonly seed: number;
   /** The length of the measurement period, which follows the warm-up. */
   readonly durationMs: number;
-  /** The length of the unmeasured warm-up, or "found" to detect it with MSER-5 (at most `durationMs`). */
+  /** The length of the unmeasured warm-up, or "found" to detect it automatically (MSER-5, at most `durationMs`). */
   readonly warmUpMs: number | "found";
-  /** Sorted by start time. */
+  /** The faults and load changes to inject, sorted by start time. */
   readonly timeline: readonly TimedEffect[];
   /** The time series resolution. */
   readonly intervalMs: number;
@@ -42,7 +42,7 @@ export type TimedEffect = { readonly startMs: number; readonly endMs: number | n
   | { readonly type: "release"; readonly node: number; readonly instances: number }
   /** Keeps at least this many instances of an autoscaled node running, regardless of load. */
   | { readonly type: "scale"; readonly node: number; readonly instances: number }
-  /** Blocks requests and responses on the edges. See `TCP_CONNECT_TIMEOUT_MS`. */
+  /** A network partition that blocks all traffic on the edges. Blocked requests fail after `TCP_CONNECT_TIMEOUT_MS`. */
   | { readonly type: "partition"; readonly edges: readonly number[] }
 );
 
@@ -56,7 +56,6 @@ export interface SimulationBehavior {
 export interface NodeBehavior {
   /** The number of instances, 1 or more. For an autoscaled node, the station holds the current count. */
   readonly instances: number;
-  /** The queue discipline: FIFO or LIFO. */
   readonly queueDiscipline: "first-come" | "last-come";
   /** A request that has queued longer than this is shed when it is dequeued. Null disables shedding. */
   readonly shedAfterMs: number | null;
@@ -73,9 +72,9 @@ export interface NodeBehavior {
   };
   /** Set if the node has no standby, so a failover requires a healthy replica. */
   readonly failsOverToReplica?: true;
-  /** The key-level cache model. Null if hits are sampled from the hit ratio or the node isn't a cache. */
+  /** The settings for simulating a cache key by key. Null if the node isn't a cache or uses a fixed hit ratio. */
   readonly cache: CacheBehavior | null;
-  /** Set if the node's station autoscales. */
+  /** The autoscaler's timing, or null if the node doesn't autoscale. */
   readonly autoscaling: { readonly metricWindowMs: number; readonly startUpMs: number } | null;
   /** Null if the node has no standby to fail over to. */
   readonly failover: {
@@ -92,9 +91,11 @@ export interface CacheBehavior {
   readonly content: CacheConfig;
   /** True if the cache starts full of the most popular keys, and false if it starts empty. */
   readonly startsWarm: boolean;
-  /** If set, hits are sampled from the hit ratio until the first flush. Otherwise, keys are tracked from the start. */
+  /**
+   * If set, hits are drawn from a fixed hit ratio until the first flush. Otherwise, keys are tracked from the start.
+   */
   readonly usesHitRatioUntilFlush?: true;
-  /** The shards whose keys move to this cache if they fail. Moved keys miss until they are refetched. */
+  /** The other shards, whose keys move to this cache if they fail. Moved keys miss until they are refetched. */
   readonly shards?: {
     /** The other caches behind the same router, each with its edge and its fraction of the requests. */
     readonly siblings: readonly { readonly edge: number; readonly share: number }[];
@@ -105,7 +106,6 @@ export interface CacheBehavior {
   readonly coalesces: boolean;
   /** The fraction of the TTL after which a hit triggers a background refresh. Null disables refresh. */
   readonly refreshAfterFraction: number | null;
-  /** The write policy, which determines whether a write invalidates or updates the key. */
   readonly writes: "invalidate" | "through" | "behind" | "around";
 }
 
@@ -121,16 +121,16 @@ export interface DeliveryBehavior {
   readonly retentionMs: number | null;
   /** The maximum number of stored messages, or null for no limit. */
   readonly maxMessages: number | null;
-  /** The overflow policy, applied after a message is accepted. If omitted, excess messages are rejected on arrival. */
+  /** A full broker's policy for messages that it has accepted. If omitted, it rejects excess messages on arrival. */
   readonly whenFull?: OverflowPolicy;
-  /** The time that a stream's consumers pause when one joins or leaves. 0 for brokers without partitions. */
+  /** How long consumers pause when one joins or leaves the consumer group. 0 for brokers without partitions. */
   readonly rebalancePauseMs: number;
 }
 
 export interface EdgeBehavior {
   readonly source: number;
   readonly target: number;
-  /** True if the edge replicates each write. Stale reads and data loss are derived from these replicated writes. */
+  /** True if the edge carries writes from a primary to a replica. Its lag determines stale reads and data loss. */
   readonly isReplication: boolean;
   /** True if downstream work is canceled when the caller stops waiting: it leaves its queue and makes no more calls. */
   readonly cancelsOnTimeout: boolean;
@@ -143,7 +143,9 @@ export interface JourneyBehavior {
   readonly operation: "read" | "write";
 }
 
-/** The arrival process of an open-loop journey. The mean rate is the journey's rate, except for a trace. */
+/**
+ * The request arrival process of an open workload. The mean rate is the journey's rate, except for a recorded trace.
+ */
 export type ArrivalPattern =
   | { readonly type: "poisson" }
   | { readonly type: "deterministic" }

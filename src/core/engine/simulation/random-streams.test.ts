@@ -24,8 +24,8 @@ function correlation(first: readonly number[], second: readonly number[]): numbe
 }
 
 describe("randomStream", () => {
-  // The values come from an independent implementation of the hash, generator, and 53-bit conversion in another
-  // language.
+  // The expected values come from an independent implementation, in another language, of the hash, generator, and
+  // 53-bit conversion.
   it.each([
     [{ ...key }, [0.09553180485607393, 0.4215793430612358, 0.3748798966097743]],
     [
@@ -50,7 +50,7 @@ describe("randomStream", () => {
     for (const [index, value] of values.entries()) {
       distance = Math.max(distance, (index + 1) / values.length - value, value - index / values.length);
     }
-    // The distance exceeds 1.95/√n with probability 0.1%.
+    // The Kolmogorov–Smirnov distance exceeds 1.95/√n with probability 0.1%.
     expect(distance * Math.sqrt(values.length)).toBeLessThan(1.95);
     expect(distance * Math.sqrt(values.length)).toBeGreaterThan(0.3);
     const odd = values.filter((value) => (value * 2 ** 53) % 2 === 1).length;
@@ -88,7 +88,7 @@ describe("randomStream", () => {
     for (const value of firsts) cells[Math.floor(value * 256)] = (cells[Math.floor(value * 256)] ?? 0) + 1;
     const expected = firsts.length / 256;
     const chiSquare = cells.reduce((sum, count) => sum + (count - expected) ** 2 / expected, 0);
-    // With 255 degrees of freedom, the statistic has mean 255 and standard deviation 22.6.
+    // With 255 degrees of freedom, the chi-squared statistic has mean 255 and standard deviation 22.6.
     expect(Math.abs(chiSquare - 255)).toBeLessThan(4 * 22.6);
     expect(Math.abs(correlation(firsts.slice(0, -1), firsts.slice(1))) * Math.sqrt(firsts.length)).toBeLessThan(4);
   });
@@ -112,7 +112,7 @@ describe("randomStream", () => {
       for (let power = 0; power < 4; power++) sums[power] = (sums[power] ?? 0) + value ** (power + 1);
     }
     const expected = [0, 1, 0, 3];
-    // These are the variances of xᵏ for a standard normal x.
+    // The variances of x, x², x³, and x⁴ for a standard normal x.
     const variances = [1, 2, 15, 96];
     for (const [index, sum] of sums.entries()) {
       const error = sum / n - (expected[index] ?? 0);

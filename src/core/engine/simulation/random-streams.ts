@@ -1,8 +1,9 @@
 import { RandomStream } from "./kernel/random-stream.ts";
 
 /**
- * Identifies a random number stream. Streams are independent and depend only on their key, so adding an owner or a
- * purpose doesn't change other streams. This gives two variants of a design common random numbers.
+ * Identifies an independent random number sequence (stream). Each stream depends only on its key, so adding a stream
+ * doesn't change the others. Two variants of a design therefore get the same random numbers, which reduces noise when
+ * they are compared.
  */
 export interface StreamKey {
   /** An integer between −2⁵³ and 2⁵³. */
@@ -24,13 +25,16 @@ function rotateLeft(bits: number, by: number): number {
   return (bits << by) | (bits >>> (32 - by));
 }
 
-/** Odd multipliers for the four lanes, from MurmurHash3 (A. Appleby, 2011) and Hash Prospector (C. Wellons, 2018). */
+/**
+ * Odd multipliers for the hash's four 32-bit lanes, from MurmurHash3 (A. Appleby, 2011) and Hash Prospector (C.
+ * Wellons, 2018).
+ */
 const MULTIPLIERS = [0x85ebca6b, 0xc2b2ae35, 0x7feb352d, 0x846ca68b] as const;
 const STARTS = [0x243f6a88, 0x85a308d3, 0x13198a2e, 0x03707344] as const;
 
 /**
- * Hashes a key into a 128-bit initial state, using four multiply-shift lanes that are mixed at the end. Among n streams
- * of length m, the probability that any two overlap is below n²·m/2¹²⁸.
+ * Hashes a key into the generator's 128-bit initial state. Four 32-bit multiply-shift hashes (lanes) are mixed at the
+ * end. Among n streams of m numbers each, the probability that any two overlap is below n²·m/2¹²⁸.
  */
 export function streamState({ seed, replication, owner, purpose }: StreamKey): Int32Array<ArrayBuffer> {
   if (!Number.isSafeInteger(seed)) throw new RangeError(`RandomStream: the seed must be an integer, got ${seed}`);
@@ -51,7 +55,7 @@ export function streamState({ seed, replication, owner, purpose }: StreamKey): I
   absorb(replication);
   absorbText(owner);
   absorbText(purpose);
-  // Two mixing rounds make every lane depend on all four.
+  // Two mixing rounds make each 32-bit word of the hash depend on all four.
   for (let step = 0; step < 8; step++) {
     const lane = step % 4;
     const other = lanes[(lane + 3) % 4] ?? 0;

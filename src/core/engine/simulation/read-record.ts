@@ -134,7 +134,7 @@ function readEdge(tape: TapeReader, edge: number, breakers: BreakerRecord[]): Ed
   return record;
 }
 
-/** The number of values per span. See `trace-recorder.ts`. */
+/** The number of serialized values per trace span. See `trace-recorder.ts`. */
 const SPAN_LENGTH = 7;
 
 /** Returns the traces in arrival order. */

@@ -20,7 +20,7 @@ export interface ReplicationRecord {
   readonly eventLog: readonly SimulationLogEvent[];
 }
 
-/** A serialized sample of times. See `QuantileSketch.write`. */
+/** A serialized quantile sketch of durations. See `QuantileSketch.write`. */
 export interface SketchData {
   /** The index of the first non-empty bucket. `counts` runs from there to the last non-empty bucket. */
   readonly firstBucket: number;
@@ -95,7 +95,7 @@ export interface StationRecord {
   readonly waitingIntegralMs: number;
   readonly busyIntegralMs: number;
   readonly serversIntegralMs: number;
-  /** The total queueing and service time within the measurement period. Little's law relates these to the integrals. */
+  /** Queueing and service times summed over requests. By Little's law, they match the time integrals. */
   readonly waitedMs: number;
   readonly occupiedMs: number;
 }
@@ -135,7 +135,7 @@ export interface SeriesRecord {
     readonly p99Ms: Float64Array<ArrayBuffer>;
   }[];
   readonly stations: readonly {
-    /** The mean values over each interval. */
+    /** The mean number of queued requests, busy servers, and active servers in each interval. */
     readonly waiting: Float64Array<ArrayBuffer>;
     readonly busy: Float64Array<ArrayBuffer>;
     readonly servers: Float64Array<ArrayBuffer>;

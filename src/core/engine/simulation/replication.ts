@@ -9,11 +9,11 @@ import { serializeEffect, writePlan } from "./write-plan.ts";
 const MAX_EVENTS_PER_CALL = 20_000;
 
 /**
- * One replication of a simulation plan. It can be paused after any event, and its measurements can be read at any time.
- * The same plan and replication index give the same record on every platform.
+ * One independent run of a simulation plan. It can be paused after any event, and its measurements can be read at any
+ * time. The same plan and replication index give the same results on every platform.
  *
  * Each event costs O(log n) for n pending events. Memory use is proportional to the requests in flight, plus fixed-size
- * sketches and the time series.
+ * quantile sketches and the time series.
  */
 export class Replication {
   private readonly plan: SimulationPlan;
@@ -30,12 +30,10 @@ export class Replication {
     this.run = start(writePlan(plan, replication));
   }
 
-  /** The current simulation time. */
   get timeMs(): number {
     return this.run.timeMs;
   }
 
-  /** The number of events processed so far. */
   get events(): number {
     return this.run.events;
   }
@@ -69,17 +67,17 @@ export class Replication {
     this.run.startMeasuring();
   }
 
-  /** Injects an effect now. Its `startMs` is ignored, and its end time must be in the future. */
+  /** Injects a fault or load change now. Its `startMs` is ignored, and its end time must be in the future. */
   disturb(effect: TimedEffect): void {
     this.run.disturb(serializeEffect(effect));
   }
 
-  /** Immediately ends all active effects with the same type and target. */
+  /** Immediately ends all active faults or load changes with the given type and target. */
   recover(effect: TimedEffect): void {
     this.run.recover(serializeEffect(effect));
   }
 
-  /** Returns only the time series recorded so far, without the rest of the record. */
+  /** Returns only the time series recorded so far, without the other measurements. */
   timeSeries(): ReplicationTimeSeries {
     return readTimeSeries(this.run.timeSeries(), this.plan);
   }

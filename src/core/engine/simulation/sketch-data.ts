@@ -3,9 +3,7 @@ import { Tape } from "./kernel/tape.ts";
 import type { SketchData } from "./record.ts";
 import { TapeReader } from "./tape-reader.ts";
 
-/**
- * Serializes a sketch for posting to another thread. After a round trip, only the last digit of the mean can differ.
- */
+/** Serializes a quantile sketch for another thread. After deserialization, only the mean's last digit can differ. */
 export function serializeSketch(sketch: QuantileSketch): SketchData {
   const tape = new Tape();
   sketch.write(tape);

@@ -4,7 +4,7 @@ import { studentTFactor } from "./student-t.ts";
 const DEGREES = [1, 2, 3, 4, 9, 10, 19, 30, 39, 120, 1000];
 
 describe("studentTFactor", () => {
-  // The values come from numerically inverting the incomplete beta function with 30 digits.
+  // The expected values come from numerically inverting the incomplete beta function with 30 digits.
   it.each([
     [
       0.5,
@@ -49,7 +49,7 @@ describe("studentTFactor", () => {
   });
 
   it("approaches the normal quantile for many degrees of freedom", () => {
-    // The coefficient of 1/ν is (z³ + z)/4 (Abramowitz and Stegun 26.7.5).
+    // With ν degrees of freedom and normal quantile z, t ≈ z + (z³ + z)/(4ν) (Abramowitz and Stegun 26.7.5).
     const z = 1.959963984540054;
     expect(studentTFactor(0.95, 1_000_000)).toBeCloseTo(z + (z ** 3 + z) / 4e6, 10);
   });

@@ -29,7 +29,10 @@ export function studentTFactor(confidence: number, degreesOfFreedom: number): nu
   }
 }
 
-/** P(|T| > t) = Iₓ(ν/2, ½) with x = ν/(ν + t²) (Abramowitz & Stegun 26.7.1, 26.5.27). */
+/**
+ * Returns P(|T| > t) for ν degrees of freedom: the regularized incomplete beta function Iₓ(ν/2, ½) with x = ν/(ν + t²)
+ * (Abramowitz & Stegun 26.7.1, 26.5.27).
+ */
 function bothTails(t: number, degreesOfFreedom: number, beta: number): number {
   const square = t * t;
   const x = degreesOfFreedom / (degreesOfFreedom + square);
@@ -41,14 +44,17 @@ function bothTails(t: number, degreesOfFreedom: number, beta: number): number {
   return 1 - 2 * factor * betaFraction(complement, 0.5, a);
 }
 
-/** Computes B(ν/2, ½) from B(½, ½) = π or B(1, ½) = 2, using B(a + 1, ½) = B(a, ½)·a/(a + ½). */
+/** Computes the beta function B(ν/2, ½) from B(½, ½) = π or B(1, ½) = 2, using B(a + 1, ½) = B(a, ½)·a/(a + ½). */
 function betaWithHalf(degreesOfFreedom: number): number {
   let beta = degreesOfFreedom % 2 === 1 ? Math.PI : 2;
   for (let n = degreesOfFreedom % 2 === 1 ? 1 : 2; n < degreesOfFreedom; n += 2) beta *= n / (n + 1);
   return beta;
 }
 
-/** Evaluates Iₓ(a, b)·a·B(a, b)/(xᵃ(1 − x)ᵇ) as a continued fraction (Abramowitz & Stegun 26.5.8) by Lentz's method. */
+/**
+ * Evaluates the continued fraction of the incomplete beta function, Iₓ(a, b)·a·B(a, b)/(xᵃ(1 − x)ᵇ), by Lentz's method
+ * (Abramowitz & Stegun 26.5.8).
+ */
 function betaFraction(x: number, a: number, b: number): number {
   let c = 1;
   let d = 1 / awayFromZero(1 - ((a + b) * x) / (a + 1));

@@ -3,7 +3,6 @@ const BATCH_SIZE = 5;
 /** With fewer batches than this, the standard error is unreliable. */
 const MIN_BATCHES = 10;
 
-/** The result of warm-up detection. */
 export type WarmUp =
   | { readonly kind: "settled"; readonly discardedObservations: number }
   /** The series is too short, or doesn't reach steady state in its first half. */

@@ -8,9 +8,14 @@ import type { ArrivalPattern } from "./plan.ts";
 import type { PlanWriter } from "./plan-writer.ts";
 
 /**
- * Serializes the distribution that the analytic model uses for a mean and a coefficient of variation v: constant for 0,
- * gamma with shape 1/v² below 1, exponential for 1, and two-phase hyperexponential with balanced means above 1. Throws
- * a RangeError if either value is negative or not finite.
+ * Serializes a time distribution. As in the analytic model, the coefficient of variation v selects its type:
+ *
+ * - v = 0: constant
+ * - v < 1: gamma with shape 1/v²
+ * - v = 1: exponential
+ * - v > 1: two-phase hyperexponential with balanced means
+ *
+ * Throws a RangeError if the mean or v is negative or not finite.
  */
 export function writeTimeDistribution(plan: PlanWriter, { meanMs, variability }: TimeDistribution): void {
   if (
@@ -58,7 +63,7 @@ export function writeAutoscaler(
   plan.put(timing.metricWindowMs, timing.startUpMs, startInstances);
 }
 
-/** @param ratePerSecond The mean rate at a load factor of 1, 0 or more. Ignored for a trace. */
+/** @param ratePerSecond The mean rate at peak load (1×), 0 or more. Ignored for a recorded trace. */
 export function writeArrivals(plan: PlanWriter, pattern: ArrivalPattern, ratePerSecond: number): void {
   plan.put(arrivalCodes[pattern.type], ratePerSecond / 1000);
   if (pattern.type === "bursty") plan.put(pattern.burstFactor, pattern.burstShare, pattern.meanBurstMs);

@@ -36,7 +36,7 @@ export function writePlan(plan: SimulationPlan, replication: number): Float64Arr
   return tape.values;
 }
 
-/** Serializes one effect for injection into a running simulation. */
+/** Serializes one fault or load change for injection into a running simulation. */
 export function serializeEffect(effect: TimedEffect): Float64Array<ArrayBuffer> {
   const tape = new PlanWriter({ seed: 0, replication: 0 });
   writeEffect(tape, effect);
@@ -106,7 +106,7 @@ function writeNode(tape: PlanWriter, plan: SimulationPlan, code: Code, node: Nod
   tape.put(model.stations.filter((station) => station.edge === null && station.node === index).length);
 }
 
-/** A cache with an unknown key count has no key-level state and uses its hit ratio. */
+/** A cache with an unknown key count can't be simulated key by key, so it uses its hit ratio. */
 function writeCache(tape: PlanWriter, cache: CacheBehavior | null, id: string): void {
   const keys = cache?.content.keys ?? null;
   tape.put(cache !== null && keys !== null);
@@ -152,7 +152,7 @@ function writeCalls(tape: PlanWriter, { model }: SimulationPlan, code: Code): vo
   });
 }
 
-/** Journeys with the same options at a router share one round robin state. */
+/** Serializes the routers. Journeys that have the same targets at a router share its round robin position. */
 function writeRoutes(tape: PlanWriter, { model }: SimulationPlan, { routes }: Code): void {
   const routerIndices = new Map<string, number>();
   const routerOfRoute = routes.map(({ policy, shares, edges, readers, node }, index) => {

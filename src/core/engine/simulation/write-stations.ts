@@ -35,8 +35,8 @@ export function writeStations(plan: PlanWriter, { model, behavior }: SimulationP
 }
 
 /**
- * Returns the random stream name suffix for a secondary station. These strings seed the streams, so changing them
- * changes simulation results.
+ * Returns the suffix that distinguishes the random number streams of a node's additional stations. These strings are
+ * part of the seed, so changing them changes simulation results.
  */
 function streamSuffixOf({ edge, servers }: Station): string {
   if (edge === null) return " of the line in front";
@@ -54,7 +54,6 @@ function writeServers(plan: PlanWriter, station: Station, isBlocking: boolean): 
   plan.put(batch?.size ?? 0, batch?.lingerMs ?? 0, batch?.fixedMs ?? 0);
 }
 
-/** Returns 1 for a shared queue, and the number of instances for any other policy. */
 function queueCountOf({ dispatch, queues }: Station): number {
   return dispatch === "shared-queue" ? 1 : queues;
 }

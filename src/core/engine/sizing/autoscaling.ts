@@ -6,10 +6,10 @@ import { relativeCapacity } from "../queueing/universal-scalability.ts";
 const ROUNDING = 1e-9;
 
 /**
- * Steady-state instance count: n = ⌈λS / (c · target)⌉, clamped to the autoscaler's limits. This is the fixed point of
- * desired = ⌈current · utilization / target⌉ (Kubernetes documentation, "Horizontal Pod Autoscaling", 2024). A real
- * autoscaler can differ because of its 10% tolerance and scale-down delay.
- * @param busyServers offered load λS, 0 or more. Infinity gives the maximum.
+ * Steady-state instance count: ⌈busy servers / (servers per instance · target)⌉, clamped to the autoscaler's limits.
+ * This is the fixed point of desired = ⌈current · utilization / target⌉ (Kubernetes documentation, "Horizontal Pod
+ * Autoscaling", 2024). A real autoscaler can differ because of its 10% tolerance and scale-down delay.
+ * @param busyServers arrival rate × service time, 0 or more. Infinity gives the maximum.
  */
 export function instancesFor(scaling: Autoscaling, busyServers: number): number {
   const { minInstances, maxInstances, instanceServers, targetUtilization } = scaling;
@@ -27,7 +27,7 @@ export function scaledStation(station: Station, busyServers: number): Station {
   const scaling = station.autoscaling;
   if (scaling === undefined) return station;
   const instances = instancesFor(scaling, busyServers / effectivenessOf(station.scalability, scaling));
-  // Contention is per instance, so don't pool the servers.
+  // Contention occurs within each instance, so keep the instances separate instead of merging their servers.
   if (station.dispatch === "shared-queue" && station.scalability !== null)
     return { ...station, servers: scaling.instanceServers, queues: instances };
   if (station.dispatch === "shared-queue")
@@ -42,7 +42,7 @@ export interface LoadStep {
   readonly instancesBefore: number;
   readonly instancesAfter: number;
   readonly instanceCapacityPerSecond: number;
-  /** Total request rate after the step. */
+  /** Total request rate after the load increase. */
   readonly ratePerSecond: number;
   /** Time until new instances serve traffic: the metric window, sync period, and startup time. */
   readonly reactionMs: number;
@@ -50,7 +50,9 @@ export interface LoadStep {
 
 /** The backlog that a load step causes before the new instances are ready. */
 export interface StepResponse {
-  /** Requests queued during the reaction time D: (λ − nμ) · D, or 0 if the existing instances keep up. */
+  /**
+   * Requests queued before scaling: (request rate − old capacity) × reaction time, or 0 if the old capacity is enough.
+   */
   readonly backlog: number;
   /** Time to drain the backlog after scaling. Null if the new capacity is also insufficient. */
   readonly drainMs: number | null;
@@ -58,7 +60,10 @@ export interface StepResponse {
   readonly longestWaitMs: number;
 }
 
-/** Fluid-limit response to a load step (Newell 1982, ch. 2). Means are exact if the backlog is much larger than √n. */
+/**
+ * Computes the backlog from a sudden load increase with a fluid approximation (Newell 1982, ch. 2). The means are exact
+ * if the backlog is much larger than √n for n instances.
+ */
 export function responseToStep(step: LoadStep): StepResponse {
   const before = step.instancesBefore * step.instanceCapacityPerSecond;
   const after = step.instancesAfter * step.instanceCapacityPerSecond;

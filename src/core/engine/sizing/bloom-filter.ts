@@ -12,12 +12,12 @@ export function bloomFilterBits(items: number, falsePositiveRate: number): numbe
   return Math.ceil((-items * Math.log(falsePositiveRate)) / Math.LN2 ** 2);
 }
 
-/** Optimal number of hash functions: k = (m / n) ln 2, rounded, and at least 1. */
+/** Optimal number of hash functions for m bits and n items: (m / n) ln 2, rounded, and at least 1. */
 export function bloomFilterHashes(bits: number, items: number): number {
   return Math.max(1, Math.round((bits / items) * Math.LN2));
 }
 
-/** False positive rate: (1 − e^(−kn/m))^k. */
+/** False positive rate for m bits, n items, and k hash functions: (1 − e^(−kn/m))^k. */
 export function bloomFalsePositiveRate(bits: number, items: number, hashes: number): number {
   return (-Math.expm1((-hashes * items) / bits)) ** hashes;
 }

@@ -22,7 +22,7 @@ export function readCapacityPerSecond(replicas: number, replicaCapacityPerSecond
 }
 
 /**
- * Rule-of-thumb write latency added per index, relative to an unindexed write. It's up to 1 if each index is a separate
+ * Rule of thumb: each index adds this fraction of an unindexed write's latency. It can reach 1 if each is a separate
  * write.
  */
 export const defaultIndexOverhead = 0.2;

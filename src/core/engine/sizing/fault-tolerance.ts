@@ -5,7 +5,7 @@ export function consensusTolerance(members: number): number {
   return Math.floor((members - 1) / 2);
 }
 
-/** Number of replica failures that both read and write quorums tolerate: N − max(W, R) (Gifford 1979). */
+/** Failures that N replicas tolerate with write quorum W and read quorum R: N − max(W, R) (Gifford 1979). */
 export function quorumTolerance({ replicas, writeQuorum, readQuorum }: Quorum): number {
   return replicas - Math.max(writeQuorum, readQuorum);
 }

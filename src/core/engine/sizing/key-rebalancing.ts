@@ -13,8 +13,8 @@ export function movedOnRing(nodes: number): number {
 }
 
 /**
- * Coefficient of variation of a node's fraction of the hash ring: √((N − 1)/(Nv + 1)), or about 1/√v for large N. With
- * uniformly placed virtual nodes, the fraction is Beta(v, v(N − 1)).
+ * Load imbalance on a hash ring, as the coefficient of variation of a node's fraction: √((N − 1)/(Nv + 1)), or about
+ * 1/√v for large N. With uniformly placed virtual nodes, the fraction has the distribution Beta(v, v(N − 1)).
  * @param nodes N, an integer of 1 or more
  * @param virtualNodes v per node, an integer of 1 or more
  */

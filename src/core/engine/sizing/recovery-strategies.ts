@@ -33,7 +33,9 @@ export const recoveryStrategies = {
   Record<string, { readonly downMs: DurationRange; readonly lossMs: DurationRange; readonly costClass: 1 | 2 | 3 | 4 }>
 >;
 
-/** Returns true if the whole range meets the target, false if none of it does, and null otherwise. */
+/**
+ * Returns true if the whole duration range meets the RTO or RPO target, false if none of it does, and null otherwise.
+ */
 export function meetsTarget(time: DurationRange, targetMs: number): boolean | null {
   if (targetMs >= time.most) return true;
   return targetMs < time.least ? false : null;

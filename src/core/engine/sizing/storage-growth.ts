@@ -5,7 +5,7 @@ const steps = 60;
 
 /** Storage with a growing daily ingest and optional retention. All sizes are 0 or more. */
 export interface StorageGrowth {
-  /** Initial size. Its records' ages are uniform over the retention period. */
+  /** Initial size. The ages of this data are spread evenly over the retention period. */
   readonly storedBytes: number;
   readonly bytesPerDay: number;
   /** Compound annual growth rate of the daily ingest, 0 or more. */
@@ -15,8 +15,8 @@ export interface StorageGrowth {
 }
 
 /**
- * Bytes stored after t days with retention R: the ingest ∫ b·(1 + g)^(u/365) du over at most the last R days, plus the
- * unexpired initial data s·(1 − t/R).
+ * Bytes stored after t days with a retention of R days. New data adds ∫ b·(1 + g)^(u/365) du over at most the last R
+ * days, for daily ingest b and annual growth g. Initial data of size s adds its unexpired bytes, s·(1 − t/R).
  * @param days t, 0 or more
  */
 export function storedAfter(growth: StorageGrowth, days: number): number {

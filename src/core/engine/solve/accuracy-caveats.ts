@@ -15,8 +15,8 @@ interface AccuracyCaveat {
 }
 
 /**
- * Mean errors against the simulator on the random designs in `tests/slow/two-solvers.test.ts`, if the caveat affects an
- * entire flow. The error scales with the affected fraction.
+ * Each `errorPercent` below is the mean error against the simulator on the random designs in
+ * `tests/slow/two-solvers.test.ts`. It assumes that all traffic is affected, and scales with the affected fraction.
  */
 const correlatedFailures: AccuracyCaveat = {
   description: "with bursts of calls after failures",
@@ -49,15 +49,18 @@ const openDownstream = {
   source: "overestimates downstream queueing delay",
 };
 
-/** Fraction of the open-model queueing delay that doesn't occur downstream of a frequently saturated pool. */
+/**
+ * A pool that is often saturated limits the load downstream. An open model ignores that, so this fraction of its
+ * downstream queueing delay doesn't occur.
+ */
 const OVERESTIMATED_FRACTION = 2 / 3;
-/** Above this holding time SCV, a few long calls dominate queueing. */
+/** If the blocking time's squared coefficient of variation is above this, a few long calls dominate queueing. */
 const LONG_HOLDS_SCV = 4;
 const MIN_WAIT_PROBABILITY = 0.05;
 /** Caveats with a smaller error aren't reported. */
 const MIN_ERROR_PERCENT = 1;
 
-/** Accumulates a rate-weighted mean error and tracks the dominant caveat. */
+/** Averages the caveats' errors, weighted by request rate, and tracks the caveat that contributes most. */
 class CaveatAccumulator {
   private total = 0;
   private sum = 0;
@@ -115,7 +118,7 @@ export class AccuracyCaveats {
   }
 
   /**
-   * Returns a journey's accuracy, downgraded by its stations' caveats in proportion to their fraction of its latency.
+   * Returns a journey's accuracy. Each station's caveat lowers it in proportion to that station's share of the latency.
    */
   forJourney(journey: number, base: Accuracy, results: readonly StationResult[]): Accuracy {
     const { model, routinesOfJourney } = this.prepared;
@@ -146,7 +149,7 @@ export class AccuracyCaveats {
     );
   }
 
-  /** Returns null if the traffic equations add no error beyond that of the stations. */
+  /** Returns the accuracy of a call's computed rate, or null if no caveat applies. */
   forCall(call: number): Accuracy | null {
     const caveat = this.calls[call] ?? null;
     return caveat === null ? null : applyCaveat(trafficEquations, caveat);
@@ -254,8 +257,8 @@ export class AccuracyCaveats {
   }
 
   /**
-   * Estimates the error for a pool outside any layered network. Its delay scales with 1 / (1 − utilization), and
-   * overestimated downstream queueing inflates that utilization.
+   * Estimates the error for a worker pool that isn't solved as a layered queueing network. Downstream queueing is then
+   * overestimated, which inflates the pool's utilization, and its delay scales with 1 / (1 − utilization).
    */
   private overestimateCaveat(
     station: number,
@@ -275,7 +278,7 @@ export class AccuracyCaveats {
     return errorPercent >= MIN_ERROR_PERCENT ? { ...openDownstream, errorPercent } : null;
   }
 
-  /** Returns true if a closed journey visits the station. */
+  /** Returns true if a journey with a fixed number of users visits the station. */
   private hasClosedUsers(station: number): boolean {
     const { model, routinesOfJourney } = this.prepared;
     return model.journeys.some(
@@ -290,7 +293,7 @@ export class AccuracyCaveats {
   }
 }
 
-/** Returns the stations that a program visits directly and in sequence. */
+/** Returns the stations that a request handler uses in its top-level steps, excluding branches and calls. */
 function stationsOf(program: Program): readonly number[] {
   if (program.op === "work" || program.op === "hold") return [program.station];
   return program.op === "sequence" ? program.steps.flatMap(stationsOf) : [];

@@ -1,8 +1,10 @@
-/** Iterations that converge faster than this ratio per round aren't extrapolated. */
+/** Extrapolate only if convergence is slow: each step must be more than this fraction of the previous one. */
 const MIN_RATIO = 0.8;
-/** Two successive ratios must agree within this fraction of their distance from 1. */
+/** Extrapolate only if two successive step ratios differ by less than this fraction of their distance from 1. */
 const RATIO_TOLERANCE = 0.01;
-/** After this many samples without a jump, rounding probably hides the ratio, so samples move twice as far apart. */
+/**
+ * After this many samples without extrapolating, sample half as often, because rounding probably hides the step ratio.
+ */
 const SAMPLES_PER_STRIDE = 6;
 const MAX_STRIDE = 64;
 
@@ -63,9 +65,9 @@ export class AitkenExtrapolation {
     this.ratioRe = re;
     this.ratioIm = im;
     const isSlow = size < 1 && (size > MIN_RATIO ** 2 || this.stride > 1);
-    // Two ratios take four samples.
+    // Comparing two successive step ratios requires four samples.
     if (++this.samples < 4 || !(isSlow && drift < RATIO_TOLERANCE ** 2 * gap)) return false;
-    // The remaining steps add up to r/(1 − r) times the last one.
+    // With step ratio r, the remaining steps add up to r/(1 − r) times the last one.
     const factorRe = (re * (1 - re) - im * im) / gap;
     const factorIm = im / gap;
     for (let i = 0; i < values.length; i += 2) {

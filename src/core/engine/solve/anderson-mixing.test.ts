@@ -46,10 +46,10 @@ describe("AndersonMixing", () => {
   it("doesn't extrapolate backward or if its history doesn't explain the residual", () => {
     const mixing = new AndersonMixing();
     expect(mixing.next(Float64Array.of(0, 0), Float64Array.of(1, 0))).toBeNull();
-    // The residuals are almost orthogonal, so the first explains little of the second.
+    // The two residuals are almost orthogonal, so the first can't be used to extrapolate the second.
     expect(mixing.next(Float64Array.of(1, 0), Float64Array.of(2.02, 10))).toBeNull();
     mixing.reset();
-    // Growing residuals indicate a repelling fixed point behind the current point.
+    // The residuals grow, so extrapolation would go backward to an unstable fixed point.
     expect(mixing.next(Float64Array.of(1), Float64Array.of(1.1))).toBeNull();
     expect(mixing.next(Float64Array.of(1.1), Float64Array.of(1.3))).toBeNull();
   });

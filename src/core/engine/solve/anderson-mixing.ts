@@ -1,4 +1,4 @@
-/** Number of previous iterates used, which is also the number of slow or oscillating modes that can be accelerated. */
+/** Number of previous iterates to combine. Each can cancel one slowly converging or oscillating error component. */
 const MAX_HISTORY = 3;
 /** A direction is treated as linearly dependent if less than this fraction of it remains after orthogonalization. */
 const DEPENDENCE_TOLERANCE = 1e-2;
@@ -6,7 +6,7 @@ const DEPENDENCE_TOLERANCE = 1e-2;
 const ALIGNED_COSINE = 0.9;
 /** Approximate numerical precision of the iterates. */
 const ROUNDING = 1e-11;
-/** Mixing is accepted only if at most this fraction of the residual lies outside the span of the history. */
+/** Extrapolate only if a combination of earlier residuals cancels all but this fraction of the current residual. */
 const MAX_UNEXPLAINED_FRACTION = 0.3;
 /**
  * Maximum step as a multiple of the residual. Iterations that contract by less than 0.5% per round aren't accelerated.
@@ -19,10 +19,12 @@ interface Iterate {
 }
 
 /**
- * Anderson mixing (Anderson 1965, J. ACM 12; Walker and Ni 2011, SIAM J. Numerical Analysis 49, 1715) for an iteration
- * x → G(x). It takes the affine combination of recent iterates that minimizes the residual G(x) − x by least squares.
- * For a linear iteration with one convergence rate per stored iterate, the result is the fixed point. With a single
- * rate, it's the secant method, which doesn't overshoot the first fixed point of a convex map from below.
+ * Speeds up a fixed-point iteration x → G(x) with Anderson mixing (Anderson 1965, J. ACM 12; Walker and Ni 2011, SIAM
+ * J. Numerical Analysis 49, 1715). It takes the affine combination of recent iterates that minimizes the residual G(x)
+ * − x by least squares.
+ *
+ * If G is linear, with one convergence rate per stored iterate, the result is the exact fixed point. With a single
+ * rate, this is the secant method, which approaches a convex G's lowest fixed point from below without overshooting.
  */
 export class AndersonMixing {
   /** Cosine of the angle between the last two residuals: 1 if they are parallel and −1 if they oscillate. */

@@ -1,13 +1,13 @@
 import { BroydenSearch } from "./broyden.ts";
 
-/** Initial and maximum step, in log arrival rate. */
+/** Initial and maximum change in the logarithm of an arrival rate per iteration. */
 const MAX_STEP = 1;
 const MIN_STEP = 1e-9;
 /** Logarithm of the minimum arrival rate per second, which avoids log(0) for stations without traffic. */
 const MIN_LOG_RATE = Math.log(1e-9);
 /** Upper bound on the log arrival rate of any station. */
 const MAX_LOG_RATE = 100;
-/** Residual below which the search switches to Broyden's method. */
+/** The search switches to Broyden's method once no trial rate is off by more than this log ratio. */
 const BROYDEN_THRESHOLD = 0.1;
 /** With more stations than this, Broyden's method costs more time than it saves. */
 const MAX_BROYDEN_STATIONS = 100;
@@ -15,10 +15,11 @@ const MAX_BROYDEN_STATIONS = 100;
 const INITIAL_BROYDEN_DELAY = 8;
 
 /**
- * Finds the fixed point of station arrival rates: rates whose successes, rejections, and delays generate the same rates
- * again. Traffic falls as utilization rises, often so steeply that direct iteration oscillates. Far from the solution,
- * each station is searched independently. Near it, coupling matters, so Broyden's method moves all stations together.
- * If that diverges, the search restarts from the best point so far.
+ * Finds self-consistent arrival rates for all stations: rates whose successes, rejections, and delays generate the same
+ * rates again. Plain iteration often oscillates, because traffic falls steeply as utilization rises.
+ *
+ * Far from the solution, each station's rate is adjusted independently. Near it, the stations' effects on each other
+ * matter, so Broyden's method adjusts all rates together. If that diverges, the search restarts from its best point.
  */
 export class ArrivalSearch {
   private readonly stations: readonly StationSearch[];
@@ -37,7 +38,7 @@ export class ArrivalSearch {
   }
 
   /**
-   * Updates the search with the traffic that the last trial generated. Returns the largest log ratio between the two.
+   * Takes the rates that the last trial generated and picks the next trial. Returns the largest error, as a log ratio.
    */
   improve(sentPerSecond: Float64Array): number {
     this.stations.forEach((station, index) => {
@@ -62,7 +63,7 @@ export class ArrivalSearch {
     const moving = this.stations.filter(({ isMoving }) => isMoving);
     if (moving.length > MAX_BROYDEN_STATIONS) return false;
     this.broyden ??= new BroydenSearch();
-    // `BroydenSearch` requires negative values.
+    // `BroydenSearch` requires negative values, so shift the log rates down by their upper bound.
     const next = this.broyden.next(
       moving.map(({ logRate }) => logRate - MAX_LOG_RATE),
       moving.map(({ gap }) => gap),
@@ -85,15 +86,15 @@ function toLogRate(perSecond: number): number {
 }
 
 /**
- * Secant search with a step limit that halves when the residual changes sign and grows otherwise. It tolerates
- * simultaneous changes at other stations.
+ * Searches for one station's arrival rate with the secant method. The step limit halves after an overshoot and grows
+ * otherwise, so the search tolerates simultaneous changes at other stations.
  */
 class StationSearch {
   /** Logarithm of the trial arrival rate. */
   logRate: number;
-  /** Log ratio of generated traffic to the trial rate. */
+  /** The trial's error: ln(generated rate / trial rate). */
   gap = 0;
-  /** True once the residual has been nonzero. */
+  /** True once `gap` has been nonzero. Broyden's method adjusts only such stations. */
   isMoving = false;
   private step = MAX_STEP;
   private last: { readonly logRate: number; readonly gap: number } | null = null;

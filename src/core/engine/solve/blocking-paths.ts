@@ -4,25 +4,27 @@ import type { AnalysisModel, Program } from "../model/analysis-model.ts";
 import { programSum, sumValues } from "./program-sum.ts";
 
 /**
- * The pools in which a request is blocking a server, outermost first. A closed journey comes first, encoded as −1 − its
- * index.
+ * The nested worker or connection pools that a request occupies at once, outermost first. A journey with a fixed number
+ * of users acts as the first pool, encoded as −1 − its index.
  */
 export type BlockingPath = readonly number[];
 
-/** Maximum paths tracked per routine. A routine with more is treated as unbounded by any pool. */
+/** Maximum blocking paths tracked per request handler. Beyond this, no pool is assumed to limit its concurrency. */
 const MAX_PATHS = 64;
 /**
- * Timeouts and hedges are rare if they exceed the worst-case queueing delay by this multiple of the unloaded call time.
+ * A timeout or hedge rarely fires if its delay exceeds the worst-case queueing delay plus this many unloaded call
+ * times.
  */
 const TIMEOUT_MARGIN = 1.5;
-/** Cost of one pool on a path, in steps of the work budget. */
+/** The computation cost charged to the work budget for each pool on a path. */
 const STEPS_PER_POOL = 50;
 
 /**
- * Returns the blocking paths that reach each station. A path restarts at an async call, a quorum branch, a call that
- * often times out or is hedged, or a call loop, because the caller doesn't stay blocked for those.
+ * Returns, for each station, the chains of pools that its callers occupy while they wait. A chain restarts wherever the
+ * caller doesn't stay blocked: at an async call, a quorum branch, a call cycle, or a call that often times out or is
+ * hedged.
  *
- * @param users user count of each closed journey, by journey index
+ * @param users user count of each journey with a fixed number of users, by journey index
  */
 export function findBlockingPaths(
   model: AnalysisModel,
@@ -65,9 +67,9 @@ export function findBlockingPaths(
 }
 
 /**
- * Returns a predicate that is true if a caller stays blocked until a call's single response, with at most
- * `maxConcurrent` requests in flight. Occasional timeouts can't build a backlog then: even if every call timed out,
- * callers would send less than the callee's capacity.
+ * Returns a predicate that tests whether a caller stays blocked until the response, instead of timing out or hedging,
+ * with at most `maxConcurrent` requests in flight. If so, occasional timeouts can't build a backlog: even if every call
+ * timed out, callers would send less than the callee's capacity.
  */
 export function createStaysBlockedCheck(
   model: AnalysisModel,
@@ -93,7 +95,7 @@ export function createStaysBlockedCheck(
     const { timeoutMs = null, hedgeAfterMs = null, routine = -1, networkMs = 0 } = model.calls[call] ?? {};
     const program = model.routines[routine]?.program;
     if (program === undefined || (loopOf[routine] ?? -1) >= 0) return false;
-    // Add two standard deviations.
+    // Estimate the longest queue as the concurrency limit plus two standard deviations.
     const maxQueueLength = maxConcurrent + 2 * Math.sqrt(maxConcurrent);
     return [timeoutMs, hedgeAfterMs].every(
       (ms) =>

@@ -1,19 +1,24 @@
-/** The weighted options of a choice or route. */
+/** The options of a branching instruction, with the jump target of each. */
 export interface ChoiceTable {
-  /** Cumulative probabilities, ending in 1. For a choice by miss count, each option's maximum number of missed keys. */
+  /**
+   * Cumulative option probabilities, ending in 1. For `choiceByMisses`, the most cache misses that each option handles.
+   */
   readonly cumulative: readonly number[];
   readonly targets: readonly number[];
 }
 
 export interface Route {
-  /** See the `route` operation. `readers` has each option's `target` or −1, and `spare` is an option's index or −1. */
+  /**
+   * True if the options are shards. `readers` has the node that serves each option's reads, and `spare` is the option
+   * to use if all others are down. Both use −1 for none.
+   */
   readonly isByKey: boolean;
   readonly readers: readonly number[];
   readonly spare: number;
   readonly policy: import("../../model/analysis-model.ts").RoutingPolicy;
   readonly shares: readonly number[];
   readonly targets: readonly number[];
-  /** The edge of each option's first call, or −1 if the option makes no call. */
+  /** The edge that each routing option calls first, or −1 if it makes no call. */
   readonly edges: readonly number[];
   /** The index of the routing node. */
   readonly node: number;
@@ -33,9 +38,9 @@ export interface Lookup {
   readonly keys: number;
   readonly hitRatio: number;
   readonly hit: number;
-  /** The address of the cache call on a miss. For a read-through cache, the address of the miss path. */
+  /** The instruction address to jump to on a miss: the call to the cache, or the miss handler if it's read-through. */
   readonly miss: number;
-  /** The address of the miss path after the cache call. */
+  /** The instruction address of the miss handler, which skips the call to the cache. */
   readonly missWithoutLookup: number;
 }
 
@@ -45,17 +50,19 @@ export interface DistributionParams {
   readonly variability: number;
 }
 
-/** The flattened instructions and tables for all programs of a model. */
+/** The bytecode and lookup tables for all request handlers of a model. */
 export interface Code {
   readonly operation: Int32Array<ArrayBuffer>;
   readonly a: Int32Array<ArrayBuffer>;
   readonly b: Int32Array<ArrayBuffer>;
   readonly onFail: Int32Array<ArrayBuffer>;
-  /** The entry address of each routine. */
+  /** The address of the first instruction of each request handler. */
   readonly entries: readonly number[];
-  /** The entry address of a single attempt of each call, without timeouts, retries, hedging, or a circuit breaker. */
+  /**
+   * For each call, the address of the code for one attempt, without timeouts, retries, hedging, or a circuit breaker.
+   */
   readonly attempts: readonly number[];
-  /** The entry address of each async send, including its resilience policies. */
+  /** For each async call, the address of the code that sends it with its resilience policy. */
   readonly sends: readonly number[];
   readonly distributions: readonly DistributionParams[];
   readonly means: readonly number[];

@@ -1,6 +1,6 @@
 import type { AnalysisModel, Program } from "../../model/analysis-model.ts";
 
-/** Returns the calls made inside edge routines (connection pools and links), as "edge|routine" keys. */
+/** Returns the calls made by the request handlers of connection pools and network links, as "edge|routine" keys. */
 export function findEdgeRoutineCalls({ calls, routines }: AnalysisModel): ReadonlySet<string> {
   const keys = new Set<string>();
   const collect = (program: Program): void => {

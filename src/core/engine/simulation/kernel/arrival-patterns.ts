@@ -1,4 +1,4 @@
-// Codes for the arrival process of an open-loop journey.
+// Codes for the request arrival patterns of an open workload.
 
 export const poisson = 0;
 export const deterministic = 1;

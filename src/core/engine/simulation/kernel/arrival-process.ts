@@ -1,10 +1,10 @@
 /**
- * Generates the arrivals of an open-loop journey. The kernel calls `next` at the start, at each arrival, and when the
- * rate factor changes, which discards the pending arrival. Call times never decrease.
+ * Generates request arrival times for a journey with an open workload. The kernel calls `next` at the start, at each
+ * arrival, and when the rate factor changes, which discards the pending arrival. Call times never decrease.
  *
- * Poisson, bursty, and daily arrivals are memoryless apart from the burst phase, so resampling is exact. Deterministic
- * arrivals start at a random offset and preserve the elapsed fraction of the interval. A trace replays each arrival
- * floor(factor) times, plus once more with the fractional part as the probability.
+ * Discarding adds no bias to Poisson, bursty, and daily arrivals, which are memoryless apart from the burst phase.
+ * Deterministic arrivals start at a random offset and preserve the elapsed fraction of the interval. A recorded trace
+ * repeats each arrival `factor` times, randomly rounded up or down to preserve the mean.
  */
 export abstract class ArrivalProcess {
   /**

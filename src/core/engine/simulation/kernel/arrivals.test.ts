@@ -91,8 +91,8 @@ describe("deterministic arrivals", () => {
     const process = arrivalsOf({ type: "deterministic" }, 100, stream("even"));
     const first = process.next(0, 1);
     expect(process.next(first, 1)).toBeCloseTo(first + 10, 9);
-    // After 4 of 10 ms, doubling the rate leaves 3 ms. The 2 ms that remain at the pause take 4 ms at the original
-    // rate.
+    // Doubling the rate 4 ms into a 10 ms interval leaves 3 ms. Arrivals pause 1 ms later, and the remaining 2 ms take
+    // 4 ms at the original rate.
     expect(process.next(first + 4, 2)).toBeCloseTo(first + 7, 9);
     expect(process.next(first + 5, 0)).toBe(Number.POSITIVE_INFINITY);
     expect(process.next(first + 100, 1)).toBeCloseTo(first + 104, 9);
@@ -101,7 +101,7 @@ describe("deterministic arrivals", () => {
 
 describe("bursty arrivals", () => {
   const pattern = { type: "bursty", burstFactor: 4, burstShare: 0.2, meanBurstMs: 200 } as const;
-  /** Arrival rates per ms for a mean of 50 req/s, and the exit rates of the two phases. */
+  /** Per ms: the burst and quiet arrival rates (mean 50 req/s), and the rates at which those phases end. */
   const [high, low, leaveBurst, leaveQuiet] = [0.2, 0.0125, 1 / 200, 1 / 800];
 
   it.each([Number.POSITIVE_INFINITY, 60])(
@@ -126,7 +126,7 @@ describe("bursty arrivals", () => {
     const process = arrivalsOf({ ...pattern, burstFactor: 5 }, 50, stream("on and off"));
     const counts = windowCounts(process, 40_000, 50, 20);
     expectMean(batchesOf(counts, 20).map(mean), 2.5);
-    // A window is empty at least if it falls between bursts, which has probability 0.8·e^(−50/800).
+    // A window between bursts is always empty, and that has probability 0.8·e^(−50/800).
     expect(counts.filter((count) => count === 0).length / 40_000).toBeGreaterThan(0.72);
   });
 
@@ -136,7 +136,7 @@ describe("bursty arrivals", () => {
       const process = arrivalsOf(pattern, 50, stream(`run ${run}`));
       firstWindowCount += windowCounts(process, 1, 40)[0] ?? 0;
     }
-    // The count has mean 2 and a standard deviation below 3.6.
+    // Arrivals in the first window have mean 2 and a standard deviation below 3.6.
     expect(Math.abs(firstWindowCount / 4000 - 2)).toBeLessThan((4 * 3.6) / Math.sqrt(4000));
   });
 });
@@ -204,7 +204,7 @@ describe("trace arrivals", () => {
     expect(process.next(4, 0)).toBe(Number.POSITIVE_INFINITY);
     expect(process.next(5, 2)).toBe(10);
     expect(process.next(10, 2)).toBe(10);
-    // The second arrival at 10 ms now occurs only once.
+    // The factor is back to 1, so the trace's second arrival at 10 ms isn't duplicated.
     expect(process.next(10, 1)).toBe(10);
     expect(process.next(10, 1)).toBe(35);
     expect(process.next(36, 1)).toBe(50);

@@ -27,7 +27,7 @@ class PoissonArrivals extends ArrivalProcess {
   private readonly ratePerMs: number;
   private readonly stream: RandomStream;
   private factor: number = 1;
-  /** The mean interarrival time at the current factor. Infinity if the rate is 0. */
+  /** The mean time between arrivals at the current rate. Infinity if the rate is 0. */
   private meanInterarrivalMs: number;
 
   constructor(ratePerMs: number, stream: RandomStream) {
@@ -48,7 +48,7 @@ class PoissonArrivals extends ArrivalProcess {
 
 class DeterministicArrivals extends ArrivalProcess {
   private readonly ratePerMs: number;
-  /** The fraction of the interval that had elapsed at `lastCallMs`. */
+  /** The fraction of the time between arrivals that had elapsed at `lastCallMs`. */
   private elapsedFraction: number;
   private lastCallMs: number = 0;
   private lastRatePerMs: number = 0;

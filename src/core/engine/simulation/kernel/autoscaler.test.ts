@@ -53,7 +53,7 @@ describe("autoscaler", () => {
     const busy = [...new Array<number>(10).fill(20), 24, ...new Array<number>(40).fill(20)];
     const desired = decisions(scaler, busy, 15_000);
     expect(desired.slice(0, 20)).toEqual(new Array<number>(20).fill(15));
-    // The spike is in the 12th period overall, so it's the highest recommendation from 315 s to 480 s.
+    // The spike ends at 180 s, so its 12 instances are the highest recent recommendation from 315 s to 480 s.
     expect(desired[20]).toBe(12);
     expect(desired.slice(20, 31)).toEqual(new Array<number>(11).fill(12));
     expect(desired[31]).toBe(10);

@@ -10,18 +10,20 @@ const MAX_SCALE_UP_FACTOR = 2;
 
 /** Absorbs rounding error if the load is exactly a whole number of instances. */
 const ROUNDING = 1e-9;
-/** The number of buckets in the metric window. Load is assumed uniform in the bucket where the window starts. */
+/** The metric window is split into this many time buckets. Load is assumed constant within the oldest one. */
 const BUCKETS = 64;
 
 /**
  * Computes the instance count like the Kubernetes Horizontal Pod Autoscaler with default settings. Every 15 s, desired
- * = ⌈n·u/target⌉, with u the utilization over the metric window. This equals ⌈busy servers/(servers per
- * instance·target)⌉, clamped to the limits. The count doesn't change within 10% of the target. Each scale-up at most
- * doubles the count or adds 4, whichever is more. A scale-down stops at the highest desired count of the last 5
- * minutes.
+ * = ⌈instances·utilization/target⌉ = ⌈busy servers/(servers per instance·target)⌉, averaged over the metric window and
+ * clamped to the limits.
  *
- * Starting instances count as idle for scale-up and are ignored for scale-down. In steady state, the count matches the
- * analytic model in `sizing/autoscaling.ts` within the tolerance.
+ * - The count doesn't change while utilization is within 10% of the target.
+ * - A scale-up at most doubles the count or adds 4, whichever is more.
+ * - A scale-down stops at the highest desired count of the last 5 minutes.
+ * - Instances that are still starting count as idle for scale-up and are ignored for scale-down.
+ *
+ * In steady state, the count matches `sizing/autoscaling.ts` within the tolerance.
  */
 export class AutoscalerState {
   readonly periodMs: number = PERIOD_MS;
@@ -44,7 +46,7 @@ export class AutoscalerState {
   private completedBuckets: number = 0;
   private readonly integrals: Doubles = new Doubles(BUCKETS + 2);
 
-  // A ring buffer of decisions: the time, and the instance count before and after stabilization.
+  // A ring buffer of scaling decisions: the time, the desired instance count, and the count actually set.
   private readonly times: Doubles;
   private readonly desiredHistory: Doubles;
   private readonly targetHistory: Doubles;
@@ -152,7 +154,7 @@ export class AutoscalerState {
   }
 
   private runUntil(timeMs: number): void {
-    // After a long gap between updates, skip ahead to the last window.
+    // After a long gap between updates, skip the buckets that are older than the metric window.
     const skippedBuckets = Math.floor((timeMs - this.sinceMs) / this.bucketMs) - this.integrals.length;
     if (skippedBuckets > 0) {
       const skippedMs = (this.completedBuckets + skippedBuckets) * this.bucketMs;

@@ -24,7 +24,7 @@ export function tryBatch(machine: Machine, station: StationState, group: ServerG
   }
 }
 
-/** Schedules the queue's single linger event for the time when its oldest request has waited long enough. */
+/** Schedules the timer that starts a partial batch at `readyMs`, replacing the queue's previous timer. */
 function scheduleLinger(machine: Machine, station: StationState, queue: WaitQueue, readyMs: number): void {
   if (queue.lingerEvent >= 0) machine.queue.cancel(queue.lingerEvent, station.index);
   queue.lingerEvent = machine.queue.schedule(readyMs, eventCode.linger, station.index, queue.index);

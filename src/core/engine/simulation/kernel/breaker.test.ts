@@ -38,7 +38,7 @@ describe("circuit breaker", () => {
     expect([300, 301].map((at) => breaker.admits(at))).toEqual([true, true]);
     breaker.record(310, true, 300);
     expect(breaker.state).toBe(breakerState.open);
-    // The other probe succeeds too late to matter.
+    // The first probe already reopened the breaker, so the second probe's success is ignored.
     breaker.record(320, false, 301);
     expect([609, 610].map((at) => breaker.admits(at))).toEqual([false, true]);
     expect(breaker.integralOpenMs(610)).toBe(600);
@@ -94,7 +94,7 @@ describe("circuit breaker", () => {
     );
   });
 
-  // The renewal cycle approximates a full window. It overestimates by up to 12% if the breaker rarely opens.
+  // `circuitBreakerCycle` only approximates a full window, so it's up to 12% too high if the breaker rarely opens.
   it.each([
     [{ ...settings, minimumCalls: 20, windowMs: 1000, openMs: 500, halfOpenCalls: 3 }, 50, 0.4, 0.12],
     [{ ...settings, minimumCalls: 10, windowMs: 10_000, openMs: 5000, halfOpenCalls: 1 }, 20, 0.6, 0.03],

@@ -20,9 +20,9 @@ const ROUNDING = 1e-9;
  * unrecorded probe leaves the breaker half-open. Memory use is proportional to the results in one window.
  */
 export class BreakerState {
-  /** A code from `breaker-states`. Each call to `admits` or `record` changes it at most once. */
+  /** Closed, open, or half-open (see `breaker-states`). Each call to `admits` or `record` changes it at most once. */
   state: i32 = breakerState.closed;
-  /** The open count and total open time when measurement started. */
+  /** How many times and for how long the breaker had been open when measurement started. */
   openedBefore: i32 = 0;
   openMsBefore: number = 0;
 
@@ -56,7 +56,6 @@ export class BreakerState {
     this.consecutiveFailureLimit = plan.double();
   }
 
-  /** The number of times that the breaker has opened. */
   get opened(): i32 {
     return this.openCount;
   }

@@ -6,9 +6,9 @@ import { Doubles } from "./typed-arrays.ts";
 const INITIAL_CAPACITY = 16;
 
 /**
- * Poisson arrivals that switch between two rates after exponentially distributed times (MMPP-2: W. Fischer and K.
- * Meier-Hellstern, Performance Evaluation 18, 1993). The process starts in steady state. Phase durations don't depend
- * on the rate factor, and phases sampled ahead of time are saved for later use.
+ * Poisson arrivals that alternate between a burst phase and a quiet phase, each of exponential length (MMPP-2: W.
+ * Fischer and K. Meier-Hellstern, Performance Evaluation 18, 1993). The process starts in steady state. Phase lengths
+ * don't depend on the load, so they stay valid if it changes after they are sampled.
  */
 export class BurstyArrivals extends ArrivalProcess {
   private readonly ratePerMs: number;
@@ -17,7 +17,6 @@ export class BurstyArrivals extends ArrivalProcess {
   private readonly meanBurstMs: number;
   private readonly meanQuietMs: number;
   private readonly stream: RandomStream;
-  /** True if the current phase is a burst. Burst and quiet phases alternate. */
   private isBursting: boolean;
   /** A ring buffer of the end times of the sampled phases, starting with the current phase. */
   private phaseEnds: Doubles = new Doubles(INITIAL_CAPACITY);

@@ -10,9 +10,11 @@ export const A = 1;
 export const B = 2;
 export const ON_FAIL = 3;
 
-/** The weighted options of a choice. */
+/** The options of a branching instruction, with the jump target of each. */
 export class ChoiceTable {
-  /** Cumulative probabilities, ending in 1. For a choice by miss count, each option's maximum number of missed keys. */
+  /**
+   * Cumulative option probabilities, ending in 1. For `choiceByMisses`, the most cache misses that each option handles.
+   */
   readonly cumulative: Doubles;
   readonly targets: Int32s;
 
@@ -22,7 +24,7 @@ export class ChoiceTable {
   }
 }
 
-/** The jump targets of one route instruction. Journeys can share a router's state but have separate targets. */
+/** The jump targets of one route instruction. They are per journey, while `RouteState` can be shared by journeys. */
 export class RouteTargets {
   readonly route: RouteState;
   readonly targets: Int32s;
@@ -52,9 +54,9 @@ export class Lookup {
   readonly keys: i32;
   readonly hitRatio: number;
   readonly hit: i32;
-  /** The address of the cache call on a miss. For a read-through cache, the address of the miss path. */
+  /** The instruction address to jump to on a miss: the call to the cache, or the miss handler if it's read-through. */
   readonly miss: i32;
-  /** The address of the miss path after the cache call. */
+  /** The instruction address of the miss handler, which skips the call to the cache. */
   readonly missWithoutLookup: i32;
 
   constructor(plan: PlanReader, nodes: List<NodeState>, edges: List<EdgeState>) {

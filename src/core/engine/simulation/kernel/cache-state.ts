@@ -12,7 +12,7 @@ export class CacheState {
   readonly store: KeyCache;
   /** A hit on an entry older than this triggers a refresh. Infinity disables refresh. */
   readonly refreshAfterMs: number;
-  /** True while hits are sampled from the hit ratio, which is until the cache is first flushed. */
+  /** True if hits are drawn at random from a fixed hit ratio. The first flush switches to tracking keys. */
   usesHitRatio: boolean;
   /** Whether a write updates the key or invalidates it. Both are false for write-around. */
   readonly updatesOnWrite: boolean;
@@ -22,7 +22,7 @@ export class CacheState {
   readonly shardFractions: Doubles;
   /** True if each key is stored on exactly one instance. */
   readonly isSharded: boolean;
-  /** The keys of failed shards that have been refetched. Null if no shard has failed. */
+  /** The keys that this cache has refetched after their own shard failed. Null if no shard has failed. */
   remappedKeys: KeySlots | null = null;
   /** Null if the cache doesn't coalesce concurrent misses. */
   readonly fetches: InFlightFetches | null;
@@ -50,15 +50,14 @@ export class CacheState {
   }
 }
 
-/** The head of the list of frames that wait for one key to be fetched. */
+/** The head of the list of requests that wait for one key to be fetched. */
 class Fetch {
   first: Frame | null = null;
 }
 
-/** Tracks in-flight fetches by key. */
 export class InFlightFetches {
   private readonly keys: KeySlots = new KeySlots();
-  /** Indexed by key slot. */
+  /** The waiting requests of each key, indexed by the key's slot in `keys`. */
   private fetches: List<Fetch> = new List<Fetch>(0);
   private allocated: i32 = 0;
 

@@ -143,8 +143,7 @@ describe("simulated cache", () => {
       index === 1 ? { ...routine, program: sequenceOf(delayOf(1), refresh) } : routine,
     );
     const plan = { ...refreshing, routines };
-    // The entry is stored at 11 ms. It's fresh at 50 ms, past 60% of its TTL at 90 ms, and under 60 ms old again at 150
-    // ms.
+    // The entry is stored at 11 ms. Only the read at 90 ms finds it past 60% of its TTL and triggers a refresh.
     expect(outcomes(plan, 300)).toEqual([11, 1, 1, 1]);
     expect(recordAfter(plan, 300).nodes[2]?.arrivals).toBe(2);
   });

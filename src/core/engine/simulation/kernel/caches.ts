@@ -6,10 +6,7 @@ import type { Machine } from "./machine.ts";
 import { isColdRemappedKey } from "./moved-keys.ts";
 import type { NodeState } from "./node-state.ts";
 
-/**
- * Returns the next instruction after a lookup. Uses the cache contents if keys are tracked, and the hit ratio
- * otherwise.
- */
+/** Looks up a cache and returns the address of the hit or miss handler. If keys aren't tracked, hits are random. */
 export function resolveLookup(machine: Machine, frame: Frame, lookup: Lookup): i32 {
   const node = lookup.node;
   const isPartitioned = lookup.edge !== null && lookup.edge!.isPartitioned;
@@ -34,7 +31,7 @@ export function resolveLookup(machine: Machine, frame: Frame, lookup: Lookup): i
   return missed === 0 ? lookup.hit : lookup.miss;
 }
 
-/** Returns true if the frame's key is a cache hit. */
+/** Returns true if the request's key is a cache hit. */
 function lookUpKey(machine: Machine, frame: Frame, lookup: Lookup): boolean {
   const node = lookup.node;
   const meter = node.meter;
@@ -62,8 +59,8 @@ export function flushCache(node: NodeState): void {
 }
 
 /**
- * Returns true if the entry that served the frame is old enough for a background refresh, and resets its age if so.
- * Applies only to caches that track keys.
+ * Returns true if the request's cache entry is old enough for a background refresh, and resets its age if so. Applies
+ * only to caches that track keys.
  */
 export function isRefreshDue(machine: Machine, frame: Frame, cache: CacheState): boolean {
   const key = cache.keyOf(frame);
@@ -72,7 +69,7 @@ export function isRefreshDue(machine: Machine, frame: Frame, cache: CacheState):
   return true;
 }
 
-/** Joins an in-flight fetch of the same key and returns true. Returns false if this frame must fetch the key. */
+/** Makes the request wait for an in-flight fetch of its key. Returns false if it must fetch the key itself. */
 export function joinFetch(frame: Frame, node: NodeState, resumeAt: i32): boolean {
   if (!isKeyed(node) || node.cache!.fetches === null) return false;
   const cache = node.cache!;
@@ -94,7 +91,7 @@ export function joinFetch(frame: Frame, node: NodeState, resumeAt: i32): boolean
   return true;
 }
 
-/** Caches the frame's key after a fetch and resumes all frames that were waiting for it. */
+/** Caches a fetched key and resumes all requests that were waiting for it. */
 export function completeFetch(machine: Machine, frame: Frame, node: NodeState): void {
   if (node.cache === null) return;
   const cache = node.cache!;
@@ -110,7 +107,7 @@ export function completeFetch(machine: Machine, frame: Frame, node: NodeState): 
   }
 }
 
-/** Stores the frame's key in the cache and returns the key. */
+/** Stores the request's key in the cache and returns the key. */
 function storeKey(machine: Machine, frame: Frame, node: NodeState): number {
   const cache = node.cache!;
   const key = cache.keyOf(frame);
@@ -119,7 +116,7 @@ function storeKey(machine: Machine, frame: Frame, node: NodeState): number {
   return key;
 }
 
-/** Handles a failed fetch by promoting one waiting frame to fetch the key. */
+/** Handles a failed fetch by letting one waiting request fetch the key. */
 export function fetchFailed(machine: Machine, frame: Frame, node: NodeState): void {
   if (node.cache === null || node.cache!.fetches === null) return;
   const fetches = node.cache!.fetches!;
@@ -135,7 +132,7 @@ export function fetchFailed(machine: Machine, frame: Frame, node: NodeState): vo
   machine.push(waiter);
 }
 
-/** Removes a frame from the wait list of an in-flight fetch. */
+/** Removes a request from the wait list of an in-flight fetch. */
 export function leaveFetch(frame: Frame): void {
   const cache = frame.fetchesFrom!;
   const previous = frame.previous;
@@ -145,7 +142,7 @@ export function leaveFetch(frame: Frame): void {
   else cache.fetches!.wait(cache.keyOf(frame), next);
 }
 
-/** Applies the cache's write policy to the frame's key. */
+/** Updates or invalidates the request's key, according to the cache's write policy. */
 export function writeToCache(machine: Machine, frame: Frame, node: NodeState): void {
   if (!isKeyed(node)) return;
   const cache = node.cache!;

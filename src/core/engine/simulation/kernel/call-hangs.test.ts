@@ -40,7 +40,7 @@ describe("a call across a network partition", () => {
 
   it("resumes its request or response if the partition heals before the timeout", () => {
     expect(latenciesOf(calling([0], [cut(0, 30)], { timeoutMs: 50 }), 500)).toEqual([30 + 10 + 2]);
-    // The visit lasts from 2 to 12.
+    // The callee works from 2 to 12 ms, so the partition blocks only the response.
     const answered = calling([0], [cut(5, 30)]);
     expect(latenciesOf(answered, 500)).toEqual([30 + 2]);
     expect(recordAfter(answered, 500).nodes[1]).toMatchObject({ arrivals: 1, completed: 1 });

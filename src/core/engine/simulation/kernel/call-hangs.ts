@@ -6,8 +6,8 @@ import * as frameFlag from "./frame-flags.ts";
 import type { Machine } from "./machine.ts";
 
 /**
- * Hangs a call whose request or response can't get through, until the edge recovers. A request fails after the hang
- * timeout unless it is canceled first. A message stays in its broker.
+ * Suspends a call that a network partition blocks, until the partition heals. A request fails after `hangTimeoutMs`
+ * unless it is canceled first. A queued message has no such timeout, because it stays in its broker.
  */
 export function hangCall(machine: Machine, frame: Frame, edge: EdgeState, isResponse: boolean): void {
   machine.hungCallCount++;
@@ -24,7 +24,7 @@ export function failHungCall(machine: Machine, frame: Frame): void {
   machine.failFrame(frame, cause.unreachable);
 }
 
-/** Resumes the hung calls on an edge that has recovered, and fails those that their callers have abandoned. */
+/** Resumes the calls that a healed partition had blocked, and fails those whose callers stopped waiting. */
 export function resumeHungCalls(machine: Machine, edge: EdgeState): void {
   const hungCalls = edge.hungCalls;
   for (let index = hungCalls.first; index < hungCalls.end; index++) {
@@ -38,7 +38,7 @@ export function resumeHungCalls(machine: Machine, edge: EdgeState): void {
   hungCalls.clear();
 }
 
-/** Fails abandoned hung calls, oldest first, because a caller that stops waiting closes its connection. */
+/** Fails blocked calls whose callers stopped waiting and so closed the connection, oldest first. */
 export function dropAbandonedCalls(machine: Machine, edge: EdgeState): void {
   const hungCalls = edge.hungCalls;
   while (hungCalls.first < hungCalls.end) {
@@ -52,7 +52,7 @@ export function dropAbandonedCalls(machine: Machine, edge: EdgeState): void {
   }
 }
 
-/** Returns true if the original caller has abandoned the call, including a call made through an edge routine. */
+/** Returns true if the original caller stopped waiting, even if the call went through a connection pool or link. */
 function isAbandoned(frame: Frame): boolean {
   let current = frame;
   while ((current.flags & frameFlag.visit) === 0) {

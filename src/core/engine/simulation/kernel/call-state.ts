@@ -17,13 +17,11 @@ export class CallState {
   readonly hasJitter: boolean;
   /** Infinity if the call isn't hedged. */
   readonly hedgeAfterMs: number;
-  /**
-   * The entry addresses of a single attempt, of an async send with its resilience policy, and of the called routine.
-   */
+  /** Bytecode addresses: one attempt, an async send with its resilience policy, and the callee's request handler. */
   readonly attemptEntry: i32;
   readonly sendEntry: i32;
   readonly entry: i32;
-  /** The target node. `isVisit` is false if the call first runs an edge routine, such as a connection pool. */
+  /** The target node. `isVisit` is false if the call first goes through a connection pool or network link. */
   readonly node: NodeState;
   readonly isVisit: boolean;
   /** The index of the call that sends failed messages to the dead-letter queue, or −1 if there is no such queue. */

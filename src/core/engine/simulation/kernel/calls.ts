@@ -17,12 +17,12 @@ import { wholeOf } from "./typed-arrays.ts";
 import { beginVisit } from "./visits.ts";
 import { cancelCall } from "./wait-queues.ts";
 
-/** Flags for frames started by a message or a replicated write. */
+/** The flags that mark work as a message delivery or a replicated write. */
 const ASYNC_FLAGS = frameFlag.message | frameFlag.apply;
 
 /**
- * Starts a call without a resilience policy: half the round trip, the visit, then the other half. Returns the frame to
- * run immediately, if any.
+ * Starts a call with no timeout, retries, hedging, or breaker. The request and response each take half the network
+ * round trip. Returns the frame to run immediately, if any.
  */
 export function callPlain(machine: Machine, frame: Frame, call: CallState): Frame | null {
   frame.call = call;
@@ -32,19 +32,19 @@ export function callPlain(machine: Machine, frame: Frame, call: CallState): Fram
   return null;
 }
 
-/** Starts the visit when the call reaches its target, unless the edge is partitioned. */
+/** Starts the callee's work when a request reaches it, unless a network partition blocks the request. */
 export function callArrived(machine: Machine, frame: Frame): Frame | null {
   const call = frame.call!;
   frame.event = -1;
   if (call.edge.isPartitioned) {
-    // A replicated write fails immediately, because the replica catches up later.
+    // A replicated write fails instead of hanging, because it's replayed after the partition heals.
     if ((frame.flags & frameFlag.apply) !== 0) machine.failFrame(frame, cause.unreachable);
     else hangCall(machine, frame, call.edge, false);
     return null;
   }
   const visit = machine.spawnFor(call.entry, frame, call.node, call.isVisit ? -1 : frame.instance);
   const flags = frame.flags;
-  // These flags propagate through attempts and edge routines to the first visit, and stop there.
+  // Pass the message and replication flags on to the receiving node, but not to the calls that it makes.
   if ((flags & frameFlag.visit) === 0 && (flags & ASYNC_FLAGS) !== 0) {
     visit.flags = flags & ASYNC_FLAGS;
     visit.started = frame.started;
@@ -53,7 +53,7 @@ export function callArrived(machine: Machine, frame: Frame): Frame | null {
   return visit;
 }
 
-/** Sends the response back after the called visit ends. If the visit failed, the frame holds the cause. */
+/** Sends the response back after the callee finishes. If the callee failed, `frame.cause` has the reason. */
 export function goBack(machine: Machine, frame: Frame): Frame | null {
   const call = frame.call!;
   if (call.edge.isPartitioned && (frame.flags & frameFlag.apply) === 0) hangCall(machine, frame, call.edge, true);
@@ -169,7 +169,6 @@ export function onHedgeTimer(machine: Machine, record: PendingRecord): void {
   startAttempt(machine, record, call);
 }
 
-/** Starts a retry after its backoff ends. */
 export function onRetryTimer(machine: Machine, record: PendingRecord): void {
   record.timer = -1;
   closeAttempt(machine, record, false);

@@ -1,12 +1,12 @@
 import type { Frame } from "./frame.ts";
 
 /**
- * A reference-counted cancellation token for a call. Every frame that works for the call holds the token and, before it
- * starts more work, checks whether the token or an ancestor was canceled.
+ * A reference-counted cancellation token for a call. All downstream work of the call holds the token, and checks it and
+ * its ancestors for cancellation before each new call or service.
  */
 export class CancelToken {
   isCanceled: boolean = false;
-  /** The head of the linked list of queued frames that hold this token. */
+  /** The head of the linked list of queued requests that hold this token. */
   firstWaiting: Frame | null = null;
   refCount: i32 = 0;
   /** The parent token. For a free token, the next entry in the free list. */

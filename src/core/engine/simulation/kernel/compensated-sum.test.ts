@@ -9,7 +9,7 @@ describe("CompensatedSum", () => {
     expect(sum.value).toBe(2);
     const tenths = new CompensatedSum();
     for (let n = 0; n < 1_000_000; n++) tenths.add(0.1);
-    // This is 1,000,000 times the double nearest to 0.1, rounded once.
+    // The expected sum is 1,000,000 times the double nearest to 0.1, rounded once.
     expect(tenths.value).toBe(100_000);
   });
 

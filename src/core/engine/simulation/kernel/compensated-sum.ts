@@ -4,9 +4,9 @@ import type { Doubles } from "./typed-arrays.ts";
 const SPLITTER: number = 134_217_729;
 
 /**
- * A compensated sum with twice double precision. The result keeps all 53 bits regardless of the number of terms or
- * cancellation (T. Ogita, S. M. Rump, and S. Oishi, "Accurate sum and dot product," SIAM J. Sci. Comput. 26, 2005).
- * Supports terms and products up to 10²⁹⁰ in magnitude.
+ * A running sum that carries its rounding error in a second double. The result keeps all 53 bits regardless of the
+ * number of terms or cancellation (T. Ogita, S. M. Rump, and S. Oishi, "Accurate sum and dot product," SIAM J. Sci.
+ * Comput. 26, 2005). Supports terms and products up to 10²⁹⁰ in magnitude.
  */
 export class CompensatedSum {
   private high: number = 0;
@@ -51,7 +51,7 @@ export class CompensatedSum {
   }
 
   addSum(other: CompensatedSum): void {
-    // Read both halves first, because `other` can be this sum.
+    // Read both fields before adding, because `other` can be `this`.
     const high = other.high;
     const low = other.low;
     this.add(high);

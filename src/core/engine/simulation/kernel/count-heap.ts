@@ -4,7 +4,7 @@ import { Doubles, Int32s } from "./typed-arrays.ts";
 
 const INITIAL_CAPACITY = 16;
 
-/** A binary min-heap of slots ordered by count, stored in typed arrays. Ties go to the least recently updated slot. */
+/** A binary min-heap of cache slots (entry indices) ordered by count. Ties go to the least recently updated slot. */
 export class CountHeap {
   private size: i32 = 0;
   private updateCount: number = 0;

@@ -3,7 +3,7 @@ import { hashedUniform } from "./hashes.ts";
 import type { RandomStream } from "./random-stream.ts";
 import { Doubles, wholeOf } from "./typed-arrays.ts";
 
-/** A dispatcher's view of its backends, which are indexed from 0. */
+/** The load and health that a load balancer sees for its backends, which are indexed from 0. */
 export abstract class DispatchView {
   /** The request's key as a uniform number from 0 to 1, or NaN if the request has no key. */
   keyUniform: number = Number.NaN;
@@ -38,7 +38,7 @@ export class Dispatcher {
   private hasEqualWeights: boolean = true;
   private readonly weights: Doubles;
   private readonly cumulativeWeights: Doubles;
-  /** Each backend's current weight in smooth weighted round robin. */
+  /** Each backend's running score in smooth weighted round robin. The highest score gets the next request. */
   private readonly credits: Doubles;
   private last: i32 = -1;
 
@@ -174,7 +174,7 @@ export class Dispatcher {
     return this.hasEqualWeights ? 1 : this.weights[backend]!;
   }
 
-  /** Selects by weight among all backends. */
+  /** Maps a uniform number from 0 to 1 to a backend by weight, ignoring health. */
   private backendAt(uniform: number): i32 {
     const cumulativeWeights = this.cumulativeWeights;
     const count = this.count;
@@ -190,7 +190,7 @@ export class Dispatcher {
     return low;
   }
 
-  /** Selects by weight among healthy backends. */
+  /** Maps a uniform number from 0 to 1 to a healthy backend other than `except`, by weight. */
   private pickAmongHealthy(view: DispatchView, except: i32, uniform: number): i32 {
     let total: number = 0;
     for (let backend = 0; backend < this.count; backend++) {

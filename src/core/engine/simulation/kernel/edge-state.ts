@@ -7,13 +7,12 @@ import type { RandomStream } from "./random-stream.ts";
 import { RetryBudget } from "./retry-budget.ts";
 import { List } from "./typed-arrays.ts";
 
-/** The runtime state of an edge. */
 export class EdgeState {
   readonly index: i32;
   readonly source: NodeState;
   readonly target: NodeState;
   readonly meter: EdgeMeter = new EdgeMeter();
-  /** True if the edge replicates each write. Stale reads and data loss are derived from these replicated writes. */
+  /** True if the edge carries writes from a primary to a replica. Its lag determines stale reads and data loss. */
   readonly isReplication: boolean;
   /** True if downstream work is canceled when the caller stops waiting. */
   readonly cancelsOnTimeout: boolean;
@@ -24,7 +23,7 @@ export class EdgeState {
   readonly breakerCount: i32;
 
   isPartitioned: boolean = false;
-  /** The time when `isPartitioned` last changed, and the partition state that health checks have detected. */
+  /** The time when `isPartitioned` last changed. `isPartitionDetected` follows it after the health check delay. */
   changedMs: number = Number.NEGATIVE_INFINITY;
   isPartitionDetected: boolean = false;
   readonly hungCalls: HungCalls = new HungCalls();

@@ -1,10 +1,10 @@
 // Event type codes. Each comment lists the event's payload.
 
-/** Payload: the journey. */
+/** A request arrives. Payload: the journey. */
 export const arrival = 0;
 /** A user's think time ends. Payload: the journey and the user. */
 export const thinkTimeEnded = 1;
-/** A service completes. Payload: the frame. */
+/** A server finishes serving a request. Payload: the frame. */
 export const served = 2;
 /** A delay ends. Payload: the frame. */
 export const delayed = 3;
@@ -14,19 +14,19 @@ export const arrived = 4;
 export const responded = 5;
 /** A processor-sharing service completes. Payload: the station and the server group. */
 export const sharedServiceEnded = 6;
-/** A batch's linger time ends. Payload: the station and the queue. */
+/** The wait for a full batch ends. Payload: the station and the queue. */
 export const linger = 7;
 /** A queued request abandons the queue. Payload: the frame. */
 export const reneged = 8;
-/** Payload of these three timers: the pending record and its epoch. */
+/** The timeout, hedge, and retry timers of a call. Payload: the `PendingRecord` and its `epoch`. */
 export const timeout = 9;
 export const hedge = 10;
 export const retry = 11;
-/** A message's visibility timeout ends. Payload: the pending record and its epoch. */
+/** A message's visibility timeout ends. Payload: the `PendingRecord` and its `epoch`. */
 export const visible = 12;
 /** Callers detect that a partition started or healed. Payload: the edge. */
 export const partitionDetected = 13;
-/** Payload: the effect. */
+/** An injected fault or load change starts or ends. Payload: the `Effect`. */
 export const effectStarts = 14;
 export const effectEnds = 15;
 /** Callers detect a failure or recovery. Payload: the node. */
@@ -37,8 +37,8 @@ export const failoverEnded = 17;
 export const scalingCheck = 18;
 /** A scaling change takes effect. Payload: the station and the instance count. */
 export const scaled = 19;
-/** A rebalance ends. Payload: the station. */
+/** A consumer group rebalance ends. Payload: the station. */
 export const rebalanced = 20;
 export const interval = 21;
-/** A hung call fails. Payload: the frame. */
+/** A call blocked by a network partition times out. Payload: the frame. */
 export const hungCallFailed = 22;

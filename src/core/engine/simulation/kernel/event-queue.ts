@@ -20,15 +20,15 @@ const PENDING = 1;
 const CANCELED = 2;
 /** Canceled events are purged when they outnumber pending events by more than this. */
 const PURGE_SLACK = 64;
-/** The capacity of the sorted front. If it overflows, the later half moves to a new rung. */
+/** The capacity of the front (the sorted array of next events). On overflow, the later half moves to a new `Rung`. */
 const FRONT_CAPACITY = 48;
 const HALF_OF_FRONT = 24;
 const INITIAL_RUNGS = 8;
 
 /**
- * The future event list, implemented as a ladder queue (W. T. Tang, R. S. M. Goh, and I. L.-J. Thng, ACM TOMACS 15,
- * 2005). Events are ordered by time, with ties in scheduling order. The next few events are kept in a sorted front.
- * Later events are unsorted in the time buckets of rungs, which are split or sorted on demand.
+ * The simulator's priority queue of events, implemented as a ladder queue (W. T. Tang, R. S. M. Goh, and I. L.-J. Thng,
+ * ACM TOMACS 15, 2005). Events are ordered by time, with ties in scheduling order. The next few events are in a sorted
+ * array, the front. Later events are in rungs: arrays of unsorted time buckets that are split or sorted on demand.
  *
  * Scheduling, dequeuing, and canceling take O(1) average time and allocate no objects. Canceled events are purged
  * lazily, so memory is proportional to the peak number of pending events. An event ID can be reused after the event is
@@ -48,14 +48,14 @@ export class EventQueue {
   private pendingCount: i32 = 0;
   private canceled: i32 = 0;
 
-  /** The next events in descending order of time. */
+  /** The front: the next few events, sorted with the earliest last. */
   private readonly frontTimes: Doubles = new Doubles(FRONT_CAPACITY);
   private readonly frontSlots: Int32s = new Int32s(FRONT_CAPACITY);
   private frontCount: i32 = 0;
-  /** Events before this time belong in the front, and no event in the front is later. */
+  /** The time that separates the sorted front array from the later, unsorted events. */
   private horizon: number = Number.POSITIVE_INFINITY;
 
-  /** Ordered from latest to earliest: each rung's events precede all events remaining in the previous rung. */
+  /** The ladder's levels, latest first: all events in a rung are due before those in the previous rung. */
   private rungs: List<Rung> = new List<Rung>(INITIAL_RUNGS);
   private allocatedRungs: i32 = 0;
   private depth: i32 = 0;
@@ -67,7 +67,6 @@ export class EventQueue {
     this.times = viewAsDoubles(fields);
   }
 
-  /** The number of pending events. */
   get size(): i32 {
     return this.pendingCount;
   }
@@ -169,7 +168,7 @@ export class EventQueue {
     this.freeSlot = slot;
   }
 
-  /** Returns true if an event is pending, and ensures that the earliest one is at the end of the front. */
+  /** Returns true if an event is pending, after moving the earliest one to the end of the sorted front array. */
   private hasNext(): boolean {
     while (this.frontCount > 0 || this.fillFront()) {
       const slot = this.frontSlots[this.frontCount - 1]!;
@@ -189,7 +188,7 @@ export class EventQueue {
     this.releaseSlot(slot);
   }
 
-  /** Inserts an event into the front, after any events with the same time. */
+  /** Inserts an event into the sorted front array, to run after any events with the same time. */
   private insert(time: number, slot: i32): void {
     const frontTimes = this.frontTimes;
     const frontSlots = this.frontSlots;
@@ -205,7 +204,7 @@ export class EventQueue {
     frontSlots[index] = slot;
   }
 
-  /** Adds an event at or after the horizon to the rung that covers its time. */
+  /** Adds an event that is too late for the sorted front array to the rung that covers its time. */
   private addToRung(time: number, slot: i32): void {
     let index = this.depth - 1;
     while (index > 0 && time >= this.rungs[index]!.end) index--;
@@ -235,7 +234,7 @@ export class EventQueue {
     this.rungs[this.allocatedRungs++] = new Rung();
   }
 
-  /** Moves the later half of a full front to a new rung. */
+  /** Moves the later half of the full front array to a new rung. */
   private spillFront(): void {
     const frontTimes = this.frontTimes;
     const frontSlots = this.frontSlots;
@@ -251,7 +250,7 @@ export class EventQueue {
     this.frontCount -= HALF_OF_FRONT;
   }
 
-  /** Moves the earliest events from the rungs to the empty front. Returns false if the rungs are empty. */
+  /** Refills the empty front array with the earliest unsorted events. Returns false if there are none. */
   private fillFront(): boolean {
     while (this.depth > 0) {
       const rung = this.rungs[this.depth - 1]!;
@@ -288,7 +287,8 @@ export class EventQueue {
   }
 
   /**
-   * Moves at most half a front of events. A larger bucket holds simultaneous events, so the first scheduled are moved.
+   * Moves up to `HALF_OF_FRONT` events from the next bucket to the front array. Only a bucket of simultaneous events
+   * can have more, so the first scheduled are moved.
    */
   private sortIntoFront(rung: Rung): void {
     let slot = rung.first;
@@ -301,7 +301,7 @@ export class EventQueue {
     rung.setHead(slot);
   }
 
-  /** Splits the next bucket into a finer rung, which replaces the current rung if that is now empty. */
+  /** Splits the next bucket into a new rung with narrower buckets. Drops the current rung if that leaves it empty. */
   private split(rung: Rung, earliest: number, latest: number, count: i32): void {
     let slot = rung.first;
     rung.setHead(NONE);

@@ -4,10 +4,12 @@ import { Int32s, wholeOf } from "./typed-arrays.ts";
 const PER_BUCKET = 4;
 const NONE = -1;
 
-/** One rung of the ladder queue: a time range split into equal buckets. Each bucket is a list in scheduling order. */
+/**
+ * One level of `EventQueue`: a time range split into equal buckets. Each bucket lists its events in scheduling order.
+ */
 export class Rung {
   start: number = 0;
-  /** Events at or after this time belong to the previous rung, if there is one. */
+  /** The end of the time range. Events from this time on belong to the level above, if there is one. */
   end: number = 0;
   buckets: i32 = 0;
   /** The first bucket that might be non-empty. */
@@ -34,7 +36,7 @@ export class Rung {
 
   /** Returns the bucket for a time, clamped to the remaining buckets. The result is monotonic in `time`. */
   bucketOf(time: number): i32 {
-    // If the rung has zero width, later events go in the last bucket.
+    // If the time range has zero width, events after `start` go in the last bucket.
     const fraction = this.span > 0 ? (time - this.start) / this.span : time > this.start ? 1 : 0;
     const bucket = wholeOf(Math.max(0, Math.min(this.buckets - 1, fraction * this.buckets)));
     return bucket > this.next ? bucket : this.next;
@@ -50,7 +52,7 @@ export class Rung {
     return next < buckets;
   }
 
-  /** True if all events in the next bucket have the rung's start time, so that no earlier event can be added. */
+  /** True if all events in the next bucket are due at `start`, so they need no sorting and nothing can precede them. */
   get isSimultaneous(): boolean {
     return this.span === 0 && this.next === 0;
   }
@@ -66,7 +68,6 @@ export class Rung {
     if (first === NONE) this.next++;
   }
 
-  /** True if all buckets are consumed. */
   get isEmpty(): boolean {
     return this.next === this.buckets;
   }

@@ -72,7 +72,7 @@ describe("an outage", () => {
       seed: 3,
     });
     const latencies = latenciesOf(plan, 100);
-    // Each request is equally likely to be on the failed instance. A request that survives alone gets a whole server.
+    // Each request is equally likely to be on the failed instance. If only one survives, it runs at full speed.
     for (const latency of latencies) expect(["connection-lost", 10, 12.5]).toContain(latency);
   });
 

@@ -14,14 +14,13 @@ import { drainInstances, setMinInstances } from "./scaling.ts";
 import { applySlowFactor } from "./slowdowns.ts";
 import { wholeOf } from "./typed-arrays.ts";
 
-/** Starts an injected effect. An effect that is active at time 0 has no detection delay. */
+/** Starts an injected fault or load change. A fault that is active at time 0 is detected immediately. */
 export function beginEffect(machine: Machine, effect: Effect): void {
   if (effect.type === effectType.cold) {
     flushCache(machine.nodes[effect.node]!);
     machine.logEvent(logEventType.cold, effect.node, -1, 0);
     return;
   }
-  // Ignore an effect with no duration.
   if (effect.endMs <= effect.startMs) return;
   machine.activeEffects.add(effect);
   if (effect.type === effectType.slow) machine.logEvent(logEventType.slow, effect.node, -1, effect.amount);
@@ -30,7 +29,7 @@ export function beginEffect(machine: Machine, effect: Effect): void {
   applyEffects(machine, effect);
 }
 
-/** Ends an effect and reapplies the remaining effects of its type. Does nothing if the effect has already ended. */
+/** Ends an injected fault or load change, if it's active, and reapplies the remaining ones of its type. */
 export function endEffect(machine: Machine, effect: Effect): void {
   if (!machine.activeEffects.remove(effect)) return;
   effect.isReplaced = false;
@@ -61,7 +60,7 @@ function hasSameTarget(effect: Effect, other: Effect): boolean {
   return false;
 }
 
-/** Recomputes the state of the effect's target from all active effects of the same type. */
+/** Updates the affected node, edges, or journeys to reflect all active faults or load changes of this type. */
 function applyEffects(machine: Machine, effect: Effect): void {
   switch (effect.type) {
     case effectType.down:
@@ -154,7 +153,7 @@ function applyPartitionEffects(machine: Machine, index: i32): void {
   replayMissedApplies(machine, edge.target);
 }
 
-/** Updates the health check status of an edge if its partition state has been stable for the detection time. */
+/** Lets health checks notice that a network partition started or healed, if it has stayed so for the detection time. */
 export function onPartitionDetected(machine: Machine, index: i32): void {
   const edge = machine.edges[index]!;
   if (edge.changedMs + edge.target.detectionDelayMs(!edge.isPartitioned) <= machine.nowMs)

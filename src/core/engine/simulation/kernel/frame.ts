@@ -9,8 +9,8 @@ import type { StationState } from "./station-state.ts";
 import { referenceTo } from "./typed-arrays.ts";
 
 /**
- * The resumable execution state of a visit or one of its branches. Frames are pooled, and `generation` distinguishes
- * reuses.
+ * The execution state of one request at one node, or of one parallel branch of it, like a coroutine's stack frame.
+ * Frames are pooled, and `generation` increases on each reuse so that stale references can be detected.
  *
  * Field order determines the WebAssembly memory layout. Hot fields are first, to minimize CPU cache misses when many
  * requests are in flight.
@@ -21,11 +21,11 @@ export class Frame {
   state: i32 = frameState.free;
   /** Bits from `frame-flags`. */
   flags: i32 = 0;
-  /** A code from `causes`, or 0 if the frame hasn't failed. */
+  /** A code from `failure-causes`, or 0 if the frame hasn't failed. */
   cause: i32 = 0;
   /** The time when the frame entered its current state. */
   since: number = 0;
-  /** The visit's self time so far: queueing, service, and delays at this node. */
+  /** The time spent at this node so far on queueing, service, and delays, excluding downstream calls. */
   ownMs: number = 0;
   /** The address of the current instruction. */
   instruction: i32 = 0;
@@ -34,14 +34,14 @@ export class Frame {
   /** The station at which the frame is queued or in service. */
   station: StationState | null = null;
   group: ServerGroup | null = null;
-  /** The frame or pending record to notify on completion, if any. */
+  /** The parent frame or `PendingRecord` to notify on completion, if any. */
   caller: Frame | null = null;
   record: PendingRecord | null = null;
-  /** The caller's generation or the record's epoch at call time, used to detect stale references. */
+  /** The `generation` of `caller` or the `epoch` of `record` at call time. A mismatch means that it stopped waiting. */
   callerGeneration: i32 = 0;
   token: CancelToken | null = null;
 
-  /** The next frame in a queue, a batch, a fetch's wait list, or the free list. */
+  /** The next frame in the list that this one is in: a queue, a batch, a cache fetch's waiters, or the free list. */
   next: Frame | null = null;
   /** The outgoing call in progress. */
   call: CallState | null = null;
@@ -52,13 +52,13 @@ export class Frame {
   started: number = 0;
   /** The queueing delay included in `ownMs`. */
   queueDelayMs: number = 0;
-  /** The ID of the event that ends the current state, or −1 if there is no such event. */
+  /** The ID of the scheduled event that resumes this frame, or −1 if there is none. */
   event: i32 = -1;
   /** The index of the service time distribution. */
   distribution: i32 = 0;
-  /** The instance of the node's main station that serves the visit, or −1 if unknown. */
+  /** The index of the node instance that serves the request, or −1 if unknown. */
   instance: i32 = -1;
-  /** The station at which the frame holds a server. */
+  /** The station whose server the request occupies while it runs other steps, as in blocking I/O. */
   heldStation: StationState | null = null;
 
   queue: WaitQueue | null = null;
@@ -67,10 +67,10 @@ export class Frame {
   heldSince: number = 0;
   /** The request's key as a uniform number from 0 to 1. Set only if the model uses keys. */
   key: number = 0;
-  /** The spans of the visit and of the current step, if the frame is traced. */
+  /** The trace spans of the whole visit and of its current step, if the request is traced. */
   visitSpan: i32 = -1;
   span: i32 = -1;
-  /** The pending record that the frame is waiting on. */
+  /** The parallel branches or the call with a resilience policy that the frame is waiting for. */
   waitsFor: PendingRecord | null = null;
   /** Links in the list of queued frames that share a cancellation token. */
   tokenNext: Frame | null = null;
@@ -82,7 +82,7 @@ export class Frame {
   /** The cache whose fetch the frame is waiting for, and the instruction to resume at. */
   fetchesFrom: CacheState | null = null;
   resumeAt: i32 = 0;
-  /** The ID of the frame's most recent hung call. See `HungCalls`. */
+  /** The ID of the frame's most recent call that a network partition blocked. See `HungCalls`. */
   hungCallId: i32 = 0;
   /** The index in the frame pool. */
   readonly index: i32;

@@ -5,7 +5,7 @@ import { List, referred } from "./typed-arrays.ts";
 
 const INITIAL_CAPACITY = 256;
 
-/** A pool of frames. Memory use is proportional to the peak number of live frames. */
+/** An object pool for `Frame`. Memory use is proportional to the peak number in use. */
 export class Frames {
   used: i32 = 0;
   live: i32 = 0;
@@ -21,7 +21,7 @@ export class Frames {
     return referred(this.all, reference);
   }
 
-  /** Allocates a frame with its state reset. The caller must set its context. */
+  /** Takes a frame from the pool and resets its status and timings. The caller must set the other fields. */
   take(): Frame {
     let frame = this.firstFree;
     if (frame === null) frame = this.allocate();

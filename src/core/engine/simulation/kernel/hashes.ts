@@ -12,7 +12,7 @@ export function hashOf(key: number): i32 {
   return murmurFinalize(lowBitsOf(key) ^ productOf(wholeOf(Math.floor(key / TWO_TO_32)), GOLDEN));
 }
 
-/** Derives a different hash for each row from one base hash. */
+/** Derives a different hash for each row of a count-min sketch from one base hash. */
 export function hashOfRow(hash: i32, row: i32): i32 {
   return murmurFinalize(hash + productOf(row, GOLDEN));
 }

@@ -4,7 +4,7 @@ import { Int32s, List } from "./typed-arrays.ts";
 
 const INITIAL_CAPACITY = 16;
 
-/** The calls on an edge that are hanging without a response, oldest first. */
+/** The calls on one edge that a network partition is blocking, oldest first. */
 export class HungCalls {
   private frames: List<Frame> = new List<Frame>(INITIAL_CAPACITY);
   private generations: Int32s = new Int32s(INITIAL_CAPACITY);
@@ -13,7 +13,7 @@ export class HungCalls {
   first: i32 = 0;
   end: i32 = 0;
 
-  /** @param hangId A unique ID. If the frame hangs again, its earlier entry becomes stale. */
+  /** @param hangId A unique ID, which invalidates the entry from any earlier time that this call was blocked. */
   add(frame: Frame, hangId: i32, isResponse: boolean): void {
     if (this.first === this.end) this.clear();
     if (this.end === this.hangIds.length) this.compactOrGrow();
@@ -34,7 +34,7 @@ export class HungCalls {
     return this.responseFlags[index] === 1;
   }
 
-  /** Returns false if the entry is stale because the frame resumed, failed, or was reused. */
+  /** Returns false if the call has since resumed or failed, or its pooled `Frame` was reused. */
   isStillHung(index: i32): boolean {
     const frame = this.frames[index]!;
     return (

@@ -13,10 +13,10 @@ import * as operation from "./operations.ts";
 import { arrive, HOLDS, releaseHeld } from "./stations.ts";
 import { rejectVisit } from "./visits.ts";
 
-/** Returned instead of an address if the frame is suspended. */
+/** Returned instead of the next instruction address if the request must wait. */
 const SUSPENDED = -1;
 
-/** Executes one of the less common instructions. Returns the next address, or −1 if the frame is suspended. */
+/** Executes one of the less common bytecode instructions. Returns the next address or `SUSPENDED`. */
 export function runRareInstruction(machine: Machine, frame: Frame, address: i32): i32 {
   const code = machine.code;
   const offset = address << CODE_SHIFT;
@@ -117,7 +117,7 @@ function sampleOption(machine: Machine, frame: Frame, table: i32): i32 {
   return optionAt(machine, table, frame.node!.decisionStream.uniform());
 }
 
-/** Returns the address of the first option whose upper bound exceeds `value`. */
+/** Returns the jump target of the first option whose cumulative value exceeds `value`. */
 function optionAt(machine: Machine, table: i32, value: number): i32 {
   const options = machine.options[table]!;
   const last = options.targets.length - 1;

@@ -18,7 +18,7 @@ import { arrive, refill } from "./stations.ts";
 import { visitEnded } from "./visits.ts";
 import { closeSpan } from "./wait-queues.ts";
 
-/** Runs `first` and then all other ready frames until every frame is suspended. */
+/** Runs the bytecode of `first` and then of all other ready frames, until each has finished or must wait. */
 export function runReady(machine: Machine, first: Frame | null): void {
   let frame = first === null ? machine.pop() : first;
   while (frame !== null) {
@@ -30,8 +30,8 @@ export function runReady(machine: Machine, first: Frame | null): void {
 }
 
 /**
- * Resumes a frame at its next instruction or failure handler and runs it until an instruction takes time. Returns the
- * frame to run immediately, if any.
+ * Runs a frame's bytecode until an instruction takes simulated time. A failed frame resumes at its failure handler.
+ * Returns the frame to run immediately, if any.
  */
 function runFrame(machine: Machine, frame: Frame): Frame | null {
   const code = machine.code;
@@ -59,7 +59,7 @@ function runFrame(machine: Machine, frame: Frame): Frame | null {
   return null;
 }
 
-/** Starts a delay. Returns false if the sampled delay is 0, so the frame can continue. */
+/** Starts a delay. Returns false if the sampled delay is 0, so the request doesn't wait. */
 function delay(machine: Machine, frame: Frame, distribution: i32, isService: boolean): boolean {
   const node = frame.node!;
   const held = frame.heldStation;
@@ -104,14 +104,12 @@ export function resume(machine: Machine, frame: Frame): Frame | null {
   return frame.cause === 0 && machine.code[next] === operation.done ? finish(machine, frame) : frame;
 }
 
-/**
- * Finishes a frame and passes its result to the waiting frame or record. Returns the frame to run immediately, if any.
- */
+/** Finishes a frame and passes its result to whatever waits for it. Returns the frame to run immediately, if any. */
 function finish(machine: Machine, frame: Frame): Frame | null {
   if ((frame.flags & frameFlag.visit) !== 0) visitEnded(machine, frame);
   const caller = frame.caller;
   if (caller !== null) {
-    // A released frame's fields stay readable until the frame is reused.
+    // Returning the frame to the pool first is safe, because its fields stay readable until it is reused.
     machine.release(frame);
     return caller.generation === frame.callerGeneration ? callerReturned(machine, caller, frame) : null;
   }
@@ -127,7 +125,7 @@ function finish(machine: Machine, frame: Frame): Frame | null {
   return null;
 }
 
-/** Passes a finished frame's result to the pending record that was waiting for it. */
+/** Reports the result of a call attempt, parallel branch, or message delivery to its `PendingRecord`. */
 function recordReturned(machine: Machine, frame: Frame): void {
   const record = frame.record!;
   if (record.kind === pendingKind.resilientCall) onAttemptEnded(machine, record, frame.cause);
@@ -135,13 +133,13 @@ function recordReturned(machine: Machine, frame: Frame): void {
   else onDeliveryEnded(machine, record, frame.cause === 0);
 }
 
-/** Resumes a caller after the visit that it called, or its child frame, has finished. */
+/** Resumes a caller after its callee or nested block of steps has finished. */
 function callerReturned(machine: Machine, caller: Frame, frame: Frame): Frame | null {
   if (caller.state === frameState.calling) {
     caller.cause = frame.cause;
     return goBack(machine, caller);
   }
-  // A caller that was killed along with its child frame finishes separately.
+  // If a node failure also killed the caller, it finishes separately, so don't resume it.
   if (caller.state !== frameState.inBlock) return null;
   caller.cause = frame.cause;
   caller.ownMs += frame.ownMs;
@@ -153,7 +151,7 @@ function callerReturned(machine: Machine, caller: Frame, frame: Frame): Frame | 
 /** Finishes a fire-and-forget send. */
 function sentEnded(machine: Machine, frame: Frame): void {
   const hasFailed = frame.cause !== 0;
-  // A successful replicated write was already counted when its visit ended, before the response returned.
+  // `visitEnded` already removed a successful write from `pendingApplies`, so handle only failures here.
   if ((frame.flags & frameFlag.apply) !== 0 && hasFailed && !saveMissedApply(machine, frame))
     frame.call!.edge.pendingApplies--;
   if (frame.trace >= 0) machine.traces.close(frame.trace, frame.visitSpan, machine.nowMs, hasFailed);

@@ -58,7 +58,7 @@ describe("simulated join", () => {
   it("ignores optional branches that are skipped", () => {
     const optional: Program = { op: "repeat", meanCalls: 0.5, step: delayOf(10) };
     expect(Math.abs(meanLatency(parallel([optional, optional], null)) - 7.5)).toBeLessThan(0.1);
-    // A skipped branch doesn't count toward the required number.
+    // The join requires 2 responses, but it waits only for the one branch that runs.
     expect(meanLatency(parallel([{ ...optional, meanCalls: 0 }, delayOf(3)], 2))).toBeCloseTo(3, 9);
     const repeated: Program = { op: "repeat", meanCalls: 3, step: delayOf(2) };
     expect(latenciesOf(singleNode(parallel([repeated, delayOf(5)], null), requestsAt(0)), 50)).toEqual([6]);
@@ -116,7 +116,7 @@ describe("simulated program", () => {
     expect(Math.abs(meanLatency({ op: "choice", options }) - 17)).toBeLessThan(0.15);
     const weighted = options.map(({ probability, step }) => ({ fraction: probability, step }));
     expect(Math.abs(meanLatency({ op: "route", policy: "random", options: weighted }) - 17)).toBeLessThan(0.15);
-    // Smooth weighted round robin is exact.
+    // Unlike random routing, round robin splits traffic exactly by weight, so the tolerance is tighter.
     expect(meanLatency({ op: "route", policy: "round-robin", options: weighted })).toBeCloseTo(17, 2);
   });
 

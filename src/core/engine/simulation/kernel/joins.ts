@@ -8,14 +8,14 @@ import type { PendingRecord } from "./pending-records.ts";
 import { wholeOf } from "./typed-arrays.ts";
 
 /**
- * Forks the branches. Returns false if no branch runs, so the frame can continue. The join completes after `needed`
- * responses, or after all of them if `needed` is −1.
+ * Starts parallel branches and waits for `needed` responses, or for all if `needed` is −1. Returns false if no branch
+ * runs, so there is nothing to wait for.
  */
 export function startBranches(machine: Machine, frame: Frame, branches: Branches, needed: i32): boolean {
   const record = machine.pending.take(pendingKind.join);
   record.frame = frame;
   let running = 0;
-  // The ready list is a stack, so push the branches in reverse order.
+  // Push the branches in reverse so that they run in order, because ready work is kept on a stack.
   for (let index = branches.targets.length - 1; index >= 0; index--) {
     const mean = branches.means[index]!;
     // A branch that runs zero times is excluded from the join.
@@ -39,7 +39,7 @@ export function startBranches(machine: Machine, frame: Frame, branches: Branches
   return true;
 }
 
-/** Samples a repeat count with the given mean: its integer part, plus 1 with the fractional part as the probability. */
+/** Randomly rounds `mean` up or down, preserving the average. For example, 2.3 gives 3 with probability 0.3. */
 export function sampleRepeatCount(frame: Frame, mean: number): i32 {
   const whole = Math.floor(mean);
   const fraction = mean - whole;
@@ -52,7 +52,7 @@ export function sampleRepeatCount(frame: Frame, mean: number): i32 {
  */
 export function onBranchEnded(machine: Machine, record: PendingRecord, branch: Frame): void {
   const frame = record.frame!;
-  // A visit's self time belongs to the visited node, not to the caller.
+  // Time spent at another node doesn't count toward the caller's own time.
   const ownMs = (branch.flags & frameFlag.visit) !== 0 ? 0 : branch.ownMs;
   record.ownMs = Math.max(record.ownMs, ownMs);
   frame.flags |= branch.flags & frameFlag.accepted;

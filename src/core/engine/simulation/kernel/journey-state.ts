@@ -7,16 +7,15 @@ import type { RandomStream } from "./random-stream.ts";
 import { JourneySeries } from "./series.ts";
 import type { List } from "./typed-arrays.ts";
 
-/** The runtime state of a journey. */
 export class JourneyState {
   readonly index: i32;
   readonly meter: JourneyMeter = new JourneyMeter();
   readonly series: JourneySeries = new JourneySeries();
-  /** The entry address and the source node of the journey's requests. */
+  /** The bytecode address and the node at which the journey's requests start. */
   readonly entry: i32;
   readonly node: NodeState;
   readonly isRead: boolean;
-  /** Null for a closed-loop journey. */
+  /** The request arrival process. Null for a journey with a fixed number of users. */
   readonly arrivals: ArrivalProcess | null;
   /** The number of users at peak load (1×), and their mean think time. */
   readonly baseUsers: number;
@@ -28,7 +27,7 @@ export class JourneyState {
   nextArrivalMs: number = Number.POSITIVE_INFINITY;
   /** The multiplier for the arrival rate or the number of users. */
   factor: number;
-  /** The number of active users. An excess user leaves instead of sending another request. */
+  /** The number of active users. While it's above `targetUsers`, users leave instead of sending another request. */
   users: number = 0;
 
   constructor(plan: PlanReader, index: i32, nodes: List<NodeState>, load: number) {

@@ -108,7 +108,7 @@ describe("open-loop requests", () => {
       ...openLoop([doubleTraffic(0, 50), doubleTraffic(100, 200)]),
       journeys: [requestsAt(0, 100, 150, 200, 300)],
     };
-    // The arrivals at 0 and 150 ms are doubled. One that coincides with a later change counts once.
+    // The arrivals at 0, 150, and 200 ms are doubled. The one at 100 ms was already due when the factor changed.
     expect(recordAfter(plan, 1000).journeys[0]?.offered).toBe(2 + 1 + 2 + 2 + 1);
   });
 

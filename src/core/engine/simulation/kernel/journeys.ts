@@ -5,7 +5,9 @@ import type { JourneyState } from "./journey-state.ts";
 import type { Machine } from "./machine.ts";
 import { beginVisit } from "./visits.ts";
 
-/** Applies a new load factor by rescheduling the next arrival or adding users. New users start with a think time. */
+/**
+ * Applies a load change by rescheduling the next arrival or adding users. New users think before their first request.
+ */
 export function applyLoadFactor(machine: Machine, journey: JourneyState): void {
   if (journey.arrivals !== null) {
     // An arrival that is due now still occurs. Later arrivals use the new factor.
@@ -33,7 +35,7 @@ function scheduleThinkTime(machine: Machine, journey: JourneyState, minMs: numbe
   machine.queue.schedule(machine.nowMs + pauseMs, eventCode.thinkTimeEnded, journey.index, 0);
 }
 
-/** Starts a request of an open-loop journey and returns its frame, which runs immediately. */
+/** Starts a request of an open workload and schedules the next arrival. Returns the frame to run immediately. */
 export function onArrival(machine: Machine, journey: JourneyState): Frame {
   const frame = beginRequest(machine, journey);
   scheduleArrival(machine, journey);
@@ -62,7 +64,7 @@ function beginRequest(machine: Machine, journey: JourneyState): Frame {
   return frame;
 }
 
-/** Records the outcome of a request when its root frame ends. */
+/** Records the outcome and latency of a finished client request. */
 export function requestEnded(machine: Machine, frame: Frame): void {
   const nowMs = machine.nowMs;
   const journey = machine.journeys[frame.journey]!;

@@ -27,7 +27,7 @@ import { closeSpan, leaveLine } from "./wait-queues.ts";
  */
 export class Kernel {
   readonly machine: Machine;
-  /** The buffer that holds the most recently serialized record or time series. */
+  /** The output buffer, which holds the most recently serialized measurements. */
   readonly output: Tape = new Tape();
 
   constructor(plan: PlanReader) {
@@ -78,7 +78,7 @@ export class Kernel {
     return true;
   }
 
-  /** Injects an effect now. Its start time is ignored, and its end time must be in the future. */
+  /** Injects a fault or load change now. Its start time is ignored, and its end time must be in the future. */
   disturb(plan: PlanReader): void {
     const machine = this.machine;
     const effect = new Effect(plan);
@@ -92,7 +92,7 @@ export class Kernel {
     runReady(machine, null);
   }
 
-  /** Immediately ends all active effects with the same type and target. */
+  /** Immediately ends all active faults or load changes with the given type and target. */
   recover(plan: PlanReader): void {
     endMatchingEffects(this.machine, new Effect(plan));
     runReady(this.machine, null);
@@ -142,7 +142,7 @@ function happen(machine: Machine, code: i32, first: i32, second: i32): Frame | n
   }
 }
 
-/** Handles a pending record's timer, unless the record has since been reused. */
+/** Handles a timeout, hedge, retry, or visibility timer, unless its operation has ended or been abandoned. */
 function handleRecordTimer(machine: Machine, code: i32, index: i32, epoch: i32): void {
   const record = machine.pending.at(index);
   if (record.epoch !== epoch) return;

@@ -66,9 +66,10 @@ function expectRatio(batches: readonly number[], expected: number, tolerance = 0
 }
 
 /**
- * Returns the exact hit ratio for FIFO and random eviction. The probability of a set of C cached keys is proportional
- * to the product of their probabilities (W. F. King 1971; E. Gelenbe 1973). Key i is therefore cached with probability
- * p·e(C − 1 of the others)/e(C of all), where e is the elementary symmetric polynomial.
+ * Returns the exact hit ratio for FIFO and random eviction with capacity C. The probability that a set of C keys is
+ * cached is proportional to the product of their request probabilities (W. F. King 1971; E. Gelenbe 1973). A key with
+ * request probability p is therefore cached with probability p·e(C − 1, other keys)/e(C, all keys), where e(k, keys) is
+ * the elementary symmetric polynomial of degree k.
  */
 function productFormHitRatio(capacity: number, keys: number, skew: number): number {
   const popularity = zipfPopularity(keys, skew).map(({ probability }) => probability);
@@ -136,7 +137,7 @@ describe("hit ratios without a TTL", () => {
 });
 
 describe("hit ratios with a TTL", () => {
-  // All keys fit in the cache, so they're independent.
+  // All keys fit in the cache, so nothing is evicted and each key behaves independently.
   const keys = zipfPopularity(50, 0.8).map(({ probability }) => probability);
 
   it("are λT/(1 + λT) per key for a fixed TTL", () => {
@@ -155,8 +156,8 @@ describe("hit ratios with a TTL", () => {
     for (const ttlRenewedByHits of [false, true]) {
       const config = cacheConfig(100, 1000, 0.9, { eviction, ttlMs: 300, ttlRenewedByHits });
       const { cache } = computeCache(config, null, 1000);
-      // The Che and residence time approximations need 1.5%. LFU needs more, because it replaces expired keys with
-      // less popular ones.
+      // The analytic approximations (Che and residence time) are accurate to 1.5%. LFU needs a wider tolerance, because
+      // it replaces expired keys with less popular ones.
       const tolerance = eviction === "lfu" ? 0.05 : 0.015;
       expectRatio(hitRatios(config, 10_000, 200_000), cache.hitRatio, tolerance);
     }
@@ -305,7 +306,7 @@ describe("KeyCache", () => {
       expect(cache.size).toBe(5);
       for (let key = 0; key < 5; key++) if (!cache.find(key, 9)) counts[key] = (counts[key] ?? 0) + 1;
     }
-    // With 4 degrees of freedom, the statistic exceeds 18.5 with probability 0.1%.
+    // With 4 degrees of freedom, the chi-squared statistic exceeds 18.5 with probability 0.1%.
     expect(counts.reduce((sum, count) => sum + (count - 4000) ** 2 / 4000, 0)).toBeLessThan(18.5);
   });
 

@@ -32,7 +32,7 @@ export class KeyCache {
   private readonly slots: KeySlots = new KeySlots();
   private readonly evictionPolicy: EvictionPolicy;
   private readonly removesOnExpiry: boolean;
-  /** Slots in order of expiration. Empty if entries aren't removed when they expire. */
+  /** Cache slots in order of expiration. Empty if expired entries stay in the cache, as under LFU. */
   private readonly expiryOrder: SlotList = new SlotList();
   private expiresAtMs: Doubles = new Doubles(0);
   private storedMs: Doubles = new Doubles(0);
@@ -98,9 +98,9 @@ export class KeyCache {
   }
 
   /**
-   * Prewarms an empty cache to capacity with the most popular keys. More popular keys count as more recently used, and
-   * FIFO order is random. Ages are spread evenly over the TTL and assigned randomly. Under LFU, prewarmed keys get
-   * request counts that other keys never reach, as in a manually populated cache.
+   * Fills an empty cache to capacity with the most popular keys. For LRU, more popular keys count as more recently
+   * used. For FIFO, the order is random. For LFU, these keys get request counts that others never reach, as in a
+   * manually populated cache. Entry ages are spread evenly over the TTL, in random order.
    */
   prewarm(timeMs: number): void {
     const count = wholeOf(Math.min(this.capacityKeys, this.keys));

@@ -6,7 +6,7 @@ import { KeyPopularity } from "./key-popularity.ts";
 
 const stream = () => randomStream({ seed: 31, replication: 0, owner: "cache", purpose: "keys" });
 
-/** Returns the cumulative probability through `rank` by bisecting the 2⁵³ uniform values. */
+/** Returns the probability of sampling a key up to `rank`, found by bisecting the 2⁵³ possible uniform inputs. */
 function cumulativeProbability(popularity: KeyPopularity, rank: number): number {
   let low = 0;
   let high = 1;
@@ -50,7 +50,7 @@ describe("KeyPopularity", () => {
     for (const [rank, { probability }] of zipfPopularity(50, 0.8).entries()) {
       statistic += ((counts[rank] ?? 0) - 200_000 * probability) ** 2 / (200_000 * probability);
     }
-    // With 49 degrees of freedom, the statistic lies between 23.98 and 85.35 with probability 99.8%.
+    // With 49 degrees of freedom, the chi-squared statistic lies between 23.98 and 85.35 with probability 99.8%.
     expect(statistic).toBeLessThan(85.4);
     expect(statistic).toBeGreaterThan(23.9);
   });

@@ -3,7 +3,7 @@ import { exponentialMinusOne, naturalExponential, positivePower } from "./natura
 import { naturalLogarithm } from "./natural-logarithm.ts";
 import { Doubles, Int32s, List, wholeOf } from "./typed-arrays.ts";
 
-/** Ranks up to this limit each have a table entry. */
+/** The probabilities of this many of the most popular keys are precomputed. The rest use an integral. */
 const EXACT_RANKS: number = 1_000_000;
 const MAX_KEYS = 1e15;
 const MAX_SKEW = 10;
@@ -15,7 +15,7 @@ class RankTable {
   readonly ranks: i32;
   /** The cumulative probability of each rank. Empty if popularity is uniform. */
   readonly cumulative: Doubles;
-  /** The guide table: the lowest possible rank for each equal interval of the uniform input. */
+  /** A search index: the lowest possible rank for each equal-width range of the uniform input. */
   readonly guide: Int32s;
   /** The total probability of the ranks in the table. */
   readonly headProbability: number;
@@ -65,8 +65,9 @@ function rankTable(keys: number, skew: number): RankTable {
 }
 
 /**
- * Samples keys from a Zipf distribution (G. K. Zipf, 1949): rank i, from 1, has probability i^−s/H, with H = Σ i^−s.
- * Sampling uses inversion, so a larger uniform number never gives a more popular key.
+ * Samples keys from a Zipf distribution (G. K. Zipf, 1949): the key with popularity rank i (from 1) has a probability
+ * proportional to i^−s, for skew s. Sampling inverts the CDF, so a larger uniform number never gives a more popular
+ * key.
  *
  * The first 10⁶ ranks are exact to rounding and take constant time with a guide table (H.-C. Chen and Y. Asau, AIIE
  * Transactions 6, 1974). Higher ranks use the closed-form integral of x^−s over rank ± 0.5 (midpoint rule). The
@@ -100,7 +101,7 @@ export class KeyPopularity {
     if (uniform >= headProbability && this.keys > ranks)
       return this.keyOfTail((uniform - headProbability) / (1 - headProbability));
     let rank = table.guide[wholeOf(Math.min(ranks - 1, Math.floor((uniform / headProbability) * ranks)))]!;
-    // Rounding can put the quotient in the next guide interval.
+    // Rounding can make the starting rank from `guide` too high, so search backward too.
     while (rank > 0 && cumulative[rank - 1]! > uniform) rank--;
     while (rank < ranks - 1 && cumulative[rank]! <= uniform) rank++;
     return rank;
@@ -112,7 +113,8 @@ export class KeyPopularity {
     const exponent = 1 - this.skew;
     const length = naturalLogarithm(to / from);
     const scaled = exponent * length;
-    // x = from·(1 + fraction·(e^scaled − 1))^(1/exponent). Near exponent 0, use the limit from·e^(fraction·length).
+    // Invert the tail's CDF: rank = from·(1 + fraction·(e^scaled − 1))^(1/exponent). Near exponent 0, use the limit
+    // from·e^(fraction·length).
     const logRatio =
       scaled < 1e-12 && scaled > -1e-12
         ? fraction * length

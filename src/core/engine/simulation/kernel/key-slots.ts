@@ -64,7 +64,7 @@ export class KeySlots {
     while (table[hole] !== slot + 1) hole = (hole + 1) & mask;
     for (let bucket = (hole + 1) & mask; table[bucket] !== 0; bucket = (bucket + 1) & mask) {
       const home = hashOf(this.keyOf(table[bucket]! - 1)) & mask;
-      // Move an entry into the hole unless its home bucket is between the hole and the entry.
+      // Shift an entry back into the gap, unless the bucket that it hashes to is between the gap and the entry.
       if (((bucket - home) & mask) < ((bucket - hole) & mask)) continue;
       table[hole] = table[bucket]!;
       hole = bucket;

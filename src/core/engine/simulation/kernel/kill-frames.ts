@@ -15,15 +15,15 @@ import { detachFromStation, releaseHeld } from "./stations.ts";
 import { List } from "./typed-arrays.ts";
 import { closeSpan } from "./wait-queues.ts";
 
-/** The scope of a failure: a whole node, or some instances of its station. */
+/** Identifies what failed: a whole node, or some of its instances. */
 export class FailureScope {
   readonly node: NodeState;
-  /** Null if the whole node fails. */
+  /** The station whose instances fail, or null if the whole node fails. */
   readonly station: StationState | null;
   /** The range of failed instances, excluding `until`. */
   readonly from: number;
   readonly until: number;
-  /** The fraction of instances that fail. Used if the station doesn't track which instance serves each frame. */
+  /** The fraction of instances that fail. Used if it's unknown which instance serves each request. */
   readonly fraction: number;
 
   constructor(node: NodeState, station: StationState | null, from: number, until: number, fraction: number) {
@@ -43,7 +43,7 @@ export class FailureScope {
       if (!isWaiting) return this.includes(frame.instance);
       return station.queueCount > 1 && this.includes(frame.group!.index);
     }
-    // With a shared queue, the serving instance is unknown, so each frame in service is equally likely to be affected.
+    // With a shared queue, the serving instance is unknown, so each request in service is equally likely to fail.
     return !isWaiting && (frame.flags & frameFlag.accepted) !== 0 && this.node.decisionStream.uniform() < this.fraction;
   }
 
@@ -52,13 +52,13 @@ export class FailureScope {
   }
 }
 
-/** Fails every frame affected by a failure, except queued messages, which remain in their broker. */
+/** Fails all requests on the failed node or instances, except queued messages, which remain in their broker. */
 export function killFrames(machine: Machine, failure: FailureScope): void {
   const frames = machine.frames;
   if (machine.victims.length < frames.live) machine.victims = new List<Frame>(2 * frames.live);
   const victims = machine.victims;
   let count = 0;
-  // Collect the frames before killing any, because killing one can start others that aren't affected.
+  // Collect the affected requests first, because failing one can start others that must survive.
   for (let index = 0; index < frames.used; index++) {
     const frame = frames.at(index);
     if (frame.state === frameState.free || (frame.flags & frameFlag.killed) !== 0 || !failure.affects(frame)) continue;
@@ -70,7 +70,7 @@ export function killFrames(machine: Machine, failure: FailureScope): void {
   }
 }
 
-/** Interrupts a frame and fails it, bypassing fallbacks. A batched frame fails with its batch leader. */
+/** Interrupts a request and fails it without running fallbacks. In a batch, it fails along with the first request. */
 function kill(machine: Machine, frame: Frame): void {
   const state = frame.state;
   if (state === frameState.batched) return;
@@ -79,7 +79,7 @@ function kill(machine: Machine, frame: Frame): void {
   if ((frame.flags & frameFlag.visit) !== 0 && !hasFailed) machine.countRejection(frame, cause.connectionLost);
   switch (state) {
     case frameState.ready:
-      // The frame just acquired a server. A failed hold instruction doesn't release it, so release it here.
+      // The request just acquired a server. The failure handler of `hold` doesn't release it, so release it here.
       if (frame.heldStation !== null && isAtHold(machine, frame)) releaseHeld(machine, frame);
       frame.cause = cause.connectionLost;
       return;
@@ -118,7 +118,7 @@ function kill(machine: Machine, frame: Frame): void {
   machine.failFrame(frame, cause.connectionLost);
 }
 
-/** Fails the other frames in the leader's batch, if it has one. */
+/** Fails the rest of the batch that starts with `leader`, if there is one. */
 function killBatch(machine: Machine, leader: Frame): void {
   const station = leader.station!;
   if (station.batchSize === 0) return;

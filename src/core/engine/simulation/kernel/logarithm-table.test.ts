@@ -1,10 +1,7 @@
 import { expect, it } from "vitest";
 import { LOGARITHMS } from "./logarithm-table.ts";
 
-/**
- * Returns ln(n/128), rounded once. It sums the power series of 2·artanh((n − 128)/(n + 128)) in fixed point with unit
- * 2⁻¹¹⁰.
- */
+/** Returns ln(n/128), rounded once. Sums the power series of 2·artanh((n − 128)/(n + 128)) with 110 fractional bits. */
 function logarithmOf(n: number): number {
   const unit = 1n << 110n;
   const s = (unit * BigInt(n - 128)) / BigInt(n + 128);

@@ -26,15 +26,15 @@ const INITIAL_EVENT_CAPACITY = 1024;
 const INITIAL_READY_CAPACITY = 64;
 
 /**
- * The mutable state of a replication, and the operations that all kernel modules share. `interpreter` runs frames,
- * `stations` queues and serves them, `calls` applies resilience policies, `messages` delivers messages, `journeys`
- * generates requests, and `disturbances` injects faults.
+ * The mutable state of one simulation run, and the operations that all kernel modules share. `interpreter` runs request
+ * bytecode, `stations` queues and serves requests, `calls` applies resilience policies, `messages` delivers messages,
+ * `journeys` generates requests, and `fault-injection` injects faults.
  */
 export class Machine {
   readonly load: number;
   /** The time after which a call fails if it gets no response. */
   readonly hangTimeoutMs: number;
-  /** The minimum delay before a closed-loop user sends another request after one that took zero time. */
+  /** In a closed workload, the minimum delay before a user's next request if the last one took no time. */
   readonly minCycleMs: number;
   /** True if any behavior depends on the request's key. */
   readonly usesKeys: boolean;
@@ -65,26 +65,26 @@ export class Machine {
   readonly series: SeriesRecorder;
   /** The event log, as consecutive tuples of time, type, node, edge, and amount. */
   readonly eventLog: Tape = new Tape();
-  /** All effects of the run, and the effects that are currently active. */
+  /** All injected faults and load changes of the run, and those that are currently active. */
   readonly effects: EffectList = new EffectList();
   readonly activeEffects: EffectList = new EffectList();
-  /** A reusable buffer for the frames that a failure kills. */
+  /** A reusable buffer for the requests that a node failure aborts. */
   victims: List<Frame> = new List<Frame>(INITIAL_READY_CAPACITY);
-  /** The free list of `MissedApply` objects. */
+  /** The pool of unused `MissedApply` objects, as a linked list. */
   freeMissedApply: MissedApply | null = null;
-  /** The counter that assigns IDs to hung calls. */
+  /** The counter that assigns IDs to calls blocked by a network partition. */
   hungCallCount: i32 = 0;
 
   measuredFromMs: number = 0;
   nowMs: number = 0;
   events: number = 0;
 
-  /** The next frame to run, followed by a stack of other ready frames and their generations. */
+  /** The next frame to run. Other ready frames are on a stack, each with its `generation` to detect reuse. */
   private readyNext: Frame | null = null;
   private readyFrames: List<Frame> = new List<Frame>(INITIAL_READY_CAPACITY);
   private readyGenerations: Int32s = new Int32s(INITIAL_READY_CAPACITY);
   private readyCount: i32 = 0;
-  /** A sentinel on the ready stack. When it is popped, idle servers take work from their queue. */
+  /** A placeholder on the stack of ready frames. When it is popped, idle servers take work from their queue. */
   readonly refill: Frame = new Frame(-1);
   private refillStations: List<StationState> = new List<StationState>(INITIAL_READY_CAPACITY);
   private refillGroups: List<ServerGroup> = new List<ServerGroup>(INITIAL_READY_CAPACITY);
@@ -183,7 +183,7 @@ export class Machine {
     return inFlight;
   }
 
-  /** Marks a frame as ready, so that it runs during the current event. */
+  /** Queues a frame to run before the simulation clock advances. */
   push(frame: Frame): void {
     frame.state = frameState.ready;
     this.pushNext(frame);
@@ -207,7 +207,7 @@ export class Machine {
     this.readyGenerations = growInt32Array(this.readyGenerations, 2 * this.readyCount);
   }
 
-  /** Makes the group's idle servers take queued work after any frames pushed later have run. */
+  /** Defers starting queued requests on the group's idle servers until all work pushed after this call has run. */
   pushRefill(station: StationState, group: ServerGroup): void {
     if (this.refillCount === this.refillGroups.length) this.growRefills();
     this.refillStations[this.refillCount] = station;
@@ -220,7 +220,7 @@ export class Machine {
     this.refillGroups = growList(this.refillGroups, this.refillCount, 2 * this.refillCount);
   }
 
-  /** Returns the group of the popped refill. Call this before `refillStation`, which removes the entry. */
+  /** Returns the server group of the latest `pushRefill`. Call this before `refillStation`, which removes the entry. */
   refillGroup(): ServerGroup {
     return this.refillGroups[this.refillCount - 1]!;
   }
@@ -229,7 +229,7 @@ export class Machine {
     return this.refillStations[--this.refillCount]!;
   }
 
-  /** Returns the most recently pushed live frame or the `refill` sentinel, or null if no frame is ready. */
+  /** Pops the next frame to run (possibly the `refill` placeholder), or returns null if none is ready. */
   pop(): Frame | null {
     const next = this.readyNext;
     if (next === null && this.readyCount > 0) return this.popFromStack();
@@ -245,18 +245,17 @@ export class Machine {
     return null;
   }
 
-  /** Schedules the event that ends the frame's current state, and saves the event ID for cancellation. */
+  /** Schedules the event that resumes the frame, and saves the event ID for cancellation. */
   schedule(frame: Frame, timeMs: number, code: i32): void {
     frame.event = this.queue.schedule(timeMs, code, frame.reference, 0);
   }
 
-  /** Cancels the frame's scheduled event, if it has one. */
   cancelEvent(frame: Frame): void {
     if (frame.event >= 0) this.queue.cancel(frame.event, frame.reference);
     frame.event = -1;
   }
 
-  /** Fails the frame's current instruction. */
+  /** Marks the frame as failed, so that it resumes at its failure handler. */
   failFrame(frame: Frame, cause: i32): void {
     frame.cause = cause;
     this.push(frame);
@@ -273,7 +272,7 @@ export class Machine {
     if (node !== null) node.meter.failedByCause[cause - 1]! += 1;
   }
 
-  /** Creates a child frame of `from` that starts at `entry`. The frame isn't marked as ready. */
+  /** Creates a child frame of `from` that starts at the bytecode address `entry`. The caller must run or push it. */
   private spawn(entry: i32, from: Frame, node: NodeState | null, instance: i32): Frame {
     const frame = this.frames.take();
     frame.instruction = entry - 1;
@@ -282,7 +281,7 @@ export class Machine {
     frame.journey = from.journey;
     frame.started = this.nowMs;
     frame.trace = from.trace;
-    // Rarely used fields are on other cache lines, so write them only if needed.
+    // Rarely used fields are on other CPU cache lines, so write them only if needed.
     if (this.usesKeys) frame.key = from.key;
     if (from.trace >= 0) {
       frame.visitSpan = from.visitSpan;
@@ -303,7 +302,7 @@ export class Machine {
     return frame;
   }
 
-  /** Creates a child frame at the same node as `from`, with a pending record waiting for it. */
+  /** Creates a child frame at the same node as `from` that reports its result to `record`. */
   spawnForRecord(entry: i32, from: Frame, record: PendingRecord): Frame {
     const frame = this.spawn(entry, from, from.node, from.instance);
     frame.caller = null;
@@ -334,7 +333,7 @@ export class Machine {
     this.frames.free(frame);
   }
 
-  /** Returns true if any call that the frame is working for was canceled. */
+  /** Returns true if any upstream call that led to this work was canceled. */
   isCancellationRequested(frame: Frame): boolean {
     return frame.token !== null && frame.token!.isCancellationRequested();
   }

@@ -20,10 +20,7 @@ const defaultDelivery: DeliveryBehavior = {
   rebalancePauseMs: 0,
 };
 
-/**
- * Builds a plan in which a broker (2 ms) receives requests and sends them to consumers, each with its own station and
- * program.
- */
+/** Builds a plan in which a broker (2 ms) forwards each request to every consumer. Each consumer is a separate node. */
 function broker(
   delivery: Partial<DeliveryBehavior>,
   consumers: readonly { readonly program: Program; readonly station?: Partial<Station> }[],
@@ -128,13 +125,13 @@ describe("messages", () => {
     expect(healthy.nodes[1]?.messageAgeMs).toMatchObject({ total: 6, maximum: 30 });
     const plan = broker({ rebalancePauseMs: 100 }, [{ program: work(10), station }], times, [down(5, null, 1)]);
     const record = recordAfter(plan, 2500);
-    // At 5 ms, the failed consumer drops its current message, which is redelivered 1 s later. The other consumer
-    // finishes at 12 ms. Four messages wait until 105 ms.
+    // At 5 ms, one consumer fails and drops its message, which is redelivered 1 s later. The other finishes its message
+    // at 12 ms. The remaining four wait until the rebalance ends at 105 ms.
     expect(record.nodes[1]?.messageAgeMs.total).toBe(6);
     expect(record.eventLog.map(({ type, atMs }) => [type, atMs])).toContainEqual(["rebalanced", 105]);
     expect(record.stations[0]?.busyIntegralMs).toBe(3 + 10 + 40 + 10);
     const ages = record.nodes[1]?.messageAgeMs;
-    // Ages count from 2 ms. The messages finish at 12, 115, 125, 135, 145, and 1,015 ms.
+    // Message ages count from the send at 2 ms. The messages finish at 12, 115, 125, 135, 145, and 1,015 ms.
     expect(ages?.sum).toBeCloseTo(10 + 113 + 123 + 133 + 143 + 1013, 6);
   });
 });

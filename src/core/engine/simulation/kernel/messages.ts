@@ -16,7 +16,7 @@ const DEFAULT_REDELIVERY_MS: number = 1000;
 export function send(machine: Machine, frame: Frame, call: CallState): void {
   const edge = call.edge;
   const isRetained = edge.source.isBroker;
-  // Brokers redeliver and replicas catch up, so only fire-and-forget sends use the resilience policy.
+  // Brokers redeliver and replicas catch up, so timeouts, retries, and breakers apply only to fire-and-forget sends.
   const usesResiliencePolicy = !isRetained && !edge.isReplication && call.hasResiliencePolicy;
   if (!usesResiliencePolicy) {
     edge.meter.calls++;
@@ -47,7 +47,7 @@ export function send(machine: Machine, frame: Frame, call: CallState): void {
   }
   const flags = edge.isReplication ? frameFlag.apply : 0;
   const sent = machine.spawnRoot(usesResiliencePolicy ? call.sendEntry : call.attemptEntry, frame.journey, flags);
-  // Circuit breakers are per caller instance.
+  // Keep the sender's instance, because each instance has its own circuit breaker.
   if (usesResiliencePolicy) sent.instance = frame.instance;
   sent.key = frame.key;
   sent.trace = frame.trace;
@@ -82,7 +82,7 @@ export function replayMissedApplies(machine: Machine, replica: NodeState): void 
   let missed = replica.missedApply;
   replica.missedApply = null;
   let lastRetained: MissedApply | null = null;
-  // Push the newest write first, because the ready list is a stack.
+  // Push the newest write first so that the oldest runs first, because ready work is kept on a stack.
   while (missed !== null) {
     const call = machine.calls[missed.call]!;
     const previous: MissedApply | null = missed.previous;
@@ -117,13 +117,10 @@ function deliver(machine: Machine, record: PendingRecord): void {
   machine.push(frame);
 }
 
-/**
- * Returns the record of the message that the frame is processing, or null if the message has ended. The consumer's
- * visit is one call below the message's root frame.
- */
+/** Returns the delivery state of the message that a consumer is processing, or null if the message has ended. */
 export function messageRecordOf(frame: Frame): PendingRecord | null {
   let current = frame;
-  // Walk up from the visit to the root frame, through any edge routine.
+  // Follow the callers up to the frame that started the delivery, through any connection pool or link.
   while (current.caller !== null) {
     const caller = current.caller!;
     if (caller.generation !== current.callerGeneration) return null;
@@ -134,7 +131,7 @@ export function messageRecordOf(frame: Frame): PendingRecord | null {
   return record;
 }
 
-/** Starts the visibility timeout when a consumer receives the frame's message. */
+/** Starts the visibility timeout when a consumer receives a message. */
 export function onMessageReceived(machine: Machine, frame: Frame): void {
   const record = messageRecordOf(frame);
   if (record === null) return;
@@ -165,7 +162,7 @@ export function onDeliveryEnded(machine: Machine, record: PendingRecord, succeed
   }
   const timeoutMs = edge.source.visibilityTimeoutMs;
   const hasTimeout = timeoutMs < Number.POSITIVE_INFINITY;
-  // A failed message is redelivered when its running visibility timeout ends.
+  // The visibility timeout is already running, and it redelivers the message when it ends.
   if (record.timer >= 0 && hasTimeout) return;
   scheduleVisible(machine, record, hasTimeout ? timeoutMs : DEFAULT_REDELIVERY_MS);
 }

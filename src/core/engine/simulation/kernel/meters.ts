@@ -17,7 +17,7 @@ export class JourneyCounts {
 
 export class JourneyMeter extends JourneyCounts {
   inFlight: i32 = 0;
-  /** The values when measurement started. */
+  /** The request counts at the end of the warm-up, when measurement started. */
   inFlightAtStart: i32 = 0;
   readonly countsAtStart: JourneyCounts = new JourneyCounts();
 
@@ -40,7 +40,7 @@ export class NodeMeter {
   staleReads: number = 0;
   reads: number = 0;
   lostWrites: number = 0;
-  /** Few nodes use these sketches, so they are allocated on first use. */
+  /** Few nodes have replication lag or message ages, so these quantile sketches are allocated on first use. */
   lagMs: QuantileSketch | null = null;
   messageAgeMs: QuantileSketch | null = null;
   redelivered: number = 0;

@@ -4,12 +4,12 @@ import { KeySlots } from "./key-slots.ts";
 import type { Machine } from "./machine.ts";
 import type { NodeState } from "./node-state.ts";
 
-/** Larger than the salts that routers use, so that the hash is independent of the key's route. */
+/** This hash salt is larger than those that routers use, so that whether a key moved is independent of its route. */
 const SALT = 1009;
 
 /**
- * Returns true if the frame's key belonged to a failed shard and hasn't been refetched. At a surviving shard, the
- * fraction of such keys equals the failed shards' fraction of all traffic.
+ * Returns true if the request's key moved here from a failed cache shard and hasn't been refetched. At a surviving
+ * shard, the fraction of moved keys equals the failed shards' fraction of all traffic.
  */
 export function isColdRemappedKey(machine: Machine, frame: Frame, node: NodeState): boolean {
   if (node.cache === null) return false;

@@ -19,7 +19,7 @@ describe("naturalExponential", () => {
     expect(naturalExponential(1)).toBeCloseTo(Math.E, 15);
     expect(naturalExponential(709.7) / Math.exp(709.7)).toBeCloseTo(1, 14);
     expect(naturalExponential(710)).toBe(Number.POSITIVE_INFINITY);
-    // This is the smallest subnormal number.
+    // The expected value is the smallest subnormal double.
     expect(naturalExponential(-745)).toBe(2 ** -1074);
     expect(naturalExponential(-746)).toBe(0);
     expect(naturalExponential(Number.NEGATIVE_INFINITY)).toBe(0);

@@ -6,7 +6,7 @@ const LOG_2_LOW = 1.9082149292705877e-10;
 /** eˣ underflows to 0 below this range and overflows to Infinity above it. */
 const MIN_ARGUMENT = -745.2;
 const MAX_ARGUMENT = 709.79;
-/** The number of series terms. For |r| ≤ ½ ln 2, the first omitted term is below 10⁻¹⁸ of the sum. */
+/** The number of terms in the series for eʳ. For |r| ≤ ½ ln 2, the first omitted term is below 10⁻¹⁸ of the sum. */
 const TERMS = 14;
 
 /**

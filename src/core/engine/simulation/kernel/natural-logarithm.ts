@@ -3,7 +3,7 @@ import { Doubles, highWordOf, scaledDown, wholeOf } from "./typed-arrays.ts";
 
 const LOG_2_HIGH = 0.6931471803691238;
 const LOG_2_LOW = 1.9082149292705877e-10;
-/** 2²⁰ minus the top 20 fraction bits of √2. */
+/** 2²⁰ minus the top 20 fraction bits of √2. Adding it to a mantissa above √2 carries into bit 20. */
 const BELOW_SQUARE_ROOT_OF_2 = 0x95f62;
 
 /** The table has an entry for each multiple of 1/128 from 90/128 (below √½) to 182/128 (above √2). */

@@ -7,13 +7,12 @@ import type { RandomStream } from "./random-stream.ts";
 import type { StationState } from "./station-state.ts";
 import { type Int32s, List } from "./typed-arrays.ts";
 
-/** The runtime state of a node. */
 export class NodeState {
   readonly index: i32;
   readonly meter: NodeMeter = new NodeMeter();
   /** The number of instances, 1 or more. For an autoscaled node, the station holds the current count. */
   readonly instances: i32;
-  /** The time for callers to detect an instance or node failure. `returnMs` is the time to detect a recovery. */
+  /** The time that callers take to detect an instance or node failure, and to detect a recovery. */
   readonly detectionMs: number;
   readonly recoveryDetectionMs: number;
   readonly failsOverToReplica: boolean;
@@ -26,7 +25,7 @@ export class NodeState {
   readonly failoverMs: number;
   /** The time from a scale-up decision until the new instance serves requests. */
   readonly startUpMs: number;
-  /** True if the node retains the messages that it sends until they are processed. */
+  /** True for a message broker, which retains each message until a consumer has processed it. */
   readonly isBroker: boolean;
   /** Broker limits. Each is Infinity if it isn't set. */
   readonly visibilityTimeoutMs: number;
@@ -37,7 +36,7 @@ export class NodeState {
   readonly queueCapacity: number;
   readonly blocksWhenFull: boolean;
   readonly dropsWhenFull: boolean;
-  /** The longest rebalance pause among the brokers that this node consumes from. */
+  /** How long this consumer pauses during a rebalance: the longest pause of any broker that it reads from. */
   readonly rebalancePauseMs: number;
   readonly delayStream: RandomStream;
   readonly decisionStream: RandomStream;
@@ -50,7 +49,7 @@ export class NodeState {
   replicaEdges: List<EdgeState> = new List<EdgeState>(0);
   primaryEdges: List<EdgeState> = new List<EdgeState>(0);
   readonly primaryCount: i32;
-  /** The node's main station, and its rate limiter's queue if it has one. */
+  /** The node's stations: its own servers (the main station), and its rate limiter's queue if it has one. */
   readonly stations: List<StationState>;
   stationCount: i32 = 0;
   mainStation: StationState | null = null;
@@ -137,6 +136,5 @@ export class MissedApply {
   journey: i32 = 0;
   key: number = 0;
   sentMs: number = 0;
-  /** The previously missed write. */
   previous: MissedApply | null = null;
 }

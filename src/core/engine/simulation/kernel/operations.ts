@@ -1,25 +1,26 @@
 /**
- * The opcodes that request programs compile to. If an instruction fails, the frame jumps to its `onFail` address and
- * keeps the failure cause until `caught` clears it or `failed` ends the frame.
+ * The opcodes that request handlers compile to. `a` and `b` are an instruction's operands, and a `Frame` is the state
+ * of one running handler. If an instruction fails, execution jumps to its `onFail` address. The failure cause stays set
+ * until `caught` clears it or `failed` ends the handler.
  */
 
-/** Ends the frame successfully. */
+/** Ends the handler successfully. */
 export const done = 0;
-/** Ends the frame with a failure. */
+/** Ends the handler with a failure. */
 export const failed = 1;
-/** Starts a visit to node `a`. This is always the frame's first instruction. */
+/** Starts a visit to node `a`. This is always a handler's first instruction. */
 export const enter = 2;
 /** Waits for a server at station `a` and occupies it for a time sampled from distribution `b`. */
 export const work = 3;
 /** Waits for a time sampled from distribution `a`. `b` is 1 if this is the service time after a `hold`. */
 export const delay = 4;
-/** Waits for a server at station `a` and holds it. */
+/** Waits for a server at station `a` and occupies it until `release`. */
 export const hold = 5;
 /** Releases the server acquired by `hold`. */
 export const release = 6;
 /** Releases the server acquired by `hold` and propagates the failure. */
 export const releaseFailed = 7;
-/** Makes call `a` and waits for the response. `b` is 1 if the call was already counted for the edge. */
+/** Makes call `a` and waits for the response. `b` is 1 if the edge's metrics already include this call. */
 export const call = 8;
 /** Starts call `a` without waiting for a response. */
 export const send = 9;
@@ -27,10 +28,10 @@ export const send = 9;
 export const parallel = 10;
 /** Jumps to a randomly sampled option in table `a`. */
 export const choice = 11;
-/** Jumps to the option that the policy of route `a` selects. */
+/** Jumps to the target that router `a` selects with its load balancing policy. */
 export const route = 12;
 export const jump = 13;
-/** Starts a loop with a count sampled from mean `a`. Jumps to `b` if the count is 0. */
+/** Starts a loop whose mean iteration count is `means[a]`. Jumps to `b` if the sampled count is 0. */
 export const repeat = 14;
 /** Jumps back to `a` if the loop has iterations remaining. */
 export const endRepeat = 15;
@@ -44,15 +45,15 @@ export const fill = 18;
 export const fetchFailed = 19;
 /** Applies a write to cache `a`. */
 export const cacheWrite = 20;
-/** Fails with the probability at index `a`. */
+/** Fails with probability `means[a]`. */
 export const reject = 21;
 /** Fails if rate limiter `a` rejects the request. */
 export const limit = 22;
-/** Runs the code at `a` in a child frame. */
+/** Runs the code at address `a` as a subroutine with its own `Frame`. */
 export const block = 23;
 /** Clears the current failure. */
 export const caught = 24;
 /** Jumps to the first option in table `a` if the entry in cache `b` is due for refresh, and otherwise to the second. */
 export const refresh = 25;
-/** Jumps to the first option in table `a` that covers the number of keys missed in the frame's last lookup. */
+/** Jumps to the option in table `a` for the number of keys that the last cache lookup missed. */
 export const choiceByMisses = 26;

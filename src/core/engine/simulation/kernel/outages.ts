@@ -10,7 +10,7 @@ import type { StationState } from "./station-state.ts";
 import { setServers, startWaitingInAllGroups } from "./stations.ts";
 import { reassignMessages } from "./wait-queues.ts";
 
-/** Fails or recovers instances of the node to match the active outage effects. */
+/** Marks the node's instances as failed or recovered to match the injected outages that are active. */
 export function applyOutageEffects(machine: Machine, node: NodeState): void {
   const station = node.mainStation;
   const totalInstances = station === null ? Math.max(1, node.instances) : instancesOf(station);
@@ -55,7 +55,7 @@ export function applyOutageEffects(machine: Machine, node: NodeState): void {
   scheduleDetection(machine, node);
 }
 
-/** Returns the station's instance count, which equals its group count unless the instances share one queue. */
+/** Returns the station's current instance count. */
 function instancesOf(station: StationState): number {
   return station.autoscaler === null ? station.pooledInstances : station.instances;
 }
@@ -119,7 +119,7 @@ function scheduleDetection(machine: Machine, node: NodeState): void {
 }
 
 /**
- * Updates routing for the state changes whose detection delay has passed, or for all changes if `immediately` is true.
+ * Updates routing for failures and recoveries whose detection delay has passed, or for all if `immediately` is true.
  */
 export function updateDetectedHealth(machine: Machine, node: NodeState, immediately: boolean): void {
   const nowMs = machine.nowMs;
@@ -146,7 +146,7 @@ export function updateDetectedHealth(machine: Machine, node: NodeState, immediat
   startWaitingInAllGroups(machine, station);
 }
 
-/** Completes a failover if the same outage is still in progress. The effects that caused the outage no longer apply. */
+/** Completes a failover, which ends the node's injected outages. Does nothing if that outage is already over. */
 export function completeFailover(machine: Machine, node: NodeState, outage: i32): void {
   if (node.failedInstances === 0 || node.outages !== outage || (node.failsOverToReplica && !hasLiveReplica(node)))
     return;
@@ -178,7 +178,7 @@ function recordLostWrites(node: NodeState, fraction: number): void {
   node.meter.lostWrites += lostWrites;
 }
 
-/** Pauses a stream's consumers while its partitions are reassigned. */
+/** Pauses the consumers of an event stream while its partitions are reassigned. */
 export function rebalance(machine: Machine, node: NodeState): void {
   const station = node.mainStation;
   if (station === null || node.rebalancePauseMs <= 0 || machine.nowMs <= 0) return;

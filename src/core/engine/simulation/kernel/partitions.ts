@@ -7,24 +7,24 @@ import * as pendingKind from "./pending-kinds.ts";
 import type { StationState } from "./station-state.ts";
 import { wholeOf } from "./typed-arrays.ts";
 
-/** Too few replicas of the key are up. */
+/** Returned instead of an instance if too few replicas of the key are up. */
 const UNAVAILABLE = -1;
-/** The branch targets a failed replica, and the request can succeed without it. */
+/** Returned if a parallel branch targets a failed replica that the request can succeed without. */
 export const SKIPPED = -2;
-/** The station's load balancing policy can select any instance. */
+/** Returned if the key doesn't matter, so the load balancing policy can select any instance. */
 export const ANY_INSTANCE = -3;
 
-// Routers use smaller salts, so a key's instance is independent of its route.
+// These hash salts are larger than those that routers use, so a key's instance is independent of its route.
 const HOME_SALT = 2003;
 const SUBSTITUTE_SALT = 2011;
 
-/** Returns the instance that serves a frame at a partitioned node. Failed instances always have the lowest indices. */
+/** Returns the instance of a sharded node that serves the request's key. Failed instances have the lowest indices. */
 export function instanceByKey(machine: Machine, station: StationState, frame: Frame): i32 {
   const node = station.node;
   const record = frame.record;
   const isBranch = record !== null && record.kind === pendingKind.join;
   if (node.failedInstances === 0 && (!isBranch || node.shardSize === station.groupCount)) return ANY_INSTANCE;
-  // An earlier branch has already failed the request.
+  // The request no longer waits for this branch, because an earlier branch failed it.
   if (isBranch && record!.epoch !== frame.callerGeneration)
     return node.failedInstances === 0 ? ANY_INSTANCE : UNAVAILABLE;
   const flags = isBranch ? record!.frame!.flags : frame.flags;
@@ -36,13 +36,13 @@ export function instanceByKey(machine: Machine, station: StationState, frame: Fr
   const branch = record!.assignedBranches++;
   const branches = record!.outstanding;
   if (branches > (isWrite ? node.replicationFactor : quorum)) {
-    // Scatter-gather: each branch reads another partition.
+    // More branches than replicas or quorum members means scatter-gather, so each goes to a different partition.
     const instances: number = station.groupCount;
     const stride = wholeOf(Math.max(1, Math.floor(instances / branches)));
     return replicaOf(node, (home + branch * stride) % station.groupCount, 0, quorum, frame.key);
   }
   const instance = replicaOf(node, home, branch, quorum, frame.key);
-  // If the join waits for a quorum, a skipped branch must not count toward it.
+  // If the request waits for a quorum, fail the branch instead of skipping it, which would count as a success.
   return instance === SKIPPED && record!.toleratedFailures > 0 ? UNAVAILABLE : instance;
 }
 
@@ -67,9 +67,11 @@ function hasQuorum(node: NodeState, home: i32, quorum: i32): boolean {
   return up >= quorum;
 }
 
-/** Returns the healthy instance at `position` in the key's shard, counting from the key's home instance. */
+/**
+ * Returns the healthy replica at `position` in the key's shard, counting from `home`, the instance the key hashes to.
+ */
 function replicaOf(node: NodeState, home: i32, position: i32, quorum: i32, key: number): i32 {
-  // A message waits at a failed home instance until that instance recovers.
+  // Without a quorum, return the key's own instance if it's down, so that a message can wait there for recovery.
   if (!hasQuorum(node, home, quorum)) return home < node.failedInstances ? home : UNAVAILABLE;
   const end = home - (home % node.shardSize) + node.shardSize;
   const firstUp = wholeOf(Math.max(end - node.shardSize, node.failedInstances));

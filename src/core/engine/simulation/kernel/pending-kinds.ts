@@ -1,4 +1,4 @@
-// Codes for the types of pending records.
+// Codes for the operations that a `PendingRecord` tracks.
 
 export const resilientCall = 0;
 export const join = 1;

@@ -7,8 +7,8 @@ import { List } from "./typed-arrays.ts";
 const INITIAL_CAPACITY = 64;
 
 /**
- * The state of an operation that waits on several frames or on timers: a call with a resilience policy, a fork-join, or
- * a message that is redelivered until it succeeds. `epoch` distinguishes current frames from abandoned ones.
+ * Tracks an operation that waits for several results or for timers: a call with a resilience policy, a fork-join, or a
+ * message that is redelivered until it succeeds. Results from an earlier `epoch` are ignored.
  */
 export class PendingRecord {
   /** Identifies this record in event payloads. */
@@ -18,18 +18,18 @@ export class PendingRecord {
   isFree: boolean = true;
   /** Incremented when outstanding work is abandoned or the record is freed. */
   epoch: i32 = 0;
-  /** The waiting frame. Null for a message. */
+  /** The caller that waits for the result. Null for a message. */
   frame: Frame | null = null;
   call: CallState | null = null;
   journey: i32 = -1;
   /** The number of attempts or deliveries started. */
   attempts: i32 = 0;
-  /** The number of frames still running for this record. */
+  /** The number of attempts, branches, or deliveries still running. */
   outstanding: i32 = 0;
-  /** For a join, the number of responses still required and the number of failures still tolerated. */
+  /** For a fork-join, the number of responses still required and the number of failures still tolerated. */
   needed: i32 = 0;
   toleratedFailures: i32 = 0;
-  /** For a join, the number of branches assigned to distinct instances, and the first branch's instance. */
+  /** For a fork-join, the number of branches assigned to distinct instances, and the first branch's instance. */
   assignedBranches: i32 = 0;
   firstInstance: i32 = 0;
   /** The index of the edge's circuit breaker for this call, or −1 if the edge has no breaker. */
@@ -44,7 +44,7 @@ export class PendingRecord {
   hedge: i32 = -1;
   /** The start time of the attempt, or the send time of a message. */
   started: number = 0;
-  /** For a join, the longest self time of any branch at the calling node. */
+  /** For a fork-join, the longest time that any branch spent at the calling node itself. */
   ownMs: number = 0;
   key: number = 0;
   nextFree: PendingRecord | null = null;
@@ -53,7 +53,7 @@ export class PendingRecord {
     this.index = index;
   }
 
-  /** Abandons all outstanding frames, so that their results are ignored. */
+  /** Stops waiting for all work in progress, so that its results are ignored. */
   abandon(): void {
     this.epoch++;
     this.outstanding = 0;

@@ -7,7 +7,7 @@ export function rankOf(station: StationState, frame: Frame): i32 {
   return station.rankOfJourney[frame.journey]!;
 }
 
-/** Moves a frame that was just appended to a priority queue ahead of all lower-priority frames. */
+/** Moves a request that was just appended to a priority queue ahead of all lower-priority requests. */
 export function insertByPriority(machine: Machine, station: StationState, queue: WaitQueue, frame: Frame): void {
   const first = queue.index * station.ranks;
   const rankIndex = first + rankOf(station, frame);
@@ -28,7 +28,7 @@ export function insertByPriority(machine: Machine, station: StationState, queue:
   else previous.next = frame;
 }
 
-/** Updates the last frame of each priority when a frame leaves a priority queue. */
+/** Updates the pointer to the last request of a priority class when a request leaves the queue. */
 export function removeFromRank(station: StationState, queue: WaitQueue, frame: Frame): void {
   const rank = rankOf(station, frame);
   const rankIndex = queue.index * station.ranks + rank;

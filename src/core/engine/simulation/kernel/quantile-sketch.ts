@@ -6,7 +6,7 @@ import { Doubles, doubleOfHighWord, HIGH_WORD, highWordOf, Int32s, viewAsInt32 }
 export const quantileRelativeError = 0.005;
 /** The ratio γ of a bucket's upper bound to its lower bound. */
 const GROWTH = (1 + quantileRelativeError) / (1 - quantileRelativeError);
-/** Smaller values aren't bucketed and affect only the exact statistics. In milliseconds, this is 1 ns. */
+/** Smaller values aren't bucketed, but still affect the count, mean, and minimum. In milliseconds, this is 1 ns. */
 const MIN_VALUE = 1e-6;
 const MAX_VALUE = 1e9;
 /** Below this limit, sums keep full precision for any number of values. */
@@ -37,14 +37,16 @@ function computeLowerBounds(): Doubles {
 }
 
 /**
- * The number of bits dropped from a double's high 32 bits to get its lookup cell. A cell spans at most 1/256 of a power
- * of 2, which is less than one bucket.
+ * Shifting a double's high 32 bits right by this much gives its cell in the bucket lookup table. A cell spans at most
+ * 1/256 of a power of 2, which is less than one bucket.
  */
 const CELL_BITS = 12;
 const FIRST_CELL = highWordOf(MIN_VALUE) >>> CELL_BITS;
 const cellTable = buildCellTable();
 
-/** Maps each cell to the bucket that contains its lower bound. A value in the cell is in that bucket or the next. */
+/**
+ * Maps each cell (a narrow range of doubles) to the bucket of its lowest value. Its other values can be in the next.
+ */
 function buildCellTable(): Int32s {
   const buckets = new Int32s((highWordOf(LAST_LOWER_BOUND) >>> CELL_BITS) - FIRST_CELL + 1);
   let bucket = 0;
@@ -61,7 +63,7 @@ function buildCellTable(): Int32s {
  * @param highWord The high 32 bits of `value`.
  */
 function bucketOf(value: number, highWord: i32): i32 {
-  // NaN also takes this branch and is detected later through the sum.
+  // NaN also goes in the last bucket. It's detected later, because it makes the sum NaN.
   if (!(value < LAST_LOWER_BOUND)) return BUCKETS - 1;
   const bucket = cellTable[(highWord >>> CELL_BITS) - FIRST_CELL]!;
   return bucket + (value >= lowerBounds[bucket + 1]! ? 1 : 0);
@@ -113,7 +115,7 @@ export class QuantileSketch {
 
   /** @param value At least 0 and below 10¹⁴⁰. Other values throw a RangeError, at the latest on the next read. */
   add(value: number): void {
-    // This is branchless because zeros are unpredictable.
+    // Avoid a branch here, because the CPU can't predict which values are zero.
     const isZero = value === 0 ? 1 : 0;
     const bufferCount = this.bufferCount;
     this.buffer[bufferCount] = value;
@@ -203,7 +205,7 @@ export class QuantileSketch {
     this.buckets[bucket]! += values;
   }
 
-  /** Adds the exact statistics of a sample whose bucket counts were added with `addToBucket`. */
+  /** Merges the count, sum, and extremes of a sample whose bucket counts were added with `addToBucket`. */
   addStatistics(below: number, total: number, sum: number, smallest: number, largest: number): void {
     this.below += below;
     this.total += total;
@@ -229,7 +231,7 @@ export class QuantileSketch {
     let bucket = -1;
     while (cumulativeCount < rank && bucket < BUCKETS - 1) cumulativeCount += this.buckets[++bucket]!;
     if (bucket === BUCKETS - 1) return this.largest;
-    // MIN_VALUE·2γⁱ⁺¹/(γ + 1) is within α of every value in the bucket.
+    // Report bucket i as MIN_VALUE·2γⁱ⁺¹/(γ + 1), which is within the relative error α of all its values.
     const representative = (lowerBounds[bucket]! * 2 * GROWTH) / (GROWTH + 1);
     return Math.min(this.largest, Math.max(this.smallest, representative));
   }

@@ -7,8 +7,8 @@ const LOW_26_BITS = 1.1102230246251565e-16;
 const BATCH_SIZE = 32;
 
 /**
- * A deterministic random number stream using xoshiro128** (D. Blackman and S. Vigna, ACM TOMS 47, 2021). The state is
- * four int32 values, not all 0, which `streamState` derives from a key.
+ * A deterministic random number generator using xoshiro128** (D. Blackman and S. Vigna, ACM TOMS 47, 2021). Its state
+ * is four int32 values, not all 0, which `streamState` derives from a key.
  */
 export class RandomStream {
   private a: i32;
@@ -19,7 +19,7 @@ export class RandomStream {
   /** Pregenerated uniform values. Generating them in a tight loop is several times faster. */
   private readonly uniforms: Doubles = new Doubles(BATCH_SIZE);
   private next: i32 = BATCH_SIZE;
-  /** The exponential variates for the remaining uniform values, computed on first use. */
+  /** The unused uniform values converted to exponential variates, computed on first use. */
   private readonly exponentials: Doubles = new Doubles(BATCH_SIZE);
   private hasExponentials: boolean = false;
 

@@ -89,8 +89,8 @@ describe("window-based rate limiters", () => {
       false,
       true,
     ]);
-    // The previous window admitted 10. At 30% into this one, 7 of those still count, and 2 of the other 3 slots are
-    // used by 1,250 ms.
+    // The previous window admitted the limit of 10. At 1,300 ms, 7 of those still count, which leaves room for 3. The
+    // requests at 1,100 and 1,250 ms already used 2.
     const counter = rateLimiterOf(limiterOf("sliding-counter", 10, 0, 1000));
     for (let request = 0; request < 10; request++) expect(counter.admits(500)).toBe(true);
     expect(counter.admits(500)).toBe(false);

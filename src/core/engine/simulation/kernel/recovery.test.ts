@@ -128,7 +128,7 @@ describe("health checks", () => {
       routines: [first, ...others, { ...first, journey: 1 }],
       journeys: [requestsAt(...times), { ...requestsAt(...times.map((time) => time + 10)), routine: 3 }],
     };
-    // The rotation alternates between the journeys, so the first journey always reaches the same target.
+    // Both journeys share one round robin and take turns, so the first journey always reaches the same target.
     const arrivals = recordAfter({ ...both, tracedRequests: 10 }, 200)
       .traces.filter(({ journey }) => journey === 0)
       .map(({ spans }) => spans.findLast(({ type }) => type === "visit")?.node);
@@ -232,8 +232,8 @@ describe("autoscaling", () => {
     for (const pooled of [true, false]) {
       const record = recordAfter(autoscaledPlan(pooled), 600_000);
       const scalings = record.eventLog.filter(({ type }) => type === "scaled");
-      // The single instance is saturated, so the autoscaler requests 1 / 0.5 = 2 at 15 s, and they're ready at 35 s.
-      // Then 1.8 busy instances require 4.
+      // One saturated instance at a 50% target needs 2 instances, which are requested at 15 s and ready at 35 s. The
+      // measured load of 1.8 busy instances then needs 4.
       expect(scalings[0]).toMatchObject({ atMs: 35_000, amount: 2 });
       expect(scalings.at(-1)?.amount).toBe(4);
     }

@@ -18,7 +18,6 @@ export class RetryBudget {
     this.ratio = ratio;
   }
 
-  /** Adds the tokens earned by a first attempt. */
   recordFirstAttempt(): void {
     this.tokens = Math.min(Math.max(MAX_TOKENS, this.ratio), this.tokens + this.ratio);
   }

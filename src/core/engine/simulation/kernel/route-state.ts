@@ -5,20 +5,23 @@ import { canRead } from "./partitions.ts";
 import type { PlanReader } from "./plan-reader.ts";
 import type { Int32s, List } from "./typed-arrays.ts";
 
-/** The runtime state of a router that sends each request to one of several nodes. It avoids only detected failures. */
+/**
+ * A router that sends each request to one of several nodes (its options). It avoids a node only after detecting its
+ * failure.
+ */
 export class RouteState extends DispatchView {
   private readonly dispatcher: Dispatcher;
-  /** True while the router fails open because no target is healthy. */
+  /** True while the router ignores health checks because no target is healthy. */
   private failsOpen: boolean = false;
-  /** The edge of each option's first call, or −1 if the option makes no call. */
+  /** The edge that each routing option calls first, or −1 if it makes no call. */
   private readonly edgeOfOption: Int32s;
   private readonly edges: List<EdgeState>;
-  /** The node that serves reads for each option, or −1 if that node is the edge's target. */
+  /** The node that serves reads for each routing option, or −1 if it's the node that the option calls first. */
   private readonly readerOfOption: Int32s;
   private readonly nodes: List<NodeState>;
-  /** True if the options are shards, so the router can't avoid a failed option. */
+  /** True if the targets are shards, so a request can't be rerouted if its shard is down. */
   private readonly isByKey: boolean;
-  /** The option to use if all others are down, or −1 if there is no such option. */
+  /** The fallback target to use if all others are down, or −1 if there is none. */
   private readonly spare: i32;
 
   constructor(plan: PlanReader, edges: List<EdgeState>, nodes: List<NodeState>) {
@@ -36,7 +39,7 @@ export class RouteState extends DispatchView {
     this.dispatcher = dispatcher;
   }
 
-  /** Selects the option for a request with the given key. If no option is healthy, selects among all of them. */
+  /** Selects the target for a request's key. If no target is healthy, selects among all of them. */
   pick(keyUniform: number): i32 {
     this.keyUniform = keyUniform;
     this.failsOpen = false;

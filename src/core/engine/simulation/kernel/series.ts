@@ -17,7 +17,7 @@ export class JourneySeries {
   private readonly p99Ms: Tape = new Tape();
   /** The counts at the end of the previous interval. */
   private readonly counts: JourneyCounts = new JourneyCounts();
-  /** Latencies in the current interval. If measurement started mid-interval, the earlier ones are stored separately. */
+  /** Latencies in the current interval. If the warm-up ended mid-interval, earlier ones are in `warmUpLatencies`. */
   readonly latencies: QuantileSketch = new QuantileSketch();
   private readonly warmUpLatencies: QuantileSketch = new QuantileSketch();
   private hasWarmUpLatencies: boolean = false;
@@ -52,7 +52,7 @@ export class JourneySeries {
     return this.mergeBuffer;
   }
 
-  /** Closes an interval, given the cumulative counts since the start of the run. */
+  /** Appends the data point for the interval that just ended. `counts` is cumulative since the start of the run. */
   close(counts: JourneyCounts): void {
     this.offered.put(counts.offered - this.counts.offered);
     this.completed.put(counts.completed - this.counts.completed);
@@ -119,7 +119,7 @@ export class SeriesRecorder {
     if (isHit) this.hits[node]! += 1;
   }
 
-  /** Closes the current interval. */
+  /** Appends the data points for the interval that just ended. */
   close(nowMs: number): void {
     this.intervals++;
     for (let index = 0; index < this.journeys.length; index++) {

@@ -4,18 +4,16 @@ import type { SharedServers } from "./shared-servers.ts";
 /** The servers of one instance at a station. */
 export class ServerGroup {
   readonly index: i32;
-  /** The current number of servers. */
   servers: i32;
   busy: i32 = 0;
   /** The instance's actual health, the time when it last changed, and the health that callers have detected. */
   isUp: boolean = true;
   changedMs: number = Number.NEGATIVE_INFINITY;
   isKnownUp: boolean = true;
-  /** False if the instance receives no traffic. */
   receivesTraffic: boolean = true;
   /** Under processor sharing, the requests in excess of the server count. They count as waiting but aren't queued. */
   excessJobs: i32 = 0;
-  /** Null unless the group uses processor sharing. */
+  /** The processor-sharing and contention model, or null if the group needs neither. */
   shared: SharedServers | null = null;
   /** The ID of the next completion event under processor sharing, or −1 if no event is scheduled. */
   event: i32 = -1;

@@ -6,11 +6,11 @@ const INITIAL_CAPACITY = 16;
 
 /**
  * Simulates processor sharing (L. Kleinrock, JACM 14, 1967) and contention between servers. All jobs progress at the
- * same speed, so each job ends when a virtual clock has advanced by its demand. Jobs are stored in a heap by virtual
- * end time, and a speed change doesn't reorder them.
+ * same speed, which a virtual clock tracks. A job ends when that clock has advanced by its service time. Jobs are in a
+ * heap ordered by virtual end time, so a speed change doesn't reorder them.
  *
- * With n jobs on s servers, each job's speed is min(n, s)/n times C(b)/b for b busy servers. C(b) = b/(1 + α(b − 1) +
- * βb(b − 1)) is the Universal Scalability Law (N. J. Gunther, 1993).
+ * With n jobs on s servers, b = min(n, s) servers are busy, and each job's speed is C(b)/n. C(b) = b/(1 + α(b − 1) +
+ * βb(b − 1)) is the Universal Scalability Law (N. J. Gunther, 1993), with contention α and coherency β.
  *
  * After every change, the caller must set a timer for `nextEndMs`, and must remove completed jobs before making a later
  * change.
@@ -46,7 +46,6 @@ export class SharedServers {
     this.coherency = coherency;
   }
 
-  /** The number of jobs in service. */
   get jobCount(): i32 {
     return this.count;
   }
@@ -81,7 +80,6 @@ export class SharedServers {
     return true;
   }
 
-  /** Sets the number of servers from `timeMs` on. */
   changeServers(timeMs: number, servers: number): void {
     this.runUntil(timeMs);
     this.servers = servers;
@@ -135,7 +133,7 @@ export class SharedServers {
     this.speed = last === 0 ? 0 : this.speedPerJob(last) / this.slowFactor;
   }
 
-  /** Moves a hole down to a leaf, so that the element that fills it only needs to sift up. */
+  /** Moves an empty heap position down to a leaf, so that the element that fills it only needs to sift up. */
   private siftHoleDown(position: i32): i32 {
     let hole = position;
     let child = 2 * hole + 1;

@@ -3,7 +3,7 @@ import { Int32s } from "./typed-arrays.ts";
 
 const INITIAL_CAPACITY = 16;
 
-/** A doubly linked list of slots, stored in two arrays, with constant-time append and removal. */
+/** A doubly linked list of cache slots (entry indices), stored in two arrays, with constant-time append and removal. */
 export class SlotList {
   /** The first slot, or −1 if the list is empty. */
   first: i32 = -1;

@@ -31,7 +31,7 @@ export function applySlowFactor(machine: Machine, node: NodeState, requestedFact
 
 function rescaleEvent(machine: Machine, frame: Frame, change: number, code: i32, second: i32): void {
   const endMs = machine.queue.timeOf(frame.event);
-  // The event is already due.
+  // The work finishes now, so there is no remaining time to rescale.
   if (!(endMs > machine.nowMs)) return;
   machine.queue.cancel(frame.event, frame.reference);
   const newEndMs = machine.nowMs + (endMs - machine.nowMs) * change;

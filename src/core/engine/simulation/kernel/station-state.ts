@@ -9,15 +9,15 @@ import { SharedServers } from "./shared-servers.ts";
 import { Doubles, Int32s, List, wholeOf } from "./typed-arrays.ts";
 
 /**
- * The runtime state of a station: one server group per instance, the queues, and time integrals. With a shared queue,
- * all groups serve one queue. With any other policy, each group has a separate queue.
+ * A queueing station: its servers, queues, and statistics. Each instance has one `ServerGroup`. The groups either share
+ * one queue or each have their own, depending on the load balancing policy.
  */
 export class StationState extends DispatchView {
   readonly index: i32;
   readonly node: NodeState;
   /** The edge index for a connection pool or link, or −1 for a node's station. */
   readonly edge: i32;
-  /** True for the node's main station, as opposed to an edge's station or a traffic shaper. */
+  /** True for a node's own servers, and false for a connection pool, network link, or traffic shaper. */
   readonly isMain: boolean;
   readonly groupCount: i32;
   readonly groups: List<ServerGroup>;
@@ -25,7 +25,9 @@ export class StationState extends DispatchView {
   readonly queues: List<WaitQueue>;
   /** The maximum queue length, or Infinity if unbounded. */
   readonly queueLimit: number;
-  /** The mean of the exponential time after which a queued request abandons the queue. Infinity disables this. */
+  /**
+   * The mean time (exponentially distributed) that a request waits before it abandons the queue. Infinity for never.
+   */
   readonly patienceMs: number;
   readonly isProcessorSharing: boolean;
   /** True if the servers use processor sharing or contend with each other. */
@@ -40,19 +42,16 @@ export class StationState extends DispatchView {
   /** The number of priority classes (0 if there are no priorities), and the class of each journey. */
   readonly ranks: i32;
   readonly rankOfJourney: Int32s;
-  /** The index of the newest waiting frame for each queue and priority, or −1 if no frame is waiting. */
+  /** The `Frame` index of the newest waiting request for each queue and priority, or −1 if none is waiting. */
   readonly lastOfRank: Int32s;
   /** The number of instances that share one queue, if the station doesn't autoscale. */
   readonly pooledInstances: i32;
   readonly serviceTimes: RandomStream;
   readonly patience: RandomStream;
-  /** Null unless the station has multiple queues. */
+  /** Selects the instance for each request. Null if the station has only one queue. */
   readonly dispatcher: Dispatcher | null;
   readonly autoscaler: AutoscalerState | null;
-  /**
-   * The traffic fraction of each partition that autoscaled instances divide among them. Empty if there are no
-   * partitions.
-   */
+  /** For autoscaled consumers of a partitioned stream, each partition's fraction of the traffic. Otherwise empty. */
   private readonly partitionWeights: Doubles;
   private readonly weights: Doubles;
   private readonly totalServers: i32;
@@ -60,12 +59,14 @@ export class StationState extends DispatchView {
   /** The number of instances in use and the number requested, if the station autoscales. */
   instances: i32;
   requestedInstances: i32;
-  /** The number of instances that receive no traffic: instances being deployed, or the pools of inactive instances. */
+  /**
+   * The number of instances drained for a deployment. For a connection pool, the number of inactive caller instances.
+   */
   drainedInstances: i32 = 0;
   private failedInstances: i32 = 0;
   /** Consumers are paused until this time during a rebalance. */
   pausedUntilMs: number = Number.NEGATIVE_INFINITY;
-  /** True while the dispatcher is allowed to select failed groups. */
+  /** True while load balancing ignores health checks and can select failed instances. */
   failsOpen: boolean = false;
 
   /** The number of arrivals, service starts, and departures since measurement started. */
@@ -77,11 +78,11 @@ export class StationState extends DispatchView {
   private serversNow: i32;
   private touchedMs: number = 0;
   private serversSinceMs: number = 0;
-  /** The areas accumulated since the last call to `integrate`. */
+  /** Time integrals of queued requests, busy servers, and active servers since the last call to `integrate`. */
   private waitingArea: number = 0;
   private busyArea: number = 0;
   private serversArea: number = 0;
-  /** The integrals over the current time series interval. */
+  /** Time integrals of queued requests, busy servers, and active servers over the current time series interval. */
   intervalWaitingMs: number = 0;
   intervalBusyMs: number = 0;
   intervalServersMs: number = 0;
@@ -91,10 +92,10 @@ export class StationState extends DispatchView {
   readonly serversIntegral: CompensatedSum = new CompensatedSum();
   readonly waitedMs: CompensatedSum = new CompensatedSum();
   readonly occupiedMs: CompensatedSum = new CompensatedSum();
-  /** The elapsed time of waits and services that were in progress when the record was last written. */
+  /** The queueing and service time of requests that were unfinished when the results were last serialized. */
   inProgressWaitMs: number = 0;
   inProgressServiceMs: number = 0;
-  /** The times accumulated since the last call to `integrate`. */
+  /** The total queueing and service time recorded since the last call to `integrate`. */
   private lastWaitedMs: number = 0;
   private lastOccupiedMs: number = 0;
 
@@ -170,7 +171,6 @@ export class StationState extends DispatchView {
     if (this.drainedInstances > 0) this.updateRouting(0);
   }
 
-  /** Returns the queue that the group serves. */
   queueOf(group: ServerGroup): WaitQueue {
     return this.queues[this.queueCount === 1 ? 0 : group.index]!;
   }
@@ -183,7 +183,7 @@ export class StationState extends DispatchView {
     return this.failsOpen ? this.isInUse(group) : this.groups[group]!.receivesTraffic;
   }
 
-  /** Returns true if the group is among the currently serving instances. */
+  /** Returns true if the group's instance is neither drained nor scaled down. */
   private isInUse(group: i32): boolean {
     return this.groupCount === 1 || group < this.serving;
   }
@@ -194,7 +194,7 @@ export class StationState extends DispatchView {
     return instances > this.drainedInstances ? instances - this.drainedInstances : 1;
   }
 
-  /** Returns the server count of a pooled group, excluding failed instances. */
+  /** Returns the server count if all instances are merged into one group, excluding failed instances. */
   workingServers(): i32 {
     const instances = this.autoscaler === null ? this.pooledInstances : this.instances;
     const available = this.serving > this.failedInstances ? this.serving - this.failedInstances : 0;
@@ -219,7 +219,7 @@ export class StationState extends DispatchView {
     this.updateRouting(nowMs);
   }
 
-  /** Assigns partition p to consumer p mod n, as the analytic model does. */
+  /** Assigns partition p to consumer p mod `instances`, as the analytic model does. */
   private assignPartitions(instances: i32): void {
     const partitions = this.partitionWeights.length;
     const working = instances < partitions ? instances : partitions;
@@ -249,7 +249,8 @@ export class StationState extends DispatchView {
   }
 
   /**
-   * Adds the accumulated areas to the compensated sums. This runs rarely, so the hot path uses only plain additions.
+   * Moves the recent time integrals into the high-precision totals. This runs rarely, so the hot path uses plain
+   * addition.
    */
   integrate(nowMs: number): void {
     this.touch(nowMs);
@@ -299,7 +300,7 @@ export class StationState extends DispatchView {
   }
 
   /**
-   * Routes traffic to the serving groups that are considered healthy. A shared queue checks health itself.
+   * Marks which instances receive traffic: those in use and considered healthy. A shared queue checks health itself.
    */
   updateRouting(nowMs: number): void {
     for (let index = 0; index < this.groupCount; index++) {

@@ -54,14 +54,14 @@ describe("simulated station", () => {
   });
 
   it("matches the rejection rates of M/M/1/K and Erlang B", () => {
-    // For K = 4 and ρ = 0.8, the rejection rate is (1 − ρ)ρ⁴ / (1 − ρ⁵).
+    // With a limit of 4 requests and utilization ρ = 0.8, the rejection rate is (1 − ρ)ρ⁴ / (1 − ρ⁵).
     const finite = recordAfter(
       singleStation({ ...markov, station: { queueLimit: 3 }, journey: { ratePerSecond: 800 } }),
       60_000,
     );
     const [journey] = finite.journeys;
     expect((journey?.failed ?? 0) / (journey?.offered ?? 0)).toBeCloseTo((0.2 * 0.8 ** 4) / (1 - 0.8 ** 5), 2);
-    // Erlang B for 6 erlangs on 10 servers is 0.0431418.
+    // The Erlang B rejection rate for 6 erlangs on 10 servers is 0.0431418.
     const lossStation = { servers: 10, queueLimit: 0 };
     const lossRecord = recordAfter(
       singleStation({ ...markov, station: lossStation, journey: { ratePerSecond: 6000 } }),

@@ -24,12 +24,12 @@ import {
   takeNext,
 } from "./wait-queues.ts";
 
-/** Passed instead of a distribution index if the frame holds the server until it releases it. */
+/** Passed instead of a service time distribution if the request occupies the server until it explicitly releases it. */
 export const HOLDS = -1;
 
 /**
- * Handles an arrival at a station by serving, queueing, or rejecting the frame. `distribution` is the service time
- * distribution or `HOLDS`. Returns the frame if it can continue immediately because it acquired a server or failed.
+ * Serves, queues, or rejects a request that arrives at a station. `distribution` is the service time distribution or
+ * `HOLDS`. Returns `frame` if it can continue immediately because it acquired a server or failed.
  */
 export function arrive(machine: Machine, frame: Frame, station: StationState, distribution: i32): Frame | null {
   if (machine.isCancellationRequested(frame)) {
@@ -48,7 +48,7 @@ export function arrive(machine: Machine, frame: Frame, station: StationState, di
     group = station.groupCount === 1 ? onlyGroup(station) : selectGroup(machine, station, frame);
   else if (instance >= 0) group = station.groups[instance]!;
   if (group === null || !group.isUp) {
-    // A message stays queued until a consumer is available.
+    // If the instance is down, a request fails, but a message stays queued until a consumer is available.
     if (!isMessage(frame)) {
       rejectVisit(machine, frame, cause.down);
       return frame;
@@ -92,7 +92,7 @@ function selectGroup(machine: Machine, station: StationState, frame: Frame): Ser
   return station.groups[isBranch ? spreadBranch(station, record!, picked) : picked]!;
 }
 
-/** Returns false if the caller's instances are pooled into one group, so a call has no specific source instance. */
+/** Returns false if the caller's instances are simulated as one group, so it's unknown which one makes a call. */
 function hasPerInstancePools(pool: StationState): boolean {
   const caller = pool.node.mainStation;
   return caller !== null && caller.groupCount > 1;
@@ -113,7 +113,7 @@ function spreadBranch(station: StationState, record: PendingRecord, picked: i32)
   return picked;
 }
 
-/** Selects a group for a message to wait at while no group is considered healthy. */
+/** Selects the instance at which a message waits while no instance is considered healthy. */
 function selectAnyGroup(station: StationState): ServerGroup {
   if (station.queueCount === 1) return station.groups[0]!;
   station.failsOpen = true;
@@ -138,9 +138,7 @@ function leastBusyGroup(station: StationState): ServerGroup | null {
   return best;
 }
 
-/**
- * Starts serving a frame that isn't queued. Returns the frame if it only holds the server and can continue immediately.
- */
+/** Starts serving a request that isn't queued. Returns `frame` if it only acquires the server and continues at once. */
 function start(machine: Machine, station: StationState, group: ServerGroup, frame: Frame): Frame | null {
   const nowMs = machine.nowMs;
   station.touch(nowMs);
@@ -166,14 +164,14 @@ function start(machine: Machine, station: StationState, group: ServerGroup, fram
   return null;
 }
 
-/** Completes a frame's service and frees its server. */
+/** Completes a request's service and frees its server. */
 export function finishService(machine: Machine, frame: Frame): void {
   frame.ownMs += machine.nowMs - frame.since;
   closeSpan(machine, frame, false);
   freeServerOf(machine, frame.station!, frame.group!, frame.since, frame);
 }
 
-/** Completes the batch that `leader` leads and resumes all of its frames. */
+/** Completes the batch that starts with `leader` and resumes all of its requests. */
 export function finishBatch(machine: Machine, leader: Frame): void {
   const nowMs = machine.nowMs;
   const station = leader.station!;
@@ -184,7 +182,7 @@ export function finishBatch(machine: Machine, leader: Frame): void {
     const next: Frame | null = frame.next;
     frame.ownMs += nowMs - sinceMs;
     closeSpan(machine, frame, false);
-    // `freeServer` counts the leader's departure.
+    // Skip the batch's first request, because `freeServer` counts its departure.
     if (frame !== leader) station.departures++;
     machine.push(frame);
     frame = next;
@@ -198,9 +196,7 @@ function freeServer(machine: Machine, station: StationState, group: ServerGroup,
   startWaiting(machine, station, group);
 }
 
-/**
- * Frees a frame's server. A consumer acknowledges its message before it takes the next one, so that start is deferred.
- */
+/** Frees a request's server. For a message, the next one starts only after the consumer has acknowledged this one. */
 function freeServerOf(
   machine: Machine,
   station: StationState,
@@ -221,13 +217,13 @@ function leaveServer(machine: Machine, station: StationState, group: ServerGroup
   station.recordDeparture(sinceMs, nowMs);
 }
 
-/** Runs a deferred refill, in which idle servers take work from their queue. */
+/** Starts queued requests on the idle servers that `pushRefill` deferred. */
 export function refill(machine: Machine): void {
   const group = machine.refillGroup();
   startWaiting(machine, machine.refillStation(), group);
 }
 
-/** Releases the server that the frame holds. */
+/** Releases the server that a `hold` instruction acquired. */
 export function releaseHeld(machine: Machine, frame: Frame): void {
   const station = frame.heldStation!;
   frame.heldStation = null;
@@ -256,7 +252,6 @@ function startWaiting(machine: Machine, station: StationState, group: ServerGrou
   }
 }
 
-/** Starts queued requests on all groups of a station. */
 export function startWaitingInAllGroups(machine: Machine, station: StationState): void {
   for (let group = 0; group < station.groupCount; group++) startWaiting(machine, station, station.groups[group]!);
 }
@@ -279,7 +274,7 @@ function arriveShared(machine: Machine, station: StationState, group: ServerGrou
   begin(machine, station, group, frame);
   frame.state = frameState.inSharedService;
   openSpan(machine, frame, spanType.service, station);
-  // On shared machine cores, apply the slowdown of the node that submitted the work.
+  // If nodes share a machine's CPU cores, apply the slowdown of the node that submitted the work.
   const slowFactor = station.isMain ? 1 : frame.node!.slowFactor;
   shared.add(machine.nowMs, frame.index, slowFactor * drawDemand(machine, station, frame.distribution));
   countShared(station, group, shared.jobCount, machine.nowMs);
@@ -298,7 +293,6 @@ function countShared(station: StationState, group: ServerGroup, jobCount: i32, n
   station.queueOf(group).waiting += waitingDelta;
 }
 
-/** Changes the group's server count. */
 export function setServers(machine: Machine, station: StationState, group: ServerGroup, servers: i32): void {
   const nowMs = machine.nowMs;
   group.servers = servers;
@@ -311,7 +305,7 @@ export function setServers(machine: Machine, station: StationState, group: Serve
   station.recount(nowMs);
 }
 
-/** Applies a slowdown factor to a station whose servers are shared. */
+/** Applies a slowdown factor to a station with processor sharing or contention. */
 export function changeSharedSpeed(machine: Machine, station: StationState, slowFactor: number): void {
   if (!station.isShared) return;
   for (let index = 0; index < station.groupCount; index++) {
@@ -335,7 +329,7 @@ function scheduleShared(machine: Machine, station: StationState, group: ServerGr
         );
 }
 
-/** Completes the shared-service jobs that have finished by now. */
+/** Completes the jobs that have finished by now at a station with processor sharing or contention. */
 export function finishShared(machine: Machine, station: StationState, group: ServerGroup): void {
   const nowMs = machine.nowMs;
   const shared = group.shared!;
@@ -363,7 +357,7 @@ function leaveShared(station: StationState, group: ServerGroup, jobCount: i32, s
   station.recordDeparture(sinceMs, nowMs);
 }
 
-/** Removes a frame from its queue or server without completing its service. */
+/** Removes a request from its queue or server without completing its service. */
 export function detachFromStation(machine: Machine, frame: Frame): void {
   const station = frame.station!;
   closeSpan(machine, frame, true);

@@ -13,7 +13,7 @@ export class Tape {
     this.values[this.length++] = value;
   }
 
-  /** Appends the length of another tape, followed by its values. */
+  /** Appends another `Tape`, prefixed with its length. */
   putTape(other: Tape): void {
     this.put(other.length);
     for (let index = 0; index < other.length; index++) this.put(other.values[index]!);

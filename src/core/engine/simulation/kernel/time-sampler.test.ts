@@ -12,8 +12,8 @@ function sample(meanMs: number, variability: number, replication = 0): Float64Ar
 }
 
 /**
- * Returns the CDF for mean 1. It's gamma for variability below 1, exponential at 1, and balanced hyperexponential above
- * 1.
+ * Returns the expected CDF for mean 1: gamma if `variability` < 1, exponential at 1, and balanced hyperexponential
+ * above.
  */
 function cumulative(x: number, variability: number): number {
   if (variability <= 1) return 1 - upperIncompleteGammaRatio(variability ** -2, x * variability ** -2);

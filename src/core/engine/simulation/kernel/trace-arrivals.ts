@@ -5,8 +5,8 @@ import { type Doubles, wholeOf } from "./typed-arrays.ts";
 
 /**
  * Replays recorded arrival times, repeating every period. The times must ascend from 0 to below the period. Each
- * arrival is replayed ⌊factor⌋ times, plus once more with the fractional part as the probability. If the factor
- * changes, future arrivals are resampled. A call at the time of the last returned arrival consumes that arrival.
+ * arrival is replayed `factor` times, randomly rounded up or down to preserve the mean. If the factor changes, future
+ * arrivals are resampled. Calling `next` at the time that it last returned consumes that arrival.
  */
 export class TraceArrivals extends ArrivalProcess {
   private readonly times: Doubles;

@@ -38,7 +38,7 @@ export class TraceRecorder {
   private readonly strides: Doubles;
   private readonly seen: Doubles;
   private readonly retained: Int32s;
-  /** Grouped by journey and allocated on first use. */
+  /** The stored traces, grouped by journey and allocated on first use. */
   private readonly traces: List<Trace>;
   private readonly allocated: Int32s;
   private arrived: number = 0;
@@ -91,7 +91,7 @@ export class TraceRecorder {
     for (let index = 0; index < this.allocated[journey]!; index++) {
       const trace = this.traces[journey * this.capacity + index]!;
       if (trace.order < 0 || isMultiple(trace.number, stride)) continue;
-      // Change the ID so that frames with the old ID no longer find this trace.
+      // Change the ID so that the discarded trace's request, if still in flight, can't add spans to a reused trace.
       trace.id += this.traces.length;
       trace.order = -1;
       this.retained[journey]! -= 1;

@@ -1,10 +1,8 @@
 // Low-level primitives that differ between JavaScript and WebAssembly. `typed-arrays.as` is the WebAssembly version.
 
-/** A zero-initialized int32 array. */
 export type Int32s = Int32Array<ArrayBuffer>;
 export const Int32s = Int32Array;
 
-/** A zero-initialized float64 array. */
 export type Doubles = Float64Array<ArrayBuffer>;
 export const Doubles = Float64Array;
 
@@ -23,9 +21,7 @@ export const HIGH_WORD = halves[1] === 0 ? 0 : 1;
 /** The values of 2⁻ᵏ for k from −1022 to 1024. A lookup is faster than rewriting the bits of a double. */
 const INVERSE_POWERS = Float64Array.from({ length: 2047 }, (_, index) => 2 ** (1022 - index));
 
-/**
- * Returns an object's handle for event payloads: its list index, or in WebAssembly its address, which avoids a lookup.
- */
+/** Returns an integer handle for an object: its list index in JavaScript, or its address in WebAssembly (no lookup). */
 export function referenceTo<T>(_object: T, index: i32): i32 {
   return index;
 }

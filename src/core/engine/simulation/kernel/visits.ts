@@ -6,8 +6,8 @@ import type { NodeState } from "./node-state.ts";
 import * as spanType from "./span-types.ts";
 
 /**
- * Executes a frame's `enter` instruction, in which the node accepts or rejects the visit. This is outside the
- * interpreter's switch to avoid a branch misprediction.
+ * Executes the `enter` instruction, in which a node accepts or rejects a request. This is outside the interpreter's
+ * switch to avoid a branch misprediction.
  */
 export function beginVisit(machine: Machine, frame: Frame, node: NodeState): void {
   frame.instruction++;
@@ -25,7 +25,7 @@ export function beginVisit(machine: Machine, frame: Frame, node: NodeState): voi
 /** The slow path of `beginVisit`, for a node that is down, injects errors, is full, or is a replica. */
 function admitVisit(machine: Machine, frame: Frame, node: NodeState): void {
   const isMessage = (frame.flags & frameFlag.message) !== 0;
-  // Messages wait at the station until the consumer recovers.
+  // A down node rejects requests, but messages wait in its queue until it recovers.
   if (node.isDown && !(isMessage && node.mainStation !== null)) rejectVisit(machine, frame, cause.down);
   else if (node.errorRatio > 0 && node.decisionStream.uniform() < node.errorRatio)
     rejectVisit(machine, frame, cause.error);
@@ -43,7 +43,7 @@ function isStale(replica: NodeState): boolean {
   return false;
 }
 
-/** Fails the running frame and counts the failure against its node. */
+/** Fails the running request and counts the failure against its node. */
 export function rejectVisit(machine: Machine, frame: Frame, failureCause: i32): void {
   machine.countRejection(frame, failureCause);
   frame.cause = failureCause;
@@ -54,11 +54,11 @@ export function visitEnded(machine: Machine, frame: Frame): void {
   const hasSucceeded = frame.cause === 0;
   const meter = frame.node!.meter;
   if (hasSucceeded) meter.completed++;
-  // A node without a station never sets `accepted`, so success also counts.
+  // Record the time of accepted visits. A node with no station never sets `accepted`, so also count any success.
   if (hasSucceeded || (flags & frameFlag.accepted) !== 0) meter.residenceMs.add(frame.ownMs);
   if ((flags & frameFlag.apply) !== 0 && hasSucceeded) {
     if ((flags & frameFlag.lagRecorded) === 0) meter.recordReplicationLag(machine.nowMs - frame.started);
-    // The replicated write has reached the replica.
+    // The replica applied the write, so it's no longer in flight.
     frame.caller!.call!.edge.pendingApplies--;
   }
   if (frame.trace >= 0) machine.traces.close(frame.trace, frame.visitSpan, machine.nowMs, !hasSucceeded);

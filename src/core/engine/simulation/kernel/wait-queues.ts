@@ -47,7 +47,7 @@ export function enqueue(machine: Machine, station: StationState, queue: WaitQueu
   }
 }
 
-/** Removes a frame from any position in its queue and records its queueing delay. */
+/** Removes a request from any position in its queue and records its queueing delay. */
 export function leaveLine(machine: Machine, station: StationState, frame: Frame): void {
   const nowMs = machine.nowMs;
   const queue = frame.queue!;
@@ -66,7 +66,7 @@ export function leaveLine(machine: Machine, station: StationState, frame: Frame)
   if (frame.token !== null) unlinkFromToken(frame, frame.token!);
 }
 
-/** Evicts the last frame from a full queue if the new frame has higher priority. Returns true if it evicted a frame. */
+/** Evicts the last request from a full queue if the new one has higher priority. Returns true if it did. */
 export function evictLowerPriority(machine: Machine, station: StationState, queue: WaitQueue, frame: Frame): boolean {
   const last = queue.tail;
   if (station.ranks === 0 || last === null) return false;
@@ -93,14 +93,14 @@ function unlinkFromToken(frame: Frame, token: CancelToken): void {
   if (next !== null) next.tokenPrevious = previous;
 }
 
-/** Cancels a call's downstream work. Queued frames fail immediately, and running frames start no new calls. */
+/** Cancels a call's downstream work. Queued requests fail immediately, and running requests start no new calls. */
 export function cancelCall(machine: Machine, token: CancelToken | null): void {
   if (token === null) return;
   token.isCanceled = true;
   failQueuedFrames(machine, token);
 }
 
-/** Fails the queued frames of a token and of all its descendants. */
+/** Fails the queued requests that hold this cancellation token or any of its descendants. */
 function failQueuedFrames(machine: Machine, token: CancelToken): void {
   let frame = token.firstWaiting;
   while (frame !== null) {
@@ -116,7 +116,7 @@ function failQueuedFrames(machine: Machine, token: CancelToken): void {
   }
 }
 
-/** Dequeues the next frame for service. Returns null if that frame is shed instead. */
+/** Dequeues the next request for service. Returns null if that request is shed instead. */
 export function takeNext(machine: Machine, station: StationState, queue: WaitQueue): Frame | null {
   const frame = station.isLifo ? queue.tail! : queue.head!;
   leaveLine(machine, station, frame);
@@ -133,10 +133,7 @@ export function takeNext(machine: Machine, station: StationState, queue: WaitQue
   return frame;
 }
 
-/**
- * Reassigns messages queued at instances that no longer receive traffic to healthy instances, as a stream rebalance or
- * a queue's redelivery would.
- */
+/** Moves messages from the queues of failed or drained instances to healthy ones, like a rebalance or redelivery. */
 export function reassignMessages(machine: Machine, station: StationState): void {
   if (station.queueCount === 1) return;
   for (let index = 0; index < station.queueCount; index++) {
@@ -150,7 +147,7 @@ export function reassignMessages(machine: Machine, station: StationState): void 
   }
 }
 
-/** Moves a waiting frame to another server group's queue. */
+/** Moves a queued message to another instance's queue. */
 function requeue(machine: Machine, station: StationState, frame: Frame): void {
   const nowMs = machine.nowMs;
   station.keyUniform = machine.usesKeys ? frame.key : Number.NaN;
@@ -172,7 +169,7 @@ function isRetained(machine: Machine, frame: Frame): boolean {
   return record !== null && !isExpired(machine, record);
 }
 
-/** Records the start of service and the frame's queueing delay. */
+/** Records the start of a request's service and its queueing delay. */
 export function begin(machine: Machine, station: StationState, group: ServerGroup, frame: Frame): void {
   const nowMs = machine.nowMs;
   station.started++;

@@ -60,12 +60,12 @@ export class InteractiveRun {
     return stop === target;
   }
 
-  /** Injects an effect now. */
+  /** Injects a fault or load change now. */
   disturb(effect: TimedEffect): void {
     this.engine.disturb(effect);
   }
 
-  /** Immediately ends all active effects with the same type and target. */
+  /** Immediately ends all active faults or load changes with the given type and target. */
   recover(effect: TimedEffect): void {
     this.engine.recover(effect);
   }

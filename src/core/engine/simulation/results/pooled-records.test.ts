@@ -140,7 +140,7 @@ describe("assertConserved", () => {
 
   it("accepts a valid record", () => {
     expect(() => assertConserved(valid)).not.toThrow();
-    // Rounding error isn't a violation.
+    // A difference as small as rounding error passes the conservation check.
     expect(() =>
       assertConserved({ ...valid, stations: station === undefined ? [] : [{ ...station, waitedMs: 500 + 1e-8 }] }),
     ).not.toThrow();

@@ -25,9 +25,12 @@ export type RecordSelector<Value> = (record: ReplicationRecord) => Value;
 const CONFIDENCE = 0.95;
 
 /**
- * Combines the independent replications of a run into metrics. Means use Student's t intervals. Percentiles use
- * sectioning (see `confidence-interval.ts`) plus the sketch error. Ratios are ratios of sums, with an interval from the
- * spread of the replications (A. M. Law, Simulation Modeling and Analysis, 5th ed., 2015, section 9.4).
+ * Combines independent replications into metrics with confidence intervals:
+ *
+ * - Means use Student's t.
+ * - Percentiles use sectioning (see `confidence-interval.ts`), widened by the quantile sketch's error.
+ * - Ratios divide the summed numerators by the summed denominators, with an interval from the spread between
+ * replications (A. M. Law, Simulation Modeling and Analysis, 5th ed., 2015, section 9.4).
  */
 export class PooledRecords {
   readonly records: readonly ReplicationRecord[];

@@ -5,10 +5,9 @@ import { Replication } from "../replication.ts";
 import type { RunPhase } from "./run-phases.ts";
 import { MAX_VISITS, TooManyVisits } from "./visit-limit.ts";
 
-/** The state of one replication. */
 interface ReplicationProgress {
   readonly replication: number;
-  /** Null before the first phase and after the last. */
+  /** The running simulation. Null before it starts and after it finishes. */
   engine: Replication | null;
   readonly observations: number[];
   record: ReplicationRecord | null;
@@ -21,8 +20,8 @@ interface ReplicationProgress {
 }
 
 /**
- * Runs a set of replications in interleaved slices, phase by phase, so that combined results can be reported during the
- * run. A replication's results don't depend on which set or thread it runs in.
+ * Advances several replications in turns through each `RunPhase`, so that combined results are available during the
+ * run. A replication's results don't depend on its thread or on the others that it runs with.
  */
 export class Replications {
   private readonly replications: readonly ReplicationProgress[];
@@ -60,7 +59,7 @@ export class Replications {
     return this.replications.map(({ observations }) => observations);
   }
 
-  /** Throws if the last phase hasn't finished. */
+  /** Returns each replication's measurements. Throws if the run hasn't finished. */
   records(): readonly ReplicationRecord[] {
     return this.replications.map(({ record, replication }) => {
       if (record === null) throw new Error(`Replications: replication ${replication} hasn't finished`);
@@ -134,7 +133,7 @@ export class Replications {
   }
 }
 
-/** Returns the next time in the phase at which the replication must pause. */
+/** Returns the next time to pause: to take a sample, to start measuring, or to end the phase. */
 function nextStop(
   { observations, isMeasuring }: ReplicationProgress,
   { measureFromMs, untilMs, observeEveryMs }: RunPhase,

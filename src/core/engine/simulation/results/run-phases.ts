@@ -1,7 +1,9 @@
 import type { SimulationPlan } from "../plan.ts";
 import { findCommonWarmUp } from "../warm-up.ts";
 
-/** A phase that all replications must finish before any starts the next. Times are in ms from the start of the run. */
+/**
+ * A warm-up or measurement stage. All replications finish it before any starts the next. Times are in ms from time 0.
+ */
 export interface RunPhase {
   /** The start of the measurement period, or null if it isn't known yet. */
   readonly measureFromMs: number | null;
@@ -14,13 +16,13 @@ export interface RunPhase {
 /** The warm-up period and the method that determined it. */
 export type WarmUpOutcome =
   | { readonly how: "stated"; readonly warmUpMs: number }
-  /** A transient scenario is measured from the start of the run. */
+  /** A scenario with no steady state, such as an outage, is measured from the start of the run. */
   | { readonly how: "none"; readonly warmUpMs: 0 }
-  /** MSER-5 truncates at `cutMs`, but all time simulated before the detection is discarded. */
+  /** MSER-5 found steady state from `cutMs` on. Measurement starts later, at the check that found it (`warmUpMs`). */
   | { readonly how: "found"; readonly warmUpMs: number; readonly cutMs: number }
   | { readonly how: "not-settled"; readonly warmUpMs: number };
 
-/** The number of observations per `durationMs`. */
+/** The number of samples that warm-up detection takes per `durationMs`. */
 const OBSERVATIONS = 512;
 /** The first warm-up check runs after this fraction of `durationMs`. Each later check doubles the elapsed time. */
 const FIRST_CHECK_FRACTION = 1 / 8;
@@ -29,10 +31,10 @@ const FIRST_CHECK_FRACTION = 1 / 8;
 export type RunSchedule = Pick<SimulationPlan, "durationMs" | "warmUpMs" | "timeline">;
 
 /**
- * Sequences the phases of a run. With a fixed warm-up, there is a single phase. Otherwise, MSER-5 is applied at growing
- * intervals to the number of visits in progress (including queued messages), averaged over the replications.
- * Measurement starts when steady state is detected, or after `durationMs` at the latest. Transient scenarios have no
- * warm-up.
+ * Determines the warm-up and measurement phases of a run. A fixed warm-up needs only one phase. Otherwise, the run
+ * pauses at growing intervals to test for steady state with MSER-5. The test uses the number of visits in progress
+ * (including queued messages), averaged over the replications. Measurement starts at steady state, or after
+ * `durationMs` at the latest. Scenarios with no steady state have no warm-up.
  */
 export class RunPhases {
   private phase: RunPhase | null;

@@ -85,7 +85,7 @@ describe("SimulationRun", () => {
   ])("estimates the mean wait of %s", (_, rate, servers, demand, waitMs) => {
     const pooled = new PooledRecords(resultOf(stationPlan(rate, servers, demand), 8).records);
     const { value, halfWidth95 } = pooled.mean((record) => pooled.node(0)(record).waitMs);
-    // A correct result rarely falls outside twice the half-width (once in thousands of runs), and the seed is fixed.
+    // Allow twice the confidence interval, which a correct result exceeds once in thousands of runs. The seed is fixed.
     expect(Math.abs((value ?? 0) - waitMs)).toBeLessThan(2 * (halfWidth95 ?? 0));
     expect(halfWidth95).toBeLessThan(0.2 * waitMs);
     const busy = pooled.ratio(
@@ -161,7 +161,7 @@ describe("SimulationRun", () => {
       if (expected === 0) expected = expectedEvents;
     }
     expect(run.progress.done).toBe(1);
-    // The first estimate assumes that the warm-up ends at the first check.
+    // The tolerance is wide because the first estimate assumes that the warm-up ends at the first steady-state check.
     expect(Math.abs(expected / run.progress.events - 1)).toBeLessThan(1);
     expect(run.progress.timeMs).toBeGreaterThan(10_000);
     expect(() => new SimulationRun(stationPlan(1, 1, exponential), 1).result).toThrow(/hasn't finished/);

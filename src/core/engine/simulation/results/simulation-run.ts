@@ -17,7 +17,7 @@ export interface RunProgress {
 
 export interface RunResult {
   readonly warmUp: WarmUpOutcome;
-  /** In replication order. */
+  /** The measurements of each replication, in replication order. */
   readonly records: readonly ReplicationRecord[];
 }
 
@@ -55,7 +55,7 @@ export class SimulationRun {
     return computeRunProgress(this.phases, this.count, events, simulatedMs);
   }
 
-  /** Throws if the run hasn't ended or its results fail a conservation check. */
+  /** Throws if the run hasn't ended or its results fail `assertConserved`. */
   get result(): RunResult {
     return buildRunResult(this.phases, this.replications.records());
   }
@@ -79,7 +79,7 @@ export function buildRunResult(phases: RunPhases, records: readonly ReplicationR
   return buildResultFromRecords(phases.warmUp, records);
 }
 
-/** Throws if a record fails a conservation check. */
+/** Throws if any replication fails `assertConserved`. */
 export function buildResultFromRecords(warmUp: WarmUpOutcome, records: readonly ReplicationRecord[]): RunResult {
   for (const record of records) assertConserved(record);
   return { warmUp, records };
