@@ -51,11 +51,11 @@ export interface ServingSettings {
   readonly holdsWorkerWhileWaiting: boolean;
   readonly mtbfHours: number;
   readonly mttrMinutes: number;
-  /** Omitted if requests are served individually. */
+  /** Omitted if requests are served one at a time instead of in batches. */
   readonly batch?: Batching;
   /** Fraction of reads that need a file on one specific instance's disk. Omitted if 0. */
   readonly localFileRatio?: number;
-  /** Omitted if all `instances` always run. */
+  /** Omitted if the instance count is fixed. */
   readonly autoscaling?: AutoscalingSettings;
 }
 
@@ -66,11 +66,11 @@ export interface ServingSettings {
 export interface RateLimit {
   readonly policy: LimiterPolicy | "leaky-bucket";
   readonly ratePerSecond: number;
-  /** Bucket size in whole requests, at least 1. Applies to bucket policies. */
+  /** Size of a token bucket or leaky bucket, in whole requests. At least 1. */
   readonly burst: number;
-  /** Applies to window policies. */
+  /** Window length, for fixed and sliding window policies. */
   readonly windowMs: number;
-  /** The rate is proportional to the instance count. Otherwise all instances share it. */
+  /** If set, the limit grows in proportion to the instance count. Otherwise all instances share one limit. */
   readonly growsWithInstances?: true;
 }
 
@@ -100,9 +100,9 @@ export interface MessageLog {
   readonly retentionMs: number | null;
   /** Messages beyond this count are rejected or dropped. Null means no limit. */
   readonly maxMessages: number | null;
-  /** Set by component types that have no `whenFull` setting and always drop the overflow. */
+  /** True if a full broker always drops messages, because its component type has no `whenFull` setting. */
   readonly dropsWhenFull?: true;
-  /** The overflow policy at `maxMessages`. Omitted if not set. */
+  /** The policy for a broker that has reached `maxMessages`. Omitted if the user didn't choose one. */
   readonly whenFull?: OverflowPolicy;
   /** A message that isn't acknowledged within this time is redelivered. Null disables the timeout. */
   readonly visibilityTimeoutMs: number | null;
@@ -128,7 +128,8 @@ export interface QuorumSettings {
 }
 
 /**
- * Adding a shard moves nearly all keys with `modulo`, but only a fraction with `slots` (hash ring, slots, or ranges).
+ * How keys map to shards. Adding a shard moves nearly all keys with `modulo`, but only a fraction with `slots` (hash
+ * ring, slots, or ranges).
  */
 export type KeyPlacement = "modulo" | "slots" | "not-stated";
 
@@ -159,13 +160,13 @@ export interface StorageSpec {
   /** The scheme that assigns records to instances. Null if records aren't partitioned by key. */
   readonly keyPlacement: KeyPlacement | null;
   readonly backupEveryHours: number | null;
-  /** Minimum age at which a change can be restored from the archived log. */
+  /** Interval between log archives. A change can't be restored until it's archived. */
   readonly archiveEveryMinutes: number | null;
   /** Whether a replaced primary is blocked from accepting writes. */
   readonly fencing: "not-stated" | "fenced" | "none";
 }
 
-/** Per-unit failure and repair times, and the redundancy structure of the units. */
+/** How often each unit (an instance or replica) fails, how long repairs take, and how many units must be up. */
 export interface ReliabilitySpec {
   readonly mtbfHours: number;
   readonly mttrMinutes: number;
@@ -174,7 +175,7 @@ export interface ReliabilitySpec {
   readonly unitsNeeded: number;
   /** Number of active units. The rest are standbys. Omitted if all are active. */
   readonly unitsActive?: number;
-  /** Independent groups of these units that must all be up, one per key range. Defaults to 1. */
+  /** Number of key ranges. Each has its own group of units, and every group must be up. Defaults to 1. */
   readonly partitions?: number;
   /** Fraction of unit failures that take down all units together. Defaults to 0. */
   readonly commonCauseShare?: number;
@@ -190,13 +191,16 @@ export interface ReliabilitySpec {
 export interface EdgeHints {
   /** Default mode of incoming edges. */
   readonly incomingMode: "synchronous" | "asynchronous" | "replication";
-  /** Receives async telemetry, but also serves sync queries from a client or proxy that calls nothing else. */
+  /**
+   * The component receives async telemetry. A call to it is a sync query if the caller is a client or proxy that calls
+   * nothing else.
+   */
   readonly servesQueries?: true;
   /** Default condition of incoming edges. `fallback` calls the component only after a failure. */
   readonly incomingCondition?: "fallback";
   /**
-   * This data store contains different data from sibling stores of other types and their caches, so callers query it in
-   * addition.
+   * This data store's data differs from that in the caller's other types of data stores and their caches, so the caller
+   * queries it as well.
    */
   readonly hasDistinctData?: boolean;
   /**
@@ -204,7 +208,7 @@ export interface EdgeHints {
    * before it forwards a request.
    */
   readonly admission?: "asks" | "answers" | "counts";
-  /** The component enforces the quotas of journeys that enter through it, using this policy. */
+  /** The rate limit policy with which the component enforces the per-user quotas of incoming journeys. */
   readonly quotaPolicy?: RateLimit["policy"];
   /** The router uses sticky sessions. */
   readonly hasStickySessions?: boolean;
@@ -226,7 +230,7 @@ export interface EdgeHints {
 export interface KindTraits {
   /** A cache's hit ratio, either set or computed from memory, keys, and skew. */
   readonly hitRatio: number;
-  /** A cache's content model. The compiler uses it to compute the hit ratio within the design. */
+  /** A cache's capacity, key popularity, and eviction policy, from which the compiler computes its hit ratio. */
   readonly content: CacheConfig;
   /** Key count and skew, for components that hash keys across targets or instances. Null means even load. */
   readonly hashedKeys: KeySpread;
@@ -250,7 +254,7 @@ export interface KindTraits {
   readonly keyPlacement: KeyPlacement;
   /** Scatter-gather reads of a shard router or sharded data store. */
   readonly scatteredReads: ScatteredReads;
-  /** For components whose instances can store different keys. Their `reliability` describes one shard. */
+  /** How keys are divided among instances. If a type has this trait, its `reliability` describes one shard. */
   readonly partitioning: Partitioning;
 }
 
@@ -270,7 +274,7 @@ export interface KindDefinition<Schema extends v.GenericSchema<unknown, object>>
   readonly wash?: 1 | 2 | 3;
   /** A one-sentence description. */
   readonly summary: string;
-  /** Search words that the name table in `names/` lacks, such as what the type does. */
+  /** Extra search keywords, such as what the type does. Omit names that `names/` already lists. */
   readonly keywords: readonly string[];
   readonly version: 1;
   readonly settings: Schema;
@@ -302,12 +306,12 @@ export interface ComponentKind extends TraitGetters<unknown> {
   readonly category: Category;
   readonly role: Role;
   readonly summary: string;
-  /** The definition's keywords, then the type's names from the name table. */
+  /** Search keywords: those in the type's definition, followed by its names from `names/`. */
   readonly keywords: readonly string[];
   readonly version: number;
   readonly isContainer: boolean;
   readonly wash: 1 | 2 | 3;
-  /** Omitted if capacity plans can change the instance count. */
+  /** The reason that this type can't scale out. Omitted if it can. */
   readonly fixedInstances?: string;
   readonly presets: readonly Preset[];
   /**
@@ -324,7 +328,7 @@ export interface ComponentKind extends TraitGetters<unknown> {
   serving(raw: unknown): ServingSettings | null;
   visit(raw: unknown, context: Omit<VisitContext<unknown>, "settings">): Program | null;
   edges(raw: unknown): EdgeHints;
-  /** `replicas` is the number of replicas behind replication edges, and defaults to 0. */
+  /** `replicas` is the number of replica nodes that the component replicates to. Defaults to 0. */
   failover(raw: unknown, replicas?: number): Failover | null;
   reliability(raw: unknown): ReliabilitySpec;
   readonly rules: readonly KindRule[];

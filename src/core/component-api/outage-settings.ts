@@ -59,7 +59,9 @@ export function optionalOutageSettings(groupLabel: string) {
   };
 }
 
-/** Placeholder MTBF (one year) for a group that never fails. With an MTTR of 0, availability is 100%. */
+/**
+ * Placeholder mean time between failures for a group that never fails. Its repair time is 0, so availability is 100%.
+ */
 const hoursPerYear = 8766;
 
 export function groupReliability({

@@ -7,7 +7,7 @@ import type { QuorumSettings, ReliabilitySpec } from "./kind.ts";
 export interface Partitioning {
   readonly shards: number;
   readonly instancesPerShard: number;
-  /** Ranges from 1 to `instancesPerShard`. */
+  /** Number of instances that store each key, from 1 to `instancesPerShard`. */
   readonly replicationFactor: number;
   /** Number of a key's replicas that must be up for a read or a write. */
   readonly readQuorum: number;
@@ -57,8 +57,8 @@ const keylessPolicies: ReadonlySet<unknown> = new Set([
 ]);
 
 /**
- * Returns the partitioning that callers can observe, or null if any instance can serve every request. An SLA covers a
- * whole shard, so failures of individual instances aren't visible.
+ * Returns the partitioning that affects callers, or null if any instance can serve every request. If availability comes
+ * from an SLA, a shard's instances count as interchangeable, because the SLA covers the whole shard.
  */
 export function observablePartitioning(
   declared: Partitioning | null,

@@ -9,7 +9,7 @@ export function cpusOf({ cpusPerInstance = 0, cpuLimit = null }: CpuSettings): n
   return Math.min(cpusPerInstance, cpuLimit ?? cpusPerInstance);
 }
 
-/** Returns the vCPUs in use at saturation. Each request uses one at a time. */
+/** Returns the number of vCPUs that a saturated instance uses. Each request uses one vCPU at a time. */
 export function busyCpus(settings: CpuSettings & { readonly concurrency: number }): number {
   return Math.min(cpusOf(settings), settings.concurrency);
 }

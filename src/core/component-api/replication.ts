@@ -104,7 +104,7 @@ export const electionFailover = failoverSettings({
   },
 });
 
-/** Defaults borrowed from a similar database type, for types whose products vary. */
+/** Failover defaults for database types whose products vary, borrowed from a similar type. */
 export const assumedDatabaseFailover = failoverSettings({
   failureDetectionMs: 30_000,
   promotionMs: 30_000,

@@ -32,11 +32,11 @@ export interface ServingDefaults {
     /** The source of the `instances` default, if there is one. */
     readonly instances?: SettingSource;
   };
-  /** Defaults to the beta factor for identical replicas. */
+  /** Fraction of failures that take down all instances at once (the beta factor). Defaults to `defaultCommonCauses`. */
   readonly commonCauses?: { readonly share: number; readonly source: SettingSource };
 }
 
-/** The beta factor for replicas with the same software, configuration, and location. */
+/** Fraction of failures that take down all replicas if they share software, configuration, and location. */
 const defaultCommonCauses = {
   share: 0.1,
   source: published(
@@ -267,9 +267,11 @@ function servingEntries(defaults: ServingDefaults) {
 }
 
 /**
- * Returns the serving settings shared by all component types, with the given defaults. If `latencyMs` is below
- * concurrency / capacity, a default capacity is raised to match, and an explicit capacity is an error. If `latencyMs`
- * isn't set, it's the larger of the type's default and the service time.
+ * Returns the serving settings shared by all component types, with the given defaults.
+ *
+ * Latency can't be below the service time (concurrency / capacity). If `latencyMs` is lower, a default capacity is
+ * raised to match, and an explicit capacity is an error. If `latencyMs` isn't set, it's the larger of the type's
+ * default and the service time.
  */
 export function servingSettings(defaults: ServingDefaults) {
   return v.pipe(
@@ -318,7 +320,7 @@ function capacityFor(
     : capacityPerSecond;
 }
 
-/** Extracts the settings that the compiler needs to build a station, and applies CPU throttling. */
+/** Extracts the settings that define the component's queue in the analysis model, and applies CPU throttling. */
 export function servingOf(settings: ServingSettings & CpuSettings): ServingSettings {
   const slowdown = cpuThrottlingFactor(settings);
   return {

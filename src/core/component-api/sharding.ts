@@ -6,7 +6,7 @@ import { servingOf } from "./serving-settings.ts";
 const group = "Shards and replicas";
 
 export const maxShards = 1024;
-/** The limit of Amazon RDS and Aurora. */
+/** Amazon RDS and Aurora allow this many read replicas. */
 export const maxReplicasPerShard = 15;
 
 export const readFrom = choice({
@@ -49,7 +49,7 @@ export const shardKey = text({
   group,
 });
 
-/** Capacity, instances, standbys, and disk are per shard. */
+/** Sharding settings. In a sharded component, the capacity, instance, standby, and disk settings apply per shard. */
 export const shardingSettings = {
   shards: quantity({
     title: "Shards",
@@ -86,8 +86,8 @@ export function servingOfShards(
 }
 
 /**
- * Returns a caption suffix, such as ", 8 shards + 16 replicas". It has one comma because a narrow node shows only the
- * last clause.
+ * Returns a caption suffix, such as ", 8 shards + 16 replicas". It has only one comma, because a narrow node shows just
+ * the text after the last comma.
  */
 export function formatTopology(settings: { readonly shards: number; readonly replicasPerShard: number }): string {
   const { shards, replicasPerShard } = settings;

@@ -5,7 +5,7 @@ export type Role =
   | "source" // Starts journeys (a client).
   | "server" // Processes requests and calls other nodes.
   | "router" // Sends each request to one of its targets.
-  | "cache" // Samples a hit or miss once per visit.
+  | "cache" // Answers each request with a hit or a miss.
   | "store" // Stores data, and receives cache misses and writes.
   | "replica" // Serves reads and applies replicated writes.
   | "broker" // Acknowledges now and delivers later (queue, stream, pub/sub).
@@ -21,32 +21,33 @@ export interface OutgoingCall {
 }
 
 /**
- * Building blocks that a component type combines to define how it handles a request. They're already linked to stations
- * and edges, so a type never depends on another type.
+ * Building blocks that a component type combines into its request handler. They already refer to the node's queues and
+ * edges, so one type never depends on another.
  */
 export interface VisitContext<KindSettings> {
   readonly settings: KindSettings;
   readonly operation: "read" | "write";
   readonly journeyId: string;
-  /** The cache result of this visit, or null if the caller doesn't branch on it. */
+  /** Whether this request is a cache hit or miss, or null if the caller's next step doesn't depend on that. */
   readonly outcome: "hit" | "miss" | null;
   /** The cache's hit ratio within the design. Null for other nodes. */
   readonly hitRatio: number | null;
-  /** Refreshes per hit, if computed from the cache's content settings. Otherwise null. */
+  /** Refresh-ahead fetches per cache hit. Null unless computed from the cache's settings. */
   readonly refreshRatio: number | null;
-  /** The edges that this journey can follow, in order. Excludes edges whose condition rules out the operation. */
+  /** The edges that this journey can follow, in order. For example, a read skips write-only edges. */
   readonly outgoing: readonly OutgoingCall[];
 
   /**
-   * Queues for a server, serves the request, adds the pure delay, and then runs `after`. With
-   * `holdsWorkerWhileWaiting`, the server is blocked until `after` completes. `fanOut` sends the request to that many
-   * instances in parallel and waits for all of them, or for the first `needed` while the rest continue. `work`
-   * multiplies the service time but not the pure delay.
+   * Queues for a server, serves the request, adds the latency that uses no server, and then runs `after`. With
+   * `holdsWorkerWhileWaiting`, the server is blocked until `after` completes.
+   *
+   * `fanOut` sends the request to that many instances in parallel. It waits for all of them, or for the first `needed`
+   * while the rest continue. `work` multiplies only the service time.
    */
   serve(after?: Program, fanOut?: number, work?: number, needed?: number): Program;
   /**
-   * Makes all calls by `order`. Calls with equal order run in parallel with their quorum. Includes cache branches and
-   * fallbacks.
+   * Makes all downstream calls, sorted by `order`, including conditional cache calls and fallbacks. Calls with the same
+   * order run in parallel and wait for their quorum.
    */
   callsInOrder(): Program;
   /** Sends the request to one target, selected by the policy and edge weights. */

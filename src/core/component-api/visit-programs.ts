@@ -25,7 +25,9 @@ export function serveThenRoute(context: VisitContext<unknown>, policy: RoutingPo
   return context.serve(context.routeToOne(policy));
 }
 
-/** Multiplies the service time of a fraction of visits by `work`. All visits then continue with `after`. */
+/**
+ * Serves a request, then runs `after`. For `slowFraction` of the requests, the service time is multiplied by `work`.
+ */
 export function serveWithSlowFraction(
   context: VisitContext<unknown>,
   slowFraction: number,
@@ -41,7 +43,7 @@ export function serveWithSlowFraction(
   return { op: "choice", options };
 }
 
-/** Rejects a fraction of visits. The rest continue with `passed`, which by default routes to the journey's target. */
+/** Rejects a fraction of requests. The rest run `passed`, which by default routes to the journey's target. */
 export function routeUnlessRejected(
   context: VisitContext<unknown>,
   rejectedRatio: number,
@@ -111,16 +113,16 @@ export function routingPolicy(defaultValue: ConfigurablePolicy) {
 }
 
 /**
- * Maps a routing policy to an instance dispatch policy. Least connections approximates least response time, because
- * both choose the same way among identical instances.
+ * Maps a routing policy to a policy for picking an instance. Least response time becomes least connections, because
+ * both make the same choice among identical instances.
  */
 export function dispatchOf(policy: ConfigurablePolicy): Dispatch {
   return policy === "least-response-time" ? "least-connections" : policy;
 }
 
 /**
- * Reliability of parallel instances, where one is enough for availability. The load analysis covers lost capacity.
- * `slas` lists the SLA values that a managed service's defaults may be derived from.
+ * Reliability of parallel instances, of which only one must be up. The load analysis covers the lost capacity. `slas`
+ * lists the SLAs that a managed service's default failure and repair times may come from.
  */
 export function parallelReliability(
   settings: { readonly instances: number; readonly mtbfHours: number; readonly mttrMinutes: number },
@@ -140,7 +142,7 @@ export function parallelReliability(
 /** Relative tolerance on unavailability when matching an SLA, because MTBF values are rounded. */
 const slaTolerance = 0.02;
 
-/** Common managed-service SLAs. One-hour outages at one of these availabilities indicate an SLA. */
+/** Common SLAs of managed services. Settings with one-hour outages and one of these availabilities count as an SLA. */
 export const commonSlas: readonly number[] = [0.998, 0.999, 0.9995, 0.9999];
 
 /** Returns "service-level" if the MTBF and MTTR match one of the SLAs, and "failures-and-repairs" otherwise. */

@@ -3,17 +3,16 @@ import type { Change, RecordChange, TableChange } from "./change.ts";
 import type { TableName } from "./document.ts";
 
 /**
- * The scope of a change: only the diagram's appearance, text that appears in findings (names and reasons), or the
- * computed metrics.
+ * The reach of an edit: only the diagram's appearance, text in findings (names and reasons), or the computed metrics.
  */
 export type ChangeScope = "drawing" | "words" | "figures";
 
 const scopes = ["drawing", "words", "figures"] as const;
 
 interface TableScope {
-  /** Scope of adding, removing, or reordering a record. */
+  /** The effect of adding, removing, or reordering a record in this table. */
   readonly recordScope: ChangeScope;
-  /** Fields with a narrower scope than the whole record. */
+  /** Fields whose changes affect less than `recordScope`. */
   readonly fields: Readonly<Record<string, ChangeScope>>;
 }
 
@@ -38,10 +37,7 @@ const scopesByTable: Readonly<Record<TableName, TableScope>> = {
   images: { recordScope: "drawing", fields: {} },
 };
 
-/**
- * Returns the widest scope that a change affects. Ignores the design's name and metadata, which never appear in
- * findings.
- */
+/** Returns the widest effect of a change. Ignores the design's name and metadata, which never appear in findings. */
 export function changeScopeOf({ name: _, about: __, requirements, prices, ...tables }: Change): ChangeScope {
   if (requirements !== undefined || prices !== undefined) return "figures";
   return widestScope(

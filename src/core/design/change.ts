@@ -16,8 +16,8 @@ export interface RecordChange<Item> {
 export interface TableChange<Item> {
   readonly records: readonly RecordChange<Item>[];
   /**
-   * The ID order before and after the change. Absent if removing and appending records gives the right order in both
-   * directions.
+   * The ID order before and after the change. Absent if both undo and redo get the right order by just removing and
+   * appending records.
    */
   readonly order?: { readonly before: readonly string[]; readonly after: readonly string[] };
 }
@@ -52,8 +52,8 @@ export function diffDesigns(before: Design, after: Design): Change {
 }
 
 /**
- * Applies a change to a design that may have been edited since. Other fields keep their current values, and deleted
- * records stay deleted. Untouched records and tables keep their object identity.
+ * Applies a change to a design that may have been edited since. Fields that the change doesn't set keep their current
+ * values, and deleted records stay deleted. Untouched records and tables keep their object identity.
  */
 export function applyChange(design: Design, change: Change): Design {
   if (isEmpty(change)) return design;

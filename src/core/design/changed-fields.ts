@@ -3,7 +3,7 @@ import { isPlainRecord } from "./json-value.ts";
 
 type Fields = Readonly<Record<string, unknown>>;
 
-/** Fields that are merged key by key, with the merge depth of each. */
+/** Object fields that are merged key by key instead of replaced, with the number of nested levels to merge. */
 const mergeDepths: ReadonlyMap<string, number> = new Map([
   ["settings", 1],
   ["guessed", 1],
@@ -51,7 +51,7 @@ function mergeFields(
         nestedDepth - 1,
         onConflict,
       );
-      // An empty `guessed` still enables inference for its record.
+      // Keep `guessed` even if it's empty, because its presence enables inference for the record.
       const staysEmpty = depth === null && key === "guessed" && ownField(after, key) !== undefined;
       set(key, Object.keys(inner).length === 0 && !staysEmpty ? undefined : inner);
       continue;

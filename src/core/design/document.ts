@@ -24,8 +24,8 @@ export type SettingRange = readonly [low: number, high: number];
 export type Ranges = Readonly<Record<string, SettingRange>>;
 
 /**
- * Maps each inferred setting or field to the rule that set it. Inference changes only records that have a `guessed`
- * key, and only their unset or inferred values.
+ * Maps each inferred setting or field to the ID of the inference rule that set it. Inference changes only records that
+ * have a `guessed` key, and only their unset or inferred values.
  */
 export type Guesses = Readonly<Record<string, string>>;
 
@@ -47,8 +47,8 @@ export interface LatencyTarget {
 }
 
 /**
- * The arrival process of an open-loop journey. Every pattern averages the journey's rate, except a trace, which defines
- * its own rate.
+ * How requests arrive over time in a journey with a fixed rate. Every pattern averages that rate, except a trace, which
+ * defines its own.
  */
 export type Arrivals =
   | { readonly pattern: "poisson" | "deterministic" }
@@ -99,8 +99,8 @@ export interface Journey {
    */
   readonly ratePerSecond?: number;
   /**
-   * Number of closed-loop users at peak load, as an alternative to a rate. Each user waits for the response and the
-   * think time before sending again. Must be a positive integer.
+   * Number of users at peak load, as an alternative to a rate. Each user waits for the response and the think time
+   * before sending again. Must be a positive integer.
    */
   readonly users?: number;
   /** Mean of the exponentially distributed think time. Requires `users`. Defaults to 0. */
@@ -115,7 +115,7 @@ export interface Journey {
   readonly priority?: Priority;
   /** The first gateway or rate limiter on the path enforces the quota. Applies only to journeys with a rate. */
   readonly quota?: Quota;
-  /** Only `ratePerSecond` can have a range, and it must be set explicitly. */
+  /** Uncertainty range of the request rate. Requires an explicit `ratePerSecond`. */
   readonly ranges?: { readonly ratePerSecond?: SettingRange };
   readonly guessed?: Guesses;
 }
@@ -144,7 +144,10 @@ export interface DesignNode {
   readonly locked?: boolean;
 }
 
-/** An edge segment fixed at an `x` (vertical) or `y` (horizontal) offset from the center of the source. */
+/**
+ * A segment of an edge's route that the user fixed in place, as an offset from the source node's center: `x` for a
+ * vertical segment, or `y` for a horizontal one.
+ */
 export type PinnedSegment = { readonly x: number } | { readonly y: number };
 
 export interface DesignEdge {
@@ -152,7 +155,7 @@ export interface DesignEdge {
   readonly source: string;
   readonly target: string;
   readonly name?: string;
-  /** The label was quoted in the text syntax, so inference doesn't interpret it. */
+  /** True if the label was quoted in the text syntax, so no settings are inferred from it. */
   readonly literalName?: boolean;
   readonly settings?: Settings;
   readonly guessed?: Guesses;
@@ -161,7 +164,7 @@ export interface DesignEdge {
    * If true, the edge only illustrates a flow, such as a push or a reply. It carries no load and causes no failures.
    */
   readonly drawnOnly?: boolean;
-  /** Pinned segments, from source to target. The router computes the rest of the path. */
+  /** Segments that the user fixed in place, from source to target. The rest of the route is computed. */
   readonly route?: readonly PinnedSegment[];
 }
 
@@ -233,7 +236,7 @@ export interface Scenario {
   readonly effects?: readonly ScenarioEffect[];
 }
 
-/** Identifies a finding independently of its metrics. */
+/** Identifies a finding (a detected risk) even if its metrics change. */
 export interface FindingRef {
   /** ID of the rule that produced the finding, such as `cache.down`. */
   readonly rule: string;

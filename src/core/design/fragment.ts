@@ -38,11 +38,11 @@ export interface Fragment {
   /** Journeys that start at the fragment's nodes. */
   readonly journeys?: readonly Journey[];
   /**
-   * Edges outside the fragment, reduced to their settings for the fragment's journeys. Cutting deletes those settings
-   * along with the journeys.
+   * Edges that weren't copied but have settings for the copied journeys, reduced to those settings. Paste needs them
+   * because a cut deletes the settings along with the journeys.
    */
   readonly journeyEdges?: readonly DesignEdge[];
-  /** Rates of journeys that are derived from the requirements, because a fragment doesn't include the requirements. */
+  /** Rates of the copied journeys that get their rate from the design's requirements, which aren't copied. */
   readonly derivedRates?: readonly { readonly journey: string; readonly ratePerSecond: number }[];
   /** Scenarios that affect the fragment's nodes or edges, without their effects on other items. */
   readonly scenarios?: readonly Scenario[];

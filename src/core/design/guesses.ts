@@ -7,7 +7,10 @@ export interface Guessable {
   readonly guessed?: Guesses;
 }
 
-/** Keys of `guessed` that refer to a field of the record. `operation` is a field of a journey and a setting of an edge. */
+/**
+ * Inferred keys that name a top-level field instead of a setting. `operation` is a field on a journey, but a setting on
+ * an edge.
+ */
 const fields: ReadonlySet<string> = new Set(["kind", "drawnOnly", "operation", "ratePerSecond"]);
 
 /** Marks a journey whose rate the user entered without specifying reads or writes. */

@@ -18,7 +18,7 @@ export const limits = {
   latencyTargetsPerJourney: 20,
   /** Maximum timestamps in a journey's arrival trace. */
   traceTimes: 100_000,
-  /** Maximum users in a closed-loop journey. */
+  /** Maximum size of a journey's fixed user population. */
   users: 1_000_000,
   /** Maximum request count and user count of a quota. */
   quotaCount: 1_000_000_000,

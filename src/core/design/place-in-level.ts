@@ -27,12 +27,15 @@ interface Level {
   readonly boxes: ReadonlyMap<string, Box>;
   readonly newNodes: readonly Unplaced[];
   readonly links: readonly LevelLink[];
-  /** The minimum x and y inside a container, or null at the top level. */
+  /** The minimum x and y inside the container, or null for nodes outside any container. */
   readonly corner: Position | null;
   readonly viewport: ViewportSize;
 }
 
-/** Column gaps fit an edge label, and row gaps fit edge turns. The resulting grid pitch is 294 × 114 units. */
+/**
+ * Gaps between grid cells. An edge label fits between columns, and an edge can turn between rows. Cells repeat every
+ * 294 × 114 units.
+ */
 export const gridGap = { columns: 100, rows: 38 } as const;
 /** Vertical pitch of the candidate cells, regardless of node size. */
 const rowHeight = 114;
@@ -40,7 +43,10 @@ const rowHeight = 114;
 const clearance = { ofParts: 12, ofWords: 4 } as const;
 const origin: Position = { x: 0, y: 0 };
 
-/** Width to reserve to the right of a caller. It's less than a full column, because callees can also go below. */
+/**
+ * Width to reserve to the right of a node for the nodes that it calls. It's less than a full column, because they can
+ * also go below.
+ */
 const calleeReserve = 120;
 
 /** Number of rows to try above and below a connected node, closest first. */

@@ -18,7 +18,9 @@ export interface PlaceNewOptions extends PlacementArea {
   readonly isAsync: (edge: DesignEdge) => boolean;
 }
 
-/** If a level gets more new nodes than this, they're laid out separately and placed as one block. */
+/**
+ * If a container or the top level gets more new nodes than this, they're laid out separately and placed as one block.
+ */
 const maxIndividualPlacements = 12;
 
 /**
@@ -78,7 +80,10 @@ class NodePlacer {
     return [...chain, null];
   }
 
-  /** Maps each edge to the pair of sibling ancestors that contain its endpoints, grouped by their parent. */
+  /**
+   * Groups edges by the innermost container that holds both ends. Each end is replaced by its ancestor directly inside
+   * that container.
+   */
   private linksByLevel(): ReadonlyMap<string | null, readonly LevelLink[]> {
     const links = new Map<string | null, LevelLink[]>();
     for (const edge of this.design.edges.values()) {
@@ -169,7 +174,10 @@ class NodePlacer {
     });
   }
 
-  /** Returns the offset that moves an empty level's new nodes to the container's corner or the canvas center. */
+  /**
+   * Returns the offset that moves new nodes to the corner of their empty container, or to the center of an empty
+   * canvas.
+   */
   private shiftOf(all: Box, corner: Position | null): Position {
     if (corner !== null) return { x: corner.x - all.x, y: corner.y - all.y };
     const { x, y } = this.options.center ?? { x: 0, y: 0 };

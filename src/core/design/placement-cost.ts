@@ -18,7 +18,6 @@ export interface PlacementContext {
   readonly boxes: readonly Box[];
   /** Segments of the existing edges, as thin boxes. */
   readonly segments: readonly Box[];
-  /** Bounding box of the whole diagram. */
   readonly bounds: Box;
   /** Width to reserve on the right for the nodes that the new node calls. */
   readonly reservedWidth: number;
@@ -27,7 +26,7 @@ export interface PlacementContext {
 
 /** Placement penalties, expressed as the equivalent edge length in canvas units. */
 const costs = {
-  /** Sync calls should point right. Async calls can also point down. */
+  /** Penalties by edge direction. Sync calls should point right. Async calls can also point down. */
   directions: { right: 0, bottom: 460, top: 520, left: 580 },
   sentDirections: { right: 60, bottom: 0, top: 200, left: 300 },
   /** Penalty for an edge that must detour around a node. */

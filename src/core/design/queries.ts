@@ -95,7 +95,6 @@ export function absolutePosition(design: Design, id: string): Position | null {
   return null;
 }
 
-/** Returns true if any node has no position. */
 export function needsLayout(design: Design): boolean {
   for (const node of design.nodes.values()) {
     if (node.position === undefined) return true;

@@ -3,7 +3,7 @@ import type { DesignEdge, DesignNode, Journey, Ranges, SettingRange } from "./do
 import { edgeSettingFields, edgeSettingsSchema } from "./edge-settings.ts";
 import type { KindDirectory } from "./kind-directory.ts";
 
-/** Call order is structural rather than a quantity, so it can't have a range. */
+/** Call order isn't a measured quantity, so it can't have an uncertainty range. */
 const structural: ReadonlySet<string> = new Set(["order"]);
 
 /** Names of the numeric edge settings that can have a range. */
@@ -12,8 +12,8 @@ export const edgeNumberSettings: readonly string[] = edgeSettingFields
   .map(({ name }) => name);
 
 /**
- * Returns an edge setting's set or default value. Returns null if it has no value before the edge is resolved, or
- * undefined if it isn't a numeric setting.
+ * Returns an edge setting's explicit or default value. Returns null if the value isn't known until the design is
+ * compiled, or undefined if the setting isn't numeric.
  */
 export function edgeNumberOf(settings: unknown, name: string): number | null | undefined {
   if (!edgeNumberSettings.includes(name)) return undefined;
@@ -26,14 +26,13 @@ export function isValidEdgeSetting(name: string, value: number): boolean {
   return v.safeParse(edgeSettingsSchema, { [name]: value }).success;
 }
 
-/** Widens a range to include a value. */
 function widenToInclude(value: number, [low, high]: SettingRange): SettingRange {
   return [Math.min(low, value), Math.max(high, value)];
 }
 
 /**
- * Updates ranges after their settings change. Widens each range to include the new value, and drops it if the value is
- * missing or a bound is invalid.
+ * Updates uncertainty ranges after their settings change. Widens each range to include the new value, and drops it if
+ * the value is missing or a bound is invalid.
  */
 function adjustRanges(
   ranges: Ranges,
@@ -78,8 +77,8 @@ export function adjustJourneyRanges(journey: Journey): Journey {
 }
 
 /**
- * Validates a range bound as a value of the setting. Ignores errors in other settings, because sampling adjusts those
- * too.
+ * Checks that a bound of an uncertainty range is a valid value for its setting. Ignores errors in other settings,
+ * because sampling adjusts those too.
  */
 export function checkRangeBound(
   { kind, settings }: { readonly kind: string; readonly settings?: unknown },

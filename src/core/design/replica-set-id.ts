@@ -1,6 +1,6 @@
 /**
- * Results report the replicas from `replicasPerShard` as a separate node with one replication edge. Design IDs can't
- * contain a slash, so these derived IDs never collide with them.
+ * Returns the ID under which results list a database's `replicasPerShard` replicas, as a separate node. IDs in a design
+ * can't contain a slash, so they never collide with this one.
  */
 export const replicaSetId = (databaseId: string): string => `${databaseId}/replicas`;
 export const replicationEdgeId = (databaseId: string): string => `${databaseId}/replication`;

@@ -7,7 +7,7 @@ export interface SettingField {
   readonly help: string;
   readonly unit: Unit;
   readonly input: "number" | "integer" | "choice" | "switch" | "text";
-  /** The default is null if the setting is empty unless set. */
+  /** Null if the setting has no default. */
   readonly defaultValue: unknown;
   readonly optional: boolean;
   readonly minimum?: number;
@@ -152,7 +152,6 @@ export function nullableDerivedQuantity(description: QuantityDescription & { rea
   );
 }
 
-/** Defines an enum setting. */
 export function choice<const Value extends string>(
   description: Description & {
     readonly choices: readonly { readonly value: Value; readonly title: string }[];
@@ -166,7 +165,6 @@ export function choice<const Value extends string>(
   );
 }
 
-/** Defines a Boolean setting. */
 export function toggle(description: Description & { readonly default: boolean }) {
   const { default: defaultValue } = description;
   return v.pipe(

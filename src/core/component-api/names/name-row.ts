@@ -1,25 +1,26 @@
 /**
- * Determines how a name combines with the rest of a component's name.
+ * How a known name affects the component type that is inferred from a label.
  * - `noun`: decides the type. An adjacent product adds only a preset ("Redis lock").
- * - `generic`: yields to a related product ("Cassandra DB", "Kafka topic").
- * - `unit`: one piece of the preceding name ("cache node", "Redis primary").
+ * - `generic`: a related product decides the type instead ("Cassandra DB", "Kafka topic").
+ * - `unit`: refers to one piece of the preceding name ("cache node", "Redis primary").
  * - `product`: decides the type and applies its preset.
  */
 export type NameClass = "noun" | "generic" | "unit" | "product";
 
 /**
- * Names of one type that share a class and a preset. Write nouns in the singular, and separate names with commas.
- * - `PostgreSQL|postgres|pg`: the spelling, then aliases that expand to it.
+ * Names of one component type that share a `NameClass` and a preset. Write nouns in the singular, and separate names
+ * with commas.
+ * - `PostgreSQL|postgres|pg`: the canonical spelling, then its aliases.
  * - `(Amazon) SQS`: also matches without the vendor.
- * - `!Square`: an everyday word too, so it counts only as the whole name.
- * - `~NGINX`: belongs to another type, and gives its preset if the component has this one.
+ * - `!Square`: also an everyday word, so it must match the whole label.
+ * - `~NGINX`: implies another type, but selects this preset if the component already has this type.
  */
 export interface NameRow {
   readonly nameClass: NameClass;
   readonly names: string;
   /** The title of one of the type's presets. */
   readonly preset: string | null;
-  /** Whether the preset also serves names such as "managed Kafka" and "Azure queue". */
+  /** Whether this preset is the default for generic names such as "managed Kafka" and "Azure queue". */
   readonly isManagedDefault: boolean;
 }
 

@@ -16,7 +16,7 @@ export interface NameEntry {
   readonly forms: readonly string[];
   readonly nameClass: NameClass;
   readonly preset: string | null;
-  /** The position in which the name decides the type: as the last word, only as the whole name, or never. */
+  /** Where in a label this name must appear to decide the component type. A `preset-only` name never decides it. */
   readonly scope: "last-word" | "whole-name" | "preset-only";
   readonly isTranslation: boolean;
 }
@@ -57,9 +57,12 @@ const vendorAliases: ReadonlyMap<string, string> = new Map([
 const camelCaseBoundary = /(?<=\p{Ll}{2})(?=\p{Lu})|(?<=\p{Lu}{2})(?=\p{Lu}\p{Ll}{2})/gu;
 const unspacedChar = /[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Hangul}ー]/gu;
 
-/** Lowercase words. Each Chinese, Japanese, or Korean character is a word, because those names have no spaces to split at. */
+/**
+ * Splits text into lowercase words. Each Chinese, Japanese, or Korean character counts as a word, because those names
+ * have no spaces.
+ */
 export function splitWords(text: string): string[] {
-  // Building the index splits every name, and most need no Unicode handling.
+  // Skip Unicode handling for ASCII text, because building the index splits every name.
   const plain = /^[ -~]*$/.test(text)
     ? text.replace(camelCaseBoundary, " ").toLowerCase()
     : normalizeForSearch(text.replace(camelCaseBoundary, " ")).normalize("NFC").replace(unspacedChar, " $& ");

@@ -42,7 +42,7 @@ test("validation rejects a price whose confidence doesn't match its source or va
 
 test("the neutral list uses the median of the three providers", () => {
   const dollarsOf = (resource: (typeof pricedResources)[number]) => priceLists.neutral.prices[resource].value;
-  // The providers charge $0.09, $0.12, and $0.087; $0.0855, $0.0693, and $0.0975; and $0.02, $0.01, and $0.
+  // The three providers' prices, in assertion order: $0.09, $0.12, $0.087; $0.0855, $0.0693, $0.0975; $0.02, $0.01, $0.
   expect(dollarsOf("internet-traffic")).toBe(0.09);
   expect(dollarsOf("database-cpu")).toBe(0.0855);
   expect(dollarsOf("zone-traffic")).toBe(0.01);

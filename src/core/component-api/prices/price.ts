@@ -1,6 +1,5 @@
 import type { PricedResource, PriceListName } from "#src/core/design/prices.ts";
 
-/** A unit price with its source. */
 export interface Price {
   /** US dollars per unit, or null if unknown. */
   readonly value: number | null;
@@ -58,7 +57,6 @@ export function priceSources(defaultRegion: string) {
   };
 }
 
-/** Adds volume tiers to a price. */
 export function tiered(first: Price, tiers: NonNullable<Price["tiers"]>): Price {
   return { ...first, tiers };
 }
@@ -73,7 +71,7 @@ export function meanPrice({ value, tiers = [] }: Price, quantity: number): numbe
   );
 }
 
-/** Price lists can't include third-party service prices. */
+/** Placeholder for third-party services, which the cloud price lists don't cover. */
 export const thirdPartyCallPrice: Price = {
   value: null,
   region: "any",

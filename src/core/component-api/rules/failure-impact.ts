@@ -10,7 +10,7 @@ export interface FailureImpact {
   /** Fraction of affected requests that are slow or stale. */
   readonly degraded?: number;
   readonly minutesPerYear: number;
-  /** Monthly overspend as a fraction of the cost budget. It's weighted like the same fraction of an error budget. */
+  /** Monthly overspend as a fraction of the cost budget. It's as severe as using that fraction of an error budget. */
   readonly overspent?: number;
 }
 
@@ -23,7 +23,9 @@ const degradedWeight = 0.25;
 /** The availability SLO to assume if neither the journey nor the design sets one. */
 export const defaultAvailabilityTarget = 0.999;
 
-/** Conventional minimum fraction of the error budget for each severity. Anything less is low. */
+/**
+ * Minimum fraction of the error budget that a risk must consume for each severity, by convention. Anything less is low.
+ */
 export const severityLimits = { critical: 1, high: 0.2, medium: 0.02 } as const;
 
 /**
@@ -54,16 +56,17 @@ export function failureMinutesPerYear(mtbfHours: number, minutes: number): numbe
 }
 
 /**
- * Returns the mean hours between total outages. With redundancy, that's 10× the unit MTBF, because 10% of failures have
- * a common cause (beta factor, Fleming 1975; 0.1 is the upper end of the IEC 61508-6 estimates).
+ * Returns the mean hours between outages of the whole component. With redundancy, that's 10 times the value for one
+ * instance, because 10% of failures have a common cause (beta factor, Fleming 1975; 0.1 is the upper end of the IEC
+ * 61508-6 estimates).
  */
 export function hoursBetweenOutages(mtbfHours: number, units: number): number {
   return units > 1 ? mtbfHours * 10 : mtbfHours;
 }
 
 /**
- * Estimates actual downtime as a fraction of modeled downtime. Providers pay for SLA breaches, so they usually stay
- * well within the SLA.
+ * Estimates actual downtime as a fraction of the modeled downtime. It's below 1 for an SLA, because providers pay for
+ * breaches and usually stay well within it.
  */
 export function actualDowntimeFactor({ availabilityFrom }: Pick<NodeReport, "availabilityFrom">): number {
   return availabilityFrom === "service-level" ? 0.1 : 1;

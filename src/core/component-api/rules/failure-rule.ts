@@ -6,13 +6,13 @@ import type { ChangedDesign, DesignFacts, NodeFacts } from "./rule-facts.ts";
 
 /** Detects one failure mode of a component type in a design. */
 export interface FailureRule<KindSettings> {
-  /** Family and failure mode, such as `cache.down`. Types in the same family share it. */
+  /** The component family and failure mode, such as `cache.down`. Types in the same family share the ID. */
   readonly id: string;
   /** A generic name for the failure mode: "Cache outage". */
   readonly title: string;
   /**
-   * False if a metric proves the risk at the current load, such as an overload, a missed SLO, or a single point of
-   * failure. Proven risks are marked on the canvas. The rest appear only in the risk list.
+   * True if the risk appears only in the risk list. False if it's also marked on the canvas, because a metric proves it
+   * at the current load (such as an overload, a missed SLO, or a single point of failure).
    */
   readonly waitsForReview: boolean;
   /** One sentence that describes the trigger condition. */
@@ -22,8 +22,8 @@ export interface FailureRule<KindSettings> {
   /** IDs of less specific rules. If this rule fires, their findings for the same node or edge are dropped. */
   readonly supersedes?: readonly string[];
   /**
-   * Checks one node that receives traffic. A rule that needs a what-if result is a generator that calls `yield*
-   * solveWhatIf(…)`, but only after a cheap bound shows that the rule can fire.
+   * Checks one node that receives traffic. To analyze a modified design, write a generator that calls `yield*
+   * solveWhatIf(…)`. That's expensive, so first rule out the risk with a cheap check.
    */
   readonly check: (context: RuleContext<KindSettings>) => RuleResult | RuleGenerator;
 }
@@ -61,11 +61,11 @@ export interface Finding {
   /** Other affected nodes. The checked node is always listed first. */
   readonly nodes?: readonly string[];
   readonly edges?: readonly string[];
-  /** IDs that distinguish this finding from the rule's others if `nodes` and `edges` don't, such as a journey ID. */
+  /** Extra IDs, such as a journey ID, that distinguish findings with the same rule, nodes, and edges. */
   readonly at?: readonly string[];
   /** Settings whose default values this finding depends on. */
   readonly assumes?: readonly string[];
-  /** Marks an unproven finding of a rule whose other findings are proven by metrics. */
+  /** Shows this finding only in the risk list, even if the rule's other findings are marked on the canvas. */
   readonly waitsForReview?: true;
   readonly fix?: Fix;
 }

@@ -3,7 +3,7 @@ import { formatCount, formatDurationMs } from "#src/core/util/format.ts";
 import type { Finding } from "./failure-rule.ts";
 import type { CallFacts, NodeFacts } from "./rule-facts.ts";
 
-/** Spread this into a finding. It's empty if no single change applies. */
+/** An object to spread into a finding. It's empty if no single change fixes the risk. */
 type OptionalFix = Pick<Finding, "fix">;
 
 const noFix: OptionalFix = {};
@@ -39,7 +39,7 @@ export function setInstancesFix({ id, name, isScalable }: NodeFacts, instances: 
 export function redundancyFix(node: NodeFacts): OptionalFix {
   const { id, name, settings, metrics } = node;
   if (metrics.units > 1 || metrics.availabilityFrom !== "failures-and-repairs") return noFix;
-  // Without replication, another instance would be another partition instead of a spare.
+  // Also replicate the cache, or the new instances would take over some of the keys instead of acting as spares.
   if (node.role === "cache" && settings["copies"] === 1 && settings["strategy"] === "cache-aside") {
     const replicated = { instances: 2 * (metrics.instances ?? 1), copies: 2 };
     return { fix: { title: `Replicate ${name}`, edit: { nodeSettings: { [id]: replicated } } } };
@@ -59,8 +59,8 @@ export function circuitBreakerFix({ name, callers }: NodeFacts): OptionalFix {
 }
 
 /**
- * Returns a timeout that aborts only hung calls: twice the slow-response latency, including downstream calls. Infinite
- * if that latency is unbounded.
+ * Returns a timeout that aborts only hung calls: twice the sum of the network latency and `slowResponseMs`. Returns
+ * Infinity if that latency is unbounded.
  */
 export function suggestedTimeoutMs(call: CallFacts): number {
   return roundUpToNice(2 * (call.networkMs + slowResponseMs(call.to)));
@@ -95,7 +95,7 @@ function slowResponseMs(start: NodeFacts): number {
     if (!isExpanded && slowResponseCache.has(node)) continue;
     const calls = node.callees.filter(({ mode, callsPerSecond }) => mode === "synchronous" && callsPerSecond > 0);
     if (!isExpanded) {
-      // A callee that reads this placeholder is part of a cycle, so its latency is unbounded.
+      // Store Infinity until the callees are done. Only a call cycle reads this value, and its latency is unbounded.
       slowResponseCache.set(node, Number.POSITIVE_INFINITY);
       stack.push({ part: node, isExpanded: true });
       for (const { to, timeoutMs } of calls) if (timeoutMs === null) stack.push({ part: to, isExpanded: false });

@@ -16,8 +16,9 @@ export function upstreamNodes(node: NodeFacts): ReadonlySet<NodeFacts> {
 }
 
 /**
- * Checks without solving whether anything could saturate if a node forwarded `factor` times its traffic. Downstream
- * load grows by at most `factor`. Upstream nodes are affected only if they use blocking I/O or connection pools.
+ * Returns true if any node might saturate when this node forwards `factor` times its traffic. This cheap check doesn't
+ * solve the model: downstream load grows by at most `factor`, and upstream nodes are affected only if they use blocking
+ * I/O or connection pools.
  */
 export function mayOverload(node: NodeFacts, factor: number): boolean {
   for (const { from } of node.callers) {
@@ -75,7 +76,7 @@ export function isJustBelowCapacity(node: {
   return utilization > nearSaturation && utilization <= 1;
 }
 
-/** Returns true if the node has a steady state only because callers time out and skip their remaining calls. */
+/** Returns true if the node avoids overload only because callers time out and skip their remaining calls. */
 export function isCappedByTimeouts(metrics: NodeFacts["metrics"]): boolean {
   return !metrics.saturated && isJustBelowCapacity(metrics) && metrics.unclippedUtilization > 1 / nearSaturation;
 }

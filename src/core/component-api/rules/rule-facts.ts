@@ -5,13 +5,13 @@ import type { Consistency, ReadReport, ReplicaReport } from "#src/core/results/d
 import type { GrowthLimitReport, StoreGrowthReport, StoreReport } from "#src/core/results/data-store-report.ts";
 import type { Role } from "../visit-context.ts";
 
-/** The view of a design that rules read, at the current load. Values match the analysis report. */
+/** The design and its metrics at the current load, as input to risk rules. Values match the analysis report. */
 export interface DesignFacts {
   /** Multiple of the peak load. */
   readonly load: number;
   readonly requirements: Requirements;
   readonly journeys: readonly JourneyFacts[];
-  /** Excludes groups. */
+  /** All nodes except groups. */
   readonly nodes: readonly NodeFacts[];
   /** Total monthly cost in US dollars, or null if nothing has a price. */
   readonly monthlyCost: number | null;
@@ -25,7 +25,7 @@ export interface JourneyFacts extends Omit<JourneyReport, "completedPerSecond" |
   readonly definition: Journey;
   readonly operation: "read" | "write";
   readonly consistency: Consistency;
-  /** 0 if the flow equations have no solution. */
+  /** Throughput, or 0 if the analysis can't solve for the request rates. */
   readonly completedPerSecond: number;
   readonly errorRate: number;
   /** Possible sources of stale data. Empty for write-only journeys. */
@@ -34,7 +34,7 @@ export interface JourneyFacts extends Omit<JourneyReport, "completedPerSecond" |
   readonly keepsConsistency: boolean;
 }
 
-/** The view of one node that rules read. Expensive fields are computed lazily. */
+/** One node and its metrics, as input to risk rules. Expensive fields are computed lazily. */
 export interface NodeFacts {
   readonly id: string;
   readonly name: string;
@@ -56,7 +56,7 @@ export interface NodeFacts {
   /** For types that can't scale out, advice on how else to add capacity. */
   readonly fixedInstances: string | undefined;
   readonly metrics: NodeReport;
-  /** Multiple of the peak load at which it saturates if nothing upstream throttles it. Infinite if it never does. */
+  /** Multiple of peak load at which the node saturates if nothing upstream throttles it. Infinity if it never does. */
   readonly saturationLoad: number;
   /** Failure behavior of a data store. Null for other nodes. */
   readonly store: StoreReport | null;
@@ -137,8 +137,8 @@ export interface ChangedDesign {
   node(id: string): ChangedNode | null;
   journey(id: string): ChangedJourney | null;
   /**
-   * Returns true if the change violates no limit that the current design meets. Advice to remove or shrink something
-   * requires this.
+   * Returns true if the modified design meets every limit that the current one meets. Check this before advising to
+   * remove or shrink something.
    */
   meetsLimits(): boolean;
 }

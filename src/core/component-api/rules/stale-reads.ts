@@ -6,10 +6,10 @@ interface StaleReads {
   readonly names: readonly string[];
   /** Fraction of stale reads by journey ID, if computed. */
   readonly journeys: ReadonlyMap<string, number>;
-  /** Null if it isn't computed for any source. */
+  /** Null if the rate isn't computed for any of the nodes that cause stale reads. */
   readonly staleReadsPerSecond: number | null;
   readonly staleAfterTenMs: number | null;
-  /** Null if staleness is unbounded. */
+  /** Maximum age of the stale data, or null if it's unbounded. */
   readonly oldestMs: number | null;
 }
 

@@ -3,8 +3,8 @@ import type { KindDirectory } from "../kind-directory.ts";
 import { omit, without } from "./command-result.ts";
 
 /**
- * Returns the reason that an edge can't be a call, or null if it can. Cycles are allowed if the edge has `guessed`,
- * because inference breaks them.
+ * Returns the reason that an edge can't be a call, or null if it can. If inference is enabled for the edge, it may form
+ * a cycle, because inference breaks cycles.
  */
 export function invalidCallReason(
   design: Design,
@@ -22,7 +22,8 @@ export function invalidCallReason(
 }
 
 /**
- * Marks a reconnected edge as `drawnOnly` if it can't be a call. If the edge has `guessed`, inference decides instead.
+ * Marks a reconnected edge as display-only if it can't be a call. If inference is enabled for the edge, inference
+ * decides instead.
  */
 export function markDrawnOnlyIfInvalid(design: Design, edge: DesignEdge, kinds: KindDirectory): DesignEdge {
   if (edge.guessed !== undefined) return edge.drawnOnly === false ? omit(edge, "drawnOnly") : edge;

@@ -17,8 +17,8 @@ export const connectNodes: Command<{ readonly edge: DesignEdge; readonly kinds: 
 const standbyName = /\b(?:stand[- ]?bys?|fail[- ]?over|passive)\b/i;
 
 /**
- * Returns the node as updated by a new edge to a replica, or null if nothing changes. Leaves a node that has `guessed`
- * to inference.
+ * Returns the primary or replica with the setting that a new replication edge implies. Returns null if nothing changes
+ * or inference manages that node.
  */
 export function configureReplica(nodes: Table<DesignNode>, edge: DesignEdge, kinds: KindDirectory): DesignNode | null {
   const [primary, replica] = [nodes.get(edge.source), nodes.get(edge.target)];

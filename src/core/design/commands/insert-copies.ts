@@ -14,10 +14,11 @@ import { withJourneySettings, withScenarios } from "./insert-dependents.ts";
 export type IdGenerator = (prefix: string, reserved: ReadonlySet<string>) => string;
 
 /**
- * Appends duplicates of a fragment's records with new IDs. An item whose container is also duplicated stays inside the
+ * Appends duplicates of the copied records, with new IDs. An item whose container is also duplicated stays inside the
  * duplicate. Other items shift by `offset` and move into `parent`, or keep their container if `parent` is undefined.
- * Per-journey settings are preserved only for journeys in the fragment or the design. The `of` setting is preserved
- * only if its cache is also duplicated.
+ *
+ * An edge keeps a per-journey setting only if that journey is copied or in the design. It keeps its cache reference
+ * (`of`) only if that cache is also duplicated.
  */
 export function insertCopies(
   design: Design,

@@ -29,8 +29,8 @@ export function withJourneySettings(
 }
 
 /**
- * Adds pasted scenario effects. After a cut, they return to their scenario. Otherwise they form a new scenario, because
- * "the database fails" must not start to fail the database's duplicate too.
+ * Adds pasted scenario effects. After a cut, they return to their original scenario. After a copy, they form a new one,
+ * so that a scenario such as "the database fails" doesn't also fail the duplicate.
  */
 export function withScenarios(
   scenarios: Table<Scenario>,

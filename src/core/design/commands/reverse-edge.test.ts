@@ -31,7 +31,7 @@ test("drops and reports settings that refer to the old source's other calls", ()
   const result = buildReversedEdge(start, start.edges.get("e2") as DesignEdge, kinds);
   expect(result.edge.settings).toEqual({ timeoutMs: 200 });
   expect(result.droppedSettings).toEqual(["Condition", "Cache ID", "Order"]);
-  // The new source also calls the cache, so the condition is still valid.
+  // The new source (db) also calls the cache, so the reversed edge keeps its cache-miss condition.
   const withSharedCache = withEdge(design("api -> cache", "api -> db", "db -> cache"), "e2", { settings });
   expect(reversedEdge(withSharedCache, "e2")?.settings).toEqual({ condition: "miss", of: "cache", timeoutMs: 200 });
 });

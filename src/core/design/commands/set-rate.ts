@@ -13,7 +13,7 @@ interface Rate {
   readonly operation?: NonNullable<Journey["operation"]>;
 }
 
-/** Sets the rate of the source's journey for an operation. Adds the journey if it doesn't exist. */
+/** Sets the rate of a client's read or write journey. Adds the journey if it doesn't exist. */
 export const setRate: Command<Rate> = (design, { source, ratePerSecond, operation }) => {
   const sourceJourneys = [...design.journeys.values()].filter((journey) => journey.source === source);
   const total = operation === undefined ? withTotalRate(sourceJourneys, ratePerSecond) : null;
@@ -32,8 +32,8 @@ export const setRate: Command<Rate> = (design, { source, ratePerSecond, operatio
 };
 
 /**
- * Updates a total rate so that inference splits it into reads and writes again. Returns null if the source has no total
- * rate.
+ * Sets a client's combined read and write rate, for inference to split again. Returns null if the client's rate wasn't
+ * entered as a total.
  */
 export function withTotalRate(journeys: readonly Journey[], total: number): readonly [Journey, ...Journey[]] | null {
   const main = journeys.find(({ guessed }) => guessed?.["operation"] === singleRateRule);

@@ -11,7 +11,9 @@ import { reparentItem } from "./reparent-item.ts";
 import { resizeContainer } from "./resize-container.ts";
 
 export interface UpdateContainmentArgs {
-  /** IDs of the nodes and annotations that were added, moved, or resized. A pinned note is unpinned. */
+  /**
+   * IDs of the nodes and annotations that were added, moved, or resized. Any pinned note in this list gets unpinned.
+   */
   readonly ids: readonly string[];
   readonly kinds: KindDirectory;
 }

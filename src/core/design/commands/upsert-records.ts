@@ -10,7 +10,7 @@ import { limits } from "../limits.ts";
 import { checkContainer } from "./check-container.ts";
 import { applyIfValid, checkRecord } from "./command-result.ts";
 
-/** Complete records to upsert. A record replaces the existing record with the same ID or is added as new. */
+/** Complete records. Each is added, or replaces the existing record with the same ID. */
 export interface RecordBatch {
   readonly nodes: readonly DesignNode[];
   readonly edges: readonly DesignEdge[];

@@ -14,8 +14,8 @@ import {
 } from "./validation-error.ts";
 
 /**
- * Runs the checks that span several values: unique IDs, references, containment, and kind settings. In a fragment, edge
- * settings may reference journeys and caches outside the fragment.
+ * Runs the checks that span several values: unique IDs, references, containment, and each node's settings. In clipboard
+ * content, edge settings may reference journeys and caches that weren't copied.
  */
 export function checkReferences(
   file: Readonly<Record<string, unknown>>,
@@ -111,8 +111,8 @@ function checkReference(
 }
 
 /**
- * Checks that a journey doesn't have both a rate and users. Think time requires users, and an arrival pattern excludes
- * them.
+ * Checks that a journey doesn't have both a rate and a user count. A think time requires a user count, and an arrival
+ * pattern can't have one.
  */
 export function checkArrivals(journey: RawRecord, errors: ValidationErrorList): void {
   const has = (key: string): boolean => Object.hasOwn(journey.fields, key);

@@ -14,10 +14,12 @@ export interface ParsedJson {
   locate(validationError: Pick<ValidationError, "path" | "atKey">): TextPosition;
 }
 
-/** Maximum length for lenient parsing. Longer input is machine-generated, so it's either valid JSON or corrupt. */
+/**
+ * Maximum input length for repairing nonstandard JSON. Longer input is machine-generated, so it's either valid or
+ * corrupt.
+ */
 const maxLenientLength = 5_000_000;
 
-/** Size limits for the input. */
 export type TextLimits = Readonly<Record<"textLength" | "values", number>>;
 
 interface TextPosition {

@@ -32,8 +32,8 @@ export interface SideQuery {
 }
 
 /**
- * Boxes that share the same interval on the axis, such as a column. `lows` and `highs` are their sorted bounds on the
- * other axis.
+ * Boxes that cover the same interval on the axis, such as a column of nodes. `lows` and `highs` are their sorted bounds
+ * on the other axis.
  */
 interface Band extends Span {
   readonly lows: Float64Array;

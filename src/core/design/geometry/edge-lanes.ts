@@ -7,7 +7,7 @@ import { separateTurns } from "./separate-turns.ts";
 
 /** Maximum distance that a segment can shift to get a separate lane, or to move past another edge's turn. */
 const maxShift = { beside: 48, past: 160 } as const;
-/** Spreading one bundle can push it onto another, so lane assignment runs this many times. */
+/** Number of passes. Spreading out one bundle of overlapping segments can push them onto another bundle. */
 const passes = 3;
 /** A bundle with more segments than this is sorted by position only, without minimizing crossings. */
 const maxOptimizedBundleSize = 120;
@@ -58,7 +58,7 @@ function bundlesOf(segments: readonly MovableSegment[]): readonly (readonly Mova
     const nearby = [...(strips.get(strip) ?? []), ...(strips.get(strip + 1) ?? [])].sort(
       (first, second) => (segments[first]?.low ?? 0) - (segments[second]?.low ?? 0) || first - second,
     );
-    // Sweep along the strip. A segment joins the bundle if it starts before the farthest end so far.
+    // Scan the nearby segments in order. A segment joins the current bundle if it starts before that bundle ends.
     let furthest: number | null = null;
     for (const index of nearby) {
       const segment = segments[index];

@@ -26,7 +26,7 @@ export interface EdgePorts {
 
 interface Port {
   readonly position: Position;
-  /** True if this is the only port on its side of the box. */
+  /** True if no other edge attaches to this side of the box. */
   readonly isOnlyPort: boolean;
 }
 
@@ -41,11 +41,12 @@ interface PortRequest {
 const gapForFacingSides = 28;
 const maxPortSpacing = 18;
 /**
- * Spacing for left and top ports. It's one lane wider than on the facing side, so edges that swap rows don't overlap.
+ * Spacing of ports (edge attachment points) on the left and top sides. It's wider than on the facing sides by the gap
+ * between parallel edges, so edges that swap rows don't overlap.
  */
 const staggeredSpacing = 26;
 const minPortSpacing = 10;
-/** Minimum distance between a port and a corner of its box. */
+/** Minimum distance between an edge's attachment point and a corner of the box. */
 const cornerMargin = 8;
 const maxJogToStraighten = 26;
 
@@ -60,8 +61,8 @@ export function assignSides(boxes: ReadonlyMap<string, Box>, edges: readonly Edg
 }
 
 /**
- * Computes ports by edge ID. Ports on a side are sorted by the position of the other end, so adjacent edges don't
- * cross.
+ * Computes where each edge attaches to its boxes (its ports). Ports on a side are sorted by the position of the edge's
+ * other end, so adjacent edges don't cross.
  */
 export function edgePorts(edges: readonly SidedEdge[]): ReadonlyMap<string, EdgePorts> {
   const ports = portsOf(edges);

@@ -16,9 +16,9 @@ export interface EdgeRoute {
 }
 
 /**
- * Routes each edge between the facing sides of its boxes. Sorts ports by destination, picks the turn that crosses the
- * fewest boxes, and spreads overlapping segments into lanes. Pinned segments don't move. The result is deterministic
- * and takes O(n log n) time in boxes and edges.
+ * Routes each edge between the facing sides of its boxes. Sorts attachment points by destination, picks the turn that
+ * crosses the fewest boxes, and spreads overlapping segments apart. Segments that the user pinned don't move. The
+ * result is deterministic and takes O(n log n) time in boxes and edges.
  * @param obstacleBoxes The boxes to route around: either all or none.
  */
 export function routeEdges(
@@ -56,7 +56,8 @@ function loopAround(box: Box, start: Position, end: Position): readonly Position
 }
 
 /**
- * Removes collinear points. Each point is compared with the last retained one, so a duplicated corner is retained once.
+ * Removes collinear points. Each point is compared with the last one kept, so a corner that is listed twice is still
+ * kept once.
  */
 function removeCollinearPoints(points: readonly Position[]): readonly Position[] {
   const result: Position[] = [];

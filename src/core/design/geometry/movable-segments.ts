@@ -22,7 +22,7 @@ export interface MovableSegment {
   readonly high: number;
   readonly min: number;
   readonly max: number;
-  /** A pinned segment doesn't move. The rest of its bundle is arranged around it. */
+  /** True if the user fixed the segment in place. Overlapping segments move around it. */
   readonly isPinned: boolean;
   /**
    * The adjacent segment at each end: its position along this segment, its direction (−1 toward smaller coordinates),

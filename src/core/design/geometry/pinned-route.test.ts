@@ -33,7 +33,7 @@ describe("pinned segments", () => {
   test("are ignored while they cross a component", () => {
     const blocked = boxes([0, 0], [600, 300], [380, 130]);
     expect(route(blocked, [{ x: 350 }])).toEqual(route(blocked, []));
-    // Only the last segment is blocked, so the others still apply.
+    // Only the last pinned segment crosses a node, so the route still follows the other two.
     const points = route(blocked, [{ x: 130 }, { y: 60 }, { x: 450 }]);
     expect(points?.slice(0, 3)).toEqual([
       { x: 200, y: 40 },

@@ -5,14 +5,14 @@ import type { Axis } from "./box-sides.ts";
 import type { Side } from "./edge-ports.ts";
 import type { Obstacles } from "./obstacles.ts";
 
-/** Distance between a box's side and an automatically chosen lane. */
+/** Distance between a box's side and an automatically placed segment. */
 const stub = 14;
 /** Minimum gap between an edge and the boxes that it passes. */
 const margin = 4;
 /** This penalty makes any detour cheaper than crossing a node. */
 const crossingPenalty = 1e6;
 
-/** The position of a segment: an x-coordinate if it's vertical, or a y-coordinate if it's horizontal. */
+/** The line that an edge segment lies on: an x-coordinate if it's vertical, or a y-coordinate if it's horizontal. */
 export interface Lane {
   readonly axis: Axis;
   readonly at: number;
@@ -26,15 +26,15 @@ interface PinnedEnds {
   readonly target: Box;
 }
 
-/** Converts pinned segments, which are relative to the source's center, to absolute lanes. */
+/** Converts pinned segments from offsets from the source's center to absolute coordinates. */
 export function lanesOf(pins: readonly PinnedSegment[], source: Box): readonly Lane[] {
   const center = { x: source.x + source.width / 2, y: source.y + source.height / 2 };
   return pins.map((pin) => ("x" in pin ? { axis: "x", at: center.x + pin.x } : { axis: "y", at: center.y + pin.y }));
 }
 
 /**
- * Routes an edge through its pinned lanes. Chooses the other lanes to minimize node crossings, then length. Drops any
- * pinned lane that crosses a node, and returns null if none remain.
+ * Routes an edge through the segments that the user pinned. Places the other segments to minimize node crossings, then
+ * length. Drops any pinned segment that crosses a node, and returns null if none remain.
  */
 export function routeThroughLanes(
   pinned: readonly Lane[],
@@ -55,7 +55,10 @@ export function routeThroughLanes(
   return clear.length < pinned.length ? routeThroughLanes(clear, ends, obstacles) : null;
 }
 
-/** Inserts null placeholders so that lanes alternate between axes and both start and end on the exit axis. */
+/**
+ * Inserts null for each segment to place automatically, so that the segments alternate between axes. The first and last
+ * use `exitAxis`.
+ */
 function withPlaceholders(pinned: readonly Lane[], exitAxis: Axis): readonly (Lane | null)[] {
   const lanes: (Lane | null)[] = [];
   for (const lane of pinned) {
@@ -113,7 +116,7 @@ function pointsOf(lanes: readonly number[], exitAxis: Axis, { start, end }: Pinn
     at = { ...at, [axisAt(index, exitAxis)]: lane };
     points.push(at);
   }
-  // The last lane is perpendicular to the entry direction, so one more turn reaches the endpoint.
+  // The last segment is perpendicular to the direction in which the edge enters its target, so add one more turn.
   points.push({ ...at, [otherAxis(exitAxis)]: end[otherAxis(exitAxis)] }, end);
   return points;
 }

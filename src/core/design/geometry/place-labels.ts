@@ -24,13 +24,13 @@ const bendMargin = 5;
 const headLength = 12;
 /** Candidate positions along a segment, from the center outward. */
 const fractions = [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8, 0.1, 0.9] as const;
-/** Penalty for each step down the list of shapes, because a label with fewer lines is easier to read. */
+/** Penalty for each narrower way to wrap the label, because fewer lines are easier to read. */
 const shapePenalty = 12;
 /** Penalty for covering another edge. It's high because the label would appear to belong to that edge. */
 const edgeOverlapPenalty = 200;
 /** Initial gap between an edge and a label placed next to it. */
 const sideGap = 4;
-/** Search levels for positions next to an edge. Wider searches run only if the closer positions are taken. */
+/** Step sizes for finding a position next to an edge. A wider search runs only if the closer positions are taken. */
 const search = {
   near: { along: 0.1, away: 0, steps: 1 },
   quick: { along: 0.2, away: 9, steps: 12 },
@@ -42,11 +42,11 @@ interface Candidate<Shape extends LabelSize> extends LabelPlacement<Shape> {
 }
 
 /**
- * Places edge labels greedily, in the order of `labels`. Each label lists its shapes, best first.
+ * Places edge labels greedily, in the order of `labels`. Each label lists its ways to wrap, best first.
+ *
  * Prefers the segment with the most space that avoids boxes, other labels, and other edges. Falls back to a position
  * next to the edge or over its arrowhead. If no position is free, `ifNoSpace` either picks the least overlap or omits
- * the label, for zoomed-out views.
- * Runs in O(labels × nearby items) time.
+ * the label, for zoomed-out views. Runs in O(labels × nearby items) time.
  */
 export function placeLabels<Shape extends LabelSize>(
   routes: ReadonlyMap<string, readonly Position[]>,
@@ -55,7 +55,7 @@ export function placeLabels<Shape extends LabelSize>(
   ifNoSpace: "cover" | "leave-out" = "cover",
 ): ReadonlyMap<string, LabelPlacement<Shape>> {
   const occupied = new BoxIndex(obstacles);
-  // Use a counting index, because thousands of edges can pass through one gap between nodes.
+  // Count overlapping edges without listing them, because thousands can pass through one gap between nodes.
   const segmentCounter = createBoxCounter([...routes.values()].flatMap(segmentBoxes));
   const placements = new Map<string, LabelPlacement<Shape>>();
   for (const [id, shapes] of labels) {
@@ -76,7 +76,7 @@ export function placeLabels<Shape extends LabelSize>(
       return best;
     };
     const bestOnEdge = findBestFree(candidatesOnEdge(points, shapes));
-    // In a dense bundle, a position next to the edge would cover just as many other edges.
+    // Also accept a position that covers many edges, because a position next to the edge would cover just as many.
     const isGoodEnough =
       bestOnEdge !== null && (bestOnEdge.cost < edgeOverlapPenalty || bestOnEdge.cost > 5 * edgeOverlapPenalty);
     const best =

@@ -18,7 +18,6 @@ export interface Scene {
   readonly containers: readonly { readonly id: string; readonly box: Box; readonly depth: number }[];
   /** All annotations that have a position. */
   readonly annotations: readonly SceneAnnotation[];
-  /** Bounding box of the whole diagram. */
   readonly bounds: Box;
 }
 

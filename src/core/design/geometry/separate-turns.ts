@@ -10,8 +10,8 @@ interface Arm {
 }
 
 /**
- * If one edge enters at the coordinate where another exits, they overlap between their turns and the diagram is
- * ambiguous. Returns new positions that move those turns past each other, if there is space.
+ * Two edges overlap between their turns if one enters along the line on which the other exits. Returns new positions
+ * that move those turns past each other, if there is space.
  */
 export function separateTurns(segments: readonly MovableSegment[]): ReadonlyMap<MovableSegment, number> {
   const strips = new Map<number, Arm[]>();
@@ -34,7 +34,7 @@ export function separateTurns(segments: readonly MovableSegment[]): ReadonlyMap<
       for (let next = index + 1; next < nearby.length; next++) {
         const other = nearby[next];
         if (other === undefined || other.low >= one.high) break;
-        // Arms that point in the same direction already have separate ports.
+        // Segments that point the same way already attach to the box at different points.
         if (one.direction === other.direction || Math.abs(one.position - other.position) >= overlapTolerance) continue;
         const [outgoing, incoming] = one.direction === 1 ? [one.segment, other.segment] : [other.segment, one.segment];
         if (outgoing.edge === incoming.edge || positions.has(outgoing) || positions.has(incoming)) continue;

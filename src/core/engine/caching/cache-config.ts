@@ -9,13 +9,13 @@ export interface CacheConfig {
   readonly capacityKeys: number;
   /** Number of distinct keys requested, or null if unknown. Required to compute the hit ratio. */
   readonly keys: number | null;
-  /** Zipf exponent. */
+  /** Zipf exponent of key popularity. */
   readonly skew: number;
   readonly eviction: Eviction;
   /** Null if entries never expire. */
   readonly ttlMs: number | null;
   readonly ttlRenewedByHits: boolean;
-  /** Final fraction of the TTL in which a hit triggers a refresh. 0 disables refresh-ahead. */
+  /** A hit within this final fraction of the TTL triggers a refresh. 0 disables refresh-ahead. */
   readonly refreshWindow: number;
   /** User-set total read rate, or null to derive it from the design. */
   readonly readsPerSecond: number | null;
@@ -31,10 +31,10 @@ export interface CacheConfig {
   readonly coalescesMisses?: boolean;
 }
 
-/** A cache with a computed hit ratio. One time unit is the mean interarrival time at the first cache in the chain. */
+/** A cache with a computed hit ratio. Times are in units of the mean time between requests at the outermost cache. */
 export interface ComputedCache {
   readonly content: CacheConfig;
-  /** Key popularity before any upstream cache, in the same classes as `demand`. */
+  /** Request rates before any upstream cache filters them, for the same groups of keys as `demand`. */
   readonly popularity: readonly DemandClass[];
   /** Requests that reach this cache: all requests, or the misses of upstream caches. */
   readonly demand: readonly DemandClass[];
@@ -76,7 +76,7 @@ export function computeCache(
   };
 }
 
-/** Converts one demand time unit to milliseconds at the given read rate. Returns Infinity if the rate is 0. */
+/** Returns the length in ms of the time unit that `demand` uses, at the given read rate. Infinity if the rate is 0. */
 export function demandTimeUnitMs(demand: readonly DemandClass[], readsPerSecond: number): number {
   let total = 0;
   for (const { keys, rate } of demand) total += keys * rate;

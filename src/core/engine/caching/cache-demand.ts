@@ -8,8 +8,8 @@ export interface DemandClass {
   readonly keys: number;
   readonly rate: number;
   /**
-   * Minimum time between two requests for one key: 0 for Poisson requests, and always below the mean interarrival time.
-   * An upstream cache can't miss on a key again until it has evicted that key.
+   * Minimum time between two requests for one key. It's 0 for Poisson requests, but positive behind another cache,
+   * which must evict a key before it can miss again. Always below the mean time between requests.
    */
   readonly minInterarrival: number;
 }
@@ -29,7 +29,6 @@ export function totalRate(demand: readonly DemandClass[]): number {
   return total;
 }
 
-/** Sums a per-key value over all keys. */
 export function sumOverKeys(demand: readonly DemandClass[], valuePerKey: (group: DemandClass) => number): number {
   let sum = 0;
   for (const group of demand) sum += group.keys * valuePerKey(group);

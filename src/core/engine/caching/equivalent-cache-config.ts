@@ -1,6 +1,6 @@
 import { type CacheConfig, computeCache } from "./cache-config.ts";
 
-/** Upper bound of the search, because the simulator uses 32-bit key IDs. */
+/** Largest key count to try, because the simulator uses 32-bit key IDs. */
 const maxKeys = 1e9;
 
 /**

@@ -1,18 +1,19 @@
 import { absentKey, fixedTtl, type KeyModel, poissonKeyState, slidingTtl, type TimeToLive } from "./key-state.ts";
 import { boundedResidence, hitRatioFromResidence, meanResidence, type Residence } from "./residence.ts";
 
-/** The renewal function is summed exactly up to this many requests. Larger counts use its asymptote. */
+/** Expected hits are summed exactly for up to this many requests. Larger counts use an asymptotic formula. */
 const maxExactRenewals = 8;
 
 /**
- * FIFO eviction. A key stays cached for the characteristic time T after insertion, so h = λT / (1 + λT).
+ * FIFO eviction. Every key stays cached for the same time T after insertion, so a key with request rate λ has the hit
+ * ratio λT / (1 + λT).
  *
  * Source: E. Gelenbe, "A unified approach to the evaluation of a class of replacement algorithms", IEEE Trans.
  * Computers 22 (1973). Using one T for all keys is exact for large caches (Fricker, Robert, and Roberts 2012). A fixed
  * TTL shortens T. A sliding TTL also evicts idle keys.
  *
- * If an upstream cache imposes a minimum interarrival time d, the mean hit count per residence is the renewal function
- * of d plus an exponential time, which is 0 for T ≤ d. With a sliding TTL, requests are treated as Poisson.
+ * Behind another cache, requests for a key are at least d apart. `renewalFunction` then gives the mean hits before
+ * eviction, which is 0 for T ≤ d. With a sliding TTL, requests are treated as Poisson.
  */
 export const fifo: KeyModel = {
   state: ({ rate, minInterarrival }, characteristicTime, expiry) => {
@@ -38,8 +39,9 @@ function residenceOf(rate: number, characteristicTime: number, expiry: TimeToLiv
 }
 
 /**
- * Renewal function for interarrival times of a constant d plus an exponential: Σ P(Erlang(k) ≤ time − k·d). Large
- * counts use time/E + (c² − 1)/2 (Cox, "Renewal Theory", 1962).
+ * Expected number of requests within `time` if the gap between them is a constant d plus an exponential: Σ P(Erlang(k)
+ * ≤ time − k·d). Large counts use time/E + (c² − 1)/2, where E and c are the gap's mean and coefficient of variation
+ * (Cox, "Renewal Theory", 1962).
  */
 function renewalFunction(time: number, minInterarrival: number, mean: number): number {
   if (time > maxExactRenewals * minInterarrival) {

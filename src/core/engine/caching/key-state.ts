@@ -3,7 +3,7 @@ import type { Residence } from "./residence.ts";
 
 export type Eviction = "lru" | "lfu" | "fifo" | "random";
 
-/** TTL of an entry, in demand time units. */
+/** TTL of an entry, in the same time unit as the request rates. */
 export interface TimeToLive {
   readonly time: number;
   /** True for a sliding TTL, which restarts on each hit. */
@@ -21,21 +21,20 @@ export interface KeyState {
   readonly refreshRatio: number;
 }
 
-/** Returns a key state whose hit ratio equals its occupancy, as it does for Poisson requests. */
+/** Returns the metrics of a key with Poisson requests, whose hit ratio equals the fraction of time that it's cached. */
 export function poissonKeyState(hitRatio: number, minInterarrival: number): KeyState {
   return { occupancy: hitRatio, hitRatio, minInterarrival, refreshRatio: 0 };
 }
 
 /**
- * An eviction policy under the characteristic-time approximation, in which all keys share one characteristic time.
- * Provides a key's steady state and its residence time after a miss.
+ * Models an eviction policy with one time to eviction for all keys (the characteristic time). Provides a key's
+ * steady-state metrics and how long it stays cached after a miss.
  */
 export interface KeyModel {
   state(group: DemandClass, characteristicTime: number, expiry: TimeToLive | null): KeyState;
   residence(rate: number, characteristicTime: number, expiry: TimeToLive | null): Residence;
 }
 
-/** State of a key that's never cached. */
 export const absentKey: KeyState = poissonKeyState(0, 0);
 
 /** Returns the TTL if it's fixed, or Infinity if it's sliding or absent. */

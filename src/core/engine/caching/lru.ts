@@ -3,16 +3,18 @@ import { boundedResidence, hitRatioFromResidence, meanResidence } from "./reside
 
 /**
  * LRU eviction, using Che's approximation. A key is evicted if it isn't requested within the characteristic time T, so
- * h = 1 − e^(−λT).
+ * a key with request rate λ has the hit ratio h = 1 − e^(−λT).
  *
  * Sources: H. Che, Y. Tung, and Z. Wang, "Hierarchical web caching systems", IEEE JSAC 2002; justified in C. Fricker,
  * P. Robert, and J. Roberts, ITC 24 (2012). Assumes independent requests and equal object sizes. Error against exact
  * values: −3% at a capacity of 2 keys, −1% at 5, and within 0.4% at 10 or more.
  *
- * A sliding TTL of D replaces T with min(T, D) and adds no error. A fixed TTL caps the residence time (see
- * `boundedResidence`). If an upstream cache imposes a minimum interarrival time d, interarrival times are d plus an
- * exponential with mean m. Then h = 1 − e^(−(T − d)/m) for T > d, and 0 otherwise (renewal requests as in V. Martina,
- * M. Garetto, and E. Leonardi, INFOCOM 2014). With a fixed TTL, such requests are treated as Poisson.
+ * A sliding TTL of D replaces T with min(T, D) and adds no error. A fixed TTL caps the time that a key stays cached
+ * (see `boundedResidence`).
+ *
+ * Behind another cache, the gap between requests is a constant d plus an exponential with mean m. Then h = 1 − e^(−(T −
+ * d)/m) for T > d, and 0 otherwise (V. Martina, M. Garetto, and E. Leonardi, INFOCOM 2014). With a fixed TTL, such
+ * requests are treated as Poisson.
  */
 export const lru: KeyModel = {
   state: (group, characteristicTime, expiry) => {

@@ -2,7 +2,7 @@
 export interface MissedKeyBucket {
   readonly max: number;
   readonly mean: number;
-  /** Conditional on at least one miss. */
+  /** Probability of this bucket, given that at least one key misses. */
   readonly probability: number;
 }
 

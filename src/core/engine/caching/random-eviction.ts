@@ -2,11 +2,12 @@ import { absentKey, fixedTtl, type KeyModel, poissonKeyState, slidingTtl, type T
 import { boundedResidence, exponentialResidence, hitRatioFromResidence, meanResidence } from "./residence.ts";
 
 /**
- * Random eviction. A key stays cached for an exponential time with mean T, regardless of requests.
+ * Random eviction. A key with request rate λ stays cached for an exponential time with mean T, regardless of requests.
  *
  * Without a TTL, the hit ratio equals FIFO's exactly: λT / (1 + λT) (E. Gelenbe, IEEE Trans. Computers 22, 1973). With
- * a fixed TTL of D, the mean residence time is T·(1 − e^(−D/T)). With a sliding TTL, h = λ / (λ + 1/T) · (1 − e^(−(λ +
- * 1/T)·D)). Neither adds error beyond that of T. With a TTL, requests are treated as Poisson even behind another cache.
+ * a fixed TTL of D, the mean time cached is T·(1 − e^(−D/T)). With a sliding TTL, the hit ratio is λ / (λ + 1/T) · (1 −
+ * e^(−(λ + 1/T)·D)). Both formulas are exact for a given T. With a TTL, requests are treated as Poisson even behind
+ * another cache.
  */
 export const random: KeyModel = {
   state: ({ rate, minInterarrival }, characteristicTime, expiry) => {

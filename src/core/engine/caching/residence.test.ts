@@ -8,7 +8,7 @@ import {
   staleHitFraction,
 } from "./residence.ts";
 
-/** Integration steps per gap. */
+/** Integration steps per `gap`, the idle time after which an entry is evicted. */
 const steps = 400;
 
 /**
@@ -26,7 +26,7 @@ function exactResidence(rate: number, gap: number, age: number, writeRate: numbe
   const count = Math.round(age / step);
   for (let k = 1; k <= count; k++) {
     const current = k <= steps ? 1 : 1 - missed * (1 + rate * (integrals[k - steps] ?? 0));
-    // The distribution jumps at t = gap, so the preceding panel ends at 1.
+    // The distribution jumps at t = gap, so the next trapezoid starts from the value after the jump.
     const left = k === steps + 1 ? 1 - missed : previous;
     const from = (k - 1) * step;
     integrals.push((integrals[k - 1] ?? 0) + (step * (left + current)) / 2);

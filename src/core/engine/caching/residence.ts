@@ -6,7 +6,7 @@ export interface Residence {
   readonly minimum: number;
   readonly probability: number;
   readonly mean: number;
-  /** At least `minimum`. Can be Infinity. */
+  /** Maximum time cached. At least `minimum`, and can be Infinity. */
   readonly limit: number;
 }
 
@@ -26,7 +26,7 @@ export function boundedResidence(rate: number, idleLimit: number, maxAge: number
     return { minimum: Math.min(maxAge, idleLimit), probability: 0, mean: 0, limit: maxAge };
   const x = rate * idleLimit;
   const probability = -Math.expm1(-x);
-  // The mean is (e^x − 1 − x) / λ / probability. The series avoids cancellation for small x.
+  // The exponential's mean is (e^x − 1 − x) / λ / probability. A Taylor series preserves precision for small x.
   const excess = x < 1e-3 ? (x * x) / 2 + (x * x * x) / 6 : Math.expm1(x) - x;
   return { minimum: idleLimit, probability, mean: probability === 0 ? 0 : excess / rate / probability, limit: maxAge };
 }
@@ -48,7 +48,7 @@ export function residenceSurvival({ minimum, probability, mean }: Residence, tim
   return mean === 0 ? 0 : probability * Math.exp(-(time - minimum) / mean);
 }
 
-/** Hit ratio of an entry with the given mean residence time under Poisson requests. */
+/** Hit ratio of a key with Poisson requests that stays cached for a mean time of `residence` after each miss. */
 export function hitRatioFromResidence(rate: number, residence: number): number {
   const requests = rate * residence;
   return requests === Number.POSITIVE_INFINITY ? 1 : requests / (1 + requests);

@@ -2,20 +2,21 @@ import { zipfPopularity } from "./zipf.ts";
 
 export interface HashedKeys {
   readonly keyCount: number;
-  /** Zipf exponent. */
+  /** Zipf exponent of key popularity. */
   readonly skew: number;
 }
 
 /**
- * Returns each hash shard's fraction of the requests. The fractions sum to 1, and the first is the largest.
+ * Returns each hash shard's fraction of the requests. The fractions sum to 1. The first shard is the busiest, and gets
+ * the larger of two estimates:
  *
- * The shard with the hottest key receives p₁ + (1 − p₁)·s on average, where s is its fraction of the keys, so adding
- * shards never brings it below p₁. Without a hot key, loads vary like balls in bins: each has variance Σ p²·(1 − 1/n)/n
- * over the other keys, and the maximum of n is √(2 ln n) standard deviations above the mean (M. Raab and A. Steger,
- * "Balls into bins", RANDOM 1998; for uniform keys, m/n + √(2·(m/n)·ln n)).
+ * - Hot key: if the hottest key gets a fraction p₁ of the requests, its shard gets p₁ + (1 − p₁)·s on average, where s
+ * is the shard's fraction of the keys. Adding shards never brings this below p₁.
+ * - Random imbalance: each of n shards has variance Σ p²·(1 − 1/n)/n over the other keys. The maximum is √(2 ln n)
+ * standard deviations above the mean (M. Raab and A. Steger, "Balls into bins", RANDOM 1998; for m uniform keys, m/n +
+ * √(2·(m/n)·ln n)).
  *
- * The first shard gets the larger of these two estimates. The error against random placement is within 3% on average,
- * and at most 7% with few keys per shard.
+ * The error against random placement is within 3% on average, and at most 7% with few keys per shard.
  * @param keyFractions each shard's fraction of the key space (for example, on a hash ring), or null for equal fractions
  */
 export function shardLoadFractions(

@@ -5,17 +5,18 @@ import type { SteadyCache } from "./steady-cache.ts";
 export interface Staleness {
   /** Fraction of all reads that return stale data. */
   readonly staleReadFraction: number;
-  /** Mean entry age at a hit, in demand time units. Infinity if some entries are never evicted. */
+  /** Mean entry age at a hit, in the time unit of the request rates. Infinity if some entries are never evicted. */
   readonly meanAge: number;
 }
 
 /**
- * Computes stale reads for a cache that writes bypass, so entries leave only through expiry or eviction.
+ * Computes stale reads if writes bypass the cache, so that entries leave only through expiry or eviction.
  *
- * Writes are Poisson and have the same key popularity as reads. An entry of age a is stale with probability 1 −
- * e^(−ωa). Its age at a hit follows the age distribution of a renewal process (D. R. Cox, "Renewal Theory", 1962).
- * @param popularity write popularity, in the same classes as `demand`, with rates that sum to 1
- * @param writeRate total writes per demand time unit
+ * Writes are Poisson and have the same key popularity as reads. If a key is written at rate ω, an entry of age a is
+ * stale with probability 1 − e^(−ωa). Its age at a hit follows the age distribution of a renewal process (D. R. Cox,
+ * "Renewal Theory", 1962).
+ * @param popularity write rates that sum to 1, for the same groups of keys as `demand`
+ * @param writeRate total writes per time unit of `demand`
  */
 export function stalenessOf(
   popularity: readonly DemandClass[],

@@ -12,30 +12,31 @@ export interface CacheRules {
   /** A non-negative integer. */
   readonly capacityKeys: number;
   readonly eviction: Eviction;
-  /** In demand time units. Null if entries never expire. */
+  /** The TTL, in the time unit of the request rates. Null if entries never expire. */
   readonly expiry: TimeToLive | null;
-  /** Final fraction of a fixed TTL in which a hit triggers a refresh. 0 disables refresh-ahead. */
+  /** A hit within this final fraction of a fixed TTL triggers a refresh. 0 disables refresh-ahead. */
   readonly refreshWindow: number;
 }
 
-/** Steady state of a warm cache. Times are in demand time units. */
+/** Steady state of a warm cache. Times use the same unit as the request rates. */
 export interface SteadyCache {
   readonly hitRatio: number;
   /** Time until a key is evicted. Infinity if the cache never reaches capacity, and for LFU. */
   readonly characteristicTime: number;
   /** Refreshes per hit. */
   readonly refreshRatio: number;
-  /** One state per demand class, in the same order. */
+  /** Metrics for each group of keys, in the order of `demand`. */
   readonly states: readonly KeyState[];
-  /** Returns the residence time after a miss for a key with this request rate. */
+  /** Returns how long a key with this request rate stays cached after a miss. */
   readonly residenceOf: (rate: number) => Residence;
 }
 
 const models: Readonly<Record<Exclude<Eviction, "lfu">, KeyModel>> = { lru, fifo, random };
 
 /**
- * Computes a cache's steady-state hit ratio, Σ λh / Σ λ. The characteristic time T solves Σ occupancy(T) = capacity.
- * Takes milliseconds: about 30 passes over at most a few thousand classes (see `zipfPopularity`).
+ * Computes a cache's steady-state hit ratio, the mean of the keys' hit ratios weighted by request rate. Solves for the
+ * time to eviction at which the expected number of cached keys equals the capacity. Takes milliseconds: about 30 passes
+ * over at most a few thousand groups of keys (see `zipfPopularity`).
  */
 export function solveSteadyCache(demand: readonly DemandClass[], rules: CacheRules): SteadyCache {
   const { capacityKeys, eviction, expiry } = rules;
@@ -90,7 +91,7 @@ function refreshWindowOf({ expiry, refreshWindow }: CacheRules): readonly [life:
   return [expiry.time, refreshWindow * expiry.time];
 }
 
-/** Combines the capacity limit and the refreshed TTL by taking the lower hit ratio. */
+/** Combines the effects of limited capacity and of a TTL with refresh-ahead by taking the lower hit ratio. */
 function combineLimits(byCapacity: KeyState, refreshed: KeyState): KeyState {
   const hitRatio = Math.min(byCapacity.hitRatio, refreshed.hitRatio);
   const scale = refreshed.hitRatio > 0 ? hitRatio / refreshed.hitRatio : 0;
@@ -119,8 +120,8 @@ function aggregateMetrics(
 }
 
 /**
- * Returns the demand that a cache's misses put on the next tier. Each key's miss rate is λ(1 − h) (Che, Tung, and Wang
- * 2002), and its misses are at least one eviction time apart.
+ * Returns the requests that a cache's misses send to the next tier. A key's miss rate is its request rate times its
+ * miss ratio (Che, Tung, and Wang 2002). Its misses are at least one eviction time apart.
  */
 export function missDemand(demand: readonly DemandClass[], { states }: SteadyCache): readonly DemandClass[] {
   return demand.map((group, index) => {

@@ -2,17 +2,17 @@ import { type DemandClass, sumOverKeys, totalRate } from "./cache-demand.ts";
 import { solveIncreasing } from "./solve-increasing.ts";
 
 /**
- * Hit ratio at `time` after a cold start, before the cache fills: Σ p·(1 − e^(−λt)). Exact for independent Poisson
- * requests.
+ * Hit ratio at time t after a cold start, before the cache fills: Σ p·(1 − e^(−λt)), where λ is a key's request rate
+ * and p is its fraction of all requests. Exact for independent Poisson requests.
  */
 function hitRatioWhileFilling(demand: readonly DemandClass[], time: number): number {
   return sumOverKeys(demand, ({ rate }) => rate * -Math.expm1(-rate * time)) / totalRate(demand);
 }
 
 /**
- * Time for a cold cache to reach the given fraction of its steady-state hit ratio. The result is capped at the fill
- * time, which solves Σ (1 − e^(−λt)) = capacity. LRU reaches steady state at that point. The same cap applies with a
- * TTL or a policy that's still converging.
+ * Time for a cold cache to reach the given fraction of its steady-state hit ratio. The result is capped at the time t
+ * that fills the cache, Σ (1 − e^(−λt)) = capacity, because LRU reaches steady state then. The same cap is used with a
+ * TTL and for policies that converge later.
  */
 export function warmUpTime(
   demand: readonly DemandClass[],

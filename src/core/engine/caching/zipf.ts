@@ -7,7 +7,7 @@ export interface PopularityClass {
   readonly probability: number;
 }
 
-/** Each rank up to this one has its own class. Higher ranks differ by less than 0.1% and are grouped. */
+/** Keys up to this popularity rank are modeled individually. Later ranks differ by less than 0.1% and are grouped. */
 const exactRanks = 2000;
 const classRatio = 1.005;
 

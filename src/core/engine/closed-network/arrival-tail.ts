@@ -5,12 +5,15 @@ import { poissonProbability } from "../queueing/erlang-b.ts";
 import { fitWaitDistribution } from "../queueing/wait-distribution.ts";
 
 /**
- * Queue-length tail at arrival instants: element k is P(all servers are busy and at least k users are queued). The
- * values are nonincreasing.
+ * The queue length that an arriving user sees. Element k, written T_k, is P(all servers are busy and at least k users
+ * are queued). The values are nonincreasing.
  */
 export type ArrivalTail = Float64Array;
 
-/** Moments of the queueing delay, in units of the interdeparture time at saturation (service time / servers). */
+/**
+ * Moments of the queueing delay. The time unit is service time / servers, the mean time between departures at
+ * saturation.
+ */
 export interface ArrivalWaitMoments {
   readonly waitProbability: number;
   readonly mean: number;
@@ -18,8 +21,8 @@ export interface ArrivalWaitMoments {
 }
 
 /**
- * With exponential service, a user behind k others waits for k + 1 departures, so the moments are ΣT_k and Σ2(k +
- * 1)T_k.
+ * Computes the moments of the queueing delay. With exponential service, a user behind k others waits for k + 1
+ * departures, so the moments are Σ tail[k] and Σ 2(k + 1)·tail[k].
  */
 export function waitMomentsFromTail(tail: ArrivalTail): ArrivalWaitMoments {
   let mean = 0;
@@ -34,12 +37,13 @@ export function waitMomentsFromTail(tail: ArrivalTail): ArrivalWaitMoments {
 
 /** Queueing below this threshold is treated as zero delay. */
 const MIN_WAIT = 1e-12;
-/** For longer tails, the exact distribution is too expensive and a two-moment fit is just as accurate. */
+/** For longer queues, the exact delay distribution is too expensive, and fitting two moments is just as accurate. */
 const MAX_TAIL_LENGTH = 1024;
 
 /**
- * Returns the queueing delay distribution: an Erlang mixture with mean interdeparture time `departureMs`, which is
- * exact for exponential service. A tail longer than 1,024 uses a fit to the queueing probability and two moments.
+ * Returns the queueing delay distribution as a mixture of Erlang distributions, which is exact for exponential service.
+ * `departureMs` is the mean time between departures. If `tail` has more than 1,024 elements, the result is fitted to
+ * the queueing probability and two moments instead.
  */
 export function waitDistributionFromTail(tail: ArrivalTail, departureMs: number): LatencyDistribution {
   const { waitProbability, mean, secondMoment } = waitMomentsFromTail(tail);
@@ -60,7 +64,7 @@ export function waitDistributionFromTail(tail: ArrivalTail, departureMs: number)
   });
 }
 
-/** P(W > t) = Σ P(k departures by time t)·T_k. */
+/** Returns P(queueing delay > t) = Σ P(k departures by time t)·tail[k]. */
 function waitTailProbability(tail: ArrivalTail, tailLength: number, expected: number): number {
   if (expected <= 0) return tail[0] ?? 0;
   // Terms near the Poisson mean dominate, so sum outward from the mode.
@@ -79,7 +83,10 @@ function waitTailProbability(tail: ArrivalTail, tailLength: number, expected: nu
   return Math.min(1, sum);
 }
 
-/** Laplace transform (1 − T₀) + Σ(T_k − T_{k+1})z^{k+1} with z = 1/(1 + s·d), evaluated by Horner's method. */
+/**
+ * Laplace transform of the queueing delay, evaluated by Horner's method: (1 − T₀) + Σ(T_k − T_{k+1})z^{k+1}, where T is
+ * `tail` and z = 1/(1 + s·departureMs).
+ */
 function waitTransform(tail: ArrivalTail, tailLength: number, departureMs: number) {
   return (points: ComplexVector): ComplexVector => {
     const { length } = points.re;

@@ -2,22 +2,21 @@ import { spend } from "#src/core/util/work-budget.ts";
 import { erlangC } from "../queueing/erlang-c.ts";
 import { type ArrivalTail, waitMomentsFromTail } from "./arrival-tail.ts";
 
-/** Above this many sources, the mean delay is that of an open queue with the same mean length. */
+/** Above this many users, the mean delay is approximated by an open queue with the same mean length. */
 const MAX_SOURCES = 5000;
-/** Above this many sources, the whole distribution is that of an open queue. */
+/** Above this many users, the whole queue length distribution is approximated by an open queue. */
 const MAX_SOURCES_FOR_DISTRIBUTION = 1_000_000;
 const MAX_ITERATIONS = 100;
-/** Cost in steps of the work budget. */
+/** Cost of computing one probability, charged to the solver's computation budget. */
 const STEPS_PER_WEIGHT = 5;
 
 /**
- * Returns the arrival-instant tail at c exponential servers, given the mean number that an arrival sees. Uses the
- * machine-repair model M/M/c//n (Kleinrock 1975, section 3.8), or M/M/c for infinite sources. It's exact for one
- * station plus a delay. For one server, the mean delay equals the number seen, as in mean value analysis.
- *
+ * Returns the queue length distribution that an arrival sees at c exponential servers, given its mean. Uses the
+ * machine-repair model M/M/c//n (Kleinrock 1975, section 3.8), or M/M/c for infinitely many users. It's exact for one
+ * station plus a delay. For one server, the mean delay in service times equals `mean`, as in mean value analysis.
  * @param servers c, a positive integer
  * @param sources number of other users; at least 0, can be fractional, and infinite for an open queue
- * @param mean at least 0 and less than `sources`
+ * @param mean mean number of users at the station; at least 0 and less than `sources`
  */
 export function tailFromQueueLength(servers: number, sources: number, mean: number): ArrivalTail {
   if (mean <= 0 || sources <= 0) return new Float64Array(0);
@@ -26,7 +25,8 @@ export function tailFromQueueLength(servers: number, sources: number, mean: numb
 }
 
 /**
- * Fits the state weights to `mean` by Newton's method on the log of the offered load. The derivative is the variance.
+ * Finds the queue length distribution with the given mean, by Newton's method on the log of the offered load. The
+ * derivative of the mean is the variance.
  */
 function fitWeights(servers: number, sources: number, mean: number): Weights {
   const maxCount = Math.ceil(sources);
@@ -58,7 +58,7 @@ function fitWeights(servers: number, sources: number, mean: number): Weights {
   return weights;
 }
 
-/** Weights below this fraction of the largest weight are ignored. */
+/** Queue lengths are ignored if their probability is below this fraction of the highest. */
 const NEGLIGIBLE = 1e-22;
 
 /** Relative probabilities of `first`, `first` + 1, ... requests at the station. All other counts are negligible. */
@@ -67,11 +67,14 @@ interface Weights {
   readonly values: readonly number[];
 }
 
-/** Returns ∏ x(n − i + 1)/min(i, c). It starts at the mode, so the cost follows the spread and not the population. */
+/**
+ * Returns the relative probability of each queue length, ∏ x(n − i + 1)/min(i, c), for offered load x, n users, and c
+ * servers. Works outward from the most likely length, so the cost depends on the spread and not on n.
+ */
 function sourceWeights(servers: number, sources: number, maxCount: number, logOffered: number): Weights {
   const offered = Math.exp(logOffered);
   const factorAt = (n: number): number => (offered * (sources - n + 1)) / Math.min(n, servers);
-  // The factor falls with n, so the mode is the last n at which it's at least 1.
+  // `factorAt` decreases with n, so the most likely length is the last n at which it's at least 1.
   let mode = 0;
   for (let high = maxCount; mode < high; ) {
     const middle = Math.ceil((mode + high) / 2);
@@ -106,7 +109,7 @@ function tailOf({ first, values }: Weights, servers: number): ArrivalTail {
   return tail;
 }
 
-/** Returns the tail of an M/M/c queue with `mean` requests in the system: T_k = C·ρᵏ. */
+/** Returns the queue length distribution of an M/M/c queue with `mean` requests in the system: tail[k] = ErlangC·ρᵏ. */
 function openTail(servers: number, mean: number): ArrivalTail {
   const load = openLoad(servers, mean);
   const ratio = load / servers;
@@ -157,11 +160,11 @@ export function tailFromMeanWait(servers: number, sources: number, departures: n
 }
 
 /**
- * Returns the mean queueing delay, in service times, of an arrival that sees `mean` users on average. The residual
- * service time at a random instant is (1 + c²)/2 service times (Reiser 1979, "A queueing network analysis of computer
- * communication networks"). At a saturated station, users return at service completions and see a whole service time,
- * so the correction fades as utilization rises.
+ * Returns the mean queueing delay, in service times, of an arrival that sees `mean` users on average.
  *
+ * A request in service at a random instant has (1 + serviceScv)/2 service times left (Reiser 1979, "A queueing network
+ * analysis of computer communication networks"). This correction fades as utilization rises, because at saturation
+ * users return just as a service starts and wait for all of it.
  * @param busy mean number in service at arrival, at least 0
  * @param utilization total server utilization, at least 0; clamped to 1
  */
@@ -185,7 +188,8 @@ export function meanWaitFromQueueLength(
 }
 
 /**
- * Controls how fast the residual-service correction fades near saturation. Of 2, 4, and 8, 4 matches simulation best.
+ * Controls how fast the correction for remaining service time fades near saturation. Among the values 2, 4, and 8, this
+ * one matches simulation best.
  */
 export const RESIDUAL_FADE_EXPONENT = 4;
 

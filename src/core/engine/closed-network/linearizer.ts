@@ -4,7 +4,7 @@ import type { MulticlassNetwork, MulticlassSolution, SharedStation } from "./mul
 /** The iteration has converged when the relative change in throughput is at most this value. */
 const TOLERANCE = 1e-10;
 const MAX_ITERATIONS = 2000;
-/** The authors use two correction rounds. Later rounds change only the third digit. */
+/** Linearizer's authors use two correction rounds. Further rounds change only the third digit of the results. */
 const CORRECTION_ROUNDS = 3;
 
 /**
@@ -65,7 +65,10 @@ interface CoreSolution {
   readonly converged: boolean;
 }
 
-/** Linearizer's Core algorithm: solves the fixed point for the given deviations in queue-length fractions. */
+/**
+ * Linearizer's Core algorithm: iterates throughputs and delays to a fixed point. `deviations` gives the change in each
+ * class's fraction at each station if one user is removed.
+ */
 function solveCore(
   network: MulticlassNetwork,
   users: readonly number[],
@@ -88,10 +91,10 @@ function solveCore(
   }
 }
 
-/** Undamped iterations. Later ones are damped because multiserver and saturated stations can oscillate. */
+/** After this many iterations, updates are damped, because multiserver and saturated stations can oscillate. */
 const UNDAMPED_ITERATIONS = 40;
 
-/** Applies X = N/(Z + R) and returns the largest relative change. */
+/** Sets each class's throughput to users / cycle time, and returns the largest relative change. */
 function updateThroughputs(
   { classes, stations }: MulticlassNetwork,
   users: readonly number[],
@@ -195,7 +198,8 @@ function computeStationWait(
   const open = openPerMs * serviceMs;
   if (open === 0) return serviceMs * meanWaitFromQueueLength(servers, others, seenUsers, serviceScv, busy, utilization);
   if (servers === 1) {
-    // An arrival sees A closed users plus λ(W + S) open requests. Solve for W.
+    // An arrival sees `seenUsers` plus λ(W + S) open requests, for open arrival rate λ, queueing delay W, and service
+    // time S. Solve for W.
     const used = Math.min(1, utilization);
     const fullServiceWeight = used > 0 ? Math.max(0, 1 - open / used) * used ** RESIDUAL_FADE_EXPONENT : 0;
     // The number in service can't exceed the number at the station.
@@ -212,11 +216,11 @@ function computeStationWait(
     busy,
     open / servers,
   );
-  // The larger the open fraction of the queue, the closer the station is to an infinite-source model.
+  // Blend the delays for finitely and infinitely many users, weighted by the open traffic's fraction of the queue.
   const fraction = openInSystem / Math.max(seenUsers + openInSystem, Number.MIN_VALUE);
   const nextMs =
     serviceMs * Math.max(finiteSourceWait, fraction * infiniteSourceWait + (1 - fraction) * finiteSourceWait);
-  // A longer delay admits more open arrivals, so scale the step by the gain of that feedback.
+  // A longer delay leaves more open requests in the queue, which lengthens it further. Enlarge the step to match.
   const slope = Math.min(1, (nextMs * servers) / (serviceMs * Math.max(seenUsers + openInSystem, Number.MIN_VALUE)));
   return Math.max(0, previousMs + (nextMs - previousMs) / Math.max(1e-3, 1 - (open / servers) * slope * fraction));
 }

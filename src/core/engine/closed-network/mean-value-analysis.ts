@@ -16,7 +16,7 @@ export interface MeanValues {
   readonly queue: readonly (readonly number[])[];
 }
 
-/** Returns the number of population vectors that `exactMeanValues` evaluates. */
+/** Returns the number of combinations of per-class user counts that `exactMeanValues` evaluates. */
 export function countPopulations(classes: readonly UserClass[]): number {
   return classes.reduce((product, { users }) => product * (users + 1), 1);
 }

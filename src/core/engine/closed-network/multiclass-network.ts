@@ -6,7 +6,7 @@ export interface MulticlassNetwork {
 }
 
 export interface ClosedClass {
-  /** At least 0. A fractional count interpolates between two populations. */
+  /** Number of users, at least 0. A fractional count interpolates between the two nearest integers. */
   readonly users: number;
   /** Mean non-queueing time per cycle (think time, service, and delays). At least 0. */
   readonly delayMs: number;
@@ -19,9 +19,9 @@ export interface SharedStation {
   /** Visits to other stations while a server here is blocked, by station index. Omitted if there are none. */
   readonly nestedVisits?: readonly number[];
   readonly servers: number;
-  /** Squared coefficient of variation (SCV) of the service time. Product form requires 1. */
+  /** Squared coefficient of variation of the service time. A product-form (exact) solution requires 1. */
   readonly serviceScv: number;
-  /** Arrival rate of open traffic (open journeys and messages). */
+  /** Arrival rate of open traffic: messages and journeys with a fixed request rate. */
   readonly openPerMs: number;
   /** Maximum number of users at this station if an upstream pool limits concurrency, or null. */
   readonly maxUsers: number | null;

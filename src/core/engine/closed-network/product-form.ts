@@ -21,13 +21,14 @@ export interface ClosedNetwork {
 export interface ClosedNetworkSolution {
   readonly cyclesPerMs: number;
   /**
-   * Arrival-instant distribution per station: element k is P(at least servers + k users are present). By the arrival
-   * theorem, it equals the steady state with one user removed (Sevcik and Mitrani 1981; Lavenberg and Reiser 1980).
+   * The queue length that an arrival sees at each station: element k is P(at least servers + k users are present). By
+   * the arrival theorem, it equals the steady state with one user removed (Sevcik and Mitrani 1981; Lavenberg and
+   * Reiser 1980).
    */
   readonly arrivalTails: readonly Float64Array[];
 }
 
-/** Maximum multiplications per network, which take about 50 ms. */
+/** Maximum multiplications to solve one network. This many take about 50 ms. */
 const MAX_MULTIPLICATIONS = 4e7;
 
 /** Returns true if the network is small enough for `solveClosedNetwork`. */
@@ -97,14 +98,17 @@ export function solveClosedNetwork({ users, delayMs, stations }: ClosedNetwork):
   };
 }
 
-/** Asymptotic upper bound on throughput: min(N/(Z + ΣD), min c/D) (Muntz and Wong 1974; Denning and Buzen 1978). */
+/**
+ * Asymptotic upper bound on throughput: min(N/(Z + ΣD), min c/D), for N users, delay Z, and stations with demand D and
+ * c servers (Muntz and Wong 1974; Denning and Buzen 1978).
+ */
 export function maxCyclesPerMs(users: number, delayMs: number, stations: readonly ClosedStation[]): number {
   const busyMs = stations.reduce((sum, { visits, serviceMs, count = 1 }) => sum + visits * serviceMs * count, 0);
   const limits = stations.map(({ visits, serviceMs, servers }) => servers / (visits * serviceMs));
   return Math.min(users / (delayMs + busyMs), ...limits);
 }
 
-/** Returns aⁿ/n!, normalized by the largest term. */
+/** Returns the relative probability of n users in the delay, meanⁿ/n!, scaled so that the largest is 1. */
 function delayWeights(mean: number, users: number): Float64Array {
   const logs = new Float64Array(users + 1).fill(Number.NEGATIVE_INFINITY);
   logs[0] = 0;
@@ -112,7 +116,9 @@ function delayWeights(mean: number, users: number): Float64Array {
   return fromLogs(logs);
 }
 
-/** Returns Dⁿ/∏min(i, c), normalized by the largest term. */
+/**
+ * Returns the relative probability of n users at a station, demandⁿ/∏min(i, servers), scaled so that the largest is 1.
+ */
 function serverWeights(demand: number, servers: number, users: number): Float64Array {
   const logs = new Float64Array(users + 1);
   for (let n = 1; n <= users; n++) logs[n] = (logs[n - 1] ?? 0) + Math.log(demand / Math.min(n, servers));
@@ -125,7 +131,7 @@ function fromLogs(logs: Float64Array): Float64Array {
   return logs.map((log) => Math.exp(log - max));
 }
 
-/** Convolves the weights with Dⁿ in place. */
+/** Adds a single-server station by convolving the weights with demandⁿ in place. */
 function convolveSingleServer(weights: Float64Array, demand: number): void {
   for (let n = 1; n < weights.length; n++) weights[n] = (weights[n] ?? 0) + demand * (weights[n - 1] ?? 0);
 }
@@ -140,13 +146,16 @@ function convolve(first: Float64Array, second: Float64Array): Float64Array {
   return sum;
 }
 
-/** Scales the normalizing constant of the whole population to 1. Only ratios matter. */
+/** Scales the weights so that the last one is 1. Only their ratios matter. */
 function rescale(weights: Float64Array): Float64Array {
   const last = weights.at(-1) ?? 1;
   return last > 0 && Number.isFinite(last) ? weights.map((weight) => weight / last) : weights;
 }
 
-/** P(n ≥ k + 1) = Dᵏ⁺¹·G(N − 1 − k − 1)/G(N − 1). */
+/**
+ * Returns P(more than k users at the station) = Dᵏ⁺¹·G(users − k − 1)/G(users) for each k, where D is the demand and G
+ * is the normalizing constant.
+ */
 function singleServerTail(normalizingConstants: Float64Array, demand: number, users: number): Float64Array {
   const tail = new Float64Array(users);
   let power = 1;

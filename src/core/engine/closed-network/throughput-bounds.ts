@@ -1,7 +1,7 @@
-/** Bounds on the throughput (per second) and response time (ms) of a closed class. */
+/** Bounds on the throughput (per second) and response time (ms) for a fixed number of users. */
 export interface ClosedBounds {
   /**
-   * Saturation point N* = (D + Z)/D_max: the user count that saturates the bottleneck without queueing. Null if there
+   * The user count that would saturate the bottleneck without queueing: cycle time / bottleneck demand. Null if there
    * is no bottleneck.
    */
   readonly saturationUsers: number | null;
@@ -27,12 +27,13 @@ export interface ServiceDemand {
 }
 
 /**
- * Computes asymptotic bounds (Muntz and Wong 1974; Denning and Buzen 1978) and balanced-job bounds (Zahorjan, Sevcik,
- * Eager, and Galler 1982; Lazowska et al. 1984, table 5.2) for a closed class. Asymptotic bounds are valid for any
- * service distribution, and balanced-job bounds for product-form networks of single servers. With other classes or open
- * journeys, only the upper throughput bounds are guaranteed.
+ * Computes two kinds of bounds for a fixed number of users:
+ * - Asymptotic bounds, valid for any service distribution (Muntz and Wong 1974; Denning and Buzen 1978).
+ * - Balanced-job bounds, valid for product-form networks of single servers (Zahorjan, Sevcik, Eager, and Galler 1982;
+ * Lazowska et al. 1984, table 5.2).
  *
- * @param users N, greater than 0
+ * If other traffic shares the stations, only the upper throughput bounds are guaranteed.
+ * @param users greater than 0
  * @param thinkTimeMs time per cycle outside the response time, at least 0
  * @param cycleMs cycle time without queueing, including think time; greater than 0
  */

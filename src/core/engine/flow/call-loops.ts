@@ -17,9 +17,9 @@ export interface CallLoop {
 }
 
 /**
- * Finds the model's call cycles. A cycle is valid if the spectral radius of its call multiplicities is below 1, so the
- * visit ratios v = e(I − M)⁻¹ are finite (Jackson 1957; Bolch et al. 2006, §7). Otherwise, returns an error that lists
- * the cycle's most frequent calls.
+ * Finds the model's call cycles. Let M be the matrix of mean calls between request handlers, and e the external
+ * arrivals. A cycle is valid if the spectral radius of M is below 1, so the visit counts e(I − M)⁻¹ are finite (Jackson
+ * 1957; Bolch et al. 2006, §7). Otherwise, returns an error that lists the cycle's most frequent calls.
  */
 export function findCallLoops(model: AnalysisModel): Result<readonly CallLoop[], UnboundedCallLoop> {
   const graph = buildRoutineGraph(model);
@@ -42,7 +42,7 @@ function nodeId(model: AnalysisModel, routine: number): string {
   return model.nodeIds[model.routines[routine]?.node ?? -1] ?? "";
 }
 
-/** Follows each routine's most frequent call within the strongly connected component until a routine repeats. */
+/** Finds one cycle among `members` by following each request handler's most frequent call until a handler repeats. */
 function heaviestCycle(members: readonly number[], multiplicities: readonly Multiplicity[]): readonly number[] {
   const heaviest = new Map<number, Multiplicity>();
   for (const entry of multiplicities) {

@@ -2,9 +2,9 @@ import type { AnalysisModel } from "../model/analysis-model.ts";
 import { callsOf, forEachStep } from "./program-walk.ts";
 
 /**
- * Lists a routine's transitive synchronous callees in post-order, ending with the routine itself. Callees precede
- * callers except in cycles. Iterative, so long call chains can't overflow the stack.
- * @param known routines to skip, along with any reachable only through them
+ * Lists the request handlers that `start` calls synchronously, directly or indirectly, followed by `start`. Callees
+ * precede callers except in cycles. Iterative, so long call chains can't overflow the stack.
+ * @param known handlers to skip, along with any reachable only through them
  */
 export function calleesFirst(
   model: AnalysisModel,

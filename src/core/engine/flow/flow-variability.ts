@@ -1,7 +1,7 @@
 import type { Station } from "../model/analysis-model.ts";
 import type { Inflow, StreamOrigins } from "./stream-origins.ts";
 
-/** The station metrics that the variability equations need, at a given flow. */
+/** The station metrics that `FlowVariability` needs, at a given arrival rate. */
 export interface FlowStation {
   readonly station: Station;
   /** Fraction of servers that are busy, capped at 1. */
@@ -12,8 +12,8 @@ export interface FlowStation {
 }
 
 /**
- * A round-robin stream, with its fractions of the router's requests and the station's arrivals, and the router's
- * inflows.
+ * Traffic from a round-robin router to one station. `fraction` is relative to the router's requests, and
+ * `arrivalFraction` to the station's arrivals. `inflows` is the traffic into the router.
  */
 export interface RoundRobinFlow {
   readonly fraction: number;
@@ -21,9 +21,15 @@ export interface RoundRobinFlow {
   readonly inflows: readonly Inflow[];
 }
 
-/** QNA's lower bound on service-time variability in the departure equation (Whitt 1983, equation 38). */
+/**
+ * Lower bound on the squared coefficient of variation of service time in the departure equation (Whitt 1983, equation
+ * 38).
+ */
 const MIN_SERVICE_SCV = 0.2;
-/** Arrivals count as Poisson if |c² − 1| is below the first threshold. Above the second, c² is used unchanged. */
+/**
+ * Arrivals count as Poisson if their squared coefficient of variation is within the first value of 1. Beyond the second
+ * value, it's used unchanged.
+ */
 const POISSON_TOLERANCE = 0.01;
 const NON_POISSON_THRESHOLD = 0.03;
 
@@ -51,7 +57,7 @@ const NON_POISSON_THRESHOLD = 0.03;
  * Individual queueing delays can be off by up to 35%.
  */
 export class FlowVariability {
-  /** Arrival c² − 1 per station, assuming random routing. */
+  /** Per station, the squared coefficient of variation of interarrival times minus 1, assuming random routing. */
   private readonly excess: Float64Array;
   private readonly stations: readonly (FlowStation | null)[];
   private readonly origins: StreamOrigins;
@@ -68,8 +74,8 @@ export class FlowVariability {
   }
 
   /**
-   * Returns c² of a station's interarrival times. A round-robin stream of every k-th request contributes c²/k. Values
-   * negligibly close to 1 are rounded to 1.
+   * Returns c², the squared coefficient of variation of a station's interarrival times. A round-robin router that sends
+   * every k-th request divides c² by k. Values very close to 1 are rounded to 1.
    */
   arrivalScv(index: number, utilization: number, roundRobinFlows: readonly RoundRobinFlow[]): number {
     const inflows = this.inflows(index);
@@ -97,7 +103,7 @@ export class FlowVariability {
     return 1 + superpositionWeight(squares, utilization) * excess;
   }
 
-  /** Whether a station's true arrivals are non-Poisson, regardless of how they're approximated. */
+  /** Whether a station's arrivals are really non-Poisson, even if the model treats them as Poisson. */
   isNonPoisson(index: number): boolean {
     if (this.inflows(index).some(({ origin }) => this.departureExcess(origin) !== 0)) return true;
     const loop = this.origins.loopOf[index] ?? -1;
@@ -108,7 +114,7 @@ export class FlowVariability {
     return this.origins.into[index] ?? [];
   }
 
-  /** Returns c² − 1 of the merged inflows. External arrivals are Poisson. */
+  /** Returns the squared coefficient of variation of the merged arrivals, minus 1. External arrivals are Poisson. */
   private superposed(inflows: readonly Inflow[], utilization: number): number {
     let excess = 0;
     let squares = 0;
@@ -123,13 +129,13 @@ export class FlowVariability {
     return superpositionWeight(squares, utilization) * excess;
   }
 
-  /** Returns the number of independent departure streams. */
+  /** Returns the number of queues at a station whose departures are independent of each other. */
   private departureStreamCount(index: number): number {
     const found = this.stations[index];
     return found === undefined || found === null ? 1 : independentQueueCount(found.station);
   }
 
-  /** Returns c² − 1 of each departure stream. */
+  /** Returns the squared coefficient of variation of one queue's interdeparture times, minus 1. */
   private departureExcess(index: number): number {
     const found = this.stations[index] ?? null;
     if (found === null) return 0;
@@ -148,13 +154,19 @@ function independentQueueCount({ queues, dispatch }: Station): number {
   return dispatch === "random" || dispatch === "hash" ? queues : 1;
 }
 
-/** Superposition weight w from the sum of squared flow fractions (Whitt 1983, equations 29 and 30). */
+/**
+ * Returns how much non-Poisson variability survives when arrival streams merge. `squares` is the sum of their squared
+ * traffic fractions (Whitt 1983, equations 29 and 30).
+ */
 function superpositionWeight(squares: number, utilization: number): number {
   const slack = 1 - Math.min(1, utilization);
   return 1 / (1 + 4 * slack * slack * Math.max(0, 1 / squares - 1));
 }
 
-/** Snaps c² near 1 to exactly 1. The mapping is continuous, so metrics don't jump as load changes. */
+/**
+ * Rounds a squared coefficient of variation near 1 to exactly 1. The mapping is continuous, so metrics don't jump as
+ * load changes.
+ */
 function snapToPoisson(scv: number): number {
   const deviation = Math.abs(scv - 1);
   if (deviation <= POISSON_TOLERANCE) return 1;

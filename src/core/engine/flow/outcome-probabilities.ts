@@ -2,11 +2,11 @@ import type { AnalysisModel } from "../model/analysis-model.ts";
 import { countStationsAndLanes } from "../model/priority-lanes.ts";
 
 /**
- * Request outcome probabilities for each station, limiter, and call. They couple flows, which propagate downstream,
- * with outcomes, which propagate upstream. If every first attempt succeeds, all values are 1 or 0.
+ * Request outcome probabilities for each station, rate limiter, and call. They depend on the request rates, which in
+ * turn depend on them. If every first attempt succeeds, all values are 1 or 0.
  */
 export interface OutcomeProbabilities {
-  /** Fraction of arrivals that complete, per station or lane. */
+  /** Fraction of arrivals that complete, per station or per-priority subqueue. */
   readonly completed: Float64Array;
   /** Fraction of arrivals that are rejected, per station. */
   readonly rejected: Float64Array;
@@ -81,7 +81,7 @@ export function relaxToward(current: OutcomeProbabilities, next: OutcomeProbabil
   return largest;
 }
 
-/** Concatenates all flow-dependent arrays into one vector. */
+/** Concatenates all arrays that depend on the request rates into one vector. */
 export function flattenOutcomes(conditions: OutcomeProbabilities): Float64Array {
   const { completed, rejected, passed, succeeded, failed, attempts } = conditions;
   const rows = [completed, rejected, passed, succeeded, failed, attempts];

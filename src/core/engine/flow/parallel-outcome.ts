@@ -13,9 +13,9 @@ export interface ParallelOutcome {
 }
 
 /**
- * Returns the probabilities that a parallel group succeeds and that it fails. `needed` is the number of successes
- * required, capped at the number of branches that run. Null requires all. A backlogged branch neither succeeds nor
- * fails.
+ * Returns the probabilities that a group of parallel calls succeeds and that it fails. `needed` is the number of
+ * successes required, capped at the number of branches that run, or null for all. A branch stuck in a backlog neither
+ * succeeds nor fails.
  */
 export function parallelOutcome(branches: readonly BranchOutcome[], needed: number | null): ParallelOutcome {
   if (needed === null) {
@@ -27,7 +27,8 @@ export function parallelOutcome(branches: readonly BranchOutcome[], needed: numb
     }
     return { succeeded, failed: 1 - noFailure };
   }
-  // Flattened table of P[ran][succeeded][failed]. Branches are independent and are added one at a time.
+  // Probability of each combination of branch counts, flattened from [ran][succeeded][failed]. Branches are independent
+  // and are added one at a time.
   const size = branches.length + 1;
   let probabilities = new Float64Array(size ** 3);
   probabilities[0] = 1;

@@ -3,21 +3,22 @@ import type { Program } from "../model/analysis-model.ts";
 import type { OutcomeProbabilities } from "./outcome-probabilities.ts";
 import { type BranchOutcome, parallelOutcome } from "./parallel-outcome.ts";
 
-/** Receives the flows that a program generates. Rates are per second, or per visit if the program runs at rate 1. */
+/** Receives the traffic that a request handler generates. Rates are per second, or per visit if it runs at rate 1. */
 export interface FlowSink {
-  /** Records attempts on a call. */
   call(call: number, attemptsPerSecond: number): void;
-  /** Records station arrivals from one `work` or `hold` step. */
+  /** Records the arrivals that one step of the handler sends to a station. */
   arrive(step: Program & { readonly op: "work" | "hold" }, ratePerSecond: number): void;
-  /** Records requests that reach a rate limiter. */
   checkLimiter?(limiter: number, ratePerSecond: number): void;
 }
 
 const nullSink: FlowSink = { call: () => undefined, arrive: () => undefined };
 
-/** Propagates a request rate through a program, using the given outcome probabilities. Reusable but not reentrant. */
+/**
+ * Propagates a request rate through the steps of a request handler, using the given outcome probabilities. Reusable but
+ * not reentrant.
+ */
 export class ProgramFlow {
-  /** Failure rate of the last `run`. */
+  /** Rate of failed requests in the last `run`. */
   failed = 0;
   private readonly outcomes: OutcomeProbabilities;
   private readonly sink: FlowSink;
@@ -27,7 +28,10 @@ export class ProgramFlow {
     this.sink = sink;
   }
 
-  /** Runs the program at `rate` per second. Returns the success rate and stores the failure rate in `failed`. */
+  /**
+   * Runs the steps at `rate` requests per second. Returns the rate of successes and stores the rate of failures in
+   * `failed`.
+   */
   run(program: Program, rate: number): number {
     this.failed = 0;
     if (rate === 0) return 0;
@@ -135,7 +139,7 @@ export class ProgramFlow {
       const absent = skipProbability(branch);
       const succeeded = this.run(branch, rate) / rate;
       const runs = 1 - absent;
-      // A skipped branch counts as a success in its own flow, so subtract it here.
+      // `run` counts a skipped branch as a success, so subtract the probability of skipping.
       branchOutcomes.push({
         absent,
         succeeded: runs > 0 ? Math.max(0, succeeded - absent) / runs : 1,
@@ -154,7 +158,7 @@ export class ProgramFlow {
       const succeeded = this.run(step, rate * extra);
       return rate * (1 - extra) + succeeded;
     }
-    // Flows are linear in the rate, so one run at rate 1 gives the success probability.
+    // All rates are proportional to the input rate, so one run at rate 1 gives the success probability.
     const successProbability = new ProgramFlow(this.outcomes).run(step, 1);
     let started = 0;
     let survivingFlow = 1;

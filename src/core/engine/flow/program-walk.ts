@@ -1,14 +1,13 @@
 import { assertNever } from "#src/core/util/assert-never.ts";
 import type { Program } from "../model/analysis-model.ts";
 
-/** Visits every step of a program in pre-order. */
+/** Visits every step of a request handler in pre-order. */
 export function forEachStep(program: Program, visit: (step: Program) => void): void {
   visit(program);
   const children = childSteps(program);
   if (children.length > 0) for (const child of children) forEachStep(child, visit);
 }
 
-/** Returns a step's direct children. */
 export function childSteps(program: Program): readonly Program[] {
   switch (program.op) {
     case "sequence":

@@ -4,14 +4,17 @@ import { callsOf, childSteps, forEachStep } from "./program-walk.ts";
 /** The requests that a round-robin router sends to one station: every k-th request, not a random sample. */
 export interface RoundRobinStream {
   readonly calls: readonly number[];
-  /** Fraction of the router's requests. Equals the squared coefficient of variation of the interarrival times. */
+  /**
+   * Fraction of the router's requests that this station gets. It's also the squared coefficient of variation of their
+   * interarrival times.
+   */
   readonly fraction: number;
 }
 
 /**
- * Finds the round-robin streams into each station, one per router node (a router has one rotation for all journeys).
- * Every k-th request of a Poisson stream has Erlang-k interarrival times, whose squared coefficient of variation is
- * 1/k, the stream's fraction. The same formula is used for unequal weights.
+ * Finds the round-robin traffic into each station, with one entry per router, because all journeys share a router's
+ * rotation. Every k-th request of a Poisson process has Erlang-k interarrival times, with a squared coefficient of
+ * variation of 1/k. With unequal weights, the station's traffic fraction replaces 1/k.
  */
 export function roundRobinStreams(model: AnalysisModel): ReadonlyMap<number, readonly RoundRobinStream[]> {
   const byStation = new Map<number, Map<number, { calls: Set<number>; share: number }>>();
@@ -47,7 +50,7 @@ function onlyCall(option: Program): number | null {
   return callsOf(step)[0]?.call ?? null;
 }
 
-/** Returns the station that a program visits first, or null if the program can start with another step. */
+/** Returns the station that a request handler visits first, or null if it can start with another kind of step. */
 function firstStation(program: Program): number | null {
   if (program.op === "work" || program.op === "hold") return program.station;
   if (program.op !== "sequence") return null;

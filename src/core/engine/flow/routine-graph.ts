@@ -2,11 +2,11 @@ import type { AnalysisModel } from "../model/analysis-model.ts";
 import { callsOf, forEachStep } from "./program-walk.ts";
 import { stronglyConnectedComponents } from "./strongly-connected-components.ts";
 
-/** The call graph of the routines, with an order for computing flows. */
+/** The call graph of the request handlers (routines), with an order for computing their request rates. */
 export interface RoutineGraph {
-  /** Distinct sync and async callees of each routine. */
+  /** Distinct sync and async callees of each request handler. */
   readonly callees: readonly (readonly number[])[];
-  /** Distinct sync callees of each routine. */
+  /** Distinct sync callees of each request handler. */
   readonly syncCallees: readonly (readonly number[])[];
   /** Strongly connected components of `callees`, with callers before callees. */
   readonly components: readonly (readonly number[])[];

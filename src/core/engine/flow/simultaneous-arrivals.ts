@@ -4,7 +4,7 @@ import type { OutcomeProbabilities } from "./outcome-probabilities.ts";
 import { ProgramFlow, splitCalls } from "./program-flow.ts";
 import type { RoutineGraph } from "./routine-graph.ts";
 
-/** One option of a random draw. Options of the same draw are mutually exclusive. */
+/** One outcome of a random decision, such as a cache hit. Options with the same `draw` are mutually exclusive. */
 interface BranchChoice {
   readonly draw: number;
   readonly option: number;
@@ -14,25 +14,28 @@ interface BranchChoice {
 /** Requests sent to a station at one instant, provided that all of `branchChoices` are taken. */
 interface Arrival {
   readonly station: number;
-  /** Network delay from the instant of sending. */
+  /** Network delay between sending and arrival. */
   readonly afterMs: number;
   readonly mean: number;
-  /** Mean number of ordered pairs of these requests, E[N(N − 1)]. Each request has a different key. */
+  /** Mean number of ordered pairs among these N requests, E[N(N − 1)]. Each request has a different key. */
   readonly pairs: number;
   readonly branchChoices: readonly BranchChoice[];
 }
 
 type Burst = readonly Arrival[];
 
-/** The station arrivals that a program generates, grouped by the instant at which it sends them. */
+/** The station arrivals that a request handler generates, grouped by the instant at which it sends them. */
 interface ArrivalTimeline {
   readonly start: Burst;
   readonly between: readonly { readonly weight: number; readonly burst: Burst }[];
-  /** Null if the program takes no time, in which case all arrivals are in `start`. */
+  /** Requests sent as the handler ends. Null if it takes no time, in which case all are in `start`. */
   readonly end: Burst | null;
 }
 
-/** A routine's batch arrivals at a station: requests per visit, and the mean number of others in each one's batch. */
+/**
+ * The batches that one request handler sends to a station. `others` is the mean number of other requests that arrive
+ * together with each request.
+ */
 interface BatchSource {
   readonly routine: number;
   readonly perVisit: number;
@@ -41,15 +44,16 @@ interface BatchSource {
 
 const instantTimeline: ArrivalTimeline = { start: [], between: [], end: null };
 const delayTimeline: ArrivalTimeline = { start: [], between: [], end: [] };
-/** Arrivals at one instant beyond this limit are ignored. */
+/** Maximum number of arrivals to track at one instant. The rest are ignored. */
 const MAX_ARRIVALS = 64;
-/** Batching is negligible if requests arrive with fewer others than this on average. */
+/** Batching is ignored if the average request arrives together with fewer other requests than this. */
 const MIN_OTHERS = 1e-3;
 
 /**
  * Finds batch arrivals: requests that one visit sends to a station simultaneously, such as messages, parallel calls, or
- * a call right after a message. Requests with different network delays count as one batch to the extent that the
- * earlier one is still in service. Ignores sequential calls and retries that overlap an abandoned attempt.
+ * a call right after a message. Two requests with different network delays form a batch with the probability that the
+ * first is still in service when the second arrives. Ignores sequential calls, and retries that overlap an abandoned
+ * attempt.
  */
 export class SimultaneousArrivals {
   private readonly sources: readonly (readonly BatchSource[])[];
@@ -76,7 +80,7 @@ export class SimultaneousArrivals {
   /**
    * Returns the batch size distribution at a station (per queue for hash dispatch), or null if almost all requests
    * arrive singly.
-   * @param visits visit rate of each routine
+   * @param visits visit rate of each request handler
    */
   batchSizesAt(station: number, visits: Float64Array): readonly BatchSizeFraction[] | null {
     const stationSources = this.sources[station] ?? [];
@@ -100,7 +104,10 @@ export class SimultaneousArrivals {
   }
 }
 
-/** Returns, per station, the mean request count at an instant and the mean number of others in each one's batch. */
+/**
+ * For requests sent at one instant, returns per station their mean count and the mean number of others that arrive with
+ * each.
+ */
 function batchStats(burst: Burst, stations: readonly Station[]) {
   const found = new Map<number, { mean: number; others: number }>();
   for (const arrival of burst) {
@@ -142,7 +149,7 @@ function jointProbability(first: readonly BranchChoice[], second: readonly Branc
   return probability;
 }
 
-/** Builds the arrival timeline of every routine, callees first. */
+/** Builds the arrival timeline of every request handler, callees first. */
 class TimelineBuilder {
   readonly timelines: ArrivalTimeline[];
   private readonly model: AnalysisModel;
@@ -238,7 +245,7 @@ class TimelineBuilder {
     const draw = this.draws++;
     const start = timelines.flatMap((timeline, option) => {
       const own = branches[option];
-      // Parallel branches that use their own node's queues go to different queues.
+      // A fan-out within one node sends each branch to a different queue, so its branches don't form a batch.
       const first = own?.op === "sequence" ? own.steps[0] : own;
       const station = first?.op === "work" || first?.op === "hold" ? this.model.stations[first.station] : undefined;
       const usesDistinctQueues = station?.dispatch === "hash" || station?.dispatch === "random";

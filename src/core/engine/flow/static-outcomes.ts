@@ -14,8 +14,8 @@ const MAX_ITERATIONS = 1000;
 const TOLERANCE = 1e-13;
 
 /**
- * Computes load-independent failures: `reject` steps, plus the retries and fallbacks that they cause. Treats stations
- * as having unlimited capacity, so the result applies to offered load.
+ * Computes the failures that don't depend on load: `reject` steps, plus the retries and fallbacks that they cause.
+ * Assumes unlimited capacity, so the result can be used to compute offered load.
  */
 export function staticOutcomes(model: AnalysisModel, graph: RoutineGraph): OutcomeProbabilities {
   const outcomes = idealOutcomes(model);

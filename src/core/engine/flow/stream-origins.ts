@@ -28,15 +28,18 @@ export interface StreamOrigins {
   readonly order: readonly number[];
   /** Feedback loop index per station, or −1 if the station isn't in a loop. */
   readonly loopOf: readonly number[];
-  /** The router's inflows for each round-robin call, as fractions of that call's traffic. */
+  /** For each round-robin call, the stations that its requests visited last, as fractions of the call's traffic. */
   readonly routerInflows: ReadonlyMap<number, readonly Inflow[]>;
 }
 
-/** Maps each origin (a station index, `EXTERNAL`, or `ENTRY`) to its fraction. The fractions sum to 1. */
+/**
+ * Fraction of the traffic that comes from each origin (a station index, `EXTERNAL`, or `ENTRY`). The fractions sum to
+ * 1.
+ */
 type OriginMix = ReadonlyMap<number, number>;
 
 const EXTERNAL = -1;
-/** Placeholder for a routine's incoming mix until it's known. */
+/** Placeholder for the origins of a request handler's incoming traffic until they're known. */
 const ENTRY = -2;
 const externalMix: OriginMix = new Map([[EXTERNAL, 1]]);
 const entryMix: OriginMix = new Map([[ENTRY, 1]]);
@@ -46,8 +49,9 @@ const TOLERANCE = 1e-10;
 const MAX_SWEEPS = 200;
 
 /**
- * Computes the fraction of each station's arrivals that comes directly from each other station. Delays, limiters, and
- * servers that block on calls don't change a stream's origin. A join weights its branches' origins equally.
+ * Computes the fraction of each station's arrivals that comes directly from each other station. Delays, rate limiters,
+ * and servers that block on calls don't count as origins. After parallel calls, the origins of all branches get equal
+ * weight.
  */
 export function traceStreamOrigins(
   model: AnalysisModel,
@@ -157,7 +161,7 @@ function removeFeedback(into: readonly (readonly Inflow[])[]): Omit<StreamOrigin
   };
 }
 
-/** Runs one sweep, or sweeps until convergence if the routines form a cycle. */
+/** Calls `sweep` once, or until it converges if the request handlers form a call cycle. */
 function sweepToConvergence(members: readonly number[], graph: RoutineGraph, sweep: () => number): void {
   const [only] = members;
   const loops = members.length > 1 || (only !== undefined && (graph.callees[only] ?? []).includes(only));
@@ -189,7 +193,7 @@ class OriginWalk {
     this.sink = sink;
   }
 
-  /** Runs a program on a stream and returns the stream of successful requests. */
+  /** Passes traffic through a request handler and returns the rate and origins of the successful requests. */
   run(program: Program, mix: OriginMix, rate: number): Stream {
     if (rate === 0) return { mix, rate };
     switch (program.op) {
@@ -251,7 +255,7 @@ class OriginWalk {
     return { mix: substituteEntry(exit, mix), rate: rate * (this.outcomes.succeeded[call] ?? 1) };
   }
 
-  /** The first iteration has the stream's origins. Each later one originates from the previous iteration. */
+  /** The first repeated call has the origins of the incoming traffic. Each later one comes from the previous call. */
   private runRepeat(meanCalls: number, step: Program, mix: OriginMix, rate: number): Stream {
     const { whole, extra } = splitCalls(meanCalls);
     if (whole === 0) return mergeStreams([{ mix, rate: rate * (1 - extra) }, this.run(step, mix, rate * extra)]);
@@ -317,7 +321,7 @@ function difference(before: OriginMix, after: OriginMix): number {
   return largest;
 }
 
-/** Caches the first and the latest result, because origins don't change with load while the outcomes stay the same. */
+/** Caches the first and the latest `StreamOrigins`. They change with load only if the outcome probabilities do. */
 export class StreamOriginsCache {
   private readonly cached: { readonly outcomes: OutcomeProbabilities; readonly origins: StreamOrigins }[] = [];
   private readonly compute: (outcomes: OutcomeProbabilities, traffic: Traffic) => StreamOrigins;

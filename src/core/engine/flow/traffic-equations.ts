@@ -4,9 +4,9 @@ import { ProgramFlow } from "./program-flow.ts";
 import type { RoutineGraph } from "./routine-graph.ts";
 import { callMultiplicities, solveLoop } from "./visit-ratios.ts";
 
-/** A model's per-second flows at one load. */
+/** A model's request rates per second at one load. */
 export interface Traffic {
-  /** Visit rate per routine. */
+  /** Visit rate per request handler. */
   readonly visits: Float64Array;
   /** Attempt rate per call. */
   readonly attempts: Float64Array;
@@ -14,13 +14,13 @@ export interface Traffic {
   readonly arrivals: Float64Array;
   /** Request rate per limiter. */
   readonly limiterArrivals: Float64Array;
-  /** Arrival rate per `work` or `hold` step. A step object that's reused gets the sum of all its uses. */
+  /** Arrival rate per handler step that visits a station. A step object that's reused gets the sum of all its uses. */
   readonly arrivalsByStep: ReadonlyMap<Program, number>;
 }
 
 /**
- * Solves the traffic equations (Jackson 1957) for the given outcome probabilities. Acyclic routines take one pass in
- * call order. Call cycles are solved by Gaussian elimination.
+ * Solves the traffic equations (Jackson 1957) for the given outcome probabilities. Request handlers are processed in
+ * one pass, callers first. Call cycles are solved by Gaussian elimination.
  */
 export function solveTraffic(
   model: AnalysisModel,

@@ -3,14 +3,14 @@ import type { AnalysisModel } from "../model/analysis-model.ts";
 import type { OutcomeProbabilities } from "./outcome-probabilities.ts";
 import { ProgramFlow } from "./program-flow.ts";
 
-/** Mean number of direct visits to routine `to` per visit to routine `from`. */
+/** Mean number of direct calls to the request handler `to` per visit to the handler `from`. */
 export interface Multiplicity {
   readonly from: number;
   readonly to: number;
   readonly mean: number;
 }
 
-/** Returns the call multiplicities within one strongly connected component. */
+/** Returns the mean call counts between the request handlers of one strongly connected component. */
 export function callMultiplicities(
   model: AnalysisModel,
   members: readonly number[],
@@ -38,9 +38,11 @@ export function callMultiplicities(
 const MIN_PIVOT = 1e-10;
 
 /**
- * Solves v = e + vM for a call cycle by Gaussian elimination without pivoting. For non-negative M, all pivots of I − M
- * are positive if and only if the spectral radius of M is below 1 (I − M is a nonsingular M-matrix; Berman and Plemmons
- * 1979, ch. 6). Non-positive pivots are clamped, so check `isLoopGainBelowOne` first.
+ * Solves v = e + vM for the visit rates v in a call cycle, where e is the inflow and M contains the mean call counts.
+ * Uses Gaussian elimination without pivoting.
+ *
+ * All pivots of I − M are positive if and only if the spectral radius of the non-negative matrix M is below 1 (Berman
+ * and Plemmons 1979, ch. 6, on M-matrices). Non-positive pivots are clamped, so check `isLoopGainBelowOne` first.
  */
 export function solveLoop(
   members: readonly number[],
@@ -58,7 +60,9 @@ export function solveLoop(
   return visits;
 }
 
-/** Whether a call cycle converges, that is, the spectral radius of its multiplicities is below 1. */
+/**
+ * Whether a call cycle generates finite load, that is, its matrix of mean call counts has a spectral radius below 1.
+ */
 export function isLoopGainBelowOne(members: readonly number[], multiplicities: readonly Multiplicity[]): boolean {
   return eliminate(members, multiplicities, []).smallestPivot > MIN_PIVOT;
 }
@@ -73,7 +77,7 @@ function eliminate(members: readonly number[], multiplicities: readonly Multipli
     return row;
   });
   const right = Float64Array.from(members, (_, index) => inflow[index] ?? 0);
-  // The matrix is transposed: each row sums the calls into one routine.
+  // The matrix is transposed: each row sums the calls into one request handler.
   for (const { from, to, mean } of multiplicities) {
     const row = rows[position.get(to) ?? -1];
     const column = position.get(from);

@@ -6,15 +6,13 @@ import { tailProbability } from "./tail-probability.ts";
 import { type LimitSide, samplerOf } from "./tail-sampler.ts";
 
 export interface Completion {
-  /** P(T ≤ timeout). */
+  /** P(latency ≤ timeout). */
   readonly probability: number;
-  /**
-   * Distribution of T given T ≤ timeout. If `probability` is 0, this is a placeholder constant equal to the timeout.
-   */
+  /** Latency of the requests that finish in time. If `probability` is 0, this is a placeholder equal to the timeout. */
   readonly distribution: LatencyDistribution;
 }
 
-/** Probabilities below the numerical error of the tail count as 0. */
+/** Probabilities below this are within the numerical error, so they count as 0. */
 const NEGLIGIBLE = 1e-10;
 
 /**
@@ -27,7 +25,8 @@ export function completedWithin(distribution: LatencyDistribution, timeoutMs: nu
   const late = tailProbability(distribution, timeoutMs);
   const probability = 1 - late;
   if (late < NEGLIGIBLE) return { probability, distribution };
-  // Use the actual total mass, not 1. Its rounding error matters if completions are rare.
+  // Subtract from the computed total probability instead of 1, because its rounding error matters if few requests
+  // finish.
   const onTime = samplerOf(distribution).at(0, "before") - late;
   if (onTime < NEGLIGIBLE) return { probability: 0, distribution: constantDistribution(timeoutMs) };
   return {
@@ -38,7 +37,7 @@ export function completedWithin(distribution: LatencyDistribution, timeoutMs: nu
   };
 }
 
-/** Conditions the distribution on T ≤ timeout. `onTime` is the probability of that event. */
+/** Conditions the distribution on latency ≤ timeout. `onTime` is the probability of that event. */
 function truncateAtTimeout(distribution: LatencyDistribution, timeoutMs: number, onTime: number): LatencyDistribution {
   const sampler = samplerOf(distribution);
   const late = tailProbability(distribution, timeoutMs);

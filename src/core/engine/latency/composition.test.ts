@@ -14,7 +14,7 @@ import { slowestOf } from "./slowest-of.ts";
 import { tailProbability } from "./tail-probability.ts";
 import { uniformDistribution } from "./uniform-distribution.ts";
 
-/** Ranges from 1 µs to 1 hour. */
+/** Generates mean latencies from 1 µs to 1 hour. */
 const meanMs = fc.integer({ min: -300, max: 650 }).map((hundredths) => 10 ** (hundredths / 100));
 const variability = fc.constantFrom(0, 0.1, 0.5, 0.9, 1, 1.5, 4);
 const fraction = fc.integer({ min: 0, max: 1000 }).map((thousandths) => thousandths / 1000);
@@ -69,7 +69,7 @@ const anyDistribution: fc.Arbitrary<LatencyDistribution> = fc.letrec<{ tree: Lat
 })).tree;
 
 const RUNS = { numRuns: 60, seed: 20261121 };
-/** Absolute error that inversion and grids may add to a probability, away from kinks. */
+/** Allowed absolute error in a probability from numerical inversion and interpolation, away from kinks. */
 const TOLERANCE = 2e-7;
 
 function sampleTimes(distribution: LatencyDistribution): number[] {

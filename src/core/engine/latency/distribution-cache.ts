@@ -1,7 +1,7 @@
 import type { DistributionPiece, LatencyDistribution } from "../model/latency-distribution.ts";
 import { hashWith, SolverCache } from "./solver-cache.ts";
 
-/** Minimum cache capacity, in pieces. A solve that creates more pieces retains all of them. */
+/** Minimum cache capacity, counted in `DistributionPiece` objects. A solver run that creates more keeps all of them. */
 const MIN_CACHED_PIECES = 4096;
 /** Maximum nesting of unevaluated distributions. Deeper chains would overflow the stack. */
 const MAX_LAZY_DEPTH = 32;
@@ -16,7 +16,7 @@ const cache = new SolverCache<LazyDistribution>(MIN_CACHED_PIECES);
 const ids = new WeakMap<LatencyDistribution, number>();
 let lastId = 0;
 
-/** Returns a unique ID for a distribution, used to look up compositions by their operands. */
+/** Returns a unique ID for a distribution, for use in cache keys. */
 function idOf(distribution: LatencyDistribution): number {
   if (distribution instanceof LazyDistribution) return distribution.id;
   const id = ids.get(distribution) ?? ++lastId;
@@ -24,17 +24,17 @@ function idOf(distribution: LatencyDistribution): number {
   return id;
 }
 
-/** Starts a solve. Its distributions stay cached until it ends, regardless of the design's size. */
+/** Marks the start of a solver run. Its distributions stay cached until it ends, regardless of the design's size. */
 export function beginDistributionRound(): void {
   cache.recent.beginRound();
 }
 
-/** Returns a distribution that's computed on first access. Most of those in a fixed-point iteration are never read. */
+/** Returns a distribution that's computed on first access, because the solver's iterations never read most of them. */
 export function lazyDistribution(make: () => LatencyDistribution): LatencyDistribution {
   return new LazyDistribution("", none, none, make);
 }
 
-/** Returns the cached distribution of a parametric family. See `composeDistribution`. */
+/** Returns a cached distribution by its family (such as gamma) and parameters. See `composeDistribution`. */
 export function cachedDistribution(
   family: string,
   parameters: readonly number[],
@@ -44,9 +44,9 @@ export function cachedDistribution(
 }
 
 /**
- * Returns a lazy distribution that combines the operands. Recent compositions are interned, so unchanged ones keep
- * their computed transforms, tails, and quantiles between solves.
- * @param operator must identify the composition, apart from `operands` and `parameters`
+ * Returns a lazy distribution that combines the operands. A recent call with the same arguments returns the same
+ * object, so its computed transforms, tails, and quantiles are reused across solver runs.
+ * @param operator a name that, with `operands` and `parameters`, uniquely identifies the result
  */
 export function composeDistribution(
   operator: string,
@@ -63,7 +63,6 @@ export function composeDistribution(
   return distribution;
 }
 
-/** The arguments of `composeDistribution`. */
 export interface Composition {
   readonly operator: string;
   readonly operands: readonly LatencyDistribution[];
@@ -107,7 +106,7 @@ class LazyDistribution implements LatencyDistribution {
   ) {
     this.lazyDepth = 1 + operands.reduce(maxLazyDepth, 0);
     this.operator = operator;
-    // Copy the array to drop the 16 spare slots that a grown array has.
+    // Copy the array to save memory, because an array that has grown has 16 spare slots.
     this.operands = operands.length === 0 ? none : operands.slice();
     this.parameters = parameters;
     this.make = make;

@@ -8,7 +8,7 @@ import type { LimitSide } from "./tail-sampler.ts";
 const MIN_PROBABILITY = 1e-13;
 /** Relative tolerance for merging breakpoints. */
 const BREAKPOINT_TOLERANCE = 1e-12;
-/** A kink in the density inside the grid is sharper than the source distributions. */
+/** Lower bound on `sharpness`, because a kink in the density makes the result harder to invert than its inputs. */
 const MIN_SHARPNESS = 4;
 
 export interface TailDescription {
@@ -18,16 +18,18 @@ export interface TailDescription {
   readonly endMs: number;
   /** Whether `endMs` is a hard upper bound. */
   readonly isBounded?: boolean;
-  /** Expected sharpness of the continuous component. See `DistributionPiece`. */
+  /** Expected `DistributionPiece.sharpness` of the continuous component. */
   readonly sharpness: number;
   /** P(T > ms), or P(T ≥ ms) with side "before". */
   readonly sample: (ms: number, side: LimitSide) => number;
 }
 
 /**
- * Builds a distribution from its tail function. Jumps become atoms. The rest becomes one smooth piece on an adaptive
- * grid, with a closed-form tail and an exact transform. A kink inside the grid, such as a branch that starts later, is
- * exact in this distribution's tail. In a sum, it's blurred by about 1e-3 of the jump in density.
+ * Builds a distribution from its tail function, P(latency > t). Jumps become point masses. The rest is interpolated on
+ * an adaptive grid, which gives a closed-form tail and an exact Laplace transform.
+ *
+ * A kink, such as a branch that starts later, is exact in this distribution's tail. In a sum with other latencies, it's
+ * blurred by about 1e-3 of the jump in density.
  */
 export function distributionFromTail(description: TailDescription): LatencyDistribution {
   const { endMs, sample } = description;

@@ -18,7 +18,7 @@ function twoPointMixture(probability: number, ms: number, otherMs: number): Late
 const DETOURS = [1.1, 2.3, 4.7, 9.1, 17.9, 33.3, 70.7] as const;
 const HOPS = 7;
 
-/** Returns the 2⁷ shifts of seven optional detours, with their probabilities. */
+/** Returns the total delay and probability of all 2⁷ combinations of seven optional delays. */
 function shifts(): { readonly ms: number; readonly probability: number }[] {
   return Array.from({ length: 2 ** DETOURS.length }, (_, bits) => {
     const taken = DETOURS.map((ms, i) => ({ ms, taken: (bits >> i) % 2 === 1 }));

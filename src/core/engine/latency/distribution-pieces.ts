@@ -2,15 +2,18 @@ import { spend } from "#src/core/util/work-budget.ts";
 import type { DistributionPiece, LatencyDistribution } from "../model/latency-distribution.ts";
 import { mixtureTransform, toMemoized } from "./laplace-transform.ts";
 
-/** Maximum number of exact shifts in a distribution. */
+/** Maximum number of mixture terms (pieces) in a distribution. Each has its own constant delay, or shift. */
 export const MAX_PIECES = 32;
 
-/** Relative tolerance for equal shifts, which can differ by summation order. */
+/** Relative tolerance for treating two constant delays as equal, because summation order changes the rounding. */
 const SHIFT_TOLERANCE = 1e-12;
-/** Folding an atom is costly: it puts a jump in the transform, which inversion blurs. Smooth mass only adds a kink. */
+/**
+ * Cost multiplier for merging a point mass into an earlier piece. That creates a jump, which numerical inversion blurs.
+ * Merging a continuous component creates only a kink.
+ */
 const ATOM_FOLDING_COST = 1000;
 
-/** Work budget steps to create, sort, and merge one piece. */
+/** Cost to create, sort, and merge one piece, charged to the solver's computation budget. */
 const STEPS_PER_PIECE = 400;
 
 export interface WeightedPiece {
@@ -18,12 +21,11 @@ export interface WeightedPiece {
   readonly piece: DistributionPiece;
 }
 
-/** Total probability of the piece. */
 export function massOf(piece: DistributionPiece): number {
   return piece.atom + piece.smoothMass;
 }
 
-/** Upper bound of the continuous component, measured from the shift. Infinity if no bound is known. */
+/** Upper bound of the continuous component, measured from `shiftMs`. Infinity if no bound is known. */
 export function endOfSmooth(piece: DistributionPiece): number {
   return piece.smooth === null ? 0 : (piece.smoothEndMs ?? Number.POSITIVE_INFINITY);
 }
@@ -43,7 +45,7 @@ export function atomPiece(shiftMs: number, probability: number): DistributionPie
   };
 }
 
-/** Copies a piece with a new shift. Fields are listed in a fixed order so that all pieces share one hidden class. */
+/** Copies a piece with a new constant delay. The fixed field order gives all pieces the same V8 hidden class. */
 export function shiftPiece(
   piece: DistributionPiece,
   shiftMs: number,
@@ -60,9 +62,11 @@ function toStandalonePiece(piece: DistributionPiece): DistributionPiece {
 }
 
 /**
- * Builds a distribution from weighted pieces and merges equal shifts. While there are more than `maxPieces`, the
- * cheapest piece (lowest mass times distance) is folded into the next smaller shift by multiplying its transform by
- * e^(−sΔ). The mean and variance are those of the mixture, with no inversion error.
+ * Builds a mixture distribution from weighted pieces, and merges those with the same constant delay.
+ *
+ * While there are more than `maxPieces`, the piece with the lowest probability × Δ is merged into the previous one,
+ * where Δ is the difference between their delays. Merging multiplies its transform by e^(−sΔ). The mean and variance
+ * remain exact.
  */
 export function distributionFromPieces(
   members: readonly WeightedPiece[],

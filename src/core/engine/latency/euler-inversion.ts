@@ -3,13 +3,13 @@ import { enableWeightCache } from "./tail-grid-transform.ts";
 
 /** The discretization error is e^(−2·DAMPING). The rounding error is e^DAMPING times the machine epsilon. */
 const DAMPING = 5 * Math.LN10;
-/** Number of forward differences that follow the direct terms. */
+/** Number of forward differences used to estimate the rest of the series, after the terms that are summed directly. */
 const DIFFERENCES = 15;
 const FIRST_DIRECT_TERMS = 16;
 const MAX_DIRECT_TERMS = 1024;
 
 /**
- * Number of terms for a given sharpness (see `DistributionPiece`): 14 + 2.2 · sharpness, rounded up to one of a few
+ * Number of series terms to sum directly: 14 + 2.2 · sharpness (see `DistributionPiece`), rounded up to one of a few
  * sizes. This inverts Erlang distributions with 1 to 10⁴ phases to within 1e-9.
  */
 export function directTermsFor(sharpness: number): number {
@@ -47,11 +47,14 @@ export function octavePoints(octave: number, terms: number): ComplexVector {
  */
 export type Series = readonly number[];
 
-/** Builds the series for the tail of a distribution with the given mass, from its transform at one octave's points. */
+/**
+ * Builds the series for P(latency > t) from the transform's values at `octavePoints`. `mass` is the total probability.
+ */
 export function tailSeries({ re, im }: ComplexVector, mass: number): Series {
   const series = allocateDoubles(2 * re.length);
   for (let k = 0; k < re.length; k++) {
-    // (mass − φ(s))/(sT) with sT = DAMPING + iπk
+    // The transform of the tail, divided by T: (mass − φ(s))/(sT), where φ is the input transform and sT = DAMPING +
+    // iπk.
     const x = mass - (re[k] ?? 0);
     const y = im[k] ?? 0;
     const q = Math.PI * k;
@@ -62,7 +65,7 @@ export function tailSeries({ re, im }: ComplexVector, mass: number): Series {
   return withDifferences(series);
 }
 
-/** Builds the series for the density, from the transform at the points of the octave that ends at `longestMs`. */
+/** Builds the series for the density from the transform's values at `octavePoints`, for times up to `longestMs`. */
 export function densitySeries({ re, im }: ComplexVector, longestMs: number): Series {
   const series = allocateDoubles(2 * re.length);
   for (let k = 0; k < re.length; k++) {
@@ -74,7 +77,7 @@ export function densitySeries({ re, im }: ComplexVector, longestMs: number): Ser
 
 const doublesTemplate = [Number.NaN];
 
-/** Allocates an array that has double elements from the start. */
+/** Allocates an array that V8 stores as doubles from the start, so it never needs converting. */
 function allocateDoubles(length: number): number[] {
   while (doublesTemplate.length < length) doublesTemplate.push(Number.NaN);
   return doublesTemplate.slice(0, length);

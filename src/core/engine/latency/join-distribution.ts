@@ -2,14 +2,17 @@ import type { LatencyDistribution } from "../model/latency-distribution.ts";
 import { distributionFromTail } from "./distribution-from-tail.ts";
 import { type LimitSide, samplerOf } from "./tail-sampler.ts";
 
-/** The grid ends where the tail probability drops below this. */
+/** The result is computed up to the time at which its tail probability drops below this. */
 const TAIL_CUTOFF = 1e-9;
-/** An order statistic is steeper than its branches, so their sharpness is multiplied by this factor. */
+/**
+ * The distribution of the k-th fastest branch is steeper than the branches' own, so their `sharpness` is multiplied by
+ * this.
+ */
 const SHARPNESS_FACTOR = 2;
 
 /**
- * Builds the latency distribution of a join over parallel branches. `combineTails` maps the branches' tail
- * probabilities at a time to the join's. Repeated distributions are evaluated once.
+ * Builds the latency distribution of waiting for parallel branches. `combineTails` computes P(latency > t) from the
+ * same probability for each branch. Repeated distributions are evaluated once.
  */
 export function joinDistribution(
   distributions: readonly LatencyDistribution[],
@@ -21,7 +24,7 @@ export function joinDistribution(
   const current = new Float64Array(distinct.length);
   const tails = new Float64Array(distributions.length);
   const sample = (ms: number, side: LimitSide): number => {
-    // A skipped branch finishes at time 0, not before it.
+    // No latency is negative, even if a branch is skipped, so P(latency ≥ 0) is 1.
     if (ms === 0 && side === "before") return 1;
     for (const [i, sampler] of samplers.entries()) current[i] = sampler.at(ms, side);
     for (const [i, index] of indices.entries()) tails[i] = current[index] ?? 1;

@@ -20,18 +20,19 @@ export interface WeightedTerm {
   readonly delayMs: number;
 }
 
-/** Work budget steps for the exponential, sine, and cosine of one delay. */
+/** Cost of the exponential, sine, and cosine for one delay, charged to the solver's computation budget. */
 const STEPS_PER_DELAY = 10;
 
-/** Maximum recursion depth of nested transforms. Deeper chains are split at a checkpoint. */
+/**
+ * Maximum recursion depth of nested transforms. A transform at this depth becomes a checkpoint, which is evaluated and
+ * cached before the transforms that call it.
+ */
 const MAX_NESTING = 64;
 
 interface Nesting {
-  /** Nesting depth down to the next checkpoint. */
+  /** Recursion depth down to the nearest precomputed transform (checkpoint). */
   readonly depth: number;
-  /**
-   * The nearest checkpoints below this transform. They're evaluated first so that long chains can't overflow the stack.
-   */
+  /** The nearest nested transforms to evaluate in advance, so that long chains can't overflow the stack. */
   readonly checkpoints: readonly Transform[];
 }
 
@@ -51,7 +52,7 @@ function nestingOf(inner: readonly (NestedTransform | null)[]): Nesting {
   for (const transform of inner) {
     const nesting = transform?.nesting;
     if (transform === null || nesting === undefined) continue;
-    // An uncached transform counts as inlined in its caller.
+    // An uncached transform adds no depth and can't be a checkpoint.
     const isUncached = transform.evaluate !== undefined;
     const isCheckpoint = !isUncached && nesting.depth >= MAX_NESTING;
     if (!isCheckpoint) depth = Math.max(depth, nesting.depth + (isUncached ? 0 : 1));
@@ -95,7 +96,7 @@ function evaluateCheckpoints(nesting: Nesting, points: ComplexVector): void {
   }
 }
 
-/** Point vectors cached per transform. Inversion alternates between a few octaves of time. */
+/** Number of input vectors whose results each transform caches. Inversion alternates between a few time ranges. */
 const MAX_CACHED_VECTORS = 4;
 
 /**
@@ -141,8 +142,9 @@ export function toMemoized(transform: NestedTransform): Transform {
 }
 
 /**
- * Transform of the continuous component of an independent sum: Π(aᵢ + φᵢ(s)) − Πaᵢ. Use it only as a term of one
- * mixture. It's uncached because a convolution can have hundreds of these terms, and only the mixture is reused.
+ * Laplace transform of the continuous component of a sum of independent latencies: Π(aᵢ + φᵢ(s)) − Πaᵢ, where a is
+ * `atom` and φ is `smooth`. Use it only as a term of one mixture. It's uncached because a convolution can have hundreds
+ * of these terms, and only the mixture is reused.
  */
 export function uncachedProduct(factors: readonly AtomAndSmooth[]): Transform {
   const evaluate: TransformEvaluator = (points, output) => fillProduct(factors, points, output);
@@ -185,7 +187,7 @@ function fillWith(real: number, re: Float64Array, im: Float64Array): void {
   }
 }
 
-/** Transform of the continuous component of a sum of `count` i.i.d. latencies: (a + φ(s))ⁿ − aⁿ. */
+/** Laplace transform of the continuous component of a sum of n i.i.d. latencies: (atom + smooth(s))ⁿ − atomⁿ. */
 export function powerTransform(base: AtomAndSmooth, count: number): Transform {
   const { atom, smooth } = base;
   if (smooth === null) throw new RangeError("powerTransform: the distribution has no continuous component");
@@ -217,8 +219,8 @@ export function powerTransform(base: AtomAndSmooth, count: number): Transform {
 }
 
 /**
- * Transform of the continuous component of a mixture: Σ wᵢ(aᵢ + φᵢ(s))e^(−sΔᵢ). Atoms of undelayed terms remain atoms
- * and are excluded. Atoms of delayed terms become exact factors e^(−sΔ) in the transform.
+ * Laplace transform of the continuous component of a mixture: Σ weight·(atom + smooth(s))·e^(−s·delayMs). A term's
+ * point mass (`atom`) is included only if the term is delayed. Otherwise it remains a point mass at 0.
  */
 export function mixtureTransform(terms: readonly WeightedTerm[]): Transform {
   const inner = terms.map(({ piece }) => piece.smooth);

@@ -7,7 +7,7 @@ export const DEGREE = 8;
 /** Coefficient of yⁿ in the j-th basis polynomial, at j · 9 + n. */
 const coefficients = basisCoefficients();
 
-/** ∫ ℓⱼ(y) dy and ∫ y ℓⱼ(y) dy over [−1, 1]. */
+/** ∫ ℓⱼ(y) dy and ∫ y ℓⱼ(y) dy over [−1, 1], for each Lagrange basis polynomial ℓⱼ. */
 export const integralWeights = weightsOf((n) => (n % 2 === 0 ? 2 / (n + 1) : 0));
 export const firstMomentWeights = weightsOf((n) => (n % 2 === 1 ? 2 / (n + 2) : 0));
 
@@ -61,8 +61,8 @@ export function interpolatePanel(values: Float64Array, position: number): number
 /** Number of values that `fillTransformWeights` writes. */
 export const TRANSFORM_WEIGHTS = 2 + 2 * (DEGREE + 1);
 /**
- * For |p| up to this limit, moments recur downward from a series for the eighth. Above it, they recur upward from the
- * zeroth.
+ * For |p| up to this limit, the eighth moment comes from a series and the others from a downward recurrence. Above it,
+ * the recurrence runs upward from the zeroth moment.
  */
 const SERIES_UP_TO = 4;
 const SERIES_TERMS = 16;
@@ -83,7 +83,7 @@ export function fillTransformWeights(into: Float64Array, offset: number, pRe: nu
   else fillMomentsUpwards(pRe / normSquared, -pIm / normSquared, endRe, endIm);
   into[offset] = endRe;
   into[offset + 1] = endIm;
-  // Because ℓ₈₋ⱼ(y) = ℓⱼ(−y), one sum of even powers and one of odd powers cover both.
+  // Basis polynomials j and 8 − j are mirror images, so both use the same sums of even and odd powers.
   for (let j = 0; j <= DEGREE / 2; j++) {
     let evenRe = 0;
     let evenIm = 0;

@@ -1,7 +1,7 @@
 import type { LatencyDistribution } from "../model/latency-distribution.ts";
 import { TailSampler } from "./tail-sampler.ts";
 
-/** One evaluation of the distribution: the log of the tail and its slope per ms (never positive). */
+/** One evaluation of log P(latency > ms), with its slope per ms (never positive). */
 interface Sample {
   readonly ms: number;
   readonly logTail: number;
@@ -9,8 +9,8 @@ interface Sample {
 }
 
 /**
- * A sample this close to the target log tail needs only one more Newton step, which squares the error. Closed-form
- * tails are cheap, so they use a tighter tolerance.
+ * If a sample's log tail probability is this close to the target, one more Newton step is enough, because it squares
+ * the error. Closed-form tails are cheap to evaluate, so they use a tighter tolerance.
  */
 const TOLERANCE = 3e-5;
 const CLOSED_FORM_TOLERANCE = 1e-7;
@@ -19,28 +19,29 @@ const MAX_STEPS = 100;
 const MIN_BRACKET_WIDTH = 1e-14;
 const WIDEN = 2;
 
-/** An interval between two atoms, on which the tail is continuous. */
+/** An interval between two point masses, on which the tail probability is continuous. */
 interface Limits {
   readonly from: number;
   readonly to: number;
 }
 
 /**
- * Inverts a distribution's tail function and reuses evaluations across queries. Runs Newton's method on the log tail,
- * within an initial bracket from Cantelli's one-sided Chebyshev inequality.
+ * Finds the latency at a given tail probability, and reuses evaluations across queries. Runs Newton's method on the log
+ * of the tail, starting within bounds from Cantelli's (one-sided Chebyshev) inequality.
  */
 export class QuantileSearch {
   private readonly distribution: LatencyDistribution;
   private readonly sampler: TailSampler;
   private readonly startMs: number;
   private readonly tolerance: number;
-  /** Atom positions and masses. The tail after each atom is computed lazily. */
+  /** The distribution's point masses. The tail probability after each is computed lazily. */
   private readonly atoms: { readonly ms: number; readonly atom: number; tail: number | null }[];
   private readonly samples: Sample[] = [];
 
   constructor(distribution: LatencyDistribution) {
     this.distribution = distribution;
-    // Use a private sampler that's freed with the search. Its series need 100 times the memory of the cached quantiles.
+    // Use an uncached sampler that's freed with the search, because it needs 100 times the memory of the cached
+    // quantiles.
     this.sampler = new TailSampler(distribution);
     this.startMs = distribution.pieces[0]?.shiftMs ?? 0;
     this.atoms = distribution.pieces
@@ -69,7 +70,7 @@ export class QuantileSearch {
   }
 
   /**
-   * Returns the index of the first atom after which the tail is at most `targetTail`, or the atom count if there's
+   * Returns the index of the first point mass after which the tail is at most `targetTail`, or their count if there's
    * none.
    */
   private firstAtomWithin(targetTail: number): number {
@@ -100,7 +101,8 @@ export class QuantileSearch {
       if (left !== undefined) low = Math.max(low, left.ms);
       if (right !== undefined) high = Math.min(high, right.ms);
       if (high - low <= MIN_BRACKET_WIDTH * high) {
-        // Rounded moments can make the bracket miss the root, so widen any bound that no sample has confirmed.
+        // A rounded mean or variance can put the quantile outside the bounds, so widen any bound that no sample has
+        // confirmed.
         if (right === undefined && high < limits.to)
           high = Math.min(limits.to, this.startMs + WIDEN * (high - this.startMs));
         else if (left === undefined && low > limits.from) low = limits.from;

@@ -47,7 +47,7 @@ function sojournMMc(servers: number, rho: number, withClosedFormTail: boolean) {
     for (let k = 0; k < result.re.length; k++) {
       const x = points.re[k] ?? 0;
       const y = points.im[k] ?? 0;
-      // [(1 − C) + C d/(d + s)] / (1 + s)
+      // The Laplace transform is [(1 − C) + C d/(d + s)] / (1 + s), where C is the probability of queueing.
       const w = (waitProbability * d) / ((d + x) ** 2 + y * y);
       const aRe = 1 - waitProbability + w * (d + x);
       const aIm = -w * y;

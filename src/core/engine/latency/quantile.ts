@@ -30,7 +30,7 @@ function searchQuantiles(distribution: LatencyDistribution, ps: readonly number[
   const order = ps.map((p, index) => ({ p, place: index })).sort((a, b) => a.p - b.p);
   const results = new Array<number>(ps.length).fill(0);
   const search = new QuantileSearch(distribution);
-  // Numerical inversion can overshoot the end of a bounded distribution.
+  // Cap the results, because numerical inversion can overshoot the maximum of a bounded distribution.
   const longestMs = Math.max(...distribution.pieces.map((piece) => piece.shiftMs + endOfSmooth(piece)));
   let previous = 0;
   for (const { p, place: index } of order) {

@@ -42,7 +42,7 @@ function convolutionPower(count: number, distribution: LatencyDistribution): Lat
   }
   const shiftMs = count * piece.shiftMs;
   if (piece.smooth === null) return constantDistribution(shiftMs);
-  // Masses that should sum to 1 can be off by rounding error.
+  // Cap the probability at 1, because rounding error can push it higher.
   const smoothMass = -Math.expm1(count * Math.log1p(-Math.min(1, piece.smoothMass)));
   const meanOfOne = piece.smoothMass * piece.smoothMeanMs;
   const varianceOfOne =

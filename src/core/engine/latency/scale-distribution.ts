@@ -30,7 +30,7 @@ function scaledPiece(piece: DistributionPiece, factor: number): DistributionPiec
   };
 }
 
-/** Returns φ(factor·s), memoized for the most recent vector of points. */
+/** Returns the Laplace transform s → smooth(factor·s), memoized for the most recent input. */
 function scaledTransform(smooth: Transform, factor: number): Transform {
   let lastPoints: ComplexVector | null = null;
   let values: ComplexVector | null = null;

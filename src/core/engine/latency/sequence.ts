@@ -4,10 +4,10 @@ import { composeDistribution } from "./distribution-cache.ts";
 import { atomPiece, distributionFromPieces, massOf, shiftPiece, type WeightedPiece } from "./distribution-pieces.ts";
 import { uncachedProduct } from "./laplace-transform.ts";
 
-/** Maximum number of piece pairs in a convolution. Operands with too many pieces are compacted first. */
+/** Maximum pairs of mixture terms in a convolution. If there would be more, some terms are merged first. */
 const MAX_PAIRS = 256;
 
-/** Returns the sum of independent latencies, or 0 for an empty list. Constants remain exact shifts. */
+/** Returns the sum of independent latencies, or 0 for an empty list. Constant delays remain exact. */
 export function sequence(distributions: readonly LatencyDistribution[]): LatencyDistribution {
   const first = distributions[0];
   if (first === undefined) return constantDistribution(0);
@@ -47,7 +47,7 @@ function compact(distribution: LatencyDistribution, maxPieces: number): LatencyD
   );
 }
 
-/** Convolves independent pieces. Their masses multiply, and the result's atom is the product of their atoms. */
+/** Adds independent mixture terms. Their total probabilities multiply, and so do their point masses. */
 function convolvePieces(pieces: readonly DistributionPiece[]): DistributionPiece {
   const continuous = pieces.filter((piece) => piece.smooth !== null);
   const shiftMs = pieces.reduce((sum, piece) => sum + piece.shiftMs, 0);

@@ -4,18 +4,24 @@ import { composeDistribution } from "./distribution-cache.ts";
 import { joinDistribution } from "./join-distribution.ts";
 import { forkJoinMeanRatio } from "./nelson-tantawi.ts";
 
-/** Branches count as independent if their shared queueing fraction is below this. */
+/** Branches count as independent if less than this fraction of their latency is queueing behind the same arrivals. */
 const MIN_SHARED_QUEUEING = 1e-4;
 /**
- * Exponent at which correlation decays in the tail. It fits the p99 of 22 simulated fork-joins within 1% on average.
+ * Exponent that controls how fast the correlation between branches fades in the tail. This value fits the p99 of 22
+ * simulated fork-joins within 1% on average.
  */
 const CORRELATION_DECAY = 0.3;
-/** Iteration limit for matching the mean, and the tolerance relative to the required reduction. */
+/**
+ * Limits for fitting the correlation to the target mean. The tolerance is relative to the required latency reduction.
+ */
 const MAX_ITERATIONS = 8;
 const MEAN_TOLERANCE = 1e-5;
-/** If one branch almost always dominates, assume independence, because the effect of κ is below rounding error. */
+/**
+ * Ignore correlation if waiting for all branches adds less than this fraction to the mean, because its effect is below
+ * rounding error.
+ */
 const MIN_JOIN_OVERHEAD = 1e-3;
-/** Upper bound on κ, which keeps the exponent positive. */
+/** Upper bound on the correlation parameter κ, which keeps the exponent in `correlatedTail` positive. */
 const MAX_KAPPA = 0.999;
 
 /**
@@ -54,7 +60,7 @@ function maxDistribution(
     joinMeanMs * (1 - forkJoinMeanRatio(joinMeanMs / slowestBranch, Math.min(1, sharedQueueing)));
   const at = (kappa: number): LatencyDistribution =>
     joinDistribution(distributions, (tails) => correlatedTail(tails, probabilities, kappa));
-  // The mean is decreasing and concave in κ, so the secant method converges from below.
+  // The mean is decreasing and concave in the correlation parameter κ, so the secant method converges from below.
   let previous = { kappa: 0, gainedMs: 0 };
   let kappa = 0.4;
   let distribution = at(kappa);
@@ -72,7 +78,10 @@ function maxDistribution(
   return distribution;
 }
 
-/** Computes 1 − ΠFᵢ incrementally to avoid cancellation in the tail. */
+/**
+ * Computes the probability that any independent branch is still running, incrementally so that small values keep their
+ * precision.
+ */
 function independentTail(tails: Float64Array, probabilities: readonly number[]): number {
   let tail = 0;
   for (let i = 0; i < tails.length; i++) tail += (probabilities[i] ?? 1) * (tails[i] ?? 0) * (1 - tail);

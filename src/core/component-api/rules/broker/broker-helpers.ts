@@ -21,7 +21,7 @@ export function consumersOf({ callees }: NodeFacts): readonly CallFacts[] {
   return callees.filter(({ to, mode }) => mode !== "replication" && to.kind !== "dead-letter-queue");
 }
 
-/** Returns a fix that runs at least three machines and stores three replicas of each message. */
+/** Returns a fix that raises the broker to at least three instances and three replicas of each message. */
 export function threeReplicasFix(node: NodeFacts, { messageCopies }: BrokerRuleSettings): Pick<Finding, "fix"> {
   const machines = Math.max(3, node.metrics.instances ?? 1);
   const { fix } = setInstancesFix(node, machines);

@@ -4,7 +4,7 @@ import type { FailureRule, Finding } from "../failure-rule.ts";
 import { addInstancesFix } from "../fixes.ts";
 import { type BrokerRuleSettings, consumersOf } from "./broker-helpers.ts";
 
-/** The conventional limit on the time to drain a one-minute backlog. */
+/** By convention, the backlog from a one-minute outage should drain within this time. */
 const maxDrainMs = 3_600_000;
 
 export const consumerLagRule: FailureRule<BrokerRuleSettings> = {
@@ -21,7 +21,7 @@ export const consumerLagRule: FailureRule<BrokerRuleSettings> = {
       const { growthPerSecond, outageMinute } = backlog;
       const isBacklogGrowing = growthPerSecond > 1e-6 * arrivalsPerSecond;
       if (!isBacklogGrowing && (outageMinute.drainMs === null || outageMinute.drainMs <= maxDrainMs)) return [];
-      // The finding about the overloaded consumer reports its backlog too.
+      // Skip an overloaded consumer, because its overload finding already reports the backlog.
       if (to.metrics.saturatedBy?.resource === "servers") return [];
       // If the consumer is blocked on a downstream component, that component's finding reports the impact.
       const cause = design.nodes.find(({ id }) => id === waitsFor);

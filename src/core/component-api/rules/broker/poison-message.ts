@@ -46,7 +46,7 @@ export const poisonMessageRule: FailureRule<BrokerRuleSettings> = {
       detection: "A message delivered more than five times.",
       response: "Remove the message manually.",
       prevention: "Limit delivery to five attempts, then send the message to a monitored dead-letter queue.",
-      // Only some pub/sub products redeliver, so the default guarantee is an assumption.
+      // Only some pub/sub products redeliver messages, so report the default delivery guarantee as an assumption.
       ...(node.kind === "pub-sub" && !node.isSet("deliveryGuarantee") && { assumes: ["deliveryGuarantee"] }),
       fix: {
         title: "Limit delivery to five attempts",

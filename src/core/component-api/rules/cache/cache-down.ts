@@ -27,7 +27,8 @@ export const cacheDownRule: FailureRule<CacheReliabilitySettings> = {
     const cache = node.metrics.cache;
     if (cache === undefined || cache.readsPerSecond === 0) return null;
     const isNeeded = hasNoFallback(node);
-    // A component that never hits is just a proxy. A temporarily empty cache can still be the only path to the data.
+    // Skip a cache that never hits, because it's just a proxy, unless it's only temporarily empty and callers can't
+    // bypass it.
     if (cache.hitRatio === 0 && !(node.isFlushed && isNeeded)) return null;
     if (!isNeeded && !mayOverload(node, 1 / (1 - cache.hitRatio))) return null;
     const without = yield* solveWhatIf({ effects: [{ type: "down", target: node.id }] });
@@ -101,7 +102,7 @@ function findOverloads(nodes: readonly NodeFacts[], changed: ChangedDesign, load
       const without = changed.node(node.id);
       if (without === null) return [];
       if (without.saturated) return [{ node, without }];
-      // Timeouts cap arrivals just below capacity, so use the offered load instead.
+      // Timeouts can hide an overload by capping arrivals just below capacity. In that case, report the offered load.
       const arrivalsPerSecond = without.offeredUtilization * without.capacityPerSecond;
       return isJustBelowCapacity(without) ? [{ node, without: { ...without, arrivalsPerSecond } }] : [];
     })
@@ -109,8 +110,8 @@ function findOverloads(nodes: readonly NodeFacts[], changed: ChangedDesign, load
 }
 
 /**
- * Returns true if a caller has neither a cache-aside nor a fallback edge. A cache with several units qualifies only if
- * it also has no origin.
+ * Returns true if some caller can't bypass the cache, because it has no cache-aside or fallback edge. Always false for
+ * a cache with several instances and its own origin.
  */
 function hasNoFallback(node: NodeFacts): boolean {
   if (node.metrics.units > 1 && node.callees.length > 0) return false;

@@ -1,7 +1,7 @@
 import { zipfDemand } from "#src/core/engine/caching/cache-demand.ts";
 import type { CallFacts, NodeFacts } from "../rule-facts.ts";
 
-/** Returns the calls that a cache miss triggers: the callers' calls with cache-aside, or else the cache's. */
+/** Returns the calls that a cache miss triggers. With cache-aside, the callers make them. Otherwise the cache does. */
 export function callsOnMiss(cache: NodeFacts): readonly CallFacts[] {
   const cacheAsideCalls = cache.callers.flatMap(({ from }) =>
     from.callees.filter(({ of, condition }) => of === cache.id && condition === "miss"),

@@ -5,7 +5,7 @@ import { evictionRule } from "./eviction.ts";
 import { hotKeyRule } from "./hot-key.ts";
 import { missStormRule } from "./miss-storm.ts";
 
-/** Rules for all shared caches. Types that writes can bypass also add `staleCacheRule`. */
+/** Rules for all shared caches. A cache type also adds `staleCacheRule` if writes can bypass it. */
 export const cacheRules = [
   missStormRule,
   cacheDownRule,

@@ -26,7 +26,7 @@ export const cacheStampedeRule: FailureRule<ContentSettings> = {
     return {
       title: `${node.name} has a stampede of ${formatCount(Math.ceil(concurrent))} fetches when its hottest key expires`,
       budgetImpact: {
-        // Every miss pays the fetch time. A stampede adds latency only if the fetches have to queue.
+        // Every miss waits for a fetch anyway, so a stampede adds latency only if the fetches have to queue.
         degraded: concurrent > free ? hottestKeyShare * Math.min(1, fetchMs / settings.ttlMs) : 0,
         minutesPerYear: minutesPerAverageYear,
       },

@@ -34,7 +34,7 @@ export const cacheUnreachableRule: FailureRule<CacheReliabilitySettings> = {
 
 const prevention = "Set a timeout slightly above the slowest normal response, and add a circuit breaker.";
 
-/** Estimated minimum. A shorter timeout would also abort calls that must open a connection first. */
+/** The shortest timeout to suggest (an estimate). A shorter one would abort calls that must open a connection first. */
 const minTimeoutMs = 50;
 
 function noTimeoutFinding(node: NodeFacts, { id, from, networkMs }: CallFacts, minutesPerYear: number): Finding {

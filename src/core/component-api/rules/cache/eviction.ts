@@ -10,7 +10,7 @@ interface SizedCache extends ContentSettings {
   readonly copies?: number;
 }
 
-/** Memory overhead factor that a cache needs to avoid evictions. */
+/** To avoid evictions, a cache needs this multiple of its data size in memory. */
 const memoryOverheadFactor = 1.2;
 /** Hit ratio differences below this are treated as rounding. */
 const tolerance = 0.005;
@@ -59,7 +59,7 @@ export const evictionRule: FailureRule<SizedCache> = {
   },
 };
 
-/** Computing a hit ratio takes milliseconds for millions of keys, and rules run at many load levels. */
+/** Memoized because a hit ratio takes milliseconds to compute for millions of keys, and rules run at many loads. */
 const hitRatioCache = new WeakMap<SizedCache, number>();
 
 function achievableHitRatio(settings: SizedCache, replicas: number): number {

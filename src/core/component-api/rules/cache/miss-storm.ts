@@ -38,14 +38,14 @@ export const missStormRule: FailureRule<object> = {
 
 interface MissBottleneck {
   readonly downstream: NodeFacts;
-  /** The node saturates below this hit ratio. */
+  /** The downstream node saturates if the cache's hit ratio drops below this. */
   readonly minHitRatio: number;
   readonly utilizationAtHalf: number;
 }
 
 /**
- * Finds the first node to saturate as the hit ratio drops. Downstream load is linear in the miss ratio, so two points
- * define it.
+ * Finds the first node to saturate as the hit ratio drops. Load is linear in the miss ratio, so this interpolates
+ * between the warm and the empty cache.
  */
 function findMissBottleneck(
   node: NodeFacts,

@@ -21,7 +21,7 @@ export const diskFullRule: FailureRule<object> = {
     const days = (value: number | null): string =>
       value === null ? "never" : `in ${formatCount(Math.ceil(value))} days`;
     const isWithinHorizon = disk.fullAfterDays !== null && disk.fullAfterDays <= horizonDays;
-    // Size the disk so that the data at the horizon, plus a 10% margin, uses at most 80% of it.
+    // Size the disk so that the data at the planning horizon, plus a 10% margin, uses at most 80% of it.
     const enoughBytes = growth.bytesAtHorizon === null ? null : roundUpToNice((1.1 * growth.bytesAtHorizon) / 0.8);
     return {
       title: `${name} will run ${disk.fullAfterDays === null ? "low on" : "out of"} disk space`,

@@ -28,7 +28,7 @@ export const poolExhaustedRule: FailureRule<LimitedStore> = {
     if (limit !== undefined && limit !== null && totalConnections > limit) {
       findings.push({
         title: `Client pools exceed the connection limit of ${node.name}`,
-        // The limit is hit whenever the pools fill, which happens during traffic spikes and database stalls.
+        // Connections exceed the limit only while the pools are full, during traffic spikes and database stalls.
         budgetImpact: {
           lost: 1 - limit / totalConnections,
           minutesPerYear: minutesAboveLoad(1.4) + hangMinutesPerYear,

@@ -3,7 +3,7 @@ import { minutesPerAverageYear } from "../failure-impact.ts";
 import type { FailureRule } from "../failure-rule.ts";
 import { findStaleReads } from "../stale-reads.ts";
 
-/** Stale read probabilities below this are negligible compared with the lag that the model omits. */
+/** A stale read probability below this isn't reported, because sources of lag that the model omits matter more. */
 const negligibleProbability = 0.001;
 
 export const replicaLagRule: FailureRule<object> = {

@@ -4,7 +4,6 @@ import { rateLimitedRule } from "./rate-limited.ts";
 import { thirdPartyDownRule } from "./third-party-down.ts";
 import { thirdPartyHangRule } from "./third-party-hang.ts";
 
-/** Rules for third-party services. */
 export const externalRules = [
   thirdPartyDownRule,
   rateLimitedRule,

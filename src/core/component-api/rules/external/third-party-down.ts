@@ -21,8 +21,8 @@ export const thirdPartyDownRule: FailureRule<object> = {
     const [first] = unprotectedPaths;
     const { availability } = node.metrics;
     if (first === undefined || worst === undefined || availability === 1) return null;
-    // The service is a single point of failure, so journey availability is its availability times that of everything
-    // else.
+    // The journey requires this service, so dividing by the service's availability gives the journey's availability
+    // without it.
     const availabilityWithout = worst.availability / availability;
     const minutesPerYear = (1 - availability) * minutesPerAverageYear;
     return {
@@ -52,8 +52,8 @@ export const thirdPartyDownRule: FailureRule<object> = {
 const fallbackId = (id: string): string => `${id.slice(-55)}-fallback`;
 
 /**
- * A fallback edge covers all of a router's routes or all calls in a parallel group, so a second provider works only for
- * a standalone call.
+ * Returns true if a fallback edge would cover only this call. On a router or in a parallel group, it would cover the
+ * other calls too.
  */
 function canHaveOwnFallback({ id, from, order }: CallFacts): boolean {
   return from.callees.every((other) => other.id === id || (from.role === "server" && other.order !== order));
@@ -65,7 +65,7 @@ function fallbackProvider({ id, name, kind, definition, callers }: NodeFacts): P
   if (!calls.every(canHaveOwnFallback)) return {};
   const provider = { id: fallbackId(id), kind, name: `${name} fallback`, settings: definition.settings ?? {} };
   const newEdges = calls.map(({ id: edgeId, from, order, definition: { settings = {} } }) => {
-    // A fallback call has no cache condition.
+    // Drop the `of` setting, because a fallback call doesn't depend on a cache hit or miss.
     const { of: _cache, ...copied } = settings;
     const fallback = { ...copied, condition: "fallback", order };
     return { id: fallbackId(edgeId), source: from.id, target: provider.id, settings: fallback };

@@ -27,9 +27,9 @@ interface HangAnalysis {
   readonly path: CallPath;
   readonly waitMs: number;
   readonly hasNoTimeout: boolean;
-  /** Concurrent hung calls, counted after at most one minute. */
+  /** Number of calls that pile up during one timeout, or during one minute if that's shorter. */
   readonly callsWaiting: number;
-  /** Null if the caller uses non-blocking I/O. */
+  /** The caller's idle threads, or null if it uses non-blocking I/O. */
   readonly spareWorkers: number | null;
   readonly exhaustsThreads: boolean;
 }

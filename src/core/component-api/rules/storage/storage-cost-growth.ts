@@ -33,7 +33,8 @@ export const storageCostGrowthRule: FailureRule<DataLifecycleSettings> = {
       budgetImpact: {
         journeys: new Map(),
         minutesPerYear: 0,
-        // The monthly total already prices storage at its size at the planning horizon.
+        // Don't add the increase to the monthly total, which already prices storage at its size at the planning
+        // horizon.
         ...(monthlyBudget > 0 && over > 0 && { overspent: Math.min(costIncrease, over) / monthlyBudget }),
       },
       evidence: { monthlyCostNow, monthlyCostThen, bytesNow: storedBytes, bytesThen: bytesAtHorizon, horizonDays },
@@ -41,7 +42,7 @@ export const storageCostGrowthRule: FailureRule<DataLifecycleSettings> = {
       detection: `${node.name} growing faster than the user count.`,
       response: "Requests aren't affected. Find data that hasn't been accessed in a year.",
       prevention: "Add a lifecycle rule that moves old data to cheaper storage and deletes unneeded data.",
-      // The model has no cheaper tier for other storage types, so no edit would lower their cost.
+      // Suggest a fix only for storage types that have a cheaper tier in the model.
       ...("oldClass" in node.settings && {
         fix: {
           title: "Move old objects to infrequent access storage",

@@ -14,5 +14,5 @@ export const storageRules = [
   accidentalDeletionRule,
 ] as const;
 
-/** Object storage adds a rule for single-request transfers. */
+/** Rules for object storage, which add a check for large objects that are transferred in one request. */
 export const objectRules = [...storageRules, largeObjectTimeoutRule] as const;
