@@ -10,7 +10,7 @@ import { type ImpactMetric, impactMetricOf } from "./impact-metrics.ts";
 
 export type FixAssessment =
   | { readonly outcome: "resolves" }
-  /** The risk remains. `explanation` says what improves. */
+  /** The fix reduces the risk without removing it. `explanation` says what improves. */
   | { readonly outcome: "mitigates"; readonly explanation: string }
   /** `explanation` says why the fix isn't offered. */
   | { readonly outcome: "rejected"; readonly explanation: string };
@@ -81,7 +81,7 @@ function slowdown(design: Design, { before, after }: ReportChange): string | nul
     const [from, to] = [old?.latencyMs.p99 ?? null, next.latencyMs.p99];
     if (old === undefined || from === null || to === null) continue;
     const meetsSlos = next.targets.length > 0 && next.targets.every(({ met }) => met);
-    // A slow response is better than an error.
+    // Accept higher latency if more requests succeed.
     const succeedsMore = next.answeredRatio > old.answeredRatio + toleratedErrorRate;
     if (meetsSlos || succeedsMore || to <= Math.max(from * toleratedSlowdown.factor, from + toleratedSlowdown.ms))
       continue;

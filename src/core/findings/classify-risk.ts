@@ -40,9 +40,9 @@ export function issueKeyOf(risk: Risk): string {
   const { rule, nodes, waitsForReview } = risk;
   if (isDesignGap(risk)) return findingKey(risk);
   if (rule === "cache.miss-storm" || (rule === "cache.down" && nodes.length > 1)) return "cache-dependency";
-  // With a replica, this finding is about a missed recovery objective, regardless of error budget use.
+  // If the database has a replica, the issue is a missed recovery objective, not a single point of failure.
   if (rule === "database.primary-down" && Number(risk.evidence["copies"]) > 1) return rule;
-  // A broker or cache with two replicas isn't a single point of failure.
+  // Likewise, a broker or cache with two replicas isn't a single point of failure.
   if ((rule === "queue.broker-down" || rule === "cache.down") && waitsForReview) return rule;
   return issueByRule.get(rule) ?? rule;
 }
@@ -66,7 +66,7 @@ export function isDesignGap({ rule, evidence, missing }: Risk): boolean {
   return sketchRules.has(rule) || (rule === "structure.no-circuit-breaker" && evidence["callsWithTimeout"] === 0);
 }
 
-/** The impact of these rules is measured only by duration, unlike data loss or wasted cost. */
+/** These rules' only impact is temporary disruption, so their risks are minor if they use little error budget. */
 const durationOnlyRules: ReadonlySet<string> = new Set([
   "database.slow-query",
   "database.disk-full",
@@ -94,9 +94,9 @@ export function isMinorRisk(risk: Risk): boolean {
   if (rule === "structure.unneeded-component") return Number(evidence["shareOfCost"] ?? 1) < minorCostFraction;
   // Full-text and similarity searches have no shard key, so scatter-gather is expected.
   if (rule === "structure.scatter-gather") return evidence["shardKind"] === "search-index";
-  // These risks require two simultaneous failures.
+  // These risks are minor because they require two simultaneous failures.
   if (rule === "queue.broker-down" || rule === "structure.orchestrator-single") return true;
-  // All requests still succeed, and the finding relies on default load balancer settings.
+  // A slow backend is minor if all requests still succeed and the load balancer's settings are only defaults.
   if (rule === "load-balancer.slow-backend") return missing.length > 0 && evidence["latencyWithSlowTargetMs"] !== null;
   if (rule === "structure.dual-write") return "jobsPerSecond" in evidence;
   return durationOnlyRules.has(rule) && budgetShare < minorBudgetFraction;

@@ -1,8 +1,8 @@
 import type { Risk } from "#src/core/results/analysis-report.ts";
 
 /**
- * Returns the risks that have no match in `known`. Two risks match if they share a rule and one's `at` IDs include the
- * other's.
+ * Returns the risks that have no match in `known`. Two risks match if they have the same rule and one affects a subset
+ * of the other's elements.
  */
 export function risksMissingFrom(known: readonly Risk[], risks: readonly Risk[]): readonly Risk[] {
   const byRule = new Map<string, Risk[]>();

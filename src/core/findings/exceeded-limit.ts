@@ -58,7 +58,7 @@ function* journeyLimits(design: Design, { before, after }: ReportChange): Genera
   }
 }
 
-/** Returns false for a resource that was already overloaded. */
+/** Whether utilization rises above `limit`. False if the resource was already overloaded. */
 function risesAbove(limit: number, old: number, next: number): boolean {
   return old < 1 && next > Math.max(old * (1 + rounding), limit < 1 ? limit * (1 + rounding) : 1 - rounding);
 }
@@ -74,7 +74,7 @@ function* componentLimits(design: Design, { before, after }: ReportChange, maxUt
     if (risesAbove(maxUtilization, fractionOf(old.rateLimit?.ratePerSecond), fractionOf(next.rateLimit?.ratePerSecond)))
       yield `${name} would use ${formatPercent(fractionOf(next.rateLimit?.ratePerSecond))} of its rate or connection limit`;
   }
-  // Covers limits that the mean utilization hides, such as a hot instance or a downstream rate limit.
+  // Saturation loads also reveal limits that mean utilization hides, such as a hot instance or a downstream rate limit.
   const saturatesAt = new Map(before.breakingLoads.map(({ node, load }) => [node, load]));
   for (const { node, load } of after.breakingLoads) {
     if (load <= after.load && (saturatesAt.get(node) ?? Number.POSITIVE_INFINITY) > before.load)
@@ -96,9 +96,9 @@ function* storageLimits(design: Design, { before, after }: ReportChange): Genera
   const { horizonDays, limits } = after.data.growth;
   const wasThrottled = before.nodes.some(({ saturated }) => saturated);
   for (const { node, resource, used, warnAfterDays } of limits) {
-    // Throughput is checked at the analyzed load.
+    // Skip throughput forecasts, because throughput is checked separately at the analyzed load.
     if (resource === "capacity" || warnAfterDays > horizonDays) continue;
-    // Relieving a bottleneck only restores the data store's intended write rate, so ignore the faster growth.
+    // Ignore faster data growth after relieving a bottleneck, which only restores the intended write rate.
     const [oldCount, count] = [before, after].map(({ nodes }) => itemById(nodes, node)?.instances ?? 0);
     if (wasThrottled && (count ?? 0) >= (oldCount ?? 0)) continue;
     const old = before.data.growth.limits.find((limit) => limit.node === node && limit.resource === resource);

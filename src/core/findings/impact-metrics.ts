@@ -155,6 +155,6 @@ const metricByRule: ReadonlyMap<string, ImpactMetric> = new Map(
  * poison message, which use the rule's own impact estimate.
  */
 export function impactMetricOf({ rule, evidence }: Risk): ImpactMetric | undefined {
-  // A broker with two replicas survives one failure. Its risk is data loss after a second failure.
+  // With two replicas, a broker's risk is data loss after a second failure, which downtime doesn't measure.
   return rule === "queue.broker-down" && evidence["messageCopies"] === 2 ? undefined : metricByRule.get(rule);
 }

@@ -21,7 +21,7 @@ interface JourneyMetric {
   readonly read: (journey: JourneyReport) => number | null;
   readonly format: (value: number | null) => string;
   readonly isHigherBetter: boolean;
-  /** Smaller absolute differences aren't shown. */
+  /** A change is shown only if its absolute size reaches this value. */
   readonly minDifference: number;
 }
 
@@ -82,7 +82,8 @@ function readBoth<Value>(
 }
 
 /**
- * Returns an empty array if both values format the same. `by` is the absolute log ratio, and null counts as infinity.
+ * Returns the metric's change, or an empty array if both values format the same. `by` is |log(after / before)|, with
+ * null as infinity.
  */
 function compareMetric(
   name: string,

@@ -36,8 +36,8 @@ function rankOf(risk: Risk): number {
 }
 
 /**
- * Returns demand divided by capacity, or 0 for other risks. Budget use can't rank overloads, since each uses the whole
- * budget.
+ * Returns demand divided by capacity, or 0 if the risk isn't an overload. It ranks overloads, which all use the whole
+ * error budget.
  */
 const overloadOf = ({ evidence }: Risk): number => Number(evidence["overloadFactor"] ?? 0);
 
@@ -111,7 +111,7 @@ const maxNamedFindings = 2;
 
 export function mergeIssue({ first, others }: IssueGroup): Risk {
   if (others.length === 0) return first;
-  // Name the findings from other rules, and only count those from the same rule.
+  // Name related findings from other rules. For those from the same rule, give only a count.
   const rules = new Set([first.rule]);
   const named = others.filter(({ rule }) => !rules.has(rule) && rules.add(rule)).slice(0, maxNamedFindings);
   const similar = others.filter((other) => !isCauseOf(other, first));

@@ -10,8 +10,8 @@ import { guessTraffic } from "./rules/traffic.ts";
 import { createSketch, type SketchEdge } from "./sketch.ts";
 
 /**
- * Recomputes all guesses. Changes only records that have `guessed`, and only their unset or guessed values. Unchanged
- * records, and an unchanged design, keep their object identity.
+ * Recomputes all inferred settings. It changes only unset or guessed values, and only in records that have `guessed`.
+ * Unchanged records, and an unchanged design, keep their object identity.
  */
 export function inferTraffic(design: Design): Design {
   if (!allowsGuesses(design)) return design;
@@ -23,7 +23,7 @@ export function inferTraffic(design: Design): Design {
   guessTypesByPosition(sketch);
   const order = guessLoops(sketch);
 
-  // Try each single rate as a mix of reads and writes. If no component handles its writes differently, treat it as all
+  // Try splitting each request rate into reads and writes. If no component handles the writes differently, use only
   // reads.
   const mixes = new Map<SingleRate, Mix>();
   for (const rate of rates) {

@@ -19,7 +19,7 @@ export interface SketchNode {
   /** True if the type was inferred from the node's connections instead of its name. */
   isTypedByPosition: boolean;
   readonly hasJourney: boolean;
-  /** Contains only calls. An edge is removed from `outgoing` and `incoming` when it becomes `drawnOnly`. */
+  /** The node's calls. Display-only edges are removed from `outgoing` and `incoming`. */
   outgoing: SketchEdge[];
   incoming: SketchEdge[];
 }

@@ -46,7 +46,7 @@ function describeFailedNode(design: Design, nodes: readonly NodeReport[], id: st
   const name = nodeName(design, id);
   const failed = units - unitsNeeded + 1;
   if (partitions > 1) return `${name}, any one partition`;
-  // An SLA covers the whole service, regardless of which machines fail.
+  // Omit the instance count if availability comes from an SLA, which covers the whole service.
   if (units === 1 || availabilityFrom === "service-level") return name;
   const failedText = failed === units ? (units === 2 ? "both" : `all ${units}`) : `${failed} of ${units}`;
   return `${name}, ${failedText}${failsOver ? ", or during failover" : ""}`;

@@ -106,7 +106,7 @@ export function describeStaleSource(design: Design, source: ReadReport["sources"
   }
 }
 
-/** Describes the recovery that follows a data store's downtime. Returns an empty string if it meets the RTO. */
+/** Describes how long a data store takes to recover fully after downtime. Empty if that meets the RTO. */
 export function describeFullRecovery({ recoveryMs }: StoreReport["oneLost"]): string {
   if (recoveryMs === undefined) return "";
   return recoveryMs === null

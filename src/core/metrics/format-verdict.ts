@@ -40,7 +40,7 @@ export function sloUsage({ type, target, actual }: SloResult): number {
 }
 
 export function sortWorstFirst(slos: readonly SloResult[]): readonly SloResult[] {
-  // Two unbounded results differ by NaN.
+  // `|| 0` handles two unbounded results, whose difference is NaN.
   return slos.toSorted((a, b) => sloUsage(b) - sloUsage(a) || 0);
 }
 
@@ -54,7 +54,7 @@ function findOverloadedNode(
   design: Design,
   report: AnalysisReport,
 ): { readonly node: string; readonly isAssumed: boolean } | null {
-  // A blocked caller is saturated because of its callee's capacity, not its own.
+  // If a caller is saturated only because it blocks on a callee, the callee is the cause.
   const causes = new Map(
     report.nodes.flatMap(({ id, saturated, waitsFor }) => (saturated ? [[id, waitsFor ?? id]] : [])),
   );
@@ -133,12 +133,12 @@ export function formatHeadline(design: Design, report: AnalysisReport, atLoad: s
   const limit = isWorstSloUnreachable(report) ? "No load meets it." : formatLoadLimit(design, report);
   if (failure !== null) return `${formatVerdict(design, report)} ${atLoad}: ${failure}. ${limit}`;
   if (verdict.slos.length > 0) return `${formatVerdict(design, report)} ${atLoad}. ${limit}`;
-  // Above a rate limit or a quota, queues don't grow, but requests are rejected.
+  // Don't call a design stable above a rate limit or quota. Its queues don't grow, but it rejects requests.
   const isPastLimit = report.loadLimit !== null && report.loadLimit.load < report.load;
   return `${isPastLimit ? "Over its load limit" : "Stable"} ${atLoad}, with no SLOs set. ${limit}`;
 }
 
-/** Returns true if no load meets the SLO that the headline names, so the journey's name needn't be repeated. */
+/** Whether the worst latency SLO is missed at every load. The headline then already names the limiting journey. */
 function isWorstSloUnreachable({ verdict, loadLimit }: AnalysisReport): boolean {
   const [worst] = missedSlos(verdict);
   if (verdict.overloaded || verdict.unboundedLoopEdge !== undefined || worst?.type !== "latency") return false;

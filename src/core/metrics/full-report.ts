@@ -17,10 +17,7 @@ export function fullReportAt(
   return incremental.report();
 }
 
-/**
- * Returns a faster report for checking a change. It omits paths, and runs a rule that solves other designs only if it's
- * in `rules`.
- */
+/** Returns a faster report for checking a change. It omits paths, and skips expensive rules that aren't in `rules`. */
 export function reportForRules(
   analysis: PreparedAnalysis,
   catalog: Catalog,

@@ -9,7 +9,9 @@ import { type Result, succeed } from "#src/core/util/result.ts";
 import { analysisWithEffects } from "#src/core/what-if/scenario-analysis.ts";
 import { fullReportAt } from "./full-report.ts";
 
-/** Follow-up analysis that supports a report's verdict: deciding inputs, their thresholds, and suggested fixes. */
+/**
+ * Follow-up analysis of a verdict: the inputs that it depends on, the values at which it changes, and suggested fixes.
+ */
 export interface SupportingAnalysis {
   readonly deciding: readonly KeyAssumption[];
   readonly verdictChanges: VerdictChanges;

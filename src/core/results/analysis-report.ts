@@ -25,7 +25,7 @@ export interface AnalysisReport {
   readonly format: "plimsoll-analysis";
   readonly version: 1;
   readonly load: number;
-  /** The flow equations have no solution at this load. Journeys have no metrics, and node metrics show offered load. */
+  /** The analysis found no steady state at this load. Journeys have no metrics, and node metrics show offered load. */
   readonly isUnsolved?: true;
   readonly verdict: Verdict;
   /** The overall load limit. Null if nothing limits the load, or while `isMaxLoadWithinTargetsPending` is set. */
@@ -52,7 +52,10 @@ export interface AnalysisReport {
   readonly cost: CostReport;
   readonly risks: readonly Risk[];
   readonly warnings: readonly string[];
-  /** Results skipped because of the work budget, also described by the first warning. Absent if there are none. */
+  /**
+   * Results skipped because they were too expensive to compute. The first warning describes them. Absent if there are
+   * none.
+   */
   readonly omitted?: readonly Omission[];
 }
 
@@ -75,7 +78,7 @@ export interface OutageReport {
   readonly outagesPerYear: number | null;
   /** Null if the journey never fails or always fails, or if the design is too large. */
   readonly meanOutageMinutes: number | null;
-  /** Null if the downtime is exact. */
+  /** Lower and upper bounds on downtime. Null if the downtime is exact. */
   readonly downtimeRangeMinutesPerYear: readonly [min: number, max: number] | null;
   /** Number of minimal cut sets, or null if there are too many to count. */
   readonly cutSetCount: number | null;
@@ -94,7 +97,9 @@ export interface CutSetReport {
   readonly copies?: readonly { readonly nodes: readonly string[]; readonly probability: number }[];
   /** Probability that all nodes in the set are down. */
   readonly probability: number;
-  /** `probability` divided by the outage probability. Cut sets can be down together, so fractions can overlap. */
+  /**
+   * `probability` divided by the outage probability. Cut sets can be down together, so these can sum to more than 1.
+   */
   readonly shareOfDowntime: number;
 }
 
@@ -103,7 +108,7 @@ export interface DesignOutageReport extends OutageReport {
   readonly availability: number;
   /** Mean journey availability, weighted by request rate. */
   readonly requestAvailability: number;
-  /** The effect of adding one unit to each node, largest gain first. */
+  /** The effect of adding one instance or standby to each node, largest gain first. */
   readonly improvements: readonly ImprovementReport[];
 }
 
@@ -128,7 +133,9 @@ export interface JourneyReport extends OutageReport {
   readonly availability: number;
   /** Results for a fixed user population. Null for a journey with an arrival rate. */
   readonly closed: ClosedJourneyReport | null;
-  /** The journey's throughput at max load, or null if unlimited. A closed journey approaches it as users increase. */
+  /**
+   * The journey's throughput at max load, or null if unlimited. With fixed users, it's the limit as their number grows.
+   */
   readonly maxPerSecond: number | null;
   readonly bottleneck: string | null;
   /** Maximum number of attempts that one downstream call can get if every attempt fails. 1 without retries. */
@@ -140,7 +147,7 @@ export interface JourneyReport extends OutageReport {
   readonly answeredRatio: number;
   /** Null if no availability SLO is set. */
   readonly meetsAvailabilityTarget: boolean | null;
-  /** Also true if no SLO is set. */
+  /** Whether the journey meets its SLOs. True if it has none. */
   readonly meetsTargets: boolean;
   /** The journey's portion of the total cost. Each node's cost is split by visit rate. Null if nothing has a price. */
   readonly monthlyCost: number | null;
@@ -161,7 +168,7 @@ export interface JourneyReport extends OutageReport {
     readonly isRest?: true;
     readonly latencyMs: Percentiles;
   }[];
-  /** `paths` is empty because no open page needs it. Set only in the editor. */
+  /** Set in the editor if `paths` wasn't computed because nothing on screen shows it. */
   readonly arePathsPending?: true;
   readonly breakdown: readonly {
     readonly node: string;
@@ -178,7 +185,7 @@ export interface InstanceImbalance {
   readonly busiestOverMean: number;
   /** Expected `busiestOverMean` for a hash ring of this size. Null if there's no hash ring. */
   readonly expectedOverMean: number | null;
-  /** The range that contains 99% of instance loads on such rings. */
+  /** The range that contains 99% of instance loads on random hash rings of this size. */
   readonly range99OverMean: readonly [low: number, high: number] | null;
 }
 
@@ -190,7 +197,7 @@ export interface NodeReport {
   readonly utilization: number;
   /** Arrivals / capacity, above 1 if overloaded. With uneven load, both utilizations use the busiest instance. */
   readonly offeredUtilization: number;
-  /** Offered utilization without upstream throttling. Used for sizing. */
+  /** Offered utilization if no upstream bottleneck limited the traffic. Used for sizing. */
   readonly unclippedUtilization: number;
   readonly capacityPerSecond: number | null;
   /** Capacity divided by arrivals. */
@@ -204,9 +211,12 @@ export interface NodeReport {
   /** The portion of `rejectedPerSecond` that timed out in the queue. */
   readonly abandonedPerSecond: number;
   readonly backlogGrowthPerSecond: number;
-  /** Null if load is even across instances. */
+  /** How unevenly load is spread across instances. Null if it's even. */
   readonly imbalance: InstanceImbalance | null;
-  /** Instances in use, or null if it serves no requests. With `autoSized`, the analysis computed the count for the peak load. */
+  /**
+   * Instances in use, or null if the node serves no requests. If `autoSized` is set, the count was computed for peak
+   * load.
+   */
   readonly instances: number | null;
   readonly autoSized?: true;
   /** Instances needed to meet the 70% utilization target at this load. */
@@ -214,16 +224,16 @@ export interface NodeReport {
   /** The downstream node that blocks this node's threads, if any. Adding instances here wouldn't help. */
   readonly waitsFor: string | null;
   readonly availability: number;
-  /** Number of redundant units, including standbys. `unitsNeeded` of them must be up. */
+  /** Number of instances, including standbys. `unitsNeeded` of them must be up. */
   readonly units: number;
   readonly unitsNeeded: number;
   /** Number of key ranges. Each has its own `units`, and all must be up. 1 if the node isn't partitioned. */
   readonly partitions: number;
-  /** Whether a failure of the active units causes downtime until failover completes. */
+  /** Whether losing the active instance causes downtime until failover completes. */
   readonly failsOver: boolean;
   /** The basis of `availability`: an SLA, MTBF and MTTR, or a type that never fails. */
   readonly availabilityFrom: "service-level" | "failures-and-repairs" | "definition";
-  /** Importance for whole-design availability. Null if the design is too large to compute exactly. */
+  /** How much this node affects the design's availability. Null if the design is too large to compute exactly. */
   readonly importance: ImportanceMeasures | null;
   /** Known monthly cost in US dollars, excluding data transfer. 0 if free, and null if no price is known. */
   readonly monthlyCost: number | null;
@@ -237,15 +247,13 @@ export interface NodeReport {
    * call retries on timeout.
    */
   readonly retryZone: "safe" | "vulnerable" | "unstable" | null;
-  /** Load at which the vulnerable zone begins. */
+  /** Load above which a short stall can start a retry storm. */
   readonly retrySafeUpToLoad: number | null;
-  /** Load at which the unstable zone begins. Null if retries overload another node first, or none at all. */
+  /** Load above which a retry storm starts by itself. Null if retries overload another node first, or none at all. */
   readonly retryStableUpToLoad: number | null;
-  /** Null without a rate limit. */
   readonly rateLimit: RateLimitReport | null;
   readonly priorities?: readonly PriorityReport[];
   readonly quotas?: readonly QuotaReport[];
-  /** Set only for caches. */
   readonly cache?: CacheReport;
   /** Backlog metrics for a broker's consumer. Null for other nodes. */
   readonly backlog: BacklogReport | null;
@@ -306,7 +314,7 @@ export interface RateLimitReport {
 /** Metrics for an edge's connection pool or network link, across all caller instances. */
 export interface EdgeResourceReport {
   readonly utilization: number;
-  /** Maximum call rate at the current time per call. */
+  /** Maximum call rate, given how long each call currently occupies the resource. */
   readonly capacityPerSecond: number | null;
   readonly waitMs: { readonly mean: number | null; readonly p99: number | null };
   readonly queueLength: number | null;
@@ -318,7 +326,7 @@ export interface EdgeResourceReport {
 export interface EdgeReport {
   readonly id: string;
   readonly callsPerSecond: number;
-  /** Set only if the traffic equations approximate the call rate. */
+  /** Set only if the call rate is approximate. */
   readonly exactness?: Accuracy;
   readonly bytesPerSecond: number;
   /** Rate at which the caller continues without a response. Set only for optional calls. */
@@ -335,7 +343,6 @@ export interface EdgeReport {
   readonly networkMs: number;
   /** Null without a pool. `size` counts the connections of all instances of the caller. */
   readonly connections: (EdgeResourceReport & { readonly size: number }) | null;
-  /** Null without a circuit breaker. */
   readonly circuitBreaker: CircuitBreakerReport | null;
   /** Null if bandwidth is unlimited. `transmissionMs` is the link time per call. */
   readonly link: (EdgeResourceReport & { readonly transmissionMs: number }) | null;
@@ -352,7 +359,7 @@ export interface Risk {
   /** The reason that the risk was accepted. Absent if it wasn't. */
   readonly acknowledged?: string;
   /**
-   * Impact × exposure as a fraction of the worst-affected journey's error budget. It determines `severity`, which is
+   * Fraction of the worst-affected journey's error budget that the risk uses. It determines `severity`, which is
    * lowered if the risk depends on an assumption.
    */
   readonly budgetShare: number;
@@ -391,5 +398,5 @@ export interface LoadCurvePoint {
   }[];
 }
 
-/** The utilization target. Above it, queueing delay grows faster than load. */
+/** Above this utilization, queueing delay grows faster than load. */
 export const utilizationTarget = 0.7;

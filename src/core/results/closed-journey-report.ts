@@ -5,11 +5,11 @@ export interface ClosedJourneyReport {
   /** User count at this load. */
   readonly users: number;
   readonly thinkTimeMs: number;
-  /** X in N = X · (Z + R), including failed requests. */
+  /** Requests per second, including failed ones. It equals users / (think time + response time). */
   readonly throughputPerSecond: number;
   /**
-   * Bounds for any service time distribution, as long as no request fails. The lower bounds assume that the journey runs alone.
-   * Null if a request might never end.
+   * Throughput and latency bounds for any service time distribution, if no request fails. The lower bounds assume that
+   * the journey runs alone. Null if a request might never end.
    */
   readonly bounds: ClosedBounds | null;
 }

@@ -41,11 +41,11 @@ export interface QuorumReport {
   readonly replicas: number;
   readonly writeQuorum: number;
   readonly readQuorum: number;
-  /** True if W + R > N, which rules out stale reads. */
+  /** True if the write and read quorums sum to more than the replica count, which rules out stale reads. */
   readonly overlaps: boolean;
   /** Probability that a read quorum includes no replica that acknowledged the last write. */
   readonly missProbability: number;
-  /** Null if the data store has no steady state. */
+  /** Stale read probabilities over time. Null if the data store has no steady state. */
   readonly staleAfter: readonly StaleAfter[] | null;
   readonly exactness: Accuracy;
 }
@@ -66,7 +66,7 @@ export interface ReadReport {
   readonly sources: readonly {
     readonly node: string;
     readonly through: "replica" | "quorum" | "cache";
-    /** Visits per completed request, at most 1. */
+    /** Fraction of completed requests that read from this node. */
     readonly share: number;
     /** Probability that a read from this source is stale 10 ms after a write. Null if not computed. */
     readonly staleAfterTenMs: number | null;
@@ -75,8 +75,8 @@ export interface ReadReport {
     /** Maximum staleness, or null if unbounded. */
     readonly oldestMs: number | null;
     /**
-     * For a replica or quorum, assumes that each write is read once, 10 ms later. For a cache, counts all stale reads.
-     * Null if not computed.
+     * Stale read rate, or null if not computed. For a replica or quorum, it assumes that each write is read once, 10 ms
+     * later. For a cache, it counts all stale reads.
      */
     readonly staleReadsPerSecond: number | null;
     /** Whether this source guarantees read-your-writes consistency. */
@@ -96,7 +96,7 @@ export interface BacklogReport {
     readonly drainMs: number | null;
     readonly longestWaitMs: number | null;
   };
-  /** Null if the broker doesn't rebalance partitions. */
+  /** The effect of a partition rebalance. Null if the broker doesn't rebalance. */
   readonly rebalance: { readonly pauseMs: number; readonly backlog: number; readonly drainMs: number | null } | null;
   /** Messages dead-lettered after their last attempt. */
   readonly deadLettersPerSecond: number;
@@ -134,7 +134,7 @@ export interface VolumeReport {
   readonly ingestBitsPerSecond: number;
   readonly copies: number;
   readonly retentionDays: number | null;
-  /** Null if there's no retention period, so data grows without bound. */
+  /** Total stored bytes. Null if there's no retention period, so data grows without bound. */
   readonly bytesKept: number | null;
   readonly bytesAfterYear: number;
 }

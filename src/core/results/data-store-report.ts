@@ -19,7 +19,7 @@ export interface StoreReport {
     readonly remedy: "others-answer" | "failover" | "restart";
     /** Number of acknowledged writes that are lost. */
     readonly lostWrites: number | null;
-    /** Time to full recovery, set if the backlog drains after the RTO. Null if it never drains. */
+    /** Time to full recovery, set only if draining the backlog exceeds the RTO. Null if it never drains. */
     readonly recoveryMs?: number | null;
   };
   /**
@@ -33,7 +33,7 @@ export interface StoreReport {
 
 export interface FailureOutcomeReport {
   readonly downMs: number;
-  /** Window of recent writes that are lost, or null if unbounded. For replicas, this is the p99. */
+  /** Time span of the most recent writes that are lost, or null if unbounded. With replicas, this is the p99. */
   readonly lossMs: number | null;
   /** Whether the RTO and RPO are met. Null if the objective isn't set or no journey depends on the data store. */
   readonly meetsTime: boolean | null;
@@ -139,7 +139,7 @@ export interface GrowthReport {
 export interface StoreGrowthReport {
   readonly node: string;
   readonly recordsPerDay: number;
-  /** Null if the design doesn't set it. */
+  /** Null if the design doesn't set a record size. */
   readonly recordBytes: number | null;
   readonly bytesPerDay: number | null;
   readonly storedBytes: number;

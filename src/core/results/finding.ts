@@ -3,7 +3,6 @@ import type { DesignEdit } from "#src/core/design/design-edit.ts";
 /** A risk's level, based on how much of the affected journeys' error budget it consumes. */
 export type Severity = (typeof severities)[number];
 
-/** Most severe first. */
 export const severities = ["critical", "high", "medium", "low"] as const;
 
 /** Sorts the most severe first. */

@@ -6,7 +6,7 @@ export type NodeLoad = Pick<
   NodeReport,
   "id" | "arrivalsPerSecond" | "capacityPerSecond" | "offeredUtilization" | "saturated" | "readsPerSecond" | "autoSized"
 > & {
-  /** Always present if `autoSized` is. */
+  /** The instance count. Always present if `autoSized` is set. */
   readonly instances?: number | null;
 };
 

@@ -1,8 +1,7 @@
-/** A result that the analysis skipped because it exceeded the work budget. */
+/** A result that the analysis skipped because it was too expensive to compute. */
 export interface Omission {
   readonly what: "means" | "percentiles" | "paths" | "load-limit" | "risks";
   /** ID of the affected journey. If this and `node` are absent, the whole design is affected. */
   readonly journey?: string;
-  /** ID of the affected component. */
   readonly node?: string;
 }

@@ -40,7 +40,7 @@ export interface SimulationReport {
   readonly events: number;
   /** Wall-clock speed, which is the only nondeterministic value. Null if the run wasn't timed. */
   readonly eventsPerSecond: number | null;
-  /** Time series resolution. It's 1 for up to one hour of simulated time. */
+  /** Simulated seconds per time series point. It's 1 for runs of up to one hour. */
   readonly secondsPerPoint: number;
   /** One point per `secondsPerPoint` of simulated time, including warm-up, averaged across runs. */
   readonly series: readonly SeriesPoint[];
@@ -52,11 +52,11 @@ export interface WarmUpReport {
   /** Simulated time before measurement starts. */
   readonly seconds: number;
   /**
-   * `found`: detected by MSER-5. `not-settled`: measurement started without reaching a steady state. `none`: a
+   * How the warm-up ended. `found`: the MSER-5 test detected a steady state. `not-settled`: none was reached. `none`: a
    * time-varying run is measured from the start.
    */
   readonly how: "found" | "not-settled" | "stated" | "none";
-  /** A one-sentence description. */
+  /** A one-sentence description of the warm-up. */
   readonly inWords: string;
 }
 
@@ -75,7 +75,7 @@ export interface SimulatedJourney {
     readonly percentile: number;
     readonly ms: number;
     readonly actualMs: Measured;
-    /** Null if the SLO is within the confidence interval, or if there's no interval. */
+    /** Whether the SLO is met. Null if its target is within the confidence interval, or if there's no interval. */
     readonly met: boolean | null;
   }[];
   /** Number of latency samples across all runs. */
@@ -101,7 +101,6 @@ export interface SimulatedNode {
   readonly rejectedPerSecondByCause: ByCause;
   /** The portion of `rejectedPerSecond` that timed out in the queue. */
   readonly abandonedPerSecond: number;
-  /** Set only for caches. */
   readonly cache: {
     readonly hitRatio: number | null;
     readonly hitsPerSecond: number;
@@ -186,7 +185,7 @@ export interface SeriesPoint {
 }
 
 export interface SimulationLogEntry {
-  /** Measured from the start of the run. */
+  /** Simulated time since the start of the run. */
   readonly atSeconds: number;
   readonly type: SimulationLogEvent["type"];
   readonly node: string | null;

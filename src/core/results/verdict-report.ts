@@ -6,7 +6,7 @@ export type SloResult = { readonly target: number; readonly met: boolean } & (
       readonly journey: string;
       readonly percentile: number;
       readonly actual: number | null;
-      /** The percentile exceeded the work budget. `actual` is null and `met` is false. */
+      /** Set if the percentile was too expensive to compute. `actual` is then null and `met` is false. */
       readonly isNotEvaluated?: true;
     }
   /** Fraction of requests that succeed. */
@@ -31,10 +31,10 @@ export interface LoadLimit {
   /** Multiple of the peak load, just below the limit. 0 if a latency SLO is missed at any load. */
   readonly load: number;
   readonly cause: "saturation" | "latency" | "retry-storm";
-  /** The component that saturates or that retries overload. Null for latency, or if unknown. */
+  /** The component that saturates or is overloaded by retries. Null if the cause is latency or it's unknown. */
   readonly node: string | null;
   /** The journey that misses its latency SLO. Null for other causes. */
   readonly journey: string | null;
-  /** A search exceeded the work budget, so the real limit may be lower. */
+  /** Set if a search was cut short to save time, so the real limit may be lower. */
   readonly isUpperBound?: true;
 }

@@ -24,13 +24,12 @@ import { type EvaluationFlows, type SharedWaits, solveSharedWaits } from "./shar
 import type { Demand, StationState } from "./station-types.ts";
 import { type PoolMember, stationsIn, type WorkerPool } from "./worker-pools.ts";
 
-/** Callbacks that an evaluation provides to the pool solver. */
 export interface PoolCallbacks {
   readonly stations: StationState[];
   /** Solves a station in isolation as an open queue, with its own demands unless `demands` is given. */
   solve(station: number, demands?: readonly Demand[]): StationState;
   demandsAt(station: number): readonly Demand[];
-  /** Reevaluates the routines that a pool calls. */
+  /** Reevaluates the request handlers that a pool calls. */
   reevaluatePool(pool: WorkerPool): void;
 }
 
@@ -40,21 +39,18 @@ interface CachedSolution {
   readonly solved: SolvedPool;
 }
 
-/**
- * A pool's network doesn't depend on load, unless the pool also queues at stations outside it, so the last solution is
- * cached.
- */
+/** Caches each pool's last solution, which depends on load only if the pool shares stations with other callers. */
 const lastSolved = new WeakMap<WorkerPool, CachedSolution>();
 
 /**
- * Solves the blocking pools of one evaluation. The bottom-up pass first assumes no queueing behind a pool, which gives
- * the base holding time. At the pool, its closed network yields the queueing delays, and its callees are reevaluated
- * with them. A shared station has its delay from the start, which is removed only while the base holding time is
- * computed.
+ * Solves worker pools whose servers block on downstream calls. Each pool takes three steps:
+ * 1. Compute how long a request blocks a server if nothing queues downstream, even at shared stations.
+ * 2. Solve the pool and its callees as a closed network to get the queueing delays.
+ * 3. Reevaluate the callees with those delays.
  */
 export class BlockingPoolSolver {
   private readonly pools: ReadonlyMap<number, WorkerPool>;
-  /** For each station behind a pool, a function that converts its open solution to the bounded one. */
+  /** For each station that a pool calls, a function that corrects its open-queue solution for the pool's size. */
   private readonly bounds = new Map<number, (open: StationState) => StationState>();
   private readonly open: StationState[] = [];
   private readonly shared = new Map<number, SharedWaits>();
@@ -66,7 +62,7 @@ export class BlockingPoolSolver {
     this.flows = flows;
     this.prepared = prepared;
     this.callbacks = callbacks;
-    // Pools that closed users visit get their delays from the user population instead.
+    // Skip pools that a fixed number of users visit. Their delays come from the closed-network solver.
     const openPools = pools.filter((pool) => !hasClosedUsers(prepared, pool));
     this.pools = new Map(openPools.map((pool) => [pool.station, pool]));
     for (const station of openPools.flatMap(stationsIn)) this.bounds.set(station, withoutWait);
@@ -76,7 +72,7 @@ export class BlockingPoolSolver {
     return this.bounds.has(station) || this.prepared.sharedStations.has(station);
   }
 
-  /** Returns a station's state with the current pool bounds applied. */
+  /** Corrects a station's open-queue solution for the concurrency limits of the pools that call it. */
   applyBounds(station: number, open: StationState): StationState {
     const bound = this.bounds.get(station);
     if (bound === undefined) {
@@ -115,7 +111,7 @@ export class BlockingPoolSolver {
     if (!Number.isFinite(solved.saturationPopulation)) return this.clearBounds(pool);
     const open = solveOpenPool(solved, arrivalsOf(spec, (factor * arrivals) / 1000));
     const isRarelySaturated = open.saturatedFraction < MIN_SATURATED_FRACTION;
-    // Nested pools that saturate still need the network.
+    // Even a rarely saturated pool needs the network solution if it contains other pools.
     const isBounding = ({ station: inner }: PoolMember) =>
       this.prepared.workerPools.some((other) => other.station === inner);
     const hasInner = shared.some(({ parentPool }) => parentPool !== station) || pool.members.some(isBounding);
@@ -129,7 +125,7 @@ export class BlockingPoolSolver {
     if (isRarelySaturated) return null;
     const holding = mixHoldingTimes(this.callbacks.demandsAt(station));
     if (holding === null) return null;
-    // The network assumes the maximum instance count.
+    // The network solution assumes the maximum instance count, so discard it if fewer instances are running.
     const inUse = scaledStation(spec, (factor * arrivals * holding.meanMs) / 1000);
     if (inUse.servers * inUse.queues < spec.servers * spec.queues) return null;
     const distribution = serviceTimeDistribution(open.saturatedHoldMs, Math.sqrt(solved.dispersionIndex));
@@ -199,7 +195,7 @@ function hasClosedUsers({ closedWaits }: PreparedModel, pool: WorkerPool): boole
   return closedWaits.size > 0 && [pool.station, ...stationsIn(pool)].some((station) => closedWaits.has(station));
 }
 
-/** Returns the holding time distribution, or null if there are no arrivals or some block forever. */
+/** Returns the distribution of time that requests block a server. Null if none arrive or some block forever. */
 function mixHoldingTimes(demands: readonly Demand[]) {
   if (demands.some(({ ratePerSecond, distribution }) => ratePerSecond > 0 && distribution === null)) return null;
   return mixWeighted(demands.map(({ ratePerSecond, distribution }) => ({ weight: ratePerSecond, distribution })));

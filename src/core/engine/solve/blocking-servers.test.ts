@@ -27,8 +27,8 @@ function workersOverDatabase(ratePerSecond: number, workers: number, ownMs: numb
 }
 
 /**
- * Returns the machine-repair throughput in requests per ms. The database is idle with the Erlang B probability for the
- * load `ownMs / databaseMs`.
+ * Returns the pool's throughput per ms, using the machine-repair model. The probability that the database is idle is
+ * Erlang B at the load `ownMs / databaseMs`.
  */
 function throughputOfPool(workers: number, ownMs: number, databaseMs: number): number {
   return (1 - erlangB(workers, ownMs / databaseMs)) / databaseMs;
@@ -120,7 +120,7 @@ describe("servers that block during calls", () => {
     expect(small?.saturated && large?.saturated).toBe(true);
     const x = (small?.completedPerSecond ?? 0) + (large?.completedPerSecond ?? 0);
     expect(databaseResult?.arrivalsPerSecond).toBeCloseTo(x, 6);
-    // Both pools have the same hold time H, so throughput is proportional to the worker count: xᵢ = mᵢ / H.
+    // Requests block a worker equally long in both pools, so throughput is proportional to the worker count.
     expect((large?.completedPerSecond ?? 0) / (small?.completedPerSecond ?? 1)).toBeCloseTo(3, 4);
     // With all 16 workers busy, the database is never idle.
     expect(x).toBeCloseTo(100, 4);

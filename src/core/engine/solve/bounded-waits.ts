@@ -11,7 +11,7 @@ import { fitWaitDistribution, type WaitMoments } from "../queueing/wait-distribu
 import { mixWeighted } from "./outcome.ts";
 import type { StationState } from "./station-types.ts";
 
-/** The error was measured on random designs. See `tests/slow/blocking-workers.test.ts`. */
+/** `typicalErrorPercent` was measured on random designs. See `tests/slow/blocking-workers.test.ts`. */
 export const layeredAccuracy: Accuracy = {
   kind: "approximation",
   model: "Layered queueing network with flow-equivalent servers",
@@ -39,7 +39,7 @@ export const noWait: WaitMoments = { waitProbability: 0, conditionalMeanMs: 0, c
 /** Queueing below this threshold is treated as zero delay. */
 const MIN_WAIT = 1e-12;
 
-/** Returns the queueing delay at a station. `factor` is its queue length relative to exponential times. */
+/** Returns a station's queueing delay. `factor` scales the delay to correct for non-exponential times. */
 export function waitFromMetrics(
   metrics: PopulationMetrics,
   { stationIndex, visits, serviceMs, queueGroups }: LayeredStation,
@@ -50,7 +50,7 @@ export function waitFromMetrics(
   if (!(flow > MIN_WAIT * arrivals && waiting > 0)) return noWait;
   const waitProbability = Math.min(1, flow / arrivals);
   const exponentialScv = Math.max(0, (second * flow) / (waiting * waiting) - 1);
-  // The SCV has two sources: the interdeparture times (computed here) and the number of requests ahead.
+  // The delay varies with the number of requests ahead and with the time between departures. This is the second part.
   const departureScv = Math.min(exponentialScv, (flow * serviceMs) / (waiting * (queueGroups[0]?.servers ?? 1)));
   return {
     waitProbability,
@@ -59,7 +59,7 @@ export function waitFromMetrics(
   };
 }
 
-/** Returns an open station's queue length relative to exponential times, or null if it has no steady state. */
+/** Returns the ratio of an open station's mean queueing delay to that of M/M/c. Null without a steady state. */
 export function openVariabilityFactor(
   { solution, arrivalsPerSecond, meanServiceMs }: StationState,
   { queueGroups }: LayeredStation,
@@ -74,14 +74,14 @@ export function openVariabilityFactor(
   return isKnown && (solution?.rejectedFraction ?? 0) < 1e-6 ? waitMs / (exponential * meanServiceMs) : null;
 }
 
-/** Caps the delay behind a pool at the delay that open traffic would see. */
+/** Caps the queueing delay at a pool's callee at the delay that it would have without the pool. */
 export function capAtOpenWait({ solution }: StationState, wait: WaitMoments): WaitMoments {
   const maxMs = solution?.rejectedFraction === 0 ? (solution.meanWaitMs ?? null) : null;
   if (maxMs === null || wait.waitProbability * wait.conditionalMeanMs <= maxMs) return wait;
   return { ...wait, conditionalMeanMs: maxMs / wait.waitProbability };
 }
 
-/** Applies a bounded delay to a station behind a pool. Such a station has no rejections or growing backlog. */
+/** Sets the queueing delay of a pool's callee. The pool limits its concurrency, so it never rejects or overloads. */
 export function withBoundedWait(state: StationState, wait: WaitMoments, accuracy = layeredAccuracy): StationState {
   const { solution, serviceDistribution, arrivalsPerSecond, meanServiceMs, servers } = state;
   if (solution === null || serviceDistribution === null) return state;
@@ -110,8 +110,7 @@ export function withBoundedWait(state: StationState, wait: WaitMoments, accuracy
 }
 
 /**
- * Corrects the state of a pool with open arrivals for its shorter holding time below saturation.
- *
+ * Corrects a pool's solution for the fact that requests block a server for less time below saturation.
  * @param saturatedState the pool solved as a simple station with the holding time at saturation
  * @param holding the distribution of the holding time
  */
@@ -169,9 +168,9 @@ function scaleWaitProbability(distribution: LatencyDistribution | null, factor: 
 }
 
 /**
- * Accounts for the correlation between queueing delay and holding time: a request that queued finds the pool saturated
- * and blocks its server for the longer `saturatedHoldMs`. A rarer but longer delay, added independently of the body,
- * reproduces the mean and tail of the sum.
+ * Corrects for the correlation between queueing delay and holding time. A request that queued finds the pool saturated,
+ * so it also blocks its server longer (`saturatedHoldMs`). A rarer but longer delay, treated as independent, gives the
+ * same mean and tail for the total time.
  */
 export function withCorrelatedWait(saturatedHoldMs: number | undefined, state: StationState): StationState {
   const { servedWaitDistribution = null, waitProbability = 0 } = state.solution ?? {};

@@ -6,17 +6,19 @@ import type { StationState } from "./station-types.ts";
 interface FirstVisit {
   readonly station: number;
   readonly step: Program;
-  /** Fraction of this step's runs that come from the branch. */
+  /** Fraction of the runs of `step` that this parallel branch causes. */
   readonly fraction: number;
   /** True if the branch visits the station directly rather than through a call. */
   readonly isDirect: boolean;
 }
 
 /**
- * Estimates the correlation between parallel branches: the mean fraction of branch time spent queueing behind arrivals
- * common to all branches. It equals ρ for M/M/1 queues that serve only this fork. Other traffic and independent load
- * balancing reduce it. Only each branch's first station counts because arrivals are desynchronized after it. See
- * `distinctQueuesCorrelation` for a station that several branches visit.
+ * Estimates the latency correlation between parallel branches: the mean fraction of a branch's time spent queueing
+ * behind requests that reach all branches. It equals the utilization for M/M/1 queues that serve only this fork. Other
+ * traffic and independent load balancing reduce it.
+ *
+ * Only each branch's first station counts, because later arrivals aren't simultaneous. For a station that several
+ * branches visit, see `distinctQueuesCorrelation`.
  */
 export function branchCorrelation(
   program: Program & { readonly op: "parallel" },
@@ -47,9 +49,9 @@ export function branchCorrelation(
 }
 
 /**
- * With random or hash dispatch, the k subrequests of one visit go to different queues. Two of the n queues then share
- * (k − 1) / (n − 1) of their arrivals, which is all of them if k = n. A shared queue or length-based dispatch adds no
- * correlation.
+ * Returns the correlation of k parallel calls to one station with n queues. Random or hash dispatch sends them to
+ * different queues, so any two queues share (k − 1) / (n − 1) of their arrivals. Dispatch to a shared queue or by queue
+ * length adds no correlation.
  */
 function distinctQueuesCorrelation(
   branches: number,
@@ -69,7 +71,6 @@ function distinctQueuesCorrelation(
   return ((fromGroup * waitMs) / (waitMs + state.meanServiceMs)) * ((branches - 1) / (station.queues - 1));
 }
 
-/** Steps that involve no queueing. */
 const nonQueueingOps: ReadonlySet<Program["op"]> = new Set(["delay", "send", "reject", "limit"]);
 
 /** Returns the first station that a program always visits, or null if it depends on a random choice. */

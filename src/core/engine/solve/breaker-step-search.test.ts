@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { searchFractionsBySteps } from "./breaker-step-search.ts";
 
-/** Builds test equations whose flows are the admitted fractions themselves. */
+/** Builds stub equations that depend only on the fraction of calls that each breaker admits. */
 function equations(admittedAt: (fractions: readonly number[]) => readonly number[]) {
   return {
     flowsAt: (fractions: readonly number[]) => ({ values: fractions, converged: true, rounds: 1 }),
@@ -17,7 +17,7 @@ it("searchFractionsBySteps solves coupled fractions, including one for a breaker
     }),
     [1, 0.3, 0.9],
   );
-  // With the second fraction at 1, x (2 + 3 x) = 1 and z (1 + 500 x z) = 1.
+  // With the second fraction at 1, the first solves x (2 + 3 x) = 1 and the third solves z (1 + 500 x z) = 1.
   const x = 1 / 3;
   const z = (-1 + Math.sqrt(1 + 2000 * x)) / (1000 * x);
   expect(result?.terminations).toEqual(["steady", "steady", "steady"]);

@@ -1,4 +1,6 @@
-/** Fixed-point equations for circuit breakers, which map admitted fractions to flows and back. */
+/**
+ * The feedback loop of circuit breakers: the fraction of calls that each admits determines the traffic, and vice versa.
+ */
 export interface FractionEquations<Flows> {
   readonly admittedBy: (flows: Flows) => readonly number[];
   readonly flowsAt: (fractions: readonly number[]) => Flows;
@@ -11,9 +13,9 @@ interface Convergence {
 
 /** Allowed relative difference between a trial fraction and the fraction that the breaker admits. */
 export const TOLERANCE = 1e-7;
-/** A bracket of this relative width with no root at either end contains a discontinuity. */
+/** If the search interval shrinks to this relative width without a root, it contains a discontinuity. */
 export const JUMP_WIDTH = 1e-3;
-/** Minimum relative residual on both sides of a discontinuity. */
+/** A discontinuity requires at least this relative residual on both sides. */
 export const MIN_JUMP_RESIDUAL = 0.05;
 const MAX_TRIALS = 40;
 const MAX_ROUNDS = 600;
@@ -25,9 +27,10 @@ const STEP_GROWTH = 1.2;
 const MAX_STEP = 1;
 
 /**
- * Solves coupled breakers with an independent step size each, adapted to the sign of its residual (Rprop: Riedmiller
- * and Braun 1993, IEEE ICNN). A residual that changes sign but stays large marks a discontinuity, and the fraction
- * stays just below it. Returns null if the flows don't converge or the work limit is reached.
+ * Finds the fraction of calls that each of several interacting circuit breakers admits. Each has its own step size,
+ * adapted to the sign of its residual (Rprop: Riedmiller and Braun 1993, IEEE ICNN). If a residual changes sign but
+ * stays large, the fraction stops just below that discontinuity. Returns null if the traffic doesn't converge or the
+ * work limit is reached.
  */
 export function searchFractionsBySteps<Flows extends Convergence>(
   equations: FractionEquations<Flows>,
@@ -57,7 +60,7 @@ export function searchFractionsBySteps<Flows extends Convergence>(
   return null;
 }
 
-/** Returns true if raising one fraction slightly, with the others fixed, overshoots its fixed point. */
+/** Confirms a discontinuity: returns true if a slightly higher trial fraction exceeds what the breaker then admits. */
 function isJumpAbove<Flows extends Convergence>(
   equations: FractionEquations<Flows>,
   fractions: readonly number[],
@@ -96,7 +99,7 @@ class FractionStepper {
     const { fraction } = this;
     if (this.isAtJump) {
       if (residual > 0) return false;
-      // Other breakers have moved the discontinuity.
+      // Other breakers have moved the discontinuity below this fraction, so step down.
       this.fraction *= 1 - 2 * JUMP_WIDTH;
       return true;
     }

@@ -16,7 +16,7 @@ function search(residualsAt: (point: readonly number[]) => readonly number[], di
 
 describe("BroydenSearch", () => {
   it("solves coupled equations", () => {
-    // Each fraction decreases with its own load and with half of the next one's load.
+    // Models three breakers. Each admits less as its own load rises, and half as strongly as the next one's rises.
     const result = search(
       (point) =>
         point.map((value, index) => {

@@ -1,4 +1,4 @@
-/** Slopes at least this steep keep a step no longer than the residual. */
+/** Initial slopes are clamped to this value or steeper, so that a step is no longer than the residual. */
 const MAX_SLOPE = -1;
 /** Maximum step per variable. */
 const MAX_STEP = 1;

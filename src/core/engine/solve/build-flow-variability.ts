@@ -8,7 +8,8 @@ import type { PreparedModel, StationUsage } from "./prepared-model.ts";
 const noOrigins: StreamOrigins = { into: [], order: [], loopOf: [], routerInflows: new Map() };
 
 /**
- * Computes flow variability at `factor` × the traffic. All flows are Poisson if no station changes their variability.
+ * Computes how bursty each station's arrivals are at `factor` × the traffic. They're Poisson if all service is
+ * exponential.
  */
 export function buildFlowVariability(
   prepared: PreparedModel,

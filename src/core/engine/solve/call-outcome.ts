@@ -34,7 +34,9 @@ export interface CallOutcome {
 
 /** Hedges and timeouts with a lower probability than this are ignored. */
 const MIN_PROBABILITY = 1e-10;
-/** Below this timeout probability, the distribution isn't truncated. That changes p99.9 by a relative 1e-4 at most. */
+/**
+ * If a timeout is less likely than this, latency isn't truncated at it. The relative error in p99.9 is at most 1e-4.
+ */
 export const MIN_TIMEOUT_PROBABILITY = 1e-7;
 
 /**
@@ -84,7 +86,7 @@ function admittedOutcome(site: CallSite, target: Outcome): CallOutcome {
   return { outcome, attempts: hedged.attempts * attemptsPerCall, retryDelayDistribution, breakerStats };
 }
 
-/** Excludes requests with unbounded latency. */
+/** Returns the mean time until a success or failure, excluding requests with unbounded latency. */
 function meanResultMs({ succeeded, distribution, failed, failureDistribution }: Outcome): number {
   const total = succeeded + failed;
   return total > 0

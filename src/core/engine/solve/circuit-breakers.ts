@@ -16,7 +16,7 @@ import { instantSuccess } from "./outcome.ts";
 export interface SolvedBreaker {
   readonly edge: number;
   readonly calls: readonly number[];
-  /** Fraction of calls admitted. */
+  /** Fraction of calls that the breaker lets through. */
   readonly fraction: number;
   readonly load: BreakerLoad;
   readonly cycle: BreakerCycle;
@@ -31,22 +31,20 @@ interface EdgeBreaker {
 }
 
 const MAX_TRIALS = 25;
-/** Limit on flow iterations, summed over all trials. */
+/** Limit on traffic solver iterations, summed over all trials. */
 const MAX_ITERATIONS = 600;
 /** Maximum restarts of a search whose root has moved because of other breakers. */
 const MAX_RESTARTS = 3;
 
 /**
- * Solves the steady state of the circuit breakers. Admitting more calls raises the callee's load and error rate, so the
- * admitted fraction solves x = admitted(failures(x)) with a decreasing right side.
+ * Solves for the fraction of calls, x, that each circuit breaker admits in steady state. Admitting more raises the
+ * callee's error rate, so x = admitted(failures(x)) has a decreasing right side. The methods, in order:
+ * 1. Broyden's method in log space, if there are several breakers.
+ * 2. False position with bisection in log space, for one breaker or discontinuous equations.
+ * 3. `searchFractionsBySteps`, if that doesn't converge.
  *
- * Multiple breakers are first solved jointly by Broyden's method in log space. A single breaker, or breakers with
- * discontinuous equations, use false position in log space with bisection. If that doesn't converge,
- * `searchFractionsBySteps` is the fallback.
- *
- * Each trial solves the flows from a state with no delays or failures, so self-sustaining retries stay on their low
- * branch. At a discontinuity, the result is the fraction just below it. A breaker that never opens adds no solver work
- * and has no effect.
+ * Each trial starts with no delays or failures, so it finds the steady state without a retry storm if one exists. At a
+ * discontinuity, the result is the fraction just below it. A breaker that never opens adds no solver work.
  */
 export function solveBreakers(
   model: AnalysisModel,
@@ -102,7 +100,7 @@ function searchFractions(problem: FractionProblem, breakers: number): FractionSo
     : independent;
 }
 
-/** Solves all fractions jointly. Returns null if the equations aren't smooth enough or the flows don't converge. */
+/** Solves all breakers together. Returns null if the equations aren't smooth enough or the traffic doesn't converge. */
 function searchJointly({ initialFlows, admittedBy, flowsAt }: FractionProblem): FractionSolution | null {
   const search = new BroydenSearch();
   let flows = initialFlows;
@@ -128,7 +126,7 @@ function searchIndependently({ initialFlows, admittedBy, flowsAt }: FractionProb
   const searches = first.map(() => new FractionSearch(first.length === 1));
   for (let trial = 0; ; trial++) {
     let moved = false;
-    // Flows that don't converge are moving toward the state above a discontinuity.
+    // If the traffic didn't converge, the trial fraction is above a discontinuity, so treat it as too high.
     const hasDiverged = !flows.converged && trial > 0;
     for (const [index, fraction] of (trial === 0 ? first : admittedBy(flows)).entries()) {
       moved = searches[index]?.update(fraction, hasDiverged) === true || moved;
@@ -144,7 +142,7 @@ function searchIndependently({ initialFlows, admittedBy, flowsAt }: FractionProb
   };
 }
 
-/** Finds the fixed point of one breaker's admitted fraction. Concurrent searches can move the root. */
+/** Finds the fraction of calls that one breaker admits. Searches for other breakers can move the root meanwhile. */
 class FractionSearch {
   fraction = 1;
   termination: SolvedBreaker["termination"] = "unsettled";
@@ -155,8 +153,8 @@ class FractionSearch {
   /** The bracket end that moved last: 1 for lower and −1 for upper. */
   private lastSide = 0;
   /**
-   * Weight of the residual at the retained end (Illinois method, Dowell and Jarratt 1971). Always 1 with concurrent
-   * searches.
+   * Weight of the residual at the bracket end that didn't move (Illinois method, Dowell and Jarratt 1971). Always 1 if
+   * there are several breakers.
    */
   private retainedWeight = 1;
   private restarts: number;
@@ -192,7 +190,7 @@ class FractionSearch {
         this.fraction = residual > 0 ? this.high : this.low;
         return true;
       }
-      // The final flows must be those of the lower side.
+      // The result must be just below the discontinuity, so run one more trial there if needed.
       this.termination = "jump";
       this.fraction = this.low;
       return fraction !== this.low;
@@ -212,7 +210,7 @@ class FractionSearch {
         ? [lowResidual, this.retainedWeight * highResidual]
         : [this.retainedWeight * lowResidual, highResidual];
     const secantStep = (width * fromLow) / (fromLow - fromHigh);
-    // A guess near the end of the bracket narrows only one side.
+    // Bisect if the secant guess is near an end, where it would barely narrow the bracket.
     const isInside = secantStep > 0.02 * width && secantStep < 0.98 * width;
     return low * Math.exp(isInside ? secantStep : width / 2);
   }

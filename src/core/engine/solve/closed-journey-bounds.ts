@@ -5,8 +5,8 @@ import type { PreparedModel } from "./prepared-model.ts";
 import { queueGroupsOf } from "./queue-groups.ts";
 
 /**
- * Returns throughput and response time bounds for a closed journey at `load` × its users. Uses demands without queueing
- * and only load-independent failures. Returns null for an open journey or if a request never completes.
+ * Returns throughput and response time bounds for a journey with a fixed number of users, scaled by `load`. Ignores
+ * queueing and failures caused by load. Returns null for other journeys, or if a request never completes.
  */
 export function closedJourneyBounds(prepared: PreparedModel, journey: number, load: number): ClosedBounds | null {
   const { model, unthrottled, conditions } = prepared;

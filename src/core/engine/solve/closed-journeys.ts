@@ -16,13 +16,13 @@ import { computePoolBounds } from "./pool-bounds.ts";
 import type { HoldStep, PreparedModel, StationWaits } from "./prepared-model.ts";
 import { queueGroupsOf } from "./queue-groups.ts";
 
-/** A model with the throughput of its closed journeys solved at one load. */
+/** A model whose journeys with a fixed number of users have been converted to request rates at one load. */
 export interface ClosedAtLoad {
   readonly prepared: PreparedModel;
   readonly converged: boolean;
 }
 
-/** The minimum cycle time keeps rates finite. */
+/** Lower bound on a user's think time plus response time, which keeps request rates finite. */
 const CYCLE_FLOOR_MS = 1e-3;
 /** The iteration has converged when the relative change in rates is at most this value. */
 const TOLERANCE = 1e-9;
@@ -32,8 +32,8 @@ const MIN_STEP = 0.05;
 const MAX_STEP = 3;
 
 /**
- * Sets each closed journey's rate to its light-load asymptote N/(Z + R₀), which ignores queueing. The asymptote meets
- * the bottleneck capacity at N* = (D + Z)/D_max, so a closed journey saturates at the load that scales N to N*.
+ * Sets the rate of each journey with N fixed users to N / (Z + D), for think time Z and response time D without
+ * queueing. This rate saturates the bottleneck, whose service demand is D_max, at N = (D + Z) / D_max.
  */
 export function withUncontendedRates(prepared: PreparedModel): PreparedModel {
   if (prepared.model.journeys.every(({ closed }) => closed === null)) return prepared;
@@ -53,7 +53,7 @@ function withRates(prepared: PreparedModel, rates: readonly number[]): PreparedM
   return { ...prepared, model, unthrottled: unclipped, origins: prepared.origins.emptyCopy() };
 }
 
-/** Returns a user's mean think time. With zero think time, instant responses cost the minimum cycle time. */
+/** Returns a user's mean think time. If it's zero, each instant response counts as `MIN_CYCLE_MS`. */
 function thinkTimeOf(closed: JourneyEntry["closed"], outcome: Outcome | undefined): number {
   const { thinkTimeMs = 0 } = closed ?? {};
   if (thinkTimeMs > 0 || outcome === undefined) return thinkTimeMs;
@@ -63,7 +63,6 @@ function thinkTimeOf(closed: JourneyEntry["closed"], outcome: Outcome | undefine
   );
 }
 
-/** Returns the probability of zero latency. */
 function zeroTimeProbability(distribution: LatencyDistribution | null): number {
   const [first] = distribution?.pieces ?? [];
   return first === undefined || first.shiftMs > 0 ? 0 : first.atom;
@@ -78,10 +77,10 @@ export function meanDurationMs(outcome: Outcome | undefined): number {
 }
 
 /**
- * Scales users and rates by `load` and converts closed journeys to open ones with the throughput from mean value
- * analysis. Their stations get finite-population queueing delays (see `solveClosedWaits`), so Little's law N = X(Z + R)
- * is satisfied to 1e-9. The rest of the cycle (delays, joins, retries, blocking, and finite queues) is fed back from
- * the flow solution until throughput converges.
+ * Converts journeys with a fixed number of users, scaled by `load`, to request rates by mean value analysis. Their
+ * stations get closed-network queueing delays (see `solveClosedWaits`), so Little's law is satisfied to 1e-9. The
+ * open-network solver supplies the remaining time (delays, joins, retries, blocking, and finite queues), and the two
+ * alternate until throughput converges.
  */
 export function solveClosedAtLoad(prepared: PreparedModel, load: number): ClosedAtLoad {
   const { model } = prepared;
@@ -171,8 +170,8 @@ export function solveClosedAtLoad(prepared: PreparedModel, load: number): Closed
 }
 
 /**
- * Secant iteration for a scalar fixed point. The step equals the residual if the measurement is independent of the
- * value. It's shorter if the iteration oscillates and longer if it converges slowly.
+ * Finds a scalar fixed point by the secant method. Each step moves toward the measured value: less far if the iteration
+ * oscillates, and further if it converges slowly.
  */
 class SecantStep {
   /** True if the last value matched its measurement to a relative error of 1e-8. */
@@ -198,7 +197,6 @@ class SecantStep {
   }
 }
 
-/** Returns a journey's current mean queueing delay at a station. */
 function waitOf(waits: ReadonlyMap<number, StationWaits>, station: number, journey: number): number {
   const stationWaits = waits.get(station);
   return (stationWaits?.byJourney.get(journey) ?? stationWaits?.all)?.meanWaitMs ?? 0;
@@ -209,7 +207,7 @@ function slowdownMs(waits: ReadonlyMap<number, StationWaits>, station: number, s
   return serviceMs * ((waits.get(station)?.serviceStretch ?? 1) - 1);
 }
 
-/** For each `hold` step, returns the synchronous visits per station in one run of its body. */
+/** For each step that blocks a server (`hold`), counts the synchronous visits to each station meanwhile. */
 function computeNestedVisits(prepared: PreparedModel): ReadonlyMap<HoldStep, Float64Array> {
   const { model } = prepared;
   return new Map(
@@ -233,7 +231,7 @@ function computeNestedVisits(prepared: PreparedModel): ReadonlyMap<HoldStep, Flo
   );
 }
 
-/** Returns the conditions with all async calls disabled. */
+/** Returns a copy of `conditions` in which async calls are never made. */
 export function withoutAsyncCalls(model: AnalysisModel, conditions: OutcomeProbabilities): OutcomeProbabilities {
   const syncOnly = copyOutcomes(conditions);
   for (const { program } of model.routines) {
@@ -245,14 +243,14 @@ export function withoutAsyncCalls(model: AnalysisModel, conditions: OutcomeProba
 }
 
 interface CycleVisits {
-  /** Synchronous visits per cycle, by station. */
+  /** Synchronous visits per user request, by station. */
   readonly sync: Float64Array;
   /** Includes async visits. */
   readonly all: Float64Array;
   readonly syncByStep: Traffic["arrivalsByStep"];
 }
 
-/** Returns the visits per cycle of a closed journey. */
+/** Counts the visits to each station that one request of the journey causes. */
 export function computeCycleVisits(
   prepared: PreparedModel,
   journey: number,

@@ -9,7 +9,7 @@ import type { Accuracy } from "../model/accuracy.ts";
 import type { Scalability } from "../model/analysis-model.ts";
 import type { LatencyDistribution } from "../model/latency-distribution.ts";
 
-/** A station that closed users visit, with fixed service times and open traffic. */
+/** A station in a closed network, which has a fixed number of users. It can also receive open traffic. */
 export interface VisitedStation {
   /** Index in `AnalysisModel.stations`. */
   readonly index: number;
@@ -21,7 +21,7 @@ export interface VisitedStation {
     /** Overrides the station's service time. */
     readonly serviceMs?: number;
   }[];
-  /** Excludes queueing at the stations in `nestedVisits`. */
+  /** Mean service time, excluding queueing at the stations in `nestedVisits`. */
   readonly serviceMs: number;
   /**
    * Visits to other stations while a server here is blocked, by position in the station list. Null if it never blocks.
@@ -34,17 +34,17 @@ export interface VisitedStation {
    * True if exact analysis doesn't apply, such as when servers block on calls or queues aren't independent.
    */
   readonly needsApproximation: boolean;
-  /** Null if servers don't slow each other down. Only `solveContendedWaits` applies it. */
+  /** How concurrent servers slow each other down, or null if they don't. Only `solveContendedWaits` applies it. */
   readonly contention: { readonly scalability: Scalability; readonly instanceServers: number } | null;
 }
 
 export interface VisitingClass {
   readonly users: number;
-  /** Mean non-queueing time per cycle (think time, service, network, and backoff). */
+  /** Mean time per user request outside queues: think time, service, network, and backoff. */
   readonly delayMs: number;
-  /** Visits per cycle, by position in the station list. */
+  /** Visits per user request, by position in the station list. */
   readonly visits: readonly number[];
-  /** True if a cycle has no parallel branches. */
+  /** True if a request makes no parallel calls. */
   readonly isSequential: boolean;
 }
 
@@ -58,7 +58,7 @@ export interface Wait {
 export interface ClosedWait {
   /** Averaged over all arrivals. */
   readonly all: Wait;
-  /** Delay per class. Empty if there is only one class. */
+  /** Delay per user class. Empty if there is only one class. */
   readonly byClass: readonly Wait[];
   /** Delay of open traffic. Null if there is none. */
   readonly open: Wait | null;
@@ -88,7 +88,7 @@ const multiclassAccuracy: Accuracy = {
   source: "Chandy and Neuse 1982 (Linearizer); Reiser and Kobayashi 1975 (open classes)",
   typicalErrorPercent: 3,
 };
-/** The error was measured on random designs. See `tests/slow/two-solvers.test.ts`. */
+/** `typicalErrorPercent` was measured on random designs. See `tests/slow/two-solvers.test.ts`. */
 const mixedNetworkAccuracy: Accuracy = { ...multiclassAccuracy, typicalErrorPercent: 10 };
 const nonProductFormAccuracy: Accuracy = {
   kind: "approximation",
@@ -97,12 +97,12 @@ const nonProductFormAccuracy: Accuracy = {
   typicalErrorPercent: 10,
 };
 
-/** Multiclass networks with at most this many population vectors are solved exactly. */
+/** Exact multiclass analysis is limited to this many combinations of per-class user counts. */
 const MAX_POPULATIONS = 5000;
 const EPSILON = 1e-9;
 /**
- * Maximum factor for rescaling a distribution to another mean. Beyond it, an isolated station is fitted to that mean
- * instead.
+ * A delay distribution is rescaled to a target mean by at most this factor. Beyond that, it's refitted from a
+ * single-station model.
  */
 const MAX_RESCALE_FACTOR = 4;
 
@@ -116,9 +116,9 @@ interface FlatQueueGroup {
 }
 
 /**
- * Solves the queueing delays of closed users. A single product-form class is solved exactly. Multiple classes, open
- * traffic, general service, and blocking use approximate mean value analysis. Their distributions come from an
- * aggregate single-class network, rescaled to the approximate means.
+ * Computes the queueing delays in a network with a fixed number of users. A single-class, product-form network is
+ * solved exactly. Others (multiple classes, open traffic, general service, or blocking) use approximate mean value
+ * analysis. Their delay distributions come from merging all classes into one and rescaling to the approximate means.
  */
 export function solveClosedWaits(
   classes: readonly VisitingClass[],
@@ -305,7 +305,7 @@ function exactMeans(
   const served = visits.map((row) => row.map((count, index) => count * (stations[index]?.serviceMs ?? 0)));
   const users = classes.map(({ users: count, delayMs }, at) => ({
     users: count,
-    // `delayMs` includes service time, which the stations account for here.
+    // Subtract service time from `delayMs`, because `demandMs` already counts it.
     thinkTimeMs: delayMs - (served[at] ?? []).reduce((sum, time) => sum + time, 0),
     demandMs: served[at] ?? [],
   }));
@@ -327,7 +327,7 @@ function exactMeans(
 }
 
 /**
- * Returns the arrival-instant tail of each queue in the aggregate single-class network, or null if that network is too
+ * Returns each queue's length distribution as arrivals see it, with all user classes merged. Null if the network is too
  * large.
  */
 function computeArrivalTails(

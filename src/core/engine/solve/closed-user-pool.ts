@@ -16,9 +16,9 @@ export interface UserPoolSolution {
   readonly waits: ReadonlyMap<number, StationWaits>;
 }
 
-/** The cost is linear in the number of users. */
+/** Limits solver time, which is linear in the number of users. */
 const MAX_USERS = 20_000;
-/** A load with no queueing that still preserves the mix of demands. */
+/** A load that's too low to cause queueing but, unlike 0, preserves the mix of request types. */
 const NEGLIGIBLE_LOAD = 1e-12;
 const MIN_THINK_TIME_MS = 1e-9;
 const MAX_ITERATIONS = 8;
@@ -26,8 +26,8 @@ const MAX_ITERATIONS = 8;
 const lastSolved = new WeakMap<PreparedModel, { key: string; network: PoolNetwork; server: FlowEquivalentServer }>();
 
 /**
- * Solves a closed journey as a permanently saturated pool of users with the worker pools nested inside it. Returns null
- * if the users reach no blocking pool, share a station with other traffic, or can be rejected.
+ * Solves a journey with a fixed number of users by treating them as an always-busy pool that calls the worker pools.
+ * Returns null if the users reach no blocking pool, share a station with other traffic, or can be rejected.
  */
 export function solveUserPool(prepared: PreparedModel, journey: number, users: number): UserPoolSolution | null {
   const pool = buildUserPool(prepared, journey, users);
@@ -47,7 +47,7 @@ export function solveUserPool(prepared: PreparedModel, journey: number, users: n
   const unloaded = evaluate({ ...prepared, closedWaits: waitsOf(() => stationWaits(noWait, 1)) });
   const baseHolding = holdingTimeDistribution(unloaded.routines[routine] ?? instantSuccess);
   if (baseHolding === null || !(baseHolding.meanMs > 0)) return null;
-  // With zero think time, instant responses cost the minimum cycle time, which this network doesn't model.
+  // With zero think time, an instant response must count as `MIN_CYCLE_MS`, which this solver can't model.
   const [first] = baseHolding.pieces;
   if (closed.thinkTimeMs === 0 && first?.shiftMs === 0 && first.atom > 0) return null;
   const own = {
@@ -85,8 +85,8 @@ export function solveUserPool(prepared: PreparedModel, journey: number, users: n
 }
 
 /**
- * Finds the factor for all queueing delays that makes the distributions satisfy Little's law. It's 1 unless calls run
- * in parallel.
+ * Finds the factor to scale all queueing delays by so that Little's law is satisfied. It's 1 unless calls run in
+ * parallel.
  */
 function fitWaitFactor(targetMs: number, unloadedMs: number, cycleWith: (factor: number) => number) {
   let [before, now] = [

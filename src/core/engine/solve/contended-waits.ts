@@ -84,7 +84,7 @@ function solveWithSlowdowns(
   return { ...solution, waits };
 }
 
-/** Treats the rest of the network as the think time between two visits to each queue. */
+/** Computes each queue's slowdown factor, treating time spent elsewhere in the network as think time. */
 function slowdownsAt(
   { queueGroups, contention, serviceMs, openPerMs, maxUsers }: VisitedStation,
   index: number,

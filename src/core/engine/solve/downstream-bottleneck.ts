@@ -3,7 +3,7 @@ import type { SaturationLoad } from "./saturation-loads.ts";
 /** Above this utilization, queueing delay grows faster than load and slows callers down. */
 const UTILIZATION_TARGET = 0.7;
 
-/** Below this utilization, queueing is too small for the open-traffic assumption to matter. */
+/** Below this utilization, a callee queues so little that ignoring its caller's pool size doesn't matter. */
 const MIN_QUEUEING_UTILIZATION = 0.5;
 
 /** Saturation loads of a blocking station and its callees, assuming no downstream queueing. */
@@ -15,9 +15,9 @@ export interface UncontendedLimits {
 }
 
 /**
- * Returns the downstream station that causes a blocking station to saturate at `load`, or null if the station is itself
- * the bottleneck. The cause is the first callee to saturate, if it's heavily utilized at `load` and saturates before
- * the caller would without queueing. In that case, more servers at the caller don't help.
+ * Returns the callee that causes a blocking station to saturate at `load`, or null if the station itself is the
+ * bottleneck. Only the first callee to saturate qualifies. It must be heavily utilized at `load`, and saturate before
+ * the caller would without queueing. More servers at the caller then don't help.
  */
 export function findDownstreamBottleneck(
   load: number,
@@ -30,10 +30,9 @@ export function findDownstreamBottleneck(
 }
 
 /**
- * Returns an upper bound on the saturation load of a pool, assuming no downstream queueing. Returns null if `load`
- * needs no bound because all significant downstream queueing already accounts for the pool size.
- *
- * @param isBounded returns true if a downstream station is solved with the pool size as its population limit
+ * Returns an upper bound on a pool's saturation load, by ignoring downstream queueing. Returns null if `load` is
+ * already accurate, because every busy callee was solved with the pool's concurrency limit.
+ * @param isBounded returns true if a callee was solved with that limit
  */
 export function saturationUpperBound(
   load: number,

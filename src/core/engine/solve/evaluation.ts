@@ -33,13 +33,13 @@ import { computeStationState, stateFor, visitOutcome } from "./station-state.ts"
 import type { Demand, StationState } from "./station-types.ts";
 import { stationsIn, type WorkerPool } from "./worker-pools.ts";
 
-/** Costs in steps of the work budget. */
+/** Estimated compute cost, charged against the solver's work budget. */
 const STEPS_PER_CALL = 2000;
 const STEPS_PER_STATION = 4000;
 
 /**
- * One bottom-up pass over the call graph at fixed flows. It solves the stations and composes the outcomes of all
- * programs, callees before callers. `conditions` must be the conditions that produced the flows.
+ * One pass over the call graph at fixed request rates, callees first. It solves each station and computes each request
+ * handler's success rate and latency. `traffic` must have been computed from `conditions`.
  */
 export class Evaluation {
   readonly stations: StationState[] = [];
@@ -47,7 +47,7 @@ export class Evaluation {
   readonly variability: FlowVariability;
   readonly routines: (Outcome | undefined)[];
   readonly calls: (CallOutcome | undefined)[];
-  /** Groups of routines whose relaxation didn't converge. */
+  /** Groups of mutually dependent request handlers whose iteration didn't converge. */
   readonly unconverged: (readonly number[])[] = [];
   private readonly prepared: PreparedModel;
   private readonly conditions: OutcomeProbabilities;
@@ -55,12 +55,12 @@ export class Evaluation {
   private readonly workOutcomeCache: (Outcome | undefined)[] = [];
   private readonly groups = new Map<Program, Outcome>();
   private readonly workers: BlockingPoolSolver | null = null;
-  /** Null unless a cyclic step is being solved. */
+  /** Set only while a dependency cycle is being solved. */
   private relaxation: Relaxation | null = null;
 
   /**
-   * `factor` scales the flows. `only` selects the non-blocking stations to solve, and `pools` lists the pools that
-   * bound them.
+   * `factor` scales the traffic. `only` selects the non-blocking stations to solve, and `pools` lists the worker pools
+   * that limit their concurrency.
    */
   constructor(
     prepared: PreparedModel,
@@ -104,8 +104,8 @@ export class Evaluation {
   }
 
   /**
-   * Returns the evaluation for the next fixed-point iteration. It reuses stations whose arrivals didn't change and
-   * steps that depend only on unchanged results. `previous` is the conditions of this evaluation.
+   * Returns the evaluation for the next fixed-point iteration, reusing results whose inputs didn't change. `previous`
+   * contains the outcome probabilities that this evaluation used.
    */
   advance(traffic: Traffic, conditions: OutcomeProbabilities, previous: OutcomeProbabilities): Evaluation {
     const { prepared } = this;
@@ -138,7 +138,7 @@ export class Evaluation {
     return next;
   }
 
-  /** Returns the outcome of a program within `routine`. */
+  /** Returns the success rate and latency of one step of a request handler. */
   outcomeOf(program: Program, routine: number): Outcome {
     switch (program.op) {
       case "sequence":
@@ -195,7 +195,7 @@ export class Evaluation {
       return { absent, outcome: this.outcomeOf(step, routine) };
     });
     const outcome = forkJoinOutcome(branches, program.needed, this.branchCorrelation(program));
-    // Don't cache during relaxation because the inputs are still changing.
+    // Don't cache while iterating over a dependency cycle, because the inputs are still changing.
     if (this.relaxation === null) this.groups.set(program, outcome);
     return outcome;
   }
@@ -211,7 +211,7 @@ export class Evaluation {
     ]);
   }
 
-  /** Returns the station's state for the priority of the routine's journey. */
+  /** Returns the station's solution as this handler's journey sees it, which can depend on priority. */
   stationFor(station: number, routine: number): StationState | undefined {
     return stateFor(this.stations[station], this.prepared.model.routines[routine]?.journey ?? -1);
   }
@@ -315,8 +315,8 @@ export class Evaluation {
   }
 
   /**
-   * Finds the fewest instances that meet the utilization target with their own connection pools. Threads blocked on a
-   * connection count as busy.
+   * Finds the fewest caller instances that meet the utilization target, resizing their connection pools to match.
+   * Threads blocked on a connection count as busy.
    */
   private solveWithPools(caller: number, pools: readonly number[]): StationState {
     const { model, stations } = this.prepared;

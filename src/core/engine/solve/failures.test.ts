@@ -156,14 +156,15 @@ describe("timeouts and retries", () => {
       return solve(builder.build());
     };
     const half = solveAtRate(0.5);
-    // The lower root of x = λ(1 + f + f² + f³) with f = e^(−(1 − x)10) is 0.5035.
+    // With timeout probability f = e^(−(1 − x)10), the attempt rate x = λ(1 + f + f² + f³) has its lower root at
+    // 0.5035.
     const x = (half.stations[0]?.arrivalsPerSecond ?? 0) / 1000;
     const f = Math.exp(-(1 - x) * 10);
     expect(x).toBeCloseTo(0.5 * (1 + f + f ** 2 + f ** 3), 7);
     expect(x).toBeCloseTo(0.5035, 4);
     expect(half.warnings.join(" ")).toContain("server may not recover from a brief stall");
     expect(solveAtRate(0.2).warnings).toEqual([]);
-    // The low-load equilibrium ends at 0.6937. Above it, every request times out and is attempted four times.
+    // Above λ = 0.6937, a retry storm starts: every request times out and is attempted four times.
     expect(solveAtRate(0.69).stations[0]?.saturated).toBe(false);
     const collapsed = solveAtRate(0.7);
     expect(collapsed.stations[0]?.saturated).toBe(true);
@@ -178,7 +179,7 @@ describe("timeouts and retries", () => {
     const solution = solve(builder.build());
     const started = Math.exp(-2);
     expect(solution.calls[0]?.attemptsPerSecond).toBeCloseTo(1 + started, 8);
-    // E[min(T, 20 + T')] = 10(1 − e⁻²) + e⁻² · 5.
+    // For attempt latencies T and T' and a hedge at 20 ms, E[min(T, 20 + T')] = 10(1 − e⁻²) + e⁻² · 5.
     expect(distributionOf(solution).meanMs).toBeCloseTo(10 * (1 - started) + started * 5, 4);
   });
 

@@ -14,19 +14,19 @@ import type { PreparedModel } from "./prepared-model.ts";
 import { solveByArrivals } from "./solve-by-arrivals.ts";
 import { computeNextConditions, initialConditions } from "./update-conditions.ts";
 
-/** The iteration has converged when no fraction changes by more than this value. */
+/** The iteration has converged when no outcome probability changes by more than this value. */
 const TOLERANCE = 1e-9;
 const MAX_ROUNDS = 400;
-/** Iteration limit per circuit breaker trial. Flows that take longer are near a discontinuity. */
+/** Iteration limit per circuit breaker trial. A trial that takes longer is near a discontinuity. */
 const MAX_ROUNDS_PER_TRIAL = 80;
 /** The step is halved if the residual doesn't drop by 10% within this many rounds. */
 const MAX_STALLED_ROUNDS = 12;
-/** After this many rounds, an oscillating model with call loops falls back to the arrival rate search. */
+/** After this many rounds, an oscillating model with call loops falls back to `solveByArrivals`. */
 const ROUNDS_WITH_LOOPS = 60;
 const MIN_WEIGHT = 1 / 16;
-/** Anderson mixing starts below this residual. Above it, the iteration could still converge to a different state. */
+/** Anderson mixing starts only below this residual, because earlier it could lead to a different steady state. */
 const MIXING_THRESHOLD = 0.05;
-/** Rounds without mixing after a mixed step diverges. Doubles each time. */
+/** Rounds to pause Anderson mixing after one of its steps diverges. Doubles each time. */
 const INITIAL_MIXING_PAUSE = 4;
 
 export interface SolvedFlows {
@@ -36,7 +36,7 @@ export interface SolvedFlows {
   readonly rounds: number;
   /** Total rounds over all circuit breaker trials, including this one. */
   readonly totalRounds: number;
-  /** Largest remaining change in any fraction. 0 if the first round was consistent. */
+  /** Largest remaining change in any outcome probability. 0 if one round was enough. */
   readonly residual: number;
   readonly converged: boolean;
   /** Blocking stations that are deadlocked on each other and have no steady flow. See `PoolAdmissionSearch`. */
@@ -45,12 +45,11 @@ export interface SolvedFlows {
 }
 
 /**
- * Solves the fixed point between flows, which propagate down the call graph, and outcomes, which propagate up:
- * rejections, timeouts, and backlogs change the traffic.
+ * Solves for steady-state request rates. Rates determine rejections, timeouts, and backlogs, which in turn change the
+ * rates, so this iterates until no probability changes by more than 1e-9. Without those effects, one round is enough.
  *
- * Iteration starts without congestion and stops when no fraction changes by more than 1e-9. Steps are damped if
- * progress stalls. Near the solution, `AndersonMixing` accelerates slow or oscillating rounds. Without rejections,
- * timeouts, or saturation, one round is enough. Starting from below keeps self-sustaining retries on the low branch.
+ * Steps are damped if progress stalls. Near the solution, `AndersonMixing` accelerates slow or oscillating rounds.
+ * Iteration starts without congestion, so it finds the steady state without a retry storm if one exists.
  */
 export function solveFlows(prepared: PreparedModel, load: number): SolvedFlows {
   const first = solveWithClosedBreakers(prepared, load);
@@ -66,7 +65,7 @@ export function solveFlows(prepared: PreparedModel, load: number): SolvedFlows {
   return { ...flows, totalRounds };
 }
 
-/** Returns the unthrottled offered load on each station. This is the fallback if the flows don't converge. */
+/** Returns the request rates as if no station limited throughput. Used if the iteration doesn't converge. */
 export function unthrottledFlows(prepared: PreparedModel, load: number): SolvedFlows {
   const traffic = scaleTraffic(prepared.unthrottled, load);
   const conditions = copyOutcomes(prepared.conditions);
@@ -77,7 +76,7 @@ export function unthrottledFlows(prepared: PreparedModel, load: number): SolvedF
   };
 }
 
-/** Solves the flows with all circuit breakers closed. */
+/** Solves the request rates as if every circuit breaker admitted all calls. */
 function solveWithClosedBreakers(prepared: PreparedModel, load: number): SolvedFlows {
   const iterated = iterateFlows(prepared, load, null, { isPatient: false });
   if (iterated.converged) return iterated;
@@ -87,8 +86,8 @@ function solveWithClosedBreakers(prepared: PreparedModel, load: number): SolvedF
 }
 
 /**
- * Solves the flows for the given admitted fraction per call (null admits all). If `isPatient` is false, it stops early
- * on large oscillations that persist at maximum damping.
+ * Iterates the request rates. `admitted` is the fraction of each call that its circuit breaker admits, or null for all.
+ * If `isPatient` is false, it gives up on large oscillations that persist at maximum damping.
  */
 function iterateFlows(
   prepared: PreparedModel,
@@ -103,7 +102,7 @@ function iterateFlows(
     admitted === null ? scaleTraffic(prepared.unthrottled, load) : solveTraffic(model, graph, conditions, load);
   let evaluation = new Evaluation(prepared, traffic, conditions).run();
   const maxRounds = admitted === null ? MAX_ROUNDS : MAX_ROUNDS_PER_TRIAL;
-  // Mixing requires a fixed map, which stateful admission searches don't provide.
+  // Anderson mixing needs the same function in every round, but `PoolAdmissionSearch` is stateful.
   const mixing = admissions.every((admission) => admission === null) ? new StepAccelerator() : null;
   const hasLoops = prepared.loopOf.some((loop) => loop >= 0);
   let weight = 1;
@@ -122,10 +121,10 @@ function iterateFlows(
     const converged = residual <= TOLERANCE;
     if (!converged) mixing?.improve(conditions, before, next, residual);
     const isOscillating = weight === MIN_WEIGHT && sinceBest === MAX_STALLED_ROUNDS - 1 && residual > MIXING_THRESHOLD;
-    // Around a call loop, a tiny change of one fraction can multiply the flows, and smaller steps don't help.
+    // In a call loop, a tiny change in one probability can multiply the traffic, so more damping doesn't help.
     const isLoopOscillating = hasLoops && weight < 1 && round >= ROUNDS_WITH_LOOPS;
     if (converged || round === maxRounds || ((isOscillating || isLoopOscillating) && !isPatient)) {
-      // Return the conditions that produced these flows.
+      // Return `before`, the probabilities that produced this traffic, instead of the updated ones.
       const deadlockedStations = admissions.flatMap((admission, station) =>
         admission?.isDeadlocked === true ? [station] : [],
       );
@@ -137,7 +136,7 @@ function iterateFlows(
       best = residual;
       sinceBest = 0;
     } else if (mixing?.isAligned === true) {
-      // Damping helps with oscillation but only slows the passage near an almost-fixed point.
+      // The iteration is slow but not oscillating, so more damping would only slow it further.
       sinceBest = 0;
     } else if (++sinceBest >= MAX_STALLED_ROUNDS) {
       weight = Math.max(MIN_WEIGHT, weight / 2);
@@ -145,7 +144,7 @@ function iterateFlows(
       sinceBest = 0;
     }
     for (const [station, admission] of admissions.entries()) {
-      // Admission searches control their own step size, so they aren't damped again.
+      // `PoolAdmissionSearch` controls its own step size, so use its result without damping.
       if (admission === null) continue;
       conditions.completed[station] = admission.fraction;
       const lanes = model.stations[station]?.priorities;
@@ -163,18 +162,21 @@ function iterateFlows(
 /** Applies Anderson mixing to slow or oscillating rounds and undoes mixed steps that diverge. */
 class StepAccelerator {
   private readonly mixing = new AndersonMixing();
-  /** The unmixed step that the last mixed step replaced, and the residual at that time. */
+  /** The ordinary step that Anderson mixing last replaced, and its residual. Restored if mixing diverges. */
   private fallback: { readonly conditions: OutcomeProbabilities; readonly residual: number } | null = null;
   private lastResidual = Number.POSITIVE_INFINITY;
   private roundsUntilMixing = 0;
   private pause = INITIAL_MIXING_PAUSE;
 
-  /** True if the fractions are moving in the same direction as in the previous round. */
+  /** True if the probabilities are moving in the same direction as in the previous round. */
   get isAligned(): boolean {
     return this.mixing.isAligned;
   }
 
-  /** Replaces the step from `before` toward `next` in `conditions` with a mixed step, if one is better. */
+  /**
+   * Overwrites `conditions` with an Anderson mixing step, if that's better than the ordinary step from `before` to
+   * `next`.
+   */
   improve(
     conditions: OutcomeProbabilities,
     before: OutcomeProbabilities,
@@ -201,7 +203,6 @@ class StepAccelerator {
   }
 }
 
-/** Scales the unthrottled flows to another load. */
 function scaleTraffic(traffic: Traffic, load: number): Traffic {
   const scale = (values: Float64Array): Float64Array => values.map((value) => value * load);
   const arrivalsBy = new Map<Parameters<Traffic["arrivalsByStep"]["get"]>[0], number>();

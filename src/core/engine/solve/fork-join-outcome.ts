@@ -11,7 +11,7 @@ export interface ForkJoinBranch {
   readonly outcome: Outcome;
 }
 
-/** With at most this many branches that can fail, each combination of outcomes gets a separate distribution. */
+/** Up to this many fallible branches, latency is computed separately for each combination of successes and failures. */
 const MAX_UNCERTAIN_BRANCHES = 5;
 
 /**
@@ -53,7 +53,7 @@ function successDistribution(
 ): LatencyDistribution | null {
   const uncertain = branches.filter(({ outcome }) => outcome.succeeded < 1);
   if (needed === null || uncertain.length === 0 || uncertain.length > MAX_UNCERTAIN_BRANCHES) {
-    // If all branches are required, success implies that all succeeded. If too many can fail, combinations are ignored.
+    // Don't enumerate which branches succeeded if all of them must have, or if there are too many combinations.
     return orderStatistic(branches, needed, correlation);
   }
   const terms: WeightedDistribution[] = [];
@@ -106,7 +106,7 @@ function orderStatistic(
 }
 
 /**
- * The join fails at the failure that makes success impossible, which is the first failure if all branches are required.
+ * Returns the time until enough branches have failed that the join can't succeed. One is enough if all are required.
  */
 function failureDistributionOf(branches: readonly ForkJoinBranch[], needed: number | null): LatencyDistribution | null {
   const failing = branches.filter(({ outcome }) => outcome.failed > 0);

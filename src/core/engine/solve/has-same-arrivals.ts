@@ -8,8 +8,8 @@ interface Flows {
 }
 
 /**
- * Returns true if a non-blocking station's arrivals are unchanged. Round-robin arrivals, batch arrivals, and pools have
- * other inputs and always count as changed.
+ * Returns true if a non-blocking station's arrivals are unchanged, so its solution can be reused. Always false for
+ * round-robin arrivals, batch arrivals, and pools, which depend on other inputs too.
  */
 export function hasSameArrivals(prepared: PreparedModel, station: number, now: Flows, before: Flows): boolean {
   const usage = prepared.stations[station];

@@ -17,7 +17,7 @@ const decomposition: Accuracy = {
   source: "Whitt 1983",
   typicalErrorPercent: 4,
 };
-/** The decomposition overestimates variability after deterministic service and for repeat visits. */
+/** Two-moment decomposition overestimates variability after deterministic service and for repeat visits. */
 const coarseDecomposition: Accuracy = { ...decomposition, typicalErrorPercent: 12 };
 /** Below this service time SCV, departures are smoother than the decomposition assumes. */
 const NEAR_DETERMINISTIC_SCV = 0.2;
@@ -71,9 +71,8 @@ const exact: Accuracy = {
 };
 
 /**
- * Determines the accuracy of a journey's latency distribution. It's exact if the journey queues at a single exactly
- * solved station, or in a tree of exponential single servers with Poisson arrivals. Otherwise, it's the worst accuracy
- * among the journey's stations and compositions.
+ * Determines the accuracy of a journey's latency distribution. It's exact if the journey queues at one exactly solved
+ * station, or in a tree of M/M/1 queues. Otherwise, it's that of the least accurate model that the journey uses.
  */
 export class JourneyAccuracy {
   private readonly prepared: PreparedModel;
@@ -160,7 +159,7 @@ interface JourneyFeatures {
   readonly attempts: boolean;
   /** True if a circuit breaker is sometimes open. */
   readonly breakers: boolean;
-  /** True if a routine is called from several steps, repeatedly, or in a loop. */
+  /** True if a request handler is called from several steps, repeatedly, or in a loop. */
   readonly hasRepeatVisits: boolean;
 }
 

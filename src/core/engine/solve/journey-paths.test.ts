@@ -44,7 +44,7 @@ describe("journey paths", () => {
     expect(paths.length).toBe(16);
     expect(paths.map(({ isRest }) => isRest)).toEqual([...new Array(15).fill(false), true]);
     const fractions = paths.map(({ fraction }) => Number(fraction.toFixed(12)));
-    // The paths make zero side calls, then one of the 12, then two.
+    // The first path makes no side call, the next 12 make one each, and the rest make two.
     expect(fractions[0]).toBeCloseTo(0.9 ** 12, 12);
     for (const value of fractions.slice(1, 13)) expect(value).toBeCloseTo(0.1 * 0.9 ** 11, 12);
     for (const value of fractions.slice(13, 15)) expect(value).toBeCloseTo(0.01 * 0.9 ** 10, 12);

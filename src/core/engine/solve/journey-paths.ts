@@ -38,7 +38,7 @@ export class JourneyPaths {
   private readonly flows: SolvedFlows;
   private readonly successFlow: ProgramFlow;
   private readonly variantsByRoutine = new Map<number, readonly PathVariant[]>();
-  /** Depth of unevaluated lazy distributions below each routine that has several paths. */
+  /** For each request handler with several paths, how deeply its unevaluated lazy distributions are nested. */
   private readonly nesting = new Map<number, number>();
 
   constructor(prepared: PreparedModel, flows: SolvedFlows) {
@@ -50,7 +50,7 @@ export class JourneyPaths {
   forJourney(journey: number): readonly JourneyPath[] {
     const entry = this.prepared.model.journeys[journey];
     if (entry === undefined) return [];
-    // The distributions of earlier journeys have been read and can be released.
+    // Release the cached distributions of earlier journeys, which have already been read.
     beginDistributionRound();
     // Process callees first to avoid stack overflow on long call chains.
     for (const routine of calleesFirst(this.prepared.model, entry.routine))
@@ -158,8 +158,8 @@ export class JourneyPaths {
   }
 
   /**
-   * Combines the steps' variants sequentially and keeps the most frequent. `whole` returns the distribution of the
-   * entire sequence.
+   * Concatenates each step's alternative paths and keeps the most frequent combinations. `whole` returns the latency of
+   * the entire sequence.
    */
   private expandSequence(
     steps: readonly (readonly PathVariant[])[],
@@ -287,7 +287,7 @@ export class JourneyPaths {
     const outcome: Outcome = result?.outcome ?? instantSuccess;
     const targets = this.variantsByRoutine.get(site.routine);
     if (targets === undefined) {
-      // The callee isn't finished yet, so this call closes a loop.
+      // Callees are expanded first, so a missing callee means that this call closes a loop.
       const node = this.prepared.model.routines[site.routine]?.node ?? -1;
       return [{ fraction: 1, nodes: [node], distribution: () => steadyStateDistribution(outcome), isRest: false }];
     }

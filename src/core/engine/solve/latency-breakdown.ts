@@ -8,24 +8,26 @@ import type { SolvedFlows } from "./fixed-point.ts";
 import type { PreparedModel } from "./prepared-model.ts";
 import { servedWaitMs } from "./station-state.ts";
 
-/** Mean times of one successful visit to a routine, including the overhead of its calls. */
+/** Mean times of one successful run of a request handler, including the overhead of its calls. */
 interface VisitTimes {
   serviceMs: number;
   delayMs: number;
   /** Infinite if a station on the path has no steady state. */
   waitMs: number;
-  /** Mean number of synchronous calls, by callee routine. */
+  /** Mean number of synchronous calls, by called handler. */
   readonly calls: Map<number, number>;
-  /** Network time and time spent in failed attempts, by callee routine. */
+  /** Network time and time spent in failed attempts, by called handler. */
   readonly networkMs: Map<number, number>;
   readonly failedAttemptMs: Map<number, number>;
 }
 
 /**
- * Returns mean visits and times per completed request for each node on a journey's synchronous path. Network time and
- * failed attempts (as queueing delay) are attributed to the callee. Queueing for a connection or link, and transfer
- * time on the link (as network time), are attributed to the caller. A blocking station's service time is the first
- * delay of its body. All parallel branches are counted, so the times sum to the mean latency only without parallelism.
+ * Returns mean visits and times per completed request for each node on a journey's synchronous path.
+ * - The callee is charged for network time, and for failed attempts as queueing delay.
+ * - The caller is charged for queueing for a connection or link, and for link transfer as network time.
+ * - A blocking station's service time is the first `delay` step while its server is blocked.
+ *
+ * All parallel branches count, so the times sum to the mean latency only without parallelism.
  */
 export function computeLatencyBreakdown(
   prepared: PreparedModel,
@@ -47,7 +49,7 @@ export function computeLatencyBreakdown(
   };
   const add = (weight: number, times: VisitTimes, routine: number): void => {
     const row = rowOf(routine);
-    // An edge routine isn't a visit to its source node, but its queueing delay is attributed there.
+    // A connection's handler doesn't count as a visit to the caller, but its queueing delay is charged there.
     if (prepared.model.routines[routine]?.edge === null) row.visits += weight;
     row.serviceMs += weight * times.serviceMs;
     row.delayMs += weight * times.delayMs;
@@ -84,7 +86,7 @@ export function computeLatencyBreakdown(
   }));
 }
 
-/** Returns the routine that an edge routine calls. Returns any other routine unchanged. */
+/** For a connection's request handler, returns the handler that it calls. Returns any other unchanged. */
 function resolveTargetRoutine({ model }: PreparedModel, routine: number): number {
   const { edge = null, program } = model.routines[routine] ?? {};
   let visit = routine;
@@ -136,7 +138,7 @@ class TimeCollector {
     this.successFlow = new ProgramFlow(flows.conditions);
   }
 
-  /** Adds `weight` successful runs of a program. */
+  /** Adds the times of `weight` successful runs of `program` to the totals. */
   collect(program: Program, weight: number): void {
     if (weight === 0) return;
     switch (program.op) {

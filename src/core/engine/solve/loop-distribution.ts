@@ -5,12 +5,14 @@ import type { ComplexVector, LatencyDistribution } from "../model/latency-distri
 import { LoopEquations } from "./loop-equations.ts";
 import type { Outcome } from "./outcome.ts";
 
-/** Returns a placeholder distribution with the given mean and variance, for a routine that isn't solved yet. */
+/** Returns a placeholder distribution with the given mean and variance, for a request handler that isn't solved yet. */
 export function momentPlaceholder(meanMs: number, varianceMs2: number): LatencyDistribution {
   return serviceTimeDistribution(meanMs, meanMs > 0 ? Math.sqrt(Math.max(0, varianceMs2)) / meanMs : 0);
 }
 
-/** Returns a distinct object for each member, with the mean and variance of its current outcome. */
+/**
+ * Returns a distinct placeholder for each request handler in a call loop, with its current latency mean and variance.
+ */
 export function momentPlaceholders(
   members: readonly number[],
   routines: readonly (Outcome | undefined)[],
@@ -18,7 +20,9 @@ export function momentPlaceholders(
   return new Map(members.map((member) => [member, placeholderFor(routines[member])]));
 }
 
-/** Reads each outcome when it's needed, so that one sweep carries a change all the way around the loop. */
+/**
+ * Like `momentPlaceholders`, but reads the latest outcomes, so that a change travels around the loop in one iteration.
+ */
 export function livePlaceholders(
   members: readonly number[],
   routines: readonly (Outcome | undefined)[],
@@ -33,10 +37,9 @@ function placeholderFor(outcome: Outcome | undefined): LatencyDistribution {
 }
 
 /**
- * Returns the outcomes of mutually recursive routines with exact latency distributions.
- *
- * @param placeholders a distinct object per routine that represents it inside the bodies
- * @param outcomes each routine's outcome as composed from the placeholders, callees first
+ * Computes exact latency distributions for request handlers that call each other in a loop.
+ * @param placeholders a distinct object per handler that represents its latency in its callers' outcomes
+ * @param outcomes each handler's outcome in terms of the placeholders, callees first
  */
 export function closeLoop(
   placeholders: ReadonlyMap<number, LatencyDistribution>,

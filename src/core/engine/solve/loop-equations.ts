@@ -8,7 +8,10 @@ const TOLERANCE = 1e-12;
 const MAX_ROUNDS = 20_000;
 const STEPS_PER_OPERAND = 3;
 
-/** Computes one value from others. `target` and `operands` are offsets of real parts, and the imaginary parts follow them. */
+/**
+ * One operation on complex numbers in a flat array. Each offset points to a real part, and the imaginary part follows
+ * it.
+ */
 interface Instruction {
   readonly operator: "+" | "|" | "*";
   readonly target: number;
@@ -17,15 +20,15 @@ interface Instruction {
 }
 
 /**
- * The transforms of a loop's members satisfy φ = G(φ), where G consists of sums, mixtures, and repetitions. This class compiles G
- * to one instruction per composition and iterates it from φ = 0. Evaluating the pieces of the composed distributions instead
- * would cost up to 256 products per sum in every round.
+ * Solves for the Laplace transforms φ of the latencies in a call loop. They satisfy φ = G(φ), where G consists of sums,
+ * mixtures, and repetitions. G is compiled to one instruction per operation and iterated from φ = 0. Evaluating the
+ * distributions directly would cost up to 256 products per sum in every round.
  */
 export class LoopEquations {
   private readonly instructions: Instruction[] = [];
   /** Distributions that don't depend on the loop, with their offsets. */
   private readonly constants = new Map<LatencyDistribution, number>();
-  /** Distributions that depend on the loop. The members come first. */
+  /** Distributions that depend on the loop, starting with those of its request handlers. */
   private readonly variables = new Map<LatencyDistribution | undefined, number>();
   private readonly visited = new Set<LatencyDistribution>();
   private readonly memberCount: number;
@@ -41,7 +44,7 @@ export class LoopEquations {
     }
   }
 
-  /** Returns each member's transform at the points. */
+  /** Returns the Laplace transform of each handler's latency at `points`. */
   solve(points: ComplexVector): readonly ComplexVector[] {
     const { length } = points.re;
     const constants = [...this.constants].map(([distribution, offset]) => ({
@@ -94,7 +97,7 @@ export class LoopEquations {
     }
   }
 
-  /** Other kinds of composition are treated as constants that use the members' placeholders. */
+  /** Emits a sum, mixture, or repetition. Any other operation stays a constant, computed from placeholder latencies. */
   private emit(
     distribution: LatencyDistribution,
     { operator, operands: operandDistributions, parameters }: Composition,
@@ -163,7 +166,7 @@ function complexVector(length: number): ComplexVector {
   return { re: new Float64Array(length), im: new Float64Array(length) };
 }
 
-/** Returns E[e^(−sT)], including atoms and shifts, in new arrays. */
+/** Returns the Laplace transform E[e^(−sT)] in new arrays, including point masses and fixed delays. */
 function wholeTransform(distribution: LatencyDistribution, points: ComplexVector): ComplexVector {
   const { length } = points.re;
   const { re, im } = complexVector(length);

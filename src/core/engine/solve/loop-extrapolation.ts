@@ -3,7 +3,7 @@ import { AitkenExtrapolation } from "./aitken-extrapolation.ts";
 import { momentPlaceholder } from "./loop-distribution.ts";
 import { instantSuccess, neverCompletesRatio, type Outcome } from "./outcome.ts";
 
-/** Quantities that converge at a common ratio once the preceding groups have converged. */
+/** Outcome fields that are extrapolated together. They converge at the same rate once earlier groups have converged. */
 interface Group {
   readonly read: (outcome: Outcome) => readonly number[];
   readonly write: (outcome: Outcome, values: readonly number[]) => Outcome;
@@ -14,7 +14,8 @@ const groups: readonly Group[] = [
     read: ({ succeeded, succeededLate, failed, failedLate }) => [succeeded, succeededLate, failed, failedLate],
     write: (outcome, values) => {
       const total = values.reduce((sum, value) => sum + value, 0);
-      // Extrapolation amplifies rounding errors, and a sum below 1 would mean that some requests never complete.
+      // Renormalize. Extrapolation amplifies rounding errors, and a sum below 1 would mean that some requests never
+      // end.
       const scale = total > 1 || neverCompletesRatio(outcome) === 0 ? 1 / total : 1;
       const [answered = 0, answeredLate = 0, failed = 0, failedLate = 0] = values.map((value) => value * scale);
       return { ...outcome, succeeded: answered, succeededLate: answeredLate, failed, failedLate };
@@ -45,14 +46,14 @@ const groups: readonly Group[] = [
 
 interface Stage {
   readonly group: Group;
-  /** Values per member. */
+  /** Number of values per request handler. */
   readonly width: number;
-  /** Complex numbers whose imaginary parts stay 0. */
+  /** Stored as complex numbers, as `AitkenExtrapolation` requires. The imaginary parts stay 0. */
   readonly values: Float64Array;
   readonly aitken: AitkenExtrapolation;
 }
 
-/** Speeds up the relaxation of a loop whose gain is close to 1. */
+/** Speeds up convergence for a call loop in which each pass causes almost one more pass. */
 export class LoopExtrapolation {
   private readonly members: readonly number[];
   private readonly stages: readonly Stage[];
@@ -66,7 +67,7 @@ export class LoopExtrapolation {
     });
   }
 
-  /** Call it after each sweep. It replaces the members' outcomes if it can predict their limit. */
+  /** Call this after each iteration. It replaces the loop's outcomes with their limit if it can predict it. */
   improve(routines: (Outcome | undefined)[]): void {
     for (const { group, width, values, aitken } of this.stages) {
       let offset = 0;

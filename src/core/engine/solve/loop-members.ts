@@ -6,7 +6,10 @@ import type { Outcome } from "./outcome.ts";
 import type { PreparedModel, SolveStep } from "./prepared-model.ts";
 import type { StationState } from "./station-types.ts";
 
-/** Returns a routine's outcome as its callers in the same loop see it. Failures take their mean time. */
+/**
+ * Simplifies an outcome for callers in the same loop: success latency becomes `placeholder`, and failure latency its
+ * mean.
+ */
 export function withPlaceholder(target: Outcome, placeholder: LatencyDistribution): Outcome {
   const { failureDistribution } = target;
   return {
@@ -16,7 +19,7 @@ export function withPlaceholder(target: Outcome, placeholder: LatencyDistributio
   };
 }
 
-/** A variance below this squared coefficient of variation is rounding error. */
+/** A variance below this multiple of the squared mean is rounding error. */
 const MIN_SCV = 1e-9;
 
 /** Reduces an outcome to its probabilities, means, and variances. */
@@ -31,7 +34,10 @@ export function reduceToMoments(outcome: Outcome): Outcome {
   };
 }
 
-/** Returns true if a routine uses only sums and mixtures, so the loop's transform can be computed pointwise. */
+/**
+ * Returns true if a request handler's latency consists only of sums and mixtures, so its Laplace transform can be
+ * computed one point at a time.
+ */
 export function hasPointwiseTransform(prepared: PreparedModel, routine: number): boolean {
   const loop = prepared.loopOf[routine];
   let isPointwise = true;
@@ -50,7 +56,7 @@ export function hasPointwiseTransform(prepared: PreparedModel, routine: number):
   return isPointwise;
 }
 
-/** Returns the values that are checked for convergence of a step. */
+/** Returns the values to compare between iterations to detect convergence. */
 export function convergenceValues(
   step: SolveStep,
   stations: readonly StationState[],
@@ -72,14 +78,14 @@ export function convergenceValues(
   return values;
 }
 
-/** Mutually dependent routines have converged when the relative change between sweeps is at most this value. */
+/** A dependency cycle has converged when the relative change between iterations is at most this value. */
 const TOLERANCE = 1e-11;
 
-/** With a gain near 1, rounding hides the trend of smaller changes, so extrapolation can't remove them. */
+/** A looser tolerance for loops that converge very slowly. Rounding errors keep extrapolation from doing better. */
 const EXTRAPOLATED_TOLERANCE = 1e-9;
 const EXTRAPOLATION_SWEEPS = 24;
 
-/** @param extrapolatedSweeps number of sweeps with extrapolation so far */
+/** @param extrapolatedSweeps number of iterations with extrapolation so far */
 export function hasConverged(
   values: readonly number[],
   before: readonly number[],

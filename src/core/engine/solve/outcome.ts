@@ -42,7 +42,6 @@ export function rejectionOutcome(probability: number): Outcome {
 /** Returns the probability that the visit never completes. */
 export function neverCompletesRatio(outcome: Outcome): number {
   const total = outcome.succeeded + outcome.succeededLate + outcome.failed + outcome.failedLate;
-  // The tolerance absorbs rounding errors in the sum.
   return total > 1 - 1e-12 ? 0 : 1 - total;
 }
 
@@ -56,7 +55,6 @@ export function failureRatio(outcome: Outcome): number {
   return outcome.failed + outcome.failedLate;
 }
 
-/** A distribution with an unnormalized weight. */
 export interface WeightedDistribution {
   readonly weight: number;
   readonly distribution: LatencyDistribution | null;
@@ -183,10 +181,7 @@ export function withFallback(attempt: Outcome, otherwise: Outcome): Outcome {
   };
 }
 
-/**
- * Returns the distribution of the time that a body blocks its server, over successes and failures. Null if it can block
- * forever.
- */
+/** Returns how long `body` blocks its server, whether it succeeds or fails. Null if it can block forever. */
 export function holdingTimeDistribution(body: Outcome): LatencyDistribution | null {
   if (body.succeededLate + body.failedLate + neverCompletesRatio(body) > 1e-12) return null;
   return mixWeighted([

@@ -7,8 +7,7 @@ import type { LatencyDistribution } from "../model/latency-distribution.ts";
 import { mixWeighted } from "./outcome.ts";
 
 /**
- * One path through a program: its nodes in visit order, its fraction of successful requests, and its lazily computed
- * latency.
+ * One route through a request handler: its nodes in order, its fraction of successful requests, and its lazy latency.
  */
 export interface PathVariant {
   readonly fraction: number;
@@ -20,16 +19,18 @@ export interface PathVariant {
 
 /** If the list must be truncated, paths below this fraction are also aggregated. */
 const MIN_FRACTION = 1e-6;
-/** The aggregate of unlisted paths keeps at most this many exact shifts, which bounds the cost of later sums. */
+/**
+ * The combined latency of unlisted paths keeps at most this many distinct fixed delays, which keeps later sums cheap.
+ */
 const MAX_REST_SHIFTS = 8;
-/** Cost of creating and sorting one variant, in steps of the work budget. */
+/** Compute cost of creating and sorting one path, charged against the solver's work budget. */
 const STEPS_PER_VARIANT = 300;
 const noNodes: readonly number[] = [];
 
 /**
- * Normalizes fractions, merges variants with equal node lists, and sorts by descending frequency. If more than
- * `maxCount` remain, keeps the first `maxCount` − 1 and aggregates the rest into a final variant. Pruning each step is
- * safe because the most frequent products come from the most frequent factors.
+ * Merges paths with the same nodes, normalizes their fractions, and sorts them most frequent first. Beyond `maxCount`,
+ * the last entry aggregates the rest. Truncating after every step is safe, because the most frequent paths consist of
+ * the most frequent subpaths.
  */
 export function normalizeVariants(variants: readonly PathVariant[], maxCount: number): readonly PathVariant[] {
   const [only] = variants;
@@ -66,7 +67,7 @@ function withRest(
   return [...frequent, foldRest([...merged.slice(frequent.length), ...rest])];
 }
 
-/** Long lists use two hashes and the length as their key, so collisions are negligible. */
+/** Returns a map key for a node list. A long list uses two hashes and its length, so collisions are negligible. */
 function keyOf(nodes: readonly number[]): string {
   if (nodes.length < 8) return nodes.join(",");
   let first = 0;
@@ -117,7 +118,7 @@ function mergeVariants(group: readonly PathVariant[], nodes: readonly number[]):
   };
 }
 
-/** Concatenates variants. Anything that follows an aggregate variant is folded into it. */
+/** Joins subpaths end to end. Nodes after an aggregate (`isRest`) subpath aren't listed. */
 export function chainVariants(path: readonly PathVariant[]): PathVariant {
   const [only] = path;
   if (only !== undefined && path.length === 1) return only;

@@ -7,13 +7,12 @@ const MIN_FRACTION = 1e-9;
 const TOLERANCE = 1e-8;
 
 /**
- * Finds the fraction of arrivals that a blocking station can admit. Admitting more slows its callees and lengthens the
- * holding time H, which is unbounded near a callee's capacity. The fraction therefore solves x = completed(E[H(x)])
- * with a decreasing right side. The step halves when the direction reverses and grows otherwise, which tolerates
- * simultaneous changes at other stations.
+ * Finds the fraction of arrivals, x, that a blocking station can admit. Admitting more slows its callees, so each
+ * request blocks a server for a longer time H. The right side of x = completed(E[H(x)]) therefore decreases. The step
+ * halves when the direction reverses and grows otherwise, which tolerates simultaneous changes at other stations.
  *
  * If pools block on each other in a cycle, there may be no solution: the station completes everything just below some
- * fraction and nothing just above it. The search then stops on the upper side of that discontinuity.
+ * fraction and nothing just above it. The search then stops just above that discontinuity.
  */
 export class PoolAdmissionSearch {
   fraction = 1;
@@ -24,9 +23,7 @@ export class PoolAdmissionSearch {
   /** True if the search stopped at a discontinuity. */
   isDeadlocked = false;
 
-  /**
-   * Takes the completed fraction at the current trial (0 if the holding time is infinite) and returns the next trial.
-   */
+  /** Returns the next fraction to try, given the fraction that completed in this trial (0 if servers block forever). */
   improve(completed: number): number {
     if (this.isDeadlocked) return this.fraction;
     this.residual = completed > 0 ? Math.abs(completed - this.fraction) : 1;

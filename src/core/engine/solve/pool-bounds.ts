@@ -2,8 +2,8 @@ import { callsOf, childSteps } from "../flow/program-walk.ts";
 import type { AnalysisModel, Program } from "../model/analysis-model.ts";
 
 /**
- * Returns the maximum number of users at each station that upstream pools allow: the smallest pool on each path, summed
- * over paths. Infinite if any path has no pool.
+ * Returns each station's maximum concurrency: the size of the smallest upstream pool on each path, summed over paths.
+ * Infinite if any path has no pool.
  */
 export function computePoolBounds(model: AnalysisModel, journeys: readonly number[]): readonly number[] {
   const pools: Map<number, number>[] = model.stations.map(() => new Map());

@@ -3,7 +3,7 @@ import type { AnalysisModel, Program } from "../model/analysis-model.ts";
 import { programSum, sumValues } from "./program-sum.ts";
 import { bodiesOf, type PoolContext } from "./worker-pools.ts";
 
-/** Averages `measure` over a pool's bodies, weighted by arrival rate. */
+/** Averages `measure` over the programs that run while a pool's server is blocked, weighted by arrival rate. */
 export function meanOverBodies(
   context: PoolContext,
   pool: number,

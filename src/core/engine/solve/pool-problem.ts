@@ -9,7 +9,7 @@ import type { SharedWaits } from "./shared-waits.ts";
 import type { StationState } from "./station-types.ts";
 import type { PoolMember, WorkerPool } from "./worker-pools.ts";
 
-/** The input for solving a pool's network. */
+/** A worker pool and its callees, described as a layered queueing network. */
 export interface PoolProblem {
   readonly root: Pool;
   /** Maps each index in the network to a station index in the model. */
@@ -17,13 +17,13 @@ export interface PoolProblem {
   readonly parallelWait: ParallelWaitFn;
 }
 
-/** Stations with fewer visits or a smaller fraction of the cycle than this cause no queueing. */
+/** A station is ignored if its visits per request, or its fraction of the pool's time, are below this value. */
 const NEGLIGIBLE = 1e-9;
 
 /**
- * @param states station states without queueing
- * @param cycles visits to the pool in `traffic`
- * @param shared the shared stations that belong to the pool's network
+ * @param states station solutions without queueing
+ * @param cycles the pool's request rate in `traffic`
+ * @param shared the pool's callees that other callers also use
  */
 export function buildPoolProblem(
   prepared: PreparedModel,

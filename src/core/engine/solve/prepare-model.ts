@@ -19,9 +19,9 @@ import { queuesBehindPools } from "./queue-behind-pool.ts";
 import { findPoolsAndSharedStations } from "./shared-stations.ts";
 import { outermostPools } from "./worker-pools.ts";
 
-/** Cost of compiling and preparing one routine or call, in steps of the work budget. */
+/** Compute cost of preparing one request handler or call, charged against the solver's work budget. */
 const STEPS_TO_COMPILE = 10_000;
-/** Finding the worker pools takes more than cubic time in the depth of blocking calls. */
+/** Work budget for finding worker pools, which takes more than cubic time in the depth of blocking calls. */
 const STEPS_FOR_POOLS = 5e7;
 
 /**
@@ -45,7 +45,7 @@ export function prepareModel(model: AnalysisModel): Result<PreparedModel, Unboun
   const steps = buildSolveSteps(model, graph, isBlockingStation);
   const loopOf = findSyncLoops(graph);
   const unthrottled = solveTraffic(model, graph, conditions, 1);
-  // If the budget runs out, calls from worker pools are modeled as open traffic, as they are for oversized pools.
+  // If the budget runs out, ignore the concurrency limits that pools impose on their callees, as for very large pools.
   const { pools, shared } = new WorkBudget(STEPS_FOR_POOLS).run(
     () => findPoolsAndSharedStations({ model, stations, steps, loopOf, unthrottled }),
     STEPS_TO_COMPILE * (model.routines.length + model.calls.length),
@@ -118,8 +118,8 @@ function collectStationUsage(model: AnalysisModel): readonly StationUsage[] {
 }
 
 /**
- * Builds the evaluation order. A routine depends on its synchronous callees and its stations. A blocking station
- * depends on everything in its `hold` bodies.
+ * Builds the evaluation order. A request handler depends on its stations and synchronous callees. A blocking station
+ * depends on everything that runs while its server is blocked.
  */
 function buildSolveSteps(
   model: AnalysisModel,
@@ -148,7 +148,7 @@ function buildSolveSteps(
   const position = new Int32Array(model.routines.length);
   let nextPosition = 0;
   for (const members of graph.components) {
-    // A strongly connected component lists its deepest callee first.
+    // Reverse each strongly connected component, because it lists its deepest callee first.
     for (const routine of members.toReversed()) position[routine] = nextPosition++;
   }
   const isNonBlocking = (vertex: number): boolean => vertex >= first && isBlockingStation[vertex - first] !== true;
@@ -160,7 +160,7 @@ function buildSolveSteps(
     if (only === undefined || (members.length === 1 && isNonBlocking(only))) continue;
     for (const member of members) stepOf[member] = steps.length;
     const routines = members.filter((member) => member < first);
-    // Callees also come first within a relaxation, so that each sweep propagates changes as far as possible.
+    // Sort callees first within a cycle too, so that each iteration propagates changes as far as possible.
     routines.sort((a, b) => (position[b] ?? 0) - (position[a] ?? 0));
     const needed =
       members.length === 1
@@ -185,8 +185,8 @@ function buildSolveSteps(
 }
 
 /**
- * Returns the program's synchronous calls, or null if it has limiters, forks, or priority lanes, which depend directly
- * on flows.
+ * Returns the program's synchronous calls, or null if its outcome can't be cached. Limiters, forks, and priorities
+ * prevent caching because they depend directly on request rates.
  */
 function cacheableCallsOf(program: Program): SolveStep["cacheableCalls"] {
   const calls: number[] = [];

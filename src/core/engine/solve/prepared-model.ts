@@ -10,35 +10,35 @@ import type { ClosedWait, Wait } from "./closed-network.ts";
 import type { SharedStation } from "./shared-stations.ts";
 import type { WorkerPool } from "./worker-pools.ts";
 
-/** Queueing delays of closed users at a station, with a value per journey if there are several classes. */
+/** A station's queueing delays under a fixed number of users, with a value per journey if there are several. */
 export interface StationWaits extends ClosedWait {
   readonly byJourney: ReadonlyMap<number, Wait>;
-  /** For a worker pool: the mean holding time at saturation. */
+  /** For a worker pool: the mean time that a request blocks a server at saturation. */
   readonly saturatedHoldMs?: number | undefined;
 }
 
 export type HoldStep = Program & { readonly op: "hold" };
 export type WorkStep = Program & { readonly op: "work" };
 
-/** The steps that use a station. Independent of load. */
+/** The request handler steps that use a station. Independent of load. */
 export interface StationUsage {
   readonly works: readonly WorkStep[];
-  /** Each step with its routine. If routines share a step object, any one of them is listed. */
+  /** Steps that block a server, each with its request handler. If handlers share a step, any one of them is listed. */
   readonly holds: readonly { readonly step: HoldStep; readonly routine: number }[];
   /** The station's service time distribution. Null if its demands differ or any step blocks. */
   readonly uniformDemand: TimeDistribution | null;
   readonly roundRobin: readonly RoundRobinStream[];
 }
 
-/** Mutually dependent routines and blocking stations, which are solved together. */
+/** Mutually dependent request handlers and blocking stations, which are solved together. */
 export interface SolveStep {
   readonly routines: readonly number[];
   readonly blockingStations: readonly number[];
-  /** Non-blocking stations that the members visit. */
+  /** Non-blocking stations that this step's handlers visit. */
   readonly nonBlockingStations: readonly number[];
   /** Indices of the steps that this step depends on. */
   readonly dependencies: readonly number[];
-  /** True if the members form a cycle and must be solved by relaxation. */
+  /** True if the step contains a dependency cycle, so it must be solved iteratively. */
   readonly isCyclic: boolean;
   /** The step's synchronous calls, if its results depend only on them and `nonBlockingStations`. Otherwise null. */
   readonly cacheableCalls: readonly number[] | null;
@@ -52,25 +52,25 @@ export interface PreparedModel {
   readonly conditions: OutcomeProbabilities;
   /** Fraction of each journey's requests that are rejected intentionally. */
   readonly intentionalRejections: Float64Array;
-  /** Unthrottled flows at peak load. They scale linearly with load. */
+  /** Request rates at peak load if no station limited throughput. They scale linearly with load. */
   readonly unthrottled: Traffic;
   readonly stations: readonly StationUsage[];
-  /** Indices of the stations without `hold` steps. */
+  /** Indices of the stations whose servers never block on calls. */
   readonly nonBlockingStations: readonly number[];
   /** Ordered with callees before callers. */
   readonly steps: readonly SolveStep[];
-  /** ID of each routine's synchronous call loop, or −1 if it isn't in one. */
+  /** ID of each request handler's synchronous call loop, or −1 if it isn't in one. */
   readonly loopOf: Int32Array;
-  /** Each routine's index in `graph.components`. */
+  /** Each request handler's strongly connected component, as an index into `graph.components`. */
   readonly componentOf: Int32Array;
-  /** Routines of each journey, callers before callees. */
+  /** Request handlers of each journey, callers before callees. */
   readonly routinesOfJourney: readonly (readonly number[])[];
-  /** True if any station has non-exponential service and therefore changes the variability of its flow. */
+  /** True if any station has non-exponential service, so its departures aren't Poisson. */
   readonly changesVariability: boolean;
   readonly origins: StreamOriginsCache;
   /** Tracks batch arrivals at each station. */
   readonly simultaneous: SimultaneousArrivals;
-  /** Queueing delays at stations with closed users, valid for the load at which their rates were solved. */
+  /** Queueing delays at stations with a fixed number of users. Valid only at the load that they were solved for. */
   readonly closedWaits: ReadonlyMap<number, StationWaits>;
   /** Maps a connection pool to the queue directly behind it. See `queuesBehindPools`. */
   readonly queueBehind: ReadonlyMap<number, number>;

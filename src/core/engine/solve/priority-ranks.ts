@@ -8,7 +8,9 @@ import type { StationLoad, StationSolution } from "../queueing/solve-station.ts"
 import { mixWeighted } from "./outcome.ts";
 import type { Demand, StationState } from "./station-types.ts";
 
-/** Derives a priority station's state from its FCFS state. `load` is null if its servers are blocked forever. */
+/**
+ * Splits a station's FCFS solution into one solution per priority. `load` is null if its servers are blocked forever.
+ */
 export function withPriorityRanks(
   state: StationState,
   { ranks, firstLane, rankOfJourney }: Priorities,
@@ -71,7 +73,10 @@ export function withPriorityRanks(
   };
 }
 
-/** The third moment comes from the two-moment fit: gamma, or hyperexponential with balanced means. */
+/**
+ * Returns the arrival rate times moments 0 to 3 of the service time. The third assumes a gamma distribution, or a
+ * hyperexponential one with balanced means.
+ */
 function offerOf({ ratePerSecond: rate, distribution }: Demand): ClassLoad {
   if (distribution === null || distribution.meanMs === 0) return [rate, 0, 0, 0];
   const { meanMs } = distribution;
@@ -105,9 +110,9 @@ function priorityAccuracy(
 }
 
 /**
- * Divides a station's completed work among its priority lanes. During the admission search, the station's fraction can
- * differ from the sum over ranks. A surplus goes to the highest-priority ranks that are short, and a deficit comes from
- * the lowest.
+ * Divides a station's completed work among its priorities. Until the solver converges, the station's total can differ
+ * from their sum. Extra work goes to the highest priorities with unserved requests, and a deficit comes from the
+ * lowest.
  */
 export function allocateToLanes(
   conditions: OutcomeProbabilities,

@@ -3,15 +3,12 @@ import { spend } from "#src/core/util/work-budget.ts";
 import { calleesFirst } from "../flow/callees-first.ts";
 import type { AnalysisModel, Program } from "../model/analysis-model.ts";
 
-/** Cost in steps of the work budget. */
+/** Compute cost per request handler, charged against the solver's work budget. */
 const STEPS_PER_ROUTINE = 100;
 
-/** Defines the value of each kind of step in a sum. */
+/** Defines the quantity that `programSum` adds up, such as time or visits. */
 export interface SumRules {
-  /**
-   * Returns the value of a leaf step, or of a `hold` without its body. `networkMs` is the weight of a call's network
-   * time.
-   */
+  /** Returns a step's own value, excluding nested steps. A call adds its network time multiplied by `networkMs`. */
   step(step: Program): number;
   readonly networkMs: number;
   /** Combines the values of parallel branches. */

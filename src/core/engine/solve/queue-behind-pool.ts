@@ -7,7 +7,7 @@ import { erlangC } from "../queueing/erlang-c.ts";
 import { MAX_TOKENS, solveLimitedConcurrency } from "../queueing/limited-concurrency.ts";
 import type { StationState } from "./station-types.ts";
 
-/** Callee queueing below this fraction of the connection holding time doesn't affect the pool. */
+/** Queueing at the callee is ignored below this fraction of the time that a call occupies a connection. */
 const MIN_WAIT_FRACTION = 1e-6;
 const ROUNDING = 1e-6;
 
@@ -45,7 +45,7 @@ export function queuesBehindPools(model: AnalysisModel): ReadonlyMap<number, num
 
 function lastCall(body: Program): number | null {
   const step = body.op === "sequence" ? body.steps.at(-1) : body;
-  // Both options (new or reused connection) lead to the same visit.
+  // A new and a reused connection reach the same callee, so the first option is enough.
   const call = step?.op === "choice" ? step.options[0]?.step : step;
   return call?.op === "call" ? call.call : null;
 }
@@ -57,9 +57,9 @@ function firstWork(program: Program): number | null {
 }
 
 /**
- * Solves a connection pool together with a queue that serves only that pool, with concurrency limited to the connection
- * count (see `solveLimitedConcurrency`). The queue keeps the delay that it would have without a pool. The pool gets the rest
- * of the total delay, scaled by holding time variability as in M/G/c.
+ * Solves a connection pool together with a callee that serves only that pool (see `solveLimitedConcurrency`). The
+ * callee keeps the queueing delay that it would have without a pool. The pool gets the rest of the total delay, scaled
+ * for holding time variability as in M/G/c.
  */
 export function solvePoolWithQueue(
   pool: StationState,
@@ -84,7 +84,7 @@ export function solvePoolWithQueue(
     delayMs,
     Math.round(pool.servers / connectionsPerInstance),
   );
-  // If the queue limits throughput, report the queue as the bottleneck.
+  // If the two capacities nearly match, use the callee's, so that it's reported as the bottleneck.
   const queueCapacityPerMs = queue.servers / serviceMs;
   const capacity = capacityPerMs > queueCapacityPerMs * (1 - 1e-3) ? queueCapacityPerMs : capacityPerMs;
   const meanServiceMs = pool.servers / capacity;

@@ -8,8 +8,8 @@ export function arrivalScvOf({ dispatch, queues }: Station): number {
 }
 
 /**
- * Groups a station's queues. Length-based dispatch is modeled as one shared queue. Round-robin, hash, and random
- * dispatch use separate queues.
+ * Groups a station's queues by equal load. Dispatch by queue length is modeled as one shared queue. Round-robin, hash,
+ * and random dispatch use separate queues.
  */
 export function queueGroupsOf(station: Station): VisitedStation["queueGroups"] {
   const { servers, queues, dispatch } = station;

@@ -8,12 +8,15 @@ import type { Outcome } from "./outcome.ts";
 import type { PreparedModel, SolveStep } from "./prepared-model.ts";
 import type { StationState } from "./station-types.ts";
 
-/** Call loops converge at the rate of their gain. Blocking stations converge much faster or not at all. */
+/**
+ * A call loop that almost always repeats converges slowly, so loops get more iterations. Blocking stations converge
+ * quickly or not at all.
+ */
 const MAX_LOOP_SWEEPS = 5000;
 const MAX_SWEEPS = 200;
 const noSteps: Program = { op: "sequence", steps: [] };
 
-/** The evaluation results that a relaxation reads and updates in place. */
+/** The parts of `Evaluation` that the iteration reads and updates in place. */
 interface RelaxedEvaluation {
   readonly stations: readonly StationState[];
   readonly routines: (Outcome | undefined)[];
@@ -22,9 +25,9 @@ interface RelaxedEvaluation {
   outcomeOf(program: Program, routine: number): Outcome;
 }
 
-/** Solves one cyclic step. During each sweep, the evaluation reads `placeholders` for the calls within a loop. */
+/** Solves one dependency cycle iteratively. Meanwhile, calls within the loop take their latency from `placeholders`. */
 export class Relaxation {
-  /** True while relaxing a loop of sums and mixtures, which needs only means and variances. */
+  /** True while the iteration tracks only means and variances, which is enough for a loop of sums and mixtures. */
   relaxesMoments = false;
   placeholders: Pick<ReadonlyMap<number, LatencyDistribution>, "get"> = new Map();
   private readonly prepared: PreparedModel;
@@ -37,10 +40,7 @@ export class Relaxation {
     this.sweep = sweep;
   }
 
-  /**
-   * Runs Gauss–Seidel iteration over mutually dependent routines and blocking stations until means, variances, and
-   * fractions converge.
-   */
+  /** Runs Gauss–Seidel iteration over the cycle until its means, variances, and probabilities converge. */
   relax(step: SolveStep): void {
     const { evaluation } = this;
     const members = new Set(step.routines);
@@ -50,8 +50,8 @@ export class Relaxation {
     );
     let before: readonly number[] = [];
     let converged = false;
-    // Loops with a gain near 1 need many sweeps. Sums and mixtures are cheap enough for that, but timeouts, joins, and
-    // blocking calls aren't.
+    // A loop that almost always repeats needs many iterations. Sums and mixtures are cheap enough for that, but
+    // timeouts, joins, and blocking calls aren't.
     const cheap = looping.length > 0 && looping.every((routine) => hasPointwiseTransform(this.prepared, routine));
     const maxSweeps = cheap ? MAX_LOOP_SWEEPS : MAX_SWEEPS;
     this.relaxesMoments = cheap;
@@ -71,7 +71,7 @@ export class Relaxation {
     this.placeholders = new Map();
   }
 
-  /** Replaces the two-moment placeholders of a loop with its full distributions. */
+  /** Replaces a loop's placeholders, which match only mean and variance, with full latency distributions. */
   private refineLoops(step: SolveStep, looping: readonly number[], internalCalls: readonly number[]): void {
     const { evaluation } = this;
     if (looping.some((routine) => (evaluation.routines[routine]?.distribution ?? null) === null)) return;

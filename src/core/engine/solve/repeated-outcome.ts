@@ -13,7 +13,7 @@ import {
   type WeightedDistribution,
 } from "./outcome.ts";
 
-/** The series is truncated once the probability of failing at the next call drops below this value. */
+/** Later calls are left out of the failure latency once the probability of failing at one is below this value. */
 const NEGLIGIBLE = 1e-12;
 
 /** Composes `meanCalls` sequential calls, stopping at the first failure. */
@@ -51,7 +51,7 @@ function repeatExactly(count: number, single: Outcome): Outcome {
     failed += reached * single.failed;
     reached *= succeeded;
   }
-  // Call i starts, late or not, with probability successProbabilityⁱ.
+  // Expected number of calls that start. Call i starts with probability successProbabilityⁱ.
   const starts = successProbability === 1 ? count : (1 - successProbability ** count) / (1 - successProbability);
   return {
     succeeded: succeeded ** count,

@@ -4,8 +4,8 @@ import type { PreparedModel } from "./prepared-model.ts";
 
 /**
  * Restricts the model to the given journeys and all journeys that share a node or station with them, directly or
- * transitively. Indices don't change, and excluded routines get no traffic or outcome. A model with closed users is
- * returned whole because those are solved together.
+ * transitively. Indices don't change. Returns the whole model if any journey has a fixed number of users, because such
+ * journeys are solved together.
  */
 export function restrictToJourneys(prepared: PreparedModel, journeys: readonly number[]): PreparedModel {
   const { model, conditions } = prepared;

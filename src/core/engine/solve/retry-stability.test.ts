@@ -30,7 +30,8 @@ function buildRetryModel(timeout: number, retries: number, overrides: object = {
 }
 
 /**
- * Returns the largest λ for which x = λ Σ_{k ≤ r} e^{−k(1 − x)τ} has a solution, which is the maximum of x / Σ over x.
+ * Returns the highest request rate λ without a retry storm. For r retries and timeout τ, the attempt rate x must solve
+ * x = λ Σ_{k ≤ r} e^{−k(1 − x)τ}, so λ is the maximum of x / Σ.
  */
 function lowBranchLimit(timeout: number, retries: number): number {
   let best = 0;

@@ -9,7 +9,7 @@ import { computeSaturationLoads, findMaxLoad } from "./saturation-loads.ts";
 /** A relative increase in arrivals below this value doesn't count as amplification. */
 const ROUNDING = 1e-9;
 
-/** Flows at peak load if every call used all its attempts. */
+/** Request rates at peak load if every call used all its attempts. */
 export interface MaxRetryFlows {
   readonly conditions: OutcomeProbabilities;
   readonly traffic: Traffic;
@@ -22,7 +22,7 @@ export interface MaxRetryFlows {
 const retriesOnTimeout = ({ retries, timeoutMs, circuitBreaker }: CallSite): boolean =>
   retries > 0 && timeoutMs !== null && circuitBreaker === null;
 
-/** Returns the unthrottled flows with r + 1 attempts for each call that retries on timeout, or null if no call does. */
+/** Returns the offered rates if each call that retries on timeout used all its attempts. Null if no call does. */
 export function computeMaxRetryFlows(prepared: PreparedModel): MaxRetryFlows | null {
   if (!prepared.model.calls.some(retriesOnTimeout)) return null;
   return withAllAttempts(prepared, retriesOnTimeout);
@@ -46,9 +46,9 @@ export function isAmplified(prepared: PreparedModel, worst: MaxRetryFlows, stati
 }
 
 /**
- * Returns the retry-safe load of each node with amplified arrivals, by node index. This is the "hidden capacity": the
- * load at which the node stays unsaturated even if every call uses all its attempts (Bronson et al. 2021, HotOS,
- * "Metastable failures in distributed systems").
+ * For each node that receives retries, returns the highest load at which it stays unsaturated even if every call uses
+ * all its attempts. This is its "hidden capacity" (Bronson et al. 2021, HotOS, "Metastable failures in distributed
+ * systems").
  */
 export function retrySafeLoads(prepared: PreparedModel): ReadonlyMap<number, number> {
   const worst = computeMaxRetryFlows(prepared);
@@ -67,7 +67,7 @@ export function retrySafeLoads(prepared: PreparedModel): ReadonlyMap<number, num
   return safe;
 }
 
-/** The load limit of the stable state in which most calls succeed on the first attempt. */
+/** The highest load at which most calls can still succeed on the first attempt. */
 export interface RetryStability {
   /** Maximum load with a stable state. Equals the saturation load if retries don't lower it. */
   readonly load: number;
@@ -79,16 +79,18 @@ export interface RetryStability {
 
 /** Relative tolerance of the search. */
 const TOLERANCE = 2e-4;
-/** Just below the bifurcation, flows converge too slowly to finish, so a residual below this value counts as stable. */
+/** Convergence is very slow just below the retry storm threshold, so a residual below this value counts as stable. */
 const NEAR_CONVERGENCE = 1e-4;
 /** Limit on total solver rounds × calls in the model. Past it, the search returns its current estimate. */
 const MAX_WORK = 20_000;
 
 /**
- * Finds the maximum load with a stable low branch, which is the lowest fixed point of x = λ Σ P(an attempt fails at
- * x)ᵏ. For M/M/1 with timeout τ, this is the λ* of x = λ Σ_{k ≤ r} e^{−k(μ − x)τ}. Above it, a retry storm starts
- * without a trigger. The result is an upper bound because random fluctuations can start a storm near it. Yields after
- * each solution, and returns null if no call retries on timeout.
+ * Finds the load above which a retry storm starts without a trigger. At request rate λ, the attempt rate x solves x = λ
+ * Σ P(an attempt fails at x)ᵏ, and the storm starts when the lowest solution disappears. For M/M/1 with service rate μ,
+ * timeout τ, and r retries, the sum is Σ_{k ≤ r} e^{−k(μ − x)τ}.
+ *
+ * The result is an upper bound, because random fluctuations can start a storm earlier. Yields after each solution, and
+ * returns null if no call retries on timeout.
  */
 export function* searchRetryStability(prepared: PreparedModel): Generator<undefined, RetryStability | null, undefined> {
   const worst = computeMaxRetryFlows(prepared);
@@ -125,8 +127,8 @@ export function* searchRetryStability(prepared: PreparedModel): Generator<undefi
 }
 
 /**
- * Returns each journey's worst-case retry amplification: the largest product of r + 1 along any call path (Beyer et al.
- * 2016, Site Reliability Engineering, ch. 22). It's 1 without retries.
+ * Returns each journey's worst-case retry amplification: the largest product of (retries + 1) along any call path
+ * (Beyer et al. 2016, Site Reliability Engineering, ch. 22). It's 1 without retries.
  */
 export function retryAmplification(prepared: PreparedModel): readonly number[] {
   const model = {

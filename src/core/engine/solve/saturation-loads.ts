@@ -14,20 +14,22 @@ export interface SaturationLoad {
   readonly load: number;
   /** Index of the edge whose connection pool or link saturates. Null if the node itself does. */
   readonly edge: number | null;
-  /** Null for a limiter. */
+  /** Index of the station that saturates, or null if it's a rate limiter. */
   readonly station: number | null;
   /**
    * The downstream node that saturates this node by blocking its servers, or null if this node is the bottleneck.
    * `busyServers` is the number of busy servers at peak load without downstream queueing.
    */
   readonly blockedBy: { readonly node: number; readonly busyServers: number } | null;
-  /** Upper bound on `load`. Set if the pool's calls are modeled as open traffic, which underestimates `load`. */
+  /**
+   * Set if the analysis ignores this pool's limit on downstream concurrency. The true value is between `load` and this.
+   */
   readonly upperBound?: number;
 }
 
 /**
- * Returns the multiple of peak load at which each node reaches ρ = 1, in ascending order. Flows are unthrottled, as if
- * no other node saturated, and the busiest queue counts if queues are unequal. Nodes that never saturate are omitted.
+ * Returns the multiple of peak load at which each node reaches 100% utilization, in ascending order. Assumes that no
+ * other node saturates, and uses a node's busiest queue. Nodes that never saturate are omitted.
  */
 export function computeSaturationLoads(prepared: PreparedModel): readonly SaturationLoad[] {
   const byNode = new Map<number, SaturationLoad>();
@@ -83,7 +85,10 @@ export function findMaxLoad(prepared: PreparedModel): number | null {
   return computeSaturationLoads(prepared)[0]?.load ?? null;
 }
 
-/** A shared pool doesn't count as bounded because it loads its callees like open traffic. */
+/**
+ * Returns a test for whether the pool `root` limits a station's concurrency. A pool that other callers share doesn't
+ * pass, because it loads its callees like open traffic.
+ */
 function boundedBy({ workerPools, stations }: PreparedModel, root: number): (station: number) => boolean {
   const pools = workerPools.filter((pool) => pool.station === root || stationsIn(pool).includes(root));
   const shared = pools.flatMap((pool) => pool.shared.map(({ station }) => station));
@@ -108,7 +113,8 @@ function findBlocker(
 }
 
 /**
- * Returns each station's saturation load (infinite if it has no work) and the uncontended limits of blocking stations.
+ * Returns each station's saturation load (infinite if idle). For blocking stations, also returns it without downstream
+ * queueing.
  */
 function stationSaturationLoads(prepared: PreparedModel): {
   readonly loads: readonly number[];
@@ -136,7 +142,7 @@ function stationSaturationLoads(prepared: PreparedModel): {
       );
       const inner = prepared.workerPools.filter((pool) => pool.station === station).flatMap(stationsIn);
       const innerPools = inner.filter((other) => dependencies.blockingStations.has(other));
-      // Nested pools belong to the outer pool's network, so they can't saturate before it.
+      // Exclude nested pools. They're solved with the outer pool, so they can't saturate before it.
       const blockingStations = new Set(
         [...dependencies.blockingStations].filter((other) => !innerPools.includes(other)),
       );
@@ -165,10 +171,7 @@ function effectiveServers(station: PreparedModel["model"]["stations"][number]): 
 const TOLERANCE = 1e-10;
 const MAX_ITERATIONS = 200;
 
-/**
- * Returns a function that gives a blocking station's capacity, as a multiple of peak load, with the holding times at a
- * given load.
- */
+/** Returns a function from load to a blocking station's capacity at that load. Both are multiples of peak load. */
 function blockingCapacity(
   prepared: PreparedModel,
   station: number,
@@ -189,9 +192,9 @@ function blockingCapacity(
 }
 
 /**
- * A caller that autoscales on its own work adds no instances when its connection pool saturates. The pool's capacity
- * therefore uses the fewest instances at which it saturates before the next scale-out. `capacityAtMaxScale` assumes the
- * maximum instance count and is returned unchanged for other stations.
+ * Returns the capacity function of a connection pool whose caller autoscales. A saturated pool doesn't trigger scaling,
+ * so this uses the fewest instances at which the pool saturates before the next scale-out. For other stations, returns
+ * `capacityAtMaxScale` unchanged.
  */
 function autoscaledPoolCapacity(
   { model, stations }: PreparedModel,
@@ -213,9 +216,9 @@ function autoscaledPoolCapacity(
 }
 
 /**
- * Solves load · λE[H(load)] = servers. The holding time H grows with load and is unbounded at the saturation load of a
- * callee. The capacity c(load) = servers / (λE[H]) therefore decreases, so c(x) − x has one root, which false position
- * with bisection finds.
+ * Finds the load that equals a blocking station's capacity, servers / (peak rate × mean holding time). Holding time
+ * grows with load, without bound as a callee saturates. Capacity therefore decreases and there's one root, which false
+ * position with bisection finds.
  */
 function blockingSaturationLoad(
   capacityAt: (load: number) => number,

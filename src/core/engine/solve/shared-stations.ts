@@ -23,7 +23,7 @@ import {
 export interface CallingPool {
   readonly pool: number;
   readonly size: number;
-  /** Visits and time without queueing in one run of a pool body. */
+  /** Visits to the station, and total time without queueing, for one request that blocks a server of the pool. */
   readonly visits: (body: Program) => number;
   readonly timeMs: (body: Program) => number;
 }
@@ -33,13 +33,13 @@ export interface SharedStation {
   readonly callers: readonly CallingPool[];
   /** Shortest timeout or hedge delay among the callers. */
   readonly timeoutMs: number;
-  /** Routines that visit the station. */
+  /** Request handlers that visit the station. */
   readonly routines: readonly number[];
   /** Work per second at peak load, without queueing. */
   readonly workMs: number;
 }
 
-/** Larger pools, or more pools together, behave like open traffic to within a few percent of their limit. */
+/** Limits on pool size and count. Beyond them, modeling the pools as open traffic is accurate to a few percent. */
 const MAX_POOL_SIZE = 64;
 const MAX_TOTAL_POOL_SIZE = 128;
 const MAX_CALLERS = 6;
@@ -47,8 +47,8 @@ const MAX_CALLERS = 6;
 type FlowContext = PoolContext & { readonly unthrottled: Traffic };
 
 /**
- * Finds all worker pools that bound a station (callees first) and the stations that they share. Models with closed
- * users have no shared stations.
+ * Finds the worker pools that limit a station's concurrency, callees first, and the stations that they share. Sharing
+ * isn't modeled if any journey has a fixed number of users.
  */
 export function findPoolsAndSharedStations(context: FlowContext): {
   readonly pools: readonly WorkerPool[];
@@ -84,7 +84,7 @@ export function findPoolsAndSharedStations(context: FlowContext): {
   return { pools, shared };
 }
 
-/** Adds the candidate stations that can be reevaluated for the pool without passing through an unrelated pool. */
+/** Adds the candidate stations that the pool reaches without passing through an unrelated pool. */
 function addSharedStations(
   context: FlowContext,
   pool: WorkerPool,
@@ -111,7 +111,7 @@ function addSharedStations(
     new Set([...inside, ...shared.map(({ station }) => station)]),
   );
   if (reevaluation === null) return pool;
-  // A shared pool is solved once, before its callers.
+  // Don't reevaluate a callee that is itself a shared pool. It's solved once, before its callers.
   const steps = reevaluation.steps.filter(
     ({ blockingStations }) => !shared.some(({ station }) => blockingStations.includes(station)),
   );
@@ -151,7 +151,7 @@ function visitsSequentially(context: FlowContext, home: number, station: number)
       if (maxVisits(step) > (isQuorum ? 0 : 1)) isSequential = false;
     });
   }
-  // Every visit is counted at the station's mean service time, and the total must fit in the pool's cycle.
+  // The model charges every visit the station's mean service time, so their total must fit in the pool's holding time.
   const visits = meanOverBodies(context, home, unthrottled, visitCounter(model, station, false));
   const stationMs = (visits * workAt(context, station)) / (unthrottled.arrivals[station] ?? 0);
   return (

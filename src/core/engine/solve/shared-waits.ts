@@ -20,7 +20,7 @@ import { arrivalScvOf, queueGroupsOf } from "./queue-groups.ts";
 import type { CallingPool, SharedStation } from "./shared-stations.ts";
 import type { StationState } from "./station-types.ts";
 
-/** The flows of an evaluation, scaled by `factor`. */
+/** Request rates and outcome probabilities. `factor` scales the rates. */
 export interface EvaluationFlows {
   readonly traffic: Traffic;
   readonly conditions: OutcomeProbabilities;
@@ -30,9 +30,7 @@ export interface EvaluationFlows {
 /** The solution of a shared station whose calling pools sometimes saturate. */
 export interface SharedWaits {
   readonly state: StationState;
-  /**
-   * Returns the station as it appears in one pool's network. `visits` counts visits per blocked server of that pool.
-   */
+  /** Returns the station's parameters in one calling pool's network. `visits` is per request of that pool. */
   inPoolNetwork(pool: number): Pick<LayeredStation, "visits" | "queueGroups" | "inelasticLoadRatio" | "scv">;
 }
 
@@ -43,19 +41,19 @@ interface CallerFlow {
   readonly busyServers: number;
 }
 
-/** A fraction of a flow below this value is rounding error. */
+/** A caller with less than this fraction of the arrivals is ignored as rounding error. */
 const ROUNDING = 1e-9;
 /** A queue almost never exceeds its mean length by this many standard deviations. */
 const DEVIATIONS = 5;
 
 /**
- * Solves a shared station. Returns null if the open solution applies: no caller saturates, or the pool sizes don't
- * bound the queue.
+ * Solves a station that several callers share. Returns null if it behaves as an open queue, because no calling pool
+ * saturates or the pool sizes don't limit its queue.
  */
 export function solveSharedWaits(prepared: PreparedModel, station: number, open: StationState, flows: EvaluationFlows) {
   const [shared, spec] = [prepared.sharedStations.get(station), prepared.model.stations[station]];
   const { solution, meanServiceMs: serviceMs } = open;
-  // A shared pool is modeled as exponential servers with its current mean holding time.
+  // If the station is itself a blocking pool, model its holding time as exponential.
   const isBlocking = prepared.stations[station]?.holds.length !== 0;
   const scv = isBlocking ? 1 : open.serviceScv;
   if (shared === undefined || spec === undefined || solution === null || !(serviceMs > 0)) return null;
@@ -136,8 +134,7 @@ function flowsOf(prepared: PreparedModel, { callers }: SharedStation, flows: Eva
 }
 
 /**
- * Returns true if the station, with every caller's servers present, rejects nothing and completes requests faster than
- * they time out.
+ * Returns true if the station rejects nothing and keeps up with timeouts even when all its callers' workers wait on it.
  */
 function isBounded(
   { queueGroups, serviceMs }: LayeredStation,
@@ -155,8 +152,8 @@ function isBounded(
 }
 
 /**
- * Returns the pool size that gives the same throughput with exponential service. It's evaluated at the load that just
- * saturates the station, so it doesn't depend on the current load.
+ * Returns the pool size that would give the same throughput if service times were exponential. It's computed at the
+ * station's saturation load, so it doesn't depend on the current load.
  */
 function exponentialSize(
   prepared: PreparedModel,
@@ -177,7 +174,7 @@ function exponentialSize(
   return Number((busy + (size - busy) / variabilityFactor).toPrecision(12));
 }
 
-/** Callers alternate regardless of the service distribution, so variability matters less for smaller pools. */
+/** Moves the service time SCV toward 1 for a small pool, whose callers take turns regardless of variability. */
 function scvFor({ size }: CallingPool, scv: number): number {
   return 1 + ((scv - 1) * size) / (size + 1);
 }

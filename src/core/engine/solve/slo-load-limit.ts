@@ -7,7 +7,7 @@ import { solveJourneys } from "./solve-model.ts";
 
 /** Relative tolerance of `findMaxLoadWithinSlos`. */
 const TOLERANCE = 1e-4;
-/** The search treats these loads as zero and unlimited. */
+/** Loads below and above this range count as zero and unlimited. */
 const MIN_LOAD = 1e-6;
 const MAX_LOAD = 1e6;
 /** Allows for rounding error in a tail probability. */
@@ -53,7 +53,7 @@ export function* searchMaxLoadWithinSlos(
   yield;
   if (!bracket.isAnyMet && !bracket.isMet(MIN_LOAD * upperLimit))
     return { load: 0, journey: bracket.violating[0] ?? null };
-  // Bisect the whole range so that the result doesn't depend on the proposals. The bracket already decides most steps.
+  // Finish with plain bisection so that the result doesn't depend on earlier guesses. Most steps need no new solution.
   let met = MIN_LOAD * upperLimit;
   let missed = upperLimit;
   while (missed - met > TOLERANCE * missed) {
@@ -64,7 +64,7 @@ export function* searchMaxLoadWithinSlos(
   return { load: met, journey: bracket.violating[0] ?? null };
 }
 
-/** Brackets the load at which the first SLO is missed. */
+/** An interval of loads: all SLOs are met at its lower end, and one is missed at its upper end. */
 class Bracket {
   isAnyMet = false;
   /** The model, restricted to the nodes that can affect the violating journeys. */
@@ -91,7 +91,7 @@ class Bracket {
     return this.missed - this.met <= BRACKET_TOLERANCE_FRACTION * TOLERANCE * this.missed;
   }
 
-  /** Returns true if all SLOs are met at `load`. Solves the model only if the bracket doesn't already decide it. */
+  /** Returns true if all SLOs are met at `load`. Solves the model only if `load` is inside the interval. */
   isMet(load: number): boolean {
     if (this.isAnyMet && load <= this.met) return true;
     if (this.missedExcess !== null && load >= this.missed) return false;
@@ -112,8 +112,8 @@ class Bracket {
   }
 
   /**
-   * Proposes a load by false position on the log tail probability, clamped away from the ends. Bisects if progress is
-   * slow.
+   * Picks the next load by false position on the log tail probability, avoiding the interval's ends. Bisects if
+   * progress is slow.
    */
   propose(): number {
     const { met, missed, metExcess, missedExcess } = this;
@@ -130,8 +130,8 @@ class Bracket {
 }
 
 /**
- * Returns each journey's worst log ratio of actual to allowed tail probability. Unsuccessful requests count as SLO
- * misses. If `allowBound` is true, an SLO that an upper bound already meets isn't evaluated exactly.
+ * Returns each journey's worst log(actual / allowed fraction of slow requests). Failed requests count as slow. With
+ * `allowBound`, the exact computation is skipped if a cheap upper bound already meets the SLO.
  */
 function excessesAt(
   prepared: PreparedModel,

@@ -32,14 +32,14 @@ export function stationResults(prepared: PreparedModel, flows: SolvedFlows, load
     const isBlocking = (prepared.stations[index]?.holds.length ?? 0) > 0;
     const completedFraction = isBlocking ? (flows.conditions.completed[index] ?? 1) : state.completedFraction;
     const ranks = rankResults(station, state, flows);
-    // Ranks can differ in work per request, so the completed fractions of requests and of work differ.
+    // Sum over priorities, because their requests can differ in size and `completedFraction` measures work.
     const completed =
       ranks?.reduce((sum, rank) => sum + rank.completedPerSecond, 0) ?? arrivalsPerSecond * completedFraction;
     const rejected =
       ranks !== undefined && state.rejectedFraction > 0
         ? Math.max(0, arrivalsPerSecond - completed)
         : arrivalsPerSecond * Math.min(state.rejectedFraction, 1 - completedFraction);
-    // Past the peak of the Universal Scalability Law, a few users complete more than fully busy servers would.
+    // Under heavy contention (Universal Scalability Law), a few users can exceed the throughput of fully busy servers.
     const stretch = prepared.closedWaits.get(index)?.serviceStretch;
     const reached = stretch === undefined ? 0 : Math.min(completed, capacityOf(state, servers / stretch, completed));
     const capacity = Math.max(capacityOf(state, servers * scalingEfficiency(station), completed), reached);
@@ -114,8 +114,7 @@ function sojournDistribution(
 ): LatencyDistribution | null {
   if (prepared.stations[index]?.uniformDemand !== null || serviceDistribution === null)
     return solution.sojournDistribution;
-  // Under processor sharing, sojourn time is proportional to demand, so the station's distribution already covers the
-  // mixture.
+  // Under processor sharing, the station's sojourn time distribution already accounts for mixed service times.
   if (solution.isProcessorSharing) return solution.sojournDistribution;
   const { servedWaitDistribution, serviceStretch } = solution;
   return servedWaitDistribution === null

@@ -7,19 +7,19 @@ import type { PreparedModel } from "./prepared-model.ts";
 import { allocateToLanes } from "./priority-ranks.ts";
 import { computeNextConditions, initialConditions } from "./update-conditions.ts";
 
-/** The search has converged when trial and generated arrival rates differ by at most this relative amount. */
+/** The search has converged when the assumed and resulting arrival rates differ by at most this relative amount. */
 const TOLERANCE = 1e-8;
 const MAX_ROUNDS = 400;
 
 /**
- * Solves the flows by searching for each station's arrival rate (see `ArrivalSearch`). It converges in cases that make
- * direct iteration oscillate: long call sequences that abort at a saturated station, or timeouts that keep a station
- * just below capacity. It's slower otherwise, and if retries allow several steady states, it can find any of them.
+ * A fallback solver that searches for each station's arrival rate (see `ArrivalSearch`). It converges where direct
+ * iteration oscillates: if long call sequences abort at a saturated station, or timeouts keep a station just below
+ * capacity. It's slower otherwise, and if retries allow several steady states, it can find any of them.
  */
 export function solveByArrivals(prepared: PreparedModel, load: number, admitted: Float64Array | null): SolvedFlows {
   const { model, graph } = prepared;
   let conditions = initialConditions(prepared, admitted);
-  // Blocking stations need no separate admission search here.
+  // This search covers blocking stations too, so they need no `PoolAdmissionSearch`.
   const admissions = prepared.stations.map(() => null);
   let traffic = solveTraffic(model, graph, conditions, load);
   const search = new ArrivalSearch(traffic.arrivals);
@@ -45,7 +45,9 @@ export function solveByArrivals(prepared: PreparedModel, load: number, admitted:
   }
 }
 
-/** Returns the generated flows. A station with no generated traffic keeps its previous mix of arrivals. */
+/**
+ * Returns `sent`, except that a station with no traffic keeps its previous arrivals, which preserves its request mix.
+ */
 function preserveArrivalMix(before: Traffic, sent: Traffic): Traffic {
   if (sent.arrivals.every((rate) => rate > 0)) return sent;
   const arrivals = sent.arrivals.map((rate, station) => (rate > 0 ? rate : (before.arrivals[station] ?? 0)));
@@ -56,7 +58,7 @@ function preserveArrivalMix(before: Traffic, sent: Traffic): Traffic {
   return { ...sent, arrivals, arrivalsByStep: arrivalsBy };
 }
 
-/** Rescales the flows to the given arrival rate per station. */
+/** Rescales the traffic to the given arrival rate per station. */
 function withArrivals(traffic: Traffic, arrivals: Float64Array): Traffic {
   const arrivalsBy = new Map<Program, number>();
   for (const [step, rate] of traffic.arrivalsByStep) {

@@ -27,7 +27,7 @@ describe("solveModel with one M/M/c station", () => {
   }
 
   it("matches the Erlang C mean", () => {
-    // Compute Erlang B recursively for c = 8, ρ = 0.8, and S = 4 ms.
+    // Compute Erlang B recursively for 8 servers, 80% utilization, and a 4 ms service time.
     const offered = 6.4;
     let blocking = 1;
     for (let k = 1; k <= 8; k++) blocking = (offered * blocking) / (k + offered * blocking);
@@ -51,7 +51,8 @@ describe("solveModel with one M/M/c station", () => {
     quantiles(far, ps).forEach((value, index) => {
       expect(relativeError(value, (nearQuantiles[index] ?? 0) + 7.5)).toBeLessThan(1e-6);
     });
-    // The tail is from Gross and Harris: P(T > t) = (1 − C)e^(−μt) + C(d e^(−μt) − μ e^(−dt))/(d − μ).
+    // From Gross and Harris, with Erlang C probability C and d = cμ − λ: P(T > t) = (1 − C)e^(−μt) + C(d e^(−μt) − μ
+    // e^(−dt))/(d − μ).
     let blocking = 1;
     for (let k = 1; k <= 8; k++) blocking = (6.4 * blocking) / (k + 6.4 * blocking);
     const c = blocking / (1 - 0.8 + 0.8 * blocking);
@@ -107,7 +108,7 @@ describe("solveModel with textbook networks", () => {
     const [p50 = 0, p99 = 0] = quantiles(distribution, [0.5, 0.99]);
     expect(p50).toBeGreaterThan(0.4 * distribution.meanMs);
     expect(p99).toBeLessThan(7 * distribution.meanMs);
-    // The breakdown adds up to the mean.
+    // The per-node times must add up to the mean latency.
     const rows = solution.journeys[0]?.breakdown ?? [];
     const total = rows.reduce((sum, row) => sum + row.serviceMs + (row.waitMs ?? Number.NaN) + row.networkMs, 0);
     expect(relativeError(total, distribution.meanMs)).toBeLessThan(1e-8);
@@ -179,7 +180,7 @@ describe("solveModel with textbook networks", () => {
     const [cpuResult, diskResult] = solution.stations;
     const classA = solution.routines[0]?.visitsPerSecond ?? 0;
     expect(relativeError(classA, 30 / 19)).toBeLessThan(1e-9);
-    // U = Σ λSV. CPU utilization is 0.158 for class 1 and 0.368 in total. Disk utilization is 0.474 + 0.421.
+    // By the utilization law, the CPU is at 0.158 for class 1 and 0.368 in total. The disk is at 0.474 + 0.421.
     expect(relativeError(cpuResult?.utilization, (30 / 19) * 0.1 + (10 / 19) * 0.4)).toBeLessThan(1e-9);
     expect(relativeError(diskResult?.utilization, 27 / 19 / 3 + 8 / 19)).toBeLessThan(1e-9);
     // Under FIFO, both classes have the same wait: Pollaczek–Khinchine for a mixture of two exponential service times.

@@ -8,7 +8,7 @@ import { breakerResults, callResults, limiterResults, routineResults, stationRes
 import { collectWarnings } from "./warnings.ts";
 
 export interface SolveOptions {
-  /** If true, also computes each journey's breakdown and paths. Defaults to true. */
+  /** If true (the default), also computes each journey's latency breakdown and paths. */
   readonly details?: boolean;
 }
 

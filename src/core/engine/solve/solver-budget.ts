@@ -3,14 +3,14 @@ import type { Solution } from "../model/solution.ts";
 import type { PreparedModel } from "./prepared-model.ts";
 import { offeredLoadSolution, solveModel } from "./solve-model.ts";
 
-/** Steps that each analysis stage gets, regardless of design size. */
+/** The work budget that each analysis stage gets regardless of design size, in abstract compute steps. */
 const BASE_STEPS = 1e8;
-/** Additional steps per routine and per call, so that the limit grows linearly with the design. */
+/** Additional steps per request handler and per call, so that the budget grows linearly with the design. */
 const STEPS_PER_ITEM = 2e5;
-/** Upper limit for any stage, which takes about a minute. */
+/** Maximum budget for any stage: about a minute of computation. */
 const MAX_STEPS = 5e9;
 
-/** Returns the size-dependent allowance of the whole model. */
+/** Returns the part of the budget that grows with the model's size. */
 export function stepsForModel({ model }: PreparedModel): number {
   return STEPS_PER_ITEM * (model.routines.length + model.calls.length);
 }
@@ -26,14 +26,14 @@ export function stageBudget(prepared: PreparedModel, solutions = 1): WorkBudget 
   return new WorkBudget(Math.min(MAX_STEPS, BASE_STEPS + solutions * stepsForModel(prepared)));
 }
 
-/** Returns a shared budget for tasks that each also have a size-dependent allowance. */
+/** Returns the base budget for several tasks to share. Each task adds its own size-dependent allowance. */
 export function sharedBudget(): WorkBudget {
   return new WorkBudget(BASE_STEPS);
 }
 
 export interface BoundedSolution {
   readonly solution: Solution;
-  /** With "means", distributions match only two moments. With "loads", the solution has only the offered loads. */
+  /** With "means", only latency means and variances are accurate. With "loads", the solution has only offered loads. */
   readonly detail: "distributions" | "means" | "loads";
 }
 
@@ -43,7 +43,9 @@ export function solveWithinBudget(prepared: PreparedModel, load: number): Bounde
   return solution === undefined ? solveCoarsely(prepared, load) : { solution, detail: "distributions" };
 }
 
-/** Composes the journeys' distributions, which are lazy. Returns a coarser solution if that exceeds the budget. */
+/**
+ * Forces evaluation of the journeys' lazy latency distributions. Returns a coarser solution if that exceeds the budget.
+ */
 export function withJourneyMeans(prepared: PreparedModel, bounded: BoundedSolution): BoundedSolution {
   const { journeys, load } = bounded.solution;
   if (bounded.detail !== "distributions") return bounded;

@@ -18,7 +18,9 @@ import { withPriorityRanks } from "./priority-ranks.ts";
 import { solveStationCached } from "./station-solution-cache.ts";
 import type { Demand, StationState } from "./station-types.ts";
 
-/** Solves a station at `factor` × the flows. All demands share one queue, and the service time is their mixture. */
+/**
+ * Solves a station at `factor` × the traffic. All request types share one queue, with a mixture of their service times.
+ */
 export function computeStationState(
   prepared: PreparedModel,
   traffic: Traffic,
@@ -126,14 +128,15 @@ export function computeStationState(
 }
 
 /**
- * Returns the state that a journey's requests see. Closed journeys differ because a user never queues behind itself.
+ * Returns a station's solution as one journey sees it. With a fixed number of users, it differs because a user never
+ * queues behind itself.
  */
 export function stateFor(state: StationState | undefined, journey: number): StationState | undefined {
   return state?.byJourney === undefined ? state : (state.byJourney.get(journey) ?? state.otherTraffic ?? state);
 }
 
 /**
- * Applies a closed-network delay. A finite population can't overload a station because queued users send no new
+ * Replaces the queueing delay with the closed-network one. The station can't overload, because queued users send no new
  * requests.
  */
 function withClosedWait(
@@ -190,8 +193,8 @@ function withQnaAccuracy(solution: StationSolution): StationSolution {
 const QNA_ERROR_PERCENT = 12;
 
 /**
- * Returns the outcome of queueing and then being served for `distribution` (null for the station's uniform demand).
- * `admitted` is the currently admitted fraction, which applies if a blocking station has no steady state.
+ * Returns the outcome of queueing and then being served. A null `distribution` means the station's own service time.
+ * `admitted` is the fraction of requests that complete if the station has no steady state.
  */
 export function visitOutcome(state: StationState, admitted: number, distribution: LatencyDistribution | null): Outcome {
   const { solution, rejectedFraction } = state;

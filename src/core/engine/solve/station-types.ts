@@ -1,12 +1,12 @@
 import type { LatencyDistribution } from "../model/latency-distribution.ts";
 import type { StationSolution } from "../queueing/solve-station.ts";
 
-/** A station's solution at given flows. */
+/** A station's solution at given request rates. */
 export interface StationState {
   readonly arrivalsPerSecond: number;
   /** Active servers. With autoscaling, this counts only the instances that the load requires. */
   readonly servers: number;
-  /** Mean holding time per visit. Infinite if the server blocks on a growing backlog. */
+  /** Mean time that a visit occupies a server. Infinite if the server blocks on a growing backlog. */
   readonly meanServiceMs: number;
   readonly serviceScv: number;
   /** Null if the servers are blocked forever. */
@@ -16,24 +16,27 @@ export interface StationState {
   readonly rejectedFraction: number;
   /** Time until a request is rejected or abandons the queue. */
   readonly failureDistribution: LatencyDistribution;
-  /** Holding time over all visits. Null if it's infinite. */
+  /** Distribution of the time that a visit occupies a server. Null if it's infinite. */
   readonly serviceDistribution: LatencyDistribution | null;
   /**
-   * Set for a worker pool or a station behind one. The layered network, not the mean service time, then determines
-   * saturation.
+   * Set for a worker pool and its callees. Their saturation comes from the layered queueing network, not the mean
+   * service time.
    */
   readonly isBounded?: true;
   /** For a worker pool: its throughput at saturation. */
   readonly maxPerSecond?: number;
-  /** Replaces the queueing delay when it's added to a correlated `hold` body. It has the same mean. */
+  /**
+   * The queueing delay with the same mean but a longer tail, for its correlation with holding time. See
+   * `withCorrelatedWait`.
+   */
   readonly correlatedWaitDistribution?: LatencyDistribution;
   /**
-   * The state seen by each closed or prioritized journey, and by all other traffic. Omitted if all traffic sees the
-   * same state.
+   * Separate solutions for journeys with a priority or a fixed number of users, and for the rest. Omitted if all are
+   * the same.
    */
   readonly byJourney?: ReadonlyMap<number, StationState>;
   readonly otherTraffic?: StationState;
-  /** For a priority station: each rank's state and its offered work, in an arbitrary common unit. */
+  /** With priority scheduling: each priority's solution and relative offered work. */
   readonly ranks?: readonly { readonly work: number; readonly state: StationState }[];
 }
 
@@ -42,6 +45,6 @@ export interface Demand {
   readonly ratePerSecond: number;
   readonly distribution: LatencyDistribution | null;
   readonly lane?: number | undefined;
-  /** Mixture weight to use at zero load. Defaults to 1. */
+  /** This demand's weight in the service time mixture at zero load. Defaults to 1. */
   readonly nominalPerSecond?: number;
 }

@@ -10,8 +10,8 @@ import { allocateToLanes } from "./priority-ranks.ts";
 import { queueAdmittedFraction } from "./queue-admission.ts";
 
 /**
- * Returns the initial conditions, with no congestion except circuit breaker rejections. `admitted` is the admitted
- * fraction per call, or null to admit all.
+ * Returns the initial outcome probabilities, with no congestion. `admitted` is the fraction of each call that its
+ * circuit breaker admits, or null for all.
  */
 export function initialConditions(prepared: PreparedModel, admitted: Float64Array | null): OutcomeProbabilities {
   const conditions = copyOutcomes(prepared.conditions);
@@ -25,8 +25,8 @@ export function initialConditions(prepared: PreparedModel, admitted: Float64Arra
 }
 
 /**
- * Derives the next conditions from an evaluation whose flows came from `conditions`. Stations with an admission search
- * get their fraction from that search, and the largest residual of those searches is also returned.
+ * Computes the next iteration's outcome probabilities from `evaluation`. Blocking stations get theirs from
+ * `admissions`, and `residual` is the largest residual of those searches.
  */
 export function computeNextConditions(
   prepared: PreparedModel,

@@ -12,13 +12,13 @@ export interface PoolMember {
   readonly station: number;
   /** The innermost pool that calls the station. */
   readonly parentPool: number;
-  /** A sibling pool that makes some of the visits, or null. */
+  /** Another pool with the same parent that also calls the station, or null. */
   readonly viaPool: number | null;
 }
 
 /** A pool of servers that block on calls, with the stations whose concurrency it limits. */
 export interface WorkerPool {
-  /** The pool's station index, or −1 − the journey index for a pool of closed users. */
+  /** The pool's station index. If the pool represents a journey's fixed users, it's −1 − the journey index. */
   readonly station: number;
   /** Each member appears after its parent pool. */
   readonly members: readonly PoolMember[];
@@ -33,15 +33,15 @@ export interface WorkerPool {
   readonly calls: readonly number[];
 }
 
-/** Pools of this size or larger reduce downstream throughput by only a few tenths of a percent. */
+/** Larger pools are ignored, because they reduce downstream throughput by only a few tenths of a percent. */
 const MAX_WORKERS = 256;
 export const MAX_MEMBERS = 24;
 
 export type PoolContext = Pick<PreparedModel, "model" | "stations" | "steps" | "loopOf">;
 
 /**
- * Returns the stations that may limit downstream concurrency, callees first. Oversized pools are represented by their
- * connection pools.
+ * Returns the pools that may limit downstream concurrency, callees first. Above `MAX_WORKERS`, a node's connection
+ * pools are used instead.
  */
 export function findPoolRoots({ model, stations, steps }: PoolContext): readonly number[] {
   const scalingCallers = new Set(model.stations.map(({ scalesWith }) => scalesWith));
@@ -69,7 +69,7 @@ export function findPoolRoots({ model, stations, steps }: PoolContext): readonly
 export function outermostPools(pools: readonly WorkerPool[]): readonly WorkerPool[] {
   const inner = new Set(pools.flatMap(stationsIn));
   const taken = new Set<number>();
-  // Process callers first so that the outer pool gets a station that two pools bound.
+  // Process callers first, so that a station that two pools limit belongs to the outer one.
   return pools.toReversed().filter((pool) => {
     if (inner.has(pool.station) || stationsIn(pool).some((station) => taken.has(station))) return false;
     for (const station of stationsIn(pool)) taken.add(station);
@@ -81,7 +81,7 @@ export function stationsIn({ members, uncontended }: Pick<WorkerPool, "members" 
   return [...members.map(({ station }) => station), ...uncontended];
 }
 
-/** Returns the programs that run while a pool's server, or a closed user, is blocked. */
+/** Returns the programs that run while a pool's server is blocked, or while a journey's user waits for a response. */
 export function bodiesOf(
   { model, stations }: Pick<PoolContext, "model" | "stations">,
   pool: number,
@@ -172,8 +172,7 @@ function toPoolMember(
 }
 
 /**
- * Returns the steps between a pool and the given stations, and the pool's calls to them. Returns null if any step is
- * cyclic.
+ * Returns the solver steps between a pool and the given stations, and the calls to them. Null if they contain a cycle.
  */
 export function stepsBetween(
   context: PoolContext,
@@ -207,7 +206,7 @@ export function stepsBetween(
   return { steps: [...found.values()], calls };
 }
 
-/** Returns the bodies and all programs that they call synchronously. */
+/** Returns `bodies` and all programs that they call synchronously. */
 export function programsIn({ model }: PoolContext, bodies: readonly Program[]): ReadonlySet<Program> {
   const programs = new Set(bodies);
   for (const program of programs) {

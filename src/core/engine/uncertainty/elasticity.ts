@@ -1,6 +1,6 @@
 /**
- * The two inputs at which a metric is sampled for its elasticity: equal log steps around the base value, or the
- * adjacent integers. An out-of-range side falls back to the base value, which gives a one-sided difference.
+ * The two input values at which to sample a metric: equal log steps around the base value, or the adjacent integers. If
+ * one is out of range, the base value replaces it.
  */
 export interface ElasticityPoints {
   readonly below: number;

@@ -16,8 +16,8 @@ export function isRateLimited({ rateLimit, unclippedUtilization, offeredUtilizat
 }
 
 /**
- * Returns the setting that limits a component's throughput if its value is a default or comes from a product name. Returns null if
- * the user set or confirmed it. A record without `guessed` counts as confirmed.
+ * Returns the setting that limits a component's throughput, if its value is only a default or a guess from a product
+ * name. Returns null if the user set or confirmed it. A node without `guessed` counts as confirmed.
  */
 export function assumedLimitOf(node: DesignNode, metrics: NodeReport): string | null {
   if (node.guessed === undefined) return null;
@@ -31,7 +31,6 @@ export function assumedLimitOf(node: DesignNode, metrics: NodeReport): string | 
   return isCapacitySet ? null : "capacityPerSecond";
 }
 
-/** Whether the throughput limit of the component with this ID is an assumption. */
 export function hasAssumedLimit(design: Design, { nodes }: Pick<AnalysisReport, "nodes">, id: string): boolean {
   const node = design.nodes.get(ownerId(id));
   const metrics = node?.guessed === undefined ? undefined : nodes.find((candidate) => candidate.id === id);

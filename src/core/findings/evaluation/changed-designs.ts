@@ -83,9 +83,7 @@ export class ChangedDesigns {
     return { compiled, prepared, breakingLoads: saturationLoads, last: null };
   }
 
-  /**
-   * Builds the changed state. If the change targets only existing nodes, the design is pruned to the affected journeys.
-   */
+  /** Applies a what-if change. If it targets only existing nodes, the design is pruned to the affected journeys. */
   private stateOf({ effects = [], edit, without }: WhatIfQuery): ScenarioState | null {
     if (without !== undefined) return this.stateWithout(without);
     if (edit === undefined) return prunedStateWithEffects(this.analysis, this.catalog, effects);

@@ -252,7 +252,7 @@ function incomingOf(analysis: PreparedAnalysis): readonly (readonly ResolvedEdge
 interface VisitsPerRequest {
   readonly all: number;
   readonly writes: number;
-  /** Like `all`, but counts each record in a batch. */
+  /** Like `all`, but a batched visit counts once per record. */
   readonly records: number;
 }
 

@@ -15,8 +15,8 @@ import { type Assumption, type BudgetUse, overloadRules, rateFinding } from "./s
 
 /**
  * Converts a rule's finding to a report entry with a severity and the affected IDs. Returns null if it isn't a risk.
- * Set `isSingleFinding` if the rule reports at most one finding per component. The component alone then identifies the
- * risk, so the other IDs can vary with load.
+ * Set `isSingleFinding` if the rule reports at most one finding per component, so that the component alone identifies
+ * the risk at any load.
  */
 export function findingToRisk(
   rule: Pick<KindRule, "id" | "source" | "waitsForReview">,
@@ -43,7 +43,7 @@ export function findingToRisk(
     waitsForReview: finding.waitsForReview ?? rule.waitsForReview,
     budgetShare: use.overall,
     budget: finding.budgetImpact.overspent === undefined ? "errors" : "money",
-    // The canvas shows a replica set as part of its database.
+    // Report a replica set under its database, because the canvas shows them as one node.
     nodes: [...new Set(nodes.map(ownerId))],
     edges: (finding.edges ?? []).filter((id) => !isDerivedId(id)),
     title,
@@ -73,7 +73,7 @@ function editsReplicaSet({ edit }: Fix): boolean {
   return [...Object.keys(edit.nodeSettings ?? {}), ...Object.keys(edit.edgeSettings ?? {}), ...ends].some(isDerivedId);
 }
 
-/** Computes the fraction used of the worst-affected journey's error budget, or of the monthly cost budget. */
+/** Computes how much of a budget the failure uses: the worst-affected journey's error budget, or the cost budget. */
 function computeBudgetUse(failureImpact: FailureImpact, design: DesignFacts, component: NodeFacts | null): BudgetUse {
   const affectedJourneys =
     failureImpact.journeys ??

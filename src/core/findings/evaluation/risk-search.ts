@@ -32,9 +32,9 @@ interface PendingCheck {
   next: ReturnType<RuleGenerator["next"]>;
 }
 
-/** Sizes the work budget. Rules solve a changed design for many of the components. */
+/** Expected number of design variants that the rules solve per component. Determines the work budget. */
 const SOLUTIONS_PER_NODE = 0.5;
-/** Step allowance per check, so rules that solve nothing can finish after the shared budget runs out. */
+/** Each check's own work budget, so that cheap rules can finish after the shared budget runs out. */
 const STEPS_PER_CHECK = 1e5;
 
 const changedDesignsCache = new WeakMap<PreparedAnalysis, ChangedDesigns>();
@@ -103,7 +103,7 @@ export class RiskSearch {
     return this.pendingChecks.length + this.pendingSearches.length;
   }
 
-  /** Drops the pending work of all other rules. */
+  /** Cancels the pending checks of every rule that isn't in `rules`. */
   keepOnly(rules: ReadonlySet<string>): void {
     this.pendingChecks = this.pendingChecks.filter(({ rule }) => rules.has(rule.id));
     this.pendingSearches = this.pendingSearches.filter(({ rule }) => rules.has(rule.id));

@@ -11,7 +11,7 @@ import { topFindings } from "../rank-findings.ts";
 
 interface Options {
   readonly requirements?: object;
-  /** Merged into the last connection. */
+  /** Fields to add to the last connection of the chain. */
   readonly lastEdge?: object;
 }
 
@@ -21,13 +21,11 @@ function chain(ratePerSecond: number, components: readonly object[], { requireme
     { id: "client", kind: "client" },
     ...components.map((node, index) => ({ id: "abcdefg"[index], ...node })),
   ];
-  const edges = nodes
-    .slice(1)
-    .map(({ id }, index) => ({
-      source: nodes[index]?.id,
-      target: id,
-      ...(index === components.length - 1 && lastEdge),
-    }));
+  const edges = nodes.slice(1).map(({ id }, index) => ({
+    source: nodes[index]?.id,
+    target: id,
+    ...(index === components.length - 1 && lastEdge),
+  }));
   const journeys = [{ id: "j", source: "client", operation: "write", ratePerSecond }];
   const file = JSON.stringify({ format: "plimsoll", version: 1, requirements, nodes, edges, journeys });
   const design = readDesignFile(file, kindDirectory);

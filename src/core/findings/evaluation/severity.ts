@@ -90,9 +90,9 @@ export interface Rating {
 
 /** Fractions of the error budget or the monthly budget that a finding uses. */
 export interface BudgetUse {
-  /** Uses a default SLO for journeys that have no availability SLO. */
+  /** Fraction used of any budget, assuming a default availability SLO for journeys that have none. */
   readonly overall: number;
-  /** Counts only budgets that the user set. */
+  /** Fraction used of the budgets that the user set. */
   readonly userSet: number;
 }
 
@@ -100,9 +100,8 @@ const lower = (a: Severity, b: Severity): Severity => (severities.indexOf(a) > s
 const higher = (a: Severity, b: Severity): Severity => (lower(a, b) === a ? b : a);
 
 /**
- * Computes a finding's severity from its impact. Assumptions can only lower it. Returns null if the finding is about a
- * sketch and only repeats an overload or an auto-sizing result.
- *
+ * Computes a finding's severity from its impact, lowered if it depends on an assumption. Returns null if the component
+ * has inferred settings and the finding only repeats an overload or an auto-sizing result.
  * @param nodes IDs of the finding's components, starting with its subject
  */
 export function rateFinding(
@@ -167,7 +166,7 @@ function isConfirmed(record: DesignNode, setting: string): boolean {
   return record.guessed === undefined || Object.hasOwn(userSettings(record), setting);
 }
 
-/** Returns the upstream stream if it has no partition left for another instance of this consumer. */
+/** Returns the event stream that this consumer reads, if it has no spare partition for another consumer instance. */
 function limitingStream({ callers, metrics }: NodeFacts): NodeFacts | undefined {
   const partitions = callers.reduce((sum, { from }) => sum + Number(from.settings["partitions"]), 0);
   return partitions <= (metrics.instances ?? 1) ? callers[0]?.from : undefined;
@@ -189,7 +188,7 @@ function isTrafficGuessed({ definition, condition, from }: CallFacts): boolean {
   if (definition.guessed === undefined) return false;
   if (["condition", "calls", "batch"].some((key) => isGuessed(definition, key))) return true;
   if (condition === "miss") return definition.settings?.["condition"] === undefined;
-  // The read/write split of a single request rate is also inferred.
+  // A read-only or write-only call also counts as inferred if the journey's read/write mix was.
   const isSplit = from.visits.some(({ journey }) => isGuessed(journey.definition, "operation"));
   return (condition === "read" || condition === "write") && isSplit;
 }

@@ -11,7 +11,7 @@ export interface StructuralRule extends Omit<FailureRule<never>, "check"> {
   readonly check: (context: StructureContext) => readonly StructuralFinding[] | StructuralSearch;
 }
 
-/** A check that solves other states. It yields before each one. */
+/** A check that solves variants of the design. It yields before each one so that the caller can cancel. */
 export type StructuralSearch = Generator<undefined, readonly StructuralFinding[], undefined>;
 
 export interface StructureContext {
@@ -20,7 +20,7 @@ export interface StructureContext {
   readonly catalog: Catalog;
   readonly report: AnalysisReport;
   nameOf(id: string): string;
-  /** Solves the changed design and checks `ChangedDesign.keepsLimits`. Yield before each call. */
+  /** Returns true if the design stays within its limits after the change. This solves the design, so yield first. */
   keepsLimits(change: WhatIfQuery): boolean;
 }
 

@@ -13,7 +13,7 @@ import { formatCompactAvailability } from "#src/core/util/format-compact.ts";
 import type { StructuralRule } from "../evaluation/structural-rule.ts";
 import { formatNameList, formatQuantity } from "./rule-helpers.ts";
 
-/** From this chain length on, the number of components limits availability more than the weakest one does. */
+/** In a call chain at least this long, the number of components limits availability more than the weakest one does. */
 const minChainLength = 5;
 
 const isBlockingCall = ({ mode, condition }: CallFacts): boolean => mode === "synchronous" && condition !== "fallback";
@@ -123,7 +123,7 @@ const noCircuitBreaker: StructuralRule = {
   check: ({ design }) => {
     const unprotected = design.nodes
       .flatMap(({ callees }) => callees.filter(hangsOnFailure))
-      // If any connection sets a timeout, the cache rules report calls to caches instead.
+      // Skip calls to caches if any connection sets a timeout, because the cache rules then report them.
       .filter(({ to }) => !(cacheAsideKinds.has(to.kind) && design.isSetOnAnyEdge("timeoutMs")));
     const [worst] = [...unprotected].sort(
       (first, second) => first.to.metrics.availability - second.to.metrics.availability,
@@ -163,8 +163,8 @@ const cacheAsideKinds: ReadonlySet<string> = new Set(["cache", "query-cache"]);
 const guardKinds: ReadonlySet<string> = new Set(["circuit-breaker", "service-mesh-proxy"]);
 
 /**
- * Excludes load balancers (they use health checks), clients (users give up), and third-party calls (covered by other
- * rules).
+ * Whether the caller hangs if the callee does. Excludes load balancers (they use health checks), clients (users give
+ * up), and third-party calls (other rules cover them).
  */
 function hangsOnFailure(call: CallFacts): boolean {
   const { from, to, timeoutMs, hasCircuitBreaker } = call;
@@ -182,7 +182,10 @@ function hangsOnFailure(call: CallFacts): boolean {
   );
 }
 
-/** A fallback with the same `order` as a call applies only to that call. */
+/**
+ * Whether a fallback belongs to a call other than `call`. A fallback applies only to the call with the same `order`, if
+ * any.
+ */
 function backsAnotherCall({ order, from }: CallFacts, call: CallFacts): boolean {
   return order !== call.order && from.callees.some((other) => other.condition !== "fallback" && other.order === order);
 }

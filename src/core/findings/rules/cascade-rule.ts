@@ -8,8 +8,8 @@ import type { StructuralFinding, StructuralRule } from "../evaluation/structural
 import { formatNameList } from "./rule-helpers.ts";
 
 /**
- * A hang only delays async work, so report it only if a slowdown below this factor, which can last for days, blocks all
- * threads.
+ * A callee can stay this many times slower for days. A hang only delays async work, so async callers are reported only
+ * if a smaller slowdown blocks all their threads.
  */
 const maxSustainedSlowdown = 10;
 
@@ -79,7 +79,10 @@ function slowdownToExhaustion(call: CallFacts): number {
   return 1 + timeToExhaustionMs(call) / (call.to.metrics.residenceMs.mean ?? 0);
 }
 
-/** A callee that saturates blocks its callers too, so this never exceeds the slowdown that `database.slow-query` reports. */
+/**
+ * Returns the smallest slowdown that exhausts the caller's threads or saturates the callee, which also blocks the
+ * caller. It never exceeds the slowdown that `database.slow-query` reports.
+ */
 function smallestSlowdown(call: CallFacts): number {
   const { rateLimit, offeredUtilization, utilization } = call.to.metrics;
   return Math.min(slowdownToExhaustion(call), Math.max(1, 1 / (rateLimit === null ? offeredUtilization : utilization)));

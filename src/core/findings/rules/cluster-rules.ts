@@ -54,7 +54,7 @@ const slowLeaderFailover: StructuralRule = {
   source: "Chandra and Toueg 1996, Unreliable Failure Detectors for Reliable Distributed Systems (JACM 43).",
   check: ({ design }) =>
     design.nodes
-      // The database rules report this for data stores, along with the data loss.
+      // Skip data stores. The database rules report their slow failover, along with the data loss.
       .filter(({ role, metrics }) => role !== "store" && metrics.failsOver)
       .flatMap((node) => {
         const detectionMs = numericSetting(node, "failureDetectionMs");
@@ -94,9 +94,9 @@ const idleConsumers: StructuralRule = {
   check: ({ design }) =>
     design.nodes.flatMap((node) => {
       const idle = node.metrics.backlog?.idleInstances ?? 0;
-      // Each active instance owns a partition.
+      // Each active consumer owns a partition, so the active instance count gives the partition count.
       const partitions = node.metrics.instances ?? 0;
-      // One idle consumer is the standby that keeps a single partition available.
+      // Allow two consumers even for one partition, because the idle one is a standby.
       const neededInstances = Math.max(partitions, 2);
       if (partitions + idle <= neededInstances) return [];
       return [

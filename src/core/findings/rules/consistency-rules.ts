@@ -41,7 +41,7 @@ const weakQuorum: StructuralRule = {
     }),
 };
 
-/** Estimated fraction of reads that get a stale value that a slow read cached after its invalidation. */
+/** Estimated fraction of reads that are stale because a slow read refilled the cache just after an invalidation. */
 const cacheRaceFraction = 1e-4;
 
 const isCacheRace = ({ through, ownWritesVisible }: JourneyReads["sources"][number]) =>
@@ -93,7 +93,10 @@ const consistencyMismatch: StructuralRule = {
 
 type JourneyReads = Parameters<StructuralRule["check"]>[0]["report"]["data"]["journeys"][number];
 
-/** Returns the journeys that require strong consistency but can read stale data from a matching source. */
+/**
+ * Returns the journeys that require strong consistency but can get stale data from a replica or cache that `matches`
+ * accepts.
+ */
 function strongReaders(
   reads: readonly JourneyReads[],
   matches: (source: JourneyReads["sources"][number]) => boolean,

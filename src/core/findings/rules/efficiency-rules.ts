@@ -24,7 +24,7 @@ const lowHitRatioRule: StructuralRule = {
       );
       if (cache === undefined || cache.readsPerSecond === 0 || cache.hitRatio >= lowHitRatio || onMiss.length === 0)
         return [];
-      // A router's latency doesn't include the latency of the databases behind it.
+      // Skip origins behind a router, because a router's latency excludes that of its databases.
       if (onMiss.some(({ to }) => to.role === "router")) return [];
       const storeMs = Math.max(
         ...onMiss.map(({ to, networkMs }) => (to.metrics.residenceMs.mean ?? Number.NaN) + networkMs),
@@ -108,7 +108,7 @@ const objectStorageInPath: StructuralRule = {
           const [target] = [...journey.targets].sort((first, second) => first.ms - second.ms);
           const hasSyncCallers = node.callers.some(({ mode }) => mode === "synchronous");
           if (target === undefined || residenceMs === null || !hasSyncCallers || residenceMs < target.ms / 2) return [];
-          // These requests are too rare to affect the SLO's percentile.
+          // Skip requests that are too rare to affect the SLO's percentile.
           if (fraction < 1 - target.percentile / 100) return [];
           return [
             {
@@ -159,7 +159,7 @@ const fixedWindowBurst: StructuralRule = {
     }),
 };
 
-/** By convention, a higher index count usually includes unused indexes. */
+/** By convention, a database with more indexes than this usually has unused ones. */
 const maxUsefulIndexes = 7;
 
 const overIndexed: StructuralRule = {
@@ -190,7 +190,8 @@ const overIndexed: StructuralRule = {
 };
 
 /**
- * Allowed multiple of the connections that a database's CPUs and disks can use. Extra connections only queue inside it.
+ * Pools may total this many times the connections that a database's CPUs and disks can use. Extra connections only
+ * queue.
  */
 const maxPoolFactor = 4;
 

@@ -65,7 +65,7 @@ function ephemeralReasonOf(node: NodeFacts, nodes: readonly NodeFacts[]): keyof 
   if (settings["dataKeptOn"] === "instance") {
     return (node.store?.copies ?? 1) === 1 && node.writesPerSecond > 0 ? "own-disk" : null;
   }
-  // With multiple instances, reads already fail, and another rule reports that.
+  // Report local files only for a single instance. With more, reads already fail, and another rule reports that.
   if ((numericSetting(node, "localFileRatio") ?? 0) > 0) {
     return metrics.instances === 1 && node.writesPerSecond > 0 ? "local-files" : null;
   }

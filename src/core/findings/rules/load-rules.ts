@@ -31,7 +31,6 @@ function withoutIntendedRejections(design: DesignFacts, node: NodeReport): NodeR
   const ratio = settings?.["unauthorizedRatio"] ?? settings?.["blockedRatio"] ?? 0;
   const overQuota = (node.quotas ?? []).reduce((sum, { refusedPerSecond }) => sum + refusedPerSecond, 0);
   const intended = Math.min(node.rejectedPerSecond, overQuota + Number(ratio) * (node.arrivalsPerSecond - overQuota));
-  // The subtraction can leave a floating-point remainder.
   const others = node.rejectedPerSecond - intended;
   return { ...node, rejectedPerSecond: others < 1e-9 * node.arrivalsPerSecond ? 0 : others };
 }
@@ -62,7 +61,7 @@ function describeCapacityFix(design: DesignFacts, node: NodeReport): string {
   const goal = `keep utilization below ${formatPercent(utilizationTarget)}`;
   const component = design.nodes.find(({ id }) => id === node.id);
   const factor = Math.max(node.offeredUtilization, node.unclippedUtilization) / utilizationTarget;
-  // A node that does work but isn't a component is a shared machine.
+  // A node that isn't a component is a machine that several components share.
   if (component === undefined)
     return `Use ${formatMultiple(factor)} the cores to ${goal}, or move a component to another machine.`;
   if (component.role === "replica")
@@ -130,7 +129,7 @@ const saturated: StructuralRule = {
 function overloadFinding(design: DesignFacts, node: NodeReport, name: string): StructuralFinding {
   return {
     nodes: [node.id],
-    // The queue is unbounded, so eventually every request is too late.
+    // The queue grows without bound, so eventually every response is too late and counts as failed.
     budgetImpact: { lost: 1, minutesPerYear: minutesPerAverageYear },
     title: isOverflowing(node) ? `${name} is overloaded` : `${name} is saturated`,
     evidence: {
@@ -155,7 +154,7 @@ function describeOverload(node: NodeReport): string {
     : `It receives ${arrivals} but can handle only ${capacity}.${describeBacklogGrowth(node)}`;
 }
 
-/** Returns an empty string unless the node is a consumer with a growing backlog. */
+/** Describes how fast a consumer's backlog grows, or returns an empty string if it doesn't. */
 function describeBacklogGrowth({ backlog }: NodeReport): string {
   const perHour = Math.round((backlog?.growthPerSecond ?? 0) * 3600);
   return perHour > 0 ? ` Its backlog grows by ${formatCount(perHour)} messages/hour.` : "";
@@ -207,7 +206,7 @@ function blockedFinding(node: NodeReport, nameOf: (id: string) => string): Struc
   const [name, bottleneck] = [nameOf(node.id), nameOf(node.waitsFor ?? "")];
   return {
     nodes: [node.id, ...(node.waitsFor === null ? [] : [node.waitsFor])],
-    // The impact is attributed to the downstream bottleneck.
+    // Use 0 because the finding for the downstream bottleneck already counts the impact.
     budgetImpact: { minutesPerYear: 0 },
     title: `${name} is saturated because it blocks on ${bottleneck}`,
     evidence: { arrivalsPerSecond: node.arrivalsPerSecond, backlogGrowthPerSecond: node.backlogGrowthPerSecond },

@@ -49,7 +49,7 @@ const singlePointOfFailure: StructuralRule = {
       if (availability === 1) return [];
       const component = itemById(design.nodes, node);
       const isManaged = component?.metrics.availabilityFrom === "service-level";
-      // If the component is behind a cache, only cache misses fail.
+      // An outage affects only the requests that reach the component, such as cache misses.
       const fractions = new Map(component?.visits.map(({ journey, share: fraction }) => [journey.id, fraction]));
       const partitions = component?.metrics.partitions ?? 1;
       const affected = formatNameList(
@@ -96,12 +96,12 @@ function formatAffectedJourney({ name, fraction }: { readonly name: string; read
   return fraction > 0.995 ? name : `${formatPercent(fraction, { digits: 2 })} of ${name}`;
 }
 
-/** Smaller capacity gains aren't reported. */
+/** Lower concurrency is recommended only if it raises capacity by at least this factor. */
 const minCapacityGain = 1.01;
 
 /**
- * Reports components whose concurrency is past their throughput peak. Once saturated, they stay saturated at a load
- * that they handled before.
+ * Reports components whose concurrency is so high that it reduces throughput. Once saturated, they stay saturated even
+ * at a load that they handled before.
  */
 const retrograde: StructuralRule = {
   id: "node.retrograde",
@@ -178,8 +178,8 @@ const unusedNode: StructuralRule = {
 };
 
 /**
- * A replica provides failover even without traffic. In a sketch, so does a fallback, and other idle connections may
- * have been inferred incorrectly.
+ * Whether a connection without traffic is expected. Replication always is. On a connection with inferred settings, so
+ * is a fallback, or a guessed condition or call count that may be wrong.
  */
 function isIdleOnPurpose({ edge, mode, condition, conditionInferred }: ResolvedEdge): boolean {
   if (mode === "replication") return true;

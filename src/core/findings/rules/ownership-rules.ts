@@ -102,7 +102,7 @@ const dualWrite: StructuralRule = {
         const [first, second] = written?.values() ?? [];
         const visit = node.visits.find(({ journey }) => journey === context.design.journeys[index]);
         if (first === undefined || second === undefined || visit === undefined) return [];
-        // If the two calls add up to at most one per request, they may be mutually exclusive.
+        // If the two calls total at most one per request, they may be alternatives instead of a dual write.
         if (first.callsPerSecond + second.callsPerSecond <= 1.001 * visit.perSecond) return [];
         const names = `${first.to.name} and ${second.to.name}`;
         const writesAt = ({ to }: CallFacts) =>

@@ -14,7 +14,7 @@ const source = "Bronson et al. 2021, Metastable Failures in Distributed Systems 
 const stormMinutesPerYear = 60;
 
 /**
- * Whether an upstream call has retries that aren't canceled on timeout or limited to a budget within the node's
+ * Whether retries can pile up at the node: a caller neither cancels on timeout nor has a retry budget within the node's
  * headroom. The analytic model ignores both safeguards.
  */
 function canPileUp({ nodes }: DesignFacts, id: string): boolean {
@@ -29,7 +29,8 @@ function canPileUp({ nodes }: DesignFacts, id: string): boolean {
 }
 
 /**
- * Returns false for a third-party service of unknown capacity, and for a node whose rate limit is below its capacity.
+ * Whether retries can saturate the node. False for a third party of unknown capacity, or with a rate limit below
+ * capacity.
  */
 function canSaturate(component: NodeFacts): boolean {
   const { rateLimit, capacityPerSecond } = component.metrics;
@@ -86,7 +87,7 @@ const activeRetryStorm: StructuralRule = {
     const saturationLoads = new Map([...report.breakingLoads].reverse().map(({ node, load }) => [node, load]));
     return report.nodes
       .filter(
-        // Above its capacity, the node is overloaded with or without retries.
+        // Skip a node that's past its saturation load, because it's overloaded even without retries.
         ({ id, retryZone }) =>
           retryZone === "unstable" &&
           report.load < (saturationLoads.get(id) ?? Number.POSITIVE_INFINITY) &&

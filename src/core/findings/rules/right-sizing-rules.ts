@@ -8,7 +8,7 @@ import { applicationServers } from "./application-servers.ts";
 /** As a rule of thumb, one server is enough below this request rate. */
 const lowTrafficPerSecond = 100;
 
-/** The needs that justify each component type. */
+/** For each component type, text that explains when a design needs it. */
 const justifications: Readonly<Record<string, string>> = {
   "load-balancer": "a second instance for capacity or zero-downtime deployments",
   "api-gateway": "shared authentication and rate limits for multiple services",
@@ -54,7 +54,10 @@ const prematureIngress: StructuralRule = {
   ),
 };
 
-/** At or above this SLO, one outage that users have to report uses up the yearly error budget. */
+/**
+ * At this availability SLO or higher, one outage that goes unnoticed until users report it uses the yearly error
+ * budget.
+ */
 const strictSlo = 0.9999;
 
 const monitoringKinds: ReadonlySet<string> = new Set(["monitoring", "heartbeat-monitor", "log-pipeline"]);

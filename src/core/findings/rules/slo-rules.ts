@@ -53,7 +53,8 @@ const latencyMissed: StructuralRule = {
           return {
             nodes: bottleneck === null ? [] : [bottleneck],
             at: [id, `p${percentile}`],
-            // At least the allowed fraction of requests is too slow, which uses up the budget.
+            // A missed SLO means that at least the allowed fraction of requests is too slow, so it uses the whole
+            // budget.
             budgetImpact: {
               journeys: new Map([[id, 1]]),
               degraded: 1 - percentile / 100,

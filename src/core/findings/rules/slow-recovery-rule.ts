@@ -37,8 +37,8 @@ export const slowRecoveryRule: StructuralRule = {
 };
 
 /**
- * Filters outages without solving them. Other rules report repairs and regional recovery strategies that already exceed
- * the RTO.
+ * A cheap filter for outages worth solving. Other rules report repairs and regional recovery strategies that already
+ * exceed the RTO.
  */
 function canEndWithinRto(
   { design, report }: StructureContext,

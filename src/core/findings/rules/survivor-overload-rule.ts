@@ -27,8 +27,8 @@ export const survivorOverloadRule: StructuralRule = {
       const offline = offlineCountOf(instances);
       if (instances < 2 || utilization * instances < instances - offline || !isFixedSizePool(node)) return [];
       const survivorUtilization = (utilization * instances) / (instances - offline);
-      // If one failure is enough, the overload lasts until the repair. If it takes several, assume one incident per
-      // year. Traffic spikes add to both.
+      // If losing one instance causes the overload, it lasts until the repair. Otherwise, assume one incident per year.
+      // Either way, add the time spent in traffic spikes.
       const minutesPerYear =
         minutesAboveLoad(1 / utilization) +
         (utilization * instances < instances - 1 ? minutesToShedLoad : oneInstanceDownMinutes(node));

@@ -72,11 +72,14 @@ function isUnneededBalancer({ kind, callees, callers }: NodeFacts): boolean {
   if (kind !== "load-balancer" || target === undefined || callees.length > 1) return false;
   const { metrics, settings } = target.to;
   const isSingle = target.to.role === "server" && metrics.instances === 1 && settings["maxInstances"] == null;
-  // A public load balancer also provides the TLS certificate and the public address.
+  // Only an internal load balancer can be unneeded. A public one also provides the TLS certificate and address.
   return isSingle && callers.every(({ from }) => from.role === "server");
 }
 
-/** Checks by load alone, without solving. A cache is never unneeded if its origin is billed per request. */
+/**
+ * Whether the origin could handle the load without the cache, estimated without solving. False if the origin is billed
+ * per request.
+ */
 function isUnneededCache(node: NodeFacts, growth: number): boolean {
   const { cache } = node.metrics;
   const calls = callsOnMiss(node);

@@ -8,7 +8,7 @@ export interface NameMatch {
   readonly isPlural: boolean;
 }
 
-/** The longest names are Japanese, in which each character counts as a word. */
+/** Maximum words per phrase. Japanese names need the most, because each character counts as a word. */
 const maxPhraseLength = 10;
 
 /** Splits words into the longest known phrases, last phrase first. */
@@ -31,7 +31,7 @@ function matchPhrase(text: string): NameMatch {
   const entries = findEntries([text]);
   if (entries.length > 0) return { text, entries, isPlural: false };
   for (const singular of singularsOf(text)) {
-    // Skip whole-name entries: "Segment" and "notification" are names, but their plurals are ordinary words.
+    // Some entries match only exactly: "Segment" and "notification" name components, but their plurals don't.
     const singularEntries = findEntries([singular]).filter(({ scope }) => scope !== "whole-name");
     if (singularEntries.length > 0) return { text, entries: singularEntries, isPlural: true };
   }

@@ -15,7 +15,7 @@ export interface ParsedName {
 
 /** The main phrase of a name, or a qualifier such as text in parentheses. */
 interface Segment {
-  /** In reverse order, without trailing tags such as "prod" or "v2". */
+  /** The matched phrases, last first, without trailing tags such as "prod" or "v2". */
   readonly matches: readonly NameMatch[];
   /** True for a qualifier such as "uses Redis" or "for admins", which describes something other than the component. */
   readonly isUnrelated: boolean;
@@ -154,8 +154,7 @@ function decideUnit(unit: NameEntry, before: readonly NameMatch[]): NameEntry {
 }
 
 /**
- * Returns true if a product name can refine the entry. Worker nouns count as generic: in "Lambda resizer", the product
- * determines the type.
+ * Returns true if a product name overrides this word's type. In "Lambda resizer", "Lambda" overrides the worker noun.
  */
 function isGeneric({ nameClass, kind }: NameEntry): boolean {
   return nameClass === "generic" || (nameClass === "noun" && kind === "worker");
@@ -193,7 +192,7 @@ const dataStores = new Set([...databases, ...wordSet("cache read-replica shard o
 const brokers = wordSet("queue pub-sub stream dead-letter-queue");
 const runtimes = wordSet("service web-server serverless-function auto-scaling-group stream-processor");
 
-/** Each pair lists the types of generic words and the product types that can refine them. */
+/** Each pair lists the component types of generic words, then the product types that can override them. */
 const families: readonly (readonly [generics: ReadonlySet<string>, products: ReadonlySet<string>])[] = [
   [dataStores, new Set([...dataStores, ...wordSet("block-storage consensus-store secrets-store stream")])],
   [brokers, brokers],

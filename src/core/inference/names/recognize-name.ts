@@ -42,10 +42,7 @@ export function suggestKnownName(text: string): string | null {
 
 let forms: ReadonlyMap<string, NameEntry> | undefined;
 
-/**
- * Indexes entries by written form. Unlike type lookup, the keys keep spaces, so that "db 2" and "webapp" stay as the
- * user typed them.
- */
+/** Indexes known names by spelling. The keys keep their spaces, so that "db 2" and "webapp" aren't respelled. */
 function entriesByForm(): ReadonlyMap<string, NameEntry> {
   forms ??= new Map(
     nameEntries

@@ -44,7 +44,7 @@ function isBulkLoad({ source, target }: SketchEdge): boolean {
   if (isStore(source) && target.role === "server") return hasAny(target.name, jobs) || target.kind === "task-scheduler";
   if (target.kind !== "object-storage") return false;
   if (isStream(source) || isStore(source) || hasAny(target.name, archives)) return true;
-  // A stream consumer batches many events into each file, unless it handles one media file per event.
+  // Assume that a stream consumer writes many events per file, unless it handles media files.
   const handlesFiles = hasAny(source.name, media) || hasAny(target.name, media);
   return !handlesFiles && source.incoming.some((edge) => isStream(edge.source));
 }

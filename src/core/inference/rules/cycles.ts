@@ -64,12 +64,12 @@ function isReply({ source, target, values }: SketchEdge, call: SketchEdge): bool
 function entryPoints({ nodes }: Sketch): readonly SketchNode[] {
   const all = [...nodes.values()];
   const sources = all.filter(({ hasJourney, role }) => hasJourney || role === "source");
-  // The order decides which edge ends a loop, so it must survive a text export, which can reorder nodes.
+  // Sort by ID. The order decides which edge ends a loop, and a text export can reorder nodes.
   sources.sort((a, b) => Number(b.hasJourney) - Number(a.hasJourney) || (a.record.id < b.record.id ? -1 : 1));
   return sources.length > 0 ? sources : all.filter(({ incoming }) => incoming.length === 0);
 }
 
-/** Breaks every cycle that has no damping, and returns the nodes in topological order, callers first. */
+/** Breaks every cycle that would repeat forever, and returns the nodes in topological order, callers first. */
 export function guessLoops(sketch: Sketch): readonly SketchNode[] {
   depthFirstSearch(sketch, (edge) => !isDamped(edge), endLoop);
   return depthFirstSearch(

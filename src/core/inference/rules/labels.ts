@@ -50,8 +50,8 @@ function guessAmounts(edge: SketchEdge, text: string, isOnMiss: boolean): void {
 }
 
 /**
- * Returns true if the source routes each request to one of several targets. A percentage is then a weight, because
- * reducing `calls` would drop requests.
+ * Returns true if the caller routes each request to one of several targets. A percentage label then sets `weight`,
+ * because reducing `calls` would drop requests.
  */
 export function picksOneTarget({ source, target }: SketchEdge): boolean {
   if (source.role !== "router" && source.kind !== "queue") return false;

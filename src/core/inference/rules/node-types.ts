@@ -14,7 +14,7 @@ const unknown = "undecided";
 export function guessTypesByName({ nodes }: Sketch): void {
   const guessable = [...nodes.values()].filter(({ record }) => isGuessed(record, "kind"));
   for (const node of guessable) {
-    // A node with an unknown name and an instance count can't be a plain box, so make it a service.
+    // A generic box can't have an instance count, so an unrecognized node that sets one becomes a service.
     if (!setType(node, namedKind(node.record) ?? unknown, false)) setType(node, "service", true);
   }
   for (const node of guessable) {
@@ -26,10 +26,7 @@ export function guessTypesByName({ nodes }: Sketch): void {
   }
 }
 
-/**
- * Guesses types from connections for nodes whose names don't determine one. A plain box with no traffic stays a plain
- * box.
- */
+/** Guesses types from connections for nodes with unrecognized names. A generic box with no traffic stays generic. */
 export function guessTypesByPosition({ nodes }: Sketch): void {
   const reached = depthsFrom([...nodes.values()].filter(({ hasJourney }) => hasJourney));
   const guessable = [...reached.keys()].filter(({ record }) => isGuessed(record, "kind"));
@@ -91,7 +88,7 @@ function sendsOnly(node: SketchNode): boolean {
 function isServing(node: SketchNode): boolean {
   if (node.incoming.length === 0) return false;
   if (node.incoming.some(({ source }) => isRouterTo(source, node))) return true;
-  // An edge from a downstream node is a reply or a push, unless that node is a traffic source.
+  // An edge from a downstream node is a reply or a push, not a call, unless that node is a client with a journey.
   const downstream = depthsFrom([node]);
   const isCalled = node.incoming.some(
     ({ source }) => !downstream.has(source) || (source.hasJourney && source.role === "source"),
@@ -124,7 +121,7 @@ function isNamedForItsData({ role, name, outgoing }: SketchNode): boolean {
   );
 }
 
-/** Ignores a router that the node calls, because the edge from that router is only a reply. */
+/** Whether `source` routes requests to the node. If the node calls that router, the edge back is only a reply. */
 function isRouterTo(source: SketchNode, node: SketchNode): boolean {
   return (
     (source.role === "router" || source.kind === "reverse-proxy") &&

@@ -27,13 +27,13 @@ function guessEntries(visit: Visit): void {
   if (backends.length === 0 || !forwards(node)) return;
   const [cdns, buckets] = ["cdn", "object-storage"].map((kind) => calls.filter(({ target }) => target.kind === kind));
   if (node.role !== "source") {
-    // Storage behind a CDN or a proxy serves static files.
+    // Object storage behind a CDN or a proxy serves static files, so it gets only reads.
     for (const edge of buckets ?? []) restrict(visit, edge, "read", "entry");
     return;
   }
   for (const edge of buckets ?? []) restrict(visit, edge, "write", "entry");
   for (const cdn of cdns ?? []) {
-    // Applies even if there are no reads, so that an upload isn't stored once per entry point.
+    // Limit the CDN to reads even if there are none, so that an upload isn't stored once per entry point.
     if (hasWrites && isUndecided(cdn)) guess(cdn, "condition", "read", "entry");
     for (const edge of backends) {
       if (cdn.target.outgoing.some(({ target }) => target === edge.target)) restrict(visit, edge, "write", "entry");
@@ -95,8 +95,8 @@ function guessByJourneyName({ node, flows }: Visit, services: readonly SketchEdg
   const matched = (edge: SketchEdge): readonly Flow[] =>
     flows.filter(({ journey }) => matches.get(journey)?.includes(edge));
   for (const edge of named) {
-    // If no other service takes an unmatched journey, route it like the journeys with the same operation, or else to
-    // every service.
+    // If a journey's name matches no service and no other service takes it, route it like other journeys with its
+    // operation. Failing that, send it to every service.
     const joins = (flow: Flow): boolean => {
       const sameOperation = named.filter((other) =>
         matched(other).some(({ operation }) => operation === flow.operation),
@@ -187,7 +187,7 @@ function groupKey({ source, target }: SketchEdge): string | null {
   )
     return "origin";
   if (source.role === "source" && (isService(target) || isEntry(target))) return `entry ${target.kind}`;
-  // "Service A" and "Service B" are placeholders for different services.
+  // "Service A" and "Service B" are placeholders for different services, so they aren't interchangeable.
   const name = baseName(target.name);
   return name === "service" || name === "" || target.role === "external" ? null : `twin ${target.kind} ${name}`;
 }
@@ -231,7 +231,6 @@ function guessWeights({ flows }: Visit, targets: readonly SketchEdge[]): void {
   );
   const total = weights.reduce((sum, weight) => sum + weight, 0);
   if (weights.length > 0) {
-    // Targets without a percentage split the remaining traffic.
     const rest = Number(((1 - total) / (targets.length - weights.length)).toPrecision(12));
     if (total < 1) for (const edge of targets) guess(edge, "weight", rest, "split");
     return;

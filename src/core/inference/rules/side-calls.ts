@@ -59,7 +59,7 @@ export function namesAlert({ target, label }: SketchEdge): boolean {
 function isTelemetry({ node, calls, isSampled, isAlert: isAlertPath }: Visit, { target }: SketchEdge): boolean {
   if (!isTelemetrySink(target) || isSampled || isAlertPath || isTelemetrySink(node) || node.role === "broker")
     return false;
-  // If a pipeline stage or a router has no other call, telemetry is its main traffic and isn't sampled.
+  // Don't sample telemetry if it's the only output of a pipeline stage or router, because it's then the main traffic.
   const isStage = forwards(node) || node.kind === "worker" || node.kind === "stream-processor";
   return !isStage || calls.some((edge) => !isTelemetrySink(edge.target));
 }

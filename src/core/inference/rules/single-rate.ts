@@ -15,14 +15,14 @@ export type Mix = "reads" | "writes" | "both";
 export interface SingleRate {
   readonly journey: Journey;
   readonly total: number;
-  /** The write journey from an earlier read/write split. */
+  /** The write journey that an earlier inference split off from this rate, if any. */
   readonly writeJourney: Journey | null;
   readonly writeJourneyId: string;
 }
 
 /**
- * Finds the rates that have no explicit read/write mix. If the user edited or removed one half of a split, confirms the
- * other half.
+ * Finds the request rates that have no explicit read/write mix. If the user edited or removed one journey of an
+ * inferred read/write pair, the other becomes explicit.
  */
 export function findSingleRates(design: Design): {
   readonly journeys: Table<Journey>;
@@ -63,7 +63,7 @@ function hasPlainRate({ ratePerSecond, users, ranges, arrivals }: Journey): bool
   return ratePerSecond !== undefined && users === undefined && ranges === undefined && arrivals?.pattern !== "trace";
 }
 
-/** Returns false if the source already has an explicit write journey, in which case the single rate is all reads. */
+/** Whether the rate can be split into reads and writes. If its client already has a write journey, it's all reads. */
 function canSplit({ journeys }: Design, journey: Journey, added: number): boolean {
   const hasWrites = [...journeys.values()].some(
     (other) => other !== journey && other.source === journey.source && other.operation === "write",

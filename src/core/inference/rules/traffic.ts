@@ -102,7 +102,7 @@ function createVisit(node: SketchNode, { flows: arrived, isBatched, isAlert, isS
 function historyAfter({ isBatched, isAlert, isSampled }: History, edge: SketchEdge): History {
   const { values, target } = edge;
   const calls = values.get("calls");
-  // Explicit percentages count too, so that confirming a guess changes nothing downstream.
+  // Treat user-set percentages like guessed ones, so that confirming a guess changes nothing downstream.
   const isFraction = typeof calls === "number" && calls < 1;
   return {
     isBatched: isBatched || Number(values.get("batch") ?? 1) > 1,
@@ -129,14 +129,14 @@ function guessLabeledOperation(visit: Visit, edge: SketchEdge): void {
   const operation = labeledOperation(edge);
   if (operation === null || (edge.target.role === "cache" && edge.target.kind !== "cdn")) return;
   const isOnlyOther = operation === "read" ? !visit.hasReads : !visit.hasWrites;
-  // A worker that handles a write can still read a database.
+  // A worker that handles a write can still read a database, so the label sets the call's operation instead of
+  // filtering.
   if (isOnlyOther && isStore(edge.target) && visit.node.role === "server") guess(edge, "operation", operation, "label");
   else if (edge.target.role !== "replica") restrict(visit, edge, operation, "label");
 }
 
 /**
- * Treats a data store's outgoing edge as a change stream. Applies even if the store gets no writes, because reads
- * produce no changes.
+ * Treats a data store's outgoing edge as an async change stream that carries only writes, even if the store gets none.
  */
 function guessChangeStream(edge: SketchEdge): void {
   const { source, target } = edge;

@@ -12,7 +12,9 @@ export interface Flow {
   readonly operation: Operation;
 }
 
-/** Traffic reductions that were already applied upstream. Each applies at most once per path. */
+/**
+ * Whether traffic was already reduced upstream by batching, alerting, or sampling. Each applies at most once per path.
+ */
 export interface History {
   readonly isBatched: boolean;
   readonly isAlert: boolean;
@@ -37,7 +39,7 @@ export function carries(edge: SketchEdge, { journey, operation }: Flow): boolean
   return edge.target.role !== "replica" || (edge.values.get("operation") ?? operation) === "read";
 }
 
-/** Returns true if no rule or setting has determined which requests use the edge. */
+/** Returns true if neither the user nor an earlier guess has determined which requests use the edge. */
 export function isUndecided({ record, values }: SketchEdge): boolean {
   return record.guessed !== undefined && !values.has("condition") && !isPlainRecord(values.get("calls"));
 }
@@ -48,7 +50,7 @@ export function restrict(visit: Visit, edge: SketchEdge, operation: Operation, r
   const isOnMiss =
     edge.source.role === "cache" ? edge.source.kind !== "reverse-proxy" : isStore(edge.target) && followsCache(edge);
   if (operation === "write" || !isOnMiss) guess(edge, "condition", operation, rule);
-  // Setting a condition would replace "on cache miss", so list the read journeys instead.
+  // A "read" condition would override the default "on cache miss", so list the read journeys instead.
   else
     guessJourneys(
       edge,

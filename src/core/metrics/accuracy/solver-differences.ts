@@ -21,7 +21,7 @@ export interface SolverDifferenceRow {
 export interface SolverDifferences {
   readonly designs: number;
   readonly cases: number;
-  /** The tolerance, as a multiple of a model's typical error and as a percentage that applies to every model. */
+  /** The tolerance adds a multiple of the model's typical error and a fixed percentage. */
   readonly allowedTypicalErrors: number;
   readonly allowedPercent: number;
   /** The number of values within the tolerance. */

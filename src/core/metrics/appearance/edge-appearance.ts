@@ -88,7 +88,10 @@ function labelOf(
   return labels.join(", ");
 }
 
-/** Returns labels for the values that replaced a guess, so that the connection still shows which requests use it. */
+/**
+ * Returns labels for inferred settings that the user has confirmed, so that the connection still shows which requests
+ * use it.
+ */
 function confirmedLabels(design: Design, { settings = {} }: DesignEdge): readonly string[] {
   const { condition, calls = 1, weight = 1 } = settings;
   if (calls !== 1) return [formatCalls(design, calls)];

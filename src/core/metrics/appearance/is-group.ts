@@ -1,7 +1,7 @@
 import type { DesignNode } from "#src/core/design/document.ts";
 
 /**
- * The purpose of a boundary that only groups components. It has no title and is visible only while a member is
+ * The `purpose` setting of a boundary that only groups components. It has no title and appears only while a member is
  * selected.
  */
 export const groupPurpose = "group";

@@ -26,7 +26,7 @@ export const nodeNameFont = { size: 14, weight } as const;
 /** The width of a 194-unit node minus its padding and icon. */
 const lineWidth = 136;
 const gap = 8;
-/** Reserving this width keeps the name from shifting while utilization is below 100%. */
+/** Reserving space for this text keeps the name from shifting as utilization changes below 100%. */
 const placeholderMetric = "99%";
 
 const fixedArea = (fontSize: number, width: number): NameArea => ({
@@ -48,7 +48,7 @@ export const nameAreas = {
  */
 export function layoutNodeName(name: string, metricText: string | null): NodeNameLayout {
   const width = textWidth(name, nodeNameFont.size, weight);
-  // Move the metric before wrapping the name, because a second line would replace the caption.
+  // Prefer moving the metric to the second line over wrapping the name, which would hide the caption.
   const isOneLine = width > areaNextToMetric(metricText, 0).widthOf(0) && width <= lineWidth;
   for (const strategy of wrapStrategies) {
     for (const metricLine of isOneLine ? ([1, 0] as const) : ([0, 1] as const)) {

@@ -7,7 +7,7 @@ import { replicaSetId } from "#src/core/design/replica-set-id.ts";
 import { formatCount } from "#src/core/util/format.ts";
 import { nodeCaption } from "./node-appearance.ts";
 
-/** Every component on the canvas needs the same state, so it is computed once per design and what-if. */
+/** Caches the design with the what-if applied, because every component's caption needs it. */
 const states = new WeakMap<readonly ScenarioEffect[], { design: Design; state: ScenarioState | null }>();
 
 /** Returns a component's caption under a what-if, or null if the what-if doesn't change the component. */

@@ -138,7 +138,7 @@ export function explainBacklog(
   });
 }
 
-/** Derives the consumer throughput from a 1 min outage: c = λ · 60 s / max delay. */
+/** Derives consumer throughput from a one-minute outage: the resulting backlog divided by the longest wait. */
 function consumerThroughput({ outageMinute: { backlog, longestWaitMs } }: BacklogReport): number | null {
   return longestWaitMs === null || longestWaitMs === 0 ? null : (backlog / longestWaitMs) * 1000;
 }

@@ -11,7 +11,7 @@ import { buildExplanation, type MetricDefinition } from "./metric-definition.ts"
 interface Breaker extends CircuitBreakerReport {
   /** The rate of attempts that the breaker allows. */
   readonly callsPerSecond: number;
-  /** Attempts per rejected call. All retries happen before the breaker closes. */
+  /** Attempts per rejected call. Its retries are rejected too, because the breaker is still open. */
   readonly attempts: number;
 }
 

@@ -16,7 +16,7 @@ const balanced = exact(
   "Zahorjan, Sevcik, Eager, and Galler 1982; Lazowska et al. 1984, table 5.2",
 );
 
-/** Returns the assumption row for a closed journey, which has a user count instead of a rate. */
+/** Returns the assumption row for a journey that has a fixed number of users instead of a rate. */
 export function usersAssumption({ users, thinkTimeMs }: ClosedJourneyReport): Explanation["assumptions"][number] {
   return {
     setting: "Users and think time",
@@ -28,7 +28,7 @@ export function usersAssumption({ users, thinkTimeMs }: ClosedJourneyReport): Ex
 
 type RateFormula = Pick<MetricDefinition<JourneyReport>, "formula" | "substituted" | "exactness">;
 
-/** Formulas that replace the usual rate formulas for a closed journey. */
+/** Formulas that replace the usual rate formulas if a journey has a fixed number of users. */
 export const closedRateFormulas: Readonly<Record<string, RateFormula>> = {
   offeredPerSecond: {
     formula: "X = N / (Z + R), because each user waits for the response and the think time before the next request",
@@ -70,7 +70,10 @@ export function closedJourneySymbols({ closed, latencyMs }: JourneyReport, _cont
   ];
 }
 
-/** The longest and shortest user cycle time for each bound: X = N / cycle, and R = cycle − Z. */
+/**
+ * Each bound's formula for think time plus response time, and when it applies. Throughput is N users divided by it, and
+ * latency is it minus the think time Z.
+ */
 const cycles = {
   "asymptotic.least": ["(N · D + Z)", "a request queues behind every other user at every component"],
   "asymptotic.most": ["max(D + Z, N · D_max)", "no request queues, or the bottleneck is always busy"],
@@ -91,7 +94,7 @@ function boundMetric(
   side: BoundSide,
 ): MetricDefinition<ClosedJourney> {
   const isRate = quantity === "throughputPerSecond";
-  // The longest cycle gives the lower bound on throughput and the upper bound on latency.
+  // The longest time per request gives the lower bound on throughput and the upper bound on latency.
   const rateSide = isRate ? side : side === "least" ? "most" : "least";
   const [cycle, condition] = cycles[`${bounds}.${rateSide}`];
   return {
@@ -152,7 +155,7 @@ export const closedJourneyMetrics = {
   "balancedJob.responseMs.most": boundMetric("balancedJob", "responseMs", "most"),
 } as const satisfies Readonly<Record<string, MetricDefinition<ClosedJourney>>>;
 
-/** Explains a closed journey's user count, throughput, or bounds. Returns null for an open journey. */
+/** Explains a journey's user count, throughput, or bounds. Returns null unless it has a fixed number of users. */
 export function explainClosedJourney(
   context: ExplanationContext,
   id: string,
@@ -173,7 +176,10 @@ export function explainClosedJourney(
   });
 }
 
-/** Recovers D + Z and D_max from the upper throughput bound, N / max(D + Z, N · D_max). */
+/**
+ * Recovers the time per request without queueing (D + Z) and the bottleneck's service demand (D_max) from the upper
+ * throughput bound, N / max(D + Z, N · D_max).
+ */
 function cycleOf(
   { users }: ClosedJourneyReport,
   { asymptotic: { throughputPerSecond }, saturationUsers }: ClosedBounds,

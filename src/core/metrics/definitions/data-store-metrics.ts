@@ -92,7 +92,6 @@ export const dataStoreMetrics = {
   },
 } as const satisfies Readonly<Record<string, MetricDefinition<StoreReport>>>;
 
-/** Returns null if the report has no such data store. */
 export function explainDataStore(
   context: ExplanationContext,
   id: string,

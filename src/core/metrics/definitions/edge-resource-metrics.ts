@@ -123,7 +123,6 @@ export const edgeResourceMetrics = {
   },
 } as const satisfies Readonly<Record<string, MetricDefinition<ResourceUsage>>>;
 
-/** Returns null if the edge doesn't have this resource. */
 export function edgeResourceUsage(
   { connections, link, callsPerSecond }: EdgeReport,
   name: EdgeResource,

@@ -7,7 +7,6 @@ import { isDerivedId, ownerId } from "#src/core/design/replica-set-id.ts";
 import type { EdgeReport, JourneyReport, NodeReport } from "#src/core/results/analysis-report.ts";
 import type { Explanation, ExplanationContext } from "./explanation.ts";
 
-/** A node with its component type and analysis report. */
 export interface ReportedNode {
   readonly node: DesignNode;
   readonly kind: ComponentKind;

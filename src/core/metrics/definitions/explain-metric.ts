@@ -61,7 +61,7 @@ interface WithOptionalId {
   readonly id: string | null;
 }
 
-/** The fields that identify a metric in each family: the metric's name and the element that it describes. */
+/** For each group of metrics, the fields that identify one: its name and the element that it describes. */
 interface MetricFamilies {
   readonly design: { readonly figure: keyof typeof designMetrics | "breaksFirst" };
   readonly "breaking-load": WithId & { readonly figure: "load" };
@@ -121,7 +121,6 @@ export type MetricReference = {
   readonly [Family in keyof MetricFamilies]: { readonly of: Family } & MetricFamilies[Family];
 }[keyof MetricFamilies];
 
-/** The metric names in one family. */
 export type MetricNameOf<Family extends MetricReference["of"]> = Extract<
   MetricReference,
   { readonly of: Family }
@@ -178,7 +177,7 @@ const explainers: {
 
 /** Explains how a metric was computed. Returns null if its component or journey no longer exists. */
 export function explainMetric(context: ExplanationContext, reference: MetricReference): Explanation | null {
-  // The cast is safe because each explainer receives only references from its own family.
+  // The cast is safe because each explainer receives only references to its own group of metrics.
   const explain = explainers[reference.of] as (
     context: ExplanationContext,
     reference: MetricReference,

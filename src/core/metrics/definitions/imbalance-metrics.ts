@@ -7,7 +7,7 @@ import { buildExplanation, type MetricDefinition } from "./metric-definition.ts"
 
 type ImbalancedNode = NodeReport & { readonly imbalance: NonNullable<NodeReport["imbalance"]> };
 
-/** The shared fields of the metrics that describe random hash rings in general, instead of the design's ring. */
+/** Fields shared by the metrics that describe a typical random hash ring instead of this design's ring. */
 const randomRingBase = {
   unit: "multiple",
   formula: "The distribution of load if each of n instances has v virtual nodes at random positions on the ring",

@@ -166,7 +166,7 @@ export function explainJourney(
   const { journey, report } = found;
   const { closed } = report;
   const baseMetric: MetricDefinition<JourneyReport> = journeyMetrics[name];
-  // A closed journey's rates depend on its user count.
+  // With a fixed number of users, the rates depend on the user count.
   const closedFormula = closed === null ? undefined : closedRateFormulas[name];
   const metric: MetricDefinition<JourneyReport> =
     closedFormula === undefined

@@ -28,7 +28,6 @@ type Formatter = (amount: Amount, options?: FormatOptions) => string;
 
 const minutesToMs = (minutes: Amount): Amount => (minutes === null ? null : minutes * 60_000);
 
-/** The formatter for each unit. */
 const formatters = {
   rate: formatRate,
   time: formatDurationMs,
@@ -81,15 +80,15 @@ export interface MetricDefinition<Row> {
    * The formula with this design's values. Defaults to the value itself, for metrics that are set instead of computed.
    */
   readonly substituted?: DynamicText<Row>;
-  /** Defines the formula's symbols. Defaults to the family's symbols. */
+  /** Defines the formula's symbols. Defaults to those of the metric's group. */
   readonly values?: (row: Row, context: ExplanationContext) => Explanation["values"];
-  /** The names of the settings that the metric depends on. Defaults to the family's settings. */
+  /** The names of the settings that the metric depends on. Defaults to those of its group. */
   readonly settings?: readonly string[];
-  /** Defaults to the family's exactness. */
+  /** The model's accuracy. Defaults to that of the metric's group. */
   readonly exactness?: Accuracy | ((row: Row) => Accuracy);
 }
 
-/** The data and defaults that a family of metrics shares. */
+/** The data and defaults that a group of related metrics shares. */
 interface MetricFamily<Row> {
   readonly row: Row;
   /** The name of the component, connection, or journey. Null for design-wide metrics. */
@@ -100,7 +99,6 @@ interface MetricFamily<Row> {
   readonly exactness: Accuracy;
 }
 
-/** The fields needed to display a metric. */
 export type DisplayMetric<Row> = Pick<
   MetricDefinition<Row>,
   "title" | "shortTitle" | "unit" | "read" | "nullText" | "digits"
@@ -134,7 +132,6 @@ export function metricHeading<Row>({ title, shortTitle }: Pick<DisplayMetric<Row
   return shortTitle ?? capitalize(typeof title === "string" ? title : "");
 }
 
-/** Builds the explanation of a metric from its definition. */
 export function buildExplanation<Row>(
   context: ExplanationContext,
   metric: MetricDefinition<Row>,

@@ -83,7 +83,7 @@ const symbols =
   (report, context) =>
     builders.map((symbol) => symbol(report, context));
 
-/** A saturated node has no steady-state values to substitute. */
+/** Replaces a formula with an overload message if the node is saturated and has no steady state. */
 const unlessSaturated =
   (describe: (report: NodeReport, context: ExplanationContext) => string): DynamicText<NodeReport> =>
   (report, context) =>
@@ -122,7 +122,6 @@ const latencyBase = {
   exactness: modelExactness,
 } as const satisfies Omit<MetricDefinition<NodeReport>, "title" | "read" | "formula">;
 
-/** The metrics that every node has. */
 const baseNodeMetrics = {
   arrivalsPerSecond: {
     title: "arrival rate",
@@ -367,14 +366,14 @@ function formatBusyServers({ offeredUtilization, utilization: busy }: NodeReport
   return isServed ? "" : `; ${formatPercent(busy)} of the servers are busy`;
 }
 
-/** Returns an empty string if completed requests don't account for the arrivals, as at an overloaded or async node. */
+/** Formats the arrival rate as a sum over journeys. Empty if they don't add up, as at an overloaded or async node. */
 function arrivalsByJourney({ id, arrivalsPerSecond }: NodeReport, { report }: ExplanationContext): string {
   const terms = report.journeys.flatMap(({ breakdown, completedPerSecond }) => {
     const visits = breakdown.find(({ node }) => node === id)?.visits ?? 0;
     return visits === 0 ? [] : [{ rate: completedPerSecond ?? 0, visits }];
   });
   const sum = terms.reduce((total, { rate, visits }) => total + rate * visits, 0);
-  // The tolerance matches the three digits shown for rates.
+  // Allow 0.5%, because rates are shown with three digits.
   if (Math.abs(sum - arrivalsPerSecond) > 0.005 * arrivalsPerSecond) return "";
   return terms.map(({ rate, visits }) => `${formatRate(rate)} × ${formatNumber(visits)}`).join(" + ");
 }
@@ -389,7 +388,10 @@ function arrivalsByEdge({ id }: NodeReport, context: ExplanationContext): Explan
     });
 }
 
-/** If throughput alone doesn't explain the instance count, a per-instance limit determines it. */
+/**
+ * Returns the utilization that determines the instance count: of capacity, or of a per-instance limit if that needs
+ * more.
+ */
 function sizingUtilization(
   { unclippedUtilization, rateLimit, instancesNeeded }: NodeReport,
   instances: number,

@@ -181,8 +181,8 @@ function formatCutSetName({ nodes, awaitingCopy }: CutSetReport, context: Explan
 }
 
 /**
- * Returns the unavailability of each cause in a cut set. Nodes awaiting failover get the remaining factor of the
- * product.
+ * Returns the unavailability of each cause of an outage. For nodes awaiting failover, it's the outage probability
+ * divided by the other factors.
  */
 function failureSymbols({ nodes, awaitingCopy, copies = [], probability }: CutSetReport, context: ExplanationContext) {
   const failing = [

@@ -11,7 +11,7 @@ import type {
 import type { ComparisonRow, SimulatedMetricName } from "./simulation-comparison.ts";
 
 interface PendingRow extends Omit<ComparisonRow, "deviation" | "verdict"> {
-  /** The smallest difference that the simulation can detect, in addition to its confidence interval. */
+  /** Extra tolerance beyond the confidence interval, for differences too small for the simulation to detect. */
   readonly resolution: number;
 }
 
@@ -256,8 +256,7 @@ function verdictOf(
   if (analytic === null || value === null || halfWidth95 === null) return "unknown";
   const distance = Math.abs(analytic - value);
   const size = Math.max(Math.abs(analytic), Math.abs(value));
-  // The rare-event allowance applies only if no event was observed. Otherwise, the confidence interval covers sampling
-  // error.
+  // For rates, the extra tolerance applies only if no event occurred. Otherwise, the confidence interval is enough.
   const absolute = value === 0 || unitOf(metric) === "ms" || unitOf(metric) === "count" ? minResolution : 0;
   const resolution = size * ROUNDING + absolute;
   if (distance <= halfWidth95 + resolution) return "within-interval";

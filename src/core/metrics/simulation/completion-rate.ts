@@ -45,7 +45,7 @@ export const statusLabels = { failing: "Failing", "falling-behind": "Falling beh
 const toleratedShortfall = 0.01;
 /** A Poisson count n has a standard deviation of √n, so a backlog below this multiple of √n can be noise. */
 const noiseDeviations = 3;
-/** The live window grows from `minPoints` to `maxPoints` until it contains enough requests. */
+/** During a run, the averaging window grows from `minPoints` to `maxPoints` samples until it has enough requests. */
 const liveWindow = { minPoints: 2, maxPoints: 10, requests: 1000 };
 const maxNamedJourneys = 3;
 
@@ -108,7 +108,7 @@ function runCompletion(samples: readonly Sample[], period: TimeWindow): RunCompl
 function significantBacklog(sample: Sample, { startSeconds, seconds, replications }: TimeWindow): number {
   const { offeredPerSecond, completedPerSecond, failedPerSecond, meanLatencyMs } = sample;
   const growthPerSecond = offeredPerSecond - completedPerSecond - failedPerSecond;
-  // A run starts empty. By Little's law, even a healthy design first ramps up to rate × latency in-flight requests.
+  // A run starts empty, so don't count the first rate × latency in-flight requests as backlog (Little's law).
   const rampUp = offeredPerSecond * Math.max(0, (meanLatencyMs ?? 0) / 1000 - startSeconds);
   const noise = noiseDeviations * Math.sqrt((offeredPerSecond * seconds) / replications);
   return growthPerSecond * seconds > rampUp + noise ? growthPerSecond : 0;

@@ -8,7 +8,7 @@ import { type Result, succeed } from "#src/core/util/result.ts";
 import { defaultEventBudget, defaultSimulatedSeconds, secondsAfterChange } from "./run-defaults.ts";
 import { type DesignRunOptions, planDesignRun } from "./simulate-design.ts";
 
-/** The event budget for a design with slow components behind fast ones, so that the slow ones get enough samples. */
+/** A higher limit on simulated events, for designs whose slow components would otherwise get too few samples. */
 const EXTENDED_EVENT_BUDGET = 12_000_000;
 /** If the budget allows, a run lasts at least this multiple of the slowest step's mean time. */
 const MIN_STEP_MULTIPLE = 20;

@@ -21,8 +21,8 @@ export interface LiveState {
 const emptyState: LiveState = { nodes: new Map(), cutEdges: new Set() };
 
 /**
- * Returns the state at `atMs` from the start of the run: the metrics of the last complete second and the current
- * failures. Unchanged nodes reuse their objects from `previous`, so only changed nodes re-render.
+ * Returns the last complete second's metrics and the current failures, `atMs` into the run. Unchanged nodes reuse their
+ * objects from `previous`, so they don't re-render.
  */
 export function liveStateAt(
   points: readonly SeriesPoint[],
@@ -46,7 +46,7 @@ export function liveStateAt(
   return isSame && cutEdges === previous.cutEdges ? previous : { nodes, cutEdges };
 }
 
-/** Returns the last complete point at `atMs`, or the first point if none is complete yet. */
+/** Returns the last complete time series sample at `atMs`, or the first if none is complete yet. */
 export function pointAt(points: readonly SeriesPoint[], atMs: number): SeriesPoint | null {
   let low = 0;
   let high = points.length;
@@ -63,7 +63,7 @@ function failuresAt(events: readonly SimulationLogEntry[], atMs: number) {
   const cut = new Set<string>();
   for (const { atSeconds, type, node, edge, amount } of events) {
     if (atSeconds * 1000 > atMs) break;
-    // A nonzero amount fails only that many instances, so the node stays up.
+    // A nonzero `amount` is a number of failed instances, and the node itself stays up.
     if (type === "down" && node !== null && amount === 0) down.add(node);
     if ((type === "up" || type === "took-over") && node !== null) down.delete(node);
     if (type === "partition" && edge !== null) cut.add(edge);

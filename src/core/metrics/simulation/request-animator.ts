@@ -31,7 +31,7 @@ export class RequestAnimator {
     for (const trace of this.#traces) {
       const sinceMs = atMs - trace.arrivedMs;
       if (sinceMs < 0) break;
-      // Fixed time slots keep a visible dot from disappearing when older traces are dropped.
+      // Show one dot per journey per time slot. Slots are fixed, so dropping older traces doesn't hide a visible dot.
       const slot = Math.floor(trace.arrivedMs / (minDotIntervalMs * speed));
       if (slots.get(trace.journey) === slot) continue;
       slots.set(trace.journey, slot);

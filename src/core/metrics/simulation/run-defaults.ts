@@ -1,12 +1,12 @@
 // These constants are separate from the simulator so that importing them doesn't load it.
 
-/** At about 40 req/s or more, each run gets at least 100 samples above the p99. */
+/** Long enough for at least 100 samples above the p99 in each run, at about 40 req/s or more. */
 export const defaultSimulatedSeconds = 300;
 /** The time to simulate after a scenario's last change. */
 export const secondsAfterChange = 60;
-/** The minimum for valid confidence intervals. More runs only narrow the intervals. */
+/** The fewest runs that give valid confidence intervals. More runs only narrow them. */
 export const defaultReplications = 8;
-/** Takes a few seconds to simulate. */
+/** This many events take a few seconds to simulate. */
 export const defaultEventBudget = 5_000_000;
-/** A larger simulation isn't started, because it would take minutes. */
+/** A simulation with more events isn't started, because it would take minutes. */
 export const maxSimulationEvents = 200_000_000;

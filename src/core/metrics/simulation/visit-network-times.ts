@@ -7,9 +7,9 @@ export interface NetworkTime {
 }
 
 /**
- * Returns each span's network time, or null for the root and for spans that aren't visits. Under an attempt or message
- * span, it's the gap at each end of the visit. Other calls have no span, so the gap since the previous step counts for
- * both directions.
+ * Returns the network time of each visit span, or null for the root and other spans. If the parent is an attempt or
+ * message span, it's the gap at each end of the visit. Otherwise, the gap since the previous step covers both
+ * directions.
  */
 export function visitNetworkTimes({ spans }: SimulatedTrace): readonly (NetworkTime | null)[] {
   const networkTimes: (NetworkTime | null)[] = spans.map(() => null);

@@ -78,17 +78,17 @@ const expected: Readonly<Record<string, number>> = {
   "most-connections": 80,
   "write-slowdown": 2,
   "copies-read": 3000,
-  // 9.585058 bits for each of 182.5e9 records.
+  // A Bloom filter needs 9.585058 bits for each of 182.5e9 records.
   "bloom-filter": 218_659_143_000,
   "moved-keys": 1 / 93,
-  // √(91 / 13,801).
+  // The spread of load on the hash ring is √(91 / 13,801).
   "ring-spread": 0.0812018,
   "sliding-half": 19_097.22,
   "window-edge": 76_388.89,
   "bucket-second": 42_014.44,
   timeout: 6,
   partitions: 110,
-  // 8 × ln 10 s.
+  // The failure detector suspects a node after 8 × ln 10 s of silence.
   silence: 18_420.68,
   budget: 20_000,
 };
@@ -96,7 +96,8 @@ const expected: Readonly<Record<string, number>> = {
 test("the estimates for a URL shortener match independently computed values", () => {
   const rows = rowsOf(shortener);
   for (const [id, value] of Object.entries(expected)) expect((rows.get(id)?.value ?? 0) / value, id).toBeCloseTo(1, 5);
-  // Euler-Maclaurin gives (5 · 0.2^0.2 · n^0.2 + ζ(0.8)) / (5 · n^0.2 + ζ(0.8)), with n = 182.5e9 and ζ(0.8) = −4.4375.
+  // For the fraction of reads that go to hot data, Euler-Maclaurin gives (5 · 0.2^0.2 · n^0.2 + ζ(0.8)) / (5 · n^0.2 +
+  // ζ(0.8)), with n = 182.5e9 and ζ(0.8) = −4.4375.
   const total = 5 * 182.5e9 ** 0.2;
   const hot = (total * 0.2 ** 0.2 - 4.4375) / (total - 4.4375);
   expect(rows.get("hot-reads")?.value).toBeCloseTo(hot, 4);

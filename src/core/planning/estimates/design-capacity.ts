@@ -39,9 +39,8 @@ export interface DesignCapacity {
   readonly storeInstances: number | null;
   readonly pools: readonly ConnectionPoolSummary[];
   readonly slos: readonly SloResult[];
-  /** Mean time to recovery (MTTR). */
   readonly meanOutageMinutes: number | null;
-  /** The longest post-outage recovery among those that take too long. Infinity if recovery isn't automatic. */
+  /** The longest outage recovery that misses the RTO. Infinity if recovery isn't automatic. */
   readonly slowestRecoveryMs: number | null;
   readonly prices: Design["prices"];
 }

@@ -13,7 +13,6 @@ export type EstimateUnit =
   | "money a month"
   | "ratio";
 
-/** An input value for an estimate. */
 export interface EstimateInput {
   readonly meaning: string;
   /** The formatted value, with its unit. */
@@ -108,7 +107,7 @@ export function describeUnset(requirements: Requirements, names: readonly Requir
   return titles.length === 0 ? null : `Not set: ${titles.join(", ")}.`;
 }
 
-/** Prevents rounded values in a design file from counting as a shortfall. */
+/** Relative tolerance, so that a rounded value in a design file doesn't count as a shortfall. */
 const TOLERANCE = 0.005;
 
 /** Compares a value from the design with the required minimum. Returns null if the design has no value. */

@@ -57,7 +57,9 @@ export function relabel(label: string, term: Term, text = term.text): Term {
   return { label, text, inputs: term.inputs };
 }
 
-/** Creates a note: `label` appears only in the formula, and `text` only in the substituted version. */
+/**
+ * Creates literal text for a formula. `label` appears in the symbolic version, and `text` in the version with values.
+ */
 export function formulaNote(label: string, text = ""): Term {
   return { label, text, inputs: [] };
 }

@@ -42,7 +42,6 @@ export interface PlannedChange {
   readonly utilizationAfter: number | null;
 }
 
-/** A violated constraint. */
 export type PlanViolation =
   | { readonly of: "headroom"; readonly node: string; readonly utilization: number | null }
   | {
@@ -73,8 +72,8 @@ export interface PlannedTarget {
   /** The latency percentile with no queueing: only service time, fixed delay, and network time. */
   readonly floorMs: number | null;
   /**
-   * `impossible` means missed even with no queueing. `stuck` means that components that can't scale out still have
-   * queues.
+   * `impossible`: the SLO is missed even with no queueing. `stuck`: it's missed because of queueing at components that
+   * can't scale out.
    */
   readonly outcome: "met" | "impossible" | "stuck";
   /** For a missed SLO, the mean latency per request by component, largest first. */
@@ -96,7 +95,7 @@ export interface PlanMetrics {
   readonly instances: number;
   readonly maxLoad: number | null;
   readonly targetsMet: number;
-  /** Unlike `targetsMet`, also covers availability and the budget. */
+  /** The planned design's verdict. Unlike `targetsMet`, it also covers availability and the budget. */
   readonly verdict: Verdict;
   /** Total cost in US dollars at the planned load. Null if no component has a price. */
   readonly monthlyCost: number | null;

@@ -211,8 +211,8 @@ export function computeInstancePlan(design: Design, catalog: Catalog, options: P
 }
 
 /**
- * Finds counts that meet the active SLOs. Searches greedily first, then bisects toward the overprovisioned counts if
- * single steps don't help.
+ * Finds instance counts that meet the achievable SLOs. Adds instances greedily, then bisects toward `overprovisioned`
+ * if that stalls.
  */
 function* meetTargets(
   solver: TrialSolver,

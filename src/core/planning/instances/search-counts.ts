@@ -15,9 +15,11 @@ export type Search<Output> = Generator<Progress, Output, undefined>;
 const maxRounds = 100;
 /** Step size as a fraction of the instance count, at least 1. Trimming later removes any overshoot. */
 const stepFraction = 1 / 32;
-/** Gains below this fraction of the SLO excess are rounding errors. */
+/** A step that closes less than this fraction of the gap to the SLOs counts as no gain. */
 const minGain = 1e-7;
-/** Designs with more scalable components skip the exchange search, because there are too many combinations. */
+/**
+ * With more scalable components than this, trading instances between them is skipped: there are too many combinations.
+ */
 const maxExchangeNodes = 8;
 
 function withCount(counts: InstanceCounts, index: number, value: number): InstanceCounts {
@@ -180,7 +182,7 @@ function* exchange(
   counts: InstanceCounts,
   floor: InstanceCounts,
 ): Search<InstanceCounts | null> {
-  // Instances of one component can substitute for another's only to meet latency SLOs.
+  // Trading instances between components can help only with latency SLOs.
   if (constraints.active.size === 0 || counts.length > maxExchangeNodes) return null;
   for (let removed = 0; removed < counts.length; removed++) {
     for (let other = removed; other < counts.length; other++) {
@@ -211,7 +213,7 @@ export function* reduceCost(
   const priceOf = (index: number): number => scalableNodes[index]?.monthlyCost ?? 0;
   const byPrice = [...scalableNodes.keys()].sort((a, b) => priceOf(a) - priceOf(b) || a - b);
   let counts = start;
-  // Instances of one component can substitute for another's only to meet latency SLOs.
+  // Trading instances between components can help only with latency SLOs.
   for (let isChanged = constraints.active.size > 0 && scalableNodes.length <= maxExchangeNodes; isChanged; ) {
     isChanged = false;
     for (const expensive of [...byPrice].reverse()) {

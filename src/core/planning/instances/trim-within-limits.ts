@@ -9,7 +9,7 @@ import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { type Search, searchProgress, trimInstances } from "./search-counts.ts";
 import { type InstanceCounts, type PlanConstraints, type TrialSolver, withCounts } from "./trial-solver.ts";
 
-/** Rules that check a limit that depends on an instance count but isn't one of the report's metrics. */
+/** Risk rules whose limits depend on an instance count but aren't among the report's metrics. */
 const limitRules: ReadonlySet<string> = new Set([
   "cache.down",
   "cache.hot-key",
