@@ -2,11 +2,11 @@ import type { LatencyDistribution, Transform } from "../model/latency-distributi
 import { isMemoized, memoizeTransform } from "./laplace-transform.ts";
 
 export interface SmoothDistributionSpec {
-  /** Overall mean, including the atom. */
+  /** Mean latency, including the point mass at 0. */
   readonly meanMs: number;
-  /** Overall variance, including the atom. */
+  /** Latency variance, including the point mass at 0. */
   readonly varianceMs2: number;
-  /** Laplace transform E[e^(−sT)], including the atom. The unit of s is 1/ms. */
+  /** Laplace transform E[e^(−sT)] of the latency T, including the point mass at 0. The unit of s is 1/ms. */
   readonly transform: Transform;
   /** P(T > t) for t ≥ 0 ms, if a closed form is known. */
   readonly tail?: (ms: number) => number;
@@ -15,8 +15,9 @@ export interface SmoothDistributionSpec {
 }
 
 /**
- * Builds a distribution from its Laplace transform. It must be continuous except for an atom at zero. Queueing models
- * use this for sojourn times and fitted delays. `transform` is called once per vector of points, so it can allocate.
+ * Builds a latency distribution from its Laplace transform. The distribution must be continuous except for a point mass
+ * at 0. Queueing models use this for sojourn times and fitted delays. `transform` is called once per vector of points,
+ * so it can allocate.
  */
 export function smoothDistribution(spec: SmoothDistributionSpec): LatencyDistribution {
   const { meanMs, varianceMs2, transform, tail, atomAtZero = 0 } = spec;

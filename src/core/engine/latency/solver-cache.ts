@@ -1,19 +1,24 @@
 import { GenerationalCache } from "#src/core/util/generational-cache.ts";
 
-/** Maximum cached weight for a displayed solve: about 10,000 components, or fewer if the flows need many iterations. */
+/**
+ * Maximum cache size, in weighted entries, for a solve that the user sees. It fits about 10,000 components, or fewer if
+ * the solver needs many iterations.
+ */
 const MAX_DISPLAYED_WEIGHT = 100_000;
 
 let latestDisplayedSolve = 0;
 let inDisplayedSolve = false;
 
-/** Starts a solve whose result will be displayed. The previous one's entries stay cached while it runs. */
+/**
+ * Starts a solve whose result the user will see. Cache entries from the previous such solve stay available during it.
+ */
 export function beginDisplayedSolve(): void {
   latestDisplayedSolve += 1;
 }
 
 /**
- * Runs `work` as part of the displayed solve. The entries that it uses stay cached for the next displayed solve, even
- * if load searches and curves run in between. An edit then recomputes only the affected stations and distributions.
+ * Runs `work` as part of the solve that the user sees. Its cache entries survive until the next such solve, even if
+ * other loads are solved in between. An edit then recomputes only the affected stations and distributions.
  */
 export function withDisplayedSolve<T>(work: () => T): T {
   const wasInDisplayedSolve = inDisplayedSolve;
@@ -33,7 +38,7 @@ export class SolverCache<Value> {
   private displayedWeight = 0;
   private solveId = 0;
 
-  /** @param capacity maximum weight cached outside the displayed solve */
+  /** @param capacity maximum total weight of the entries from solves that the user doesn't see */
   constructor(capacity: number) {
     this.recent = new GenerationalCache(capacity);
   }
@@ -51,7 +56,7 @@ export class SolverCache<Value> {
     this.displayedWeight += this.displayed.set(hash, value).size - size;
   }
 
-  /** Adds weight for an entry that grew after it was cached. */
+  /** Counts the extra size of an entry that grew after it was cached. */
   grow(weight: number): void {
     if (this.isCachingDisplayed()) this.displayedWeight += weight;
     else this.recent.addWeight(weight);

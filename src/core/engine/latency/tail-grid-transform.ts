@@ -4,12 +4,12 @@ import { memoizeTransform } from "./laplace-transform.ts";
 import { DEGREE, fillTransformWeights, TRANSFORM_WEIGHTS } from "./panel-polynomial.ts";
 import type { Panel } from "./tail-grid.ts";
 
-/** Beyond this exponent, e^(−st) is below double precision relative to 1. */
+/** If s·t exceeds this, e^(−st) is negligible next to 1 in double precision. */
 const NEGLIGIBLE_EXPONENT = 40;
 
 /**
- * Laplace transform of a distribution whose tail u is given on contiguous panels from 0: mass − s ∫ u(t) e^(−st) dt.
- * Integrates each polynomial in closed form and sums the panels by Horner's rule.
+ * Laplace transform of a distribution whose tail u(t) = P(T > t) is a piecewise polynomial (`panels`) from t = 0: mass
+ * − s ∫ u(t) e^(−st) dt. Integrates each polynomial in closed form and sums the results by Horner's rule.
  */
 export function panelsTransform(panels: readonly Panel[], mass: number): Transform {
   const steps = [...new Set(panels.map(({ stepMs }) => stepMs))];
@@ -50,11 +50,11 @@ export function panelsTransform(panels: readonly Panel[], mass: number): Transfo
 
 const noWeights = new Float64Array(0);
 
-/** Caches transform weights by step length for the point vectors that all distributions share. */
+/** Caches integration weights by sample spacing. Covers only the evaluation points that all distributions share. */
 const weightCache = new WeakMap<ComplexVector, Map<number, Float64Array>>();
 const MAX_CACHED_STEPS = 96;
 
-/** Enables weight caching for these points, which must never change. */
+/** Enables caching of integration weights for `points`, which must never be mutated. */
 export function enableWeightCache(points: ComplexVector): void {
   weightCache.set(points, new Map());
 }

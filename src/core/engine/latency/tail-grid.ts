@@ -1,30 +1,35 @@
 import { DEGREE, firstMomentWeights, integralWeights, interpolatePanel } from "./panel-polynomial.ts";
 
-/** One interval of a tail function, represented by the degree-8 polynomial through nine equally spaced samples. */
+/**
+ * One interval of a tail function P(T > t), represented by the degree-8 polynomial through nine equally spaced samples.
+ */
 export interface Panel {
   /** Offset from the start of the grid. */
   readonly startMs: number;
-  /** One eighth of the panel's width. */
+  /** Spacing of the samples: one eighth of the interval's width. */
   readonly stepMs: number;
   readonly tails: Float64Array;
 }
 
 const COARSE = DEGREE / 2;
-/** Maximum eighth difference of a panel. The interpolation error is about 1% of it, or 3e-9 in probability. */
+/**
+ * Maximum eighth-order finite difference of an interval's samples. The interpolation error is about 1% of it, or 3e-9
+ * in probability.
+ */
 const MAX_DIFFERENCE = 2.5e-7;
 /**
- * No polynomial fits a kink at any scale. From this depth on (panels under 0.1% of the interval), each halving
- * multiplies the allowed error by 4. That error is confined to a correspondingly short interval.
+ * No polynomial fits a sharp corner, however short the interval. After this many halvings (under 0.1% of the original
+ * width), each further halving allows 4 times the error, which affects only that short interval.
  */
 const KINK_DEPTH = 10;
 const KINK_TOLERANCE_GROWTH = 4;
 const MAX_PANELS = 200;
 
 /**
- * Appends panels that approximate a tail on [fromMs, toMs] to about 3e-9. Panels are halved until their eighth
- * difference is small.
+ * Appends polynomial segments (panels) that approximate P(T > t) on [fromMs, toMs] to about 3e-9. Each segment is
+ * halved until its eighth-order finite difference is small.
  * @param originMs start of the grid
- * @param sample the tail function, called once per node
+ * @param sample returns P(T > ms), and is called once per sample point
  */
 export function appendPanels(
   panels: Panel[],
@@ -61,7 +66,7 @@ function eighthDifference(u: Float64Array): number {
   return at(0) + at(8) - 8 * (at(1) + at(7)) + 28 * (at(2) + at(6)) - 56 * (at(3) + at(5)) + 70 * at(4);
 }
 
-/** Returns the tail at `ms` from the start of the grid, or 0 beyond the last panel. */
+/** Returns P(T > t) at `ms` after the start of the grid, or 0 beyond the last interval. */
 export function tailOnPanels(panels: readonly Panel[], ms: number): number {
   let low = 0;
   let high = panels.length;
@@ -75,7 +80,7 @@ export function tailOnPanels(panels: readonly Panel[], ms: number): number {
   return panel === undefined ? 0 : interpolatePanel(panel.tails, Math.max(0, (ms - panel.startMs) / panel.stepMs));
 }
 
-/** Returns ∫ u(t) dt and ∫ t u(t) dt for the tail u. Exact for the panel polynomials. */
+/** Returns ∫ u(t) dt and ∫ t u(t) dt for the tail u(t) = P(T > t). Exact for the interpolating polynomials. */
 export function integralsOfTail(panels: readonly Panel[]): { readonly integral: number; readonly firstMoment: number } {
   let integral = 0;
   let firstMoment = 0;

@@ -8,7 +8,7 @@ import { mixture } from "./mixture.ts";
 import { sequence } from "./sequence.ts";
 import { TailSampler } from "./tail-sampler.ts";
 
-/** Removes the closed-form tails, which forces transform inversion. */
+/** Removes the closed forms of P(T > t), so that it must be computed by inverting the Laplace transform. */
 function withoutClosedFormTail(distribution: LatencyDistribution): LatencyDistribution {
   return { ...distribution, pieces: distribution.pieces.map(({ smoothTail: _, ...piece }) => piece) };
 }

@@ -3,7 +3,7 @@ import type { ComplexVector, DistributionPiece, LatencyDistribution } from "../m
 import { massOf } from "./distribution-pieces.ts";
 import { densitySeries, directTermsFor, octavePoints, type Series, sumSeries, tailSeries } from "./euler-inversion.ts";
 
-/** Selects the left or right limit at a jump or a kink. */
+/** Selects the left or right limit where the CDF has a jump or a sharp corner. */
 export type LimitSide = "before" | "after";
 
 /** P(T > t) and the continuous density at t, per ms. */
@@ -12,16 +12,16 @@ export interface TailAndDensity {
   readonly density: number;
 }
 
-/** The density at the start of a piece is sampled at this fraction of its mean. */
+/** The density at time 0 of a mixture term is sampled slightly later, at this fraction of the term's mean. */
 const START_OFFSET = 1e-8;
 /** Finite-difference step for the density of a closed-form tail, relative to the mean. */
 const DIFFERENCE_STEP = 1e-5;
-/** Work budget steps for one series sum or closed-form tail. */
+/** Estimated cost of one evaluation of P(T > t), in the steps that `spend` counts. */
 const STEPS_PER_SAMPLE = 60;
 
 /**
- * Evaluates a distribution's tail: exactly for closed forms, and otherwise to about 1e-9 away from kinks. Transform
- * values are cached per octave of time, so additional evaluations are cheap.
+ * Evaluates P(T > t) for a latency T: exactly for closed forms, and otherwise to about 1e-9 except near sharp corners.
+ * Laplace transform values are cached per power-of-two range of t, so further evaluations are cheap.
  */
 export class TailSampler {
   private readonly pieces: readonly PieceSampler[];
@@ -37,7 +37,7 @@ export class TailSampler {
     return sum > 0 ? Math.min(1, sum) : 0;
   }
 
-  /** Returns the right limits of the tail and the density at `ms`. */
+  /** Returns P(T > t) and the density as t approaches `ms` from above. */
   withDensity(ms: number): TailAndDensity {
     let sum = 0;
     let density = 0;
@@ -52,7 +52,6 @@ export class TailSampler {
 
 const samplers = new WeakMap<LatencyDistribution, TailSampler>();
 
-/** Returns the distribution's cached sampler. */
 export function samplerOf(distribution: LatencyDistribution): TailSampler {
   const cached = samplers.get(distribution);
   if (cached !== undefined) return cached;
@@ -61,7 +60,7 @@ export function samplerOf(distribution: LatencyDistribution): TailSampler {
   return sampler;
 }
 
-/** Lazily computed series for the tail and the density over one octave of time. */
+/** Lazily computed series for P(T > t) and the density, for t between two consecutive powers of two. */
 interface Octave {
   readonly exponent: number;
   readonly longestMs: number;
@@ -78,7 +77,7 @@ class PieceSampler {
     this.piece = piece;
   }
 
-  /** Returns this piece's contribution to the tail. */
+  /** Returns this mixture term's contribution to P(T > ms). */
   tailAt(ms: number, side: LimitSide): number {
     const { shiftMs, smooth, smoothTail, smoothMass } = this.piece;
     const elapsedMs = ms - shiftMs;

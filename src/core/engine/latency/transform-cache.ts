@@ -1,7 +1,6 @@
 import { spend } from "#src/core/util/work-budget.ts";
 import type { ComplexVector } from "../model/latency-distribution.ts";
 
-/** Evaluates a transform at the given points and overwrites the output vector with the result. */
 export type TransformEvaluator = (points: ComplexVector, values: ComplexVector) => void;
 
 /** A cached transform evaluation. `values` is null after eviction. */
@@ -15,27 +14,26 @@ export interface TransformCacheEntry {
 /** Cache capacity in doubles, above which the older half is evicted. Starts at 1 MB and grows up to 64 MB. */
 const MIN_CAPACITY = 125_000;
 const MAX_CAPACITY = 8e6;
-/** The cache grows if more than this fraction of its contents had to be recomputed. */
+/** The cache grows if more than this fraction of its contents was evicted and then recomputed. */
 const MAX_MISS_RATIO = 1 / 8;
 
-/** Work budget steps to evaluate a simple closed-form transform at one point and store the value. */
+/** Estimated cost of evaluating and storing a simple transform at one point, in the steps that `spend` counts. */
 const STEPS_PER_POINT = 4;
 
 let capacity = MIN_CAPACITY;
-/** Doubles recomputed after eviction since the last `evictOrGrow`. */
+/** Number of evicted doubles that were recomputed since the last `evictOrGrow` call. */
 let recomputedSize = 0;
-/** Oldest first. */
+/** Cached entries, oldest first. */
 let entries: TransformCacheEntry[] = [];
 let cachedSize = 0;
-/** Pool of free vectors, keyed by length. */
 const vectorPool = new Map<number, ComplexVector[]>();
 /** Scratch vectors for uncached evaluations, indexed by nesting depth. */
 const scratchVectors: ComplexVector[] = [];
 let depth = 0;
 
 /**
- * Evaluates a transform and caches the result. Eviction happens only between top-level evaluations, because evicting
- * during one would recompute shared subexpressions for every user.
+ * Evaluates a Laplace transform and caches the result. Nested evaluations never evict, because a shared subexpression
+ * would then be recomputed at every use.
  */
 export function evaluateAndCache(
   entry: TransformCacheEntry,

@@ -8,19 +8,18 @@ import {
 } from "./flow-equivalent-server.ts";
 
 const NEGLIGIBLE = 1e-14;
-/** The network is saturated if its last customer raises throughput by less than this fraction. */
+/** A closed network counts as saturated if its last request raises throughput by less than this fraction. */
 const SATURATION_TOLERANCE = 1e-4;
 /**
- * Maximum equivalent customers per user. Deterministic service gives at least a quarter of the exponential queue
- * length.
+ * The model assumes exponential service and may need up to this many requests to represent one real user, because
+ * constant service gives at least a quarter of the exponential queue length.
  */
 export const MAX_CUSTOMERS_PER_USER = 4;
 
 /**
- * Solves a fixed number of users with think time as a machine-repair model with a load-dependent server. Returns null
- * if the population exceeds the range of the flow-equivalent server.
- *
- * @param usersOf converts a population of the exponential network to the actual number of users
+ * Solves a server pool for a fixed number of users with think time, as a machine-repair model with a load-dependent
+ * server. Returns null if `server` wasn't computed for enough concurrent requests.
+ * @param usersOf converts a request count in the exponential-service model to the actual number of users
  */
 export function solveClosedPool(
   server: FlowEquivalentServer,

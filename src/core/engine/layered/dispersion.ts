@@ -2,22 +2,27 @@ import { type PopulationMetrics, queueLengthAt, throughputOf } from "./flow-equi
 import type { LayeredStation, Pool } from "./layered-station.ts";
 
 export interface PoolDispersion {
-  /** Index of dispersion (variance / mean) of a saturated pool's long-run completions. It's 1 for a Poisson process. */
+  /**
+   * Variance divided by mean of the number of requests that a saturated pool completes in a long interval. It's 1 for a
+   * Poisson process.
+   */
   readonly dispersionIndex: number;
   /**
-   * Relative throughput decrease per extra millisecond per cycle, by station index. A pool's entry covers its time
-   * outside all stations.
+   * By station index: the relative drop in throughput if each request spends 1 ms longer there. A pool's entry covers
+   * the time outside the stations that it calls.
    */
   readonly sensitivities: ReadonlyMap<number, number>;
 }
 
 /**
- * Computes the index of dispersion of a saturated pool's departures as Σ elasticity² · SCV. In a closed network, the
- * elasticity of throughput to a service time is the fraction of one extra customer that joins that station (Kobayashi
- * and Gerla 1983). The index is exact for one server, for a pool without internal queueing, and for a single
- * bottleneck. Alternating bottlenecks increase it: two equal ones give 2/3, not 1/2 (Nazarathy and Weiss 2008).
+ * Computes the index of dispersion (variance / mean) of a saturated pool's departures. It's the sum over stations of
+ * elasticity² times the squared coefficient of variation of the service time.
  *
- * @param metrics metrics at one customer below saturation and at saturation
+ * Elasticity is the relative change in throughput per relative change in service time. In a closed network, it equals
+ * the fraction of one extra request that joins that station (Kobayashi and Gerla 1983). The index is exact for one
+ * server, for a pool without internal queueing, and for a single bottleneck. Alternating bottlenecks increase it: two
+ * equal ones give 2/3, not 1/2 (Nazarathy and Weiss 2008).
+ * @param metrics metrics at one request below saturation and at saturation
  * @param inner directly nested pools, by station index
  */
 export function computeDispersion(
@@ -58,13 +63,13 @@ export function computeDispersion(
     sensitivities.set(stationIndex, sensitivity);
     const ownVariance = (children ?? []).reduce((sum, child) => sum - varianceOf(child), varianceOf(station));
     variance += (sensitivity * sensitivity - base * base) * Math.max(0, ownVariance);
-    // A visit count that varies between cycles adds variance.
+    // Add the variance from visit counts that differ between requests.
     const visitsPerCycle = visits / pool.visits;
     const visitVariance = (visitsPerCycle % 1) * (1 - (visitsPerCycle % 1));
     variance +=
       (fraction * (fraction + 2 * base * visits * serviceMs) * visitVariance) /
       (visitsPerCycle * visitsPerCycle * pool.visits);
-    // Load from other callers also adds variance.
+    // Add the variance from other callers' load on this station.
     variance +=
       (sensitivity * serviceMs) ** 2 * visits * (station.inelasticLoadRatio ?? 0) * (1 + station.scv) * fraction;
     weightedScv += fraction * (children === null ? station.scv : 1);
@@ -75,7 +80,7 @@ export function computeDispersion(
   return { dispersionIndex: pool.visits * variance + (weightedScv * queuedFraction - squares) / 3, sensitivities };
 }
 
-/** Returns the variance of the station's service time per cycle of the outermost pool. */
+/** Returns the variance of the station's total service time per request to the outermost pool. */
 function varianceOf({ visits, serviceMs, scv }: LayeredStation): number {
   return visits * serviceMs * serviceMs * scv;
 }

@@ -1,18 +1,20 @@
 import type { LayeredStation, QueueGroup } from "./layered-station.ts";
 
 /**
- * Metrics of a closed network at one population. Element 0 is the throughput in cycles per ms. Each station then has
- * three values for its queued requests: their departure rate per ms, their mean number, and the second moment of their
- * delay times that rate. All values are means, so they can be averaged by state probability.
+ * Metrics of a closed network at one population (number of circulating requests). Element 0 is the throughput per ms.
+ * Three values per station follow, all for its queued requests: their departure rate per ms, their mean number, and the
+ * second moment of their delay times that rate. All are means, so they can be averaged by state probability.
  */
 export type PopulationMetrics = Float64Array;
 
-/** Metrics for each population from 0 up: the flow-equivalent server of Chandy, Herzog, and Woo (1975). */
+/**
+ * A subnetwork reduced to one load-dependent server (Chandy, Herzog, and Woo 1975). Element n has its metrics with n
+ * requests inside.
+ */
 export type FlowEquivalentServer = readonly PopulationMetrics[];
 
-/** This limit keeps the state weights below e^650. */
+/** Maximum requests in a closed network. It keeps the unnormalized state probabilities below e^650. */
 export const MAX_POPULATION = 384;
-/** States with a lower probability than this don't affect any metric. */
 const NEGLIGIBLE = 1e-14;
 
 function createEmptyMetrics(stationCount: number): PopulationMetrics {
@@ -27,14 +29,13 @@ export function queueLengthAt(metrics: PopulationMetrics, stationIndex: number):
   return metrics[2 + 3 * stationIndex] ?? 0;
 }
 
-/** Returns a view of the three queue metrics of a station. */
 export function queueMetricsAt(metrics: PopulationMetrics, stationIndex: number): Float64Array {
   return metrics.subarray(1 + 3 * stationIndex, 4 + 3 * stationIndex);
 }
 
 /**
- * Adds `waiting` queued requests at servers that complete `perMs` requests per ms. A value below 1 is a probability of
- * queueing.
+ * Adds `waiting` queued requests to the metrics of a station that completes `perMs` requests per ms. If `waiting` is
+ * below 1, it's the probability that one request is queued.
  */
 export function addWaiting(
   metrics: PopulationMetrics,
@@ -56,8 +57,8 @@ export function addMetrics(sum: PopulationMetrics, metrics: PopulationMetrics | 
 }
 
 /**
- * Interpolates the metrics at a fractional population. Beyond the last population, extra customers only lengthen the
- * queues.
+ * Interpolates the metrics at a fractional request count. Beyond the largest computed count, extra requests only
+ * lengthen the queues.
  */
 export function interpolateMetrics(server: FlowEquivalentServer, population: number): PopulationMetrics {
   const below = Math.max(0, Math.min(Math.floor(population), server.length - 2));
@@ -77,7 +78,6 @@ export function buildFlowEquivalent(
   return Array.from({ length: maxPopulation + 1 }, (_, population) => metricsFor(population));
 }
 
-/** Returns a delay station (no queueing) with `delayMs` per cycle. */
 export function buildDelayServer(stationCount: number, maxPopulation: number, delayMs: number): FlowEquivalentServer {
   return buildFlowEquivalent(maxPopulation, (population) => {
     const metrics = createEmptyMetrics(stationCount);
@@ -102,7 +102,10 @@ export function buildQueueServer(
   });
 }
 
-/** Combines two subnetworks that every cycle visits, by convolution (Buzen 1973). Both must have the same length. */
+/**
+ * Combines two subnetworks that every request visits, by convolution (Buzen 1973). Both arrays must have the same
+ * length.
+ */
 export function convolve(first: FlowEquivalentServer, second: FlowEquivalentServer): FlowEquivalentServer {
   const scale = Math.min(throughputOf(first.at(-1)), throughputOf(second.at(-1)));
   const [firstWeights, secondWeights] = [weightsOf(first, scale), weightsOf(second, scale)];
@@ -139,7 +142,7 @@ function weightsOf(server: FlowEquivalentServer, scale: number): Float64Array {
   return weights;
 }
 
-/** Returns the weights of the sum of two independent counts. */
+/** Returns the unnormalized distribution of the sum of two independent counts. */
 export function convolveWeights(first: Float64Array, second: Float64Array): Float64Array {
   const sum = new Float64Array(first.length + second.length - 1);
   for (let i = 0; i < first.length; i++)
@@ -147,7 +150,7 @@ export function convolveWeights(first: Float64Array, second: Float64Array): Floa
   return sum;
 }
 
-/** Returns the log weight of each population at an arrival rate of `perMs`. */
+/** Returns the unnormalized log probability of each request count, at an arrival rate of `perMs`. */
 export function logWeightsOf(server: FlowEquivalentServer, perMs: number): Float64Array {
   const logs = new Float64Array(server.length);
   for (let population = 1; population < server.length; population++)
@@ -155,7 +158,6 @@ export function logWeightsOf(server: FlowEquivalentServer, perMs: number): Float
   return logs;
 }
 
-/** Converts log weights to probabilities, and also returns the logarithm of their total. */
 export function normalizeLogWeights(logs: Float64Array): {
   readonly probabilities: Float64Array;
   readonly logTotal: number;
@@ -166,7 +168,7 @@ export function normalizeLogWeights(logs: Float64Array): {
   return { probabilities: weights.map((weight) => weight / total), logTotal: largest + Math.log(total) };
 }
 
-/** Returns the fractional population at which the increasing `counts` reach `target`, or null if they never do. */
+/** Returns the fractional index at which the increasing array `counts` reaches `target`, or null if it never does. */
 export function findPopulation(counts: readonly number[], target: number): number | null {
   // The tolerance absorbs rounding errors around integers.
   const above = counts.findIndex((count) => count >= target - 1e-9);
@@ -175,7 +177,7 @@ export function findPopulation(counts: readonly number[], target: number): numbe
   return high - target <= 1e-9 ? above : above - 1 + (target - low) / (high - low);
 }
 
-/** Reindexes the metrics by the population measure in `counts`, up to its maximum. */
+/** Resamples `server` so that element k has the metrics at which `counts` equals k, up to the maximum of `counts`. */
 export function reindexPopulation(server: FlowEquivalentServer, counts: readonly number[]): FlowEquivalentServer {
   const maxPopulation = Math.max(1, Math.min(server.length - 1, Math.floor(Math.max(...counts) + 1e-9)));
   return buildFlowEquivalent(maxPopulation, (count) =>

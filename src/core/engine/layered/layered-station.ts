@@ -4,36 +4,43 @@ export interface QueueGroup {
   readonly count: number;
   readonly servers: number;
   /**
-   * For a shared station: the servers working for the pool with 0, 1, 2, … of its requests present. The last value is
-   * the maximum.
+   * If other callers share the station: element n is the number of servers working for the pool when n of its requests
+   * are present. The last value is the maximum.
    */
   readonly busy?: readonly number[];
 }
 
 /**
- * A station in a layered queueing network: a pool, or a station that a pool calls while blocking one of its servers.
+ * A station in a layered queueing network. It's either a pool, whose servers block while they call other stations, or a
+ * station that a pool calls.
  */
 export interface LayeredStation {
-  /** Index within the outermost pool, which has index 0. */
+  /** Index among the outermost pool (index 0) and all stations below it. */
   readonly stationIndex: number;
-  /** Visits per visit to the outermost pool. Greater than 0. */
+  /** Visits to this station per request to the outermost pool. Greater than 0. */
   readonly visits: number;
   /**
-   * Mean holding time per visit without nested queueing (greater than 0), and its squared coefficient of variation
-   * (SCV).
+   * Mean time that a visit occupies a server, excluding downstream queueing (greater than 0), and its squared
+   * coefficient of variation.
    */
   readonly serviceMs: number;
   readonly scv: number;
-  /** SCV of interarrival times at one queue, assuming Poisson arrivals at the station. */
+  /**
+   * Squared coefficient of variation of the interarrival time at one queue, assuming Poisson arrivals at the station.
+   */
   readonly arrivalScv: number;
   readonly queueGroups: readonly QueueGroup[];
   /**
-   * For a shared station: the ratio of other callers' visits that continue under contention to the remaining capacity.
+   * If other callers share the station: their load that doesn't back off under contention, divided by the remaining
+   * capacity.
    */
   readonly inelasticLoadRatio?: number;
   /** Stations that this one calls while blocking a server. Null if it isn't a pool. */
   readonly children: readonly LayeredStation[] | null;
-  /** If a sibling pool makes some of the visits: that pool's index and its fraction of the visits. */
+  /**
+   * If a pool with the same parent makes some of the visits to this station: that pool's index and its fraction of the
+   * visits.
+   */
   readonly viaPool: { readonly pool: number; readonly fraction: number } | null;
 }
 
@@ -43,7 +50,7 @@ export function totalServers({ queueGroups }: LayeredStation): number {
   return queueGroups.reduce((sum, { count, servers }) => sum + count * servers, 0);
 }
 
-/** Returns the station's service demand per cycle of the outermost pool. */
+/** Returns the station's total service time per request to the outermost pool. */
 export function demandMsOf({ visits, serviceMs }: LayeredStation): number {
   return visits * serviceMs;
 }

@@ -1,5 +1,6 @@
 /**
- * Metrics for pool requests at a station that also serves open traffic, indexed by the number of pool requests present.
+ * Metrics of a station that serves both blocking pools (a closed workload) and open traffic, indexed by the number of
+ * pool requests present.
  */
 export interface MixedStationMetrics {
   /** Mean number of servers that are serving pool requests. */
@@ -9,11 +10,11 @@ export interface MixedStationMetrics {
 }
 
 /**
- * Solves exponential servers in a mixed network (Baskett, Chandy, Muntz, and Palacios 1975). Summing out the open class
- * leaves a load-dependent server for the closed classes. States with an idle server form a partial exponential series.
- * The other states follow by Pascal's rule, which avoids subtraction.
- *
- * @param openLoad servers that open traffic occupies, less than `servers`
+ * Solves a station with exponential servers that has both open and closed workloads (Baskett, Chandy, Muntz, and
+ * Palacios 1975). Summing over the number of open requests leaves a load-dependent server for the closed workload.
+ * States with an idle server form a partial exponential series. The other states follow by Pascal's rule, which avoids
+ * subtraction.
+ * @param openLoad mean number of servers that open traffic occupies, less than `servers`
  */
 export function solveMixedStation(servers: number, openLoad: number, maxCount: number): MixedStationMetrics {
   const { terms, sums } = exponentialSeries(openLoad, servers);

@@ -24,25 +24,34 @@ export interface PoolArrivals {
 }
 
 export interface OpenPoolSolution {
-  /** Time-averaged metrics, followed by the metrics at saturation. */
+  /**
+   * Time-averaged metrics of the stations that the pool calls. `saturatedMetrics` applies while all pool servers are
+   * busy.
+   */
   readonly metrics: PopulationMetrics;
   readonly saturatedMetrics: PopulationMetrics;
   /** Fraction of time in which all servers of a queue are busy. */
   readonly saturatedFraction: number;
-  /** Mean holding time at saturation. */
+  /** Mean time that a request occupies a server while all servers are busy. */
   readonly saturatedHoldMs: number;
-  /** Odds that a queue has an idle server, relative to the odds if the holding time were always `saturatedHoldMs`. */
+  /**
+   * Odds that a queue has an idle server, divided by the same odds if the mean service time were always
+   * `saturatedHoldMs`.
+   */
   readonly idleOddsRatio: number;
 }
 
-/** Iterations for the saturation probability of a pool with several queues. */
+/** Fixed-point iterations for a pool with several queues. */
 const ITERATIONS = 16;
 
 /**
- * Solves a pool with open arrivals as a birth–death chain whose service rates come from its internal closed network.
- * Above saturation, the chain matches a simple station with service time `saturatedHoldMs`. The single-station models
- * then give the conditional delay, and `idleOddsRatio` corrects the probability of queueing. Several queues are coupled
- * through the product form of the shared network, with each queue's saturated states aggregated into one.
+ * Solves a pool of blocking servers with open arrivals, as a birth–death chain. Its service rates come from the closed
+ * network of the stations that the pool calls.
+ *
+ * Once all servers are busy, the pool acts as a simple station with service time `saturatedHoldMs`. The single-station
+ * models then give the delay of requests that wait, and `idleOddsRatio` corrects the probability of waiting. Several
+ * queues interact through the product form of the stations that they all call. Each queue's saturated states are merged
+ * into one.
  */
 export function solveOpenPool(pool: SolvedPool, arrivals: PoolArrivals): OpenPoolSolution {
   const { perMs, queues, servers } = arrivals;
@@ -76,7 +85,8 @@ export function solveOpenPool(pool: SolvedPool, arrivals: PoolArrivals): OpenPoo
   const total = weights.reduce((sum, weight) => sum + weight, 0);
   const metrics = new Float64Array(saturatedMetrics.length);
   for (const [population, weight] of weights.entries()) addMetrics(metrics, server[population], weight / total);
-  // If the pool saturates at a fractional population, that fraction of the previous state also counts as saturated.
+  // If the pool saturates at a fractional request count, the state just below that count is treated as partly
+  // saturated.
   const fractionalWeight = queues === 1 ? (maxPerQueue - saturationPopulation) * (states[maxPerQueue - 1] ?? 0) : 0;
   const idleWeight = states.reduce(
     (sum, weight, count) => (count < maxPerQueue ? sum + weight : sum),
@@ -93,7 +103,10 @@ export function solveOpenPool(pool: SolvedPool, arrivals: PoolArrivals): OpenPoo
   };
 }
 
-/** A state's weight is the product of its per-queue weights and the weight of its total population. */
+/**
+ * Returns the factors of a state's unnormalized probability: one for the total request count, and one for each queue's
+ * count.
+ */
 function weightsOf(server: FlowEquivalentServer, perMs: number, queues: number, maxPerQueue: number) {
   const logs = logWeightsOf(server, perMs);
   let log = 0;

@@ -21,37 +21,38 @@ import { correctForSaturation } from "./saturated-pool.ts";
 import { buildSharedServer } from "./shared-flow-equivalent.ts";
 import { sharedVariabilityFactor, variabilityFactor } from "./variability-factors.ts";
 
-/** A pool's internal stations, solved as a closed network with exponential service. */
+/** The stations that a pool calls, solved as a closed network with exponential service. */
 export interface SolvedPool extends PoolDispersion {
   readonly server: FlowEquivalentServer;
-  /** Busy pool servers at each population, corrected for service time variability. */
+  /** Busy pool servers for each request count in that network, corrected for service time variability. */
   readonly busyServers: readonly number[];
-  /** Population at which all servers are busy. Infinite if it exceeds the computed range. */
+  /** Request count at which all pool servers are busy. Infinite if it exceeds the computed range. */
   readonly saturationPopulation: number;
   readonly saturatedMetrics: PopulationMetrics;
 }
 
 /**
- * Returns the extra holding time of a pool with parallel calls, given the queueing delay per station. Returns null if
- * its calls are sequential.
+ * Returns how much longer a pool with parallel calls blocks a server, given each station's queueing delay. Returns null
+ * if its calls are sequential.
  */
 export type ParallelWaitFn = (pool: number, waitMs: (stationIndex: number) => number) => number | null;
 
-/** Minimum fraction of the holding time that is spent outside all stations. */
+/** Minimum fraction of a pool's service time that is spent outside the stations that it calls. */
 const MIN_DELAY_FRACTION = 1e-9;
 
 /**
- * Solves a pool and its nested pools from the innermost outward. Each pool is a closed network that acts as a
- * load-dependent server in its parent (Avi-Itzhak and Heyman 1973). Non-exponential service changes queue lengths, so a
- * pool can saturate at an equivalent population that differs from its server count.
+ * Solves a pool of blocking servers and the pools that it calls, from the innermost outward. Each pool is a closed
+ * network that acts as a load-dependent server in its caller (Avi-Itzhak and Heyman 1973). The networks assume
+ * exponential service. Other distributions change queue lengths, so the modeled request count at saturation can differ
+ * from the pool's server count.
  */
 export class PoolNetwork {
-  /** Queue length relative to exponential times, by station index. */
+  /** By station index: the queue length divided by what it would be with exponential times. */
   readonly variabilityFactors: number[] = [];
-  /** Mean holding time of each nested pool at saturation, by station index. */
+  /** By station index: the mean time that a request occupies a server of a saturated nested pool. */
   readonly saturatedHoldMs: number[] = [];
   readonly stations: LayeredStation[] = [];
-  /** Variability factors before nested pools are solved. */
+  /** The values of `variabilityFactors` before nested pools are solved. */
   private readonly baseFactors: readonly number[];
   private readonly parallelWait: ParallelWaitFn;
 
@@ -68,7 +69,7 @@ export class PoolNetwork {
     this.baseFactors = [...this.variabilityFactors];
   }
 
-  /** Solves the pool up to its saturation population or `maxPopulation`, whichever is lower. */
+  /** Solves the pool for each request count until it saturates or reaches `maxPopulation`. */
   solve(pool: Pool, maxPopulation = MAX_POPULATION): SolvedPool {
     const size = totalServers(pool);
     const mayNeedLargerPopulation = this.stations.some(
@@ -91,7 +92,8 @@ export class PoolNetwork {
       const metrics = interpolateMetrics(server, saturationPopulation ?? population);
       const corrected =
         saturationPopulation === null ? metrics : correctForSaturation(pool, metrics, { ...this, inner });
-      // The variability of the slowest parallel branch isn't cycle variability, so it must not lower throughput.
+      // With parallel calls, the variability is that of the slowest branch, not of the time between visits. The
+      // correction must then not lower throughput.
       const saturatedMetrics =
         this.isParallel(pool) && throughputOf(corrected) < throughputOf(metrics) ? metrics : corrected;
       return {
@@ -104,7 +106,10 @@ export class PoolNetwork {
     }
   }
 
-  /** Returns the number of busy pool servers at a population. `cycleMs` is the cycle time without queueing. */
+  /**
+   * Returns the number of busy pool servers with `population` requests in the network. `cycleMs` is the time per
+   * request without queueing.
+   */
   busyServersAt(cycleMs: number, metrics: PopulationMetrics, population: number): number {
     let [waiting, weightedWaiting] = [0, 0];
     this.variabilityFactors.forEach((factor, stationIndex) => {
@@ -117,8 +122,8 @@ export class PoolNetwork {
   }
 
   /**
-   * Aggregates the stations that a pool calls, for up to `maxPopulation` busy servers, or fewer if they make too many
-   * parallel calls.
+   * Reduces the stations that a pool calls to one load-dependent server. It covers up to `maxPopulation` busy pool
+   * servers, or fewer if they make too many parallel calls.
    */
   aggregateChildren(
     pool: Pool,
@@ -141,7 +146,7 @@ export class PoolNetwork {
       buildDelayServer(this.stations.length, length, Math.max(delayMs, MIN_DELAY_FRACTION * cycleMs)),
     );
     if (!this.isParallel(pool)) return { server, inner };
-    // With parallel calls, one pool server accounts for several customers.
+    // With parallel calls, one busy pool server has several requests in the network.
     const servers = server.map((metrics) => {
       const waitMs = (stationIndex: number): number =>
         queueLengthAt(metrics, stationIndex) / (throughputOf(metrics) * (this.stations[stationIndex]?.visits ?? 0)) ||
@@ -176,7 +181,7 @@ export class PoolNetwork {
       .reduce((combined, next) => convolve(combined, next));
   }
 
-  /** Aggregates a nested pool and the stations that it shares with its parent into one server. */
+  /** Reduces a nested pool, and the stations that both it and its parent call, to one load-dependent server. */
   private aggregateNestedPool(
     pool: Pool,
     shared: readonly LayeredStation[],
@@ -195,7 +200,7 @@ export class PoolNetwork {
         );
     };
     updateSharedFactors(1);
-    // First solve the pool in isolation, treating the shared stations as private.
+    // First solve the nested pool as if it were the only caller of the shared stations.
     const asPrivate = shared.map((station) => ({
       ...station,
       visits: station.visits * (station.viaPool?.fraction ?? 0),
@@ -237,8 +242,8 @@ export class PoolNetwork {
         return metrics;
       });
     }
-    // With random routing across queues, estimate the population from the busy servers of a model with a fixed mean
-    // holding time.
+    // Requests are split randomly across several queues. Count the busy servers as if the mean service time were fixed,
+    // and then look up the pool's metrics for that count.
     return this.aggregateQueues({ ...pool, serviceMs: 1, visits: 1 }, maxPopulation).map((uniformMetrics) => {
       const busy = throughputOf(uniformMetrics);
       const metrics = interpolateMetrics(server, findPopulation(solved.busyServers, busy) ?? busy);

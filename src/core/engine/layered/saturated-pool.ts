@@ -4,23 +4,26 @@ import { demandMsOf, type LayeredStation, type Pool, totalServers } from "./laye
 /** Results for a pool's stations, by station index. */
 interface StationSolutions {
   readonly variabilityFactors: readonly number[];
-  /** For nested pools at saturation: the index of dispersion and the mean holding time. */
+  /** For each saturated nested pool: the variance-to-mean ratio of its completions, and its mean service time. */
   readonly inner: ReadonlyMap<number, { readonly dispersionIndex: number }>;
   readonly saturatedHoldMs: readonly number[];
 }
 
-/** Peakedness assumes a large population. This empirical exponent adapts it to the small population of a pool. */
+/**
+ * The peakedness formula in `correctForSaturation` assumes many concurrent requests. This empirical exponent adapts it
+ * to a small pool.
+ */
 const PEAKEDNESS_EXPONENT = 0.7;
 
 /**
- * Corrects the metrics of a permanently saturated pool. A station's arrivals are then its own departures one cycle
- * later, so its queue depends on the variability of the rest of the cycle. If all times are constant, no request queues
- * while a server is idle.
+ * Corrects the metrics of a pool whose servers are always busy. Each request that leaves a station is replaced one
+ * cycle later, so the station's queue depends on the variability of the rest of the cycle. If all times are constant,
+ * no request queues while a server is idle.
  *
- * The number in transit has peakedness 1 + (SCV − 1) · E[min of two cycles] / E[cycle] (Eckberg 1983), which equals the
- * open-traffic factor (1 + SCV) / 2 only for an exponential cycle. The interdeparture time exceeds its two highest
- * lower bounds by amounts whose product (queueing × idle time) is proportional to that variance.
- *
+ * The number of requests in transit has peakedness (variance / mean) 1 + (SCV − 1) · E[min of two cycles] / E[cycle]
+ * (Eckberg 1983), where SCV is the squared coefficient of variation. That equals the open-traffic factor (1 + SCV) / 2
+ * only for an exponential cycle. The time between departures exceeds its two highest lower bounds by a queueing time
+ * and an idle time. Their product is proportional to that variance.
  * @param metrics metrics of the saturated pool, with queue lengths as for open traffic
  */
 export function correctForSaturation(
@@ -28,7 +31,7 @@ export function correctForSaturation(
   metrics: PopulationMetrics,
   { variabilityFactors, inner, saturatedHoldMs }: StationSolutions,
 ): PopulationMetrics {
-  // Traffic from other callers isn't cyclic.
+  // Skip the correction if other callers share a station, because their arrivals don't follow this pool's cycle.
   if (pool.children.some(({ inelasticLoadRatio }) => inelasticLoadRatio !== undefined)) return metrics;
   const shared = new Set(pool.children.map(({ viaPool }) => viaPool?.pool));
   let [before, after] = [0, 0];
@@ -56,18 +59,18 @@ export function correctForSaturation(
   if (!(before > 0 && Math.abs(after / before - 1) > 1e-9 && interdepartureMs > first)) return metrics;
   const product = (interdepartureMs - first) * (interdepartureMs - second) * (after / before) ** PEAKEDNESS_EXPONENT;
   const correctedMs = (first + second) / 2 + Math.sqrt((first - second) ** 2 / 4 + product);
-  // By Little's law, the servers that aren't in service are blocked in queues.
+  // By Little's law, the pool servers that aren't being served downstream are waiting in downstream queues.
   const waiting = (1 - minInterdepartureMs(pool) / correctedMs) / (1 - minInterdepartureMs(pool) / interdepartureMs);
   const speedup = interdepartureMs / correctedMs;
-  // Split the reduction evenly between the probability and the length of a delay.
+  // Split the change in mean delay evenly between the probability of waiting and the length of a wait.
   const delayFactor = Math.sqrt(waiting / speedup);
   const factors = [speedup * delayFactor, waiting, waiting * delayFactor];
   return metrics.map((value, index) => value * (index === 0 ? speedup : (factors[(index - 1) % 3] ?? 1)));
 }
 
 /**
- * Returns a station's queue length relative to exponential times in a saturated pool. `factor` is the ratio for open
- * traffic.
+ * Returns a station's queue length under a saturated pool, divided by what it would be with exponential times. `factor`
+ * is the same ratio for open traffic.
  */
 function cyclicVariabilityFactor(
   station: LayeredStation,
@@ -79,11 +82,12 @@ function cyclicVariabilityFactor(
   const ownOverlap = cycleOverlap(station, pool);
   const sharingPool = pool.children.find(({ stationIndex }) => stationIndex === viaPool?.pool);
   if (viaPool === null || sharingPool === undefined) {
-    // Back-to-back visits don't count as separate cycles.
+    // Consecutive visits by one request don't count as separate cycles through the pool.
     const overlap = 0.5 + (ownOverlap - 0.5) / Math.max(1, station.visits / pool.visits);
     return scv * overlap + Math.max(0, 2 * factor - scv) * (1 - overlap);
   }
-  // While the pool that shares this station has a queue, its cycle dominates, and its calls find a single server busy.
+  // A nested pool also calls this station. While that pool has a queue, its cycle time determines the arrival pattern,
+  // and its calls find a single-server station busy.
   const saturation = Math.min(1, queueLengthAt(metrics, sharingPool.stationIndex)) ** 2;
   const overlap =
     ownOverlap +
@@ -92,14 +96,14 @@ function cyclicVariabilityFactor(
   return regular + ((factor - regular) * saturation) / totalServers(station) ** 2;
 }
 
-/** Returns the lower bound that a station's holding time puts on the interdeparture time of the outermost pool. */
+/** Returns the minimum time between departures from the outermost pool that this station's capacity allows. */
 function minInterdepartureMs(station: LayeredStation, holdMs = station.serviceMs): number {
   return (station.visits * holdMs) / totalServers(station);
 }
 
 /**
- * Returns E[min of two] / E for the time between visits to a station, fitted as a gamma distribution: 1 if constant and
- * 1/2 if exponential.
+ * Returns E[min(X₁, X₂)] / E[X], where X is the time between visits to a station, fitted as a gamma distribution. It's
+ * 1 if X is constant and 1/2 if X is exponential.
  */
 function cycleOverlap(station: LayeredStation, pool: LayeredStation): number {
   const visitsPerCycle = station.visits / pool.visits;

@@ -22,11 +22,10 @@ interface SharingPool {
 }
 
 /**
- * Aggregates a pool with stations that both the pool and its parent call. With a customers in the pool and b calling
- * the shared stations directly, this is a two-class product-form network (Baskett, Chandy, Muntz, and Palacios 1975).
- * Its two throughputs drive a birth–death chain for the number at the pool. The result is exact while the pool isn't
- * saturated.
- *
+ * Reduces a nested pool, and the stations that both it and its parent call, to one load-dependent server. Requests in
+ * the pool and direct calls are the two classes of a product-form network (Baskett, Chandy, Muntz, and Palacios 1975).
+ * Their throughputs drive a birth–death chain for the number of requests at the pool. The result is exact while the
+ * pool isn't saturated.
  * @param own stations that only the pool calls
  */
 export function buildSharedServer(

@@ -9,37 +9,40 @@ export interface CallerPool {
 }
 
 /**
- * Distribution of a pool's requests at the queue when the pool is saturated and when it isn't, and the odds of
- * saturation.
+ * Distribution of how many requests a pool has at the shared queue, with the pool saturated and unsaturated. `odds` is
+ * the odds of saturation.
  */
 interface PoolStates {
   readonly saturated: Float64Array;
   readonly unsaturated: Float64Array;
   readonly odds: number;
-  /** Logarithm of the total weight of the saturated states. */
+  /** Logarithm of the unnormalized probability that the pool is saturated. */
   readonly logSaturated: number;
 }
 
-/** Iteration limit for the pools' saturation probabilities. */
 const MAX_ITERATIONS = 24;
 const TOLERANCE = 1e-10;
 const MIN_ODDS = 1e-100;
 
 /**
- * One queue with exponential servers, shared by several pools and open traffic. Each pool is a class in a product-form
- * network. Its saturated states are aggregated into one state that lasts long enough to serve the pool's arrivals, or
- * permanently if the pool is overloaded. The model is exact if no pool ever saturates or if all pools always do.
+ * One queue with exponential servers, shared by open traffic and several pools of blocking callers. Each pool is a
+ * class in a product-form network. The states in which a pool is saturated are merged into one. That state lasts long
+ * enough to serve the pool's arrivals, or forever if the pool is overloaded. The model is exact if no pool ever
+ * saturates or if all pools always do.
  */
 export class SharedQueue {
   private readonly servers: number;
   private readonly openLoad: number;
   private readonly callers: readonly CallerPool[];
   private readonly stationMetrics: MixedStationMetrics;
-  /** Weights are multiplied by this factor per request to keep them in floating-point range. */
+  /**
+   * The unnormalized probability of n requests is scaled by the n-th power of this factor to stay in floating-point
+   * range.
+   */
   private readonly scale: number;
   private readonly stationWeights: Float64Array;
   private readonly states: readonly PoolStates[];
-  /** States with one server removed from the pool, as seen by the pool's own arrivals. */
+  /** Each pool's states as seen by its own arriving requests, which means with one server fewer. */
   private readonly arrivalStates: readonly PoolStates[];
   /** For each pool, the probability that its queue is empty given that all its servers are busy. */
   private readonly emptyProbabilities: readonly number[];
@@ -62,14 +65,12 @@ export class SharedQueue {
     this.emptyProbabilities = this.solveEmptyProbabilities(-1);
   }
 
-  /** Returns the fraction of time in which all servers of the pool are busy. */
   saturatedFraction(pool: number): number {
     return this.saturationProbability(pool, this.emptyProbabilities);
   }
 
   /**
-   * Returns the queueing delay of a pool's requests (−1 for open traffic) as single-station metrics with unit service
-   * time.
+   * Returns the queueing delay metrics of one pool's requests, in units of the service time. Pass −1 for open traffic.
    */
   waitMetricsFor(pool: number): PopulationMetrics {
     const weights = this.states
@@ -84,7 +85,7 @@ export class SharedQueue {
       const [waits = 0, busy = 1] = [this.stationMetrics.waitProbability[n], this.stationMetrics.busy[n + 1]];
       if (waits < 1e-9) return;
       const departures = Math.max(1, (this.servers * ((n + 1) / busy - 1)) / waits);
-      // The number of open requests ahead in the queue is negative binomial.
+      // The number of open-traffic requests ahead in the queue has a negative binomial distribution.
       const openAhead = Math.max(0, departures - 1 - Math.max(0, n - this.servers));
       const probability = (weight / total) * waits;
       waitProbability += probability;
@@ -96,8 +97,9 @@ export class SharedQueue {
   }
 
   /**
-   * Returns the capacity available to a permanently saturated pool: the servers working for it with 0, 1, 2, … of its
-   * requests present, and the load of other callers that doesn't decrease under contention.
+   * Returns the capacity left for a pool that is always saturated. `busy[n]` is the number of servers working for it
+   * when n of its requests are present. `inelasticLoad` is the load from other callers that doesn't back off under
+   * contention.
    */
   capacityAvailableTo(pool: number): { readonly busy: readonly number[]; readonly inelasticLoad: number } {
     const emptyProbabilities = this.solveEmptyProbabilities(pool);
@@ -113,7 +115,8 @@ export class SharedQueue {
   }
 
   /**
-   * Iterates the empty-queue probabilities, starting with all pools saturated. Pool `alwaysSaturated` stays saturated.
+   * Computes `emptyProbabilities` by fixed-point iteration, starting with all pools saturated. The pool at index
+   * `alwaysSaturated` stays saturated.
    */
   private solveEmptyProbabilities(alwaysSaturated: number): readonly number[] {
     const emptyProbabilities = this.callers.map(() => 0);
@@ -123,7 +126,7 @@ export class SharedQueue {
         const arrivalStates = this.arrivalStates[index];
         if (index === alwaysSaturated || arrivalStates === undefined) continue;
         const weights = this.marginalWeights(index, emptyProbabilities, saturated.length - 1);
-        // This is the pool's arrival rate divided by its saturated throughput.
+        // `load` is the pool's arrival rate divided by its throughput at saturation.
         const load =
           (Math.exp(logSaturated - arrivalStates.logSaturated) * weightedSum(saturated, weights)) /
           weightedSum(arrivalStates.saturated, weights);
@@ -146,7 +149,10 @@ export class SharedQueue {
     );
   }
 
-  /** Returns the weights of 0, 1, 2, … requests of one pool at the queue, summed over the states of all other pools. */
+  /**
+   * Returns the unnormalized probability that a pool has 0, 1, 2, … requests at the queue, summed over the states of
+   * all other pools.
+   */
   private marginalWeights(pool: number, emptyProbabilities: readonly number[], maxCount: number): Float64Array {
     const others = this.states.reduce<Float64Array>(
       (combined, states, index) =>
@@ -161,7 +167,7 @@ export class SharedQueue {
   }
 }
 
-/** A fractional pool size interpolates between the adjacent integer sizes. */
+/** If the pool size is fractional, interpolates between the adjacent integer sizes. */
 function statesOf({ size, localLoad, otherLoad }: CallerPool, scale: number): PoolStates {
   const maxCount = Math.max(0, Math.ceil(size));
   const localTerms = exponentialSeries(localLoad * scale, maxCount).terms;

@@ -1,19 +1,28 @@
 import { demandMsOf, type LayeredStation, type Pool, totalServers } from "./layered-station.ts";
 
-/** In a closed network, round-robin arrivals still queue at deterministic service because departures trigger them. */
+/**
+ * Lower bound on the queue length relative to exponential times. In a closed network, departures trigger arrivals, so
+ * requests queue even with round robin and constant service.
+ */
 export const MIN_VARIABILITY_FACTOR = 0.25;
-/** Fraction of a station's departure regularity that remains at the next station after the delay between them. */
+/**
+ * Evenly spaced departures from one station make arrivals at the next more even. This fraction of the effect survives
+ * the delay between them.
+ */
 const REGULARITY_CARRYOVER = 0.5;
 
-/** Returns the maximum cycles per ms of a station or pool without nested queueing. */
+/**
+ * Returns the highest throughput per ms of the outermost pool that this station allows, ignoring downstream queueing.
+ */
 function maxThroughputOf(station: LayeredStation): number {
   return totalServers(station) / demandMsOf(station);
 }
 
 /**
- * Returns a station's queue length relative to exponential times: (arrival SCV + service SCV) / 2, as in heavy traffic
- * (Kingman 1961). Arrivals are the departures of busy sibling stations (Whitt 1983). Siblings that are called in
- * parallel share their arrivals, so arrival variability moves no requests between their queues.
+ * Returns a station's queue length divided by what it would be with exponential times. It's the mean of the squared
+ * coefficients of variation of the interarrival and service times, as in heavy traffic (Kingman 1961). Arrivals are the
+ * departures of the pool's other busy stations (Whitt 1983). Stations that are called in parallel get the same
+ * arrivals, so arrival variability shifts no requests between their queues.
  */
 export function variabilityFactor(station: LayeredStation, pool: Pool, isParallel: boolean): number {
   const maxThroughput = Math.min(maxThroughputOf(pool), ...pool.children.map(maxThroughputOf));
@@ -29,9 +38,9 @@ export function variabilityFactor(station: LayeredStation, pool: Pool, isParalle
 }
 
 /**
- * Returns the variability factor of a station that both a nested pool and its parent call. A saturated nested pool
- * bounds the queue regardless of the service distribution, and direct arrivals inherit the regularity of its
- * departures.
+ * Adjusts `variabilityFactor` for a station that both a nested pool and its parent call. A saturated nested pool bounds
+ * the station's queue for any service distribution. The parent's calls also become as evenly spaced as the nested
+ * pool's departures.
  */
 export function sharedVariabilityFactor(
   station: LayeredStation,

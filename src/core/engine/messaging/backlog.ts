@@ -1,18 +1,16 @@
-/** Message arrival rate and consumer capacity. */
 export interface ConsumerRates {
   readonly arrivalsPerSecond: number;
   /** Arrival rate at which the busiest consumer queue saturates. */
   readonly capacityPerSecond: number;
 }
 
-/** Backlog after a consumer outage of duration D: λ · D. */
 export function backlogAfterOutage({ arrivalsPerSecond }: ConsumerRates, outageMs: number): number {
   return (arrivalsPerSecond * outageMs) / 1000;
 }
 
 /**
- * Time to drain a backlog while messages keep arriving: Q / (μ − λ), the fluid limit (Newell 1982, ch. 2). Returns null
- * if the backlog never drains.
+ * Time to drain a backlog while messages keep arriving: backlog / (capacity − arrival rate), the fluid limit (Newell
+ * 1982, ch. 2). Returns null if the backlog never drains.
  */
 export function drainMs({ arrivalsPerSecond, capacityPerSecond }: ConsumerRates, backlog: number): number | null {
   const surplus = capacityPerSecond - arrivalsPerSecond;
@@ -20,28 +18,28 @@ export function drainMs({ arrivalsPerSecond, capacityPerSecond }: ConsumerRates,
 }
 
 /**
- * Queueing delay of the newest message in a backlog, Q / μ. Also the age of the oldest message if the backlog is
- * steady.
+ * Queueing delay of the newest message: backlog / capacity. If the backlog is steady, it's also the age of the oldest
+ * message.
  */
 export function backlogDelayMs({ capacityPerSecond }: ConsumerRates, backlog: number): number {
   return (backlog / capacityPerSecond) * 1000;
 }
 
-/** Time until a growing backlog reaches the queue limit M: M / (λ − μ). Returns null if the backlog isn't growing. */
+/** Returns null if the backlog isn't growing. */
 export function timeToOverflowMs(growthPerSecond: number, queueLimit: number): number | null {
   return growthPerSecond > 0 ? (queueLimit / growthPerSecond) * 1000 : null;
 }
 
 /**
- * Time until the oldest message of a growing backlog exceeds the retention R. Its age at time t is (1 − μ/λ)t, so the
- * result is R / (1 − μ/λ). Returns null if the backlog isn't growing.
+ * Time until the oldest message of a growing backlog exceeds the retention R. With arrival rate λ and capacity μ, its
+ * age at time t is (1 − μ/λ)t, so the result is R / (1 − μ/λ). Returns null if the backlog isn't growing.
  */
 export function timeToExpiryMs(arrivalsPerSecond: number, growthPerSecond: number, retentionMs: number): number | null {
   return growthPerSecond > 0 ? (retentionMs * arrivalsPerSecond) / growthPerSecond : null;
 }
 
 /**
- * Dead-letter rate λ · f^(r + 1), for consumers with failure probability f and r retries.
+ * Dead-letter rate λ · f^(r + 1), for message rate λ, consumer failure probability f, and r retries.
  * @param attemptsPerSecond rate of all attempts, λ(1 − f^(r + 1)) / (1 − f)
  */
 export function deadLettersPerSecond(attemptsPerSecond: number, failure: number, retries: number): number {

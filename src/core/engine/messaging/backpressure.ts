@@ -1,9 +1,11 @@
 import type { StationSolution } from "../queueing/solve-station.ts";
 
 /**
- * Fraction of producers to block for a whole consumer visit so that their mean delay matches backpressure from
- * `queueCount` bounded queues. The queue length is assumed to be geometric, which is exact for M/M/c: a queue is full
- * with probability C·ρ^queueLimit. A null `solution` means that the servers are blocked indefinitely.
+ * Approximates backpressure from `queueCount` bounded queues by blocking some producers for a consumer's whole wait and
+ * service time. Returns the fraction to block so that the producers' mean delay is correct.
+ *
+ * Assumes a geometric queue length, which is exact for M/M/c: a queue is full with probability P(wait) ·
+ * utilization^queueLimit. A null `solution` means that the consumers are blocked indefinitely.
  */
 export function backpressureFraction(
   solution: StationSolution | null,

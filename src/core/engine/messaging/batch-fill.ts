@@ -11,9 +11,9 @@ export interface BatchFill {
 const MAX_TERMS = 10_000;
 
 /**
- * Models a batch that closes at `size` items or `lingerMs` after the first item. Exact for Poisson arrivals: with N
- * arrivals during the linger, the mean time spent with n additional items is P(N > n)/λ for n < size − 1. The rule of
- * thumb min((B − 1)/(2λ), linger/2) is the limit at high and low rates.
+ * Models a batch that closes at `size` items or `lingerMs` after the first item. Exact for Poisson arrivals at rate λ:
+ * with N arrivals during the linger, the mean time spent with n additional items is P(N > n)/λ for n < size − 1. The
+ * rule of thumb for an item's wait, min((size − 1)/(2λ), linger/2), is the limit at high and low rates.
  * @param size an integer, 1 or more
  * @param lingerMs 0 or more
  */

@@ -14,7 +14,6 @@ import { type BatchFill, batchFill } from "./batch-fill.ts";
 import { type BulkService, solveBulkServiceChain } from "./bulk-service-chain.ts";
 import { type BulkServiceWait, solveBulkServiceQueue } from "./bulk-service-queue.ts";
 
-/** A group of queues with identical load. */
 interface BatchQueueGroup {
   /** Fraction of all arrivals. */
   readonly fraction: number;
@@ -98,7 +97,6 @@ export function solveBatchStation(load: StationLoad, batch: Batching): StationSo
   };
 }
 
-/** Whether the batch service time is independent of the batch size. */
 function isSizeIndependent({ serviceTimeMs }: StationLoad, { fixedMs, size }: Batching): boolean {
   return size === 1 || serviceTimeMs - fixedMs / size <= 1e-12 * serviceTimeMs;
 }
@@ -166,7 +164,8 @@ function solveBatchQueue(
     const busyWaitMs = Math.max(0, chain.meanWaitMs - (1 - waitProbability) * idleWaitMs) / waitProbability;
     return { ...chain, fill, waitProbability, busyWaitMs, busyServers };
   }
-  // Correct the fast-server delay by the multi-server to single-server ratio under exponential batch times.
+  // Scale the fast server's delay by the ratio of the multi-server delay to the single-server delay, both with
+  // exponential batch times.
   const single = bulk(1, 1);
   const multiServer = bulk(servers, 1);
   if (single === null || multiServer === null) return null;
@@ -192,9 +191,10 @@ function solveBatchQueue(
 }
 
 /**
- * Batch completions at c servers are closer to Poisson than at one server that's c times as fast. At low load, the
- * squared coefficient of variation's distance from 1 shrinks by 1/√c. At saturation, it's unchanged. The interpolation
- * weight ρ³ fits simulations from ρ = 0.3 to 0.9.
+ * Corrects the delay of one server that stands in for c servers by running c times as fast. The real servers' batch
+ * completions are closer to Poisson. At low load, the squared coefficient of variation's distance from 1 is therefore
+ * divided by √c. At saturation, it's unchanged. Interpolating with weight utilization³ fits simulations from 30% to 90%
+ * utilization.
  */
 function multiServerWait(
   fast: Omit<BulkService, "variability" | "lingerMs">,

@@ -20,27 +20,30 @@ export interface BulkServiceMeans {
   readonly fullBatchWaits: number;
 }
 
-/** Larger batch sizes are quantized to this many units. */
+/** To bound the state space, a batch of more items than this is modeled as this many equal units. */
 const MAX_UNITS = 16;
 /**
- * Queue lengths beyond this many extra batches are merged, because the first state below B no longer depends on them.
+ * Queues that are more than this many batches too long share one state, because the length at which they first drop
+ * below one batch no longer differs.
  */
 const MAX_EXTRA_BATCHES = 3;
-/** Minimum range, in units, of the distribution of arrivals during a batch. */
+/** The distribution of arrivals during a batch covers at least this many units (see `MAX_UNITS`). */
 const MIN_ARRIVAL_RANGE = 64;
-/** Growth ratio of the grid of queue lengths below one batch. The smallest lengths each get their own level. */
+/** Queue lengths below one batch are rounded to a geometric grid with this ratio. The smallest lengths stay exact. */
 const LEVEL_RATIO = 1.2;
 const TOLERANCE = 1e-12;
 const MAX_ITERATIONS = 400;
 
 /**
- * Solves M/G^[1,B]/1 with size-dependent batch times, using the embedded Markov chain of the queue length at batch
- * completions (Bailey 1954; Chaudhry and Templeton 1983, section 3.3).
+ * Solves one server that takes up to B items per batch (M/G^[1,B]/1), with size-dependent batch times. Uses the Markov
+ * chain of the queue length at batch completions (Bailey 1954; Chaudhry and Templeton 1983, section 3.3).
  *
- * Above B − 1, the chain is a random walk with steps A − B, and its first state below B is found by iteration
- * (Wiener–Hopf factorization). The B lower states are solved as a separate chain. Balancing the first two moments gives
- * the mean queue length, and Little's law gives the delay. Exact for batch sizes up to 16 without a linger. The
- * remaining linger of leftover items is based on the mean age of the oldest.
+ * With B or more items queued, the chain is a random walk that adds one batch time's arrivals and subtracts B.
+ * Iteration finds its first state below B (Wiener–Hopf factorization). The states below B are solved as a separate
+ * chain. Balancing the first two moments gives the mean queue length, and Little's law gives the delay.
+ *
+ * Exact for batch sizes up to 16 without a linger. Items left over from a batch linger for the time that remains for
+ * the oldest one, on average.
  * @returns null if the queue is unstable
  */
 export function solveBulkServiceChain(service: BulkService): BulkServiceMeans | null {
@@ -77,7 +80,7 @@ function solveChain(service: BulkService): BulkServiceMeans | null {
     return row;
   });
   const starts = levels.map((leftover) => collectBatch(service, leftover, lingerMs));
-  /** Returns the transition probabilities by level after a batch of the given size. */
+  /** Returns the distribution of the next queue length below one full batch, after serving a batch of `items`. */
   const transitionsAfter = (items: number): Float64Array => {
     const row = new Float64Array(levels.length + 1);
     const counts = arrivals(items);
@@ -87,7 +90,7 @@ function solveChain(service: BulkService): BulkServiceMeans | null {
       if (count < size) addAt(row, gridPositionOf(count), weight);
       else addRow(row, endsAbove[Math.min(endsAbove.length - 1, Math.round((count - size) / itemsPerUnit))], weight);
     }
-    // Mass between the last level and B is interpolated, so some of it counts as a full batch.
+    // Interpolation rounds some queue lengths above the last grid point up to a full batch.
     const full = row[levels.length] ?? 0;
     row[levels.length] = 0;
     addRow(row, endsAbove[0], full);
@@ -159,11 +162,11 @@ function levelsBelow(size: number): readonly number[] {
 
 interface GridPosition {
   readonly level: number;
-  /** Fraction assigned to the next level, which preserves the mean. */
+  /** Fraction of the probability that goes to the next grid point, so that the mean queue length is preserved. */
   readonly next: number;
 }
 
-/** Returns a function that maps a queue length to its grid position. `size` acts as the level after the last. */
+/** Returns a function that maps a queue length to its grid position. `size` acts as one more grid point at the end. */
 function createGridLookup(levels: readonly number[], size: number): (items: number) => GridPosition {
   const bounds = [...levels, size];
   const positions: GridPosition[] = [];
@@ -185,7 +188,9 @@ function addRow(row: Float64Array, other: Float64Array | undefined, probability:
   for (let level = 0; level < row.length; level++) row[level] = (row[level] ?? 0) + probability * (other?.[level] ?? 0);
 }
 
-/** Quantizes an arrival count distribution to the nearest unit. The last element includes all larger counts. */
+/**
+ * Rounds a distribution of arrival counts to multiples of `itemsPerUnit`. The last element includes all larger counts.
+ */
 function quantize(counts: Float64Array, itemsPerUnit: number, arrivalRange: number): Float64Array {
   const units = new Float64Array(arrivalRange + 1);
   for (let count = 0; count < counts.length; count++) {
@@ -196,12 +201,13 @@ function quantize(counts: Float64Array, itemsPerUnit: number, arrivalRange: numb
 }
 
 /**
- * For each starting height above one full batch, returns the distribution of the random walk's first state below it,
- * indexed by `units − depth`. Each step adds the arriving units and subtracts `units`.
+ * For each amount by which the queue exceeds one full batch, returns the distribution of its length when it first drops
+ * below a batch. Lengths are in units (see `MAX_UNITS`). Each step of the random walk adds the arrivals and subtracts
+ * `units`.
  */
 function firstPassageBelow(step: Float64Array, units: number): readonly Float64Array[] {
   const heights = step.length - units;
-  // Indexed by depth − 1.
+  // Element d − 1 is the probability that the queue's first drop below its starting length is by d units.
   let first = new Float64Array(units).fill(1 / units);
   let landing: readonly Float64Array[] = [];
   for (let round = 0; round < MAX_ITERATIONS; round++) {
@@ -230,7 +236,10 @@ function firstPassageBelow(step: Float64Array, units: number): readonly Float64A
   return convolveDescents(first, heights, units).map((ends) => ends.slice().reverse());
 }
 
-/** Convolves the descending ladder height distribution `first` until the walk drops below one full batch. */
+/**
+ * Repeatedly applies `first`, the distribution of the queue's first drop (the descending ladder height), until less
+ * than one full batch is left.
+ */
 function convolveDescents(first: Float64Array, heights: number, units: number): readonly Float64Array[] {
   const landing: Float64Array[] = [];
   for (let height = 0; height < heights; height++) {
@@ -256,7 +265,6 @@ interface BatchStart {
   readonly collectArea: number;
 }
 
-/** Sizes of lingering batches are grouped into this many buckets. */
 const MAX_SIZE_BUCKETS = 16;
 
 /** Returns the next batch's size distribution if the server becomes idle with `leftover` items, fewer than a batch. */

@@ -5,10 +5,12 @@ import { erlangB } from "../queueing/erlang-b.ts";
  */
 export interface BulkServiceQueue {
   readonly servers: number;
-  /** An integer, 1 or more. */
+  /** An integer of 1 or more. */
   readonly batchSize: number;
   readonly arrivalsPerMs: number;
-  /** Batches started per arrival while a server is idle: 1 without a linger, and less with one. */
+  /**
+   * Batches started per arrival while a server is idle: 1 if batches start immediately, and less if they wait to fill.
+   */
   readonly startsPerArrival: number;
   /** Mean batch service time, independent of size. */
   readonly batchMs: number;

@@ -8,22 +8,24 @@ export type Program =
   | { readonly op: "work"; readonly station: number; readonly demand: TimeDistribution; readonly lane?: number }
   /** Adds latency without occupying a server. */
   | { readonly op: "delay"; readonly time: TimeDistribution }
-  /** Acquires a server and blocks it while the body runs, starting with the station's own service. */
+  /** Acquires a server and blocks it while `body` runs. `body` starts with the station's own service time. */
   | { readonly op: "hold"; readonly station: number; readonly body: Program; readonly lane?: number }
-  /** Calls the target's routine synchronously. */
+  /** Calls the target's request handler synchronously. */
   | { readonly op: "call"; readonly call: number }
   /**
-   * Calls the target's routine asynchronously, which adds load but no latency. Messages that fail permanently go to the
-   * call `deadLetters`, or are dropped if it's omitted.
+   * Calls the target's request handler asynchronously, which adds load but no latency. Messages that fail permanently
+   * go to the call at index `deadLetters`, or are dropped if it's omitted.
    */
   | { readonly op: "send"; readonly call: number; readonly deadLetters?: number }
   /** Runs branches concurrently and completes when `needed` of the started branches respond (all of them if null). */
   | { readonly op: "parallel"; readonly branches: readonly Program[]; readonly needed: number | null }
   /**
-   * Picks one option at random. If `cache` is set, the options are that cache's hit and miss. If `refreshed` is set,
-   * the first option refreshes an object of that cache in the background and the second does nothing. `maxMisses`
-   * appears at the start of the miss branch of a multi-key lookup and gives the maximum number of missed keys for each
-   * option.
+   * Picks one option at random.
+   * - If `cache` is set, the options are that cache's hit and miss.
+   * - If `refreshed` is set, the first option refreshes an object of that cache in the background, and the second does
+   * nothing.
+   * - If `maxMisses` is set, this step starts the miss branch of a multi-key lookup. Element i is the maximum number of
+   * missed keys for option i.
    */
   | {
       readonly op: "choice";
@@ -44,8 +46,8 @@ export type Program =
   /** Repeats the step sequentially. The fractional part of `meanCalls` is the probability of one extra repetition. */
   | { readonly op: "repeat"; readonly meanCalls: number; readonly step: Program }
   /**
-   * Looks up a cache and continues with `hit` or `miss`. `callOnHit` and `callOnMiss` use the same edge and call the
-   * cache's routine for that outcome.
+   * Looks up a cache and continues with `hit` or `miss`. `callOnHit` and `callOnMiss` use the same edge, but each calls
+   * the cache's request handler for that outcome.
    */
   | {
       readonly op: "lookup";
@@ -59,16 +61,20 @@ export type Program =
   /** Runs `attempt`. If it fails, returns the result of `otherwise`. */
   | { readonly op: "fallback"; readonly attempt: Program; readonly otherwise: Program }
   /**
-   * Rejects the visit with this probability. Intentional rejections are the node's purpose and don't count as errors.
+   * Rejects the request with this probability. If `isIntentional` is set, rejecting is the node's job and doesn't count
+   * as an error.
    */
   | { readonly op: "reject"; readonly probability: number; readonly isIntentional?: true }
-  /** Rejects the visit immediately if the limiter is at its limit. */
+  /** Rejects the request immediately if it exceeds the rate limit. */
   | { readonly op: "limit"; readonly limiter: number };
 
 export interface RouteOption {
   readonly fraction: number;
   readonly step: Program;
-  /** Index of the node that serves a read, which is skipped while it can't serve the key. Defaults to the target of the first call. */
+  /**
+   * Index of the node that serves a read. The option is skipped while that node can't serve the key. Defaults to the
+   * target of the option's first call.
+   */
   readonly target?: number;
   /** A spare receives traffic only if no other option is up. */
   readonly isSpare?: true;
@@ -102,18 +108,21 @@ export type Dispatch = "shared-queue" | "random" | "round-robin" | "least-connec
 
 /** A queueing station with `queues` identical queues (instances) of `servers` servers each. */
 export interface Station {
-  /** Index of the owning node. For an edge's station, this is the edge's source. */
+  /** Index of the node that owns this station. If the station models an edge, it's the calling node. */
   readonly node: number;
   /** Index of the edge whose connection pool or bandwidth this station models. Null for a node's servers. */
   readonly edge: number | null;
   readonly servers: number;
   readonly queues: number;
   readonly dispatch: Dispatch;
-  /** Fraction of traffic per queue for hash rings and weights. Null if traffic is split evenly. */
+  /** Fraction of traffic per queue, under a hash ring or weighted routing. Null if traffic is split evenly. */
   readonly queueFractions: readonly number[] | null;
   /** Maximum length of each queue. Null if unbounded. */
   readonly queueLimit: number | null;
-  /** Nominal service time per visit, excluding calls. A blocking server's utilization comes from its body instead. */
+  /**
+   * Nominal service time per visit, excluding downstream calls. If servers block on calls, utilization comes from the
+   * body of the `hold` step instead.
+   */
   readonly nominalServiceMs: number;
   /** `first-come` is FCFS. `processor-sharing` divides the servers among all requests present. */
   readonly discipline: "first-come" | "processor-sharing";
@@ -121,27 +130,27 @@ export interface Station {
   readonly patienceMs: number | null;
   /** Contention among the servers of one queue (Universal Scalability Law, Gunther 1993). Null if there is none. */
   readonly scalability: Scalability | null;
-  /** Omitted if the instance count is fixed. */
   readonly autoscaling?: Autoscaling;
-  /** Omitted if all requests have the same priority. */
   readonly priorities?: Priorities;
   /**
    * For an autoscaled caller's connection pool: the index of the caller's station. Each active instance has one queue.
    */
   readonly scalesWith?: number;
-  /** Omitted if requests are served individually. */
   readonly batch?: Batching;
-  /** Models a machine's CPU cores. It has no direct visits and serves the work of the nodes on that machine. */
+  /**
+   * If set, the station models a machine's CPU cores. It serves the work of the nodes on that machine and isn't called
+   * directly.
+   */
   readonly isMachine?: true;
 }
 
 /**
- * Non-preemptive priority scheduling. An idle server takes the oldest request of the highest rank, and a full queue
- * drops the newest request of the lowest rank. Each rank has a lane, which `work` and `hold` steps refer to. Lane
- * indices start after the last station index.
+ * Non-preemptive priority scheduling. An idle server takes the oldest request of the highest priority, and a full queue
+ * drops the newest request of the lowest. Each priority has a subqueue (lane), which `work` and `hold` steps refer to.
+ * Lane indices start after the last station index.
  */
 export interface Priorities {
-  /** Rank 0 has the highest priority. */
+  /** Priority of each journey, where 0 is the highest. */
   readonly rankOfJourney: readonly number[];
   readonly ranks: number;
   readonly firstLane: number;
@@ -156,9 +165,8 @@ export interface Autoscaling {
   readonly maxInstances: number;
   /** Instances that are out of service during a deployment. Both limits already exclude them. Omitted if 0. */
   readonly unavailableInstances?: number;
-  /** Servers per instance. */
   readonly instanceServers: number;
-  /** Greater than 0 and at most 1. */
+  /** A fraction greater than 0 and at most 1. */
   readonly targetUtilization: number;
   /**
    * Fraction of traffic per partition. Partitions are divided among the instances. Null if traffic is spread evenly.
@@ -168,8 +176,8 @@ export interface Autoscaling {
 
 /**
  * An idle server takes up to `size` queued requests and is busy for `fixedMs` plus the time per item. A batch starts
- * when `size` requests are queued or the oldest has been queued for `lingerMs`. The station's work demand is the time
- * per item in a full batch, including the amortized `fixedMs`.
+ * when `size` requests are queued or the oldest has been queued for `lingerMs`. The `demand` of the station's `work`
+ * steps is the time per item in a full batch, including the amortized `fixedMs`.
  */
 export interface Batching {
   readonly size: number;
@@ -182,22 +190,19 @@ export interface Batching {
  * coherency·n·(n − 1)).
  */
 export interface Scalability {
-  /** Between 0 and 1. */
+  /** Serial fraction of the work, from 0 to 1. */
   readonly contention: number;
-  /** At least 0. */
+  /** Coordination cost per pair of servers, 0 or more. */
   readonly coherency: number;
 }
 
-/** A rate limiter, which rejects requests above its limit. */
 export interface Limiter {
   /** Index of the owning node. */
   readonly node: number;
   readonly policy: LimiterPolicy;
-  /** Sustained rate limit. */
   readonly ratePerSecond: number;
   /** Token bucket size. */
   readonly burst: number;
-  /** Window length for window-based policies. */
   readonly windowMs: number;
   /**
    * If set, the limiter models a bounded queue: it admits requests while the queue has space and applies no rate limit.
@@ -211,34 +216,37 @@ export type OverflowPolicy = "refuse" | "drop" | "wait";
 /** The capacity of a message queue, modeled at its consumer's station. */
 export interface QueueCapacity {
   readonly station: number;
-  /** Length per queue at which producers block. Null if the station itself rejects overflow. */
+  /** Queue length at which producers block. Null if the consumer's station rejects overflow instead. */
   readonly queueLimit: number | null;
 }
 
 export type LimiterPolicy = "token-bucket" | "fixed-window" | "sliding-log" | "sliding-counter";
 
-/** The program for one visit to a node, for one journey and (for a cache) one outcome. */
+/**
+ * A request handler: the steps that a node runs for one request. Each journey has its own, and a cache has one per
+ * outcome (hit or miss).
+ */
 export interface Routine {
   readonly node: number;
   /**
-   * If set, the routine models a call's use of this edge's connection pool and link. It isn't a node visit, and `node`
-   * is the edge's source. Null for a node visit.
+   * If set, this handler models a call's use of this edge's connection pool and network link, and `node` is the caller.
+   * Null if it models a visit to `node`.
    */
   readonly edge: number | null;
   readonly journey: number;
-  /** Can vary within a journey. Always set on compiled routines. */
+  /** Whether this handler reads or writes, which can vary within a journey. The compiler always sets it. */
   readonly operation?: "read" | "write";
-  /** Number of calls that one round trip batches into this visit. Omitted for 1. */
+  /** Number of calls that are batched into this visit's single round trip. Defaults to 1. */
   readonly calls?: number;
-  /** Work per call as a multiple of the default. Omitted for 1. */
+  /** Multiplier for the work per call. Defaults to 1. */
   readonly work?: number;
-  /** Records in each call, if the visit serves a batch or follows from one. Omitted for 1. */
+  /** Records per call, if the visit processes a batch or is downstream of one. Defaults to 1. */
   readonly records?: number;
   readonly outcome: "hit" | "miss" | null;
   readonly program: Program;
 }
 
-/** A routine's call over an edge. */
+/** A call from one request handler to another over an edge. */
 export interface CallSite {
   readonly edge: number;
   readonly routine: number;
@@ -254,7 +262,9 @@ export interface CallSite {
   readonly circuitBreaker: CircuitBreaker | null;
 }
 
-/** Opens if the last `windowMs` had at least `minimumCalls` calls and `failureRatio` of them failed. */
+/**
+ * A circuit breaker opens if the last `windowMs` had at least `minimumCalls` calls and `failureRatio` of them failed.
+ */
 export interface CircuitBreaker {
   /** Number of breakers on the edge: one per caller instance. */
   readonly instances: number;
@@ -267,19 +277,22 @@ export interface CircuitBreaker {
   readonly failuresInRow?: number | null;
 }
 
-/** External arrivals: Poisson at `ratePerSecond` × load, or a closed user population. */
+/**
+ * A journey's incoming traffic: either Poisson arrivals at `ratePerSecond` times the load multiplier, or a fixed number
+ * of users.
+ */
 export interface JourneyEntry {
   readonly ratePerSecond: number;
   /**
-   * A population of `users` × load. Each user sends the next request one think time after a response. Null for open
-   * arrivals.
+   * A fixed number of users: `users` times the load multiplier. Each sends its next request one think time after a
+   * response. Null for Poisson arrivals.
    */
   readonly closed: { readonly users: number; readonly thinkTimeMs: number } | null;
   readonly routine: number;
   readonly latencyTargets: readonly { readonly percentile: number; readonly ms: number }[];
 }
 
-/** The compiled design as flat, transferable numeric tables. Names are used only in messages. */
+/** The compiled design, as flat numeric tables that can be posted to a worker. Names are used only in messages. */
 export interface AnalysisModel {
   readonly nodeIds: readonly string[];
   readonly edgeIds: readonly string[];

@@ -5,17 +5,19 @@ export interface ComplexVector {
 }
 
 /**
- * Laplace–Stieltjes transform E[e^(−sT)] of a (sub-)probability distribution of a nonnegative time in ms, evaluated at
- * a batch of points s (per ms, with a nonnegative real part). Results may be cached by the identity of `points`, so a
- * distribution shared by many paths is evaluated once. Don't mutate the result or `points`. A call with other points
- * may reuse the result's arrays.
+ * Laplace–Stieltjes transform E[e^(−sT)] of a nonnegative time T in ms, whose total probability can be less than 1.
+ * It's evaluated at a batch of points s (per ms, with a nonnegative real part).
+ *
+ * Results may be cached by the identity of `points`, so a distribution shared by many paths is evaluated once. Don't
+ * mutate the result or `points`. A call with other points may reuse the result's arrays.
  */
 export type Transform = (points: ComplexVector) => ComplexVector;
 
 /**
- * One term of a mixture distribution: `shiftMs` plus either zero (probability `atom`) or a continuous time with the
- * sub-probability transform `smooth` (mass `smoothMass`). Constants are stored separately because numerical inversion
- * is accurate to about 1e-8 for smooth tails but inaccurate at jumps.
+ * One term of a mixture distribution. With probability `atom`, the time is exactly `shiftMs`. With probability
+ * `smoothMass`, it's `shiftMs` plus a continuous time. `smooth` is that time's Laplace transform, scaled by
+ * `smoothMass`. Constants are stored separately because numerical inversion is accurate to about 1e-8 for smooth tails
+ * but inaccurate at jumps.
  */
 export interface DistributionPiece {
   readonly shiftMs: number;
@@ -34,16 +36,17 @@ export interface DistributionPiece {
   /** Conditional variance of the continuous time. 0 if `smooth` is null. */
   readonly smoothVarianceMs2: number;
   /**
-   * Mean divided by standard deviation of the narrowest distribution in the continuous mixture. Squares add along a
-   * sequence, and inversion uses more terms for larger values. 0 if `smooth` is null.
+   * Mean divided by standard deviation of the narrowest distribution in the continuous mixture. If times are added, the
+   * squares of their sharpness values add. Transform inversion uses more terms for larger values. 0 if `smooth` is
+   * null.
    */
   readonly sharpness: number;
 }
 
-/** A latency distribution in ms, represented as a mixture of shifted pieces whose probabilities sum to 1. */
+/** A latency distribution in ms, represented as a mixture of terms (`pieces`) whose probabilities sum to 1. */
 export interface LatencyDistribution {
   readonly meanMs: number;
   readonly varianceMs2: number;
-  /** Sorted by shift, with no duplicate shifts. */
+  /** Sorted by `shiftMs`, which is unique. */
   readonly pieces: readonly DistributionPiece[];
 }

@@ -1,4 +1,4 @@
-/** A journey's structure function over independent components. It's true if the journey is available. */
+/** A Boolean function of which independent components are up. It's true if the journey is available. */
 export type StructureFunction =
   | { readonly op: "component"; readonly component: number }
   | { readonly op: "all"; readonly of: readonly StructureFunction[] }

@@ -5,8 +5,8 @@ import type { LatencyDistribution } from "./latency-distribution.ts";
 export interface Solution {
   readonly load: number;
   /**
-   * False if the solver found no steady state. Stations then report their unthrottled offered load, and journeys have
-   * no results.
+   * False if the solver found no steady state. Stations then report the load that they would get if nothing upstream
+   * limited traffic, and journeys have no results.
    */
   readonly isConverged: boolean;
   readonly stations: readonly StationResult[];
@@ -19,7 +19,6 @@ export interface Solution {
   readonly warnings: readonly string[];
 }
 
-/** Results for one priority class at a station. */
 export interface RankResult {
   readonly arrivalsPerSecond: number;
   readonly completedPerSecond: number;
@@ -28,11 +27,11 @@ export interface RankResult {
 }
 
 export interface StationResult {
-  /** Results per priority rank. Omitted if the station has no priorities. */
+  /** Results per priority, highest first. Omitted if the station has no priorities. */
   readonly ranks?: readonly RankResult[];
-  /** Includes rejected arrivals. */
+  /** Arrival rate, including requests that are rejected. */
   readonly arrivalsPerSecond: number;
-  /** Computed from unthrottled flows, so it exceeds 1 if the station is overloaded. */
+  /** Utilization if nothing limited the arriving traffic. Exceeds 1 if the station is overloaded. */
   readonly offeredUtilization: number;
   /** Fraction of servers that are busy or blocked. At most 1. */
   readonly utilization: number;
@@ -41,7 +40,7 @@ export interface StationResult {
   /** Maximum throughput of the active servers at the current mean service time. */
   readonly capacityPerSecond: number;
   readonly completedPerSecond: number;
-  /** Includes both rejected and abandoned requests. */
+  /** Rate of requests that are rejected or abandon the queue. */
   readonly rejectedPerSecond: number;
   /** The subset of `rejectedPerSecond` that abandoned the queue. */
   readonly abandonedPerSecond: number;
@@ -51,7 +50,7 @@ export interface StationResult {
   readonly meanWaitMs: number | null;
   readonly meanQueueLength: number | null;
   readonly waitDistribution: LatencyDistribution | null;
-  /** Excludes abandoned requests. */
+  /** Queueing delay of served requests, excluding those that abandon the queue. */
   readonly servedWaitDistribution: LatencyDistribution | null;
   /** Queueing delay plus service time. Later delays and calls count only if they block the server. */
   readonly sojournDistribution: LatencyDistribution | null;
@@ -62,7 +61,7 @@ export interface LimiterResult {
   readonly offeredPerSecond: number;
   readonly passedPerSecond: number;
   readonly rejectedPerSecond: number;
-  /** Unthrottled arrival rate divided by the limit. Exceeds 1 under sustained overload. */
+  /** Arrival rate before any throttling, divided by the rate limit. Exceeds 1 under sustained overload. */
   readonly offeredUtilization: number;
   readonly accuracy: Accuracy;
 }
@@ -70,7 +69,7 @@ export interface LimiterResult {
 /** Results for an edge's circuit breakers, averaged over the open-close cycle. */
 export interface BreakerResult {
   readonly edge: number;
-  /** 1 if the breakers never open. */
+  /** Fraction of attempts that the breakers admit. 1 if they never open. */
   readonly admittedFraction: number;
   /** Attempts that fail fast because the breaker is open. */
   readonly rejectedPerSecond: number;
@@ -87,7 +86,7 @@ export interface RoutineResult {
   readonly successRatio: number;
   /** The subset of `successRatio` that is behind a growing backlog and has unbounded latency. */
   readonly backloggedRatio: number;
-  /** Fraction of visits that fail. Any remainder stays in a backlog forever. */
+  /** Fraction of visits that fail. Visits that neither succeed nor fail stay in a backlog forever. */
   readonly failureRatio: number;
   /**
    * Latency of completed visits, including the network time of their calls. Null if this station or a downstream one is
@@ -97,11 +96,11 @@ export interface RoutineResult {
 }
 
 export interface CallResult {
-  /** Includes retries. */
+  /** Rate of attempts, including retries. */
   readonly attemptsPerSecond: number;
-  /** Synchronous calls for which every attempt fails. */
+  /** Rate of synchronous calls for which every attempt fails. */
   readonly failedPerSecond: number;
-  /** Null if the traffic equations add no error beyond that of the upstream stations. */
+  /** Accuracy of this call's rates. Null if computing them adds no error beyond that of the upstream stations. */
   readonly accuracy: Accuracy | null;
 }
 

@@ -6,7 +6,6 @@ import type { QueueSolution, QueueSpec } from "./solve-queue.ts";
 
 /** Abandonment metrics of a queue. Times are in units of the mean service time. */
 export interface Abandonment {
-  /** Fraction of arrivals that abandon the queue. */
   readonly abandonedFraction: number;
   readonly served: WaitStats;
   readonly abandoned: WaitStats;
@@ -14,7 +13,7 @@ export interface Abandonment {
   readonly distributions: ((serviceTimeMs: number) => AbandonmentDistributions) | null;
 }
 
-/** Lower bound on the time scale factor, which would be 0 for constant service and arrivals. */
+/** Lower bound on `stretch`, which would be 0 for constant service and interarrival times. */
 const MIN_STRETCH = 1e-3;
 
 /**
@@ -60,8 +59,8 @@ export function solveAbandonmentQueue(spec: QueueSpec, patience: number, stretch
   return {
     rejectedFraction,
     waitProbability: accepted.waitProbability,
-    // For a fractional queue limit, derive the delay from abandonment rate = mean queue length / patience (Little
-    // 1961).
+    // If the queue limit is fractional, solve for the delay from Little's law (Little 1961): abandonment rate = mean
+    // queue length / patience.
     conditionalMeanWait:
       fraction === 0 || accepted.waitProbability === 0
         ? accepted.conditionalMean

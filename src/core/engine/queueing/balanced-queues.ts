@@ -14,22 +14,24 @@ export interface BalancedQueues {
   readonly queues: number;
   /** Servers per queue. */
   readonly servers: number;
-  /** Total across all queues, in erlangs. Must be above 0. */
+  /** Total offered load across all queues, in erlangs. Must be above 0. */
   readonly offeredLoad: number;
   readonly arrivalScv: number;
   readonly variability: number;
   /** Max length of each queue, or null if unbounded. */
   readonly queueLimit: number | null;
-  /** See `QueueSpec`. */
+  /** Mean time until a queued request abandons, in mean service times. */
   readonly patience: number | null;
   readonly scalability: Scalability | null;
 }
 
 /**
- * Solves least-connections balancing as the pooled queue M/G/(N·c). Its mean delay and wait probability are scaled by
- * the join-the-shortest-queue factors for exponential service, which are 1 at saturation. The rejection rate is the
- * pooled queue's. Below saturation, that's 20–30% too low for queue limits of 1 or 2, and 8% too low for 5. Returns
- * null if unstable.
+ * Solves least-connections balancing over N queues of c servers as one pooled M/G/(N·c) queue. The mean delay and wait
+ * probability are then scaled by the join-the-shortest-queue factors for exponential service, which are 1 at
+ * saturation.
+ *
+ * The rejection rate is the pooled queue's. Below saturation, that's 20–30% too low for queue limits of 1 or 2, and 8%
+ * too low for 5. Returns null if the queues are unstable.
  */
 export function solveJoinShortestQueue(balanced: BalancedQueues): QueueSolution | null {
   const { queues, servers, queueLimit } = balanced;
@@ -67,10 +69,10 @@ export function solveJoinShortestQueue(balanced: BalancedQueues): QueueSolution 
 }
 
 /**
- * Solves power-of-two-choices balancing. Single exponential servers use the mean-field limit with an O(1/N) correction.
- * With multiple servers or a queue limit, the mean delay is interpolated geometrically between join-the-shortest-queue
- * and random splitting. The weight comes from the single-server case and favors the former as servers increase. Other
- * service or arrival distributions scale the delay as they do for one queue. Returns null if unstable.
+ * Solves power-of-two-choices balancing over N queues. With one exponential server per queue, uses the mean-field limit
+ * with an O(1/N) correction. With more servers or a queue limit, interpolates the mean delay geometrically between
+ * join-the-shortest-queue and random splitting (see `positionTwoChoices`). Other service or arrival distributions scale
+ * the delay as they do for one queue. Returns null if the queues are unstable.
  */
 export function solvePowerOfTwoChoices(balanced: BalancedQueues): QueueSolution | null {
   const { queues, servers, arrivalScv, variability, queueLimit } = balanced;
@@ -122,8 +124,8 @@ export function solvePowerOfTwoChoices(balanced: BalancedQueues): QueueSolution 
 }
 
 /**
- * Rejection rate of two choices for any service variability. Blends the mean-field limit with the two-queue case (join
- * the shortest queue) at weight 2/N. Returns null if the queue capacity is too large to compute.
+ * Rejection rate of power-of-two-choices balancing over N queues, for any service variability. Blends the rate for two
+ * queues (weight 2/N) with the mean-field limit. Returns null if the queue capacity is too large to compute.
  */
 function twoChoicesRejectionRate(balanced: BalancedQueues): number | null {
   const { queues, servers, offeredLoad, queueLimit } = balanced;
@@ -135,14 +137,17 @@ function twoChoicesRejectionRate(balanced: BalancedQueues): number | null {
 }
 
 /**
- * Squared coefficient of variation of the conditional delay: a residual service plus a geometric number of full ones.
- * Uses M/G/1 at the load that gives M/M/1 the same mean.
+ * Squared coefficient of variation of the delay of requests that wait. That delay is the rest of one service plus a
+ * geometric number of full ones. Uses M/G/1 at the load that gives M/M/1 the same mean.
  */
 function waitScv(load: number, variability: number): number {
   return conditionalWaitScv(Math.max(0, load), variability);
 }
 
-/** Two choices dampen the effect of variable service times by this exponent, fitted to simulations with c² = 4. */
+/**
+ * Power-of-two-choices balancing dampens the delay from variable service times, so the delay ratio is raised to this
+ * power. Fitted to simulations with a squared coefficient of variation of 4.
+ */
 const VARIABILITY_EXPONENT = 0.85;
 
 function meanWaitOf(queue: Pick<QueueSolution, "waitProbability" | "conditionalMeanWait">): number {
@@ -157,7 +162,10 @@ function carriedUtilization(balanced: BalancedQueues, { rejectedFraction, abando
   return Math.min(1 - 1e-9, offered * (1 - rejectedFraction - abandonment.abandonedFraction));
 }
 
-/** Two choices with abandonment. Interpolates between shortest-queue and random dispatch with the usual weight. */
+/**
+ * Solves power-of-two-choices balancing with abandonment. Interpolates between shortest-queue and random dispatch,
+ * weighted by `positionTwoChoices`.
+ */
 function twoChoicesWithAbandonment(
   balanced: BalancedQueues,
   shortest: QueueSolution,
@@ -196,8 +204,8 @@ function twoChoicesWithAbandonment(
 }
 
 /**
- * Derives the abandonment rate as mean queue length over patience (Little 1961). The delays of served and abandoned
- * requests are both scaled by the same factor relative to the reference queue.
+ * Derives the abandonment rate as mean queue length over patience (Little 1961). Takes the delays of served and
+ * abandoned requests from `reference`, and scales both by the same factor to match `queue`.
  */
 function scaleAbandonment(
   { patience }: BalancedQueues,
@@ -223,7 +231,7 @@ function scaleAbandonment(
   };
 }
 
-/** Returns one of the queues under random splitting. */
+/** Returns the inputs of a single queue if requests are split randomly. */
 function oneQueue(balanced: BalancedQueues): QueueSpec {
   const { queues, servers, offeredLoad, arrivalScv, variability, queueLimit, patience, scalability } = balanced;
   return {
@@ -242,17 +250,17 @@ const POD_SOURCE = "Mitzenmacher 2001; O(1/N) correction from Gast and Van Houdt
 
 /** Lower bound on delays, which keeps their logarithms finite. */
 const MIN_WAIT = 1e-300;
-/** Largest queue count in the simulations used to fit the dependence on server count. */
+/** The effect of the server count was fitted to simulations of up to this many queues. */
 const MAX_FITTED_QUEUES = 32;
 
-/** Geometric interpolation: a^(1−p)·b^p. */
 function interpolateGeometric(a: number, b: number, position: number): number {
   if (b === 0) return 0;
   return Math.exp((1 - position) * Math.log(Math.max(a, MIN_WAIT)) + position * Math.log(Math.max(b, MIN_WAIT)));
 }
 
 /**
- * Position of two choices between join-the-shortest-queue (0) and random splitting (1), on a log scale of mean delay.
+ * Returns where the mean delay of power-of-two-choices lies between join-the-shortest-queue (0) and random splitting
+ * (1), on a log scale. The value comes from the single-server case and decreases with more servers.
  */
 function positionTwoChoices(queues: number, servers: number, utilization: number): number {
   const shortest = waitShortest(queues, 1, utilization);
@@ -270,8 +278,8 @@ function waitShortest(queues: number, servers: number, utilization: number): num
 }
 
 /**
- * Wait probability: the mean delay under exponential service divided by the conditional delay, which approaches that of
- * join-the-shortest-queue as servers increase.
+ * Wait probability under power-of-two-choices and exponential service: the mean delay divided by the mean delay of
+ * requests that wait. With more servers, the divisor approaches that of join-the-shortest-queue.
  */
 function probabilityTwoChoices(queues: number, servers: number, utilization: number, meanWait: number): number {
   const single = waitProbabilityTwoChoices(queues, utilization);

@@ -11,9 +11,9 @@ const TYPICAL_ERROR_PERCENT = 4;
 
 /**
  * Adjusts a station solution for batch arrivals by adding the extra delay and rejections that they cause under
- * exponential service. For one server with an unbounded queue, the mean is exact for any service distribution. The
- * extra delay is (E[X²]/E[X] − 1)/2 service times, divided by 1 − ρ (Burke 1975, "Delays in single-server queues with
- * batch input").
+ * exponential service. For one server with an unbounded queue, the mean is exact for any service distribution. With
+ * batch size X and utilization ρ, the extra delay is (E[X²]/E[X] − 1)/2 service times, divided by 1 − ρ (Burke 1975,
+ * "Delays in single-server queues with batch input").
  */
 export function applyBatchArrivals(
   solution: StationSolution,

@@ -28,7 +28,7 @@ describe("batch arrivals", () => {
       { size: 2, fraction: 0.4 },
       { size: 3, fraction: 0.6 },
     ];
-    // The mean number of other requests in the batch is E[X²]/E[X] − 1 = 0.4 · 1 + 0.6 · 2.
+    // With batch size X, a request shares its batch with E[X²]/E[X] − 1 = 0.4 · 1 + 0.6 · 2 others on average.
     const others = 1.6;
     for (const load of [0.01, 0.5, 0.9]) {
       const { seen = new Float64Array() } = solveBatchArrivalQueue(1, load, null, batchSizes) ?? {};
@@ -37,8 +37,8 @@ describe("batch arrivals", () => {
   });
 
   it("are rejected beyond the number of idle servers if there is no queue", () => {
-    // A pair arrives once per two service times, so the server is busy a third of the time. A pair that finds it idle
-    // still loses one request.
+    // A batch of two arrives once per two service times, so the server is busy a third of the time. Even if it's idle,
+    // one of the two requests is rejected.
     expect(solveBatchArrivalQueue(1, 1, 0, [{ size: 2, fraction: 1 }])?.rejectedFraction).toBeCloseTo(2 / 3, 12);
     expect(solveBatchArrivalQueue(2, 1e-9, 0, [{ size: 5, fraction: 1 }])?.rejectedFraction).toBeCloseTo(3 / 5, 6);
   });
@@ -80,7 +80,8 @@ describe("erlangArrivalsBlocking", () => {
   });
 
   it("decreases as arrivals become more regular", () => {
-    // This is the probability that an Erlang interarrival time ends before an exponential service time.
+    // A request is rejected if its Erlang interarrival time ends before the previous request's exponential service
+    // does.
     expect(erlangArrivalsBlocking(3, 1, 0.2, 1)).toBeCloseTo((0.6 / 1.6) ** 3, 12);
     const constant = erlangArrivalsBlocking(200, 1, 0.5, 0);
     expect(constant).toBeLessThan(1e-6);

@@ -8,19 +8,23 @@ export interface BatchSizeFraction {
 
 export interface BatchArrivalSolution {
   readonly rejectedFraction: number;
-  /** Tail distribution of the queue seen by an accepted request, including earlier members of its batch. */
+  /**
+   * Element k is the probability that an accepted request finds all servers busy and at least k requests queued,
+   * including earlier members of its batch.
+   */
   readonly seen: ArrivalTail;
 }
 
-/** Larger chains are too expensive to solve. */
+/** Markov chains with more states are too expensive to solve. */
 const MAX_STATES = 20_000;
 const NEGLIGIBLE = 1e-14;
 const RESCALE_THRESHOLD = 1e200;
 
 /**
- * Solves M^X/M/c exactly, with an optional queue limit and partial batch acceptance. Level crossing gives
- * π(n+1)·min(n+1, c) = a/E[X]·Σ π(i)·P(X > n − i) (Chaudhry and Templeton 1983, "A First Course in Bulk Queues",
- * section 3.2). Returns null if the chain has too many states.
+ * Solves M^X/M/c (Poisson batches of random size X) exactly. With a queue limit, the part of a batch that fits is
+ * accepted. The state probabilities π at offered load a follow from level crossing: π(n+1)·min(n+1, c) = a/E[X]·Σ
+ * π(i)·P(X > n − i) (Chaudhry and Templeton 1983, "A First Course in Bulk Queues", section 3.2). Returns null if the
+ * chain has too many states.
  * @param offeredLoad in erlangs, above 0, and below `servers` if the queue is unbounded
  * @param queueLimit max queue length, or null if unbounded
  */
@@ -34,7 +38,7 @@ export function solveBatchArrivalQueue(
   if (last > MAX_STATES || (queueLimit === null && offeredLoad >= servers)) return null;
   const meanSize = 1 / batchSizes.reduce((sum, { size, fraction }) => sum + fraction / size, 0);
   const largest = Math.max(...batchSizes.map(({ size }) => size));
-  /** P(X > k). */
+  /** Element k is the probability that a batch has more than k requests. */
   const sizeTail = Array.from({ length: largest }, (_, k) =>
     batchSizes.reduce((sum, { size, fraction }) => sum + (size > k ? (fraction / size) * meanSize : 0), 0),
   );
@@ -55,7 +59,7 @@ export function solveBatchArrivalQueue(
     if (queueLimit === null && n >= servers && next < NEGLIGIBLE * total) break;
     if (queueLimit === null && n === last - 1) return null;
   }
-  // The rate of requests that see m others equals the flow from level m to m + 1.
+  // The rate of arrivals that find m requests in the system equals the transition rate from m to m + 1.
   const seenProbabilities = states
     .slice(1)
     .map((state, m) => (state * Math.min(m + 1, servers)) / (offeredLoad * total));

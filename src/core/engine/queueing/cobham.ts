@@ -2,14 +2,13 @@ import { smoothDistribution } from "../latency/smooth-distribution.ts";
 import type { ComplexVector, LatencyDistribution } from "../model/latency-distribution.ts";
 import { fitWaitDistribution } from "./wait-distribution.ts";
 
-/** One priority class in a non-preemptive priority queue. */
 export interface CobhamClass {
   /** Probability that all servers are busy. It's the same for every class. */
   readonly waitProbability: number;
   /** Mean and squared coefficient of variation of the time until a server frees up, given that all are busy. */
   readonly residualMs: number;
   readonly residualScv: number;
-  /** Utilization from higher-priority classes, without and with this class. Both must be below 1. */
+  /** Utilization from higher-priority classes. `cumulativeUtilization` adds this class. Both must be below 1. */
   readonly higherUtilization: number;
   readonly cumulativeUtilization: number;
   /** The value of `residualMs` for the higher-priority classes only. */
@@ -17,10 +16,12 @@ export interface CobhamClass {
 }
 
 /**
- * Queueing delay distribution of a priority class, with mean C·R / ((1 − σₖ₋₁)(1 − σₖ)) (Cobham 1954). A request waits
- * for queued work of equal or higher priority, plus the busy periods of higher-priority arrivals (Kella and Yechiali
- * 1985). Exact for M/M/c with a common service time. Otherwise, the queued work is fitted to two moments, and
- * higher-priority arrivals are modeled as exponential with matching moments.
+ * Queueing delay distribution of a priority class. Its mean is waitProbability · residualMs / ((1 −
+ * higherUtilization)(1 − cumulativeUtilization)) (Cobham 1954).
+ *
+ * A request waits for queued work of equal or higher priority, plus the busy periods of higher-priority arrivals (Kella
+ * and Yechiali 1985). Exact for M/M/c with a common service time. Otherwise, the queued work is fitted to two moments,
+ * and higher-priority arrivals are modeled as exponential with matching moments.
  */
 export function cobhamWaitDistribution(priorityClass: CobhamClass): LatencyDistribution {
   const { waitProbability, residualMs, residualScv, higherUtilization, cumulativeUtilization, higherResidualMs } =

@@ -7,13 +7,15 @@ import type { QueueSolution, QueueSpec } from "./solve-queue.ts";
 import { scaledGeometricSum, truncatedGeometricMean, truncatedGeometricVariance } from "./truncated-geometric.ts";
 
 /**
- * Solves a birth–death queue whose n busy servers have the throughput given by the universal scalability law (Gunther
- * 1993).
+ * Solves a queue whose servers slow each other down according to the universal scalability law (Gunther 1993), as a
+ * birth–death chain.
  *
- * Exact for Poisson arrivals and exponential service, except that service times are modeled as exponential with an
- * inflated mean. Other distributions scale the delay by g and the queue limit by 1/g. Returns null if an unbounded
- * queue's load exceeds the throughput with all servers busy. Beyond N* = √((1 − α)/β) servers, that's below the peak
- * throughput, because open arrivals keep every server busy.
+ * Exact for Poisson arrivals and exponential service, except that the slowed service times are modeled as exponential.
+ * Other distributions scale the delay by g and the queue limit by 1/g.
+ *
+ * Returns null if an unbounded queue's load exceeds the throughput with all servers busy. With more than `N* = √((1 −
+ * α)/β)` servers (contention α, coherency β), that's below the peak throughput. It's still the limit, because open
+ * arrivals keep every server busy.
  * @param spec a queue without abandonment
  * @param stretch g, the ratio of the M/G/c delay to the M/M/c delay at the same load
  */
@@ -32,7 +34,7 @@ export function solveContendedQueue(spec: QueueSpec, scalability: Scalability, s
   const effectiveLimit =
     queueLimit === null || isExact ? queueLimit : effectiveQueueLimit(servers, queueLimit, 1 / Math.max(1e-3, stretch));
   const waiting = effectiveLimit === null ? 1 / (1 - ratio) : scaledGeometricSum(logRatio, effectiveLimit);
-  // In overload, normalize the weights to the last queue state to avoid overflow.
+  // In overload, scale the state probabilities relative to a full queue to avoid overflow.
   const scale = effectiveLimit === null ? 1 : Math.exp(-Math.max(0, logRatio) * effectiveLimit);
   const full = effectiveLimit === null ? 0 : allBusyWeight * Math.exp(Math.min(0, logRatio) * effectiveLimit);
   const delayed = allBusyWeight * waiting;

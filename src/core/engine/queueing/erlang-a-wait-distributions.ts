@@ -5,21 +5,24 @@ import type { LatencyDistribution, Transform } from "../model/latency-distributi
 import type { ErlangA, WaitingStates, WaitStats } from "./erlang-a.ts";
 import { fitWaitDistribution } from "./wait-distribution.ts";
 
-/** Queueing delay distributions of a queue with abandonment. */
 export interface AbandonmentDistributions {
   /** Delay of accepted requests until they start service or abandon the queue. */
   readonly accepted: LatencyDistribution;
-  /** Delay of requests that are served. */
   readonly served: LatencyDistribution;
   /** Delay of requests that abandon the queue, or null if none do. */
   readonly abandoned: LatencyDistribution | null;
 }
 
-/** Below this abandonment rate, subtracting two tails loses too much precision, so a moment fit is used. */
+/**
+ * Below this abandonment rate, subtracting two tail probabilities loses too much precision, so the distribution is
+ * fitted to its moments.
+ */
 const MIN_ABANDONMENT_RATE = 1e-6;
-/** With more states, summing them for every tail evaluation is too slow, so a moment fit is used. */
+/**
+ * With more queue states, summing them for every tail probability is too slow, so the distribution is fitted to its
+ * moments.
+ */
 const MAX_STATES = 5000;
-/** Tail probability that counts as 0. */
 const MIN_PROBABILITY = 1e-15;
 
 /**

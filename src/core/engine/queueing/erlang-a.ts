@@ -30,11 +30,9 @@ export interface WaitStats {
 export interface ErlangA {
   /** Fraction of arrivals rejected because the queue is full. */
   readonly rejectedFraction: number;
-  /** Fraction of arrivals that abandon the queue. */
   readonly abandonedFraction: number;
   /** Delay of accepted requests until they start service or abandon the queue. */
   readonly accepted: WaitStats;
-  /** Delay of requests that are served. */
   readonly served: WaitStats;
   /** Delay of requests that abandon the queue. Its wait probability is 1. */
   readonly abandoned: WaitStats;
@@ -44,7 +42,9 @@ export interface ErlangA {
   readonly seenOnArrival: WaitingStates;
 }
 
-/** Weights of the queue lengths `first`, `first` + 1, and so on. All other lengths are negligible. */
+/**
+ * Unnormalized probabilities of the queue lengths `first`, `first` + 1, and so on. All other lengths are negligible.
+ */
 export interface WaitingStates {
   readonly first: number;
   readonly weights: readonly number[];
@@ -53,7 +53,7 @@ export interface WaitingStates {
   readonly patience: number;
 }
 
-/** Weights below this fraction of the largest are dropped. */
+/** States less likely than this fraction of the most likely state are dropped. */
 const NEGLIGIBLE = 1e-18;
 
 /**
@@ -71,7 +71,7 @@ export function solveErlangA(queue: ErlangAQueue): ErlangA {
   );
   const states = waitingStates(rate, offeredLoad, patience, queue.queueLimit ?? Number.POSITIVE_INFINITY);
   const { first, weights } = states;
-  // States with idle servers are negligible unless the significant queue lengths start at 0.
+  // If even an empty queue is negligibly unlikely, so are the states with idle servers.
   const scale = first === 0 ? allBusyWeight / (weights[0] ?? 1) : 1;
   const low = first === 0 ? { below: idleWeight, busyBelow: busyServerSum } : { below: 0, busyBelow: 0 };
   const isLimited = queue.queueLimit !== null && first + weights.length - 1 === queue.queueLimit;
@@ -97,7 +97,7 @@ export function solveErlangA(queue: ErlangAQueue): ErlangA {
   };
 }
 
-/** `noWaitWeight` is the weight of requests that don't wait. `scale` converts the moments' weight to the same units. */
+/** `noWaitWeight` is the unnormalized probability of not waiting. `scale` converts `weight` to the same units. */
 function waitStatsOf(noWaitWeight: number, scale: number, { weight, first, second }: Moments): WaitStats {
   const waiting = scale * weight;
   if (waiting < MIN_WEIGHT || first === 0) return { waitProbability: 0, conditionalMean: 0, conditionalScv: 1 };
@@ -109,10 +109,10 @@ function waitStatsOf(noWaitWeight: number, scale: number, { weight, first, secon
   };
 }
 
-/** Weights below this risk underflow. */
+/** Smaller unnormalized probabilities might underflow. */
 const MIN_WEIGHT = 1e-250;
 
-/** The weight of queue length j is that of j − 1 times a/(rate + j/patience). */
+/** P(j queued) = P(j − 1 queued) · offered load / (rate + j/patience). */
 function waitingStates(rate: number, offeredLoad: number, patience: number, queueLimit: number): WaitingStates {
   const exitRateAt = (waiting: number): number => rate + waiting / patience;
   const mode = Math.min(queueLimit, Math.max(0, Math.floor((offeredLoad - rate) * patience)));

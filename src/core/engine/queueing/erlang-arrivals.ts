@@ -22,7 +22,7 @@ export function waitProbabilityErlangM1(phases: number, utilization: number): nu
   return Math.exp(-phases * Math.log1p(x * scale));
 }
 
-/** Smaller probabilities would overflow within one step of the recursion. */
+/** Dividing by a smaller probability would overflow within one step of the recursion. */
 const MIN_PROBABILITY = 1e-150;
 
 /**
@@ -58,10 +58,10 @@ export function waitProbabilityErlangMMc(phases: number, servers: number, utiliz
       stages[r] = stage;
       later += stage;
     }
-    // An arrival completes the last stage.
+    // An arriving request sees the state in which the last stage of the Erlang interarrival time ends.
     const found = stages[phases - 1] ?? 0;
     total += found;
-    // Probabilities decrease below the mean, so stop once they're negligible.
+    // Below the mean number of busy servers, the probabilities only decrease, so stop once they're negligible.
     if (requests < servers * utilization && later < 1e-18 * total) break;
     const scale = later > 1e100 ? 1 / later : 1;
     let sum = 0;

@@ -119,7 +119,8 @@ describe("M/G/1/K", () => {
     [0.9, 20, 0.001853],
   ])("rejects like a token bucket for constant service times at ρ = %d and K = %d", (rho, systemCapacity, rejected) => {
     expect(solveMG1K(rho, 0, systemCapacity - 1)?.rejectedFraction).toBeCloseTo(rejected, 5);
-    // Compute 1 − V/(ρV + 1) with V from the alternating sum, which loses half its digits at K = 20.
+    // Compare with the token bucket formula 1 − V/(ρV + 1). V is an alternating sum, which loses half its digits at a
+    // capacity of 20.
     const x = systemCapacity - 1;
     let v = 0;
     let factorial = 1;

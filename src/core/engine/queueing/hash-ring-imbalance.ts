@@ -1,12 +1,12 @@
 import { logGamma, upperIncompleteGammaRatio } from "../latency/incomplete-gamma.ts";
 
-/** Random load imbalance on a consistent hash ring. Loads are relative to their mean, 1/n. */
+/** Random load imbalance among the n targets of a consistent hash ring. Loads are multiples of the mean load. */
 export interface HashRingImbalance {
-  /** Coefficient of variation of one target's load: √((n − 1)/(nv + 1)). */
+  /** Coefficient of variation of one target's load: √((n − 1)/(nv + 1)) for n targets with v virtual nodes each. */
   readonly variation: number;
   /** Expected load of the busiest target. */
   readonly expectedLargest: number;
-  /** The p0.5 and p99.5 of a target's load. */
+  /** The range that contains a target's load with 99% probability (p0.5 to p99.5). */
   readonly range99: readonly [low: number, high: number];
 }
 

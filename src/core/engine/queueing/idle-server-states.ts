@@ -2,7 +2,7 @@ import type { Scalability } from "../model/analysis-model.ts";
 import { erlangB } from "./erlang-b.ts";
 import { relativeCapacity } from "./universal-scalability.ts";
 
-/** Weights, on a common scale, of a birth–death queue's states with an empty queue. */
+/** Unnormalized probabilities (weights) of the states of a birth–death queue in which no request is waiting. */
 export interface IdleServerStates {
   /** Weight of the state with all servers busy. 0 if it underflows. */
   readonly allBusyWeight: number;
@@ -10,15 +10,16 @@ export interface IdleServerStates {
   readonly idleWeight: number;
   /** Sum over the states with an idle server of the weight times the number of busy servers. */
   readonly busyServerSum: number;
-  /** Total capacity with all servers busy, in uncontended servers. */
+  /** Total capacity with all servers busy, as the equivalent number of servers without contention. */
   readonly rate: number;
 }
 
 const RESCALE = 1e200;
 
 /**
- * Computes the empty-queue states of M/M/c (Kleinrock 1975, section 3.1). Independent servers use Erlang B. With
- * contention inside each instance, uses the O(c) recursion p(n − 1) = p(n)·C(n)/a.
+ * Computes the states of M/M/c in which no request is waiting (Kleinrock 1975, section 3.1). Independent servers use
+ * Erlang B. With contention inside each instance, uses the O(c) recursion p(n − 1) = p(n)·C(n)/a, where C(n) is the
+ * capacity of n busy servers.
  * @param servers c across all instances, an integer of 1 or more
  * @param offeredLoad a in erlangs, above 0
  */

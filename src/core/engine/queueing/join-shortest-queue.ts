@@ -1,8 +1,8 @@
 import { interpolateTable, type PolicyTable } from "./policy-table.ts";
 
 /**
- * Table of ln(W/W_M/M/N)/((1 − ρ) ln N) for join-the-shortest-queue with N single exponential servers. This form is 1
- * at zero load and varies slowly enough for linear interpolation.
+ * Table of ln(r)/((1 − ρ) ln N), where r is the mean delay of join-the-shortest-queue with N single exponential servers
+ * divided by that of M/M/N. This form is 1 at zero load and varies slowly enough for linear interpolation.
  *
  * N = 2 comes from the truncated Markov chain. The other rows are simulated with 1.5·10⁸ events per cell, and their 95%
  * confidence intervals range from 0.2% (ρ ≤ 0.7) to 1% (ρ = 0.95) of the mean delay. Values at ρ = 0.98 and 1 are

@@ -1,6 +1,5 @@
-/** Larger pools are too expensive to solve, and they're rarely the bottleneck. */
+/** Higher concurrency limits are too expensive to solve, and they're rarely the bottleneck. */
 export const MAX_TOKENS = 128;
-/** The cutoff for state probabilities, and the convergence tolerance of the iteration between pools. */
 const NEGLIGIBLE = 1e-13;
 const TOLERANCE = 1e-9;
 const MAX_ITERATIONS = 60;
@@ -8,7 +7,7 @@ const MAX_ITERATIONS = 60;
 const MAX_REQUESTS = 20_000;
 
 export interface LimitedConcurrency {
-  /** Mean number of tokens in use. */
+  /** Mean number of tokens (concurrency slots, such as connections) in use. */
   readonly busyTokens: number;
   /** Probability that all tokens in the request's pool are in use. */
   readonly waitProbability: number;
@@ -69,7 +68,7 @@ interface PoolOccupancy {
   readonly waitProbability: number;
 }
 
-/** Solves one chain over the total request count, with each request assigned to a random pool. */
+/** Solves one birth–death chain for the total request count, assuming that each request is in a random pool. */
 function solveRandomAssignment(
   rate: number,
   tokens: number,
@@ -77,7 +76,7 @@ function solveRandomAssignment(
   throughputs: readonly number[],
 ): PoolOccupancy {
   const poolProbability = 1 / pools;
-  // P(a pool has k of the n requests) for k below its token count, starting at k = 0.
+  // Element k is the probability that a pool has k of the n requests, for k below its token count.
   const below = new Float64Array(tokens);
   below[0] = 1;
   let poolUsage = 0;
@@ -179,7 +178,6 @@ function convolutionPower(count: Float64Array, times: number): Float64Array {
   return sum;
 }
 
-/** Interpolates the throughput at a fractional population. */
 function interpolateThroughput(throughputs: readonly number[], active: number): number {
   const whole = Math.min(Math.floor(active), throughputs.length - 1);
   const low = throughputs[whole] ?? 0;
@@ -187,7 +185,10 @@ function interpolateThroughput(throughputs: readonly number[], active: number): 
   return low + (active - whole) * (high - low);
 }
 
-/** Throughputs X(n) = G(n − 1)/G(n) per service time for a closed network of a queue and a delay, from n = 0 up. */
+/**
+ * Returns the throughput per service time of a closed network of one queue and one delay, with n = 0, 1, … requests.
+ * It's G(n − 1)/G(n), where G is the normalizing constant.
+ */
 function closedThroughputs(maxPopulation: number, servers: number, delay: number): readonly number[] {
   const queue = [1];
   const thinking = [1];

@@ -28,7 +28,7 @@ export interface QueueMDc {
 
 const FIRST_POINTS = 64;
 const MAX_POINTS = 8192;
-/** Smaller coefficients are rounding error. */
+/** Smaller Fourier coefficients are only rounding error. */
 const NEGLIGIBLE = 1e-16;
 
 /**

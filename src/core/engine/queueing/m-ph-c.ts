@@ -95,7 +95,8 @@ function passagesOf({ levels, endAndStart }: BusyServers, arrivals: number) {
   for (let n = top; n >= 1; n -= 1) {
     const level = levels[n];
     if (level === undefined) break;
-    // An arrival moves up a level, and G returns it. It starts a service phase only if a server is idle.
+    // `back` gives the phases on return to this level after an arrival. The arrival starts service only if a server is
+    // idle.
     const back: Matrix =
       below === null || level.start === null
         ? firstPassageDown(arrivals, level.within, endAndStart)
@@ -135,7 +136,6 @@ function identity(size: number): Matrix {
   return matrix;
 }
 
-/** Multiplies a matrix by a column vector. */
 function timesColumn(a: Matrix, x: Float64Array): Float64Array {
   return multiply(a, { rows: x.length, columns: 1, cells: x }).cells;
 }

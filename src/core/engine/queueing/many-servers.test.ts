@@ -177,7 +177,7 @@ test.each([3, 4, 5])(
     for (const servers of [2, 3, 4]) {
       for (const rho of [0.3, 0.5, 0.7, 0.9]) {
         const exact = solveMPHc(servers, rho, erlangPhases(phases));
-        // Use a slightly noninteger shape to bypass the exact Erlang solver.
+        // Use a slightly noninteger gamma shape to bypass the exact solver for Erlang service times.
         const actual = solveMGcNumerically(servers, rho, Math.sqrt((1 + 1e-6) / phases));
         expect(actual?.exactness.model).toContain("interpolated from");
         expect(Math.abs((actual?.meanWait ?? 0) / exact.meanWait - 1)).toBeLessThan(0.004);

@@ -49,7 +49,6 @@ export function multiply(a: Matrix, b: Matrix, into: Matrix = zeroMatrix(a.rows,
   return into;
 }
 
-/** Multiplies a row vector by a matrix. */
 export function rowTimes(x: Float64Array, a: Matrix): Float64Array {
   return multiply({ rows: 1, columns: x.length, cells: x }, a).cells;
 }

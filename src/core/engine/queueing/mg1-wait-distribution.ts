@@ -19,7 +19,7 @@ export function waitDistributionMG1(
   variability: number,
   serviceTimeMs: number,
 ): LatencyDistribution {
-  // At this load, the wait probability rounds to 0.
+  // The utilization is so low that the wait probability rounds to 0.
   if (1 - utilization === 1) return constantDistribution(0);
   if (variability === 1) return delayed(utilization, exponentialDistribution(serviceTimeMs / (1 - utilization)));
   if (variability > 1) return hyperexponentialWait(utilization, variability, serviceTimeMs);

@@ -5,7 +5,7 @@ import { scaledGeometricSum, truncatedGeometricMean } from "./truncated-geometri
 
 /** Above this load, the queue is full 99.99% of the time, so summing over arrivals isn't worth the cost. */
 const MAX_UTILIZATION = 1e4;
-/** Beyond this index, the weights are treated as geometric even if their ratio hasn't converged. */
+/** Beyond this queue length, the state probabilities are treated as geometric even if their ratio hasn't converged. */
 const MAX_HEAD_LENGTH = 2000;
 
 /**
@@ -30,7 +30,8 @@ export function solveMG1K(utilization: number, variability: number, queueLimit: 
     busy += head[n] ?? 0;
     queued += (n - 1) * (head[n] ?? 0);
   }
-  // States beyond the head are geometric. All weights are multiplied by `rescale` to stay finite in overload.
+  // States beyond those listed in `head` are geometric. All probabilities are multiplied by `rescale` to stay finite in
+  // overload.
   const rest = queueLimit + 1 - listed;
   const rescale = Math.exp(-Math.max(0, logRatio) * rest);
   const first = Math.exp(logRatio) * (head[head.length - 1] ?? 0);

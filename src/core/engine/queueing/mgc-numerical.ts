@@ -10,12 +10,18 @@ import { phaseStateCount } from "./server-phase-states.ts";
 
 /** Server limit that keeps the numerical M/G/c solver interactive: 5 servers take 0.1 ms, and 16 take 1 ms. */
 const MAX_SERVERS_INTERACTIVE = 16;
-/** Constant service is cheaper: 64 servers take 0.3 ms. */
+/** Server limit for constant service times, which are cheaper to solve: 64 servers take 0.3 ms. */
 const MAX_SERVERS_CONSTANT = 64;
-/** Closed-form approximations are used below this delay (in service times) or this distance from saturation. */
+/**
+ * Closed-form approximations are used if the delay is below `MIN_WAIT` service times or the utilization is within
+ * `MIN_HEADROOM` of 1.
+ */
 const MIN_WAIT = 1e-11;
 const MIN_HEADROOM = 1e-7;
-/** Below this wait probability, the terms for low-variability service cancel, and the delay is negligible. */
+/**
+ * Below this wait probability, the delay is negligible, and its exact formula suffers from cancellation for
+ * low-variability service.
+ */
 const MIN_PROBABILITY = 1e-9;
 
 /** M/G/c solution, in units of the mean service time. */
@@ -114,7 +120,6 @@ function twoPhases(servers: number, utilization: number, service: PhaseType, exa
   return { waitProbability, meanWait, secondMomentOfWait, exactness, waitDistribution };
 }
 
-/** Interpolates quadratically between the exact solutions at c² = 0, ½, and 1. */
 function interpolateExactSolutions(
   servers: number,
   utilization: number,
@@ -145,7 +150,6 @@ export function conditionalScvOf({ waitProbability, meanWait, secondMomentOfWait
   return (waitProbability * secondMomentOfWait) / (meanWait * meanWait) - 1;
 }
 
-/** Evaluates the quadratic through the given values at 0, ½, and 1. */
 function quadratic(x: number, atZero: number, atHalf: number, atOne: number): number {
   return 2 * (x - 0.5) * (x - 1) * atZero - 4 * x * (x - 1) * atHalf + 2 * x * (x - 0.5) * atOne;
 }

@@ -1,8 +1,14 @@
 import { type FiniteQueue, solveMMcK } from "./mmck.ts";
 
-/** Below this delay ratio, the queue is effectively always empty under saturation and always full in overload. */
+/**
+ * Lower bound on the delay relative to M/M/c. At this ratio, the queue is effectively always empty below saturation and
+ * always full in overload.
+ */
 const MIN_RATIO = 1e-9;
-/** This close to saturation, ln τ/ln ρ loses precision because both logarithms approach 0. */
+/**
+ * If the utilization is this close to 1, the ratio of `logDecay` to its logarithm loses precision, because both
+ * approach 0.
+ */
 const SATURATION = 1e-6;
 
 /** Properties of the same queue without a length limit. */
@@ -17,11 +23,11 @@ export interface UnboundedQueueStats {
 
 /**
  * Approximates a bounded M/G/c or GI/G/c queue by M/M/c with an effective queue limit (a two-moment buffer
- * transformation, as in Kimura 1996 and MacGregor Smith 2003).
+ * transformation, as in Kimura 1996 and MacGregor Smith 2003). `UnboundedQueueStats` defines g and τ.
  *
- * A slot deep in the queue is worth e = ln τ/ln ρ M/M/c slots, or 1/g if τ is unknown or the queue is at saturation.
+ * A slot deep in the queue is worth w = ln τ/ln ρ M/M/c slots, or 1/g if τ is unknown or the queue is at saturation.
  * The first slot is worth 1, because blocking with no queue is insensitive to the service distribution. The effective
- * limit is L' = eL + (1 − e)δ(1 − e^(−L/δ)), with δ = (0.73√c − 0.3)/e fitted to exact chains. The delay uses e = 1/g
+ * limit is L' = wL + (1 − w)δ(1 − e^(−L/δ)), with δ = (0.73√c − 0.3)/w fitted to exact chains. The delay uses w = 1/g
  * and is scaled by L/L', tending to g as the limit becomes irrelevant.
  *
  * Against exact chains (c = 2, 4, 8; c² = 0.5 and 4; ρ = 0.5–2; L = 1–16), the average error is 2% for the rejection
@@ -45,7 +51,8 @@ export function solveWithEffectiveQueueLimit(
   const limitForWait = effectiveQueueLimit(servers, queueLimit, 1 / ratio);
   const rejections = solveMMcK(servers, offeredLoad, limitForRejections);
   const wait = solveMMcK(servers, offeredLoad, limitForWait);
-  // Weight of the unbounded solution, which is 0 at saturation. The exponent keeps the mean delay increasing with load.
+  // Blend in the unbounded queue's delay, with a weight that falls to 0 at saturation. The exponent 1.5 keeps the mean
+  // delay increasing with load.
   const unboundedWeight = logLoad < 0 ? (-Math.expm1((logLoad * queueLimit) / ratio)) ** 1.5 : 0;
   const stretch = (queueLimit / limitForWait) * ((ratio * limitForWait) / queueLimit) ** unboundedWeight;
   return {
@@ -57,8 +64,8 @@ export function solveWithEffectiveQueueLimit(
 }
 
 /**
- * Returns the effective queue limit L' (see `solveWithEffectiveQueueLimit`).
- * @param slotWeight e, above 0
+ * Returns the equivalent M/M/c queue limit (see `solveWithEffectiveQueueLimit`).
+ * @param slotWeight the number of M/M/c slots that a slot deep in the queue is worth, above 0
  */
 export function effectiveQueueLimit(servers: number, queueLimit: number, slotWeight: number): number {
   const delta = (0.73 * Math.sqrt(servers) - 0.3) / slotWeight;

@@ -23,13 +23,16 @@ export interface ExponentialMixture {
   readonly means: readonly number[];
 }
 
-/** Lanczos steps, which bound the number of exponentials. Tails are accurate to 1e-9 up to ρ = 0.99. */
+/**
+ * Number of Lanczos iterations, and so the most exponentials in the result. Tail probabilities are accurate to 1e-9 up
+ * to 99% utilization.
+ */
 const STEPS = 32;
 /** Matrix shift σ in units of 1/E[T]. Values from 1 to 3 make short and long sojourn times converge equally fast. */
 const SHIFT = 2;
-/** States with less than this fraction of the largest weight are dropped. */
+/** States less likely than this fraction of the most likely state are dropped. */
 const NEGLIGIBLE = 1e-18;
-/** State limit, which is reached at a utilization of about 0.995. */
+/** This many states are needed at about 99.5% utilization. */
 const MAX_STATES = 8000;
 
 /**

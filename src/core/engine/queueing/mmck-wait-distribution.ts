@@ -22,7 +22,6 @@ export function waitDistributionMMcK(
   serviceTimeMs: number,
 ): LatencyDistribution {
   const { waitProbability, conditionalMeanWait, conditionalScv } = queue;
-  // The wait probability rounds to 0.
   if (1 - waitProbability === 1) return constantDistribution(0);
   const conditionalMeanMs = conditionalMeanWait * serviceTimeMs;
   const meanMs = waitProbability * conditionalMeanMs;

@@ -19,7 +19,7 @@ describe("a heavily overloaded single server with a bounded queue", () => {
         expect(solution.utilization).toBeCloseTo(1, 2);
         expect(solution.completedPerSecond).toBeGreaterThan(19.8);
         expect(solution.completedPerSecond).toBeLessThan(20 * (1 + 1e-6));
-        // The queue holds nine requests, and the one in service has, on average, half to all of its time left.
+        // An accepted request waits for the rest of a full queue, plus half to all of the current service on average.
         expect(solution.meanWaitMs ?? Number.NaN).toBeGreaterThan(400);
         expect(solution.meanWaitMs ?? Number.NaN).toBeLessThan(520);
       }

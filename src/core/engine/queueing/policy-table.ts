@@ -1,6 +1,6 @@
 /** A lookup table for a load balancing policy, indexed by queue count and utilization. */
 export interface PolicyTable {
-  /** Ascending, from 0 to 1. */
+  /** The utilization of each column, ascending from 0 to 1. */
   readonly utilizations: readonly number[];
   /** Sorted by ascending queue count, with one value per utilization. */
   readonly rows: readonly { readonly queues: number; readonly values: readonly number[] }[];

@@ -25,8 +25,8 @@ const EXCESS: PolicyTable = {
 };
 
 /**
- * Mean-field delay of two choices with single exponential servers, in service times: Σ ρ^(2^i − 2) for i ≥ 2. Exact for
- * infinitely many servers (Vvedenskaya, Dobrushin, and Karpelevich 1996; Mitzenmacher 2001).
+ * Mean-field delay of power-of-two-choices balancing with single exponential servers, in service times: Σ ρ^(2^i − 2)
+ * for i ≥ 2. Exact for infinitely many servers (Vvedenskaya, Dobrushin, and Karpelevich 1996; Mitzenmacher 2001).
  * @param utilization ρ, in [0, 1)
  */
 export function meanFieldWaitTwoChoices(utilization: number): number {
@@ -34,8 +34,9 @@ export function meanFieldWaitTwoChoices(utilization: number): number {
 }
 
 /**
- * Mean delay of two choices with N single exponential servers, in service times: the mean-field limit plus the
- * tabulated O(1/N) correction. Response times are within 1% of simulation. For N = 2, this is join-the-shortest-queue.
+ * Mean delay of power-of-two-choices balancing with N single exponential servers, in service times: the mean-field
+ * limit plus the tabulated O(1/N) correction. Response times are within 1% of simulation. For N = 2, this is
+ * join-the-shortest-queue.
  * @param queues N, an integer of 2 or more
  * @param utilization ρ, in [0, 1)
  */

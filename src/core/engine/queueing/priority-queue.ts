@@ -16,7 +16,6 @@ export interface PriorityClassSolution {
 
 const NEGLIGIBLE = 1e-9;
 
-/** Sums class loads, optionally weighted. */
 export function sumClassLoads(classLoads: readonly ClassLoad[], fractions: readonly number[] = []): ClassLoad {
   const sum = (moment: 0 | 1 | 2 | 3) =>
     classLoads.reduce((all, classLoad, priority) => all + (fractions[priority] ?? 1) * classLoad[moment], 0);
@@ -55,8 +54,8 @@ function speedOf(load: StationLoad, { offeredUtilization }: StationSolution): nu
 }
 
 /**
- * Solves classes with no rejections. In overload, the classes that fit are stable, and the next gets the remaining
- * capacity.
+ * Solves the priority classes if no request is dropped. In overload, the highest classes that fit in the capacity are
+ * stable, and the next one gets the rest.
  */
 function solveWithoutDrops(load: StationLoad, fcfs: StationSolution, classLoads: readonly ClassLoad[]) {
   const [, allWork] = sumClassLoads(classLoads);
@@ -102,8 +101,8 @@ function maxQueueUtilization(
 }
 
 /**
- * If queues don't receive equal Poisson streams, returns the ρ at which the M/G/1 conditional delay R / (1 − ρ)
- * matches.
+ * Returns the actual utilization if all queues get equal Poisson traffic. Otherwise, returns the ρ at which the M/G/1
+ * delay of waiting requests, residual service time / (1 − ρ), equals the station's.
  */
 function effectiveUtilization(load: StationLoad, fcfs: StationSolution, residualOverWait: number): number {
   const isEvenRandomSplit = (load.dispatch === "random" || load.dispatch === "hash") && load.shares === undefined;
@@ -113,9 +112,10 @@ function effectiveUtilization(load: StationLoad, fcfs: StationSolution, residual
 }
 
 /**
- * Solves classes with rejections or abandonment. While all servers are busy, higher-priority requests overtake and
- * displace the others, so they behave as if they were alone. Each class gets the increment over the classes above it.
- * Drop rates are exact for M/M/c with a common service time.
+ * Solves the priority classes if requests are rejected or abandon the queue. While all servers are busy,
+ * higher-priority requests overtake and displace the others, so they behave as if they were alone. A class's metrics
+ * are the difference between solving with it and with only the higher classes. Drop rates are exact for M/M/c with a
+ * common service time.
  */
 function solveWithDrops(load: StationLoad, fcfs: StationSolution, classLoads: readonly ClassLoad[]) {
   const cumulative = [0, ...classLoads.map((_, priority) => priority + 1)].map((classCount) =>

@@ -15,10 +15,9 @@ import { sharingVariance, sharingVarianceByPhase } from "./processor-sharing-var
 import { balancedHyperexponential } from "./service-moments.ts";
 import { fitWaitDistribution } from "./wait-distribution.ts";
 
-/** Mean-value description of a processor-sharing queue. */
 export interface ProcessorSharingStats {
   readonly servers: number;
-  /** In erlangs. For non-Poisson arrivals, the load at which M/M/c has the same slowdown. */
+  /** Offered load in erlangs. For non-Poisson arrivals, it's the load at which M/M/c has the same `slowdown`. */
   readonly offeredLoad: number;
   readonly queueLimit: number | null;
   readonly scalability: Scalability | null;
@@ -33,7 +32,7 @@ export interface ProcessorSharingStats {
 }
 
 export interface ProcessorSharingDistributions {
-  /** Extra latency from sharing. It's correlated with the service time. */
+  /** Extra latency from sharing servers with other requests. It's correlated with the service time. */
   readonly added: LatencyDistribution;
   readonly sojourn: LatencyDistribution;
 }
@@ -56,7 +55,7 @@ export function processorSharingDistributions(
   const addedMean = slowdown - 1;
   if (addedMean <= MIN_SLOWDOWN) return { added: constantDistribution(0), sojourn: service };
   const mixed = exponentialSojourn(queue);
-  // Utilization of a single server with the same slowdown.
+  // Utilization at which a single server would slow requests down by the same factor.
   const utilization = Math.min(MAX_UTILIZATION, addedMean / slowdown);
   const spread = Math.max(0, varianceOf(mixed) - slowdown * slowdown) / sharingVariance(utilization, 1);
   const variance = spread * sharingVariance(utilization, variability);
@@ -81,11 +80,14 @@ export function processorSharingDistributions(
   };
 }
 
-/** Keeps the variances finite at saturation. Only their ratio is used. */
+/** Caps the utilization so that the sojourn time variances stay finite. Only their ratio is used. */
 const MAX_UTILIZATION = 1 - 1e-9;
-/** Smaller slowdowns are rounding error. */
+/** Less extra latency than this, in service times, is only rounding error. */
 const MIN_SLOWDOWN = 1e-12;
-/** Loads too close to saturation to solve use this utilization's distribution, rescaled to the correct mean. */
+/**
+ * If the load is too close to saturation to solve, the distribution at this utilization is rescaled to the correct
+ * mean.
+ */
 const HEAVY_TRAFFIC_UTILIZATION = 0.99;
 
 function exponentialSojourn(shared: ProcessorSharingStats): ExponentialMixture {
@@ -125,7 +127,10 @@ function addedProbability(queue: ProcessorSharingStats, utilization: number): nu
   return 1 - (1 - busyProbability) * noArrivalProbability;
 }
 
-/** Each phase has an exponential service time, so its sojourn time has a decreasing density. */
+/**
+ * Fits the sojourn time separately for each phase of hyperexponential service. A phase's service time is exponential,
+ * so the fit can assume a decreasing density.
+ */
 function hyperexponentialSojourn(
   { slowdown, variability }: ProcessorSharingStats,
   utilization: number,

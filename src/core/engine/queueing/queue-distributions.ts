@@ -12,7 +12,6 @@ import { exponentialSojournDistribution, fitWaitDistribution, type WaitMoments }
 export interface QueueDistributions {
   /** Queueing delay of accepted requests, including those that abandon the queue. */
   readonly waiting: LatencyDistribution;
-  /** Queueing delay of requests that are served. */
   readonly served: LatencyDistribution;
   /** Queueing delay of requests that abandon the queue, or null if none do. */
   readonly abandoned: LatencyDistribution | null;

@@ -1,4 +1,3 @@
-/** State of a component at the end of an outage. */
 export interface PostOutageState {
   /** Time to process the backlog if nothing else arrives. */
   readonly workMs: number;
@@ -7,14 +6,17 @@ export interface PostOutageState {
   /** Utilization under normal load. `utilizationWithRetries` applies while every attempt times out. */
   readonly utilization: number;
   readonly utilizationWithRetries: number;
-  /** Delay beyond which callers retry while their earlier attempts stay queued. Infinity if no caller does. */
+  /**
+   * Queueing delay beyond which callers time out and retry, while their earlier attempts stay queued. Infinity if no
+   * caller does.
+   */
   readonly timeoutMs: number;
 }
 
 /**
- * Time to drain the backlog, in the fluid limit (Newell 1982, ch. 2). While the delay exceeds the timeout, every retry
- * is sent. Returns null if the load never drops below capacity (Bronson et al. 2021, "Metastable failures in
- * distributed systems").
+ * Time to drain the backlog after an outage, in the fluid limit (Newell 1982, ch. 2). While the queueing delay exceeds
+ * the timeout, callers use all their retries. Returns null if the load never drops below capacity (Bronson et al. 2021,
+ * "Metastable failures in distributed systems").
  */
 export function backlogRecoveryMs({
   workMs,

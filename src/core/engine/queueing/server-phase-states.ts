@@ -1,7 +1,10 @@
 import { type Matrix, multiply, zeroMatrix } from "./matrix.ts";
 import type { PhaseType } from "./phase-type.ts";
 
-/** All distributions of a fixed number of busy servers over the service phases, with links to the adjacent levels. */
+/**
+ * All ways to assign a fixed number of busy servers to service phases, with links to the states that have one more or
+ * one fewer.
+ */
 interface PhaseStates {
   readonly count: number;
   /** Number of servers in phase i in state x, at index x·phases + i. */
@@ -14,7 +17,6 @@ interface PhaseStates {
 const cache = new Map<string, readonly PhaseStates[]>();
 const MAX_CACHE_SIZE = 64;
 
-/** Enumerates the states for 0 to `servers` busy servers. */
 function enumerateLevels(servers: number, phases: number): readonly PhaseStates[] {
   const key = `${servers}/${phases}`;
   const cached = cache.get(key);
@@ -60,7 +62,7 @@ export function phaseStateCount(servers: number, phases: number): number {
 /** Transition matrices for one number of busy servers. */
 export interface BusyLevel {
   readonly count: number;
-  /** Phase transition rates within the level. */
+  /** Rates at which a server changes phase without completing its request. */
   readonly within: Matrix;
   /** State distribution after an arrival starts service. Null if all servers are busy. */
   readonly start: Matrix | null;

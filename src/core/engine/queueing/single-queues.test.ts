@@ -43,7 +43,7 @@ test("poissonProbability matches direct evaluation", () => {
 test("erlangC matches the published M/M/c examples of a two-doctor hospital and a three-doctor clinic", () => {
   const hospital = erlangC(2, 2 / 3);
   expect(hospital).toBeCloseTo(1 / 6, 12);
-  // The source truncates these values to three decimal places.
+  // The published values are truncated to three decimal places.
   expect(Math.floor(hospital * Math.exp(-4 * 0.5) * 1000)).toBe(22);
   expect(Math.floor(hospital * Math.exp(-4) * 1000)).toBe(3);
   expect((2 / 3) * Math.exp(-0.5)).toBeCloseTo(0.404, 3);

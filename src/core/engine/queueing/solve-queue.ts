@@ -15,10 +15,9 @@ import { solveWithEffectiveQueueLimit } from "./mgck-effective-queue-limit.ts";
 import { type FiniteQueue, solveMMcK } from "./mmck.ts";
 import { relativeCapacity } from "./universal-scalability.ts";
 
-/** A single queue and its servers. */
 export interface QueueSpec {
   readonly servers: number;
-  /** In erlangs, above 0. */
+  /** Arrival rate times mean service time (erlangs), above 0. */
   readonly offeredLoad: number;
   readonly arrivalScv: number;
   /** Number of phases if interarrival times are known to be Erlang. */
@@ -37,7 +36,7 @@ export interface QueueSpec {
   readonly instances?: number;
 }
 
-/** Times are in units of the mean service time. */
+/** A queue's steady state. Times are in units of the mean service time. */
 export interface QueueSolution extends FiniteQueue {
   readonly exactness: Accuracy;
   /** Present only if requests can abandon the queue. The other delay metrics then cover all accepted requests. */
@@ -53,7 +52,7 @@ export function solveQueue(spec: QueueSpec): QueueSolution | null {
     const effectiveServers =
       scalability === null ? servers : instances * relativeCapacity(scalability, servers / instances);
     const offeredLoad = (spec.offeredLoad * servers) / effectiveServers;
-    // The stretch comes from an equivalent queue with the same capacity but no abandonment or contention.
+    // `stretch` is the delay relative to M/M/c, for a queue with the same capacity but no abandonment or contention.
     const isExact = spec.variability === 1 && spec.arrivalScv === 1;
     const stretch = isExact ? 1 : waitRatio({ ...spec, offeredLoad });
     if (patience !== null) return solveAbandonmentQueue(spec, patience, stretch);
@@ -62,7 +61,10 @@ export function solveQueue(spec: QueueSpec): QueueSolution | null {
   return spec.queueLimit === null ? solveUnbounded(spec) : solveBounded(spec, spec.queueLimit);
 }
 
-/** Ratio of the mean delay to that of M/M/c at the same load. At or above saturation, it's the limit (ca² + cs²)/2. */
+/**
+ * Ratio of the mean delay to that of M/M/c at the same load. At or above saturation, it's the mean of the squared
+ * coefficients of variation of the interarrival and service times.
+ */
 function waitRatio(spec: QueueSpec): number {
   const { servers, offeredLoad, arrivalScv, variability } = spec;
   const utilization = Math.min(1, offeredLoad / servers);
@@ -77,8 +79,9 @@ function waitRatio(spec: QueueSpec): number {
   if (arrivalScv === 1 && serviceScv <= 4) return waitRatioMGc(servers, utilization, serviceScv);
   const ratio = waitRatioGGc(servers, utilization, arrivalScv, serviceScv);
   if (arrivalScv >= 1) return ratio;
-  // Whitt's formula misses that regular arrivals help multiple servers at least as much as one. This bound cuts the
-  // error for E2/D/4 at ρ = 0.9 from +12% to +8%. The factor corrects for regular service on multiple servers.
+  // Evenly spaced arrivals help multiple servers at least as much as one, which Whitt's formula misses. Cap the ratio
+  // at the single-server value, times a correction for low-variability service on multiple servers. This cuts the error
+  // for E2/D/4 at ρ = 0.9 from +12% to +8%.
   const multiServerFactor =
     waitRatioMGc(servers, utilization, Math.min(1, serviceScv)) / ((1 + Math.min(1, serviceScv)) / 2);
   return Math.min(ratio, waitRatioGG1(utilization, arrivalScv, serviceScv) * Math.max(1, multiServerFactor));
@@ -90,13 +93,16 @@ export function numericalMGc({ servers, offeredLoad, arrivalScv, variability }: 
   return solveMGcNumerically(servers, offeredLoad / servers, variability);
 }
 
-/** Above this total number of arrival phases, the exact solution takes more than 1 ms. */
+/** If arrival phases times servers exceeds this, the exact solution takes more than 1 ms. */
 const MAX_PHASES = 100_000;
 
 /** Shorter delays would underflow. */
 const MIN_WAIT = 1e-150;
 
-/** Solves unbounded E_N/M/c. Returns null for other queues, and at or above saturation. */
+/**
+ * Solves an unbounded queue with Erlang interarrival times and exponential service (E_N/M/c). Returns null for other
+ * queues, and at or above saturation.
+ */
 function solveErlangArrivals({ servers, offeredLoad, arrivalPhases, variability }: QueueSpec): QueueSolution | null {
   const phases = arrivalPhases ?? null;
   if (phases === null || phases === 1 || variability !== 1 || offeredLoad >= servers) return null;
@@ -182,7 +188,7 @@ function solveBounded(spec: QueueSpec, queueLimit: number): QueueSolution {
   return { ...limited, exactness: EFFECTIVE_QUEUE_LIMIT };
 }
 
-/** More regular arrivals are approximated by an Erlang distribution with this many phases. */
+/** Maximum phases of an Erlang interarrival time. More evenly spaced arrivals are approximated with this many. */
 const MAX_ERLANG_PHASES = 64;
 
 function lerp(first: number, second: number, fraction: number): number {

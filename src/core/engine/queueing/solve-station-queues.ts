@@ -11,11 +11,9 @@ import { roundRobinArrivals } from "./weighted-round-robin.ts";
 
 /** A group of identically loaded queues that share one solution. */
 export interface SolvedQueues {
-  /** Total arrival rate of the group. */
   readonly ratePerSecond: number;
-  /** Total server count of the group. */
   readonly servers: number;
-  /** Total capacity with all servers busy, in uncontended servers. */
+  /** Total capacity with all servers busy, as the equivalent number of servers without contention. */
   readonly sustained: number;
   /** Null if the queues are unstable. */
   readonly solution: QueueSolution | null;
@@ -52,7 +50,7 @@ export function solveStationQueues(load: StationLoad): readonly SolvedQueues[] {
           ...common,
           servers,
           offeredLoad: offeredLoad * fraction,
-          // Random splitting of a renewal stream (Whitt 1983, section 4.4). Poisson streams stay Poisson.
+          // Interarrival variability after a random split (Whitt 1983, section 4.4). Poisson arrivals stay Poisson.
           arrivalScv: arrivalScv === 1 ? 1 : fraction * arrivalScv + 1 - fraction,
         };
         return solved(spec, arrivalRatePerSecond * fraction * count, count);
@@ -92,7 +90,6 @@ function solveFcfs(spec: QueueSpec, ratePerSecond: number, count: number, servic
   };
 }
 
-/** Server totals for `count` identical queues with `instances` instances each. */
 function serversOf(spec: Pick<QueueSpec, "servers" | "scalability" | "instances">, count: number) {
   const { servers, scalability = null, instances = 1 } = spec;
   return {
@@ -121,7 +118,7 @@ function balancedDistributions(
   }
   const { waitProbability, conditionalMeanWait, conditionalScv, serviceStretch = 1 } = solution;
   const conditionalMeanMs = conditionalMeanWait * serviceTimeMs;
-  // Snap values near 1 to exactly 1 so that the closed form applies.
+  // Round values near 1 to exactly 1 so that the closed form for an exponential delay applies.
   const scv = Math.abs(conditionalScv - 1) < 1e-12 ? 1 : conditionalScv;
   return fitQueueDistributions(
     { waitProbability, conditionalMeanMs, conditionalScv: scv },
@@ -131,8 +128,8 @@ function balancedDistributions(
 }
 
 /**
- * Under processor sharing, the occupancy equals that of FCFS with exponential service, for any distribution (Kelly
- * 1979).
+ * For any service distribution, processor sharing has the same number of requests in the system as FCFS with
+ * exponential service (Kelly 1979).
  */
 function solveProcessorSharing(
   spec: QueueSpec,

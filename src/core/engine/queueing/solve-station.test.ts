@@ -135,7 +135,7 @@ test("utilization, rejection rate, and mean queueing delay never decrease with l
 test("adding a server or a queue never increases the queueing delay of a stable, unbounded station", () => {
   fc.assert(
     fc.property(anyLoad, anyUtilization, fc.boolean(), (load, utilization, byServers) => {
-      // Use Poisson arrivals, because splitting a more regular stream over more queues makes it less regular.
+      // Use Poisson arrivals, because splitting evenly spaced arrivals over more queues makes them burstier.
       const before = atUtilization({ ...load, arrivalScv: 1, queueLimit: null }, utilization);
       const increase = byServers ? { servers: before.servers + 1 } : { queues: before.queues + 1 };
       const original = solveStation(before);

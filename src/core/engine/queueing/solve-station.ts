@@ -9,9 +9,8 @@ import type { LatencyDistribution } from "../model/latency-distribution.ts";
 import type { QueueDistributions } from "./queue-distributions.ts";
 import { NO_QUEUEING, type SolvedQueues, solveStationQueues } from "./solve-station-queues.ts";
 
-/** A station's offered load and capacity. */
 export interface StationLoad {
-  /** Total across all queues, including rejected requests. 0 or more. */
+  /** Total arrival rate across all queues, including rejected requests. 0 or more. */
   readonly arrivalRatePerSecond: number;
   /** Mean time that a visit occupies a server. 0 or more, where 0 means infinitely fast. */
   readonly serviceTimeMs: number;
@@ -22,7 +21,7 @@ export interface StationLoad {
   readonly serviceVariability: number;
   /** Squared coefficient of variation of the interarrival time, 0 or more. Defaults to 1 (Poisson). */
   readonly arrivalScv?: number;
-  /** Servers per queue, an integer of 1 or more. `shared-queue` pools all servers · queues of them. */
+  /** Servers per queue, an integer of 1 or more. With `shared-queue`, one queue has `servers` × `queues` servers. */
   readonly servers: number;
   /** Number of identical queues, an integer of 1 or more. */
   readonly queues: number;
@@ -62,16 +61,14 @@ export interface StationSolution {
   readonly saturated: boolean;
   /** Probability that an accepted request waits. 1 if the station is saturated. */
   readonly waitProbability: number;
-  /** Fraction of arrivals that are rejected. */
   readonly rejectedFraction: number;
-  /** Fraction of arrivals that abandon the queue. */
   readonly abandonedFraction: number;
   readonly acceptedPerSecond: number;
   readonly completedPerSecond: number;
   /** Accepted rate minus completed rate. 0 in steady state. */
   readonly backlogGrowthPerSecond: number;
   readonly meanWaitMs: number | null;
-  /** Total across all queues: the accepted rate times the mean delay (Little 1961). */
+  /** Mean queue length summed over all queues: the accepted rate times the mean delay (Little 1961). */
   readonly meanQueueLength: number | null;
   readonly waitDistribution: LatencyDistribution | null;
   /** Queueing delay plus service time of requests that are served. */
@@ -215,8 +212,8 @@ function summarize(load: StationLoad, groups: readonly SolvedQueues[]): StationS
 }
 
 /**
- * Builds distributions lazily, because the flow iteration rarely reads them. Abandonment needs them eagerly, to find
- * out whether `abandoned` is null.
+ * Builds distributions lazily, because the solver rarely reads them while iterating. If requests can abandon the queue,
+ * they're built immediately to determine whether `abandoned` is null.
  */
 function lazyDistributions(groups: readonly SolvedQueues[], accepted: number): QueueDistributions {
   if (groups.some(({ solution }) => solution?.abandonment !== undefined)) return mixDistributions(groups, accepted);
@@ -266,7 +263,7 @@ function ratesOf({ ratePerSecond, solution }: SolvedQueues) {
   return { accepted, abandoned, served: Math.max(0, accepted - abandoned) };
 }
 
-/** Returns the exactness of the queue group with the largest typical error. Unstable groups count as exact. */
+/** Returns the accuracy of the least accurate queue group. Unstable groups count as exact. */
 function lowestAccuracy(groups: readonly SolvedQueues[]): Accuracy {
   let worst: Accuracy = SATURATED;
   for (const { solution } of groups) {

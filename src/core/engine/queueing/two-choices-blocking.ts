@@ -1,4 +1,7 @@
-/** Callers handle larger capacities, which almost never overflow below saturation with two choices. */
+/**
+ * Maximum servers plus queue slots. Callers handle larger queues, which almost never overflow below saturation under
+ * power-of-two-choices balancing.
+ */
 export const MAX_TWO_CHOICES_CAPACITY = 2000;
 
 /**

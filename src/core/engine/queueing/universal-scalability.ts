@@ -21,8 +21,9 @@ export function optimalConcurrency({ contention, coherency }: Scalability): numb
 }
 
 /**
- * A station's capacity with all servers busy, in uncontended servers (sustainable rate times service time). Beyond N*,
- * this is less than the peak. It still limits open arrivals, because a backlog keeps every server busy.
+ * A station's capacity with all servers busy, as the equivalent number of servers without contention (sustainable rate
+ * times service time). With too many servers, this is below the peak. It still limits open arrivals, because a backlog
+ * keeps every server busy.
  */
 export function sustainedServers(station: {
   readonly servers: number;

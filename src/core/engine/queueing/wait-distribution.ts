@@ -12,7 +12,10 @@ const EXPONENTIAL_TOLERANCE = 1e-9;
 /** Minimum squared coefficient of variation of a fitted delay. Below it, the CDF is effectively a step. */
 const MIN_SCV = 1e-4;
 
-/** Queueing delay of an accepted request: 0, or with probability `waitProbability`, a time with the given moments. */
+/**
+ * Queueing delay of an accepted request. With probability `waitProbability`, it has the given moments. Otherwise, it's
+ * 0.
+ */
 export interface WaitMoments {
   readonly waitProbability: number;
   readonly conditionalMeanMs: number;

@@ -1,11 +1,11 @@
 /**
- * Interarrival statistics of a queue that receives a fraction of a stream by round robin.
+ * Interarrival statistics of a queue that receives a fraction of the traffic by round robin.
  *
- * A fraction of 1/N gives every N-th request, so Poisson traffic has exactly Erlang-N interarrival times. Smooth
+ * A fraction of 1/N gives it every N-th request, so Poisson traffic has exactly Erlang-N interarrival times. Smooth
  * weighted round robin gives gaps of ⌊m⌋ or ⌊m⌋ + 1 requests, where m = 1/loadFraction. Assuming independent gaps, the
  * squared coefficient of variation is (c²m + f(1 − f))/m², where f = m − ⌊m⌋.
  * @param loadFraction above 0 and at most 1
- * @param arrivalScv squared coefficient of variation c² of the whole stream's interarrival time
+ * @param arrivalScv squared coefficient of variation c² of the interarrival time before the split
  */
 export function roundRobinArrivals(
   loadFraction: number,

@@ -22,9 +22,10 @@ export interface BreakerCycle {
 
 /** A breaker that rejects a smaller fraction than this is treated as never opening. */
 const MIN_REJECTION_RATE = 1e-9;
-/** Number of calls modeled individually after the breaker closes. After that, the window is close to steady state. */
+/**
+ * Number of calls modeled individually after the breaker closes. By then, its sliding window is close to steady state.
+ */
 const MAX_TRACKED_CALLS = 1000;
-/** Failure counts with a lower probability are dropped. */
 const NEGLIGIBLE = 1e-24;
 
 /**
@@ -54,7 +55,8 @@ export function circuitBreakerCycle(breaker: CircuitBreaker, load: BreakerLoad):
   if (closedMs === Number.POSITIVE_INFINITY) return neverOpens;
   const probes = probeRound(breaker, load.failureRatio, ratePerMs * load.meanResultMs);
   const roundMs = openMs + probes.untilDecided / ratePerMs + load.meanResultMs;
-  // Both terms are scaled by the close probability, so a breaker that never closes needs no special case.
+  // `admitted` and `offered` are both multiplied by the probability that the probes close the breaker, so a breaker
+  // that never closes needs no special case.
   const admitted = probes.closes * ratePerMs * closedMs + probes.admitted;
   const offered = ratePerMs * (probes.closes * closedMs + roundMs);
   const admittedFraction = Math.min(1, admitted / offered);
@@ -110,8 +112,8 @@ function meanFirstPassageMs(breaker: CircuitBreaker, failure: number, ratePerMs:
 }
 
 /**
- * First passage while the window fills. `partialMeanCalls` is the mean number of calls until the breaker trips in this
- * phase, multiplied by the probability that it does.
+ * Models tripping before the sliding window has filled. `partialMeanCalls` is the mean number of calls until such a
+ * trip, multiplied by its probability.
  */
 function fillingPassage({ failureRatio, minimumCalls }: CircuitBreaker, failure: number, perWindow: number) {
   const calls = Math.min(perWindow, MAX_TRACKED_CALLS);
@@ -140,9 +142,9 @@ function fillingPassage({ failureRatio, minimumCalls }: CircuitBreaker, failure:
 }
 
 /**
- * Mean time until a steady-state window outside the trip region enters it. Approximated by the first passage of an
- * Ornstein–Uhlenbeck process with relaxation time W through a level with the same exceedance probability. To first
- * order, its covariance e^(−t/W) matches the 1 − t/W of a sliding window's failure ratio.
+ * Mean time until a closed breaker trips once its sliding window of length W is in steady state. Approximated by the
+ * time until an Ornstein–Uhlenbeck process with relaxation time W first crosses an equally unlikely level. To first
+ * order, its covariance e^(−t/W) matches the 1 − t/W of the window's failure ratio.
  */
 function fullWindowPassageMs(breaker: CircuitBreaker, failure: number, perWindow: number): number {
   const { failureRatio, minimumCalls, windowMs } = breaker;
@@ -150,24 +152,25 @@ function fullWindowPassageMs(breaker: CircuitBreaker, failure: number, perWindow
     return perWindow < minimumCalls
       ? windowMs * meanPassageTime(normalLevel(tripRegionProbability(breaker, failure, perWindow)))
       : 0;
-  // Use the saddle-point exponent to skip the sum if being inside or outside the region is negligibly unlikely.
+  // Skip the sum if the saddle-point estimate shows that the trip condition is almost always or almost never met.
   const exponent = perWindow - saddlePoint(failureRatio, failure, perWindow);
   if (exponent > MAX_EXPONENT) return failure < failureRatio ? Number.POSITIVE_INFINITY : 0;
   const variance = perWindow * (failure * (1 - failureRatio) ** 2 + (1 - failure) * failureRatio ** 2);
-  // Continuity correction: a count enters the region at the boundary integer, not half a step earlier.
+  // Continuity correction: the breaker trips when the count reaches the integer threshold, not half a step earlier.
   const step = 0.5 / Math.sqrt(Math.max(variance, 0.25 * perWindow));
   return windowMs * meanPassageTime(normalLevel(tripRegionProbability(breaker, failure, perWindow)) + step);
 }
 
-/** Saddle point: the call count at which the window most likely reaches the trip boundary. */
+/** Saddle point: the number of calls in the window at which a trip is most likely. */
 function saddlePoint(failureRatio: number, failure: number, perWindow: number): number {
   const failures = (failure / failureRatio) ** failureRatio;
   return perWindow * failures * (failureRatio < 1 ? ((1 - failure) / (1 - failureRatio)) ** (1 - failureRatio) : 1);
 }
 
 /**
- * Steady-state probability that the window is in the trip region. Failures X and successes Y are Poisson with means λWf
- * and λW(1 − f). The region is X + Y ≥ `minimumCalls` and X ≥ `failureRatio` · (X + Y).
+ * Steady-state probability that the sliding window meets the trip condition: X + Y ≥ `minimumCalls` and X ≥
+ * `failureRatio` · (X + Y). The failure count X and the success count Y are Poisson, with means λWf and λW(1 − f) for
+ * call rate λ, window length W, and failure probability f.
  */
 function tripRegionProbability(
   { failureRatio, minimumCalls }: CircuitBreaker,

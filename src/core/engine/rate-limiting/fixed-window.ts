@@ -1,7 +1,7 @@
 import { upperIncompleteGammaRatio } from "../latency/incomplete-gamma.ts";
 import { poissonProbability } from "../queueing/erlang-b.ts";
 
-/** Above this mean, direct summation costs more than its extra precision is worth. */
+/** Above this many mean arrivals per window, direct summation costs more than its extra precision is worth. */
 const MAX_DIRECT_SUM_MEAN = 1e4;
 
 /**

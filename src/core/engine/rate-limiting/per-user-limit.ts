@@ -11,7 +11,7 @@ interface Users {
 
 /** Users whose ranks differ by less than this fraction are grouped at the rate of their middle rank. */
 const GROUP_WIDTH = 0.02;
-/** Rejections are negligible this many standard deviations below the limit. */
+/** A user's rejections are negligible if their mean request count is this many standard deviations below the limit. */
 const NEGLIGIBLE_SIGMAS = 8;
 
 /**

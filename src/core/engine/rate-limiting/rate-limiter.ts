@@ -13,7 +13,6 @@ export function windowLimit({ ratePerSecond, windowMs }: Limiter): number {
   return Math.max(1, Math.floor(limit * (1 + 1e-12)));
 }
 
-/** The limiter's maximum sustained rate. */
 export function limitPerSecond(limiter: Limiter): number {
   return limiter.policy === "token-bucket" ? limiter.ratePerSecond : (windowLimit(limiter) * 1000) / limiter.windowMs;
 }

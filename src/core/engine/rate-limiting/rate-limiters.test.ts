@@ -6,7 +6,6 @@ import { limiterRejectionRate, maxAdmittedPerWindow, windowLimit } from "./rate-
 import { slidingLogRejectionRate } from "./sliding-log.ts";
 import { tokenBucketRejectionRate } from "./token-bucket.ts";
 
-/** Yields seeded Poisson arrival times. */
 function* arrivals(rate: number, count: number, seed: number): Generator<number> {
   const random = seededRandom(seed);
   let time = 0;
@@ -18,7 +17,6 @@ function* arrivals(rate: number, count: number, seed: number): Generator<number>
 
 const COUNT = 400_000;
 
-/** Returns the fraction of simulated arrivals that `admits` rejects. */
 function simulateRejectionRate(rate: number, admits: (time: number) => boolean, seed = 11): number {
   let rejected = 0;
   for (const time of arrivals(rate, COUNT, seed)) if (!admits(time)) rejected++;
@@ -82,7 +80,7 @@ describe("fixed window", () => {
     // N = 1: E[(A − 1)⁺] = a − 1 + e^{−a}.
     for (const mean of [0.2, 1, 3])
       expect(fixedWindowRejectionRate(mean, 1)).toBeCloseTo((mean - 1 + Math.exp(-mean)) / mean, 12);
-    // The two summation methods agree at the switchover.
+    // The result is continuous where the function switches between summation methods.
     expect(fixedWindowRejectionRate(99.999999, 100)).toBeCloseTo(fixedWindowRejectionRate(100.000001, 100), 7);
     expect(fixedWindowRejectionRate(9999.9, 10_100)).toBeCloseTo(fixedWindowRejectionRate(10_000.1, 10_100), 5);
     expect(fixedWindowRejectionRate(300, 100)).toBeCloseTo(2 / 3, 9);

@@ -1,11 +1,13 @@
 import { erlangB } from "../queueing/erlang-b.ts";
 
 /**
- * Variance-to-mean ratio of the weighted count. Without rejections, it's (1 − u)² + u at fraction u of the window, or
- * 5/6 on average. Rejections reduce it to about this value.
+ * Variance-to-mean ratio of the limiter's estimate of the requests in the sliding window. Without rejections, it's (1 −
+ * u)² + u at fraction u of the window, or 5/6 on average. Rejections reduce it to about this value.
  */
 const PEAKEDNESS = 0.75;
-/** Mean reduction of the limit from rounding the weighted count up to an integer. */
+/**
+ * The estimated request count is rounded up to an integer, which lowers the effective limit by this much on average.
+ */
 const ROUNDING_OFFSET = 0.5;
 
 /**

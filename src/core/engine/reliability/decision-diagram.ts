@@ -11,7 +11,10 @@ export class DecisionDiagram {
   readonly table: NodeTable;
   private readonly cache = new ResultCache();
   private readonly levelOf: ReadonlyMap<number, number>;
-  /** Explicit if-then-else stack. Each frame has three operand nodes and the high result (−1 until it's known). */
+  /**
+   * Explicit call stack for if-then-else. Each entry has three operand nodes and the result of the high branch (−1
+   * until it's known).
+   */
   private frames = new Int32Array(1024);
   private stepsLeft: number;
 
@@ -25,7 +28,7 @@ export class DecisionDiagram {
     return this.table.isFull || this.stepsLeft < 0;
   }
 
-  /** Returns the function's root node. Shared subfunctions are built once. Throws if a component has no level. */
+  /** Returns the root node. Shared subfunctions are built once. Throws if a component has no level. */
   build(structure: StructureFunction): number {
     const built = new Map<StructureFunction, number>();
     for (const operand of structurePostOrder(structure)) {
@@ -100,7 +103,7 @@ export class DecisionDiagram {
   }
 
   private construct(structure: StructureFunction, built: ReadonlyMap<StructureFunction, number>): number {
-    // Combine operands from the bottom level up, so that a series takes one step per operand.
+    // Combine operands from the bottom of the diagram up, so that components in series take one step each.
     const operands = (terms: readonly StructureFunction[]): readonly number[] =>
       terms
         .map((operand) => built.get(operand) ?? falseNode)

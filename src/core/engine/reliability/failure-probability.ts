@@ -1,6 +1,9 @@
 import { falseNode, type NodeTable, trueNode } from "./node-table.ts";
 
-/** Reindexes component probabilities by diagram level. Throws if one is missing or outside [0, 1]. */
+/**
+ * Reorders the components' probabilities to match the decision diagram's variable order. Throws if one is missing or
+ * outside [0, 1].
+ */
 export function probabilitiesByLevel(
   order: readonly number[],
   probabilityOf: (component: number) => number | undefined,
@@ -14,8 +17,9 @@ export function probabilitiesByLevel(
 }
 
 /**
- * Probability that each node reachable from `root` is true: q · P(high) + (1 − q) · P(low) (Rauzy 1993). All terms are
- * positive, so the relative error is about 10⁻¹⁶ times the number of levels.
+ * Probability that each decision diagram node under `root` is true: q · P(high) + (1 − q) · P(low), where q is its
+ * variable's probability (Rauzy 1993). All terms are positive, so the relative error is about 10⁻¹⁶ times the number of
+ * variables.
  */
 export function nodeProbabilities(
   table: NodeTable,
@@ -35,8 +39,8 @@ export function nodeProbabilities(
 }
 
 /**
- * Birnbaum importance of every level, P(root | true) − P(root | false), in one top-down pass. It's the sum over the
- * level's nodes of P(reaching the node) · (P(high) − P(low)).
+ * Birnbaum importance of every variable, P(root | variable true) − P(root | variable false), in one top-down pass. It's
+ * the sum over the variable's nodes of P(reaching the node) · (P(high) − P(low)).
  */
 export function birnbaumImportances(
   table: NodeTable,

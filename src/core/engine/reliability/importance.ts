@@ -1,10 +1,13 @@
-/** The four standard measures of a component's importance to system failure (Rausand and Høyland 2004, ch. 5). */
+/**
+ * The four standard measures of a component's importance to system failure (Rausand and Høyland 2004, ch. 5). Q and q
+ * are the system's and the component's unavailability. Q(down) and Q(up) assume that the component is down or up.
+ */
 export interface ImportanceMeasures {
   /**
    * ∂Q/∂q = Q(down) − Q(up): the probability that the component determines whether the system is up (Birnbaum 1969).
    */
   readonly birnbaum: number;
-  /** q · I_B / Q: the probability that the component is down and critical, given that the system is down. */
+  /** q · `birnbaum` / Q: the probability that the component is down and critical, given that the system is down. */
   readonly criticality: number;
   /** Q(down) / Q: the factor by which unavailability grows if the component is always down. 1 or more. */
   readonly riskAchievementWorth: number;
@@ -13,8 +16,8 @@ export interface ImportanceMeasures {
 }
 
 /**
- * Computes the measures from the system unavailability Q, the component unavailability q, and the Birnbaum importance.
- * `whenUp` returns Q(up) and is called only if Q − q · I_B would lose precision.
+ * Computes a component's importance measures. `whenUp` returns the system unavailability with the component up. It's
+ * called only if deriving that value from `birnbaum` would lose precision.
  */
 export function importanceMeasures(
   systemUnavailability: number,
@@ -35,8 +38,8 @@ export function importanceMeasures(
 }
 
 /**
- * Computes the measures for a common cause that affects several components, from Q overall, with the cause, and without
- * it. For one component, this matches `importanceMeasures`, because Q = Q(up) + q · I_B.
+ * Computes the importance of a common cause that affects several components. Takes the system unavailability overall,
+ * while the cause is active, and while it isn't. For one component, this matches `importanceMeasures`.
  */
 export function importanceOfCause(systemUnavailability: number, whenDown: number, whenUp: number): ImportanceMeasures {
   const birnbaum = Math.max(0, whenDown - whenUp);

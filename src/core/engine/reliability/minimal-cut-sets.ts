@@ -2,7 +2,7 @@ import { falseNode, NodeTable, ResultCache, stepsPerNode, trueNode } from "./nod
 
 /**
  * A family of sets as a zero-suppressed decision diagram (Minato 1993). A node's high branch has the sets that include
- * its level, and its low branch has the rest. `trueNode` is the family that contains only the empty set.
+ * its component, and its low branch has the rest. `trueNode` is the family that contains only the empty set.
  */
 export interface CutSets {
   readonly table: NodeTable;
@@ -38,7 +38,7 @@ export function countSets({ table, root }: CutSets): number {
   return counts[root] ?? 0;
 }
 
-/** Returns the levels that form single-element cut sets. */
+/** Returns the diagram levels of the components that are cut sets on their own. */
 export function singletonCutSets({ table, root }: CutSets): readonly number[] {
   const singles: number[] = [];
   for (let node = root; node > trueNode; node = table.low(node)) {
@@ -50,7 +50,9 @@ export function singletonCutSets({ table, root }: CutSets): readonly number[] {
 class FamilyTable {
   readonly table: NodeTable;
   private readonly cache = new ResultCache();
-  /** Explicit stack. Each frame has two operand families, a stage, and the high result. */
+  /**
+   * Explicit call stack for `without`. Each entry has two operand families, a stage, and the result of the high branch.
+   */
   private frames = new Int32Array(1024);
   /** Whether each node's family contains the empty set. */
   private hasEmpty = new Uint8Array(1024);
@@ -87,7 +89,7 @@ class FamilyTable {
       let result = -1;
       if (a === b || (this.hasEmpty[b] ?? 0) === 1) result = falseNode;
       else if (a > trueNode) {
-        // Skip levels that the first family doesn't use, because its sets can't contain any set with such a level.
+        // Skip components that the first family doesn't use, because its sets can't be supersets of a set that has one.
         while (b > trueNode && table.level(b) < table.level(a)) b = table.low(b);
         result = b === falseNode ? a : a === b ? falseNode : (cache.get(a, b, 0) ?? -1);
       } else result = a;

@@ -2,24 +2,23 @@ import type { CutSets } from "./minimal-cut-sets.ts";
 import { falseNode, trueNode } from "./node-table.ts";
 
 /**
- * Tied paths are expanded in rotation so that they come out in level order. That takes 2ⁿ steps for n tied choices, so
- * after this many paths, the search switches to depth-first.
+ * Equally probable paths take turns being expanded, so that tied cut sets come out in the diagram's variable order.
+ * That takes 2ⁿ steps for n tied choices, so after this many paths, the search switches to depth-first.
  */
 const MAX_TIED_PATHS = 10_000;
 
 interface ProbableCutSet {
   readonly levels: readonly number[];
-  /** Product of the members' probabilities. */
   readonly probability: number;
 }
 
-/** A partial path through the diagram. */
+/** A partial path through the decision diagram of cut sets. */
 interface SearchPath {
   readonly node: number;
   readonly chosen: ChosenLevel | null;
-  /** Product of the probabilities of the members chosen so far. */
+  /** Probability that all components chosen so far are down. */
   readonly probability: number;
-  /** Probability of the best cut set that extends this path. */
+  /** Probability of the most probable cut set that extends this path. */
   readonly best: number;
   readonly sequenceNumber: number;
 }
@@ -30,8 +29,8 @@ interface ChosenLevel {
 }
 
 /**
- * Yields cut sets in order of decreasing probability, with ties in level order. Uses best-first search with exact
- * bounds, so no expansion is wasted.
+ * Yields cut sets from most to least probable, with ties in the diagram's variable order. Uses best-first search with
+ * exact bounds, so no expansion is wasted.
  */
 export function* mostProbableFirst(
   { table, root }: CutSets,
@@ -58,7 +57,7 @@ export function* mostProbableFirst(
   enqueue(root, null, 1);
   for (let next = frontier.pop(); next !== undefined; next = frontier.pop()) {
     let { node, chosen, probability } = next;
-    // Follow the better branch and enqueue the other.
+    // Follow the branch with the more probable cut set, and enqueue the other.
     while (node > trueNode) {
       const level = table.level(node);
       const levelProbability = levelProbabilities[level] ?? 0;

@@ -1,8 +1,11 @@
-/** Terminal nodes. As set families, false is the empty family, and true contains only the empty set. */
+/**
+ * Leaves of a decision diagram. If it represents a family of sets, false is the empty family, and true contains only
+ * the empty set.
+ */
 export const falseNode = 0;
 export const trueNode = 1;
 
-/** Terminals are ordered below every variable. */
+/** The leaves' level, which sorts below that of every variable. */
 const terminalLevel = 2 ** 31 - 1;
 
 /** The initial capacity is small because each journey has its own tables, and most need only a few nodes. */
@@ -121,7 +124,6 @@ export class ResultCache {
     this.resize(1 << 8);
   }
 
-  /** Returns null on a cache miss. */
   get(first: number, second: number, third: number): number | null {
     const index = this.slotOf(first, second, third);
     const offset = index * 3;

@@ -1,7 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { eitherDown, failoverMetrics, kOfNFailureMetrics } from "./repairable-units.ts";
 
-/** Computes the unavailability by summing the binomial terms directly. */
 function binomialUnavailability(up: number, units: number, needed: number): number {
   let sum = 0;
   for (let count = 0; count < needed; count++) {

@@ -1,4 +1,3 @@
-/** Identical units that fail and are repaired independently. */
 export interface RepairableUnits {
   /** Mean time between failures, above 0. */
   readonly mtbfHours: number;
@@ -17,9 +16,10 @@ export interface FailureMetrics {
 }
 
 /**
- * Steady state of a k-of-n system of independently repaired units, for any time distributions. The system is down if
- * more than n − k units are (binomial). Its failure rate is C(n, k) Aᵏ Uⁿ⁻ᵏ · k / MTBF (Trivedi and Bobbio 2017, ch. 4
- * and 9). All terms are positive, which preserves the precision of a small unavailability.
+ * Steady state of a system that needs k of n independently repaired units, for any time distributions. The number of
+ * units that are down is binomial. With unit availability A and U = 1 − A, the system failure rate is C(n, k) Aᵏ Uⁿ⁻ᵏ ·
+ * k / MTBF (Trivedi and Bobbio 2017, ch. 4 and 9). All terms are positive, which preserves the precision of a small
+ * unavailability.
  */
 export function kOfNFailureMetrics({ mtbfHours, mttrHours, units, needed }: RepairableUnits): FailureMetrics {
   const cycleHours = mtbfHours + mttrHours;
@@ -35,7 +35,7 @@ export function kOfNFailureMetrics({ mtbfHours, mttrHours, units, needed }: Repa
   const odds = down / up;
   let sum = 0;
   if (minDown >= units * down) {
-    // Past the mode, the terms decrease from the start.
+    // The sum starts past the binomial's mode, so its terms only decrease.
     let term = exactlyDown(minDown);
     for (let count = minDown; count <= units && term > sum * 1e-18; count++) {
       sum += term;
@@ -66,7 +66,6 @@ function binomialCoefficient(n: number, k: number): number {
   return coefficient;
 }
 
-/** Returns ln C(n, k), using the shorter product. */
 function logChoose(n: number, k: number): number {
   const count = Math.min(k, n - k);
   let sum = 0;
@@ -86,7 +85,7 @@ export function eitherDown(first: FailureMetrics, second: FailureMetrics): Failu
   };
 }
 
-/** Combines independent, identical groups in series, with availability Aⁿ. The count can be fractional. */
+/** Combines `count` independent, identical groups that must all be up. The count can be fractional. */
 export function inSeries(group: FailureMetrics, count: number): FailureMetrics {
   if (count === 1) return group;
   const logUp = Math.log1p(-group.unavailability);

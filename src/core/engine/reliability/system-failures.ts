@@ -12,20 +12,23 @@ import { falseNode, trueNode } from "./node-table.ts";
 import type { FailureMetrics } from "./repairable-units.ts";
 import { orderDepthFirst, orderSharedLast } from "./variable-order.ts";
 
-/** Node limit for a function's diagram and for its cut set diagram. Larger systems fall back to bounds. */
+/**
+ * Maximum nodes in each decision diagram (system failure and cut sets). Larger systems get only bounds on their
+ * unavailability.
+ */
 const defaultMaxNodes = 2 ** 16;
-/** Initial node limit for each variable order, and the factor by which it grows on each retry. */
+/** Each variable order is first tried with this diagram size limit, which grows by a fixed factor on each retry. */
 const initialNodeLimit = 2 ** 13;
 const limitGrowth = 8;
 
 interface SystemOptions {
-  /** Defaults to 2¹⁶. */
+  /** Maximum decision diagram nodes. Defaults to 2¹⁶. */
   readonly maxNodes?: number;
-  /** Variable order from the top of the diagram. Defaults to the better of two heuristic orders. */
+  /** Order of the components in the decision diagram, from the top. Defaults to the better of two heuristic orders. */
   readonly order?: readonly number[];
 }
 
-/** The diagram exceeds the node limit, so only bounds on the unavailability are available. */
+/** The decision diagram is too large, so only bounds on the unavailability are available. */
 export interface DiagramTooLarge {
   readonly code: "too-large";
   readonly maxNodes: number;
@@ -33,20 +36,23 @@ export interface DiagramTooLarge {
 }
 
 interface CutSet {
-  /** In the diagram's variable order. */
+  /** The cut set's components, in the decision diagram's variable order. */
   readonly components: readonly number[];
   /** Probability that all the components are down. */
   readonly probability: number;
 }
 
 /**
- * Exact steady-state failure analysis of a system of independent repairable components. Uses a decision diagram of the
- * fault function, which preserves the precision of a small unavailability. Components that never fail aren't in any cut
- * set.
+ * Exact steady-state failure analysis of a system of independent repairable components. The decision diagram represents
+ * system failure, not success, which preserves the precision of a small unavailability. Components that never fail
+ * aren't in any cut set.
  */
 export class SystemFailures {
   readonly unavailability: number;
-  /** System failure rate ν = Σ I_B · w over all components (Ushakov; Schneeweiss 1981). */
+  /**
+   * System failure rate: the sum over all components of Birnbaum importance times failure rate (Ushakov; Schneeweiss
+   * 1981).
+   */
   readonly failuresPerHour: number;
   private readonly diagram: DecisionDiagram;
   private readonly root: number;
@@ -94,7 +100,7 @@ export class SystemFailures {
       customOrder === undefined
         ? [once(() => orderSharedLast(faults)), once(() => orderDepthFirst(faults))]
         : [() => customOrder];
-    // A good variable order succeeds quickly, so raise the limit only after every order has failed.
+    // A good variable order needs few diagram nodes, so try every order before raising the size limit.
     for (let limit = initialNodeLimit; limit < maxNodes * limitGrowth; limit *= limitGrowth) {
       for (const orderOf of orders) {
         const order = orderOf();
@@ -112,17 +118,16 @@ export class SystemFailures {
     return this.root === trueNode;
   }
 
-  /** Mean outage duration, Q / ν. Null if the system never fails or is never up. */
+  /** Mean outage duration: unavailability divided by failure rate. Null if the system never fails or is never up. */
   get meanOutageHours(): number | null {
     return this.failuresPerHour > 0 ? this.unavailability / this.failuresPerHour : null;
   }
 
-  /** Number of decision nodes in the fault function. */
   get size(): number {
     return this.reached.length;
   }
 
-  /** Returns 0 for a component that's irrelevant or never fails. */
+  /** The importance is 0 if the component never fails or doesn't affect the system. */
   birnbaum(component: number): number {
     const level = this.levelOf.get(component);
     return level === undefined ? 0 : (this.birnbaumAt[level] ?? 0);
@@ -158,19 +163,19 @@ export class SystemFailures {
     return nodeProbabilities(this.diagram.table, this.root, changed, this.reached)[this.root] ?? 0;
   }
 
-  /** Returns the single points of failure, or null if the cut sets exceed the node limit. */
+  /** Returns the single points of failure, or null if the cut set diagram is too large. */
   singlePointsOfFailure(): readonly number[] | null {
     const sets = this.minimal();
     return sets === null ? null : singletonCutSets(sets).map((level) => this.order[level] ?? -1);
   }
 
-  /** Counts the minimal cut sets, exactly up to 2⁵³. Returns null if they exceed the node limit. */
+  /** Counts the minimal cut sets, exactly up to 2⁵³. Returns null if their diagram is too large. */
   cutSetCount(): number | null {
     const sets = this.minimal();
     return sets === null ? null : countSets(sets);
   }
 
-  /** Yields the minimal cut sets, most probable first. Yields nothing if they exceed the node limit. */
+  /** Yields the minimal cut sets, most probable first. Yields nothing if their diagram is too large. */
   *mostProbableCutSets(): Generator<CutSet, void> {
     const sets = this.minimal();
     if (sets === null || sets.root === falseNode) return;

@@ -12,8 +12,8 @@ export function orderDepthFirst(structure: StructureFunction): readonly number[]
 }
 
 /**
- * Orders components depth-first, but defers each shared subfunction until its last parent. Shared dependencies then
- * sort below all their users, which keeps the diagram from having to track which user was up.
+ * Orders components depth-first, but defers each shared subexpression until its last parent. A shared dependency then
+ * sorts below all its dependents, so the decision diagram doesn't have to track which of them was up.
  */
 export function orderSharedLast(structure: StructureFunction): readonly number[] {
   const parentCounts = new Map<StructureFunction, number>();
@@ -39,7 +39,6 @@ export function orderSharedLast(structure: StructureFunction): readonly number[]
       parentCounts.set(inner, remaining);
       if (remaining === 0) ready.push(inner);
     }
-    // Push in reverse so that the first operand is popped first.
     for (const inner of ready.reverse()) stack.push(inner);
   }
   return [...order];

@@ -10,7 +10,7 @@ export interface QuorumMessages {
   readonly response: LatencyDistribution;
 }
 
-/** Number of equally likely quantile midpoints that represent a distribution. */
+/** Each latency distribution is approximated by this many equally likely values. */
 const POINTS = 100;
 /** Number of integration points for the commit time and for the time of the R-th read response. */
 const INTEGRATION_POINTS = 40;
@@ -74,7 +74,7 @@ export function staleProbabilities(quorum: Quorum, messages: QuorumMessages, aft
 const GRID = 300;
 const LAST_TAIL = 1e-4;
 
-/** A tail function tabulated for fast lookups, with log-linear interpolation and extrapolation. */
+/** A lookup table for P(T > t), with log-linear interpolation and extrapolation. */
 class TailTable {
   private readonly times: readonly number[];
   private readonly tails: readonly number[];
@@ -105,7 +105,7 @@ class TailTable {
     return before * Math.exp((Math.log(after / before) * (time - from)) / (to - from));
   }
 
-  /** Returns equally likely quantile midpoints. */
+  /** Splits the distribution into equally likely slices and returns the median of each. */
   points(): readonly number[] {
     const found: number[] = [];
     let i = 0;
@@ -116,7 +116,7 @@ class TailTable {
       const below = this.tails[i] ?? 0;
       const from = this.times[i - 1] ?? 0;
       const to = this.times[i] ?? 0;
-      // An atom at the first grid time has no earlier point to interpolate from.
+      // A point mass at the first grid time has no earlier point to interpolate from.
       found.push(
         above === undefined || above <= below ? to : to - ((to - from) * (targetTail - below)) / (above - below),
       );
@@ -125,7 +125,6 @@ class TailTable {
   }
 }
 
-/** Returns all pairwise sums, sorted. */
 function sumsOf(first: readonly number[], second: readonly number[]): Float64Array {
   const sums = new Float64Array(first.length * second.length);
   let i = 0;
@@ -138,7 +137,6 @@ function quantileOf(sorted: Float64Array, level: number): number {
   return sorted[i] ?? 0;
 }
 
-/** Returns the fraction of the sorted points that are at most `time`. */
 function empiricalCdf(points: readonly number[], time: number): number {
   let low = 0;
   let high = points.length;

@@ -66,7 +66,7 @@ describe("assemble", () => {
     expect(failureTarget(addressOf("releaseFailed"))).toBe("caught");
     expect(failureTarget(addressOf("hold"))).toBe("caught");
     expect(failureTarget(addressOf("caught"))).toBe("failed");
-    // Only the delay inside the hold counts as service time. The fallback's delay doesn't.
+    // Only the delay that occupies a server counts as service time. The fallback's delay doesn't.
     const services = [...code.operation.keys()].filter(
       (address) => code.operation[address] === instruction.delay && code.b[address] === 1,
     );

@@ -4,17 +4,19 @@ import type { SimulationBehavior } from "../plan.ts";
 import type { Branches, ChoiceTable, Code, DistributionParams, Lookup, Route } from "./instructions.ts";
 import { findEdgeRoutineCalls, firstEdge } from "./program-edges.ts";
 
-/** The context in which a program fragment is assembled. */
 interface AssemblyContext {
   readonly currentRoutine: Routine;
   /** The instruction to jump to on failure. */
   readonly onFail: number;
-  /** Whether the frame already holds a server or runs a loop. A nested hold or loop requires a child frame. */
+  /**
+   * Whether this code already occupies a server or is inside a loop. A frame (the simulator's execution state for a
+   * visit) tracks only one of each, so nesting requires a child frame.
+   */
   readonly holdsServer: boolean;
   readonly isInLoop: boolean;
 }
 
-/** Compiles all routines of a model into one instruction list. */
+/** Compiles all request handlers of a model into one instruction list. */
 export function assemble(model: AnalysisModel, behavior: SimulationBehavior): Code {
   return new Assembler(model, behavior).assemble();
 }
@@ -31,7 +33,7 @@ class Assembler {
   private readonly routes: Route[] = [];
   private readonly branches: Branches[] = [];
   private readonly lookups: Lookup[] = [];
-  /** Fragments that run in child frames. They are emitted after the code that starts them. */
+  /** Code that runs as a separate task (child frame) of a visit. It's emitted after the code that starts it. */
   private readonly pending: { readonly emitProgram: () => void }[] = [];
   private readonly model: AnalysisModel;
   private readonly behavior: SimulationBehavior;
@@ -78,7 +80,8 @@ class Assembler {
   }
 
   /**
-   * Returns true if an edge routine wraps this call. The call to the edge routine is then the one counted for the edge.
+   * Returns true if the call is made from the handler for an edge's connection pool or link. The edge's metrics then
+   * count the call to that handler instead of this one.
    */
   private isInEdgeRoutine(routine: number, edge: number): boolean {
     const target = this.model.routines[routine];
@@ -120,7 +123,10 @@ class Assembler {
     return this.distributions.push({ meanMs, variability }) - 1;
   }
 
-  /** Defers a fragment that runs in a child frame. `onEmitted` later receives the address of its first instruction. */
+  /**
+   * Defers code that runs as a separate task (child frame). `onEmitted` later receives the address of its first
+   * instruction.
+   */
   private deferToChildFrame(program: Program, context: AssemblyContext, onEmitted: (first: number) => void): void {
     this.pending.push({
       emitProgram: () => {
@@ -194,7 +200,7 @@ class Assembler {
     const bodyContext = { ...context, onFail: releaseFailed, holdsServer: true };
     const first = this.nextAddress;
     this.emitProgram(program.body, bodyContext);
-    // The first delay in the body is the service time.
+    // If the body starts with a delay, mark that delay as the station's service time.
     if (this.operation[first] === instruction.delay) this.b[first] = 1;
     this.emit(instruction.release, 0, 0, context.onFail);
   }
@@ -212,8 +218,8 @@ class Assembler {
         });
         continue;
       }
-      // The repeat count is sampled before the branch starts, so a branch that runs zero times is excluded from the
-      // join.
+      // The repeat count is sampled before the branch starts, so the caller doesn't wait for a branch that runs zero
+      // times.
       means[branchIndex] = branch.meanCalls;
       this.pending.push({
         emitProgram: () => {
@@ -248,7 +254,7 @@ class Assembler {
     }
     const table = this.options.push({ cumulative: program.maxMisses ?? cumulative, targets }) - 1;
     const refreshed = program.refreshed ?? -1;
-    // If the cache has no refresh age, the refresh is sampled by probability.
+    // If the cache doesn't refresh entries at a set fraction of their TTL, refreshes happen at random.
     const isSampled = (this.behavior.nodes[refreshed]?.cache?.refreshAfterFraction ?? null) === null;
     const choiceOpcode = program.maxMisses === undefined ? instruction.choice : instruction.choiceByMisses;
     this.emit(isSampled ? choiceOpcode : instruction.refresh, table, refreshed, context.onFail);
@@ -259,7 +265,6 @@ class Assembler {
     );
   }
 
-  /** Emits the options in sequence, each followed by a jump past the last option. */
   private emitOptions(steps: readonly Program[], targets: number[], context: AssemblyContext): void {
     const jumps: number[] = [];
     for (const step of steps) {
@@ -318,7 +323,6 @@ class Assembler {
     this.lookups[table] = { cache, edge: call?.edge ?? -1, keys, hitRatio, hit, miss, missWithoutLookup };
   }
 
-  /** Emits a lookup for a read-through cache, which decides hit or miss in its own visit and fetches on a miss. */
   private emitReadThrough(
     cache: number,
     lookupKeys: MultiKeyLookup,
@@ -359,7 +363,8 @@ class Assembler {
       this.emitProgram(step, context);
       return first;
     }
-    // Loops inside the fetch sample new keys, so they must not overwrite the key of this frame.
+    // Loops in the fetch draw new keys. Treat them as nested, so that they get their own state and don't overwrite the
+    // key being fetched.
     const loopContext = { ...context, isInLoop: true };
     if (!cacheConfig.coalesces) {
       this.emitProgram(step, loopContext);
