@@ -52,10 +52,7 @@ export interface AnalysisReport {
   readonly cost: CostReport;
   readonly risks: readonly Risk[];
   readonly warnings: readonly string[];
-  /**
-   * Results skipped because they were too expensive to compute. The first warning describes them. Absent if there are
-   * none.
-   */
+  /** Results that were too expensive to compute, if any. The first warning describes them. */
   readonly omitted?: readonly Omission[];
 }
 
@@ -213,10 +210,7 @@ export interface NodeReport {
   readonly backlogGrowthPerSecond: number;
   /** How unevenly load is spread across instances. Null if it's even. */
   readonly imbalance: InstanceImbalance | null;
-  /**
-   * Instances in use, or null if the node serves no requests. If `autoSized` is set, the count was computed for peak
-   * load.
-   */
+  /** Instances in use, or null if the node serves no requests. With `autoSized`, it's computed for peak load. */
   readonly instances: number | null;
   readonly autoSized?: true;
   /** Instances needed to meet the 70% utilization target at this load. */

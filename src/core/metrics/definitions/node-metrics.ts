@@ -388,10 +388,7 @@ function arrivalsByEdge({ id }: NodeReport, context: ExplanationContext): Explan
     });
 }
 
-/**
- * Returns the utilization that determines the instance count: of capacity, or of a per-instance limit if that needs
- * more.
- */
+/** Returns the utilization that determines the instance count: of capacity, or of a tighter per-instance limit. */
 function sizingUtilization(
   { unclippedUtilization, rateLimit, instancesNeeded }: NodeReport,
   instances: number,
