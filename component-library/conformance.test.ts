@@ -4,7 +4,7 @@ import { renderToStaticMarkup } from "react-dom/server";
 import { describe, expect, test } from "vitest";
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import { serviceTimeMs } from "#src/core/component-api/serving-settings.ts";
-import type { SettingField } from "#src/core/design/settings.ts";
+import type { SettingField } from "#src/core/design/setting-builders.ts";
 import { kindIcons, loadKindPage } from "#src/editor/shared/kind-assets.ts";
 import { conformanceRules, type KindFolder } from "#tests/support/components/conformance.ts";
 import { checkCost } from "#tests/support/components/cost-conformance.ts";

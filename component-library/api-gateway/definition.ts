@@ -4,7 +4,7 @@ import { detectionMsOf, rejoinMsOf } from "#src/core/component-api/health-checks
 import { rateLimitOf } from "#src/core/component-api/rate-limit.ts";
 import { serviceTimeMs, servingOf } from "#src/core/component-api/serving-settings.ts";
 import { commonSlas, parallelReliability, routeUnlessRejected } from "#src/core/component-api/visit-programs.ts";
-import { estimate, published } from "#src/core/design/settings.ts";
+import { estimate, published } from "#src/core/design/setting-builders.ts";
 import { formatRate } from "#src/core/util/format.ts";
 import { rules } from "./rules.ts";
 import { settings } from "./settings.ts";

@@ -3,7 +3,7 @@ import { longestAnswerMs } from "#src/core/component-api/gateway-timeout.ts";
 import { healthCheckSettings, kubernetesProbes } from "#src/core/component-api/health-checks.ts";
 import { machineOrServiceSettings } from "#src/core/component-api/machine-settings.ts";
 import { rateLimitSettings } from "#src/core/component-api/rate-limit.ts";
-import { byDefinition, choice, estimate, quantity } from "#src/core/design/settings.ts";
+import { byDefinition, choice, estimate, quantity } from "#src/core/design/setting-builders.ts";
 
 export const settings = v.intersect([
   machineOrServiceSettings(4, ["machines", "requests"], {

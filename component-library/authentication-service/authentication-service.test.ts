@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { recordVisit } from "#tests/support/components/recording-visit.ts";
+import { recordVisit } from "#tests/support/components/record-visit.ts";
 import authentication from "./definition.ts";
 
 test("serves a request, then makes its calls", () => {

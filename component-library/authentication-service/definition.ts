@@ -3,7 +3,7 @@ import { defineKind } from "#src/core/component-api/define-kind.ts";
 import { rateLimitOf } from "#src/core/component-api/rate-limit.ts";
 import { servingOf } from "#src/core/component-api/serving-settings.ts";
 import { commonSlas, parallelReliability, serveThenCall } from "#src/core/component-api/visit-programs.ts";
-import { estimate, published } from "#src/core/design/settings.ts";
+import { estimate, published } from "#src/core/design/setting-builders.ts";
 import { formatRate } from "#src/core/util/format.ts";
 import { settings } from "./settings.ts";
 

@@ -1,7 +1,7 @@
 import * as v from "valibot";
 import { machineOrServiceSettings } from "#src/core/component-api/machine-settings.ts";
 import { rateLimitSettings } from "#src/core/component-api/rate-limit.ts";
-import { estimate } from "#src/core/design/settings.ts";
+import { estimate } from "#src/core/design/setting-builders.ts";
 
 export const settings = v.intersect([
   machineOrServiceSettings(8, ["machines", "requests"], {

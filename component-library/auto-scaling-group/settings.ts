@@ -2,7 +2,7 @@ import * as v from "valibot";
 import { autoscalingSettings, checkInstanceRange } from "#src/core/component-api/autoscaling.ts";
 import { localFileSettings } from "#src/core/component-api/local-files.ts";
 import { machineSettings } from "#src/core/component-api/machine-settings.ts";
-import { estimate, published, quantity } from "#src/core/design/settings.ts";
+import { estimate, published, quantity } from "#src/core/design/setting-builders.ts";
 
 const group = "Autoscaling";
 

@@ -1,6 +1,6 @@
 import { noCost } from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
-import { published } from "#src/core/design/settings.ts";
+import { published } from "#src/core/design/setting-builders.ts";
 import { formatPercent } from "#src/core/util/format.ts";
 import { settings } from "./settings.ts";
 

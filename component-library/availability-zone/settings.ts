@@ -1,6 +1,6 @@
 import * as v from "valibot";
 import { outageSettings } from "#src/core/component-api/outage-settings.ts";
-import { estimate } from "#src/core/design/settings.ts";
+import { estimate } from "#src/core/design/setting-builders.ts";
 export const settings = v.object({
   ...outageSettings({
     mtbfHours: 35_064,

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { storageRuleCases } from "#tests/models/rules/storage-rule-cases.ts";
 import { testRules } from "#tests/models/rules/test-rules.ts";
-import { recordVisit } from "#tests/support/components/recording-visit.ts";
+import { recordVisit } from "#tests/support/components/record-visit.ts";
 import disk from "./definition.ts";
 
 const gp3 = { throughputBytesPerSecond: 131_072_000 };

@@ -5,7 +5,7 @@ import { storageRules } from "#src/core/component-api/rules/storage/storage-rule
 import { servingOf } from "#src/core/component-api/serving-settings.ts";
 import { storageSpecOf } from "#src/core/component-api/storage-settings.ts";
 import { parallelReliability, serveAndReplicate } from "#src/core/component-api/visit-programs.ts";
-import { estimate, published } from "#src/core/design/settings.ts";
+import { estimate, published } from "#src/core/design/setting-builders.ts";
 import { formatRate } from "#src/core/util/format.ts";
 import { type BlockStorageSettings, effectiveIops, settings } from "./settings.ts";
 

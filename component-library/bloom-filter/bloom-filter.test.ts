@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { falsePositiveRatio } from "#src/core/engine/caching/bloom-filter.ts";
-import { recordVisit } from "#tests/support/components/recording-visit.ts";
+import { recordVisit } from "#tests/support/components/record-visit.ts";
 import filter from "./definition.ts";
 
 test("passes 107 of 1,000 reads with 10 bits per element, 7 hashes, and 10% of keys present", () => {

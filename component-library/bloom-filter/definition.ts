@@ -2,7 +2,7 @@ import { noCost } from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
 import { servingOf } from "#src/core/component-api/serving-settings.ts";
 import { parallelReliability } from "#src/core/component-api/visit-programs.ts";
-import { defined, estimate, published } from "#src/core/design/settings.ts";
+import { defined, estimate, published } from "#src/core/design/setting-builders.ts";
 import { falsePositiveRatio } from "#src/core/engine/caching/bloom-filter.ts";
 import { formatPercent } from "#src/core/util/format.ts";
 import { visit } from "./behavior.ts";

@@ -1,6 +1,6 @@
 import * as v from "valibot";
 import { servingSettings } from "#src/core/component-api/serving-settings.ts";
-import { estimate, quantity } from "#src/core/design/settings.ts";
+import { estimate, quantity } from "#src/core/design/setting-builders.ts";
 
 export const settings = v.intersect([
   servingSettings({

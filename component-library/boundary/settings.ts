@@ -1,6 +1,6 @@
 import * as v from "valibot";
 import { optionalOutageSettings } from "#src/core/component-api/outage-settings.ts";
-import { byDefinition, optionalQuantity, text } from "#src/core/design/settings.ts";
+import { byDefinition, optionalQuantity, text } from "#src/core/design/setting-builders.ts";
 
 export const settings = v.object({
   purpose: text({

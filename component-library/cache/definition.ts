@@ -4,7 +4,7 @@ import { defineKind } from "#src/core/component-api/define-kind.ts";
 import { partitionedBy } from "#src/core/component-api/partitioning.ts";
 import { servingOf } from "#src/core/component-api/serving-settings.ts";
 import { commonSlas, parallelReliability } from "#src/core/component-api/visit-programs.ts";
-import { defined, estimate, published } from "#src/core/design/settings.ts";
+import { defined, estimate, published } from "#src/core/design/setting-builders.ts";
 import { visit } from "./behavior.ts";
 import { rules } from "./rules.ts";
 import { settings, withUsableMemory } from "./settings.ts";

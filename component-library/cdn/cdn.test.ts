@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { cacheRuleCases } from "#tests/models/rules/cache-rule-cases.ts";
 import { testRules } from "#tests/models/rules/test-rules.ts";
-import { recordVisit } from "#tests/support/components/recording-visit.ts";
+import { recordVisit } from "#tests/support/components/record-visit.ts";
 import cdn from "./definition.ts";
 
 test("forwards misses and writes to the origin", () => {

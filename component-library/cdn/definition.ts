@@ -4,7 +4,7 @@ import { defineKind } from "#src/core/component-api/define-kind.ts";
 import { cacheRules } from "#src/core/component-api/rules/cache/cache-rules.ts";
 import { servingOf } from "#src/core/component-api/serving-settings.ts";
 import { commonSlas, parallelReliability, serveOrFetch } from "#src/core/component-api/visit-programs.ts";
-import { defined, estimate } from "#src/core/design/settings.ts";
+import { defined, estimate } from "#src/core/design/setting-builders.ts";
 import { applyPushMode, settings } from "./settings.ts";
 
 export default defineKind({

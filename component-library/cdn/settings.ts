@@ -1,7 +1,7 @@
 import * as v from "valibot";
 import { type ContentSettings, contentSettings } from "#src/core/component-api/cached-content.ts";
 import { servingSettings } from "#src/core/component-api/serving-settings.ts";
-import { byDefinition, choice, estimate, published } from "#src/core/design/settings.ts";
+import { byDefinition, choice, estimate, published } from "#src/core/design/setting-builders.ts";
 
 export const settings = v.intersect([
   servingSettings({

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { circuitBreakerDefaults } from "#src/core/design/circuit-breaker.ts";
-import { recordVisit } from "#tests/support/components/recording-visit.ts";
+import { recordVisit } from "#tests/support/components/record-visit.ts";
 import breaker from "./definition.ts";
 
 test("routes each call by its journey", () => {

@@ -4,7 +4,7 @@ import { detectionMsOf, rejoinMsOf } from "#src/core/component-api/health-checks
 import { servingOf } from "#src/core/component-api/serving-settings.ts";
 import { parallelReliability, serveThenRoute } from "#src/core/component-api/visit-programs.ts";
 import { breakerOf } from "#src/core/design/circuit-breaker.ts";
-import { published } from "#src/core/design/settings.ts";
+import { published } from "#src/core/design/setting-builders.ts";
 import { formatPercent } from "#src/core/util/format.ts";
 import { settings } from "./settings.ts";
 

@@ -2,7 +2,7 @@ import * as v from "valibot";
 import { healthCheckSettings, kubernetesProbes } from "#src/core/component-api/health-checks.ts";
 import { servingSettings } from "#src/core/component-api/serving-settings.ts";
 import { breakerSettings } from "#src/core/design/circuit-breaker.ts";
-import { estimate } from "#src/core/design/settings.ts";
+import { estimate } from "#src/core/design/setting-builders.ts";
 
 export const settings = v.intersect([
   servingSettings({

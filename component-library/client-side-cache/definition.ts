@@ -3,7 +3,7 @@ import { noCost } from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
 import { servingOf } from "#src/core/component-api/serving-settings.ts";
 import { parallelReliability, serveOrFetch } from "#src/core/component-api/visit-programs.ts";
-import { defined, estimate } from "#src/core/design/settings.ts";
+import { defined, estimate } from "#src/core/design/setting-builders.ts";
 import { settings } from "./settings.ts";
 
 export default defineKind({

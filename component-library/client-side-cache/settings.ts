@@ -1,7 +1,7 @@
 import * as v from "valibot";
 import { contentSettings } from "#src/core/component-api/cached-content.ts";
 import { servingSettings } from "#src/core/component-api/serving-settings.ts";
-import { estimate, published } from "#src/core/design/settings.ts";
+import { estimate, published } from "#src/core/design/setting-builders.ts";
 
 export const settings = v.intersect([
   servingSettings({

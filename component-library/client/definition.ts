@@ -1,6 +1,6 @@
 import { noCost } from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
-import { defined, estimate } from "#src/core/design/settings.ts";
+import { defined, estimate } from "#src/core/design/setting-builders.ts";
 import { formatDurationMs } from "#src/core/util/format.ts";
 import { settings } from "./settings.ts";
 

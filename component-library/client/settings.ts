@@ -1,5 +1,5 @@
 import * as v from "valibot";
-import { byDefinition, quantity } from "#src/core/design/settings.ts";
+import { byDefinition, quantity } from "#src/core/design/setting-builders.ts";
 
 /** Request rates and SLOs are set on journeys, not on the client. */
 export const settings = v.object({

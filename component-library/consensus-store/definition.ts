@@ -4,7 +4,7 @@ import { defineKind } from "#src/core/component-api/define-kind.ts";
 import { failoverOf, majorityOf } from "#src/core/component-api/replication.ts";
 import { servingOf } from "#src/core/component-api/serving-settings.ts";
 import { serveThenCall } from "#src/core/component-api/visit-programs.ts";
-import { defined, estimate } from "#src/core/design/settings.ts";
+import { defined, estimate } from "#src/core/design/setting-builders.ts";
 import { settings } from "./settings.ts";
 
 export default defineKind({

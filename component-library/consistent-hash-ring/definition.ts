@@ -4,7 +4,7 @@ import { keySpreadOf } from "#src/core/component-api/hashed-keys.ts";
 import { detectionMsOf, rejoinMsOf } from "#src/core/component-api/health-checks.ts";
 import { servingOf } from "#src/core/component-api/serving-settings.ts";
 import { dispatchOf, parallelReliability, serveThenRoute } from "#src/core/component-api/visit-programs.ts";
-import { published } from "#src/core/design/settings.ts";
+import { published } from "#src/core/design/setting-builders.ts";
 import { settings } from "./settings.ts";
 
 export default defineKind({

@@ -4,7 +4,7 @@ import { healthCheckSettings, kubernetesProbes } from "#src/core/component-api/h
 import { servingSettings } from "#src/core/component-api/serving-settings.ts";
 import { virtualNodes } from "#src/core/component-api/virtual-nodes.ts";
 import { routingPolicy } from "#src/core/component-api/visit-programs.ts";
-import { estimate } from "#src/core/design/settings.ts";
+import { estimate } from "#src/core/design/setting-builders.ts";
 
 export const settings = v.intersect([
   servingSettings({

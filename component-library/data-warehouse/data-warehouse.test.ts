@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { recordVisit } from "#tests/support/components/recording-visit.ts";
+import { recordVisit } from "#tests/support/components/record-visit.ts";
 import warehouse from "./definition.ts";
 
 const scan = { instances: 4, scannedBytes: 10_000_000_000 };

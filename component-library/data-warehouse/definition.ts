@@ -3,7 +3,7 @@ import type { ServingSettings } from "#src/core/component-api/kind.ts";
 import { serviceTimeMs, servingOf } from "#src/core/component-api/serving-settings.ts";
 import { storageSpecOf } from "#src/core/component-api/storage-settings.ts";
 import { commonSlas, parallelReliability } from "#src/core/component-api/visit-programs.ts";
-import { estimate, published } from "#src/core/design/settings.ts";
+import { estimate, published } from "#src/core/design/setting-builders.ts";
 import { formatBytes } from "#src/core/util/format.ts";
 import { visit } from "./behavior.ts";
 import { cost } from "./cost.ts";

@@ -3,7 +3,7 @@ import { replicationMode } from "#src/core/component-api/replication.ts";
 import { servingSettings } from "#src/core/component-api/serving-settings.ts";
 import { backupSettings, diskBytes, recordSettings } from "#src/core/component-api/storage-settings.ts";
 import { writeWorkSetting } from "#src/core/component-api/visit-programs.ts";
-import { byDefinition, estimate, optionalQuantity, published, quantity } from "#src/core/design/settings.ts";
+import { byDefinition, estimate, optionalQuantity, published, quantity } from "#src/core/design/setting-builders.ts";
 
 export const settings = v.intersect([
   servingSettings({

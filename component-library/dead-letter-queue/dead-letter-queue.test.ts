@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { recordVisit } from "#tests/support/components/recording-visit.ts";
+import { recordVisit } from "#tests/support/components/record-visit.ts";
 import queue from "./definition.ts";
 
 test("receives only failed messages, acknowledges them, and delivers each to one consumer", () => {

@@ -1,6 +1,6 @@
 import * as v from "valibot";
-import { byDefinition, derivedQuantity, optionalQuantity } from "#src/core/design/settings.ts";
-import { hitRatioFromResidence } from "#src/core/engine/caching/residence.ts";
+import { byDefinition, derivedQuantity, optionalQuantity } from "#src/core/design/setting-builders.ts";
+import { hitRatioFromResidence } from "#src/core/engine/caching/residence-time.ts";
 
 const group = "Routing";
 

@@ -3,7 +3,7 @@ import { healthCheckSettings } from "#src/core/component-api/health-checks.ts";
 import { machineOrServiceSettings } from "#src/core/component-api/machine-settings.ts";
 import { virtualNodes } from "#src/core/component-api/virtual-nodes.ts";
 import { routingPolicy } from "#src/core/component-api/visit-programs.ts";
-import { estimate, published } from "#src/core/design/settings.ts";
+import { estimate, published } from "#src/core/design/setting-builders.ts";
 import { resolverSettings } from "./resolver-settings.ts";
 
 export const settings = v.intersect([

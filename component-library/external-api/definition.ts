@@ -8,7 +8,7 @@ import {
   thirdPartyScalingNote,
 } from "#src/core/component-api/third-party-service.ts";
 import { serveThenCall } from "#src/core/component-api/visit-programs.ts";
-import { estimate } from "#src/core/design/settings.ts";
+import { estimate } from "#src/core/design/setting-builders.ts";
 import { formatRate } from "#src/core/util/format.ts";
 import { settings } from "./settings.ts";
 

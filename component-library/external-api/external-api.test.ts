@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { serviceTimeMs } from "#src/core/component-api/serving-settings.ts";
 import { externalRuleCases, hangingCallRuleCase } from "#tests/models/rules/external-rule-cases.ts";
 import { expectRuleCase, testRules } from "#tests/models/rules/test-rules.ts";
-import { recordVisit } from "#tests/support/components/recording-visit.ts";
+import { recordVisit } from "#tests/support/components/record-visit.ts";
 import api from "./definition.ts";
 
 test("serves reads and writes the same way", () => {

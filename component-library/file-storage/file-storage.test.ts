@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { storageRuleCases } from "#tests/models/rules/storage-rule-cases.ts";
 import { testRules } from "#tests/models/rules/test-rules.ts";
-import { recordVisit } from "#tests/support/components/recording-visit.ts";
+import { recordVisit } from "#tests/support/components/record-visit.ts";
 import files from "./definition.ts";
 
 test("a write takes 2.2 times the work of a read and 1.7 ms longer", () => {

@@ -8,7 +8,7 @@ import {
   recordSettings,
 } from "#src/core/component-api/storage-settings.ts";
 import { writeWorkSetting } from "#src/core/component-api/visit-programs.ts";
-import { byDefinition, estimate, optionalQuantity, published, quantity } from "#src/core/design/settings.ts";
+import { byDefinition, estimate, optionalQuantity, published, quantity } from "#src/core/design/setting-builders.ts";
 
 export const settings = v.intersect([
   servingSettings({

@@ -3,7 +3,7 @@ import { defineKind } from "#src/core/component-api/define-kind.ts";
 import { detectionMsOf, rejoinMsOf } from "#src/core/component-api/health-checks.ts";
 import { servingOf } from "#src/core/component-api/serving-settings.ts";
 import { commonSlas, parallelReliability, routeUnlessRejected } from "#src/core/component-api/visit-programs.ts";
-import { estimate } from "#src/core/design/settings.ts";
+import { estimate } from "#src/core/design/setting-builders.ts";
 import { formatPercent } from "#src/core/util/format.ts";
 import { settings } from "./settings.ts";
 

@@ -1,7 +1,7 @@
 import * as v from "valibot";
 import { healthCheckSettings, kubernetesProbes } from "#src/core/component-api/health-checks.ts";
 import { machineOrServiceSettings } from "#src/core/component-api/machine-settings.ts";
-import { byDefinition, estimate, quantity } from "#src/core/design/settings.ts";
+import { byDefinition, estimate, quantity } from "#src/core/design/setting-builders.ts";
 
 export const settings = v.intersect([
   machineOrServiceSettings(8, ["machines", "requests"], {

@@ -1,7 +1,7 @@
 import * as v from "valibot";
 import { contentSettings } from "#src/core/component-api/cached-content.ts";
 import { machineSettings } from "#src/core/component-api/machine-settings.ts";
-import { byDefinition, estimate, published } from "#src/core/design/settings.ts";
+import { byDefinition, estimate, published } from "#src/core/design/setting-builders.ts";
 
 export const settings = v.intersect([
   machineSettings(4, {

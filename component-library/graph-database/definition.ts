@@ -8,7 +8,7 @@ import { databaseRules } from "#src/core/component-api/rules/database/database-r
 import { serviceTimeMs, servingOf } from "#src/core/component-api/serving-settings.ts";
 import { storageSpecOf } from "#src/core/component-api/storage-settings.ts";
 import { serveAndReplicate } from "#src/core/component-api/visit-programs.ts";
-import { defined, estimate, published } from "#src/core/design/settings.ts";
+import { defined, estimate, published } from "#src/core/design/setting-builders.ts";
 import { type GraphDatabaseSettings, settings } from "./settings.ts";
 
 /** Returns d + d² + … + d^h, the number of edges in a tree of depth h with d neighbors per node. */

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { databaseRuleCases } from "#tests/models/rules/database-rule-cases.ts";
 import { testRules } from "#tests/models/rules/test-rules.ts";
-import { recordVisit } from "#tests/support/components/recording-visit.ts";
+import { recordVisit } from "#tests/support/components/record-visit.ts";
 import graph from "./definition.ts";
 
 test("serves reads, and replicates writes at twice the work", () => {

@@ -1,6 +1,6 @@
 import * as v from "valibot";
 import { machineSettings } from "#src/core/component-api/machine-settings.ts";
-import { estimate, published, quantity } from "#src/core/design/settings.ts";
+import { estimate, published, quantity } from "#src/core/design/setting-builders.ts";
 
 const group = "Heartbeats";
 

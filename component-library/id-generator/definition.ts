@@ -2,7 +2,7 @@ import { machineCost } from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
 import { servingOf } from "#src/core/component-api/serving-settings.ts";
 import { parallelReliability, serveThenCall } from "#src/core/component-api/visit-programs.ts";
-import { defined, estimate, published } from "#src/core/design/settings.ts";
+import { defined, estimate, published } from "#src/core/design/setting-builders.ts";
 
 import { settings } from "./settings.ts";
 

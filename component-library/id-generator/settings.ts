@@ -1,5 +1,5 @@
 import { machineSettings } from "#src/core/component-api/machine-settings.ts";
-import { estimate, published } from "#src/core/design/settings.ts";
+import { estimate, published } from "#src/core/design/setting-builders.ts";
 
 export const settings = machineSettings(1, {
   concurrency: 1,

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { recordVisit } from "#tests/support/components/recording-visit.ts";
+import { recordVisit } from "#tests/support/components/record-visit.ts";
 import gateway from "./definition.ts";
 
 test("routes each request by its journey", () => {

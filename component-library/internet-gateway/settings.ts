@@ -1,5 +1,5 @@
 import { servingSettings } from "#src/core/component-api/serving-settings.ts";
-import { estimate } from "#src/core/design/settings.ts";
+import { estimate } from "#src/core/design/setting-builders.ts";
 
 export const settings = servingSettings({
   concurrency: 100,

@@ -16,7 +16,7 @@ import {
   recordSettings,
 } from "#src/core/component-api/storage-settings.ts";
 import { writeWorkSetting } from "#src/core/component-api/visit-programs.ts";
-import { published } from "#src/core/design/settings.ts";
+import { published } from "#src/core/design/setting-builders.ts";
 
 export const settings = v.intersect([
   machineOrServiceSettings(2, ["requests", "machines"], {

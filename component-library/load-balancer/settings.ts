@@ -12,7 +12,7 @@ import {
   published,
   quantity,
   toggle,
-} from "#src/core/design/settings.ts";
+} from "#src/core/design/setting-builders.ts";
 
 export const settings = v.intersect([
   machineOrServiceSettings(4, ["machines", "managed"], {

@@ -2,7 +2,7 @@ import { machineOrManagedCost, trafficOf } from "#src/core/component-api/cost.ts
 import { defineKind } from "#src/core/component-api/define-kind.ts";
 import { servingOf } from "#src/core/component-api/serving-settings.ts";
 import { acknowledgeThenDeliver, commonSlas, parallelReliability } from "#src/core/component-api/visit-programs.ts";
-import { estimate } from "#src/core/design/settings.ts";
+import { estimate } from "#src/core/design/setting-builders.ts";
 import { settings } from "./settings.ts";
 
 export default defineKind({

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { recordVisit } from "#tests/support/components/recording-visit.ts";
+import { recordVisit } from "#tests/support/components/record-visit.ts";
 import pipeline from "./definition.ts";
 
 test("accepts a log entry, then delivers it to every destination", () => {

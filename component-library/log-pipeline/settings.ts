@@ -1,7 +1,7 @@
 import * as v from "valibot";
 import { machineOrServiceSettings } from "#src/core/component-api/machine-settings.ts";
 import { redeliverySettings } from "#src/core/component-api/redelivery.ts";
-import { byDefinition, estimate, optionalQuantity } from "#src/core/design/settings.ts";
+import { byDefinition, estimate, optionalQuantity } from "#src/core/design/setting-builders.ts";
 
 export const settings = v.intersect([
   machineOrServiceSettings(4, ["machines", "requests"], {

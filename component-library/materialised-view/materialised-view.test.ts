@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { cacheRuleCases } from "#tests/models/rules/cache-rule-cases.ts";
 import { testRules } from "#tests/models/rules/test-rules.ts";
-import { recordVisit } from "#tests/support/components/recording-visit.ts";
+import { recordVisit } from "#tests/support/components/record-visit.ts";
 import view from "./definition.ts";
 
 test("serves covered reads, and updates the view on each write before forwarding it", () => {

@@ -1,6 +1,6 @@
 import * as v from "valibot";
 import { machineOrServiceSettings } from "#src/core/component-api/machine-settings.ts";
-import { byDefinition, choice, estimate, quantity } from "#src/core/design/settings.ts";
+import { byDefinition, choice, estimate, quantity } from "#src/core/design/setting-builders.ts";
 
 export const settings = v.intersect([
   machineOrServiceSettings("as-concurrency", ["managed", "machines"], {

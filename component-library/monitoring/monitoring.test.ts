@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { recordVisit } from "#tests/support/components/recording-visit.ts";
+import { recordVisit } from "#tests/support/components/record-visit.ts";
 import monitoring from "./definition.ts";
 
 test("receives metrics asynchronously", () => {

@@ -1,6 +1,6 @@
 import * as v from "valibot";
 import { machineOrServiceSettings } from "#src/core/component-api/machine-settings.ts";
-import { estimate, published, quantity } from "#src/core/design/settings.ts";
+import { estimate, published, quantity } from "#src/core/design/setting-builders.ts";
 
 const group = "Alerts";
 

@@ -7,7 +7,7 @@ import {
   thirdPartyScalingNote,
 } from "#src/core/component-api/third-party-service.ts";
 import { serveThenCall } from "#src/core/component-api/visit-programs.ts";
-import { estimate, published } from "#src/core/design/settings.ts";
+import { estimate, published } from "#src/core/design/setting-builders.ts";
 import { formatRate } from "#src/core/util/format.ts";
 import { messageRateLimitOf, settings } from "./settings.ts";
 

@@ -4,7 +4,7 @@ import { objectRules } from "#src/core/component-api/rules/storage/storage-rules
 import { servingOf } from "#src/core/component-api/serving-settings.ts";
 import { storageSpecOf } from "#src/core/component-api/storage-settings.ts";
 import { parallelReliability, serveAndReplicate, withProbability } from "#src/core/component-api/visit-programs.ts";
-import { estimate, published } from "#src/core/design/settings.ts";
+import { estimate, published } from "#src/core/design/setting-builders.ts";
 import { settings } from "./settings.ts";
 import { retrievalMs, storageByClass } from "./storage-classes.ts";
 

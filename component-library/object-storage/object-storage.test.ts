@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { serviceTimeMs } from "#src/core/component-api/serving-settings.ts";
 import { largeObjectRuleCase, storageRuleCases } from "#tests/models/rules/storage-rule-cases.ts";
 import { testRules } from "#tests/models/rules/test-rules.ts";
-import { recordVisit } from "#tests/support/components/recording-visit.ts";
+import { recordVisit } from "#tests/support/components/record-visit.ts";
 import storage from "./definition.ts";
 
 test("serves reads and replicates writes", () => {

@@ -3,7 +3,7 @@ import { replicationMode } from "#src/core/component-api/replication.ts";
 import { servingSettings } from "#src/core/component-api/serving-settings.ts";
 import { backupSettings, dataLifecycleSettings, recordSettings } from "#src/core/component-api/storage-settings.ts";
 import { writeWorkSetting } from "#src/core/component-api/visit-programs.ts";
-import { byDefinition, choice, published, quantity } from "#src/core/design/settings.ts";
+import { byDefinition, choice, published, quantity } from "#src/core/design/setting-builders.ts";
 import { storageClassSettings } from "./storage-classes.ts";
 
 export const settings = v.intersect([

@@ -1,6 +1,13 @@
 import * as v from "valibot";
 import { type MonthlyUsage, type ResourceUse, storageOf, trafficOf } from "#src/core/component-api/cost.ts";
-import { byDefinition, choice, estimate, optionalQuantity, published, quantity } from "#src/core/design/settings.ts";
+import {
+  byDefinition,
+  choice,
+  estimate,
+  optionalQuantity,
+  published,
+  quantity,
+} from "#src/core/design/setting-builders.ts";
 
 const group = "Storage tiering";
 

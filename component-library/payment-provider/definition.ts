@@ -7,7 +7,7 @@ import {
   thirdPartyReliability,
   thirdPartyScalingNote,
 } from "#src/core/component-api/third-party-service.ts";
-import { estimate, published } from "#src/core/design/settings.ts";
+import { estimate, published } from "#src/core/design/setting-builders.ts";
 import { formatRate } from "#src/core/util/format.ts";
 import { visit } from "./behavior.ts";
 import { settings } from "./settings.ts";

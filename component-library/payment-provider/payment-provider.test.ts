@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { externalRuleCases } from "#tests/models/rules/external-rule-cases.ts";
 import { testRules } from "#tests/models/rules/test-rules.ts";
-import { recordVisit } from "#tests/support/components/recording-visit.ts";
+import { recordVisit } from "#tests/support/components/record-visit.ts";
 import provider from "./definition.ts";
 
 test("pauses challenged payments for the payer's confirmation before serving them", () => {

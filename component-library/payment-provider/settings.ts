@@ -1,7 +1,7 @@
 import * as v from "valibot";
 import { rateLimitSettings } from "#src/core/component-api/rate-limit.ts";
 import { thirdPartySettings } from "#src/core/component-api/third-party-service.ts";
-import { byDefinition, estimate, quantity } from "#src/core/design/settings.ts";
+import { byDefinition, estimate, quantity } from "#src/core/design/setting-builders.ts";
 
 const group = "Customer authentication";
 

@@ -2,7 +2,7 @@ import * as v from "valibot";
 import { deliveryGuaranteeSettings } from "#src/core/component-api/delivery-guarantee.ts";
 import { machineOrServiceSettings } from "#src/core/component-api/machine-settings.ts";
 import { redeliverySettings } from "#src/core/component-api/redelivery.ts";
-import { estimate } from "#src/core/design/settings.ts";
+import { estimate } from "#src/core/design/setting-builders.ts";
 
 const serving = machineOrServiceSettings(4, ["machines", "requests"], {
   concurrency: 8,

@@ -8,7 +8,7 @@ import {
 import { messageRules } from "#src/core/component-api/rules/broker/broker-rules.ts";
 import { servingOf } from "#src/core/component-api/serving-settings.ts";
 import { parallelReliability } from "#src/core/component-api/visit-programs.ts";
-import { estimate, published } from "#src/core/design/settings.ts";
+import { estimate, published } from "#src/core/design/setting-builders.ts";
 import { settings } from "./settings.ts";
 
 export default defineKind({

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { serviceTimeMs } from "#src/core/component-api/serving-settings.ts";
 import { messageRuleCases } from "#tests/models/rules/broker-rule-cases.ts";
 import { testRules } from "#tests/models/rules/test-rules.ts";
-import { recordVisit } from "#tests/support/components/recording-visit.ts";
+import { recordVisit } from "#tests/support/components/record-visit.ts";
 import queue from "./definition.ts";
 
 test("acknowledges the producer, then delivers the message to one consumer", () => {

@@ -2,7 +2,14 @@ import * as v from "valibot";
 import { deliveryGuaranteeSettings } from "#src/core/component-api/delivery-guarantee.ts";
 import { machineOrServiceSettings } from "#src/core/component-api/machine-settings.ts";
 import { redeliverySettings } from "#src/core/component-api/redelivery.ts";
-import { byDefinition, choice, estimate, optionalQuantity, published, quantity } from "#src/core/design/settings.ts";
+import {
+  byDefinition,
+  choice,
+  estimate,
+  optionalQuantity,
+  published,
+  quantity,
+} from "#src/core/design/setting-builders.ts";
 
 const serving = machineOrServiceSettings(2, ["machines", "requests"], {
   concurrency: 1,

@@ -4,7 +4,7 @@ import { detectionMsOf, rejoinMsOf } from "#src/core/component-api/health-checks
 import { rateLimitOf } from "#src/core/component-api/rate-limit.ts";
 import { servingOf } from "#src/core/component-api/serving-settings.ts";
 import { parallelReliability, serveThenRoute } from "#src/core/component-api/visit-programs.ts";
-import { defined, estimate } from "#src/core/design/settings.ts";
+import { defined, estimate } from "#src/core/design/setting-builders.ts";
 import { formatRate } from "#src/core/util/format.ts";
 import { settings } from "./settings.ts";
 

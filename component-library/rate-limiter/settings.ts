@@ -2,7 +2,7 @@ import * as v from "valibot";
 import { healthCheckSettings, kubernetesProbes } from "#src/core/component-api/health-checks.ts";
 import { machineSettings } from "#src/core/component-api/machine-settings.ts";
 import { rateLimitSettings } from "#src/core/component-api/rate-limit.ts";
-import { estimate, quantity } from "#src/core/design/settings.ts";
+import { estimate, quantity } from "#src/core/design/setting-builders.ts";
 
 const { limiterPolicy, burst, windowMs } = rateLimitSettings.entries;
 

@@ -2,7 +2,7 @@ import * as v from "valibot";
 import { machineOrServiceSettings } from "#src/core/component-api/machine-settings.ts";
 import { ownWritesVisible } from "#src/core/component-api/sharding.ts";
 import { diskAndMemorySettings } from "#src/core/component-api/storage-settings.ts";
-import { byDefinition, estimate, published, toggle } from "#src/core/design/settings.ts";
+import { byDefinition, estimate, published, toggle } from "#src/core/design/setting-builders.ts";
 
 export const settings = v.intersect([
   machineOrServiceSettings("as-concurrency", ["managed", "machines"], {

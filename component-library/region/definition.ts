@@ -1,6 +1,6 @@
 import { noCost } from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
-import { defined } from "#src/core/design/settings.ts";
+import { defined } from "#src/core/design/setting-builders.ts";
 import { settings } from "./settings.ts";
 
 const strategySource = defined(

@@ -7,7 +7,7 @@ import { databaseRules } from "#src/core/component-api/rules/database/database-r
 import { formatTopology, servingOfShards } from "#src/core/component-api/sharding.ts";
 import { storageSpecOf } from "#src/core/component-api/storage-settings.ts";
 import { commonSlas } from "#src/core/component-api/visit-programs.ts";
-import { estimate, published } from "#src/core/design/settings.ts";
+import { estimate, published } from "#src/core/design/setting-builders.ts";
 import { visit } from "./behavior.ts";
 import { missingIndexRule } from "./missing-index-rule.ts";
 import { settings } from "./settings.ts";

@@ -1,5 +1,5 @@
 import * as v from "valibot";
-import { byDefinition, choice, estimate, published, quantity, toggle } from "#src/core/design/settings.ts";
+import { byDefinition, choice, estimate, published, quantity, toggle } from "#src/core/design/setting-builders.ts";
 
 const commonOptions = { group: "Index types", advanced: true } as const;
 

@@ -3,7 +3,7 @@ import { serviceTimeMs } from "#src/core/component-api/serving-settings.ts";
 import { client, type DesignText, serves } from "#tests/models/design-reports.ts";
 import { databaseRuleCases } from "#tests/models/rules/database-rule-cases.ts";
 import { expectRuleCase, testRules } from "#tests/models/rules/test-rules.ts";
-import { recordVisit } from "#tests/support/components/recording-visit.ts";
+import { recordVisit } from "#tests/support/components/record-visit.ts";
 import database from "./definition.ts";
 
 test("serves reads without replicating them", () => {

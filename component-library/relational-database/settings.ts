@@ -18,7 +18,7 @@ import {
   published,
   quantity,
   toggle,
-} from "#src/core/design/settings.ts";
+} from "#src/core/design/setting-builders.ts";
 import { indexSettings } from "./index-types.ts";
 
 export const settings = v.intersect([

@@ -6,7 +6,7 @@ import { failoverOf, standbyReliability } from "#src/core/component-api/replicat
 import { servingOf } from "#src/core/component-api/serving-settings.ts";
 import { storageSpecOf } from "#src/core/component-api/storage-settings.ts";
 import { commonSlas, serveAndReplicate } from "#src/core/component-api/visit-programs.ts";
-import { defined, estimate, published } from "#src/core/design/settings.ts";
+import { defined, estimate, published } from "#src/core/design/setting-builders.ts";
 import { rules } from "./rules.ts";
 import { settings } from "./settings.ts";
 

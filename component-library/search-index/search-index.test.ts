@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { serviceTimeMs } from "#src/core/component-api/serving-settings.ts";
 import { client, type DesignText, serves } from "#tests/models/design-reports.ts";
 import { expectRuleCase, testRules } from "#tests/models/rules/test-rules.ts";
-import { recordVisit } from "#tests/support/components/recording-visit.ts";
+import { recordVisit } from "#tests/support/components/record-visit.ts";
 import search from "./definition.ts";
 
 test("serves queries and replicates documents", () => {

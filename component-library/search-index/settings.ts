@@ -8,7 +8,14 @@ import {
   fencing,
   recordSettings,
 } from "#src/core/component-api/storage-settings.ts";
-import { byDefinition, choice, estimate, optionalQuantity, published, quantity } from "#src/core/design/settings.ts";
+import {
+  byDefinition,
+  choice,
+  estimate,
+  optionalQuantity,
+  published,
+  quantity,
+} from "#src/core/design/setting-builders.ts";
 
 export const settings = v.intersect([
   machineOrServiceSettings("as-concurrency", ["managed", "machines"], {

@@ -5,7 +5,7 @@ import { rateLimitOf } from "#src/core/component-api/rate-limit.ts";
 import { failoverOf, majorityOf } from "#src/core/component-api/replication.ts";
 import { servingOf } from "#src/core/component-api/serving-settings.ts";
 import { serveThenCall } from "#src/core/component-api/visit-programs.ts";
-import { defined, published } from "#src/core/design/settings.ts";
+import { defined, published } from "#src/core/design/setting-builders.ts";
 import { settings } from "./settings.ts";
 
 export default defineKind({

@@ -3,7 +3,7 @@ import { membersSetting } from "#src/core/component-api/consensus-members.ts";
 import { machineOrServiceSettings } from "#src/core/component-api/machine-settings.ts";
 import { rateLimitSettings } from "#src/core/component-api/rate-limit.ts";
 import { failoverSettings } from "#src/core/component-api/replication.ts";
-import { estimate } from "#src/core/design/settings.ts";
+import { estimate } from "#src/core/design/setting-builders.ts";
 
 export const settings = v.intersect([
   machineOrServiceSettings(2, ["machines", "requests"], {

@@ -1,7 +1,7 @@
 import { defineKind } from "#src/core/component-api/define-kind.ts";
 import { servingOf } from "#src/core/component-api/serving-settings.ts";
 import { parallelReliability } from "#src/core/component-api/visit-programs.ts";
-import { defined, estimate, published } from "#src/core/design/settings.ts";
+import { defined, estimate, published } from "#src/core/design/setting-builders.ts";
 import { formatPercent } from "#src/core/util/format.ts";
 import { visit } from "./behavior.ts";
 import { cost } from "./cost.ts";

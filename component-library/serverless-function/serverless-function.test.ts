@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { recordVisit } from "#tests/support/components/recording-visit.ts";
+import { recordVisit } from "#tests/support/components/record-visit.ts";
 import lambda from "./definition.ts";
 
 test("adds a cold start to some requests, and blocks the instance during downstream calls", () => {

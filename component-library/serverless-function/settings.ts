@@ -8,7 +8,7 @@ import {
   optionalQuantity,
   published,
   quantity,
-} from "#src/core/design/settings.ts";
+} from "#src/core/design/setting-builders.ts";
 import { coldStartRatio } from "./cold-starts.ts";
 
 const group = "Cold starts";

@@ -4,7 +4,7 @@ import { detectionMsOf, rejoinMsOf } from "#src/core/component-api/health-checks
 import { servingOf } from "#src/core/component-api/serving-settings.ts";
 import { dispatchOf, parallelReliability, serveThenRoute } from "#src/core/component-api/visit-programs.ts";
 import { breakerOf } from "#src/core/design/circuit-breaker.ts";
-import { defined, estimate, published } from "#src/core/design/settings.ts";
+import { defined, estimate, published } from "#src/core/design/setting-builders.ts";
 import { settings } from "./settings.ts";
 
 export default defineKind({

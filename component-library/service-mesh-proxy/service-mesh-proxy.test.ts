@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { recordVisit } from "#tests/support/components/recording-visit.ts";
+import { recordVisit } from "#tests/support/components/record-visit.ts";
 import proxy from "./definition.ts";
 
 test("picks the service by journey and the instance by policy", () => {

@@ -3,7 +3,7 @@ import { healthCheckSettings } from "#src/core/component-api/health-checks.ts";
 import { machineSettings } from "#src/core/component-api/machine-settings.ts";
 import { routingPolicy } from "#src/core/component-api/visit-programs.ts";
 import { breakerSettings } from "#src/core/design/circuit-breaker.ts";
-import { byDefinition, estimate, published, toggle } from "#src/core/design/settings.ts";
+import { byDefinition, estimate, published, toggle } from "#src/core/design/setting-builders.ts";
 
 export const settings = v.intersect([
   machineSettings(2, {

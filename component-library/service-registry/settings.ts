@@ -2,7 +2,7 @@ import * as v from "valibot";
 import { membersSetting } from "#src/core/component-api/consensus-members.ts";
 import { machineSettings } from "#src/core/component-api/machine-settings.ts";
 import { failoverSettings } from "#src/core/component-api/replication.ts";
-import { byDefinition, choice, estimate, published } from "#src/core/design/settings.ts";
+import { byDefinition, choice, estimate, published } from "#src/core/design/setting-builders.ts";
 
 export const settings = v.intersect([
   machineSettings(2, {

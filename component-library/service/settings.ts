@@ -2,7 +2,7 @@ import * as v from "valibot";
 import { autoscalingSettings } from "#src/core/component-api/autoscaling.ts";
 import { localFileSettings } from "#src/core/component-api/local-files.ts";
 import { machineSettings } from "#src/core/component-api/machine-settings.ts";
-import { estimate } from "#src/core/design/settings.ts";
+import { estimate } from "#src/core/design/setting-builders.ts";
 
 const serving = machineSettings(4, {
   concurrency: 16,

@@ -4,7 +4,7 @@ import { keySpreadOf } from "#src/core/component-api/hashed-keys.ts";
 import { detectionMsOf, rejoinMsOf } from "#src/core/component-api/health-checks.ts";
 import { servingOf } from "#src/core/component-api/serving-settings.ts";
 import { dispatchOf, parallelReliability } from "#src/core/component-api/visit-programs.ts";
-import { defined, estimate } from "#src/core/design/settings.ts";
+import { defined, estimate } from "#src/core/design/setting-builders.ts";
 import { scatterGatherRatio, visit } from "./behavior.ts";
 import { settings } from "./settings.ts";
 

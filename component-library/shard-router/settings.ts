@@ -4,7 +4,7 @@ import { healthCheckSettings, kubernetesProbes } from "#src/core/component-api/h
 import { machineSettings } from "#src/core/component-api/machine-settings.ts";
 import { virtualNodes } from "#src/core/component-api/virtual-nodes.ts";
 import { routingPolicy } from "#src/core/component-api/visit-programs.ts";
-import { byDefinition, choice, estimate, quantity } from "#src/core/design/settings.ts";
+import { byDefinition, choice, estimate, quantity } from "#src/core/design/setting-builders.ts";
 
 export const settings = v.intersect([
   machineSettings(4, {

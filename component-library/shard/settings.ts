@@ -8,7 +8,7 @@ import {
   fencing,
   recordSettings,
 } from "#src/core/component-api/storage-settings.ts";
-import { estimate, published } from "#src/core/design/settings.ts";
+import { estimate, published } from "#src/core/design/setting-builders.ts";
 
 export const settings = v.intersect([
   machineOrServiceSettings("as-concurrency", ["managed", "machines"], {

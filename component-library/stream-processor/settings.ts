@@ -2,7 +2,7 @@ import * as v from "valibot";
 import { autoscalingSettings } from "#src/core/component-api/autoscaling.ts";
 import { batchSettings, checkBatchCompatibility } from "#src/core/component-api/batching.ts";
 import { machineSettings } from "#src/core/component-api/machine-settings.ts";
-import { byDefinition, estimate, optionalQuantity } from "#src/core/design/settings.ts";
+import { byDefinition, estimate, optionalQuantity } from "#src/core/design/setting-builders.ts";
 
 const serving = machineSettings(4, {
   concurrency: 4,

@@ -7,7 +7,7 @@ import {
 import { streamRules } from "#src/core/component-api/rules/broker/broker-rules.ts";
 import { servingOf } from "#src/core/component-api/serving-settings.ts";
 import { commonSlas, parallelReliability } from "#src/core/component-api/visit-programs.ts";
-import { estimate, published } from "#src/core/design/settings.ts";
+import { estimate, published } from "#src/core/design/setting-builders.ts";
 import { partitionFractions } from "#src/core/engine/messaging/partition-load.ts";
 import { cost } from "./cost.ts";
 import { settings } from "./settings.ts";

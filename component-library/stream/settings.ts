@@ -1,7 +1,7 @@
 import * as v from "valibot";
 import { deliveryGuaranteeSettings } from "#src/core/component-api/delivery-guarantee.ts";
 import { machineOrServiceSettings } from "#src/core/component-api/machine-settings.ts";
-import { byDefinition, estimate, optionalQuantity, published, quantity } from "#src/core/design/settings.ts";
+import { byDefinition, estimate, optionalQuantity, published, quantity } from "#src/core/design/setting-builders.ts";
 
 export const settings = v.intersect([
   machineOrServiceSettings(8, ["machines", "requests"], {

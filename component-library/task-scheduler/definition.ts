@@ -4,7 +4,7 @@ import { formatStandbys } from "#src/core/component-api/format-standbys.ts";
 import { failoverOf, standbyReliability } from "#src/core/component-api/replication.ts";
 import { servingOf } from "#src/core/component-api/serving-settings.ts";
 import { commonSlas, serveThenCall } from "#src/core/component-api/visit-programs.ts";
-import { defined, estimate } from "#src/core/design/settings.ts";
+import { defined, estimate } from "#src/core/design/setting-builders.ts";
 import { settings } from "./settings.ts";
 
 export default defineKind({

@@ -1,7 +1,7 @@
 import * as v from "valibot";
 import { machineSettings } from "#src/core/component-api/machine-settings.ts";
 import { failoverSettings, standbys } from "#src/core/component-api/replication.ts";
-import { estimate } from "#src/core/design/settings.ts";
+import { estimate } from "#src/core/design/setting-builders.ts";
 
 export const settings = v.intersect([
   machineSettings(1, {

@@ -6,7 +6,7 @@ import { failoverOf, standbyReliability } from "#src/core/component-api/replicat
 import { databaseRules } from "#src/core/component-api/rules/database/database-rules.ts";
 import { servingOf } from "#src/core/component-api/serving-settings.ts";
 import { storageSpecOf } from "#src/core/component-api/storage-settings.ts";
-import { defined, estimate, published } from "#src/core/design/settings.ts";
+import { defined, estimate, published } from "#src/core/design/setting-builders.ts";
 import { formatBytes } from "#src/core/util/format.ts";
 import { settings } from "./settings.ts";
 

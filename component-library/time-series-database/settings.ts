@@ -8,7 +8,7 @@ import {
   fencing,
   initialDataSettings,
 } from "#src/core/component-api/storage-settings.ts";
-import { byDefinition, estimate, published, quantity } from "#src/core/design/settings.ts";
+import { byDefinition, estimate, published, quantity } from "#src/core/design/setting-builders.ts";
 
 export const settings = v.intersect([
   machineOrServiceSettings("as-concurrency", ["managed", "machines"], {

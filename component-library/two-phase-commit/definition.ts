@@ -3,7 +3,7 @@ import { defineKind } from "#src/core/component-api/define-kind.ts";
 import { formatStandbys } from "#src/core/component-api/format-standbys.ts";
 import { failoverOf, standbyReliability } from "#src/core/component-api/replication.ts";
 import { servingOf } from "#src/core/component-api/serving-settings.ts";
-import { defined, estimate } from "#src/core/design/settings.ts";
+import { defined, estimate } from "#src/core/design/setting-builders.ts";
 import { rules } from "./rules.ts";
 import { settings } from "./settings.ts";
 

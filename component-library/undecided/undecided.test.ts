@@ -4,7 +4,7 @@ import { prepareAnalysis, reportAt } from "#src/core/compile/analyze.ts";
 import type { Design, DesignEdge, DesignNode } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
-import { recordVisit } from "#tests/support/components/recording-visit.ts";
+import { recordVisit } from "#tests/support/components/record-visit.ts";
 import undecided from "./definition.ts";
 
 test("forwards every request to all of its targets and uses no capacity", () => {

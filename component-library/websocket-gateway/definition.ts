@@ -1,10 +1,10 @@
 import { hoursOf } from "#src/core/component-api/cost.ts";
+import { cpusOf } from "#src/core/component-api/cpu-settings.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
 import type { RateLimit } from "#src/core/component-api/kind.ts";
-import { cpusOf } from "#src/core/component-api/processors.ts";
 import { servingOf } from "#src/core/component-api/serving-settings.ts";
 import { commonSlas, parallelReliability, serveThenCall } from "#src/core/component-api/visit-programs.ts";
-import { defined, estimate, published } from "#src/core/design/settings.ts";
+import { defined, estimate, published } from "#src/core/design/setting-builders.ts";
 import { formatNumber } from "#src/core/util/format.ts";
 import { rules } from "./rules.ts";
 import { settings, type WebsocketGatewaySettings } from "./settings.ts";

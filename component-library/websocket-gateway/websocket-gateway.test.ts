@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { client, type DesignText } from "#tests/models/design-reports.ts";
 import { testRules } from "#tests/models/rules/test-rules.ts";
-import { recordVisit } from "#tests/support/components/recording-visit.ts";
+import { recordVisit } from "#tests/support/components/record-visit.ts";
 import gateway from "./definition.ts";
 
 test("serves a message, then makes its calls", () => {

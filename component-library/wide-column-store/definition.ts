@@ -7,7 +7,7 @@ import { leaderlessRules } from "#src/core/component-api/rules/database/database
 import { servingOf } from "#src/core/component-api/serving-settings.ts";
 import { storageSpecOf } from "#src/core/component-api/storage-settings.ts";
 import { parallelReliability } from "#src/core/component-api/visit-programs.ts";
-import { defined, estimate, published } from "#src/core/design/settings.ts";
+import { defined, estimate, published } from "#src/core/design/setting-builders.ts";
 import { visit } from "./behavior.ts";
 import { settings } from "./settings.ts";
 

@@ -5,7 +5,7 @@ import { quorumSettings, replicationMode } from "#src/core/component-api/replica
 import { readFrom } from "#src/core/component-api/sharding.ts";
 import { backupSettings, diskAndMemorySettings, recordSettings } from "#src/core/component-api/storage-settings.ts";
 import { writeWorkSetting } from "#src/core/component-api/visit-programs.ts";
-import { defined, estimate } from "#src/core/design/settings.ts";
+import { defined, estimate } from "#src/core/design/setting-builders.ts";
 
 export const settings = v.intersect([
   machineOrServiceSettings(8, ["machines", "managed", "requests"], {

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { client, type DesignText } from "#tests/models/design-reports.ts";
 import { databaseRuleCases } from "#tests/models/rules/database-rule-cases.ts";
 import { testRules } from "#tests/models/rules/test-rules.ts";
-import { recordVisit } from "#tests/support/components/recording-visit.ts";
+import { recordVisit } from "#tests/support/components/record-visit.ts";
 import store from "./definition.ts";
 
 const quorum = { instances: 6, replicas: 3, writeQuorum: 2, readQuorum: 2 };

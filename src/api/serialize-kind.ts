@@ -1,5 +1,5 @@
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
-import type { SettingField } from "#src/core/design/settings.ts";
+import type { SettingField } from "#src/core/design/setting-builders.ts";
 
 export function serializeKind(kind: ComponentKind) {
   return {

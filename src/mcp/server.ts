@@ -5,7 +5,7 @@ import { schemaText } from "#src/io/schema/json-schema.ts";
 import { templates } from "#src/io/templates/templates.ts";
 import formatPage from "../../docs/design-file.md?raw";
 import manifest from "../../package.json" with { type: "json" };
-import type { McpEnvironment } from "./files.ts";
+import type { McpEnvironment } from "./file-access.ts";
 import { inputs, type Tool, type ToolArguments, tools } from "./tools.ts";
 
 /**

@@ -12,7 +12,13 @@ import { sceneOf } from "#src/core/design/geometry/scene.ts";
 import { computeInstancePlan } from "#src/core/planning/instances/plan-instances.ts";
 import { verdictOf } from "#src/io/report/sections/verdict.ts";
 import { renderSvg } from "#src/io/svg/render-svg.ts";
-import { type DesignArguments, fingerprintOf, loadDesignArgument, type McpEnvironment, pathWithin } from "./files.ts";
+import {
+  type DesignArguments,
+  fingerprintOf,
+  loadDesignArgument,
+  type McpEnvironment,
+  pathWithin,
+} from "./file-access.ts";
 import {
   analyticModelNote,
   formatAnalysisResponse,

@@ -44,7 +44,9 @@ test("the home page loads no code that only other screens need", async ({ page, 
   await page.goto("/");
   await expect(page.getByRole("button", { name: "New design" })).toBeVisible();
   // The local backup worker must start before the first save. It's a separate script of a few kilobytes.
-  const startupPaths = requested.filter((path) => !/\.plimsoll-[^/]*\.js$|\/copy\.worker-[^/]*\.js$/.test(path));
+  const startupPaths = requested.filter(
+    (path) => !/\.plimsoll-[^/]*\.js$|\/local-backup\.worker-[^/]*\.js$/.test(path),
+  );
   expect(startupPaths.filter((path) => !initialPaths.has(path))).toEqual([]);
 });
 

@@ -7,7 +7,7 @@ import { findKindsWithSetting } from "#src/editor/shell/find-kinds-with-setting.
 import { synonymTables } from "#src/editor/shell/synonym-tables.ts";
 import { rankCommands } from "#src/editor/widgets/rank-commands.ts";
 import { findStrongGuideMatches } from "#src/features/guide/model/search-guide.ts";
-import { applyQuickAdd } from "#tests/support/editor/typed-design.ts";
+import { applyQuickAdd } from "#tests/support/editor/apply-quick-add.ts";
 
 const onRun = () => undefined;
 

@@ -6,7 +6,7 @@ import { fullReportAt } from "#src/core/metrics/full-report.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { allFeaturesDesign, retriedDesign, tieredDesign } from "./all-features-design.ts";
 import { reportOf } from "./design-reports.ts";
-import { listReportMetrics } from "./metric-families.ts";
+import { listReportMetrics } from "./list-report-metrics.ts";
 import { leavesOf, type MetricPath, nonNullPaths, withUniqueNumbers } from "./report-metric-paths.ts";
 
 /** Report numbers that aren't metrics, such as inputs and identifiers, with the reason for each. */

@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { catalog } from "#library/catalog.ts";
 import { computeInstancePlan } from "#src/core/planning/instances/plan-instances.ts";
+import { describeResponse } from "#src/core/what-if/drill/describe-response.ts";
 import { outageFacts } from "#src/core/what-if/drill/outage-facts.ts";
-import { describeResponse } from "#src/core/what-if/drill/respond.ts";
 import { isSinglePointOfFailure } from "#src/core/what-if/format-what-if.ts";
 import { whatIf } from "#src/core/what-if/what-if.ts";
 import { client, type DesignText, designOf, type EdgeText, reportOf, serves } from "./design-reports.ts";

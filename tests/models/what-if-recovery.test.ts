@@ -2,8 +2,8 @@ import { describe, expect, it } from "vitest";
 import { catalog } from "#library/catalog.ts";
 import { SimulationRun } from "#src/core/engine/simulation/results/simulation-run.ts";
 import { planDesignRun, reportDesignRun } from "#src/core/metrics/simulation/simulate-design.ts";
-import type { Consequence } from "#src/core/what-if/consequence.ts";
 import { describeConsequence } from "#src/core/what-if/format-what-if.ts";
+import type { Consequence } from "#src/core/what-if/outage-impact-types.ts";
 import { whatIf } from "#src/core/what-if/what-if.ts";
 import { client, type DesignText, designOf, present, reportOf, serves } from "./design-reports.ts";
 

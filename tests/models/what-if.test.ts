@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { catalog } from "#library/catalog.ts";
-import type { Consequence } from "#src/core/what-if/consequence.ts";
 import type { OutageScope } from "#src/core/what-if/outage.ts";
+import type { Consequence } from "#src/core/what-if/outage-impact-types.ts";
 import { whatIf } from "#src/core/what-if/what-if.ts";
 import { client, type DesignText, present, reportOf, serves } from "./design-reports.ts";
 

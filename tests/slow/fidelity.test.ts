@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { modelAccuracyTable } from "#src/core/metrics/accuracy/model-accuracy-table.ts";
 import { solverDifferences } from "#src/core/metrics/accuracy/solver-differences.ts";
 import { renderModelAccuracyMarkdown } from "#src/io/model-accuracy-markdown.ts";
-import { measureAccuracy, roundErrors } from "../models/accuracy/sections.ts";
+import { measureAccuracy, roundErrors } from "../models/accuracy/measure-accuracy.ts";
 
 const tableFile = new URL("../../src/core/metrics/accuracy/accuracy-table.json", import.meta.url);
 const pageFile = new URL("../../public/fidelity.md", import.meta.url);

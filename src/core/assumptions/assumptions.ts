@@ -2,10 +2,10 @@ import { isAutoSized } from "#src/core/compile/auto-size.ts";
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import type { DesignNode } from "#src/core/design/document.ts";
 import { isGuessed } from "#src/core/design/guesses.ts";
-import type { SettingField, SettingSource } from "#src/core/design/settings.ts";
+import type { SettingField, SettingSource } from "#src/core/design/setting-builders.ts";
 import type { Explanation } from "#src/core/metrics/definitions/explanation.ts";
 import { formatSetting } from "#src/core/metrics/format-setting.ts";
-import { presetOf } from "./preset-of.ts";
+import { presetOf } from "./matching-preset.ts";
 
 export const setInDesign = "set in this design";
 

@@ -5,9 +5,9 @@ import type { Design, DesignNode, JsonValue, Settings } from "#src/core/design/d
 import { nodeName } from "#src/core/design/names.ts";
 import { formatSetting } from "#src/core/metrics/format-setting.ts";
 import { inSentence } from "#src/core/util/format.ts";
-import { callsAt } from "./calls-at.ts";
+import { callsAt } from "./component-connections.ts";
 import type { Alternative, Guess } from "./guess.ts";
-import { presetOf } from "./preset-of.ts";
+import { presetOf } from "./matching-preset.ts";
 
 /** Lists the guesses about one component. A type inferred from the component's name needs no confirmation. */
 export function componentGuesses(design: Design, node: DesignNode): readonly Guess[] {

@@ -4,7 +4,7 @@ import { userSettings } from "#src/core/design/guesses.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import type { EdgeReport } from "#src/core/results/analysis-report.ts";
 import { formatRateOf } from "#src/core/util/format.ts";
-import { callsAt } from "./calls-at.ts";
+import { callsAt } from "./component-connections.ts";
 import type { Alternative, Guess } from "./guess.ts";
 import type { TrafficRule } from "./guessed-traffic.ts";
 import { formatGuessedTraffic, type GuessedValue, guessedTraffic, inferredCache } from "./guessed-traffic.ts";

@@ -7,7 +7,7 @@ import { setSettings } from "#src/core/design/commands/set-settings.ts";
 import type { Command, Design, DesignEdge, Settings } from "#src/core/design/document.ts";
 import { confirmGuesses } from "#src/core/design/guesses.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
-import { withMixes } from "#src/core/inference/rules/single-rate.ts";
+import { withMixes } from "#src/core/inference/rules/read-write-split.ts";
 import { succeed } from "#src/core/util/result.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import type { GuessKey } from "./guess.ts";

@@ -7,7 +7,7 @@ import {
   settingsByJourney,
 } from "#src/core/design/edge-settings.ts";
 import { isGuessed } from "#src/core/design/guesses.ts";
-import { fieldsOf } from "#src/core/design/settings.ts";
+import { fieldsOf } from "#src/core/design/setting-builders.ts";
 import type { Explanation } from "#src/core/metrics/definitions/explanation.ts";
 import { formatSetting } from "#src/core/metrics/format-setting.ts";
 import { inSentence } from "#src/core/util/format.ts";

@@ -6,7 +6,7 @@ import {
   findSingleRates,
   type Mix,
   type SingleRate,
-} from "#src/core/inference/rules/single-rate.ts";
+} from "#src/core/inference/rules/read-write-split.ts";
 import { formatPercent, formatRateOf } from "#src/core/util/format.ts";
 import type { Guess } from "./guess.ts";
 

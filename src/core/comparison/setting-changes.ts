@@ -1,4 +1,4 @@
-import type { Unit } from "#src/core/design/settings.ts";
+import type { Unit } from "#src/core/design/setting-builders.ts";
 import { formatSetting } from "#src/core/metrics/format-setting.ts";
 import { inSentence } from "#src/core/util/format.ts";
 import { sameJson } from "#src/core/util/same-json.ts";

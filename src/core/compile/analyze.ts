@@ -27,7 +27,7 @@ import { dataReport } from "./results/data-report.ts";
 import { edgeReports } from "./results/edge-reports.ts";
 import { growthReport } from "./results/growth-report.ts";
 import { journeyReporter } from "./results/journey-reports.ts";
-import { computeLoadIndependent, saturationOrderOf } from "./results/load-independent.ts";
+import { computeLoadIndependent, saturationOrderOf } from "./results/load-independent-results.ts";
 import { loadLimitOf } from "./results/load-limit.ts";
 import { loadReports } from "./results/load-reports.ts";
 import { costsAt } from "./results/monthly-costs.ts";

@@ -1,6 +1,6 @@
 import type { Routine } from "#src/core/engine/model/analysis-model.ts";
 import type { CompiledDesign } from "./compiled-design.ts";
-import { type Operation, operationOver } from "./operations.ts";
+import { type Operation, operationOver } from "./read-write-operations.ts";
 import type { ResolvedEdge } from "./resolved-design.ts";
 
 /** Writes per call on an edge, for a visit with the given operation. Returns 1 if the call isn't a batch. */

@@ -1,7 +1,7 @@
 import type { Design } from "#src/core/design/document.ts";
 import type { EdgeSettings } from "#src/core/design/edge-settings.ts";
 import { meanCalls } from "./call-plan.ts";
-import { readersAt, receivesOnlyWrites } from "./operations.ts";
+import { readersAt, receivesOnlyWrites } from "./read-write-operations.ts";
 import type { CallCondition, ResolvedEdge, ResolvedNode } from "./resolved-design.ts";
 
 /** An outgoing call before its condition, such as "on cache miss", is inferred. */

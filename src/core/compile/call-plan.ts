@@ -1,7 +1,6 @@
 import type { Program } from "#src/core/engine/model/analysis-model.ts";
 import { batchSize } from "./batches.ts";
 import { type CallGroup, groupByOrder } from "./call-group.ts";
-import { operationOver } from "./operations.ts";
 import type { KeyRange } from "./partitions.ts";
 import {
   branchOnMisses,
@@ -11,6 +10,7 @@ import {
   inRoundTrips,
   sequenceOf,
 } from "./program-steps.ts";
+import { operationOver } from "./read-write-operations.ts";
 import type { ResolvedEdge, ResolvedNode } from "./resolved-design.ts";
 import type { ShardConnections } from "./shard-routes.ts";
 

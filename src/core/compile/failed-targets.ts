@@ -3,7 +3,7 @@ import { areAlternatives } from "./admission-checks.ts";
 import { dependsOnCacheOutcome } from "./call-conditions.ts";
 import { meanCalls } from "./call-plan.ts";
 import { withoutCaches } from "./calls-without-cache.ts";
-import { operationOver, operationsAt } from "./operations.ts";
+import { operationOver, operationsAt } from "./read-write-operations.ts";
 import type { ResolvedDesign, ResolvedEdge } from "./resolved-design.ts";
 import type { ScenarioState } from "./scenario.ts";
 import { shardsBehind } from "./shard-routes.ts";

@@ -23,8 +23,8 @@ import {
 } from "./edge-stations.ts";
 import { isBypassable } from "./failed-targets.ts";
 import { closedPopulationOf } from "./journey-rates.ts";
-import { missingFileFraction } from "./local-files.ts";
 import type { Loops } from "./loops.ts";
+import { missingFileFraction } from "./missing-file-fraction.ts";
 import { inferNetworkMs } from "./network-distance.ts";
 import { buildNodeStations } from "./node-stations.ts";
 import { PartitionLayout } from "./partition-layout.ts";

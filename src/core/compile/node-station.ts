@@ -1,6 +1,6 @@
 import type { ServingSettings } from "#src/core/component-api/kind.ts";
 import { serviceTimeMs, sharedBatchMs } from "#src/core/component-api/serving-settings.ts";
-import { parseWeights } from "#src/core/design/settings.ts";
+import { parseWeights } from "#src/core/design/setting-builders.ts";
 import { type HashedKeys, shardLoadFractions } from "#src/core/engine/caching/shard-load-fractions.ts";
 import { consumerFractions } from "#src/core/engine/messaging/partition-load.ts";
 import type { Dispatch, Scalability, Station } from "#src/core/engine/model/analysis-model.ts";

@@ -2,7 +2,7 @@ import { type Partitioning, partitionCount } from "#src/core/component-api/parti
 import { isDerivedId } from "#src/core/design/replica-set-id.ts";
 import { isSyncReplication } from "./batches.ts";
 import { dependsOnCacheOutcome } from "./call-conditions.ts";
-import type { Operation } from "./operations.ts";
+import type { Operation } from "./read-write-operations.ts";
 import type { ResolvedDesign, ResolvedNode } from "./resolved-design.ts";
 
 /**

@@ -1,6 +1,6 @@
 import { findCallLoops } from "#src/core/engine/flow/call-loops.ts";
+import { staticOutcomes } from "#src/core/engine/flow/load-independent-outcomes.ts";
 import { buildRoutineGraph } from "#src/core/engine/flow/routine-graph.ts";
-import { staticOutcomes } from "#src/core/engine/flow/static-outcomes.ts";
 import { solveTraffic } from "#src/core/engine/flow/traffic-equations.ts";
 import type { CompiledDesign } from "./compiled-design.ts";
 

@@ -1,7 +1,7 @@
 import { findCallLoops } from "#src/core/engine/flow/call-loops.ts";
+import { staticOutcomes } from "#src/core/engine/flow/load-independent-outcomes.ts";
 import { childSteps } from "#src/core/engine/flow/program-walk.ts";
 import { buildRoutineGraph } from "#src/core/engine/flow/routine-graph.ts";
-import { staticOutcomes } from "#src/core/engine/flow/static-outcomes.ts";
 import { solveTraffic } from "#src/core/engine/flow/traffic-equations.ts";
 import type { AnalysisModel, Program } from "#src/core/engine/model/analysis-model.ts";
 import { type PartitionLayout, unlessEven } from "./partition-layout.ts";

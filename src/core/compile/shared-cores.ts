@@ -1,5 +1,5 @@
+import { busyCpus } from "#src/core/component-api/cpu-settings.ts";
 import type { ServingSettings } from "#src/core/component-api/kind.ts";
-import { busyCpus } from "#src/core/component-api/processors.ts";
 import type { Program, TimeDistribution } from "#src/core/engine/model/analysis-model.ts";
 import { sequenceOf } from "./program-steps.ts";
 import { containersOf, type ResolvedDesign, type ResolvedNode } from "./resolved-design.ts";

@@ -1,6 +1,6 @@
+import { staticOutcomes } from "#src/core/engine/flow/load-independent-outcomes.ts";
 import { callsOf, forEachStep } from "#src/core/engine/flow/program-walk.ts";
 import { buildRoutineGraph, type RoutineGraph } from "#src/core/engine/flow/routine-graph.ts";
-import { staticOutcomes } from "#src/core/engine/flow/static-outcomes.ts";
 import { callMultiplicities, isLoopGainBelowOne } from "#src/core/engine/flow/visit-ratios.ts";
 import type { AnalysisModel } from "#src/core/engine/model/analysis-model.ts";
 import { once } from "#src/core/util/once.ts";

@@ -1,4 +1,4 @@
-import { readersAt } from "./operations.ts";
+import { readersAt } from "./read-write-operations.ts";
 import type { ResolvedDesign, ResolvedEdge } from "./resolved-design.ts";
 
 /**

@@ -5,8 +5,8 @@ import type { Routine, TimeDistribution } from "#src/core/engine/model/analysis-
 import { batchSize } from "./batches.ts";
 import { scaleCalls } from "./call-plan.ts";
 import type { LoopProgress, Loops } from "./loops.ts";
-import { type Operation, operationOver } from "./operations.ts";
 import type { KeyRange } from "./partitions.ts";
+import { type Operation, operationOver } from "./read-write-operations.ts";
 import type { ResolvedEdge, ResolvedNode } from "./resolved-design.ts";
 
 /** The request that a visit serves: its journey, operation, and amount of work. */

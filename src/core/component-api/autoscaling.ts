@@ -1,5 +1,5 @@
 import * as v from "valibot";
-import { byDefinition, estimate, optionalQuantity, published, quantity } from "#src/core/design/settings.ts";
+import { byDefinition, estimate, optionalQuantity, published, quantity } from "#src/core/design/setting-builders.ts";
 import type { AutoscalingSettings } from "./kind.ts";
 
 const group = "Autoscaling";

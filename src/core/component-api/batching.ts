@@ -1,5 +1,5 @@
 import * as v from "valibot";
-import { byDefinition, quantity } from "#src/core/design/settings.ts";
+import { byDefinition, quantity } from "#src/core/design/setting-builders.ts";
 import type { ServingSettings } from "./kind.ts";
 
 /** Batching is off unless `batchSize` or `batchFixedMs` is set. */

@@ -9,7 +9,7 @@ import {
   quantity,
   type SettingSource,
   toggle,
-} from "#src/core/design/settings.ts";
+} from "#src/core/design/setting-builders.ts";
 import { type CacheConfig, computeCache } from "#src/core/engine/caching/cache-config.ts";
 import { formatPercent } from "#src/core/util/format.ts";
 

@@ -1,4 +1,4 @@
-import { estimate, quantity } from "#src/core/design/settings.ts";
+import { estimate, quantity } from "#src/core/design/setting-builders.ts";
 import type { ReliabilitySpec } from "./kind.ts";
 import { availabilityBasisOf, commonSlas } from "./visit-programs.ts";
 

@@ -1,6 +1,6 @@
 import type { PricedResource } from "#src/core/design/prices.ts";
+import { type CpuSettings, cpusOf } from "./cpu-settings.ts";
 import { hoursPerMonth } from "./prices/resources.ts";
-import { type CpuSettings, cpusOf } from "./processors.ts";
 
 /** A component's usage in a 730-hour month. Capacity is billed as provisioned, and usage at the mean rate. */
 export interface MonthlyUsage {

@@ -1,5 +1,5 @@
 import * as v from "valibot";
-import { readForm, type SettingField } from "#src/core/design/settings.ts";
+import { readForm, type SettingField } from "#src/core/design/setting-builders.ts";
 import { findClosestMatch } from "#src/core/util/closest-match.ts";
 import { GenerationalCache } from "#src/core/util/generational-cache.ts";
 import { sameJson } from "#src/core/util/same-json.ts";

@@ -1,4 +1,11 @@
-import { byDefinition, choice, estimate, optionalQuantity, published, quantity } from "#src/core/design/settings.ts";
+import {
+  byDefinition,
+  choice,
+  estimate,
+  optionalQuantity,
+  published,
+  quantity,
+} from "#src/core/design/setting-builders.ts";
 import type { Program } from "#src/core/engine/model/analysis-model.ts";
 import { defaultReplicationFactor, type Partitioning, partitionedBy } from "./partitioning.ts";
 import type { VisitContext } from "./visit-context.ts";

@@ -1,4 +1,4 @@
-import { byDefinition, optionalQuantity } from "#src/core/design/settings.ts";
+import { byDefinition, optionalQuantity } from "#src/core/design/setting-builders.ts";
 import { formatDurationMs } from "#src/core/util/format.ts";
 import { minutesPerAverageYear } from "./rules/failure-impact.ts";
 import type { FailureRule } from "./rules/failure-rule.ts";

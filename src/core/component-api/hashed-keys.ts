@@ -1,5 +1,5 @@
 import * as v from "valibot";
-import { byDefinition, optionalQuantity } from "#src/core/design/settings.ts";
+import { byDefinition, optionalQuantity } from "#src/core/design/setting-builders.ts";
 import type { KeySpread } from "./kind.ts";
 
 /** Key distribution settings for component types that hash keys. They have no effect unless `keySkew` is set. */

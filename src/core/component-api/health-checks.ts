@@ -1,4 +1,4 @@
-import { published, quantity, type SettingSource } from "#src/core/design/settings.ts";
+import { published, quantity, type SettingSource } from "#src/core/design/setting-builders.ts";
 
 interface HealthCheckDefaults {
   readonly healthCheckIntervalMs: number;

@@ -1,6 +1,6 @@
 import type * as v from "valibot";
 import type { BreakerSettings } from "#src/core/design/circuit-breaker.ts";
-import type { SettingField, SettingSource } from "#src/core/design/settings.ts";
+import type { SettingField, SettingSource } from "#src/core/design/setting-builders.ts";
 import type { CacheConfig } from "#src/core/engine/caching/cache-config.ts";
 import type { HashedKeys } from "#src/core/engine/caching/shard-load-fractions.ts";
 import type {

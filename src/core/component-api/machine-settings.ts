@@ -1,5 +1,11 @@
 import * as v from "valibot";
-import { byDefinition, choice, derivedQuantity, estimate, optionalQuantity } from "#src/core/design/settings.ts";
+import {
+  byDefinition,
+  choice,
+  derivedQuantity,
+  estimate,
+  optionalQuantity,
+} from "#src/core/design/setting-builders.ts";
 import { type ServingDefaults, servingSettings } from "./serving-settings.ts";
 
 const group = "Cost";

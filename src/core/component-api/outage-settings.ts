@@ -1,4 +1,10 @@
-import { byDefinition, estimate, optionalQuantity, quantity, type SettingSource } from "#src/core/design/settings.ts";
+import {
+  byDefinition,
+  estimate,
+  optionalQuantity,
+  quantity,
+  type SettingSource,
+} from "#src/core/design/setting-builders.ts";
 import type { ReliabilitySpec } from "./kind.ts";
 
 /** Outage settings for a zone or region. An outage takes down every component inside it. */

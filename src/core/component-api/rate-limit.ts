@@ -1,5 +1,5 @@
 import * as v from "valibot";
-import { byDefinition, choice, estimate, optionalQuantity, quantity } from "#src/core/design/settings.ts";
+import { byDefinition, choice, estimate, optionalQuantity, quantity } from "#src/core/design/setting-builders.ts";
 import type { RateLimit } from "./kind.ts";
 
 const group = "Rate limit";

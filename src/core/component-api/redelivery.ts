@@ -1,4 +1,4 @@
-import { optionalQuantity, published } from "#src/core/design/settings.ts";
+import { optionalQuantity, published } from "#src/core/design/setting-builders.ts";
 
 /** Optional redelivery settings for unacknowledged messages. */
 export const redeliverySettings = {

@@ -7,7 +7,7 @@ import {
   published,
   quantity,
   type SettingSource,
-} from "#src/core/design/settings.ts";
+} from "#src/core/design/setting-builders.ts";
 import type { Failover, QuorumSettings, ReliabilitySpec } from "./kind.ts";
 import { availabilityBasisOf } from "./visit-programs.ts";
 

@@ -9,9 +9,9 @@ import {
   type SettingSource,
   toggle,
   weights,
-} from "#src/core/design/settings.ts";
+} from "#src/core/design/setting-builders.ts";
+import { type CpuSettings, cpuThrottlingFactor } from "./cpu-settings.ts";
 import type { ServingSettings } from "./kind.ts";
-import { type CpuSettings, cpuThrottlingFactor } from "./processors.ts";
 import { applySla, promisedAvailability } from "./sla.ts";
 
 /** A component type's default serving settings and their sources. */

@@ -1,6 +1,6 @@
-import { byDefinition, choice, optionalQuantity, quantity, text, toggle } from "#src/core/design/settings.ts";
+import { byDefinition, choice, optionalQuantity, quantity, text, toggle } from "#src/core/design/setting-builders.ts";
+import type { CpuSettings } from "./cpu-settings.ts";
 import type { ServingSettings } from "./kind.ts";
-import type { CpuSettings } from "./processors.ts";
 import { servingOf } from "./serving-settings.ts";
 
 const group = "Shards and replicas";

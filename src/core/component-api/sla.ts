@@ -1,4 +1,4 @@
-import { byDefinition, optionalQuantity } from "#src/core/design/settings.ts";
+import { byDefinition, optionalQuantity } from "#src/core/design/setting-builders.ts";
 import type { ReliabilitySpec } from "./kind.ts";
 
 /** The assumed outage duration, used to derive an MTBF from an SLA. */

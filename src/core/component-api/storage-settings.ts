@@ -1,4 +1,4 @@
-import { byDefinition, choice, optionalQuantity, quantity } from "#src/core/design/settings.ts";
+import { byDefinition, choice, optionalQuantity, quantity } from "#src/core/design/setting-builders.ts";
 import type { KeyPlacement, StorageSpec } from "./kind.ts";
 
 const group = "Data";

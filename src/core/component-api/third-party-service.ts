@@ -1,5 +1,5 @@
 import * as v from "valibot";
-import { byDefinition, choice, estimate, type SettingSource } from "#src/core/design/settings.ts";
+import { byDefinition, choice, estimate, type SettingSource } from "#src/core/design/setting-builders.ts";
 import { type ComponentCost, type MonthlyUsage, requestsOf } from "./cost.ts";
 import type { ServingSettings } from "./kind.ts";
 import { servingSettings } from "./serving-settings.ts";

@@ -1,4 +1,4 @@
-import { estimate, quantity } from "#src/core/design/settings.ts";
+import { estimate, quantity } from "#src/core/design/setting-builders.ts";
 
 /** The virtual node setting for routers that support consistent hashing. */
 export const virtualNodes = quantity({

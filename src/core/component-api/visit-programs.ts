@@ -1,4 +1,4 @@
-import { byDefinition, choice, quantity, type SettingSource } from "#src/core/design/settings.ts";
+import { byDefinition, choice, quantity, type SettingSource } from "#src/core/design/setting-builders.ts";
 import type { Dispatch, Program, RoutingPolicy } from "#src/core/engine/model/analysis-model.ts";
 import type { ReliabilitySpec } from "./kind.ts";
 import type { VisitContext } from "./visit-context.ts";

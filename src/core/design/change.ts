@@ -1,7 +1,7 @@
 import { sameJson } from "#src/core/util/same-json.ts";
-import { mergeChangedFields } from "./changed-fields.ts";
 import { type DesignMetadata, metadataField } from "./design-metadata.ts";
 import type { Design, Requirements, Table, TableName } from "./document.ts";
+import { mergeChangedFields } from "./merge-changed-fields.ts";
 import { type Prices, pricesField } from "./prices.ts";
 
 export const tableNames = ["journeys", "nodes", "edges", "annotations", "scenarios", "decisions", "images"] as const;

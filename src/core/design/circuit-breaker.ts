@@ -1,6 +1,6 @@
 import * as v from "valibot";
 import { integerIn, positive, ratio, recordOf } from "./schema-builders.ts";
-import { byDefinition, optionalQuantity, published, quantity } from "./settings.ts";
+import { byDefinition, optionalQuantity, published, quantity } from "./setting-builders.ts";
 
 const group = "Circuit breaker";
 const hystrix = published("Netflix Hystrix, Configuration.", "vendor", "2026-12");

@@ -14,7 +14,7 @@ import {
   ratio,
   recordOf,
 } from "./schema-builders.ts";
-import { defaultsOf, defined, fieldsOf, published, sparseSetting } from "./settings.ts";
+import { defaultsOf, defined, fieldsOf, published, sparseSetting } from "./setting-builders.ts";
 
 const positiveInteger = integerIn({ least: 1 });
 const byDefinition = defined("Definition");

@@ -1,7 +1,7 @@
 import type { Annotation, Design, DesignEdge, DesignNode, Position } from "./document.ts";
 import type { Box } from "./geometry/box.ts";
 import { annotationSize, boundingBoxOf } from "./geometry/scene.ts";
-import { type LevelLink, placeInLevel } from "./place-in-level.ts";
+import { type LevelLink, placeInLevel } from "./place-in-container.ts";
 import { defaultViewport, type ViewportSize } from "./placement-cost.ts";
 import { containerPadding, emptyContainerSize, nodeSize, type Placement, quickLayout } from "./quick-layout.ts";
 import { resolveOverlaps } from "./resolve-overlaps.ts";

@@ -1,6 +1,6 @@
 import * as v from "valibot";
 import { nonNegative, numberIn, positive, ratio, recordOf } from "./schema-builders.ts";
-import type { Unit } from "./settings.ts";
+import type { Unit } from "./setting-builders.ts";
 
 /** Order-of-magnitude defaults for requirements that aren't set. */
 export const defaultRequirements = {

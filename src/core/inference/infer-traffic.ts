@@ -2,11 +2,18 @@ import type { Design, DesignEdge, Table } from "#src/core/design/document.ts";
 import { allowsGuesses } from "#src/core/design/guesses.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import { guessLoops, guessReplies } from "./rules/cycles.ts";
-import { guessFromLabels } from "./rules/labels.ts";
+import { guessFromLabels } from "./rules/guess-from-labels.ts";
+import { guessTraffic } from "./rules/guess-traffic.ts";
 import { completeNode } from "./rules/node-settings.ts";
 import { guessTypesByName, guessTypesByPosition } from "./rules/node-types.ts";
-import { findSingleRates, type Mix, onlyReads, onlyWrites, type SingleRate, withMixes } from "./rules/single-rate.ts";
-import { guessTraffic } from "./rules/traffic.ts";
+import {
+  findSingleRates,
+  type Mix,
+  onlyReads,
+  onlyWrites,
+  type SingleRate,
+  withMixes,
+} from "./rules/read-write-split.ts";
 import { createSketch, type SketchEdge } from "./sketch.ts";
 
 /**

@@ -1,4 +1,4 @@
-import type { Unit } from "#src/core/design/settings.ts";
+import type { Unit } from "#src/core/design/setting-builders.ts";
 import {
   formatBytes,
   formatCount,

@@ -1,7 +1,7 @@
 import { isEvaluated, isStalled } from "#src/core/compile/results/slo-verdict.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
-import { hasAssumedLimit } from "#src/core/findings/evaluation/capacity-basis.ts";
+import { hasAssumedLimit } from "#src/core/findings/evaluation/assumed-limits.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import type { LoadLimit, SloResult, Verdict } from "#src/core/results/verdict-report.ts";
 import { formatDurationMs, formatMoney, formatNumber, formatPercent } from "#src/core/util/format.ts";

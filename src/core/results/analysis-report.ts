@@ -1,6 +1,6 @@
 import type { Accuracy } from "#src/core/engine/model/accuracy.ts";
 import type { LimiterPolicy } from "#src/core/engine/model/analysis-model.ts";
-import type { ImportanceMeasures } from "#src/core/engine/reliability/importance.ts";
+import type { ImportanceMeasures } from "#src/core/engine/reliability/importance-measures.ts";
 import type { CircuitBreakerReport } from "./circuit-breaker-report.ts";
 import type { ClosedJourneyReport } from "./closed-journey-report.ts";
 import type { CostReport } from "./cost-report.ts";

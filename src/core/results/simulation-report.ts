@@ -1,5 +1,5 @@
 import type { ScenarioEffect } from "#src/core/design/document.ts";
-import type { FailureCause, SimulationLogEvent, TraceSpan } from "#src/core/engine/simulation/record.ts";
+import type { FailureCause, SimulationLogEvent, TraceSpan } from "#src/core/engine/simulation/replication-record.ts";
 import type { Measured } from "#src/core/engine/simulation/results/pooled-records.ts";
 
 export type { Measured };

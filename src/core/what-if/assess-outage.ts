@@ -1,10 +1,10 @@
 import { computeBacklogs, computeDataLoss } from "./backlog-and-data-loss.ts";
 import type { Baseline } from "./baseline.ts";
-import type { BacklogConsequence, Consequence, Interruption, JourneyConsequence } from "./consequence.ts";
 import { affectedJourneys, computeJourneyImpacts, slowestOf } from "./journey-impact.ts";
 import { computeNodeLoads, findFailedOptionalCalls, findFallbackTraffic, findMoreLoaded } from "./load-impact.ts";
 import type { Outage } from "./outage.ts";
 import { computeOutageFailover } from "./outage-failover.ts";
+import type { BacklogConsequence, Consequence, Interruption, JourneyConsequence } from "./outage-impact-types.ts";
 import { computeRecoveryDelay } from "./recovery-delay.ts";
 import { prunedStateWithEffects } from "./scenario-analysis.ts";
 import { settleCascade } from "./settle-cascade.ts";

@@ -7,8 +7,8 @@ import type { JourneyResult } from "#src/core/engine/model/solution.ts";
 import { prepareModel } from "#src/core/engine/solve/prepare-model.ts";
 import { solveModel } from "#src/core/engine/solve/solve-model.ts";
 import type { Baseline } from "./baseline.ts";
-import type { Consequence } from "./consequence.ts";
 import { isSameDistribution, slowestOf } from "./journey-impact.ts";
+import type { Consequence } from "./outage-impact-types.ts";
 import { type Bypass, designWithoutNode, restrictToSubgraph } from "./remove-node.ts";
 import { journeyGroupsOf } from "./scenario-analysis.ts";
 

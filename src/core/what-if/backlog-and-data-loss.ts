@@ -4,8 +4,8 @@ import type { ScenarioState } from "#src/core/compile/scenario.ts";
 import { backlogAfterOutage, drainMs } from "#src/core/engine/messaging/backlog.ts";
 import type { ReplicaReport } from "#src/core/results/data-report.ts";
 import type { Baseline } from "./baseline.ts";
-import type { BacklogConsequence, DataLoss } from "./consequence.ts";
 import type { Outage } from "./outage.ts";
+import type { BacklogConsequence, DataLoss } from "./outage-impact-types.ts";
 import type { SettledCascade } from "./settle-cascade.ts";
 
 /** Message rates below this value are treated as rounding errors. */

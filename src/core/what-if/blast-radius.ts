@@ -1,7 +1,7 @@
 import { isTargetedBy } from "#src/core/compile/scenario.ts";
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
 import { formatRate, formatUtilization } from "#src/core/util/format.ts";
-import type { Consequence } from "./consequence.ts";
+import type { Consequence } from "./outage-impact-types.ts";
 
 /** The indicator that the canvas shows on a component affected by an outage. */
 export interface BlastMark {

@@ -9,8 +9,8 @@ import {
   formatUtilization,
 } from "#src/core/util/format.ts";
 import type { RemovalResult } from "./assess-removal.ts";
-import type { Consequence, DataLoss, JourneyConsequence, Verdict } from "./consequence.ts";
 import type { Outage } from "./outage.ts";
+import type { Consequence, DataLoss, JourneyConsequence, Verdict } from "./outage-impact-types.ts";
 import type { Bypass } from "./remove-node.ts";
 import type { WhatIf } from "./what-if.ts";
 

@@ -3,7 +3,7 @@ import { successQuantileLevel } from "#src/core/engine/latency/success-quantile-
 import type { LatencyDistribution } from "#src/core/engine/model/latency-distribution.ts";
 import type { JourneyReport } from "#src/core/results/analysis-report.ts";
 import { type Baseline, type JourneyState, journeyStates } from "./baseline.ts";
-import type { Consequence, JourneyConsequence, Verdict } from "./consequence.ts";
+import type { Consequence, JourneyConsequence, Verdict } from "./outage-impact-types.ts";
 import type { SettledCascade } from "./settle-cascade.ts";
 
 /** A journey isn't degraded unless more than this fraction of its requests fail. */

@@ -2,7 +2,7 @@ import { edgeCallRate, edgeFailureRate } from "#src/core/compile/results/edge-re
 import { arrivalUtilization } from "#src/core/compile/results/load-reports.ts";
 import { stationResultOf } from "#src/core/compile/results/solved-design.ts";
 import type { Baseline } from "./baseline.ts";
-import type { Consequence, LoadedNode } from "./consequence.ts";
+import type { Consequence, LoadedNode } from "./outage-impact-types.ts";
 import type { SettledCascade } from "./settle-cascade.ts";
 
 interface NodeLoad {

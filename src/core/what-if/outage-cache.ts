@@ -4,8 +4,8 @@ import type { Design, DesignEdge } from "#src/core/design/document.ts";
 import { isDerivedId } from "#src/core/design/replica-set-id.ts";
 import { noImpact } from "./assess-outage.ts";
 import type { Baseline } from "./baseline.ts";
-import type { Consequence, JourneyConsequence } from "./consequence.ts";
 import type { Outage } from "./outage.ts";
+import type { Consequence, JourneyConsequence } from "./outage-impact-types.ts";
 import { journeyGroupsOf } from "./scenario-analysis.ts";
 
 /** A canonical form of a subgraph, without IDs or names. Subgraphs with equal `text` behave identically. */

@@ -8,8 +8,8 @@ import { backlogRecoveryMs } from "#src/core/engine/queueing/recovery-time.ts";
 import { withoutAsyncCalls } from "#src/core/engine/solve/closed-journeys.ts";
 import { computeBacklogs } from "./backlog-and-data-loss.ts";
 import type { Baseline } from "./baseline.ts";
-import type { RecoveryDelay } from "./consequence.ts";
 import { findOpenBreakers } from "./open-breakers.ts";
+import type { RecoveryDelay } from "./outage-impact-types.ts";
 import type { SettledCascade } from "./settle-cascade.ts";
 
 interface Flows {

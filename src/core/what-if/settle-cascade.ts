@@ -5,7 +5,7 @@ import type { ScenarioState } from "#src/core/compile/scenario.ts";
 import type { Solution, StationResult } from "#src/core/engine/model/solution.ts";
 import { prepareModel } from "#src/core/engine/solve/prepare-model.ts";
 import { solveModel } from "#src/core/engine/solve/solve-model.ts";
-import type { SaturatedNode } from "./consequence.ts";
+import type { SaturatedNode } from "./outage-impact-types.ts";
 
 export interface SettledCascade {
   readonly compiled: CompiledDesign;

@@ -3,9 +3,9 @@ import type { Catalog } from "#src/core/compile/resolved-design.ts";
 import { applyEffects } from "#src/core/compile/scenario.ts";
 import { utilizationTarget } from "#src/core/results/analysis-report.ts";
 import { roundDown } from "#src/core/util/format-limit.ts";
-import type { Consequence } from "./consequence.ts";
 import { rankOutages } from "./drill/rank-outages.ts";
 import type { Outage } from "./outage.ts";
+import type { Consequence } from "./outage-impact-types.ts";
 import type { StressedState, WhatIf } from "./what-if.ts";
 
 /**

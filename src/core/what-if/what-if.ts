@@ -8,10 +8,10 @@ import { assessOutage } from "./assess-outage.ts";
 import { assessRemoval, type RemovalResult } from "./assess-removal.ts";
 import { computeBaseline } from "./baseline.ts";
 import { selectBusiestOutages } from "./busiest-outages.ts";
-import type { Consequence } from "./consequence.ts";
 import { journeysDownAtBaseline } from "./journey-impact.ts";
 import { listOutages, type Outage } from "./outage.ts";
 import { OutageCache } from "./outage-cache.ts";
+import type { Consequence } from "./outage-impact-types.ts";
 
 /** Node and edge metrics at the design's load limit or during one outage. */
 export interface StressedState {

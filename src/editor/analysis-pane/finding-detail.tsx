@@ -4,7 +4,7 @@ import type { Risk } from "#src/core/results/analysis-report.ts";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { AcceptFindingForm } from "./accept-finding-form.tsx";
-import { formatEvidenceLabel, formatEvidenceValue } from "./evidence.ts";
+import { formatEvidenceLabel, formatEvidenceValue } from "./format-evidence.ts";
 import { MissingSettings } from "./missing-settings.tsx";
 import risks from "./risks.module.css";
 import { SuggestedFix } from "./suggested-fix.tsx";

@@ -3,8 +3,8 @@ import type { AnalysisReport, JourneyReport, LoadCurvePoint } from "#src/core/re
 import { locateProblem } from "#src/editor/shared/problem-location.ts";
 import { analyzeFile, clientApiStore } from "#tests/support/editor/report.ts";
 import { describeAccuracy } from "./describe-accuracy.ts";
-import { formatEvidenceLabel, formatEvidenceValue } from "./evidence.ts";
-import { findKneeLoad } from "./knee.ts";
+import { findKneeLoad } from "./find-knee-load.ts";
+import { formatEvidenceLabel, formatEvidenceValue } from "./format-evidence.ts";
 import { findPathEdges } from "./path-edges.ts";
 import { waterfallHops } from "./waterfall-hops.ts";
 import { findWorstSlo } from "./worst-slo.ts";

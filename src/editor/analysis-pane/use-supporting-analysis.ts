@@ -1,6 +1,6 @@
 import { useEffect } from "react";
 import type { SupportingAnalysis } from "#src/core/metrics/supporting-analysis.ts";
-import { currentSupportingAnalysis } from "#src/editor/session/background-analyzes.ts";
+import { currentSupportingAnalysis } from "#src/editor/session/background-analyses.ts";
 import type { SessionState } from "#src/editor/session/session.ts";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 

@@ -1,8 +1,8 @@
 import type { Design } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { capitalize, formatDurationMs, formatRate, formatUtilization } from "#src/core/util/format.ts";
-import type { Consequence, Verdict } from "#src/core/what-if/consequence.ts";
 import { formatOutageName, formatOutageVerdict, formatSlowestP99 } from "#src/core/what-if/format-what-if.ts";
+import type { Consequence, Verdict } from "#src/core/what-if/outage-impact-types.ts";
 import type { WhatIf } from "#src/core/what-if/what-if.ts";
 import { Chip } from "#src/editor/widgets/chip.tsx";
 import type { GaugeState } from "#src/editor/widgets/gauge-state.ts";

@@ -4,7 +4,7 @@ import type { Position } from "#src/core/design/document.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import type { CanvasState } from "./canvas-state.ts";
 import type { CanvasStore } from "./canvas-store.ts";
-import type { FlowView } from "./flow-view.ts";
+import type { FlowView } from "./react-flow-viewport.ts";
 
 /** Services that all canvas components share. */
 export interface CanvasTools {

@@ -2,7 +2,7 @@ import { Maximize, Minus, Network, Plus } from "lucide-react";
 import { useAction } from "#src/editor/ui-store/use-session.ts";
 import { ActionButton } from "./action-button.tsx";
 import styles from "./canvas.module.css";
-import { useZoomPercent } from "./flow-view.ts";
+import { useZoomPercent } from "./react-flow-viewport.ts";
 
 /** Toolbar with the zoom, zoom to fit, and auto layout buttons. */
 export function CanvasControls() {

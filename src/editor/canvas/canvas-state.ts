@@ -5,7 +5,7 @@ import type { Guide } from "./alignment.ts";
 import type { Detail, ScreenSize } from "./detail-levels.ts";
 import type { ChipShape } from "./edges/chip-shapes.ts";
 import type { Routes } from "./edges/edge-routes.ts";
-import type { FlowEdge, FlowNode } from "./flow-nodes.ts";
+import type { FlowEdge, FlowNode } from "./react-flow-nodes.ts";
 
 /** An edge that the user is creating or reconnecting. */
 export interface PendingConnection {

@@ -22,6 +22,9 @@ import {
   secondHalfId,
 } from "./edges/edge-insertion.ts";
 import { type Routes, routeAll, routeMoved, sameGeometry } from "./edges/edge-routes.ts";
+import { findDraggedFrameContents, moveFrameContents } from "./frame-contents.ts";
+import { snapping } from "./keyboard/canvas-preferences.ts";
+import { findPinTarget } from "./pin-target.ts";
 import {
   boxesOf,
   createPlaceholderNodes,
@@ -31,10 +34,7 @@ import {
   flowNodesOf,
   isPlaceholderId,
   withDragPosition,
-} from "./flow-nodes.ts";
-import { findDraggedFrameContents, moveFrameContents } from "./frame-contents.ts";
-import { snapping } from "./keyboard/canvas-preferences.ts";
-import { findPinTarget } from "./pin-target.ts";
+} from "./react-flow-nodes.ts";
 import { applySelectionChanges } from "./selection-changes.ts";
 import { offsetMoves, snapMoves } from "./snap-moves.ts";
 

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { nameAreas, nodeNameFont } from "#src/core/metrics/appearance/node-name-layout.ts";
 import { sizeAt } from "./detail-levels.ts";
-import { zoomBounds } from "./flow-view.ts";
+import { zoomBounds } from "./react-flow-viewport.ts";
 
 const fontSizesByLevel = {
   whole: [nodeNameFont.size, nameAreas.sketched.font.size],

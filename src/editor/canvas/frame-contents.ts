@@ -2,7 +2,7 @@ import type { NodeChange } from "@xyflow/react";
 import type { Design } from "#src/core/design/document.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
 import { outermost } from "./containers.ts";
-import type { FlowNode } from "./flow-nodes.ts";
+import type { FlowNode } from "./react-flow-nodes.ts";
 
 /**
  * Returns the items that move with a frame annotation. Frames have no children, so this is computed from positions each

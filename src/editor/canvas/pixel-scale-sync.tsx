@@ -1,6 +1,6 @@
 import { useCallback, useEffect, useLayoutEffect, useRef } from "react";
 import { useCanvasTools } from "./canvas-context.ts";
-import { useOnZoom, useUnitsPerPixel } from "./flow-view.ts";
+import { useOnZoom, useUnitsPerPixel } from "./react-flow-viewport.ts";
 
 /** `--pixel` is set only on the layers that contain edges, because changing it restyles all descendants. */
 const edgeLayerSelector = ".react-flow__edges, .react-flow__edgelabel-renderer, .react-flow__viewport-portal";

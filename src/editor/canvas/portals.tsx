@@ -1,6 +1,6 @@
 import type { ReactNode } from "react";
 import { createPortal } from "react-dom";
-import { useLayer } from "./flow-view.ts";
+import { useLayer } from "./react-flow-viewport.ts";
 
 // These replace React Flow's portals, which each search the whole diagram's DOM for their layer on every pan.
 

@@ -1,7 +1,7 @@
 import type { Box } from "#src/core/design/geometry/box.ts";
 import { boundingBoxOf } from "#src/core/design/geometry/scene.ts";
 import type { CanvasTools } from "./canvas-context.ts";
-import type { FitOptions } from "./flow-view.ts";
+import type { FitOptions } from "./react-flow-viewport.ts";
 
 /** Returns the bounding box of the items, or null if none of them is on the canvas. */
 export function boundsOfItems({ canvas }: CanvasTools, ids: Iterable<string>): Box | null {

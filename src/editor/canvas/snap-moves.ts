@@ -2,7 +2,7 @@ import type { NodeChange } from "@xyflow/react";
 import type { Position } from "#src/core/design/document.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
 import { align, type Guide } from "./alignment.ts";
-import type { FlowNode } from "./flow-nodes.ts";
+import type { FlowNode } from "./react-flow-nodes.ts";
 
 /** Snapping ignores neighbors beyond this distance, in canvas units. */
 const searchRange = 1600;

@@ -1,7 +1,7 @@
 import { useCallback } from "react";
 import type { CanvasStore } from "./canvas-store.ts";
 import { sizeAt } from "./detail-levels.ts";
-import { useOnZoom } from "./flow-view.ts";
+import { useOnZoom } from "./react-flow-viewport.ts";
 
 /**
  * Sets the canvas's `data-size` attribute from the zoom level. CSS adapts the nodes to it, so they rerender only when

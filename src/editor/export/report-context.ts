@@ -1,7 +1,7 @@
 import { catalog } from "#library/catalog.ts";
 import { hasRanges } from "#src/core/assumptions/sensitivity/factors.ts";
 import { withOfferedFixes } from "#src/core/findings/offered-fixes.ts";
-import { currentSupportingAnalysis } from "#src/editor/session/background-analyzes.ts";
+import { currentSupportingAnalysis } from "#src/editor/session/background-analyses.ts";
 import type { Session, SessionState } from "#src/editor/session/session.ts";
 import type { ReportContext } from "#src/io/report/report-context.ts";
 

@@ -1,6 +1,6 @@
 import { useEffect, useState } from "react";
 import { limits } from "#src/core/design/limits.ts";
-import { isComposing } from "#src/editor/widgets/composing.ts";
+import { isComposing } from "#src/editor/widgets/is-composing.ts";
 import { useTextEditing } from "#src/editor/widgets/use-text-editing.ts";
 import styles from "./designs.module.css";
 import type { Renaming } from "./start-renaming.ts";

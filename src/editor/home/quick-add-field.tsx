@@ -1,6 +1,6 @@
 import { useState } from "react";
 import type { Design } from "#src/core/design/document.ts";
-import { isComposing } from "#src/editor/widgets/composing.ts";
+import { isComposing } from "#src/editor/widgets/is-composing.ts";
 import styles from "./new-design-panel.module.css";
 
 /** Creates a new design from quick add text. */

@@ -9,8 +9,8 @@ import { useSession } from "#src/editor/ui-store/use-session.ts";
 import { Badge } from "#src/editor/widgets/badge.tsx";
 import { Chip } from "#src/editor/widgets/chip.tsx";
 import styles from "./estimates-page.module.css";
-import { RequiredJourneys } from "./required-journeys.tsx";
 import { RequirementFields } from "./requirement-fields.tsx";
+import { RequiredJourneys } from "./requirement-linked-rates.tsx";
 
 /** The Estimates page. It shows the requirements, the estimates derived from them, and how the design compares. */
 export function EstimatesPage() {

@@ -21,7 +21,7 @@ import { ArrivalsFields, type JourneyPatch } from "./arrivals-fields.tsx";
 import styles from "./inspector.module.css";
 import { QuotaFields } from "./quota-fields.tsx";
 import { RangeEditor } from "./range-editor.tsx";
-import { RateLink } from "./required-journeys.tsx";
+import { RateLink } from "./requirement-linked-rates.tsx";
 import { useRejectedEdit } from "./use-rejected-edit.ts";
 
 interface JourneyCardProps {

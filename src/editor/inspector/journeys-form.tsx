@@ -3,7 +3,7 @@ import { catalog } from "#library/catalog.ts";
 import { addJourney } from "#src/core/design/commands/add-journey.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { nextId } from "#src/core/design/ids.ts";
-import { findLikelySource } from "#src/editor/shared/likely-source.ts";
+import { findLikelySource } from "#src/editor/shared/likely-traffic-source.ts";
 import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import styles from "./inspector.module.css";

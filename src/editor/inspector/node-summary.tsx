@@ -14,12 +14,12 @@ import { showFindingsOf } from "#src/editor/ui-store/pane-slices.ts";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { Menu } from "#src/editor/widgets/menu.tsx";
+import { SourceRate } from "./client-request-rate.tsx";
 import { InspectorLink } from "./inspector-link.tsx";
 import styles from "./inspector-pane.module.css";
 import { InspectorSummary } from "./inspector-summary.tsx";
 import { InstancesField } from "./instances-field.tsx";
 import { KindPageDialog } from "./kind-page-dialog.tsx";
-import { SourceRate } from "./source-rate.tsx";
 import { WhatIfStateControl } from "./what-if-state-control.tsx";
 
 interface NodeInspectorSummaryProps {

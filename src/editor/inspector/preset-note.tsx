@@ -1,8 +1,8 @@
-import { presetOf } from "#src/core/assumptions/preset-of.ts";
+import { presetOf } from "#src/core/assumptions/matching-preset.ts";
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import type { DesignNode } from "#src/core/design/document.ts";
 import styles from "./inspector.module.css";
-import { ConfidenceBadge } from "./source-note.tsx";
+import { ConfidenceBadge } from "./setting-help-popover.tsx";
 
 /** Names the preset that a component's settings match, and cites the source of its values. */
 export function PresetNote({ node, kind }: { readonly node: DesignNode; readonly kind: ComponentKind }) {

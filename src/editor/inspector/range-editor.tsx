@@ -1,7 +1,7 @@
 import { MoveHorizontal } from "lucide-react";
 import { useContext } from "react";
 import type { SettingRange } from "#src/core/design/document.ts";
-import type { Unit } from "#src/core/design/settings.ts";
+import type { Unit } from "#src/core/design/setting-builders.ts";
 import { formatNumber, inSentence } from "#src/core/util/format.ts";
 import { fieldUnit, toDisplayUnit, toFileUnit } from "#src/editor/shared/amount-units.ts";
 import { Button } from "#src/editor/widgets/button.tsx";

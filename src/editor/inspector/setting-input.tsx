@@ -1,6 +1,6 @@
 import { RotateCcw } from "lucide-react";
 import type { JsonValue } from "#src/core/design/document.ts";
-import type { SettingField } from "#src/core/design/settings.ts";
+import type { SettingField } from "#src/core/design/setting-builders.ts";
 import { formatSetting } from "#src/core/metrics/format-setting.ts";
 import { inSentence } from "#src/core/util/format.ts";
 import { AmountField } from "#src/editor/shared/amount-field.tsx";
@@ -13,7 +13,7 @@ import { TextField } from "#src/editor/widgets/text-field.tsx";
 import { useDiscardDraft } from "#src/editor/widgets/use-text-editing.ts";
 import styles from "./inspector.module.css";
 import { formatBounds, RangeEditor, type RangeEditorProps } from "./range-editor.tsx";
-import { SourceNote } from "./source-note.tsx";
+import { SourceNote } from "./setting-help-popover.tsx";
 import { useRejectedEdit } from "./use-rejected-edit.ts";
 
 export interface SettingInputProps {

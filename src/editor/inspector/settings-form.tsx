@@ -1,7 +1,7 @@
 import { ChevronRight } from "lucide-react";
 import { useState } from "react";
 import type { Guesses, JsonValue, Ranges, SettingRange, Settings } from "#src/core/design/document.ts";
-import type { SettingField } from "#src/core/design/settings.ts";
+import type { SettingField } from "#src/core/design/setting-builders.ts";
 import { inSentence } from "#src/core/util/format.ts";
 import { useLabelsWithDrafts } from "#src/editor/widgets/use-text-editing.ts";
 import styles from "./inspector.module.css";

@@ -7,7 +7,7 @@ import { openQuickAddSlice, placementAreaSlice } from "#src/editor/ui-store/hand
 import { uiStore, usePublish } from "#src/editor/ui-store/ui-store.ts";
 import { useIsReadOnly, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { classNames } from "#src/editor/widgets/class-names.ts";
-import { isComposing } from "#src/editor/widgets/composing.ts";
+import { isComposing } from "#src/editor/widgets/is-composing.ts";
 import { useDraftText } from "#src/editor/widgets/use-draft-text.ts";
 import type { TextRange } from "#src/io/text-syntax/parsed-text.ts";
 import { charLeftEdge } from "./char-left-edge.ts";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { applyQuickAdd } from "#tests/support/editor/typed-design.ts";
+import { applyQuickAdd } from "#tests/support/editor/apply-quick-add.ts";
 import { quotedIfNeeded, suggestionsAt } from "./suggestions.ts";
 
 function suggested(text: string, before?: string) {

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { applyQuickAdd } from "#tests/support/editor/typed-design.ts";
+import { applyQuickAdd } from "#tests/support/editor/apply-quick-add.ts";
 import { splitHighlights } from "./text-highlights.ts";
 
 test("splitHighlights marks existing components and warnings, and its segments cover the whole text", () => {

@@ -8,7 +8,8 @@ import { withRisks } from "#src/core/findings/slow-recoveries.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import { shareStructure } from "#src/core/util/structural-sharing.ts";
 import { createAnalysisScheduler } from "./analysis-scheduler.ts";
-import { createBackgroundAnalyses, idleAnalyses } from "./background-analyzes.ts";
+import { createSaver } from "./autosaver.ts";
+import { createBackgroundAnalyses, idleAnalyses } from "./background-analyses.ts";
 import { createClipboard } from "./clipboard.ts";
 import {
   createEditController,
@@ -24,7 +25,6 @@ import { createNodeMetricsMerger } from "./node-metrics-merger.ts";
 import type { AnalysisResponse } from "./ports.ts";
 import { followerSaveState, readOnlySaver } from "./read-only-saver.ts";
 import { metricsHiddenMessage, redactMetrics } from "./redact-metrics.ts";
-import { createSaver } from "./saver.ts";
 import type { ChangeListener, NoticeAction, Session, SessionState } from "./session.ts";
 import { initialSaveState, type SessionOptions } from "./session-options.ts";
 import { createSimulationController, initialSimulationState } from "./simulation-controller.ts";

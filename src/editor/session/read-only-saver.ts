@@ -1,4 +1,4 @@
-import type { Saver } from "./saver.ts";
+import type { Saver } from "./autosaver.ts";
 import type { SaveState } from "./session.ts";
 
 /** A no-op saver for designs that are stored elsewhere, such as recordings. It keeps the session read-only. */

@@ -1,4 +1,4 @@
-import type { SettingField } from "#src/core/design/settings.ts";
+import type { SettingField } from "#src/core/design/setting-builders.ts";
 import { NumberField } from "#src/editor/widgets/number-field.tsx";
 import { fieldUnit, formatInLargerUnit, toDisplayUnit, toFileUnit } from "./amount-units.ts";
 

@@ -1,4 +1,4 @@
-import type { SettingField, Unit } from "#src/core/design/settings.ts";
+import type { SettingField, Unit } from "#src/core/design/setting-builders.ts";
 import { formatSetting } from "#src/core/metrics/format-setting.ts";
 import { formatBytes, formatDurationMs, formatMoney, formatNumber } from "#src/core/util/format.ts";
 

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { applyQuickAdd } from "#tests/support/editor/typed-design.ts";
+import { applyQuickAdd } from "#tests/support/editor/apply-quick-add.ts";
 import { likelySuccessorKinds, suggestNextNodes } from "./node-suggestions.ts";
 
 const titles = (from: string, query: string, text: string) =>

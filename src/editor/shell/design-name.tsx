@@ -1,7 +1,7 @@
 import { renameDesign } from "#src/core/design/commands/rename-design.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { useIsReadOnly, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
-import { isComposing } from "#src/editor/widgets/composing.ts";
+import { isComposing } from "#src/editor/widgets/is-composing.ts";
 import { useTextEditing } from "#src/editor/widgets/use-text-editing.ts";
 import styles from "./top-bar.module.css";
 

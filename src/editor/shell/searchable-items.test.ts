@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { applyQuickAdd } from "#tests/support/editor/typed-design.ts";
+import { applyQuickAdd } from "#tests/support/editor/apply-quick-add.ts";
 import { listSearchableItems } from "./searchable-items.ts";
 
 test("listSearchableItems returns components, notes, and connection labels, each with a hint", () => {

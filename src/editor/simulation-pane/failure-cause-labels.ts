@@ -1,4 +1,4 @@
-import type { FailureCause } from "#src/core/engine/simulation/record.ts";
+import type { FailureCause } from "#src/core/engine/simulation/replication-record.ts";
 
 export const failureCauseLabels: Readonly<Record<FailureCause, string>> = {
   "queue-full": "queue full",

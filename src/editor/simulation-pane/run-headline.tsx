@@ -3,7 +3,7 @@ import { matchesWhatIf } from "#src/editor/session/simulation-controller.ts";
 import { useSimulationSetup } from "#src/editor/ui-store/simulation-setup.ts";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
 import { Banner } from "#src/editor/widgets/banner.tsx";
-import { buildRunHeadline } from "./metrics/headline.ts";
+import { buildRunHeadline } from "./metrics/run-headline-text.ts";
 import styles from "./pane.module.css";
 
 /** Summarizes the current run's completed requests, latency, and analytic prediction. */

@@ -6,7 +6,7 @@ import { VisuallyHidden } from "#src/editor/widgets/visually-hidden.tsx";
 import { PlaybackBar } from "./live/playback-bar.tsx";
 import { useFaultInjectionActions } from "./live/use-fault-injection-actions.ts";
 import { usePlaybackClock } from "./live/use-playback-clock.ts";
-import { buildRunHeadline } from "./metrics/headline.ts";
+import { buildRunHeadline } from "./metrics/run-headline-text.ts";
 import { useSimulationActions } from "./use-simulation-actions.ts";
 
 /** Shows the playback bar below the canvas during playback. Otherwise shows its children (the load slider). */

@@ -1,5 +1,5 @@
 import { startWorker } from "../workers/client/start-worker.ts";
-import workerUrl from "./copy.worker.ts?worker&url";
+import workerUrl from "./local-backup.worker.ts?worker&url";
 import type { LocalBackupWorker } from "./local-backups.ts";
 
 export function startLocalBackupWorker(): LocalBackupWorker {

@@ -10,7 +10,7 @@ import {
   useState,
 } from "react";
 import { classNames } from "./class-names.ts";
-import { isComposing } from "./composing.ts";
+import { isComposing } from "./is-composing.ts";
 import { isolateRtl } from "./isolate-rtl.tsx";
 import { formatShortcut } from "./kbd.tsx";
 import styles from "./menu.module.css";

@@ -3,9 +3,9 @@ import type { Measure } from "#src/core/util/amounts/field-units.ts";
 import { formatFieldAmount, parseAmount, validateBounds } from "#src/core/util/amounts/parse-amount.ts";
 import { AmbiguousNumberPicker, formatWithUnit } from "./ambiguous-number-picker.tsx";
 import { classNames } from "./class-names.ts";
-import { isComposing } from "./composing.ts";
 import styles from "./field.module.css";
 import { Field, type FieldProps } from "./field.tsx";
+import { isComposing } from "./is-composing.ts";
 import { type CommitHandler, useTextEditing } from "./use-text-editing.ts";
 
 interface NumberFieldProps extends Omit<FieldProps, "label"> {

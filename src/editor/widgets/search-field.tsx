@@ -1,7 +1,7 @@
 import { Search, X } from "lucide-react";
 import { type ComponentPropsWithRef, useLayoutEffect, useRef } from "react";
-import { isComposing } from "./composing.ts";
 import styles from "./field.module.css";
+import { isComposing } from "./is-composing.ts";
 import { Kbd } from "./kbd.tsx";
 import searchStyles from "./search-field.module.css";
 import { matchShortcut } from "./shortcuts.ts";

@@ -2,7 +2,7 @@ import type { Catalog } from "#src/core/compile/resolved-design.ts";
 import { seriesPoints, simulatedTrace, toSimulatedEvent } from "#src/core/compile/results/simulation-series.ts";
 import { timelineOf } from "#src/core/compile/simulation-timeline.ts";
 import type { Problem } from "#src/core/design/document.ts";
-import type { ReplicationRecord } from "#src/core/engine/simulation/record.ts";
+import type { ReplicationRecord } from "#src/core/engine/simulation/replication-record.ts";
 import { InteractiveRun } from "#src/core/engine/simulation/results/interactive-run.ts";
 import { type DesignRun, planDesignRun, reportDesignRun } from "#src/core/metrics/simulation/simulate-design.ts";
 import type { SeriesPoint, SimulatedTrace } from "#src/core/results/simulation-report.ts";

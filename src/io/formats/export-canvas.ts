@@ -4,8 +4,8 @@ import type { Box } from "#src/core/design/geometry/box.ts";
 import { routeEdges } from "#src/core/design/geometry/edge-routing.ts";
 import { sceneOf } from "#src/core/design/geometry/scene.ts";
 import { colorPalettes, palettes } from "../svg/palette.ts";
+import { buildOutline, type ShapeClass } from "./export-outline.ts";
 import type { ExportInput } from "./formats.ts";
-import { buildOutline, type ShapeClass } from "./outline.ts";
 
 export interface ExportShape {
   readonly key: string;

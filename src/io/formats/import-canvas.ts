@@ -9,7 +9,7 @@ import { recognizeName } from "#src/core/inference/names/recognize-name.ts";
 import { fail } from "#src/core/util/result.ts";
 import { GroupResolver } from "../text-syntax/group-resolver.ts";
 import { joinLabelLines } from "../text-syntax/name-qualifiers.ts";
-import { createUniqueNamer } from "./outline.ts";
+import { createUniqueNamer } from "./export-outline.ts";
 
 interface ImportedElement {
   readonly key: string;

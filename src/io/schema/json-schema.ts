@@ -1,6 +1,6 @@
 import { catalog } from "#library/catalog.ts";
 import { designFileSchema } from "#src/core/design/design-schema.ts";
-import { createUniqueNamer } from "../formats/outline.ts";
+import { createUniqueNamer } from "../formats/export-outline.ts";
 import { keyDescriptions } from "./key-descriptions.ts";
 import { fieldToJsonSchema, type JsonSchema, strictObjectSchema, toJsonSchema } from "./to-json-schema.ts";
 

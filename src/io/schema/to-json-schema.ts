@@ -8,7 +8,7 @@ import {
   rulesByName,
   settingRange,
 } from "#src/core/design/schema-builders.ts";
-import type { SettingField } from "#src/core/design/settings.ts";
+import type { SettingField } from "#src/core/design/setting-builders.ts";
 
 /** A JSON Schema (draft 7). */
 export interface JsonSchema {

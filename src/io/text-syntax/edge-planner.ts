@@ -7,7 +7,7 @@ import { confirmGuesses, isGuessed, userSettings } from "#src/core/design/guesse
 import { limits } from "#src/core/design/limits.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
-import type { Draft } from "./draft.ts";
+import type { Draft } from "./design-draft.ts";
 import { canReplicate, findWeightedEdges } from "./edge-roles.ts";
 import type { GroupResolver } from "./group-resolver.ts";
 import type { CallOptions, ParsedArrow, ParsedEndpoint, ParseWarning, TextRange } from "./parsed-text.ts";

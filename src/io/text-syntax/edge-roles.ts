@@ -1,6 +1,6 @@
 import { catalog } from "#library/catalog.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { picksOneTarget } from "#src/core/inference/rules/labels.ts";
+import { picksOneTarget } from "#src/core/inference/rules/guess-from-labels.ts";
 import { createSketch } from "#src/core/inference/sketch.ts";
 
 /** Returns true if `=>` between these component types means replication. */

@@ -3,7 +3,7 @@ import { withContainerPadding } from "#src/core/design/commands/update-containme
 import { type Box, overlaps } from "#src/core/design/geometry/box.ts";
 import { boundingBoxOf, sceneOf } from "#src/core/design/geometry/scene.ts";
 import { descendantsOf } from "#src/core/design/queries.ts";
-import type { Draft } from "./draft.ts";
+import type { Draft } from "./design-draft.ts";
 
 /**
  * Moves existing components into a group if the text lists them in that group's braces. A new group is drawn around

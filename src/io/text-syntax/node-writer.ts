@@ -10,7 +10,7 @@ import { baseNameOf } from "./node-name-index.ts";
 import { parseTextSyntax } from "./parse-text-syntax.ts";
 import type { ParsedNode } from "./parsed-text.ts";
 import { resolveNewNode } from "./plan-node.ts";
-import { quoteText } from "./quoted.ts";
+import { quoteText } from "./quoted-text.ts";
 import { parseCallOptions } from "./read-label.ts";
 import { writeJourneys, writeSettings } from "./write-amounts.ts";
 

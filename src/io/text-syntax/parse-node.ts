@@ -1,6 +1,6 @@
 import { Cursor } from "./cursor.ts";
 import type { Amounts, ParsedNode, ParseWarning, TextRange } from "./parsed-text.ts";
-import { decodeLineBreaks, takeQuoted } from "./quoted.ts";
+import { decodeLineBreaks, takeQuoted } from "./quoted-text.ts";
 import { mergeAmounts, readAmounts, readCountBefore } from "./read-amounts.ts";
 import { skipBlanks, takeToken } from "./tokens.ts";
 import { findUnknownAmount } from "./unknown-amount.ts";

@@ -1,5 +1,4 @@
 import { assertNever } from "#src/core/util/assert-never.ts";
-import { type ArrowToken, Chain } from "./chain.ts";
 import { Cursor } from "./cursor.ts";
 import { type ParsedNodeFields, takeNode } from "./parse-node.ts";
 import type {
@@ -11,9 +10,10 @@ import type {
   ParseWarning,
   TextRange,
 } from "./parsed-text.ts";
-import { decodeLineBreaks } from "./quoted.ts";
+import { decodeLineBreaks } from "./quoted-text.ts";
 import { mergeAmounts } from "./read-amounts.ts";
 import { takeLabel } from "./read-label.ts";
+import { type ArrowToken, Chain } from "./statement-chain.ts";
 import { type Token, takeToken } from "./tokens.ts";
 import { conjunction, matchVerb } from "./verbs.ts";
 

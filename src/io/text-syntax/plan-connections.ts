@@ -1,6 +1,6 @@
 import { catalog } from "#library/catalog.ts";
 import { limits } from "#src/core/design/limits.ts";
-import type { Draft } from "./draft.ts";
+import type { Draft } from "./design-draft.ts";
 import { EdgePlanner, type PlannedEdge } from "./edge-planner.ts";
 import { GroupResolver } from "./group-resolver.ts";
 import type { CallOptions, ParsedArrow, ParsedEndpoint, ParsedNode, ParsedText, ParseWarning } from "./parsed-text.ts";

@@ -9,7 +9,7 @@ import {
   recognizeName,
   suggestKnownName,
 } from "#src/core/inference/names/recognize-name.ts";
-import type { Draft } from "./draft.ts";
+import type { Draft } from "./design-draft.ts";
 import { typeInParentheses } from "./name-qualifiers.ts";
 import type { NodeNameIndex } from "./node-name-index.ts";
 import type { ParsedNode, ParseWarning } from "./parsed-text.ts";

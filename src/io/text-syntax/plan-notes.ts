@@ -8,7 +8,7 @@ import { noteLeaderLine } from "#src/core/design/geometry/note-leader-line.ts";
 import { defaultAnnotationSize, sceneOf } from "#src/core/design/geometry/scene.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { nodeSize } from "#src/core/design/quick-layout.ts";
-import type { Draft } from "./draft.ts";
+import type { Draft } from "./design-draft.ts";
 import type { ParsedNote, ParsedText } from "./parsed-text.ts";
 
 /** The length of the leader line between a component and its note. */

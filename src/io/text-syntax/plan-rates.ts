@@ -3,7 +3,7 @@ import { withTotalRate } from "#src/core/design/commands/set-rate.ts";
 import type { DesignNode, Journey } from "#src/core/design/document.ts";
 import { confirmGuesses, singleRateRule } from "#src/core/design/guesses.ts";
 import { limits } from "#src/core/design/limits.ts";
-import type { Draft } from "./draft.ts";
+import type { Draft } from "./design-draft.ts";
 import type { ParsedNode, ParsedRate, ParseWarning } from "./parsed-text.ts";
 
 /**

@@ -1,7 +1,7 @@
 import type { Journey } from "#src/core/design/document.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
-import type { Draft } from "./draft.ts";
+import type { Draft } from "./design-draft.ts";
 import type { Amounts, ParsedNode, ParseWarning } from "./parsed-text.ts";
 import { resolvePercentage } from "./plan-settings.ts";
 

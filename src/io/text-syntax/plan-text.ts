@@ -3,7 +3,7 @@ import type { RecordBatch } from "#src/core/design/commands/upsert-records.ts";
 import type { Annotation, Design, DesignEdge, DesignNode } from "#src/core/design/document.ts";
 import { type PlacementArea, placeNewNodes } from "#src/core/design/place-new-nodes.ts";
 import { formatUndoLabel, summarizePlan } from "./describe-plan.ts";
-import { Draft } from "./draft.ts";
+import { Draft } from "./design-draft.ts";
 import { moveIntoGroups } from "./move-into-groups.ts";
 import { NodeNameIndex } from "./node-name-index.ts";
 import type { ParsedText, ParseWarning, TextRange } from "./parsed-text.ts";

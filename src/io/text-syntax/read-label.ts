@@ -1,7 +1,7 @@
 import type { Settings } from "#src/core/design/document.ts";
 import type { Cursor } from "./cursor.ts";
 import type { Amounts, CallOptions, ParsedEndpoint, TextRange } from "./parsed-text.ts";
-import { decodeLineBreaks, takeQuoted } from "./quoted.ts";
+import { decodeLineBreaks, takeQuoted } from "./quoted-text.ts";
 import { callSuffixes, decimal, percent, readAmounts, toRatio } from "./read-amounts.ts";
 import { readSuffixes, type Suffix, suffix } from "./read-suffixes.ts";
 import { skipBlanks, takeToken } from "./tokens.ts";

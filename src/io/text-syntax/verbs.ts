@@ -1,6 +1,6 @@
-import type { ArrowToken } from "./chain.ts";
 import type { Cursor } from "./cursor.ts";
 import type { ArrowMeaning } from "./parsed-text.ts";
+import type { ArrowToken } from "./statement-chain.ts";
 
 interface Verb {
   readonly source: string;

@@ -4,7 +4,7 @@ import { userSettings } from "#src/core/design/guesses.ts";
 import { isExplicitlyDisplayOnly } from "./edge-planner.ts";
 import { canReplicate, findWeightedEdges } from "./edge-roles.ts";
 import { parseTextSyntax } from "./parse-text-syntax.ts";
-import { encodeLineBreaks, quoteText } from "./quoted.ts";
+import { encodeLineBreaks, quoteText } from "./quoted-text.ts";
 import { formatDecimal, formatMs, formatPercent } from "./write-amounts.ts";
 
 export interface EdgeText {

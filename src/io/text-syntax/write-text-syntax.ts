@@ -4,7 +4,7 @@ import { copyFragment } from "#src/core/design/fragment.ts";
 import { childrenOf } from "#src/core/design/queries.ts";
 import { walkTree } from "#src/core/util/walk-tree.ts";
 import { NodeWriter } from "./node-writer.ts";
-import { encodeLineBreaks } from "./quoted.ts";
+import { encodeLineBreaks } from "./quoted-text.ts";
 import { type EdgeText, writeEdges } from "./write-edges.ts";
 
 /**

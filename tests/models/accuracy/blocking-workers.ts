@@ -2,12 +2,12 @@ import { catalog, kindDirectory } from "#library/catalog.ts";
 import { prepareAnalysis } from "#src/core/compile/analyze.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import { quantile } from "#src/core/engine/latency/quantile.ts";
-import { layeredAccuracy } from "#src/core/engine/solve/bounded-waits.ts";
+import { layeredAccuracy } from "#src/core/engine/solve/pool-limited-delays.ts";
 import { solveModel } from "#src/core/engine/solve/solve-model.ts";
 import { blockingDesign } from "../blocking-workers/designs.ts";
 import simulated from "../tables/held-workers-simulated.json" with { type: "json" };
-import { summarizeErrors } from "./compare.ts";
 import type { AccuracyRow } from "./row.ts";
+import { summarizeErrors } from "./summarize-errors.ts";
 
 type SimulatedRow = (typeof simulated.rows)[number];
 

@@ -11,8 +11,8 @@ import {
 import { type SimulatedRules, simulateCaches, zipfProbabilities } from "../cache-simulation.ts";
 import { seededRandom } from "../seeded-random.ts";
 import table from "../tables/zipf-caches.json" with { type: "json" };
-import { type Comparison, summarizeErrors } from "./compare.ts";
 import type { AccuracyRow } from "./row.ts";
+import { type Comparison, summarizeErrors } from "./summarize-errors.ts";
 
 const requests = 120_000;
 const seed = 20_021;

@@ -8,8 +8,8 @@ import { searchRetryStability } from "#src/core/engine/solve/retry-stability.ts"
 import { ModelBuilder } from "#tests/support/engine/build-model.ts";
 import { simulateBreaker, simulatePooledQueue, simulateSlidingCounter } from "../call-simulation.ts";
 import { client, present, reportOf, serves } from "../design-reports.ts";
-import { type Comparison, summarizeErrors } from "./compare.ts";
 import type { AccuracyRow } from "./row.ts";
+import { type Comparison, summarizeErrors } from "./summarize-errors.ts";
 
 const seed = 1954;
 

@@ -5,8 +5,8 @@ import { solveModel } from "#src/core/engine/solve/solve-model.ts";
 import { ModelBuilder, parallel } from "#tests/support/engine/build-model.ts";
 import means from "../tables/fork-join.json" with { type: "json" };
 import table from "../tables/fork-join-percentiles.json" with { type: "json" };
-import { type Comparison, summarizeErrors } from "./compare.ts";
 import type { AccuracyRow } from "./row.ts";
+import { type Comparison, summarizeErrors } from "./summarize-errors.ts";
 
 /** Returns the latency of a parallel call to `branches` single servers, each with a mean service time of 1 ms. */
 export function forkJoinDistribution(branches: number, utilization: number): LatencyDistribution {

@@ -10,8 +10,8 @@ import type { SimulatedBatches } from "../bulk-service-simulation.ts";
 import { simulateLoadStep } from "../load-step-simulation.ts";
 import { simulateStaleness } from "../quorum-simulation.ts";
 import table from "../tables/bulk-service.json" with { type: "json" };
-import { type Comparison, summarizeErrors } from "./compare.ts";
 import type { AccuracyRow } from "./row.ts";
+import { type Comparison, summarizeErrors } from "./summarize-errors.ts";
 
 const seed = 1954;
 

@@ -4,8 +4,8 @@ import { prepareModel } from "#src/core/engine/solve/prepare-model.ts";
 import { solveModel } from "#src/core/engine/solve/solve-model.ts";
 import { type NetworkCase, networkCases } from "../network-cases.ts";
 import simulated from "../tables/networks-simulated.json" with { type: "json" };
-import { type Comparison, summarizeErrors } from "./compare.ts";
 import type { AccuracyRow } from "./row.ts";
+import { type Comparison, summarizeErrors } from "./summarize-errors.ts";
 
 type Row = (typeof simulated.rows)[number];
 type Metric = "meanMs" | "p50" | "p99" | "completedPerSecond";

@@ -1,14 +1,14 @@
 import { quantiles } from "#src/core/engine/latency/quantile.ts";
 import { hashRingImbalance } from "#src/core/engine/queueing/hash-ring-imbalance.ts";
 import { relativeCapacity } from "#src/core/engine/queueing/universal-scalability.ts";
-import { solvePhaseChain } from "../phase-chain.ts";
+import { solvePhaseChain } from "../phase-type-queue.ts";
 import { simulateProcessorSharing } from "../processor-sharing-simulation.ts";
 import { meanWaitOf, solveUnitStation } from "../station-helpers.ts";
 import balancedTable from "../tables/balanced-patience.json" with { type: "json" };
 import { stationTolerances } from "../tolerances.ts";
-import type { Comparison } from "./compare.ts";
 import type { AccuracyRow } from "./row.ts";
 import { accuracyRow } from "./station-row.ts";
+import type { Comparison } from "./summarize-errors.ts";
 
 /** Compares the models of abandonment, load balancing, processor sharing, contention, and hash rings. */
 export function measureSpecialStationAccuracy(): readonly AccuracyRow[] {

@@ -1,6 +1,6 @@
 import type { Tolerance } from "../tolerances.ts";
-import { type Comparison, summarizeErrors } from "./compare.ts";
 import type { AccuracyRow } from "./row.ts";
+import { type Comparison, summarizeErrors } from "./summarize-errors.ts";
 
 export function accuracyRow(
   description: Pick<AccuracyRow, "model" | "exactness" | "against" | "figure">,

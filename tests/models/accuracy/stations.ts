@@ -11,10 +11,10 @@ import multiServerTable from "../tables/multi-server-queues.json" with { type: "
 import roundRobinTable from "../tables/round-robin.json" with { type: "json" };
 import policyTable from "../tables/shortest-queue-and-two-choices.json" with { type: "json" };
 import { stationTolerances } from "../tolerances.ts";
-import type { Comparison } from "./compare.ts";
 import type { AccuracyRow } from "./row.ts";
 import { measureSpecialStationAccuracy } from "./special-stations.ts";
 import { accuracyRow } from "./station-row.ts";
+import type { Comparison } from "./summarize-errors.ts";
 
 const levels = [0.5, 0.9, 0.95, 0.99, 0.999];
 const closedForm = "closed-form formula, computed independently";

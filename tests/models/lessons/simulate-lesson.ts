@@ -3,7 +3,11 @@ import { planSimulation } from "#src/core/compile/simulation-plan.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { meanInterval, quantileInterval } from "#src/core/engine/simulation/confidence-interval.ts";
 import { QuantileSketch } from "#src/core/engine/simulation/kernel/quantile-sketch.ts";
-import type { NodeRecord, ReplicationRecord, SimulationLogEvent } from "#src/core/engine/simulation/record.ts";
+import type {
+  NodeRecord,
+  ReplicationRecord,
+  SimulationLogEvent,
+} from "#src/core/engine/simulation/replication-record.ts";
 import { SimulationRun } from "#src/core/engine/simulation/results/simulation-run.ts";
 import { deserializeSketch } from "#src/core/engine/simulation/sketch-data.ts";
 

@@ -1,7 +1,7 @@
 import { type Estimate, meanInterval } from "#src/core/engine/simulation/confidence-interval.ts";
 import { quantileRelativeError } from "#src/core/engine/simulation/kernel/quantile-sketch.ts";
-import type { NodeRecord } from "#src/core/engine/simulation/record.ts";
-import { failureCauses } from "#src/core/engine/simulation/record.ts";
+import type { NodeRecord } from "#src/core/engine/simulation/replication-record.ts";
+import { failureCauses } from "#src/core/engine/simulation/replication-record.ts";
 import { type MeasuredDesign, measureDesign, sampleMean, samplePercentile } from "./measure-design.ts";
 import type { CellMetric, CellReference, TableCell } from "./table-cells.ts";
 

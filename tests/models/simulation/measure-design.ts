@@ -1,7 +1,7 @@
 import { catalog } from "#library/catalog.ts";
 import { planSimulation } from "#src/core/compile/simulation-plan.ts";
 import { type Estimate, meanInterval, quantileInterval } from "#src/core/engine/simulation/confidence-interval.ts";
-import type { NodeRecord, ReplicationRecord, SketchData } from "#src/core/engine/simulation/record.ts";
+import type { NodeRecord, ReplicationRecord, SketchData } from "#src/core/engine/simulation/replication-record.ts";
 import { SimulationRun } from "#src/core/engine/simulation/results/simulation-run.ts";
 import { deserializeSketch } from "#src/core/engine/simulation/sketch-data.ts";
 import { type DesignText, designOf } from "../design-reports.ts";

@@ -1,9 +1,9 @@
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import { findEntries, splitWords } from "#src/core/component-api/names/name-table.ts";
 import { serviceTimeMs } from "#src/core/component-api/serving-settings.ts";
-import { byDefinition, type SettingField, type SettingSource } from "#src/core/design/settings.ts";
+import { byDefinition, type SettingField, type SettingSource } from "#src/core/design/setting-builders.ts";
 import { checkCost } from "./cost-conformance.ts";
-import { recordVisit } from "./recording-visit.ts";
+import { recordVisit } from "./record-visit.ts";
 
 /** The contents of one component type's folder in component-library/. */
 export interface KindFolder {

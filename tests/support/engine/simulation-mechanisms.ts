@@ -27,7 +27,7 @@ import {
   writeKeyCache,
   writeLimiter,
   writeTimeDistribution,
-} from "#src/core/engine/simulation/write-mechanisms.ts";
+} from "#src/core/engine/simulation/write-kernel-settings.ts";
 import { assertWeights } from "#src/core/engine/simulation/write-stations.ts";
 
 // The kernel's mechanisms, such as circuit breakers, read their settings from a serialized plan. This builds one for a

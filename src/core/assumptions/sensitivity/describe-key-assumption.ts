@@ -2,7 +2,7 @@ import type { Catalog } from "#src/core/compile/resolved-design.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { edgeSettingFields } from "#src/core/design/edge-settings.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
-import type { SettingField } from "#src/core/design/settings.ts";
+import type { SettingField } from "#src/core/design/setting-builders.ts";
 import { formatSetting } from "#src/core/metrics/format-setting.ts";
 import { formatDurationMs, formatNumber, formatPercent, inSentence } from "#src/core/util/format.ts";
 import { formatCompactAvailability } from "#src/core/util/format-compact.ts";

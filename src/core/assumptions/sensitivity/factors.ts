@@ -5,7 +5,7 @@ import type { Design, Journey, SettingRange } from "#src/core/design/document.ts
 import { edgeSettingFields } from "#src/core/design/edge-settings.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { edgeNumberSettings } from "#src/core/design/ranges.ts";
-import type { SettingField } from "#src/core/design/settings.ts";
+import type { SettingField } from "#src/core/design/setting-builders.ts";
 import type { Factor } from "./sensitivity-result.ts";
 
 /** An input without a range is varied by this fraction in each direction. */

@@ -1,4 +1,4 @@
-import type { Unit } from "#src/core/design/settings.ts";
+import type { Unit } from "#src/core/design/setting-builders.ts";
 import type { MetricReference } from "#src/core/metrics/definitions/explain-metric.ts";
 
 /** A numeric input that the sensitivity analysis varies. */

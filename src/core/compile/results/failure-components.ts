@@ -1,6 +1,6 @@
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import type { FailureComponent } from "#src/core/engine/model/reliability.ts";
-import { withCommonCause } from "#src/core/engine/reliability/common-cause.ts";
+import { withCommonCause } from "#src/core/engine/reliability/common-cause-failures.ts";
 import {
   eitherDown,
   type FailureMetrics,

@@ -26,7 +26,7 @@ import { rateLimitAt } from "./rate-limit-report.ts";
 import { replicasNeeded } from "./replicas-needed.ts";
 import type { ReportBudget } from "./report-budget.ts";
 import { residenceDistribution } from "./residence-distribution.ts";
-import { retryZone } from "./retry-zone.ts";
+import { retryZone } from "./retry-storm-risk.ts";
 import { type LoadIndependent, type SolvedDesign, stationResultOf } from "./solved-design.ts";
 
 const doesNotFail: NodeOutages = {

@@ -1,4 +1,4 @@
-import { withoutCommon } from "#src/core/engine/reliability/common-cause.ts";
+import { withoutCommon } from "#src/core/engine/reliability/common-cause-failures.ts";
 import type { DiagramTooLarge, SystemFailures } from "#src/core/engine/reliability/system-failures.ts";
 import type {
   DesignOutageReport,

@@ -1,7 +1,7 @@
 import { isDerivedId } from "#src/core/design/replica-set-id.ts";
 import { callsOf, forEachStep } from "#src/core/engine/flow/program-walk.ts";
 import type { AnalysisModel } from "#src/core/engine/model/analysis-model.ts";
-import { commonFailures, withoutCommon } from "#src/core/engine/reliability/common-cause.ts";
+import { commonFailures, withoutCommon } from "#src/core/engine/reliability/common-cause-failures.ts";
 import { type FailureMetrics, inSeries } from "#src/core/engine/reliability/repairable-units.ts";
 import type { CompiledDesign } from "../compile-design.ts";
 import type { ResolvedDesign, ResolvedNode } from "../resolved-design.ts";

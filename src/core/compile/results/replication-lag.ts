@@ -10,7 +10,7 @@ import type { ReplicaReport } from "#src/core/results/data-report.ts";
 import { isSyncReplication } from "../batches.ts";
 import type { CompiledDesign } from "../compile-design.ts";
 import type { ResolvedEdge } from "../resolved-design.ts";
-import { applyTimeAtInstance } from "./apply-time.ts";
+import { applyTimeAtInstance } from "./replica-apply-time.ts";
 import { stationResultOf } from "./solved-design.ts";
 
 /** Times after a write at which staleness is reported. */

@@ -10,7 +10,7 @@ import type { CompiledDesign } from "../compile-design.ts";
 import { normalize } from "../partitions.ts";
 import { replicasOf } from "../replica-reads.ts";
 import type { ResolvedNode } from "../resolved-design.ts";
-import { applyTimeAtInstance } from "./apply-time.ts";
+import { applyTimeAtInstance } from "./replica-apply-time.ts";
 import { stationResultOf } from "./solved-design.ts";
 
 export interface ShardContext {

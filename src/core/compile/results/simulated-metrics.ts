@@ -6,7 +6,7 @@ import {
   type NodeRecord,
   type ReplicationRecord,
   type SketchData,
-} from "#src/core/engine/simulation/record.ts";
+} from "#src/core/engine/simulation/replication-record.ts";
 import type {
   PooledMetric,
   PooledRecords,

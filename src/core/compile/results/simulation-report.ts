@@ -1,6 +1,6 @@
 import type { ScenarioEffect } from "#src/core/design/document.ts";
 import type { SimulationPlan } from "#src/core/engine/simulation/plan.ts";
-import type { ReplicationRecord } from "#src/core/engine/simulation/record.ts";
+import type { ReplicationRecord } from "#src/core/engine/simulation/replication-record.ts";
 import { PooledRecords } from "#src/core/engine/simulation/results/pooled-records.ts";
 import { isTransient, type WarmUpOutcome } from "#src/core/engine/simulation/results/run-phases.ts";
 import type { RunResult } from "#src/core/engine/simulation/results/simulation-run.ts";

@@ -5,7 +5,7 @@ import {
   type RequestTrace,
   type SeriesRecord,
   type SimulationLogEvent,
-} from "#src/core/engine/simulation/record.ts";
+} from "#src/core/engine/simulation/replication-record.ts";
 import type { ByCause, SeriesPoint, SimulatedTrace, SimulationLogEntry } from "#src/core/results/simulation-report.ts";
 import type { CompiledDesign } from "../compile-design.ts";
 

@@ -1,4 +1,4 @@
-import { withoutCommon } from "#src/core/engine/reliability/common-cause.ts";
+import { withoutCommon } from "#src/core/engine/reliability/common-cause-failures.ts";
 import { inSeries, kOfNFailureMetrics } from "#src/core/engine/reliability/repairable-units.ts";
 import { isSyncReplication } from "../batches.ts";
 import type { CompiledDesign } from "../compile-design.ts";

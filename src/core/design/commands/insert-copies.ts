@@ -8,7 +8,7 @@ import { isPlainRecord } from "../json-value.ts";
 import { limits } from "../limits.ts";
 import { anchorIdOf } from "../queries.ts";
 import { omit } from "./command-result.ts";
-import { withJourneySettings, withScenarios } from "./insert-dependents.ts";
+import { withJourneySettings, withScenarios } from "./paste-journey-settings-and-scenarios.ts";
 
 /** Returns an ID that isn't in the design or in `reserved`. Typically, this is `nextId` bound to the design. */
 export type IdGenerator = (prefix: string, reserved: ReadonlySet<string>) => string;

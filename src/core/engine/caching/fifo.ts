@@ -1,5 +1,5 @@
 import { absentKey, fixedTtl, type KeyModel, poissonKeyState, slidingTtl, type TimeToLive } from "./key-state.ts";
-import { boundedResidence, hitRatioFromResidence, meanResidence, type Residence } from "./residence.ts";
+import { boundedResidence, hitRatioFromResidence, meanResidence, type Residence } from "./residence-time.ts";
 
 /** Expected hits are summed exactly for up to this many requests. Larger counts use an asymptotic formula. */
 const maxExactRenewals = 8;

@@ -1,5 +1,5 @@
 import type { DemandClass } from "./cache-demand.ts";
-import type { Residence } from "./residence.ts";
+import type { Residence } from "./residence-time.ts";
 
 export type Eviction = "lru" | "lfu" | "fifo" | "random";
 

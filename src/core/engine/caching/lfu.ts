@@ -1,6 +1,6 @@
 import type { DemandClass } from "./cache-demand.ts";
 import { absentKey, fixedTtl, type KeyState, poissonKeyState, slidingTtl, type TimeToLive } from "./key-state.ts";
-import { boundedResidence, hitRatioFromResidence, meanResidence, type Residence } from "./residence.ts";
+import { boundedResidence, hitRatioFromResidence, meanResidence, type Residence } from "./residence-time.ts";
 
 /**
  * LFU eviction after it has converged, or a preloaded cache. Only the most popular keys are cached, so the hit ratio is

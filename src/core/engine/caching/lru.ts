@@ -1,5 +1,5 @@
 import { absentKey, fixedTtl, type KeyModel, poissonKeyState, slidingTtl } from "./key-state.ts";
-import { boundedResidence, hitRatioFromResidence, meanResidence } from "./residence.ts";
+import { boundedResidence, hitRatioFromResidence, meanResidence } from "./residence-time.ts";
 
 /**
  * LRU eviction, using Che's approximation. A key is evicted if it isn't requested within the characteristic time T, so

@@ -1,5 +1,5 @@
 import { absentKey, fixedTtl, type KeyModel, poissonKeyState, slidingTtl, type TimeToLive } from "./key-state.ts";
-import { boundedResidence, exponentialResidence, hitRatioFromResidence, meanResidence } from "./residence.ts";
+import { boundedResidence, exponentialResidence, hitRatioFromResidence, meanResidence } from "./residence-time.ts";
 
 /**
  * Random eviction. A key with request rate λ stays cached for an exponential time with mean T, regardless of requests.

@@ -1,5 +1,5 @@
 import { absentKey, type KeyState } from "./key-state.ts";
-import { boundedResidence, meanResidence, residenceSurvival } from "./residence.ts";
+import { boundedResidence, meanResidence, residenceSurvival } from "./residence-time.ts";
 
 /**
  * Steady state of a key under refresh-ahead: a hit in the last w of the TTL D refetches the entry asynchronously.

@@ -1,5 +1,5 @@
 import type { DemandClass } from "./cache-demand.ts";
-import { meanAgeAtHit, staleHitFraction } from "./residence.ts";
+import { meanAgeAtHit, staleHitFraction } from "./residence-time.ts";
 import type { SteadyCache } from "./steady-cache.ts";
 
 export interface Staleness {

@@ -5,7 +5,7 @@ import { lfuResidence, lfuStates } from "./lfu.ts";
 import { lru } from "./lru.ts";
 import { random } from "./random-eviction.ts";
 import { refreshAheadKeyState } from "./refresh-ahead.ts";
-import { boundedResidence, type Residence } from "./residence.ts";
+import { boundedResidence, type Residence } from "./residence-time.ts";
 import { solveIncreasing } from "./solve-increasing.ts";
 
 export interface CacheRules {

@@ -1,7 +1,7 @@
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
 import type { AnalysisModel } from "../model/analysis-model.ts";
+import { staticOutcomes } from "./load-independent-outcomes.ts";
 import { buildRoutineGraph } from "./routine-graph.ts";
-import { staticOutcomes } from "./static-outcomes.ts";
 import { callMultiplicities, isLoopGainBelowOne, type Multiplicity } from "./visit-ratios.ts";
 
 /** A call cycle in which each visit causes at least one more, so load is unbounded at any arrival rate. */

@@ -1,8 +1,8 @@
 import type { AnalysisModel, Program } from "../model/analysis-model.ts";
+import { staticOutcomes } from "./load-independent-outcomes.ts";
 import { ProgramFlow } from "./program-flow.ts";
 import { forEachStep } from "./program-walk.ts";
 import type { RoutineGraph } from "./routine-graph.ts";
-import { staticOutcomes } from "./static-outcomes.ts";
 
 /**
  * Returns the fraction of each journey's requests that are rejected by design, including the effect of the resulting

@@ -1,4 +1,3 @@
-import { computeDispersion, type PoolDispersion } from "./dispersion.ts";
 import {
   addWaiting,
   buildDelayServer,
@@ -17,6 +16,7 @@ import {
   throughputOf,
 } from "./flow-equivalent-server.ts";
 import { demandMsOf, type LayeredStation, type Pool, totalServers } from "./layered-station.ts";
+import { computeDispersion, type PoolDispersion } from "./pool-dispersion.ts";
 import { correctForSaturation } from "./saturated-pool.ts";
 import { buildSharedServer } from "./shared-flow-equivalent.ts";
 import { sharedVariabilityFactor, variabilityFactor } from "./variability-factors.ts";

@@ -1,5 +1,11 @@
 import { convolveWeights, normalizeLogWeights, type PopulationMetrics } from "./flow-equivalent-server.ts";
-import { exponentialSeries, logAt, logSum, type MixedStationMetrics, solveMixedStation } from "./mixed-station.ts";
+import {
+  exponentialSeries,
+  logAt,
+  logSum,
+  type MixedStationMetrics,
+  solveMixedStation,
+} from "./mixed-network-station.ts";
 
 /** A pool that calls the shared queue, with its offered load (in servers) at this queue and elsewhere. */
 export interface CallerPool {

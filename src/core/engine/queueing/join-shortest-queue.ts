@@ -1,4 +1,4 @@
-import { interpolateTable, type PolicyTable } from "./policy-table.ts";
+import { interpolateTable, type PolicyTable } from "./load-balancing-table.ts";
 
 /**
  * Table of ln(r)/((1 − ρ) ln N), where r is the mean delay of join-the-shortest-queue with N single exponential servers

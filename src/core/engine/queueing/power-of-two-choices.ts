@@ -1,4 +1,4 @@
-import { interpolateTable, type PolicyTable } from "./policy-table.ts";
+import { interpolateTable, type PolicyTable } from "./load-balancing-table.ts";
 
 /**
  * Table of N(1 − ρ)(T − T∞)/ρ², the O(1/N) correction to the mean-field response time T∞ (Gast and Van Houdt 2017). It

@@ -1,5 +1,5 @@
 import type { LatencyDistribution } from "../model/latency-distribution.ts";
-import { cobhamWaitDistribution } from "./cobham.ts";
+import { cobhamWaitDistribution } from "./priority-wait-distribution.ts";
 import { type StationLoad, type StationSolution, solveStation } from "./solve-station.ts";
 import { fitWaitDistribution } from "./wait-distribution.ts";
 

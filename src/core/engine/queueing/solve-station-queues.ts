@@ -1,7 +1,7 @@
 import type { Accuracy } from "../model/accuracy.ts";
-import { type BalancedQueues, solveJoinShortestQueue, solvePowerOfTwoChoices } from "./balanced-queues.ts";
 import { meanWaitMMc } from "./erlang-c.ts";
 import { groupQueuesByLoad, type QueueLoadGroup } from "./group-queues-by-load.ts";
+import { type BalancedQueues, solveJoinShortestQueue, solvePowerOfTwoChoices } from "./load-balanced-queues.ts";
 import { processorSharingDistributions } from "./processor-sharing-distributions.ts";
 import { fitQueueDistributions, type QueueDistributions, queueDistributions } from "./queue-distributions.ts";
 import { type QueueSolution, type QueueSpec, solveQueue } from "./solve-queue.ts";

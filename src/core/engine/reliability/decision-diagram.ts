@@ -1,5 +1,5 @@
 import type { StructureFunction } from "../model/reliability.ts";
-import { falseNode, NodeTable, ResultCache, stepsPerNode, trueNode } from "./node-table.ts";
+import { falseNode, NodeTable, ResultCache, stepsPerNode, trueNode } from "./decision-node-table.ts";
 import { structurePostOrder } from "./structure-post-order.ts";
 
 /**

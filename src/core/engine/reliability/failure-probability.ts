@@ -1,4 +1,4 @@
-import { falseNode, type NodeTable, trueNode } from "./node-table.ts";
+import { falseNode, type NodeTable, trueNode } from "./decision-node-table.ts";
 
 /**
  * Reorders the components' probabilities to match the decision diagram's variable order. Throws if one is missing or

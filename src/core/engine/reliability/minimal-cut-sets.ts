@@ -1,4 +1,4 @@
-import { falseNode, NodeTable, ResultCache, stepsPerNode, trueNode } from "./node-table.ts";
+import { falseNode, NodeTable, ResultCache, stepsPerNode, trueNode } from "./decision-node-table.ts";
 
 /**
  * A family of sets as a zero-suppressed decision diagram (Minato 1993). A node's high branch has the sets that include

@@ -1,5 +1,5 @@
+import { falseNode, trueNode } from "./decision-node-table.ts";
 import type { CutSets } from "./minimal-cut-sets.ts";
-import { falseNode, trueNode } from "./node-table.ts";
 
 /**
  * Equally probable paths take turns being expanded, so that tied cut sets come out in the diagram's variable order.

@@ -3,12 +3,12 @@ import { fail, type Result, succeed } from "#src/core/util/result.ts";
 import type { StructureFunction } from "../model/reliability.ts";
 import { type ProbabilityRange, probabilityBounds } from "./availability-bounds.ts";
 import { DecisionDiagram } from "./decision-diagram.ts";
+import { falseNode, trueNode } from "./decision-node-table.ts";
 import { dualOf } from "./dual-structure-function.ts";
 import { birnbaumImportances, nodeProbabilities, probabilitiesByLevel } from "./failure-probability.ts";
-import { type ImportanceMeasures, importanceMeasures, importanceOfCause } from "./importance.ts";
+import { type ImportanceMeasures, importanceMeasures, importanceOfCause } from "./importance-measures.ts";
 import { type CutSets, countSets, minimalCutSets, singletonCutSets } from "./minimal-cut-sets.ts";
 import { mostProbableFirst } from "./most-probable-cut-sets.ts";
-import { falseNode, trueNode } from "./node-table.ts";
 import type { FailureMetrics } from "./repairable-units.ts";
 import { orderDepthFirst, orderSharedLast } from "./variable-order.ts";
 

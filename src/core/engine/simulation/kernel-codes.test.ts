@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import * as cause from "./kernel/failure-causes.ts";
 import * as happening from "./kernel/log-event-codes.ts";
 import * as spanType from "./kernel/span-types.ts";
-import { failureCauses, logEventTypes, spanTypes } from "./record.ts";
+import { failureCauses, logEventTypes, spanTypes } from "./replication-record.ts";
 
 /** Returns kebab-case names in code order, such as "queue-full" for `queueFull`. */
 function namesOf(codes: Readonly<Record<string, number>>): readonly string[] {

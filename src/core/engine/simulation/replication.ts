@@ -1,8 +1,8 @@
 import { createKernelRunFactory, type KernelRunFactory } from "./compiled-kernel.ts";
 import type { KernelRun } from "./kernel-run.ts";
 import type { SimulationPlan, TimedEffect } from "./plan.ts";
-import { readRecord, readTimeSeries } from "./read-record.ts";
-import type { ReplicationRecord, ReplicationTimeSeries } from "./record.ts";
+import { readRecord, readTimeSeries } from "./read-replication-record.ts";
+import type { ReplicationRecord, ReplicationTimeSeries } from "./replication-record.ts";
 import { serializeEffect, writePlan } from "./write-plan.ts";
 
 /** V8 switches to optimized WebAssembly code only between calls, so long runs are split into multiple calls. */

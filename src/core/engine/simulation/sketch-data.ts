@@ -1,6 +1,6 @@
 import { QuantileSketch } from "./kernel/quantile-sketch.ts";
 import { Tape } from "./kernel/tape.ts";
-import type { SketchData } from "./record.ts";
+import type { SketchData } from "./replication-record.ts";
 import { TapeReader } from "./tape-reader.ts";
 
 /** Serializes a quantile sketch for another thread. After deserialization, only the mean's last digit can differ. */

@@ -7,7 +7,13 @@ import { hasResiliencePolicy } from "./has-resilience-policy.ts";
 import { effectCodes, policyCodes } from "./kernel-codes.ts";
 import type { CacheBehavior, NodeBehavior, SimulationPlan, TimedEffect } from "./plan.ts";
 import { PlanWriter } from "./plan-writer.ts";
-import { writeArrivals, writeBreaker, writeKeyCache, writeLimiter, writeTimeDistribution } from "./write-mechanisms.ts";
+import {
+  writeArrivals,
+  writeBreaker,
+  writeKeyCache,
+  writeLimiter,
+  writeTimeDistribution,
+} from "./write-kernel-settings.ts";
 import { assertWeights, writeStations } from "./write-stations.ts";
 
 const NEVER = Number.POSITIVE_INFINITY;

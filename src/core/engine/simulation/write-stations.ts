@@ -4,7 +4,7 @@ import * as operation from "./kernel/operations.ts";
 import { policyCodes } from "./kernel-codes.ts";
 import type { NodeBehavior, SimulationPlan } from "./plan.ts";
 import type { PlanWriter } from "./plan-writer.ts";
-import { writeAutoscaler } from "./write-mechanisms.ts";
+import { writeAutoscaler } from "./write-kernel-settings.ts";
 
 /** Serializes the initial state of a plan's stations. */
 export function writeStations(plan: PlanWriter, { model, behavior }: SimulationPlan, code: Code): void {

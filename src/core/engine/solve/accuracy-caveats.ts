@@ -2,9 +2,9 @@ import type { Accuracy } from "../model/accuracy.ts";
 import type { Program, RoutingPolicy } from "../model/analysis-model.ts";
 import type { StationResult } from "../model/solution.ts";
 import { meanDurationMs } from "./closed-journeys.ts";
-import type { SolvedFlows } from "./fixed-point.ts";
-import { meanOverBodies, meanTimeEstimator } from "./pool-means.ts";
+import { meanOverBodies, meanTimeEstimator } from "./pool-mean-times.ts";
 import type { PreparedModel } from "./prepared-model.ts";
+import type { SolvedFlows } from "./solve-flows.ts";
 import type { StationState } from "./station-types.ts";
 
 /** A violated model assumption and the typical error that it causes. */

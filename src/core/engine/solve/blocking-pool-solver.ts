@@ -3,6 +3,7 @@ import { type OpenPoolSolution, type PoolArrivals, solveOpenPool } from "../laye
 import { PoolNetwork, type SolvedPool } from "../layered/pool-network.ts";
 import type { Station } from "../model/analysis-model.ts";
 import { scaledStation } from "../sizing/autoscaling.ts";
+import { mixWeighted } from "./outcome.ts";
 import {
   capAtOpenWait,
   layeredAccuracy,
@@ -15,12 +16,11 @@ import {
   withBoundedWait,
   withCorrelatedWait,
   withOpenPoolCorrection,
-} from "./bounded-waits.ts";
-import { mixWeighted } from "./outcome.ts";
-import { buildPoolProblem, type PoolProblem } from "./pool-problem.ts";
+} from "./pool-limited-delays.ts";
+import { buildPoolProblem, type PoolProblem } from "./pool-network-input.ts";
 import type { PreparedModel } from "./prepared-model.ts";
 import { queueGroupsOf } from "./queue-groups.ts";
-import { type EvaluationFlows, type SharedWaits, solveSharedWaits } from "./shared-waits.ts";
+import { type EvaluationFlows, type SharedWaits, solveSharedWaits } from "./shared-station-delays.ts";
 import type { Demand, StationState } from "./station-types.ts";
 import { type PoolMember, stationsIn, type WorkerPool } from "./worker-pools.ts";
 

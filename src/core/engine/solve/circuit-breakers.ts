@@ -9,8 +9,8 @@ import {
 } from "./breaker-step-search.ts";
 import { BroydenSearch } from "./broyden.ts";
 import { callOutcome } from "./call-outcome.ts";
-import type { SolvedFlows } from "./fixed-point.ts";
 import { instantSuccess } from "./outcome.ts";
+import type { SolvedFlows } from "./solve-flows.ts";
 
 /** Steady state of the circuit breakers on one edge. */
 export interface SolvedBreaker {

@@ -10,11 +10,11 @@ import type { VisitedStation, Wait } from "./closed-network.ts";
 import { solveUserPool } from "./closed-user-pool.ts";
 import { solveContendedWaits } from "./contended-waits.ts";
 import { Evaluation } from "./evaluation.ts";
-import { type SolvedFlows, solveFlows } from "./fixed-point.ts";
 import type { Outcome } from "./outcome.ts";
 import { computePoolBounds } from "./pool-bounds.ts";
 import type { HoldStep, PreparedModel, StationWaits } from "./prepared-model.ts";
 import { queueGroupsOf } from "./queue-groups.ts";
+import { type SolvedFlows, solveFlows } from "./solve-flows.ts";
 
 /** A model whose journeys with a fixed number of users have been converted to request rates at one load. */
 export interface ClosedAtLoad {

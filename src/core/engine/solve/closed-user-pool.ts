@@ -1,13 +1,13 @@
 import { forEachStep } from "../flow/program-walk.ts";
-import { MAX_CUSTOMERS_PER_USER, solveClosedPool } from "../layered/closed-pool.ts";
+import { MAX_CUSTOMERS_PER_USER, solveClosedPool } from "../layered/fixed-users-pool.ts";
 import { type FlowEquivalentServer, MAX_POPULATION, throughputOf } from "../layered/flow-equivalent-server.ts";
 import { PoolNetwork } from "../layered/pool-network.ts";
 import { fitWaitDistribution } from "../queueing/wait-distribution.ts";
 import { findBlockingPaths } from "./blocking-paths.ts";
-import { layeredAccuracy, layeredAccuracyAt, noWait, waitFromMetrics } from "./bounded-waits.ts";
 import { Evaluation } from "./evaluation.ts";
 import { holdingTimeDistribution, instantSuccess } from "./outcome.ts";
-import { buildPoolProblem, type PoolProblem } from "./pool-problem.ts";
+import { layeredAccuracy, layeredAccuracyAt, noWait, waitFromMetrics } from "./pool-limited-delays.ts";
+import { buildPoolProblem, type PoolProblem } from "./pool-network-input.ts";
 import type { PreparedModel, StationWaits } from "./prepared-model.ts";
 import { buildWorkerPool, stationsIn, type WorkerPool } from "./worker-pools.ts";
 

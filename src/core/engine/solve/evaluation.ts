@@ -11,10 +11,11 @@ import { findMinInstances, instancesOf } from "./autoscaled-pools.ts";
 import { BlockingPoolSolver } from "./blocking-pool-solver.ts";
 import { branchCorrelation } from "./branch-correlation.ts";
 import { buildFlowVariability, roundRobinFlows } from "./build-flow-variability.ts";
+import { reduceToMoments, withPlaceholder } from "./call-loop-outcomes.ts";
 import { type CallOutcome, callOutcome } from "./call-outcome.ts";
+import { Relaxation } from "./dependency-cycle-solver.ts";
 import { forkJoinOutcome } from "./fork-join-outcome.ts";
 import { hasSameArrivals } from "./has-same-arrivals.ts";
-import { reduceToMoments, withPlaceholder } from "./loop-members.ts";
 import {
   holdingTimeDistribution,
   inSequence,
@@ -27,7 +28,6 @@ import {
 } from "./outcome.ts";
 import type { PreparedModel, SolveStep } from "./prepared-model.ts";
 import { solvePoolWithQueue } from "./queue-behind-pool.ts";
-import { Relaxation } from "./relaxation.ts";
 import { repeatedOutcome } from "./repeated-outcome.ts";
 import { computeStationState, stateFor, visitOutcome } from "./station-state.ts";
 import type { Demand, StationState } from "./station-types.ts";

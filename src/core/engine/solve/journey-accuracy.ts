@@ -1,9 +1,9 @@
 import { callsOf, forEachStep } from "../flow/program-walk.ts";
 import type { Accuracy } from "../model/accuracy.ts";
 import type { StationResult } from "../model/solution.ts";
-import { layeredAccuracy } from "./bounded-waits.ts";
-import type { SolvedFlows } from "./fixed-point.ts";
+import { layeredAccuracy } from "./pool-limited-delays.ts";
 import type { PreparedModel } from "./prepared-model.ts";
+import type { SolvedFlows } from "./solve-flows.ts";
 
 const jackson: Accuracy = {
   kind: "approximation",

@@ -10,12 +10,12 @@ import type { Program } from "../model/analysis-model.ts";
 import type { LatencyDistribution } from "../model/latency-distribution.ts";
 import type { JourneyPath } from "../model/solution.ts";
 import { MIN_TIMEOUT_PROBABILITY } from "./call-outcome.ts";
-import type { SolvedFlows } from "./fixed-point.ts";
 import { forkJoinOutcome } from "./fork-join-outcome.ts";
 import { inSequence, instantSuccess, type Outcome, successAfter, sumDistributions } from "./outcome.ts";
 import { chainVariants, normalizeVariants, type PathVariant, scaleVariants } from "./path-variants.ts";
 import type { PreparedModel } from "./prepared-model.ts";
 import { steadyStateDistribution } from "./solution-results.ts";
+import type { SolvedFlows } from "./solve-flows.ts";
 import { visitOutcome } from "./station-state.ts";
 
 /** Maximum paths listed per journey. The last entry aggregates the rest. */

@@ -1,13 +1,13 @@
 import { once } from "#src/core/util/once.ts";
 import type { JourneyResult, StationResult } from "../model/solution.ts";
 import type { AccuracyCaveats } from "./accuracy-caveats.ts";
-import type { SolvedFlows } from "./fixed-point.ts";
 import { JourneyAccuracy } from "./journey-accuracy.ts";
 import { JourneyPaths } from "./journey-paths.ts";
 import { computeLatencyBreakdown } from "./latency-breakdown.ts";
 import { failureRatio, instantSuccess, type Outcome, totalSuccessRatio } from "./outcome.ts";
 import type { PreparedModel } from "./prepared-model.ts";
 import { steadyStateDistribution } from "./solution-results.ts";
+import type { SolvedFlows } from "./solve-flows.ts";
 
 /**
  * Computes each journey's throughput, error rate, and latency distribution. With `details`, adds the breakdown and

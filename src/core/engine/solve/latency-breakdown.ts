@@ -4,8 +4,8 @@ import { callsOf, forEachStep } from "../flow/program-walk.ts";
 import { type Multiplicity, solveLoop } from "../flow/visit-ratios.ts";
 import type { Program } from "../model/analysis-model.ts";
 import type { JourneyResult } from "../model/solution.ts";
-import type { SolvedFlows } from "./fixed-point.ts";
 import type { PreparedModel } from "./prepared-model.ts";
+import type { SolvedFlows } from "./solve-flows.ts";
 import { servedWaitMs } from "./station-state.ts";
 
 /** Mean times of one successful run of a request handler, including the overhead of its calls. */

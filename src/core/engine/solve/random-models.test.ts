@@ -18,7 +18,7 @@ import { Evaluation } from "./evaluation.ts";
 import { prepareModel } from "./prepare-model.ts";
 import { computeSaturationLoads } from "./saturation-loads.ts";
 import { solveModel } from "./solve-model.ts";
-import { computeNextConditions } from "./update-conditions.ts";
+import { computeNextConditions } from "./update-outcome-probabilities.ts";
 
 interface NodePlan {
   readonly serviceMs: number;

@@ -2,9 +2,9 @@ import { copyOutcomes, type OutcomeProbabilities } from "../flow/outcome-probabi
 import { solveTraffic, type Traffic } from "../flow/traffic-equations.ts";
 import type { CallSite } from "../model/analysis-model.ts";
 import { solveClosedAtLoad } from "./closed-journeys.ts";
-import { solveFlows } from "./fixed-point.ts";
 import type { PreparedModel } from "./prepared-model.ts";
 import { computeSaturationLoads, findMaxLoad } from "./saturation-loads.ts";
+import { solveFlows } from "./solve-flows.ts";
 
 /** A relative increase in arrivals below this value doesn't count as amplification. */
 const ROUNDING = 1e-9;

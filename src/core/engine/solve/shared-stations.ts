@@ -2,7 +2,7 @@ import { forEachStep } from "../flow/program-walk.ts";
 import type { Traffic } from "../flow/traffic-equations.ts";
 import type { Program } from "../model/analysis-model.ts";
 import { type BlockingPath, createStaysBlockedCheck, findBlockingPaths } from "./blocking-paths.ts";
-import { meanOverBodies, meanTimeEstimator } from "./pool-means.ts";
+import { meanOverBodies, meanTimeEstimator } from "./pool-mean-times.ts";
 import { sumValues, visitCounter } from "./program-sum.ts";
 import {
   bodiesOf,

@@ -14,9 +14,9 @@ import type { StationSolution } from "../queueing/solve-station.ts";
 import { sustainedServers } from "../queueing/universal-scalability.ts";
 import { limiterExactness, limitPerSecond } from "../rate-limiting/rate-limiter.ts";
 import type { AccuracyCaveats } from "./accuracy-caveats.ts";
-import type { SolvedFlows } from "./fixed-point.ts";
 import { failureRatio, neverCompletesRatio, type Outcome, totalSuccessRatio } from "./outcome.ts";
 import type { PreparedModel } from "./prepared-model.ts";
+import type { SolvedFlows } from "./solve-flows.ts";
 import type { StationState } from "./station-types.ts";
 
 /** A fraction below this value is rounding error. */

@@ -1,8 +1,8 @@
 import { formatRateOf } from "#src/core/util/format.ts";
 import type { StationResult } from "../model/solution.ts";
-import type { SolvedFlows } from "./fixed-point.ts";
 import type { PreparedModel } from "./prepared-model.ts";
 import { computeMaxRetryFlows, isAmplified } from "./retry-stability.ts";
+import type { SolvedFlows } from "./solve-flows.ts";
 
 /** Returns user-facing warnings about iterations that didn't converge and about metastable states. */
 export function collectWarnings(

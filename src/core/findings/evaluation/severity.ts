@@ -6,7 +6,7 @@ import { isGuessed, userSettings } from "#src/core/design/guesses.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { utilizationTarget } from "#src/core/results/analysis-report.ts";
 import { type Severity, severities } from "#src/core/results/finding.ts";
-import { assumedLimitOf, isRateLimited } from "./capacity-basis.ts";
+import { assumedLimitOf, isRateLimited } from "./assumed-limits.ts";
 import { itemById } from "./item-by-id.ts";
 
 /** These rules report a component whose load exceeds its capacity or limit. */

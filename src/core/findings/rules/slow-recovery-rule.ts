@@ -3,10 +3,10 @@ import { redundancyFix } from "#src/core/component-api/rules/fixes.ts";
 import { formatDurationMs } from "#src/core/util/format.ts";
 import { assessOutage } from "#src/core/what-if/assess-outage.ts";
 import { computeBaseline } from "#src/core/what-if/baseline.ts";
-import type { Consequence, RecoveryDelay } from "#src/core/what-if/consequence.ts";
 import { describeRecoveryDelay } from "#src/core/what-if/format-what-if.ts";
 import { listOutages, type Outage } from "#src/core/what-if/outage.ts";
 import { OutageCache } from "#src/core/what-if/outage-cache.ts";
+import type { Consequence, RecoveryDelay } from "#src/core/what-if/outage-impact-types.ts";
 import { itemById } from "../evaluation/item-by-id.ts";
 import type {
   StructuralFinding,

@@ -2,7 +2,7 @@ import type { Journey } from "#src/core/design/document.ts";
 import { isPlainRecord } from "#src/core/design/json-value.ts";
 import { forwards, guess, isReplication, isService, isStore, type SketchEdge, type SketchNode } from "../sketch.ts";
 import { baseName, hasAny, type Tokens, tokenize } from "../tokens.ts";
-import { carries, type Flow, guessJourneys, isUndecided, restrict, type Visit } from "./visit.ts";
+import { carries, type Flow, guessJourneys, isUndecided, restrict, type Visit } from "./node-traffic.ts";
 
 /** Guesses which requests take which connection for a node that has several outgoing calls. */
 export function guessRouting(visit: Visit): void {

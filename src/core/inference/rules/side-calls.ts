@@ -2,7 +2,7 @@ import { catalog } from "#library/catalog.ts";
 import { forwards, guess, isService, isTelemetrySink, type SketchEdge, type SketchNode } from "../sketch.ts";
 import { hasAny, tokenize } from "../tokens.ts";
 import { completeNode } from "./node-settings.ts";
-import { carries, restrict, type Visit } from "./visit.ts";
+import { carries, restrict, type Visit } from "./node-traffic.ts";
 
 /** Guesses traffic for calls that most requests don't make, such as retries, alerts, and telemetry. */
 export function guessSideCall(visit: Visit, edge: SketchEdge): void {

@@ -1,4 +1,4 @@
-import type { ImportanceMeasures } from "#src/core/engine/reliability/importance.ts";
+import type { ImportanceMeasures } from "#src/core/engine/reliability/importance-measures.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { formatDurationMs, formatMoney, formatMultiple, formatNumber, formatPercent } from "#src/core/util/format.ts";
 import { formatImprovementUnits } from "../availability-text.ts";

@@ -1,7 +1,7 @@
 import { formatDurationMs, formatPercent } from "#src/core/util/format.ts";
 import { formatShortList } from "../format-what-if.ts";
 import type { Answers, ChecklistAnswer, NodeOutages } from "./checklist-answer.ts";
-import { findDetector } from "./detect.ts";
+import { findDetector } from "./describe-detection.ts";
 import { callersOf, type OutageFacts } from "./outage-facts.ts";
 
 export function detectionAnswers({

@@ -1,9 +1,9 @@
 import { journeyName, nodeName } from "#src/core/design/names.ts";
 import { formatDurationMs, formatPercent } from "#src/core/util/format.ts";
-import type { JourneyConsequence } from "../consequence.ts";
 import { formatShortList, joinWithAnd } from "../format-what-if.ts";
+import type { JourneyConsequence } from "../outage-impact-types.ts";
 import type { Answers, ChecklistAnswer, NodeOutages } from "./checklist-answer.ts";
-import { describeImpact } from "./impact.ts";
+import { describeImpact } from "./describe-impact.ts";
 import type { OutageFacts } from "./outage-facts.ts";
 
 export function impactAnswers({ whole }: NodeOutages): Answers<"whatBreaks" | "degradedMode" | "usersSee"> {

@@ -2,9 +2,9 @@ import { formatDurationMs } from "#src/core/util/format.ts";
 import { describeDataLoss, describeRecoveryDelay } from "../format-what-if.ts";
 import { describeBlockedTransactions } from "./blocked-transactions.ts";
 import type { Answers, ChecklistAnswer, NodeOutages } from "./checklist-answer.ts";
+import { describeBackupRestore } from "./describe-recovery.ts";
+import { describeFailover } from "./describe-response.ts";
 import type { OutageFacts } from "./outage-facts.ts";
-import { describeBackupRestore } from "./recover.ts";
-import { describeFailover } from "./respond.ts";
 
 export function recoveryAnswers({
   whole,

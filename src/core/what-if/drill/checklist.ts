@@ -1,5 +1,5 @@
 import { type ChecklistQuestion, checklistQuestions } from "#src/core/design/failure-answers.ts";
-import type { Consequence } from "../consequence.ts";
+import type { Consequence } from "../outage-impact-types.ts";
 import type { WhatIf } from "../what-if.ts";
 import type { AnswerState, Answers, ChecklistAnswer, NodeOutages } from "./checklist-answer.ts";
 import { detectionAnswers } from "./checklist-detection.ts";

@@ -1,15 +1,15 @@
 import type { Design } from "#src/core/design/document.ts";
 import type { FailureAnswers, FailureExtent, FailureStep } from "#src/core/design/failure-answers.ts";
-import type { Consequence } from "../consequence.ts";
 import { formatOutageName, sentenceCase } from "../format-what-if.ts";
 import { isNodeOutage } from "../outage.ts";
-import { describeFailure } from "./acknowledge.ts";
-import { describeDetection } from "./detect.ts";
-import { describeImpact } from "./impact.ts";
+import type { Consequence } from "../outage-impact-types.ts";
+import { describeDetection } from "./describe-detection.ts";
+import { describeFailure } from "./describe-failure.ts";
+import { describeImpact } from "./describe-impact.ts";
+import { describePrevention } from "./describe-prevention.ts";
+import { describeRecovery } from "./describe-recovery.ts";
+import { describeResponse } from "./describe-response.ts";
 import { type DrillContext, extentOf, outageFacts } from "./outage-facts.ts";
-import { describePrevention } from "./prevent.ts";
-import { describeRecovery } from "./recover.ts";
-import { describeResponse } from "./respond.ts";
 
 /** A six-step incident walkthrough for one outage, computed from the design's metrics. */
 export interface Drill {

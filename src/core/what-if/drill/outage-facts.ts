@@ -7,8 +7,8 @@ import type { Design, DesignEdge, DesignNode, Settings } from "#src/core/design/
 import type { FailureExtent } from "#src/core/design/failure-answers.ts";
 import { isDerivedId, ownerId } from "#src/core/design/replica-set-id.ts";
 import type { AnalysisReport, EdgeReport, NodeReport, Risk } from "#src/core/results/analysis-report.ts";
-import type { Consequence } from "../consequence.ts";
 import { isNodeOutage, type Outage } from "../outage.ts";
+import type { Consequence } from "../outage-impact-types.ts";
 
 /** A design and its analysis report at one load. */
 export interface DrillContext {

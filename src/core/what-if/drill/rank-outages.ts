@@ -1,9 +1,9 @@
 import type { Design } from "#src/core/design/document.ts";
 import { groupSimilarRows } from "#src/core/metrics/group-similar-rows.ts";
-import type { Consequence } from "../consequence.ts";
 import { isNodeOutage } from "../outage.ts";
+import type { Consequence } from "../outage-impact-types.ts";
 import type { WhatIf } from "../what-if.ts";
-import { countFailedRequests } from "./recover.ts";
+import { countFailedRequests } from "./describe-recovery.ts";
 
 /** An outage in the ranked list, grouped with equivalent outages. */
 export interface RankedOutage {

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import type { Annotation, Design } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
-import { type FlowNode, flowNodesOf } from "../flow-nodes.ts";
+import { type FlowNode, flowNodesOf } from "../react-flow-nodes.ts";
 import { storedPositionAfterMove, withArrowBoxes } from "./arrow-nodes.ts";
 
 const arrow: Annotation = {

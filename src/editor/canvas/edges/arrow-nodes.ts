@@ -3,7 +3,7 @@ import type { Box } from "#src/core/design/geometry/box.ts";
 import { arrowSegment, type LineSegment } from "#src/core/design/geometry/free-arrow.ts";
 import { boundingBoxOf } from "#src/core/design/geometry/scene.ts";
 import { anchorIdOf } from "#src/core/design/queries.ts";
-import { boxesOf, type FlowNode } from "../flow-nodes.ts";
+import { boxesOf, type FlowNode } from "../react-flow-nodes.ts";
 
 /** Returns an annotation arrow's segment in absolute canvas units, or null if an item it's attached to is missing. */
 export function resolveArrowSegment(record: Annotation, boxes: ReadonlyMap<string, Box>): LineSegment | null {

@@ -6,8 +6,8 @@ import type { Session } from "#src/editor/session/session.ts";
 import { useIsReadOnly, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { followPointer } from "#src/editor/widgets/follow-pointer.ts";
 import { useCanvas } from "../canvas-context.ts";
-import { useUnitsPerPixel } from "../flow-view.ts";
 import { CanvasPortal } from "../portals.tsx";
+import { useUnitsPerPixel } from "../react-flow-viewport.ts";
 import { type NumberedCall, numberCalls, parallelCallsLabel, sequentialCallLabel } from "./call-numbers.ts";
 import styles from "./call-order.module.css";
 

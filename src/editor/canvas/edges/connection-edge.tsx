@@ -13,9 +13,9 @@ import { useIsReadOnly, useSession, useSessionCommands } from "#src/editor/ui-st
 import { classNames } from "#src/editor/widgets/class-names.ts";
 import { useCanvas, useCanvasTools } from "../canvas-context.ts";
 import { nameOf } from "../canvas-store.ts";
-import { areRenderPropsEqual, descriptionId, type FlowEdge } from "../flow-nodes.ts";
 import { edgeReport, nodeReport } from "../nodes/report-by-id.ts";
 import { EdgeLabelPortal } from "../portals.tsx";
+import { areRenderPropsEqual, descriptionId, type FlowEdge } from "../react-flow-nodes.ts";
 import { describeEdgeForScreenReader } from "../text/screen-reader-text.ts";
 import { computeCanvasEdgeAppearance, isEdgeOffSlide, isUnchangedEdge, splitLabel } from "./canvas-edge-appearance.ts";
 import type { ChipShape } from "./chip-shapes.ts";

@@ -1,8 +1,8 @@
 import type { CSSProperties, PointerEvent } from "react";
 import { useIsReadOnly, useSession } from "#src/editor/ui-store/use-session.ts";
 import { useCanvas, useCanvasTools } from "../canvas-context.ts";
-import { useUnitsPerPixel } from "../flow-view.ts";
 import styles from "../nodes/node.module.css";
+import { useUnitsPerPixel } from "../react-flow-viewport.ts";
 import { startConnection } from "./connect-gesture.ts";
 
 const sides = ["left", "right", "top", "bottom"] as const;

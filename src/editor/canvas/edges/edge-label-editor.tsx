@@ -4,12 +4,12 @@ import type { DesignEdge, Position } from "#src/core/design/document.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
-import { isComposing } from "#src/editor/widgets/composing.ts";
+import { isComposing } from "#src/editor/widgets/is-composing.ts";
 import { useTextEditing } from "#src/editor/widgets/use-text-editing.ts";
 import { useCanvasTools } from "../canvas-context.ts";
-import { useUnitsPerPixel } from "../flow-view.ts";
 import { focusItem } from "../focus.ts";
 import { EdgeLabelPortal } from "../portals.tsx";
+import { useUnitsPerPixel } from "../react-flow-viewport.ts";
 import styles from "./edge-label-editor.module.css";
 import { suggestEdgeLabels } from "./edge-label-suggestions.ts";
 

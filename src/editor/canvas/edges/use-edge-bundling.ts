@@ -3,8 +3,8 @@ import type { Position } from "#src/core/design/document.ts";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
 import { type CanvasTools, useCanvas } from "../canvas-context.ts";
 import type { CanvasState } from "../canvas-state.ts";
-import type { FlowEdge } from "../flow-nodes.ts";
 import { inkToolOf } from "../ink/ink-tool.ts";
+import type { FlowEdge } from "../react-flow-nodes.ts";
 import { findEdgeAt } from "./edge-insertion.ts";
 
 // Each edge that is its own DOM element slows down panning and zooming. When a design with more edges than this is

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { applyQuickAdd } from "#tests/support/editor/typed-design.ts";
+import { applyQuickAdd } from "#tests/support/editor/apply-quick-add.ts";
 import { findAddedItems } from "./added-items.ts";
 
 test("findAddedItems returns only new nodes and edges, at their final positions", () => {

@@ -3,8 +3,8 @@ import type { PlacementArea } from "#src/core/design/place-new-nodes.ts";
 import { nodeSize } from "#src/core/design/quick-layout.ts";
 import type { CanvasTools } from "../canvas-context.ts";
 import { minZoomOf } from "../detail-levels.ts";
-import type { FlowView } from "../flow-view.ts";
 import { type Direction, findFreePositionNextTo } from "../keyboard/directional-navigation.ts";
+import type { FlowView } from "../react-flow-viewport.ts";
 import { allItemIds, boundsOfItems } from "../reveal-items.ts";
 import { getObstacleBoxes } from "./drop-positions.ts";
 

@@ -1,6 +1,6 @@
 import { useLayoutEffect } from "react";
 import { pendingComponent } from "#src/editor/shared/node-creation.ts";
-import { isComposing } from "#src/editor/widgets/composing.ts";
+import { isComposing } from "#src/editor/widgets/is-composing.ts";
 import type { CanvasTools } from "../canvas-context.ts";
 import { itemIdAt } from "../focus.ts";
 import { addAnnotationInView, placeNodeInView } from "../insert/place-node.ts";

@@ -1,6 +1,6 @@
 import type { Design, Position } from "#src/core/design/document.ts";
 import type { Box } from "#src/core/design/geometry/edge-routing.ts";
-import { gridGap } from "#src/core/design/place-in-level.ts";
+import { gridGap } from "#src/core/design/place-in-container.ts";
 
 export type Direction = "left" | "right" | "up" | "down";
 

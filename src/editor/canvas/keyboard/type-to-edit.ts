@@ -5,7 +5,7 @@ import type { SessionState } from "#src/editor/session/session.ts";
 import { openQuickAddSlice } from "#src/editor/ui-store/handler-slices.ts";
 import { uiStore } from "#src/editor/ui-store/ui-store.ts";
 import { useActionStore } from "#src/editor/ui-store/use-session.ts";
-import { isComposing } from "#src/editor/widgets/composing.ts";
+import { isComposing } from "#src/editor/widgets/is-composing.ts";
 import { matchShortcut } from "#src/editor/widgets/shortcuts.ts";
 import type { CanvasTools } from "../canvas-context.ts";
 import { startEditing } from "../text/start-editing.ts";

@@ -1,6 +1,6 @@
 import { useLayoutEffect } from "react";
 import { useToggleValue } from "#src/editor/widgets/persistent-toggle.ts";
-import type { FlowView } from "../flow-view.ts";
+import type { FlowView } from "../react-flow-viewport.ts";
 import { wheelZooms } from "./canvas-preferences.ts";
 
 // Makes the mouse wheel zoom if the user enabled it. By default, React Flow pans with the wheel or trackpad (sideways

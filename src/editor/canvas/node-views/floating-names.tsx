@@ -12,8 +12,8 @@ import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
 import { useCanvas, useCanvasTools } from "../canvas-context.ts";
 import { isContainerKind, nameOf } from "../canvas-store.ts";
-import { useUnitsPerPixel } from "../flow-view.ts";
 import { CanvasPortal } from "../portals.tsx";
+import { useUnitsPerPixel } from "../react-flow-viewport.ts";
 import styles from "./floating-names.module.css";
 import { layoutNameLabels, type NameLabelRequest } from "./layout-name-labels.ts";
 

@@ -10,7 +10,7 @@ import { classNames } from "#src/editor/widgets/class-names.ts";
 import { gridStep } from "../alignment.ts";
 import { useCanvas, useCanvasTools } from "../canvas-context.ts";
 import { EdgeAnchor } from "../edges/edge-anchor.tsx";
-import { type DesignFlowNode, descriptionId } from "../flow-nodes.ts";
+import { type DesignFlowNode, descriptionId } from "../react-flow-nodes.ts";
 import { NameEditor } from "../text/name-editor.tsx";
 import { describeContainerForScreenReader } from "../text/screen-reader-text.ts";
 import styles from "./node.module.css";

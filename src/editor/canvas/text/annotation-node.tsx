@@ -13,7 +13,7 @@ import { FailedOverlay, lazyComponent } from "#src/editor/widgets/lazy-component
 import styles from "../annotation.module.css";
 import { useCanvas, useCanvasTools } from "../canvas-context.ts";
 import { EdgeAnchor } from "../edges/edge-anchor.tsx";
-import { descriptionId, type AnnotationNode as Flow } from "../flow-nodes.ts";
+import { descriptionId, type AnnotationNode as Flow } from "../react-flow-nodes.ts";
 import { InlineTextEditor } from "./inline-text-editor.tsx";
 
 const LazyImage = lazyComponent(

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { renameNode } from "#src/core/design/commands/rename-node.ts";
+import { applyQuickAdd } from "#tests/support/editor/apply-quick-add.ts";
 import { openSession } from "#tests/support/editor/session.ts";
-import { applyQuickAdd } from "#tests/support/editor/typed-design.ts";
 import { applyKindFromName } from "./apply-kind-from-name.ts";
 
 /** Builds a design from quick add text, renames one node, and applies the kind that the name implies. */

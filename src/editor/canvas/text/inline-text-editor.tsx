@@ -6,7 +6,7 @@ import { updateAnnotation } from "#src/core/design/commands/update-annotation.ts
 import type { Annotation } from "#src/core/design/document.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
-import { isComposing } from "#src/editor/widgets/composing.ts";
+import { isComposing } from "#src/editor/widgets/is-composing.ts";
 import { useTextEditing } from "#src/editor/widgets/use-text-editing.ts";
 import { useCanvasTools } from "../canvas-context.ts";
 import { focusItem } from "../focus.ts";

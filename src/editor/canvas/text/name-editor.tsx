@@ -5,7 +5,7 @@ import { upsertRecords } from "#src/core/design/commands/upsert-records.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { defaultNodeName, hasDefaultName } from "#src/editor/shared/node-creation.ts";
 import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
-import { isComposing } from "#src/editor/widgets/composing.ts";
+import { isComposing } from "#src/editor/widgets/is-composing.ts";
 import { useTextEditing } from "#src/editor/widgets/use-text-editing.ts";
 import { planName } from "#src/io/text-syntax/plan-name.ts";
 import { useCanvasTools } from "../canvas-context.ts";

@@ -8,7 +8,7 @@ import { parseAmount } from "#src/core/util/amounts/parse-amount.ts";
 import type { SessionState } from "#src/editor/session/session.ts";
 import { useIsReadOnly, useSession } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
-import { isComposing } from "#src/editor/widgets/composing.ts";
+import { isComposing } from "#src/editor/widgets/is-composing.ts";
 import { useCanvas, useCanvasTools } from "../canvas-context.ts";
 import { nameOf } from "../canvas-store.ts";
 import { focusItem } from "../focus.ts";

@@ -1,4 +1,4 @@
-import { type FailureCause, failureCauses } from "#src/core/engine/simulation/record.ts";
+import { type FailureCause, failureCauses } from "#src/core/engine/simulation/replication-record.ts";
 import type { SeriesPoint } from "#src/core/results/simulation-report.ts";
 import type { LineSeries } from "#src/editor/widgets/line-chart-spec.ts";
 import { failureCauseLabels } from "../failure-cause-labels.ts";

@@ -6,7 +6,7 @@ import {
 import { formatDurationMs } from "#src/core/util/format.ts";
 import type { SimulationRun } from "#src/editor/session/simulation-controller.ts";
 import { formatMeasurement } from "./format-measurement.ts";
-import { findTailLatency } from "./headline.ts";
+import { findTailLatency } from "./run-headline-text.ts";
 
 export interface JourneyRow extends JourneyCompletion {
   /** The labeled p99 latency, or the highest known percentile. Null if none is known. */

@@ -9,7 +9,7 @@ import { formatSimulatedTime } from "../format-simulated-time.ts";
 import pane from "../pane.module.css";
 import { compareRuns, type RunDifference } from "./compare-runs.ts";
 import { displayScaleOf, formatMeasurement } from "./format-measurement.ts";
-import { formatConditions } from "./headline.ts";
+import { formatConditions } from "./run-headline-text.ts";
 
 interface RunComparisonTableProps {
   readonly design: Design;

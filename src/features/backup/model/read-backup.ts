@@ -20,7 +20,7 @@ import {
   readManifest,
   versionPath,
 } from "./backup-format.ts";
-import { isRecoveredList, readRecoveredList } from "./recovered-list.ts";
+import { isRecoveredList, readRecoveredList } from "./recovery-export.ts";
 
 /** A design in a backup. `read` decompresses it on demand. */
 export interface BackupEntry {

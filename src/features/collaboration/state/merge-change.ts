@@ -1,5 +1,4 @@
 import { applyChange, type Change, type RecordChange, type TableChange, tableNames } from "#src/core/design/change.ts";
-import { mergeChangedFields } from "#src/core/design/changed-fields.ts";
 import { designFileSchema } from "#src/core/design/design-schema.ts";
 import type { Design, TableName } from "#src/core/design/document.ts";
 import { checkReferences } from "#src/core/design/file/check-references.ts";
@@ -9,6 +8,7 @@ import { ValidationErrorList } from "#src/core/design/file/validation-error.ts";
 import { checkTotalImageLimits } from "#src/core/design/images.ts";
 import type { KindDirectory } from "#src/core/design/kind-directory.ts";
 import { limits } from "#src/core/design/limits.ts";
+import { mergeChangedFields } from "#src/core/design/merge-changed-fields.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import type { CollaborativeUndo } from "#src/editor/session/session.ts";
 

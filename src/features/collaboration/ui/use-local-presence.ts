@@ -1,7 +1,7 @@
 import { useCallback, useEffect, useRef } from "react";
 import type { Box } from "#src/core/design/geometry/box.ts";
 import { useCanvasTools } from "#src/editor/canvas/canvas-context.ts";
-import { type FlowView, useOnMove, zoomBounds } from "#src/editor/canvas/flow-view.ts";
+import { type FlowView, useOnMove, zoomBounds } from "#src/editor/canvas/react-flow-viewport.ts";
 import type { Presence } from "#src/features/collaboration/state/presence.ts";
 
 /** Broadcasts the local pointer position. */

@@ -1,12 +1,12 @@
 import { useMemo } from "react";
 import { failureSteps } from "#src/core/design/failure-answers.ts";
 import { formatCount } from "#src/core/util/format.ts";
-import type { Consequence } from "#src/core/what-if/consequence.ts";
+import { countFailedRequests } from "#src/core/what-if/drill/describe-recovery.ts";
 import { buildDrill, stepTitles, userDrillAnswers } from "#src/core/what-if/drill/drill.ts";
 import { extentOf } from "#src/core/what-if/drill/outage-facts.ts";
 import { rankOutages } from "#src/core/what-if/drill/rank-outages.ts";
-import { countFailedRequests } from "#src/core/what-if/drill/recover.ts";
 import { formatOutageName } from "#src/core/what-if/format-what-if.ts";
+import type { Consequence } from "#src/core/what-if/outage-impact-types.ts";
 import { Chip } from "#src/editor/widgets/chip.tsx";
 import { ChoiceList } from "./choice-list.tsx";
 import styles from "./drill.module.css";

@@ -1,8 +1,8 @@
 import { catalog } from "#library/catalog.ts";
 import { withAutoSizes } from "#src/core/compile/auto-size.ts";
 import { toIdSlug } from "#src/core/design/ids.ts";
+import { buildOutline, createUniqueNamer, toSingleLine } from "../export-outline.ts";
 import type { ExportInput } from "../formats.ts";
-import { buildOutline, createUniqueNamer, toSingleLine } from "../outline.ts";
 
 /** Official Docker images for running a component type locally. Other types get a placeholder image. */
 const images = new Map([

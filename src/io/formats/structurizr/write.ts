@@ -1,8 +1,8 @@
 import { catalog } from "#library/catalog.ts";
 import { withAutoSizes } from "#src/core/compile/auto-size.ts";
 import { type TreeStep, walkTree } from "#src/core/util/walk-tree.ts";
+import { buildOutline, createUniqueNamer, type OutlineNode, toSingleLine } from "../export-outline.ts";
 import type { ExportInput } from "../formats.ts";
-import { buildOutline, createUniqueNamer, type OutlineNode, toSingleLine } from "../outline.ts";
 
 const tags = new Map([
   ["service", "Service"],

@@ -3,13 +3,12 @@ import { nodeName } from "#src/core/design/names.ts";
 import { availabilityCaveat } from "#src/core/metrics/availability-text.ts";
 import { formatDurationMs } from "#src/core/util/format.ts";
 import { formatCompactAvailability } from "#src/core/util/format-compact.ts";
-import type { Consequence } from "#src/core/what-if/consequence.ts";
-import { formatFailureFrequency } from "#src/core/what-if/drill/acknowledge.ts";
-import { describeDetection } from "#src/core/what-if/drill/detect.ts";
+import { describeDetection } from "#src/core/what-if/drill/describe-detection.ts";
+import { formatFailureFrequency } from "#src/core/what-if/drill/describe-failure.ts";
+import { listResponses } from "#src/core/what-if/drill/describe-response.ts";
 import { userDrillAnswers } from "#src/core/what-if/drill/drill.ts";
 import { type OutageFacts, outageFacts } from "#src/core/what-if/drill/outage-facts.ts";
 import { rankOutages } from "#src/core/what-if/drill/rank-outages.ts";
-import { listResponses } from "#src/core/what-if/drill/respond.ts";
 import {
   describeBacklogs,
   describeDataLoss,
@@ -20,6 +19,7 @@ import {
   joinWithAnd,
   likelyOutages,
 } from "#src/core/what-if/format-what-if.ts";
+import type { Consequence } from "#src/core/what-if/outage-impact-types.ts";
 import { type Blocks, heading, table, text } from "../document.ts";
 import { formatGroupName, formatNameList } from "../group-identical-nodes.ts";
 import type { ReportContext } from "../report-context.ts";

@@ -1,6 +1,5 @@
 import { failureSteps } from "#src/core/design/failure-answers.ts";
 import { nodeName } from "#src/core/design/names.ts";
-import type { Consequence } from "#src/core/what-if/consequence.ts";
 import { buildDrill, type Drill, stepTitles, userDrillAnswers } from "#src/core/what-if/drill/drill.ts";
 import { rankOutages } from "#src/core/what-if/drill/rank-outages.ts";
 import {
@@ -10,6 +9,7 @@ import {
   formatOutageName,
   scenarioResults,
 } from "#src/core/what-if/format-what-if.ts";
+import type { Consequence } from "#src/core/what-if/outage-impact-types.ts";
 import { type Blocks, heading, list, type Run, strong } from "../document.ts";
 import type { ReportContext } from "../report-context.ts";
 

@@ -1,4 +1,4 @@
-import type { JourneyRecord, ReplicationRecord, StationRecord } from "../record.ts";
+import type { JourneyRecord, ReplicationRecord, StationRecord } from "../replication-record.ts";
 
 /**
  * The relative tolerance for the Little's law check. Each visit adds rounding error from its duration and timestamps.

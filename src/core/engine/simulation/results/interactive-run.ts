@@ -1,6 +1,6 @@
 import type { SimulationPlan, TimedEffect } from "../plan.ts";
-import type { ReplicationRecord } from "../record.ts";
 import { Replication } from "../replication.ts";
+import type { ReplicationRecord } from "../replication-record.ts";
 import type { RunProgress, RunResult } from "./simulation-run.ts";
 import { buildResultFromRecords } from "./simulation-run.ts";
 import { MAX_VISITS, TooManyVisits } from "./visit-limit.ts";

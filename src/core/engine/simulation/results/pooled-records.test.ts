@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { QuantileSketch } from "../kernel/quantile-sketch.ts";
-import type { ReplicationRecord, SketchData } from "../record.ts";
+import type { ReplicationRecord, SketchData } from "../replication-record.ts";
 import { serializeSketch } from "../sketch-data.ts";
 import { assertConserved } from "./conservation.ts";
 import { PooledRecords } from "./pooled-records.ts";

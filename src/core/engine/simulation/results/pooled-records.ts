@@ -1,6 +1,13 @@
 import { type Estimate, findQuantileShortfall, meanInterval, quantileInterval } from "../confidence-interval.ts";
 import { quantileRelativeError } from "../kernel/quantile-sketch.ts";
-import type { EdgeRecord, JourneyRecord, NodeRecord, ReplicationRecord, SketchData, StationRecord } from "../record.ts";
+import type {
+  EdgeRecord,
+  JourneyRecord,
+  NodeRecord,
+  ReplicationRecord,
+  SketchData,
+  StationRecord,
+} from "../replication-record.ts";
 import { deserializeSketch } from "../sketch-data.ts";
 import { studentTFactor } from "../student-t.ts";
 

@@ -1,7 +1,7 @@
 import { createKernelRunFactory } from "../compiled-kernel.ts";
 import type { SimulationPlan } from "../plan.ts";
-import type { ReplicationRecord, ReplicationTimeSeries } from "../record.ts";
 import { Replication } from "../replication.ts";
+import type { ReplicationRecord, ReplicationTimeSeries } from "../replication-record.ts";
 import type { RunPhase } from "./run-phases.ts";
 import { MAX_VISITS, TooManyVisits } from "./visit-limit.ts";
 

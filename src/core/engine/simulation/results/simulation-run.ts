@@ -1,5 +1,5 @@
 import type { SimulationPlan } from "../plan.ts";
-import type { ReplicationRecord } from "../record.ts";
+import type { ReplicationRecord } from "../replication-record.ts";
 import { assertConserved } from "./conservation.ts";
 import { Replications } from "./replications.ts";
 import { RunPhases, type WarmUpOutcome } from "./run-phases.ts";

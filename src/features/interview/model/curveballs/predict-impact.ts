@@ -2,7 +2,7 @@ import { journeyName, nodeName } from "#src/core/design/names.ts";
 import type { JourneyReport } from "#src/core/results/analysis-report.ts";
 import { formatDurationMs, formatPercent, formatUtilization } from "#src/core/util/format.ts";
 import type { AnalyzedDesign } from "../evaluation/analyzed-design.ts";
-import { findOverloadedNode } from "../evaluation/overload.ts";
+import { findOverloadedNode } from "../evaluation/overloaded-nodes.ts";
 import type { FollowUpQuestion } from "../follow-ups/follow-up-question.ts";
 import { connectedJourneys } from "../follow-ups/probe.ts";
 import { classifyLatencyImpact, type UserImpact, userImpactAnswer } from "../follow-ups/user-impact.ts";

@@ -3,9 +3,9 @@ import { sameJson } from "#src/core/util/same-json.ts";
 import { type AnalyzedDesign, analyzeForEvaluation, resolveEffect } from "../evaluation/analyzed-design.ts";
 import type { FollowUpQuestion } from "../follow-ups/follow-up-question.ts";
 import type { Question } from "../questions/question.ts";
+import { evaluateRecovery } from "./evaluate-recovery.ts";
 import { genericCurveballs, type TargetedCurveball } from "./generic-curveballs.ts";
 import { predictImpact } from "./predict-impact.ts";
-import { evaluateRecovery } from "./recovery.ts";
 import { applyRequirementChanges, requirementChangeDimension } from "./requirement-changes.ts";
 import { type PreparedCurveball, predictionId } from "./throw-curveball.ts";
 

@@ -1,7 +1,7 @@
 import type { Design } from "#src/core/design/document.ts";
 import { formatHeadline } from "#src/core/metrics/format-verdict.ts";
 import { formatLimit } from "#src/core/util/format-limit.ts";
-import { type ActiveCurveball, evaluateRecovery } from "../curveballs/recovery.ts";
+import { type ActiveCurveball, evaluateRecovery } from "../curveballs/evaluate-recovery.ts";
 import type { Question } from "../questions/question.ts";
 import type { AnalyzedDesign } from "./analyzed-design.ts";
 import { analyzeAgainstSpec, conditionsOf, type EvaluatedCondition, evaluateCondition } from "./conditions.ts";

@@ -6,11 +6,11 @@ import { openRisks } from "#src/core/findings/open-risks.ts";
 import { formatSlo, missedSlos } from "#src/core/metrics/format-verdict.ts";
 import { summarizeNames } from "#src/core/metrics/group-similar-rows.ts";
 import { inSentence } from "#src/core/util/format.ts";
-import type { Consequence, Verdict } from "#src/core/what-if/consequence.ts";
+import type { Consequence, Verdict } from "#src/core/what-if/outage-impact-types.ts";
 import type { QuestionMetricName, Test } from "../questions/question.ts";
 import { type AnalyzedDesign, matchNodes } from "./analyzed-design.ts";
 import { describeMetricValue, isClient, metricReaders } from "./metric-readers.ts";
-import { describeOverload, findOverloadedNode } from "./overload.ts";
+import { describeOverload, findOverloadedNode } from "./overloaded-nodes.ts";
 import { findReachedNodes } from "./reached-nodes.ts";
 
 /** The outcome of checking a design against one condition, with the evidence. */

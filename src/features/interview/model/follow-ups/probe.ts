@@ -3,7 +3,7 @@ import { nodeName } from "#src/core/design/names.ts";
 import { explainMetric, type MetricReference } from "#src/core/metrics/definitions/explain-metric.ts";
 import type { JourneyReport, NodeReport } from "#src/core/results/analysis-report.ts";
 import type { AnalyzedDesign } from "../evaluation/analyzed-design.ts";
-import { findOverloadedNode } from "../evaluation/overload.ts";
+import { findOverloadedNode } from "../evaluation/overloaded-nodes.ts";
 import type { Dimension, Level, Phase } from "../questions/question.ts";
 import type { ExpectedAnswer, FollowUpQuestion } from "./follow-up-question.ts";
 

@@ -5,7 +5,7 @@ import { planSimulation } from "#src/core/compile/simulation-plan.ts";
 import { timelineOf } from "#src/core/compile/simulation-timeline.ts";
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
 import type { TimedEffect } from "#src/core/engine/simulation/plan.ts";
-import type { NodeRecord, ReplicationRecord } from "#src/core/engine/simulation/record.ts";
+import type { NodeRecord, ReplicationRecord } from "#src/core/engine/simulation/replication-record.ts";
 import { InteractiveRun } from "#src/core/engine/simulation/results/interactive-run.ts";
 import { maxExerciseMs, type NodeSample, type Sample, tickMs } from "./on-call-types.ts";
 

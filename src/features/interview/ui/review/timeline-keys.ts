@@ -1,7 +1,7 @@
 import { type RefObject, useEffect, useMemo } from "react";
 import { type Action, alwaysEnabled } from "#src/editor/session/actions.ts";
 import { useActions, useRegisteredActions } from "#src/editor/ui-store/use-session.ts";
-import { isComposing } from "#src/editor/widgets/composing.ts";
+import { isComposing } from "#src/editor/widgets/is-composing.ts";
 import { matchShortcut } from "#src/editor/widgets/shortcuts.ts";
 import type { Review } from "#src/features/interview/state/review.ts";
 

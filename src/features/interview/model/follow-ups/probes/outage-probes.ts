@@ -2,7 +2,6 @@ import { catalog } from "#library/catalog.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
 import { formatDurationMs, formatNumber, formatPercent } from "#src/core/util/format.ts";
-import type { Consequence, JourneyConsequence } from "#src/core/what-if/consequence.ts";
 import { buildDrill, stepTitles } from "#src/core/what-if/drill/drill.ts";
 import { rankOutages } from "#src/core/what-if/drill/rank-outages.ts";
 import {
@@ -11,6 +10,7 @@ import {
   describeUserImpact,
   joinWithAnd,
 } from "#src/core/what-if/format-what-if.ts";
+import type { Consequence, JourneyConsequence } from "#src/core/what-if/outage-impact-types.ts";
 import type { AnalyzedDesign } from "../../evaluation/analyzed-design.ts";
 import {
   buildNodeChoice,

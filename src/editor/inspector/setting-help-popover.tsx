@@ -1,5 +1,5 @@
 import { Info } from "lucide-react";
-import type { SettingSource } from "#src/core/design/settings.ts";
+import type { SettingSource } from "#src/core/design/setting-builders.ts";
 import { inSentence } from "#src/core/util/format.ts";
 import { Badge } from "#src/editor/widgets/badge.tsx";
 import { IconButton } from "#src/editor/widgets/icon-button.tsx";

@@ -6,7 +6,7 @@ import {
   meanAgeAtHit,
   meanResidence,
   staleHitFraction,
-} from "./residence.ts";
+} from "./residence-time.ts";
 
 /** Integration steps per `gap`, the idle time after which an entry is evicted. */
 const steps = 400;

@@ -8,11 +8,11 @@ import {
   type SketchEdge,
   type SketchNode,
 } from "../sketch.ts";
-import { guessBatch } from "./batches.ts";
-import { labeledOperation } from "./labels.ts";
+import { guessBatch } from "./guess-batch.ts";
+import { labeledOperation } from "./guess-from-labels.ts";
+import { carries, type Flow, type History, restrict, type Visit } from "./node-traffic.ts";
 import { guessRouting, guessSplits } from "./routing.ts";
 import { guessSideCall, namesAlert } from "./side-calls.ts";
-import { carries, type Flow, type History, restrict, type Visit } from "./visit.ts";
 
 interface Arrivals extends History {
   readonly flows: Set<Flow>;

@@ -30,8 +30,6 @@ import { ConnectionEdge } from "./edges/connection-edge.tsx";
 import { EdgeHeads } from "./edges/edge-line.tsx";
 import { FreeArrowNode } from "./edges/free-arrow.tsx";
 import { findBundledEdgeAt, selectBundledEdges, useEdgeBundling } from "./edges/use-edge-bundling.ts";
-import type { FlowEdge, FlowNode } from "./flow-nodes.ts";
-import { zoomBounds } from "./flow-view.ts";
 import { focusItem } from "./focus.ts";
 import { GhostPreview } from "./insert/ghost-preview.tsx";
 import { insertNewNode } from "./insert/insert-node.ts";
@@ -42,6 +40,8 @@ import { Highlights } from "./node-views/highlights.tsx";
 import { ComponentNode } from "./nodes/component-node.tsx";
 import { ContainerNode } from "./nodes/container-node.tsx";
 import { PixelScaleSync } from "./pixel-scale-sync.tsx";
+import type { FlowEdge, FlowNode } from "./react-flow-nodes.ts";
+import { zoomBounds } from "./react-flow-viewport.ts";
 import { AnnotationNode } from "./text/annotation-node.tsx";
 import { RatePrompt } from "./text/rate-prompt.tsx";
 

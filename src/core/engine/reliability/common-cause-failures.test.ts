@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { withCommonCause } from "./common-cause.ts";
+import { withCommonCause } from "./common-cause-failures.ts";
 import { kOfNFailureMetrics } from "./repairable-units.ts";
 
 /** This unit is down for 1 hour in 1,000. */

@@ -6,7 +6,7 @@ import { updateJourney } from "#src/core/design/commands/update-journey.ts";
 import type { Design, Journey } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { formatRate } from "#src/core/util/format.ts";
-import { findLikelySource } from "#src/editor/shared/likely-source.ts";
+import { findLikelySource } from "#src/editor/shared/likely-traffic-source.ts";
 import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import styles from "./estimates-page.module.css";

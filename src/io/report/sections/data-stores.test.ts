@@ -3,7 +3,7 @@ import type { Design } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
 import { contextOf, markdownOf } from "#tests/support/io/report.ts";
 import { templateDesign } from "#tests/support/io/sample-designs.ts";
-import { dataAppendix, dataSection } from "./data.ts";
+import { dataAppendix, dataSection } from "./data-stores.ts";
 
 function textOf(design: Design): string {
   const context = contextOf(design);

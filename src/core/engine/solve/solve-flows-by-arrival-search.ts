@@ -2,10 +2,10 @@ import { solveTraffic, type Traffic } from "../flow/traffic-equations.ts";
 import type { Program } from "../model/analysis-model.ts";
 import { ArrivalSearch } from "./arrival-search.ts";
 import { Evaluation } from "./evaluation.ts";
-import type { SolvedFlows } from "./fixed-point.ts";
 import type { PreparedModel } from "./prepared-model.ts";
 import { allocateToLanes } from "./priority-ranks.ts";
-import { computeNextConditions, initialConditions } from "./update-conditions.ts";
+import type { SolvedFlows } from "./solve-flows.ts";
+import { computeNextConditions, initialConditions } from "./update-outcome-probabilities.ts";
 
 /** The search has converged when the assumed and resulting arrival rates differ by at most this relative amount. */
 const TOLERANCE = 1e-8;

@@ -11,8 +11,8 @@ import { type SolvedBreaker, solveBreakers } from "./circuit-breakers.ts";
 import { Evaluation } from "./evaluation.ts";
 import { PoolAdmissionSearch } from "./pool-admission-search.ts";
 import type { PreparedModel } from "./prepared-model.ts";
-import { solveByArrivals } from "./solve-by-arrivals.ts";
-import { computeNextConditions, initialConditions } from "./update-conditions.ts";
+import { solveByArrivals } from "./solve-flows-by-arrival-search.ts";
+import { computeNextConditions, initialConditions } from "./update-outcome-probabilities.ts";
 
 /** The iteration has converged when no outcome probability changes by more than this value. */
 const TOLERANCE = 1e-9;

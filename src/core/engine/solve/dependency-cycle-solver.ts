@@ -1,9 +1,9 @@
 import type { Program } from "../model/analysis-model.ts";
 import type { LatencyDistribution } from "../model/latency-distribution.ts";
+import { convergenceValues, hasConverged, hasPointwiseTransform } from "./call-loop-outcomes.ts";
 import type { CallOutcome } from "./call-outcome.ts";
 import { closeLoop, livePlaceholders, momentPlaceholders } from "./loop-distribution.ts";
 import { LoopExtrapolation } from "./loop-extrapolation.ts";
-import { convergenceValues, hasConverged, hasPointwiseTransform } from "./loop-members.ts";
 import type { Outcome } from "./outcome.ts";
 import type { PreparedModel, SolveStep } from "./prepared-model.ts";
 import type { StationState } from "./station-types.ts";

@@ -13,7 +13,7 @@ import {
   type SimulationLogEvent,
   type StationRecord,
   spanTypes,
-} from "./record.ts";
+} from "./replication-record.ts";
 import { readSketch } from "./sketch-data.ts";
 import { TapeReader } from "./tape-reader.ts";
 

@@ -1,8 +1,8 @@
 import { guess, isStore, isTelemetrySink, type SketchEdge, type SketchNode } from "../sketch.ts";
 import { hasAny, tokenize } from "../tokens.ts";
-import { defaultBatchSize, isLabeledBatch } from "./labels.ts";
+import { defaultBatchSize, isLabeledBatch } from "./guess-from-labels.ts";
+import { carries, type Visit } from "./node-traffic.ts";
 import { namesAlert } from "./side-calls.ts";
-import { carries, type Visit } from "./visit.ts";
 
 const aggregationFactor = 100;
 

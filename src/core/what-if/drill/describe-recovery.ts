@@ -1,6 +1,6 @@
 import { formatCount, formatDurationMs } from "#src/core/util/format.ts";
-import type { Consequence } from "../consequence.ts";
 import { describeBacklogs, describeDataLoss, describeRecoveryDelay, formatRtoClause } from "../format-what-if.ts";
+import type { Consequence } from "../outage-impact-types.ts";
 import type { OutageFacts } from "./outage-facts.ts";
 
 /** Describes the recovery time, failed requests, backlogs, and data loss. */

@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
 import { isContainerKind } from "./canvas-store.ts";
-import { boxesOf, type FlowNode, flowEdgesOf, flowNodesOf } from "./flow-nodes.ts";
+import { boxesOf, type FlowNode, flowEdgesOf, flowNodesOf } from "./react-flow-nodes.ts";
 
 const records: readonly DesignNode[] = [
   { id: "api", kind: "service", parent: "zone", position: { x: 20, y: 40 } },

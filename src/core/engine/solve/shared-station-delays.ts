@@ -12,8 +12,8 @@ import {
   twoMomentLayeredAccuracy,
   waitFromMetrics,
   withBoundedWait,
-} from "./bounded-waits.ts";
-import { meanOverBodies } from "./pool-means.ts";
+} from "./pool-limited-delays.ts";
+import { meanOverBodies } from "./pool-mean-times.ts";
 import type { PreparedModel } from "./prepared-model.ts";
 import { sumValues } from "./program-sum.ts";
 import { arrivalScvOf, queueGroupsOf } from "./queue-groups.ts";

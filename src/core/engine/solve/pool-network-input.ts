@@ -1,11 +1,11 @@
 import type { Traffic } from "../flow/traffic-equations.ts";
 import type { LayeredStation, Pool } from "../layered/layered-station.ts";
 import type { ParallelWaitFn } from "../layered/pool-network.ts";
-import { meanOverBodies, meanTimeEstimator } from "./pool-means.ts";
+import { meanOverBodies, meanTimeEstimator } from "./pool-mean-times.ts";
 import type { PreparedModel } from "./prepared-model.ts";
 import { visitCounter } from "./program-sum.ts";
 import { arrivalScvOf, queueGroupsOf } from "./queue-groups.ts";
-import type { SharedWaits } from "./shared-waits.ts";
+import type { SharedWaits } from "./shared-station-delays.ts";
 import type { StationState } from "./station-types.ts";
 import type { PoolMember, WorkerPool } from "./worker-pools.ts";
 

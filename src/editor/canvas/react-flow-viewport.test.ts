@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { unitsPerPixel, zoomBounds } from "./flow-view.ts";
+import { unitsPerPixel, zoomBounds } from "./react-flow-viewport.ts";
 
 test("unitsPerPixel never renders below the requested pixel size, and under 20% above it when zoomed out", () => {
   const steps = new Set<number>();

@@ -2,7 +2,7 @@ import type { Journey } from "#src/core/design/document.ts";
 import { isPlainRecord } from "#src/core/design/json-value.ts";
 import type { EdgeRule } from "../rule-ids.ts";
 import { guess, isReplication, isStore, type SketchEdge, type SketchNode } from "../sketch.ts";
-import { followsCache } from "./labels.ts";
+import { followsCache } from "./guess-from-labels.ts";
 
 export type Operation = "read" | "write";
 
