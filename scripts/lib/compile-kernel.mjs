@@ -13,7 +13,6 @@ const cache = join(root, "node_modules/.cache/plimsoll");
  */
 const hotFunctions = [
   /^entry\/advance$/,
-  /^kernel\/happen$/,
   /^event-queue\/EventQueue#(schedule|hasNext)$/,
   /^frames\/Frames#(take|free)$/,
   /^machine\/Machine#(pushNext|spawn|spawnFor|spawnRoot|release)$/,
@@ -119,8 +118,13 @@ async function optimizeBinary(binary) {
   const module = binaryen.readBinary(binary);
   const { MutableGlobals, SignExt, NontrappingFPToInt, BulkMemory, BulkMemoryOpt } = binaryen.Features;
   module.setFeatures(MutableGlobals | SignExt | NontrappingFPToInt | BulkMemory | BulkMemoryOpt);
-  for (let index = 0; index < module.getNumFunctions(); index++) {
-    const { name } = binaryen.getFunctionInfo(module.getFunctionByIndex(index));
+  const names = Array.from(
+    { length: module.getNumFunctions() },
+    (_, index) => binaryen.getFunctionInfo(module.getFunctionByIndex(index)).name,
+  );
+  const stale = hotFunctions.filter((pattern) => !names.some((name) => pattern.test(name)));
+  if (stale.length > 0) throw new Error(`No kernel function matches ${stale.join(", ")}. Update hotFunctions.`);
+  for (const name of names) {
     if (hotFunctions.some((pattern) => pattern.test(name))) continue;
     binaryen.setPassArgument("no-inline", name);
     module.runPasses(["no-inline"]);

@@ -16,7 +16,7 @@ test("script and style sizes by the first screen that needs them", async ({ page
   report("home", chunks, home);
 
   await page.getByRole("button", { name: "New design" }).click();
-  await expect(page.getByRole("slider", { name: "Load" })).toBeVisible();
+  await expect(page.locator(".react-flow__pane")).toBeVisible();
   await page.waitForLoadState("networkidle");
   const templates = new Set([...chunks.keys()].filter(isTemplate));
   report("template thumbnails on the home page", chunks, templates);

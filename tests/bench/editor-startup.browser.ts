@@ -23,7 +23,7 @@ interface Costs {
   /** Time from navigation until the home page is idle and the editor is prefetched. */
   readonly home: number;
   /** Time from the click on "New design" until the editor is idle. */
-  readonly drawing: number;
+  readonly newDesign: number;
   readonly bare: number;
 }
 
@@ -46,7 +46,7 @@ test("opening a new design, compared with a bare canvas", async ({ browser, base
     printRows("Page CPU time, relative to a bare canvas page:", [
       ["", "cold", "warm"],
       ["home page, with the editor prefetched", ratioToBare("cold", "home"), ratioToBare("warm", "home")],
-      ["home page to a new design", ratioToBare("cold", "drawing"), ratioToBare("warm", "drawing")],
+      ["home page to a new design", ratioToBare("cold", "newDesign"), ratioToBare("warm", "newDesign")],
       ["Excalidraw page (measured once)", excalidraw.cold, excalidraw.warm],
     ]);
 
@@ -63,7 +63,11 @@ test("opening a new design, compared with a bare canvas", async ({ browser, base
       [`${needed.size} files`, bytes / baselineBytes],
     ]);
     for (const state of ["cold", "warm"] as const) {
-      assertRatio(`new design relative to Excalidraw, ${state}`, ratioToBare(state, "drawing") / excalidraw[state], 1);
+      assertRatio(
+        `new design relative to Excalidraw, ${state}`,
+        ratioToBare(state, "newDesign") / excalidraw[state],
+        1,
+      );
     }
     assertRatio("bytes for a new design", bytes / baselineBytes, 1 / 3);
   } finally {
@@ -92,7 +96,7 @@ async function openNewDesign(context: BrowserContext, fetched: Set<string>): Pro
   await waitForIdle(page, spentMs);
   const newDesign = (await spentMs()) - home;
   await page.close();
-  return { home, drawing: newDesign };
+  return { home, newDesign };
 }
 
 async function openBare(context: BrowserContext, url: string): Promise<number> {

@@ -12,8 +12,8 @@ import { assertRatios, measuredOnce, once, type RatioRow } from "./support/ratio
 
 /** Components × steps is the same for each size. With fewer steps, JIT compilation would take half of the time. */
 const sizes = [
-  { parts: 100, presses: 20, mostToLoads: 1 / 3 },
-  { parts: 1000, presses: 2, mostToLoads: 1 / 4 },
+  { nodeCount: 100, steps: 20, maxUtilizationRatio: 1 / 3 },
+  { nodeCount: 1000, steps: 2, maxUtilizationRatio: 1 / 4 },
 ];
 const MAX_REPORT_RATIO = 1 / 2;
 /** Max ratio of the time to compute utilization for 1,000 components to the time for 100. */
@@ -27,29 +27,27 @@ function measure(checkout: string, folder: string): void {
   const rows: RatioRow[] = [];
   const growth: RatioRow[] = [];
   for (const traffic of ["calm", "overloaded"] as const) {
-    const [smallMs = 0, largeMs = 0] = sizes.map(
-      ({ parts: nodeCount, presses: steps, mostToLoads: maxUtilizationRatio }) => {
-        writeFileSync(file, linkedSystemsFile(nodeCount, traffic));
-        const timesOf = (program: string) => (): StepTimes =>
-          JSON.parse(execFileSync(process.execPath, [program, file, String(steps)], { encoding: "utf8" }));
-        const best = measureInterleaved(2, programs.map(timesOf));
-        rows.push(
-          [
-            `${nodeCount} components, ${traffic}, until utilization`,
-            best(0, "loads"),
-            best(1, "loads"),
-            maxUtilizationRatio,
-          ],
-          [
-            `${nodeCount} components, ${traffic}, until the report`,
-            best(0, "report"),
-            best(1, "report"),
-            MAX_REPORT_RATIO,
-          ],
-        );
-        return best(0, "loads");
-      },
-    );
+    const [smallMs = 0, largeMs = 0] = sizes.map(({ nodeCount, steps, maxUtilizationRatio }) => {
+      writeFileSync(file, linkedSystemsFile(nodeCount, traffic));
+      const timesOf = (program: string) => (): StepTimes =>
+        JSON.parse(execFileSync(process.execPath, [program, file, String(steps)], { encoding: "utf8" }));
+      const best = measureInterleaved(2, programs.map(timesOf));
+      rows.push(
+        [
+          `${nodeCount} components, ${traffic}, until utilization`,
+          best(0, "loads"),
+          best(1, "loads"),
+          maxUtilizationRatio,
+        ],
+        [
+          `${nodeCount} components, ${traffic}, until the report`,
+          best(0, "report"),
+          best(1, "report"),
+          MAX_REPORT_RATIO,
+        ],
+      );
+      return best(0, "loads");
+    });
     growth.push([`1,000 components, ${traffic}`, largeMs, smallMs, MAX_GROWTH]);
   }
   assertRatios("Worker CPU ms per load slider step", baselineCommit, rows);

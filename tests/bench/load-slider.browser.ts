@@ -15,8 +15,8 @@ const STEPS = 5;
  * The current and baseline versions alternate. The fastest round is used, because other processes can only add time.
  */
 const ROUNDS = 2;
-/** The browser is idle if it uses at most `mostMs` of CPU time in `whileMs`. */
-const IDLE = { mostMs: 20, whileMs: 700 };
+/** The browser is idle if it uses at most `maxCpuMs` of CPU time in `windowMs`. */
+const IDLE = { maxCpuMs: 20, windowMs: 700 };
 
 test("time from a load slider step to updated metrics, compared with the baseline commit", ({ browser, baseURL }) =>
   withBaselineCheckout(async (checkout) => {
@@ -44,10 +44,10 @@ async function measureStepMs(browser: Browser, url: string, nodeCount: number): 
   // Disable the progress animation, which would add more CPU time on a busier machine.
   const page = await browser.newPage({ reducedMotion: "reduce" });
   const cpuMsWhenIdle = async (before = Number.NEGATIVE_INFINITY): Promise<number> => {
-    await page.waitForTimeout(IDLE.whileMs);
+    await page.waitForTimeout(IDLE.windowMs);
     const { processInfo } = await system.send("SystemInfo.getProcessInfo");
     const spent = processInfo.reduce((sum, { cpuTime }) => sum + 1000 * cpuTime, 0);
-    return spent - before <= IDLE.mostMs ? spent : cpuMsWhenIdle(spent);
+    return spent - before <= IDLE.maxCpuMs ? spent : cpuMsWhenIdle(spent);
   };
   await page.goto(url);
   await expect(page.getByRole("button", { name: "New design" })).toBeVisible();

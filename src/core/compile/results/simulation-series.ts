@@ -60,11 +60,11 @@ function journeyPoint(
   widthMs: number,
 ): SeriesPoint["journeys"][number] {
   type OfJourney = SeriesRecord["journeys"][number];
-  const ofAll = all.flatMap(({ journeys }) => journeys[index] ?? []);
+  const journeyRuns = all.flatMap(({ journeys }) => journeys[index] ?? []);
   const rate = (counts: (journey: OfJourney) => Float64Array | undefined): number =>
-    (meanOf(ofAll.map((journey) => counts(journey)?.[intervalIndex] ?? 0)) * 1000) / widthMs;
+    (meanOf(journeyRuns.map((journey) => counts(journey)?.[intervalIndex] ?? 0)) * 1000) / widthMs;
   const time = (times: (journey: OfJourney) => Float64Array): number | null =>
-    meanOfFinite(ofAll.map((journey) => times(journey)[intervalIndex] ?? Number.NaN));
+    meanOfFinite(journeyRuns.map((journey) => times(journey)[intervalIndex] ?? Number.NaN));
   const failedPerSecondByCause = byCause((cause) => rate(({ failedByCause }) => failedByCause[cause]));
   return {
     id,

@@ -66,7 +66,7 @@ export function solveOpenPool(pool: SolvedPool, arrivals: PoolArrivals): OpenPoo
           queues === 1 ? population : (findPopulation(pool.busyServers, population) ?? saturationPopulation),
         ),
   );
-  const { ofAll: populationWeights, ofLine: queueWeights } = weightsOf(server, perMs, queues, maxPerQueue);
+  const { populationWeights, queueWeights } = weightsOf(server, perMs, queues, maxPerQueue);
   let load = perMs / throughputOf(saturatedMetrics);
   let states = queueWeights;
   let others: Float64Array = Float64Array.of(1);
@@ -118,7 +118,7 @@ function weightsOf(server: FlowEquivalentServer, perMs: number, queues: number, 
   if (queues > 1)
     for (let count = 1; count <= maxPerQueue; count++)
       queueWeights[count] = ((queueWeights[count - 1] ?? 0) * maxPerQueue) / count;
-  return { ofAll: normalizeLogWeights(logs).probabilities, ofLine: queueWeights };
+  return { populationWeights: normalizeLogWeights(logs).probabilities, queueWeights };
 }
 
 /** Aggregates all states with queued requests into the last state. */

@@ -6,7 +6,7 @@ import { type BatchSizeFraction, batchSizesPerQueue, solveBatchArrivalQueue } fr
 import type { StationLoad, StationSolution } from "./solve-station.ts";
 
 const singleArrivals: readonly BatchSizeFraction[] = [{ size: 1, fraction: 1 }];
-/** The measured mean delay error over the random designs in `tests/slow/two-solvers.test.ts` is 3%. */
+/** Slightly above the 3% mean delay error measured on the random designs in `tests/slow/two-solvers.test.ts`. */
 const TYPICAL_ERROR_PERCENT = 4;
 
 /**
@@ -68,7 +68,11 @@ function representativeQueue(
     return { servers: servers * queues, offeredLoad, groups: batchSizes };
   }
   if (dispatch === "round-robin") {
-    return { servers, offeredLoad: offeredLoad / queues, groups: batchSizesPerQueue(batchSizes, queues, "in turn") };
+    return {
+      servers,
+      offeredLoad: offeredLoad / queues,
+      groups: batchSizesPerQueue(batchSizes, queues, "round-robin"),
+    };
   }
   if (dispatch === "hash") return { servers, offeredLoad: offeredLoad / queues, groups: batchSizes };
   const sum = shares?.reduce((total, weight) => total + weight, 0) ?? 0;

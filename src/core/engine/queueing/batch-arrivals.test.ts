@@ -45,7 +45,7 @@ describe("batch arrivals", () => {
 
   it("are split across queues by round robin or at random", () => {
     const batchesOfFive = [{ size: 5, fraction: 1 }];
-    const roundRobin = batchSizesPerQueue(batchesOfFive, 2, "in turn");
+    const roundRobin = batchSizesPerQueue(batchesOfFive, 2, "round-robin");
     expect(roundRobin).toEqual([
       { size: 3, fraction: 3 / 5 },
       { size: 2, fraction: 2 / 5 },

@@ -80,14 +80,14 @@ export function solveBatchArrivalQueue(
 export function batchSizesPerQueue(
   batchSizes: readonly BatchSizeFraction[],
   queues: number,
-  routing: number | "in turn",
+  routing: number | "round-robin",
 ): readonly BatchSizeFraction[] {
   const found = new Map<number, number>();
   const add = (size: number, fraction: number): void => {
     if (size > 0 && fraction > 0) found.set(size, (found.get(size) ?? 0) + fraction);
   };
   for (const { size, fraction } of batchSizes) {
-    if (routing === "in turn") {
+    if (routing === "round-robin") {
       const baseSize = Math.floor(size / queues);
       const remainder = size % queues;
       add(baseSize + 1, (fraction * remainder * (baseSize + 1)) / size);

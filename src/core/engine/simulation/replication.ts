@@ -12,7 +12,7 @@ const MAX_EVENTS_PER_CALL = 20_000;
  * One independent run of a simulation plan. It can be paused after any event, and its measurements can be read at any
  * time. The same plan and replication index give the same results on every platform.
  *
- * Each event costs O(log n) for n pending events. Memory use is proportional to the requests in flight, plus fixed-size
+ * Each event takes constant time on average. Memory use is proportional to the requests in flight, plus fixed-size
  * quantile sketches and the time series.
  */
 export class Replication {

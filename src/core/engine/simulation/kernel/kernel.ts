@@ -22,7 +22,7 @@ import { closeSpan, leaveLine } from "./wait-queues.ts";
  * The event loop for one run of a plan. All inputs and outputs are numeric, so it behaves identically in JavaScript and
  * WebAssembly. `Replication` provides the typed interface.
  *
- * Each event costs O(log n) for n pending events. Memory use is proportional to the requests in flight, plus fixed-size
+ * Each event takes constant time on average. Memory use is proportional to the requests in flight, plus fixed-size
  * sketches and the time series.
  */
 export class Kernel {
@@ -70,7 +70,7 @@ export class Kernel {
     while (events < maxEvents && queue.next(untilMs)) {
       machine.nowMs = queue.time;
       events++;
-      runReady(machine, happen(machine, queue.code, queue.first, queue.second));
+      runReady(machine, handleEvent(machine, queue.code, queue.first, queue.second));
     }
     machine.events += events;
     if (queue.nextTime <= untilMs) return false;
@@ -112,7 +112,7 @@ export class Kernel {
 }
 
 /** Handles an event and returns the frame to run immediately, if any. */
-function happen(machine: Machine, code: i32, first: i32, second: i32): Frame | null {
+function handleEvent(machine: Machine, code: i32, first: i32, second: i32): Frame | null {
   switch (code) {
     case eventCode.arrival:
       return onArrival(machine, machine.journeys[first]!);
