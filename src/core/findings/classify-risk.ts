@@ -42,7 +42,7 @@ export function issueKeyOf(risk: Risk): string {
   if (rule === "cache.miss-storm" || (rule === "cache.down" && nodes.length > 1)) return "cache-dependency";
   // If the database has a replica, the issue is a missed recovery objective, not a single point of failure.
   if (rule === "database.primary-down" && Number(risk.evidence["copies"]) > 1) return rule;
-  // Likewise, a broker or cache with two replicas isn't a single point of failure.
+  // A broker or cache with two replicas isn't a single point of failure.
   if ((rule === "queue.broker-down" || rule === "cache.down") && waitsForReview) return rule;
   return issueByRule.get(rule) ?? rule;
 }

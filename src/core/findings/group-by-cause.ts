@@ -3,7 +3,6 @@ import type { Risk } from "#src/core/results/analysis-report.ts";
 import { missingSettingsRuleId } from "./evaluation/missing-settings-risk.ts";
 import { structuralRules } from "./rules/structural-rules.ts";
 
-/** A group of findings with the same root cause. */
 export interface CauseGroup {
   readonly key: string;
   /** The rule or component that the findings share. Null for a group of one. */

@@ -9,7 +9,6 @@ import {
   formatUtilization,
 } from "#src/core/util/format.ts";
 
-/** A computed measure of a risk's impact. */
 export interface ImpactMetric {
   readonly name: string;
   readonly isHigherBetter?: true;

@@ -40,7 +40,6 @@ export function offeredFixes(state: SolvedState): OfferedFixes {
   return offered;
 }
 
-/** Returns the report with only the offered fixes. */
 export function withOfferedFixes(report: AnalysisReport, offered: OfferedFixes): AnalysisReport {
   return { ...report, risks: report.risks.map((risk) => ({ ...risk, fix: offered[findingKey(risk)] ?? null })) };
 }

@@ -62,7 +62,6 @@ export function significantRisks(risks: readonly Risk[]): readonly Risk[] {
   return openRisks(risks).filter((risk) => isSignificant(tierOf(risk)));
 }
 
-/** A group of findings that describe the same issue. */
 export interface IssueGroup {
   readonly tier: RiskTier;
   readonly first: Risk;

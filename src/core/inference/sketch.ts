@@ -134,7 +134,6 @@ export function forwards({ role, kind }: SketchNode): boolean {
   return role === "source" || role === "router" || kind === "cdn" || kind === "reverse-proxy";
 }
 
-/** Returns the number of hops from the nearest start node to each reachable node. */
 export function depthsFrom(
   starts: Iterable<SketchNode>,
   follows: (edge: SketchEdge) => boolean = isCall,

@@ -4,7 +4,6 @@ import { formatNameList } from "#src/core/findings/rules/rule-helpers.ts";
 import type { AnalysisReport, CutSetReport, ImprovementReport, NodeReport } from "#src/core/results/analysis-report.ts";
 import { formatPercent } from "#src/core/util/format.ts";
 
-/** Labels for the source of a component's availability. */
 export const availabilitySourceLabels = {
   "service-level": "from SLA",
   "failures-and-repairs": "from MTBF and MTTR",
@@ -52,7 +51,7 @@ function describeFailedNode(design: Design, nodes: readonly NodeReport[], id: st
   return `${name}, ${failedText}${failsOver ? ", or during failover" : ""}`;
 }
 
-/** Describes the components that fail together in a cut set: "primary during failover + api, both". */
+/** Describes components whose joint failure causes an outage: "primary during failover + api, both". */
 export function describeCutSet(design: Design, nodes: readonly NodeReport[], cutSet: CutSetReport): string {
   const commonCauseGroups = (cutSet.copies ?? []).map((copies) => copies.nodes).filter((ids) => ids.length > 1);
   const independent = cutSet.nodes

@@ -8,7 +8,6 @@ import type { CostLine } from "#src/core/results/cost-report.ts";
 import { formatMoney, formatPercent } from "#src/core/util/format.ts";
 import { costOwnerName } from "./definitions/cost-metrics.ts";
 
-/** A node or edge with its cost line items. */
 export interface ElementCost {
   readonly id: string;
   readonly of: CostLine["of"];
@@ -97,7 +96,6 @@ export function describeCostBasis({ cost }: AnalysisReport): string {
   return `${title} on-demand prices. ${rate}. Instances are billed for the whole month.`;
 }
 
-/** Lists the costs missing from the total, grouped by reason. */
 export function describeMissingCosts(design: Design, { cost }: AnalysisReport): readonly string[] {
   const names = (lines: readonly CostLine[]): string =>
     [...new Set(lines.map((line) => costOwnerName(design, line)))].join(", ");

@@ -10,7 +10,6 @@ import {
   formatRate,
 } from "#src/core/util/format.ts";
 
-/** Formats a setting's value with its unit. */
 export function formatSetting(value: unknown, unit: Unit): string {
   if (value === null || value === undefined) return "none";
   if (typeof value === "boolean") return value ? "yes" : "no";

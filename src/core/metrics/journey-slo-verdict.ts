@@ -1,6 +1,5 @@
 import type { JourneyReport } from "#src/core/results/analysis-report.ts";
 
-/** Returns whether a journey meets its SLOs, or "none" if it has no SLOs. */
 export function journeySloVerdict({
   targets,
   meetsAvailabilityTarget,

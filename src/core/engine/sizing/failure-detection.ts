@@ -8,7 +8,10 @@ export function phi(probabilityOfLater: number): number {
   return -Math.log10(probabilityOfLater);
 }
 
-/** Phi for exponential heartbeat intervals, as in Cassandra: elapsed / mean × log₁₀ e. */
+/**
+ * Failure detector suspicion level (phi) for exponential heartbeat intervals, as in Cassandra: elapsed / mean × log₁₀
+ * e.
+ */
 export function phiOfExponential(elapsedMs: number, meanIntervalMs: number): number {
   return (elapsedMs / meanIntervalMs) * Math.LOG10E;
 }

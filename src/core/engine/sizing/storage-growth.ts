@@ -10,7 +10,7 @@ export interface StorageGrowth {
   readonly bytesPerDay: number;
   /** Compound annual growth rate of the daily ingest, 0 or more. */
   readonly growthPerYear: number;
-  /** Above 0, or null if data is never deleted. */
+  /** Retention in days, above 0. Null if data is never deleted. */
   readonly retentionDays: number | null;
 }
 

@@ -50,7 +50,7 @@ const openDownstream = {
 };
 
 /**
- * A pool that is often saturated limits the load downstream. An open model ignores that, so this fraction of its
+ * A pool that's often saturated limits the load downstream. If the model ignores that, this fraction of the predicted
  * downstream queueing delay doesn't occur.
  */
 const OVERESTIMATED_FRACTION = 2 / 3;
@@ -222,7 +222,8 @@ export class AccuracyCaveats {
     const retryFraction =
       site.timeoutMs === null ? 0 : Math.max(0, 1 - (this.flows.conditions.admitted[call] ?? 1) / attemptsPerCall);
     visits[site.routine]?.add(rate * (1 - retryFraction), caveat);
-    // The error doubles because a retry and the timed-out attempt before it delay each other.
+    // The estimated model error doubles for retries, because a retry and the timed-out attempt before it delay each
+    // other.
     visits[site.routine]?.add(
       rate * retryFraction,
       worseCaveat(caveat, { ...overlappingRetries, errorPercent: 2 * overlappingRetries.errorPercent }),
@@ -257,7 +258,7 @@ export class AccuracyCaveats {
   }
 
   /**
-   * Estimates the error for a worker pool that isn't solved as a layered queueing network. Downstream queueing is then
+   * Estimates the error for a worker pool that isn't solved together with its callees. Downstream queueing is then
    * overestimated, which inflates the pool's utilization, and its delay scales with 1 / (1 − utilization).
    */
   private overestimateCaveat(

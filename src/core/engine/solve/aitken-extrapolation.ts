@@ -1,9 +1,13 @@
-/** Extrapolate only if convergence is slow: each step must be more than this fraction of the previous one. */
+/** Extrapolate only if convergence is slow: each change must be more than this fraction of the previous one. */
 const MIN_RATIO = 0.8;
-/** Extrapolate only if two successive step ratios differ by less than this fraction of their distance from 1. */
+/**
+ * Extrapolate only if the convergence rate r is steady: successive estimates must differ by less than this fraction of
+ * |1 − r|.
+ */
 const RATIO_TOLERANCE = 0.01;
 /**
- * After this many samples without extrapolating, sample half as often, because rounding probably hides the step ratio.
+ * After this many samples without extrapolating, sample half as often, because rounding probably hides the convergence
+ * rate.
  */
 const SAMPLES_PER_STRIDE = 6;
 const MAX_STRIDE = 64;
@@ -33,7 +37,10 @@ export class AitkenExtrapolation {
     this.skipped = 0;
   }
 
-  /** Takes one round's values, with real and imaginary parts interleaved. Returns true if it replaced them with their limit. */
+  /**
+   * Takes one iteration's values, with real and imaginary parts interleaved. Returns true if it replaced them with
+   * their predicted final values.
+   */
   improve(values: Float64Array): boolean {
     if (this.samples === SAMPLES_PER_STRIDE && this.stride < MAX_STRIDE) {
       this.stride *= 2;
@@ -65,9 +72,9 @@ export class AitkenExtrapolation {
     this.ratioRe = re;
     this.ratioIm = im;
     const isSlow = size < 1 && (size > MIN_RATIO ** 2 || this.stride > 1);
-    // Comparing two successive step ratios requires four samples.
+    // Checking that the convergence rate is steady requires four samples.
     if (++this.samples < 4 || !(isSlow && drift < RATIO_TOLERANCE ** 2 * gap)) return false;
-    // With step ratio r, the remaining steps add up to r/(1 − r) times the last one.
+    // If each change is r times the previous one, the remaining changes add up to r/(1 − r) times the last.
     const factorRe = (re * (1 - re) - im * im) / gap;
     const factorIm = im / gap;
     for (let i = 0; i < values.length; i += 2) {

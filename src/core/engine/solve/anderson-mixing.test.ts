@@ -2,8 +2,8 @@ import { describe, expect, it } from "vitest";
 import { AndersonMixing } from "./anderson-mixing.ts";
 
 /**
- * Iterates with Anderson mixing until no coordinate moves by more than 1e-12. Returns the point and the iteration
- * count.
+ * Applies `map` repeatedly, sped up by `AndersonMixing`, until no value moves by more than 1e-12. Returns the point and
+ * the iteration count.
  */
 function iterate(map: (x: Float64Array) => Float64Array, start: readonly number[]) {
   const mixing = new AndersonMixing();
@@ -46,10 +46,10 @@ describe("AndersonMixing", () => {
   it("doesn't extrapolate backward or if its history doesn't explain the residual", () => {
     const mixing = new AndersonMixing();
     expect(mixing.next(Float64Array.of(0, 0), Float64Array.of(1, 0))).toBeNull();
-    // The two residuals are almost orthogonal, so the first can't be used to extrapolate the second.
+    // The two changes are almost perpendicular, so the first can't be used to extrapolate the second.
     expect(mixing.next(Float64Array.of(1, 0), Float64Array.of(2.02, 10))).toBeNull();
     mixing.reset();
-    // The residuals grow, so extrapolation would go backward to an unstable fixed point.
+    // Each step is larger than the last, so extrapolation would go backward to an unstable solution.
     expect(mixing.next(Float64Array.of(1), Float64Array.of(1.1))).toBeNull();
     expect(mixing.next(Float64Array.of(1.1), Float64Array.of(1.3))).toBeNull();
   });

@@ -1,15 +1,22 @@
-/** Number of previous iterates to combine. Each can cancel one slowly converging or oscillating error component. */
+/**
+ * Number of previous iterations to extrapolate from. Each can cancel one slowly shrinking or oscillating part of the
+ * error.
+ */
 const MAX_HISTORY = 3;
-/** A direction is treated as linearly dependent if less than this fraction of it remains after orthogonalization. */
+/** An earlier iteration is redundant if less than this fraction of its direction is independent of the others. */
 const DEPENDENCE_TOLERANCE = 1e-2;
-/** Above this cosine, two residuals are nearly parallel and a secant step is enough. */
+/**
+ * If the cosine between two successive changes exceeds this, they're nearly parallel, so extrapolating from one is
+ * enough.
+ */
 const ALIGNED_COSINE = 0.9;
-/** Approximate numerical precision of the iterates. */
+/** Approximate rounding error in each iteration's values. */
 const ROUNDING = 1e-11;
-/** Extrapolate only if a combination of earlier residuals cancels all but this fraction of the current residual. */
+/** Extrapolate only if earlier iterations explain all but this fraction of the current error. */
 const MAX_UNEXPLAINED_FRACTION = 0.3;
 /**
- * Maximum step as a multiple of the residual. Iterations that contract by less than 0.5% per round aren't accelerated.
+ * Maximum extrapolation, as a multiple of an ordinary step. Iterations whose error shrinks by less than 0.5% per round
+ * aren't accelerated.
  */
 const MAX_STEP_RATIO = 200;
 
@@ -19,19 +26,22 @@ interface Iterate {
 }
 
 /**
- * Speeds up a fixed-point iteration x → G(x) with Anderson mixing (Anderson 1965, J. ACM 12; Walker and Ni 2011, SIAM
- * J. Numerical Analysis 49, 1715). It takes the affine combination of recent iterates that minimizes the residual G(x)
- * − x by least squares.
+ * Speeds up an iteration x → G(x) by extrapolating from recent results (Anderson mixing: Anderson 1965, J. ACM 12;
+ * Walker and Ni 2011, SIAM J. Numerical Analysis 49, 1715). It takes their weighted average that minimizes the error
+ * G(x) − x by least squares.
  *
- * If G is linear, with one convergence rate per stored iterate, the result is the exact fixed point. With a single
- * rate, this is the secant method, which approaches a convex G's lowest fixed point from below without overshooting.
+ * If G is linear, with one convergence rate per stored result, this gives the exact solution. With a single rate, it's
+ * the secant method, which approaches a convex G's lowest solution from below without overshooting.
  */
 export class AndersonMixing {
-  /** Cosine of the angle between the last two residuals: 1 if they are parallel and −1 if they oscillate. */
+  /** Cosine of the angle between the last two changes: 1 if they're parallel and −1 if they oscillate. */
   private lastCosine = 0;
   private history: Iterate[] = [];
 
-  /** Returns the next iterate given `point` and G(point), or null if G(point) is the better choice. */
+  /**
+   * Returns the extrapolated next point, or null if `image`, the ordinary iteration's result for `point`, is the better
+   * choice.
+   */
   next(point: Float64Array, image: Float64Array): Float64Array | null {
     const residual = image.map((value, index) => value - (point[index] ?? 0));
     const [last] = this.history;
@@ -45,7 +55,7 @@ export class AndersonMixing {
     return isForward ? mixed : null;
   }
 
-  /** True if the last two residuals point in the same direction. */
+  /** True if the last two iterations moved in the same direction. */
   get isAligned(): boolean {
     return this.lastCosine > ALIGNED_COSINE;
   }

@@ -7,11 +7,16 @@ const MIN_STEP = 1e-9;
 const MIN_LOG_RATE = Math.log(1e-9);
 /** Upper bound on the log arrival rate of any station. */
 const MAX_LOG_RATE = 100;
-/** The search switches to Broyden's method once no trial rate is off by more than this log ratio. */
+/**
+ * Once no guessed rate is off by more than this log ratio, the search adjusts all rates together (Broyden's method).
+ */
 const BROYDEN_THRESHOLD = 0.1;
-/** With more stations than this, Broyden's method costs more time than it saves. */
+/** With more resources than this, adjusting all rates together (Broyden's method) costs more time than it saves. */
 const MAX_BROYDEN_STATIONS = 100;
-/** Rounds of per-station search before Broyden's method is tried. Doubles after each failure. */
+/**
+ * Rounds of adjusting each rate separately before adjusting all together (Broyden's method). Doubles after each
+ * failure.
+ */
 const INITIAL_BROYDEN_DELAY = 8;
 
 /**
@@ -86,15 +91,15 @@ function toLogRate(perSecond: number): number {
 }
 
 /**
- * Searches for one station's arrival rate with the secant method. The step limit halves after an overshoot and grows
- * otherwise, so the search tolerates simultaneous changes at other stations.
+ * Searches for one resource's arrival rate (secant method). The step limit halves after an overshoot and grows
+ * otherwise, so the search tolerates simultaneous changes at other resources.
  */
 class StationSearch {
   /** Logarithm of the trial arrival rate. */
   logRate: number;
   /** The trial's error: ln(generated rate / trial rate). */
   gap = 0;
-  /** True once `gap` has been nonzero. Broyden's method adjusts only such stations. */
+  /** True once the guessed rate has been wrong. The joint search (Broyden's method) adjusts only such resources. */
   isMoving = false;
   private step = MAX_STEP;
   private last: { readonly logRate: number; readonly gap: number } | null = null;

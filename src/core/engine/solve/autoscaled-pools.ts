@@ -17,7 +17,6 @@ export function withInstances(station: Station, instances: number): Station {
   return { ...station, autoscaling: { ...autoscaling, minInstances: instances, maxInstances: instances } };
 }
 
-/** Returns the number of active instances of an autoscaled station. */
 export function instancesOf(station: Station | undefined, { servers }: StationState): number {
   return servers / (station?.autoscaling?.instanceServers ?? servers);
 }

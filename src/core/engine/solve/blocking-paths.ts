@@ -9,7 +9,9 @@ import { programSum, sumValues } from "./program-sum.ts";
  */
 export type BlockingPath = readonly number[];
 
-/** Maximum blocking paths tracked per request handler. Beyond this, no pool is assumed to limit its concurrency. */
+/**
+ * Maximum chains of nested pools tracked per request handler. Beyond this, no pool is assumed to limit its concurrency.
+ */
 const MAX_PATHS = 64;
 /**
  * A timeout or hedge rarely fires if its delay exceeds the worst-case queueing delay plus this many unloaded call

@@ -26,10 +26,9 @@ import { type PoolMember, stationsIn, type WorkerPool } from "./worker-pools.ts"
 
 export interface PoolCallbacks {
   readonly stations: StationState[];
-  /** Solves a station in isolation as an open queue, with its own demands unless `demands` is given. */
+  /** Solves a resource on its own at a fixed arrival rate. `demands` overrides its workload. */
   solve(station: number, demands?: readonly Demand[]): StationState;
   demandsAt(station: number): readonly Demand[];
-  /** Reevaluates the request handlers that a pool calls. */
   reevaluatePool(pool: WorkerPool): void;
 }
 
@@ -43,14 +42,16 @@ interface CachedSolution {
 const lastSolved = new WeakMap<WorkerPool, CachedSolution>();
 
 /**
- * Solves worker pools whose servers block on downstream calls. Each pool takes three steps:
- * 1. Compute how long a request blocks a server if nothing queues downstream, even at shared stations.
- * 2. Solve the pool and its callees as a closed network to get the queueing delays.
+ * Computes queueing delays for worker pools whose servers block on downstream calls. Each pool takes three steps:
+ * 1. Compute how long a request blocks a server if nothing queues downstream, even at shared resources.
+ * 2. Compute the callees' queueing delays, with concurrency capped at the pool size (a closed network).
  * 3. Reevaluate the callees with those delays.
  */
 export class BlockingPoolSolver {
   private readonly pools: ReadonlyMap<number, WorkerPool>;
-  /** For each station that a pool calls, a function that corrects its open-queue solution for the pool's size. */
+  /**
+   * For each resource that a pool calls, a function that corrects its queueing delay for the pool's concurrency limit.
+   */
   private readonly bounds = new Map<number, (open: StationState) => StationState>();
   private readonly open: StationState[] = [];
   private readonly shared = new Map<number, SharedWaits>();
@@ -72,7 +73,7 @@ export class BlockingPoolSolver {
     return this.bounds.has(station) || this.prepared.sharedStations.has(station);
   }
 
-  /** Corrects a station's open-queue solution for the concurrency limits of the pools that call it. */
+  /** Corrects a resource's queueing delay for the concurrency limits of the pools that call it. */
   applyBounds(station: number, open: StationState): StationState {
     const bound = this.bounds.get(station);
     if (bound === undefined) {
@@ -84,7 +85,9 @@ export class BlockingPoolSolver {
     return bound(open);
   }
 
-  /** Solves a pool and finalizes the stations behind it. Returns null if the station must be solved in isolation. */
+  /**
+   * Computes queueing at a pool and the resources that it calls. Returns null if the pool must be solved on its own.
+   */
   solve(station: number): StationState | null {
     const { traffic, conditions, factor } = this.flows;
     const pool = this.pools.get(station);
@@ -111,12 +114,12 @@ export class BlockingPoolSolver {
     if (!Number.isFinite(solved.saturationPopulation)) return this.clearBounds(pool);
     const open = solveOpenPool(solved, arrivalsOf(spec, (factor * arrivals) / 1000));
     const isRarelySaturated = open.saturatedFraction < MIN_SATURATED_FRACTION;
-    // Even a rarely saturated pool needs the network solution if it contains other pools.
+    // Even a rarely saturated pool must be solved with its callees if they include other pools.
     const isBounding = ({ station: inner }: PoolMember) =>
       this.prepared.workerPools.some((other) => other.station === inner);
     const hasInner = shared.some(({ parentPool }) => parentPool !== station) || pool.members.some(isBounding);
     if (isRarelySaturated && !hasInner) return this.clearBounds(pool);
-    // A pool is only as accurate as the delays at its shared stations.
+    // A pool's result is only as accurate as the delays at the resources that it shares.
     const usesTwoMoments = shared.some(
       (other) => this.shared.get(other.station)?.state.solution?.exactness === twoMomentLayeredAccuracy,
     );
@@ -147,7 +150,7 @@ export class BlockingPoolSolver {
     for (const station of parts.slice(1).filter(({ inelasticLoadRatio }) => inelasticLoadRatio === undefined)) {
       const heavyLoadFactor = variabilityFactors[station.stationIndex] ?? 1;
       this.bounds.set(stations[station.stationIndex] ?? -1, (open) => {
-        // At light load, the single-station models are more accurate than the two-moment approximation.
+        // At light load, modeling each queue on its own is more accurate than approximating from means and variances.
         const isSimple = station.children === null && station.viaPool === null && !forks;
         const lightLoadFactor = (isSimple ? openVariabilityFactor(open, station) : null) ?? heavyLoadFactor;
         const networkWait = waitFromMetrics(

@@ -27,8 +27,8 @@ function workersOverDatabase(ratePerSecond: number, workers: number, ownMs: numb
 }
 
 /**
- * Returns the pool's throughput per ms, using the machine-repair model. The probability that the database is idle is
- * Erlang B at the load `ownMs / databaseMs`.
+ * Returns the pool's expected throughput per ms (machine-repair model). The Erlang B formula at load `ownMs /
+ * databaseMs` gives the probability that the database is idle.
  */
 function throughputOfPool(workers: number, ownMs: number, databaseMs: number): number {
   return (1 - erlangB(workers, ownMs / databaseMs)) / databaseMs;
@@ -50,7 +50,7 @@ describe("servers that block during calls", () => {
     const solution = solveModel(prepareOrThrow(workersOverDatabase(50, 4, 20, 10)), 1);
     const [database, pool] = solution.stations;
     const holdingMs = 20 + (database?.sojournDistribution?.meanMs ?? Number.NaN);
-    // At most three requests are ahead at the database, so the sojourn time is below M/M/1's 20 ms.
+    // At most three requests are ahead at the database, so its latency is below the 20 ms of an unlimited queue.
     expect(holdingMs).toBeGreaterThan(36);
     expect(holdingMs).toBeLessThan(38);
     expect(pool?.meanServiceMs).toBeCloseTo(holdingMs, 9);
@@ -61,7 +61,7 @@ describe("servers that block during calls", () => {
   it("only split the M/M/1 queue between pool and database if they have no service time", () => {
     const { stations, journeys } = solveModel(prepareOrThrow(workersOverDatabase(80, 4, 0, 10)), 1);
     const [database, pool] = stations;
-    // P(more than k requests in the system) = ρ^(k + 1).
+    // At utilization ρ, the probability of more than k requests in the system is ρ^(k + 1).
     expect(database?.meanQueueLength).toBeCloseTo(0.8 ** 2 + 0.8 ** 3 + 0.8 ** 4, 5);
     expect(pool?.meanQueueLength).toBeCloseTo(0.8 ** 5 / 0.2, 5);
     expect(journeys[0]?.distribution?.meanMs).toBeCloseTo(50, 4);
@@ -199,7 +199,8 @@ describe("saturation loads", () => {
       builder.journey(10, builder.routine("client", sequence(builder.call(api))), [{ percentile: 99, ms }]);
       return prepareOrThrow(builder.build());
     };
-    // p99 = −ln(0.01) · S/(1 − ρ) = 200 at ρ = 1 − 0.2302585.
+    // With service time S and utilization ρ, p99 latency is −ln(0.01) · S/(1 − ρ), which reaches 200 ms at ρ = 1 −
+    // 0.2302585.
     const expected = (1 - (Math.log(100) * 10) / 200) / 0.1;
     expect(Math.abs((findMaxLoadWithinSlos(withSlo(200)) ?? 0) / expected - 1)).toBeLessThan(1.5e-4);
     expect(findMaxLoadWithinSlos(withSlo(40))).toBe(0);

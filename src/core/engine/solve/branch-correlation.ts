@@ -14,11 +14,11 @@ interface FirstVisit {
 
 /**
  * Estimates the latency correlation between parallel branches: the mean fraction of a branch's time spent queueing
- * behind requests that reach all branches. It equals the utilization for M/M/1 queues that serve only this fork. Other
- * traffic and independent load balancing reduce it.
+ * behind requests that reach all branches. It equals the utilization for single-server (M/M/1) queues that serve only
+ * these branches. Other traffic and independent load balancing reduce it.
  *
- * Only each branch's first station counts, because later arrivals aren't simultaneous. For a station that several
- * branches visit, see `distinctQueuesCorrelation`.
+ * Only each branch's first resource counts, because later arrivals aren't simultaneous. For a resource that several
+ * branches use, see `distinctQueuesCorrelation`.
  */
 export function branchCorrelation(
   program: Program & { readonly op: "parallel" },
@@ -73,7 +73,7 @@ function distinctQueuesCorrelation(
 
 const nonQueueingOps: ReadonlySet<Program["op"]> = new Set(["delay", "send", "reject", "limit"]);
 
-/** Returns the first station that a program always visits, or null if it depends on a random choice. */
+/** Returns the first resource that a branch always uses, or null if it depends on a random choice. */
 function firstVisit(branch: Program, prepared: PreparedModel, traffic: Traffic): FirstVisit | null {
   let fraction = 1;
   let calls = 0;
@@ -96,7 +96,7 @@ function firstVisit(branch: Program, prepared: PreparedModel, traffic: Traffic):
       case "call": {
         const target = prepared.model.calls[program.call]?.routine ?? -1;
         const visits = traffic.visits[target] ?? 0;
-        // A call cycle without any service has no first station.
+        // Stop at a call cycle that never uses a resource.
         if (visits === 0 || calls > prepared.model.routines.length) return null;
         calls += 1;
         fraction = (fraction * (traffic.attempts[program.call] ?? 0)) / visits;

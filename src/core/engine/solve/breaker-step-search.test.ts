@@ -17,7 +17,8 @@ it("searchFractionsBySteps solves coupled fractions, including one for a breaker
     }),
     [1, 0.3, 0.9],
   );
-  // With the second fraction at 1, the first solves x (2 + 3 x) = 1 and the third solves z (1 + 500 x z) = 1.
+  // The second breaker admits all calls. The first admits the fraction x, where x (2 + 3 x) = 1, and the third admits
+  // z, where z (1 + 500 x z) = 1.
   const x = 1 / 3;
   const z = (-1 + Math.sqrt(1 + 2000 * x)) / (1000 * x);
   expect(result?.terminations).toEqual(["steady", "steady", "steady"]);
@@ -43,7 +44,7 @@ it("searchFractionsBySteps returns null if the flows don't converge or it reache
   let solutions = 0;
   const oscillating = equations(([first = 1]) => {
     solutions += 1;
-    // The admitted fraction changes on every call, so there is neither a solution nor a discontinuity.
+    // The admitted fraction changes on every call, so the search can't converge.
     return [solutions % 3 === 0 ? first * 1.01 : first * 0.99];
   });
   expect(searchFractionsBySteps(oscillating, [0.5])).toBeNull();

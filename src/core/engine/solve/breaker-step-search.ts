@@ -11,26 +11,30 @@ interface Convergence {
   readonly rounds: number;
 }
 
-/** Allowed relative difference between a trial fraction and the fraction that the breaker admits. */
+/**
+ * The search ends when the guessed and resulting fractions of admitted calls differ by at most this relative amount.
+ */
 export const TOLERANCE = 1e-7;
-/** If the search interval shrinks to this relative width without a root, it contains a discontinuity. */
+/** If the search interval shrinks to this relative width without a solution, the breaker's behavior jumps inside it. */
 export const JUMP_WIDTH = 1e-3;
-/** A discontinuity requires at least this relative residual on both sides. */
+/** A breaker's behavior counts as jumping only if guesses on both sides have at least this relative error. */
 export const MIN_JUMP_RESIDUAL = 0.05;
 const MAX_TRIALS = 40;
 const MAX_ROUNDS = 600;
-/** Initial step as a fraction of the residual. It halves after a sign change and otherwise grows by 20%. */
+/**
+ * Initial step, as a fraction of the current guess's error. It halves after an overshoot and otherwise grows by 20%.
+ */
 const FIRST_STEP = 0.5;
 const STEP_SHRINK = 0.5;
 const STEP_GROWTH = 1.2;
-/** Maximum step in log space. */
+/** Maximum change per trial in the logarithm of the fraction of calls that a breaker admits. */
 const MAX_STEP = 1;
 
 /**
  * Finds the fraction of calls that each of several interacting circuit breakers admits. Each has its own step size,
- * adapted to the sign of its residual (Rprop: Riedmiller and Braun 1993, IEEE ICNN). If a residual changes sign but
- * stays large, the fraction stops just below that discontinuity. Returns null if the traffic doesn't converge or the
- * work limit is reached.
+ * which shrinks after an overshoot (Rprop: Riedmiller and Braun 1993, IEEE ICNN). If the error changes sign but stays
+ * large, the fraction stops just below that jump. Returns null if the traffic doesn't converge or the work limit is
+ * reached.
  */
 export function searchFractionsBySteps<Flows extends Convergence>(
   equations: FractionEquations<Flows>,
@@ -60,7 +64,10 @@ export function searchFractionsBySteps<Flows extends Convergence>(
   return null;
 }
 
-/** Confirms a discontinuity: returns true if a slightly higher trial fraction exceeds what the breaker then admits. */
+/**
+ * Confirms that the breaker's behavior jumps here: returns true if a slightly higher guess exceeds the fraction that it
+ * then admits.
+ */
 function isJumpAbove<Flows extends Convergence>(
   equations: FractionEquations<Flows>,
   fractions: readonly number[],
@@ -78,7 +85,7 @@ class FractionStepper {
   isAtJump = false;
   private step = FIRST_STEP;
   private lastResidual = 0;
-  /** The latest fractions that were too low and too high. They are discarded if other breakers move the root. */
+  /** The latest guesses that were too low and too high. They're discarded if other breakers shift the solution. */
   private low: Bound | null = null;
   private high: Bound | null = null;
 
@@ -86,7 +93,7 @@ class FractionStepper {
     this.fraction = fraction;
   }
 
-  /** Resumes the search after an apparent discontinuity turns out to be a root that other breakers moved. */
+  /** Resumes the search if an apparent jump in the breaker's behavior was only other breakers shifting the solution. */
   resume(): void {
     this.isAtJump = false;
     this.low = null;
@@ -94,12 +101,16 @@ class FractionStepper {
     this.lastResidual = 0;
   }
 
-  /** Takes the log residual at the current fraction. Returns true if another trial is needed. */
+  /**
+   * Picks the next fraction of calls to admit, given ln(resulting fraction / guessed fraction). Returns true if another
+   * trial is needed.
+   */
   update(residual: number): boolean {
     const { fraction } = this;
     if (this.isAtJump) {
       if (residual > 0) return false;
-      // Other breakers have moved the discontinuity below this fraction, so step down.
+      // Other breakers have shifted the point where this breaker's behavior jumps, so admit fewer calls to stay below
+      // it.
       this.fraction *= 1 - 2 * JUMP_WIDTH;
       return true;
     }

@@ -16,7 +16,8 @@ function search(residualsAt: (point: readonly number[]) => readonly number[], di
 
 describe("BroydenSearch", () => {
   it("solves coupled equations", () => {
-    // Models three breakers. Each admits less as its own load rises, and half as strongly as the next one's rises.
+    // Models three breakers. Each admits fewer calls as its own load rises. The next breaker's load has half that
+    // effect.
     const result = search(
       (point) =>
         point.map((value, index) => {
@@ -25,7 +26,7 @@ describe("BroydenSearch", () => {
         }),
       3,
     );
-    // By symmetry, every fraction is the root of x (1 + 4.5 x) = 1.
+    // By symmetry, each breaker admits the same fraction x, where x (1 + 4.5 x) = 1.
     const root = (-1 + Math.sqrt(1 + 18)) / 9;
     for (const value of result?.point ?? [0]) expect(Math.exp(value)).toBeCloseTo(root, 9);
     expect(result?.tries).toBeLessThan(12);

@@ -1,22 +1,25 @@
-/** Initial slopes are clamped to this value or steeper, so that a step is no longer than the residual. */
+/**
+ * Initial slope estimates are clamped to this value or steeper, so that a step is no larger than the error that it
+ * corrects.
+ */
 const MAX_SLOPE = -1;
-/** Maximum step per variable. */
+/** Maximum change in each variable per iteration. */
 const MAX_STEP = 1;
-/** The search gives up after this many steps without halving the best residual. */
+/** The search gives up after this many steps without halving its smallest error. */
 const MAX_STALLED_STEPS = 6;
 
 interface Iterate {
   readonly point: readonly number[];
   readonly residuals: readonly number[];
-  /** Largest absolute residual. */
+  /** The largest absolute error of any equation at this point. */
   readonly norm: number;
 }
 
 /**
- * Finds nonpositive values at which all residuals are 0, using Broyden's "good" update (Broyden 1965, Mathematics of
- * Computation 19). Each residual must decrease in its own variable with a slope of −1 or steeper. The first two points
- * set the diagonal of the Jacobian, and later points add the coupling. A step that increases the largest residual is
- * halved.
+ * Solves a system of equations for values ≤ 0, using Broyden's "good" update (Broyden 1965, Mathematics of Computation
+ * 19). Each equation's error (residual) must decrease in its own variable with a slope of −1 or steeper. The first two
+ * points estimate those slopes, and later points add the effects between variables. A step that increases the largest
+ * error is halved.
  */
 export class BroydenSearch {
   private jacobian: number[][] | null = null;

@@ -7,8 +7,8 @@ import type { PreparedModel, SolveStep } from "./prepared-model.ts";
 import type { StationState } from "./station-types.ts";
 
 /**
- * Simplifies an outcome for callers in the same loop: success latency becomes `placeholder`, and failure latency its
- * mean.
+ * Simplifies a call's result for callers in the same loop: success latency becomes `placeholder`, and failure latency
+ * becomes its mean.
  */
 export function withPlaceholder(target: Outcome, placeholder: LatencyDistribution): Outcome {
   const { failureDistribution } = target;
@@ -35,8 +35,8 @@ export function reduceToMoments(outcome: Outcome): Outcome {
 }
 
 /**
- * Returns true if a request handler's latency consists only of sums and mixtures, so its Laplace transform can be
- * computed one point at a time.
+ * Returns true if a request handler's latency comes only from sequential steps and random choices, so the fast loop
+ * solver (`LoopEquations`) applies.
  */
 export function hasPointwiseTransform(prepared: PreparedModel, routine: number): boolean {
   const loop = prepared.loopOf[routine];
@@ -85,7 +85,10 @@ const TOLERANCE = 1e-11;
 const EXTRAPOLATED_TOLERANCE = 1e-9;
 const EXTRAPOLATION_SWEEPS = 24;
 
-/** @param extrapolatedSweeps number of iterations with extrapolation so far */
+/**
+ * Returns true if the values have stopped changing.
+ * @param extrapolatedSweeps number of iterations with extrapolation so far
+ */
 export function hasConverged(
   values: readonly number[],
   before: readonly number[],

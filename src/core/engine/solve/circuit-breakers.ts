@@ -20,7 +20,9 @@ export interface SolvedBreaker {
   readonly fraction: number;
   readonly load: BreakerLoad;
   readonly cycle: BreakerCycle;
-  /** How the search ended: at a fixed point, at a discontinuity between two states, or without converging. */
+  /**
+   * How the search for `fraction` ended: at a solution, at an abrupt jump between two states, or without converging.
+   */
   readonly termination: "steady" | "jump" | "unsettled";
 }
 
@@ -33,18 +35,18 @@ interface EdgeBreaker {
 const MAX_TRIALS = 25;
 /** Limit on traffic solver iterations, summed over all trials. */
 const MAX_ITERATIONS = 600;
-/** Maximum restarts of a search whose root has moved because of other breakers. */
+/** Maximum restarts of one breaker's search after other breakers shift its solution. */
 const MAX_RESTARTS = 3;
 
 /**
- * Solves for the fraction of calls, x, that each circuit breaker admits in steady state. Admitting more raises the
- * callee's error rate, so x = admitted(failures(x)) has a decreasing right side. The methods, in order:
- * 1. Broyden's method in log space, if there are several breakers.
- * 2. False position with bisection in log space, for one breaker or discontinuous equations.
+ * Finds the fraction of calls that each circuit breaker admits in steady state. Admitting more raises the callee's
+ * error rate, which makes the breaker admit less. The search methods, in order:
+ * 1. Broyden's method on a log scale, if there are several breakers.
+ * 2. False position with bisection on a log scale, for one breaker or if the behavior jumps.
  * 3. `searchFractionsBySteps`, if that doesn't converge.
  *
  * Each trial starts with no delays or failures, so it finds the steady state without a retry storm if one exists. At a
- * discontinuity, the result is the fraction just below it. A breaker that never opens adds no solver work.
+ * jump, the result is the fraction just below it. A breaker that never opens adds no solver work.
  */
 export function solveBreakers(
   model: AnalysisModel,
@@ -126,7 +128,7 @@ function searchIndependently({ initialFlows, admittedBy, flowsAt }: FractionProb
   const searches = first.map(() => new FractionSearch(first.length === 1));
   for (let trial = 0; ; trial++) {
     let moved = false;
-    // If the traffic didn't converge, the trial fraction is above a discontinuity, so treat it as too high.
+    // If the traffic didn't converge, the guess admits too many calls, so treat it as too high.
     const hasDiverged = !flows.converged && trial > 0;
     for (const [index, fraction] of (trial === 0 ? first : admittedBy(flows)).entries()) {
       moved = searches[index]?.update(fraction, hasDiverged) === true || moved;
@@ -142,7 +144,9 @@ function searchIndependently({ initialFlows, admittedBy, flowsAt }: FractionProb
   };
 }
 
-/** Finds the fraction of calls that one breaker admits. Searches for other breakers can move the root meanwhile. */
+/**
+ * Finds the fraction of calls that one breaker admits. Searches for other breakers can shift the solution meanwhile.
+ */
 class FractionSearch {
   fraction = 1;
   termination: SolvedBreaker["termination"] = "unsettled";
@@ -150,11 +154,11 @@ class FractionSearch {
   private high = 1;
   private lowResidual = 0;
   private highResidual = 0;
-  /** The bracket end that moved last: 1 for lower and −1 for upper. */
+  /** The end of the search interval that moved last: 1 for lower and −1 for upper. */
   private lastSide = 0;
   /**
-   * Weight of the residual at the bracket end that didn't move (Illinois method, Dowell and Jarratt 1971). Always 1 if
-   * there are several breakers.
+   * Scales the error at the end of the search interval that didn't move, to speed up convergence (Illinois method,
+   * Dowell and Jarratt 1971). Always 1 if there are several breakers.
    */
   private retainedWeight = 1;
   private restarts: number;
@@ -165,7 +169,10 @@ class FractionSearch {
     this.restarts = isOnlySearch ? 0 : MAX_RESTARTS;
   }
 
-  /** Updates the bracket with the admitted fraction of the current trial. Returns true if another trial is needed. */
+  /**
+   * Narrows the search interval, given the fraction of calls admitted in this trial. Returns true if another trial is
+   * needed.
+   */
   update(admitted: number, hasDiverged: boolean): boolean {
     const { fraction } = this;
     const residual = hasDiverged ? Math.min(-1, Math.log(admitted / fraction)) : Math.log(admitted / fraction);
@@ -190,7 +197,8 @@ class FractionSearch {
         this.fraction = residual > 0 ? this.high : this.low;
         return true;
       }
-      // The result must be just below the discontinuity, so run one more trial there if needed.
+      // The result must be just below the point where the breaker's behavior jumps, so run one more trial there if
+      // needed.
       this.termination = "jump";
       this.fraction = this.low;
       return fraction !== this.low;
@@ -201,7 +209,8 @@ class FractionSearch {
 
   private guess(admitted: number): number {
     const { low, high, lowResidual, highResidual } = this;
-    // Try the worst-case admitted fraction first. It's the root if failures don't depend on the fraction.
+    // Try the worst-case fraction of admitted calls first. It's the solution if the failure rate doesn't depend on that
+    // fraction.
     if (low === 0) return admitted < high ? admitted : high / 2;
     if (highResidual === 0) return high;
     const width = Math.log(high / low);
@@ -210,7 +219,7 @@ class FractionSearch {
         ? [lowResidual, this.retainedWeight * highResidual]
         : [this.retainedWeight * lowResidual, highResidual];
     const secantStep = (width * fromLow) / (fromLow - fromHigh);
-    // Bisect if the secant guess is near an end, where it would barely narrow the bracket.
+    // Bisect if the interpolated guess is near an end, where it would barely narrow the search interval.
     const isInside = secantStep > 0.02 * width && secantStep < 0.98 * width;
     return low * Math.exp(isInside ? secantStep : width / 2);
   }

@@ -27,7 +27,7 @@ const CYCLE_FLOOR_MS = 1e-3;
 /** The iteration has converged when the relative change in rates is at most this value. */
 const TOLERANCE = 1e-9;
 const MAX_ITERATIONS = 60;
-/** Bounds on the secant step, as multiples of the residual. */
+/** Minimum and maximum step, as multiples of the gap between the current and measured values. */
 const MIN_STEP = 0.05;
 const MAX_STEP = 3;
 
@@ -53,7 +53,10 @@ function withRates(prepared: PreparedModel, rates: readonly number[]): PreparedM
   return { ...prepared, model, unthrottled: unclipped, origins: prepared.origins.emptyCopy() };
 }
 
-/** Returns a user's mean think time. If it's zero, each instant response counts as `MIN_CYCLE_MS`. */
+/**
+ * Returns a user's mean pause between requests (think time). If it's zero, each instant response counts as
+ * `MIN_CYCLE_MS`.
+ */
 function thinkTimeOf(closed: JourneyEntry["closed"], outcome: Outcome | undefined): number {
   const { thinkTimeMs = 0 } = closed ?? {};
   if (thinkTimeMs > 0 || outcome === undefined) return thinkTimeMs;
@@ -77,10 +80,10 @@ export function meanDurationMs(outcome: Outcome | undefined): number {
 }
 
 /**
- * Converts journeys with a fixed number of users, scaled by `load`, to request rates by mean value analysis. Their
- * stations get closed-network queueing delays (see `solveClosedWaits`), so Little's law is satisfied to 1e-9. The
- * open-network solver supplies the remaining time (delays, joins, retries, blocking, and finite queues), and the two
- * alternate until throughput converges.
+ * Converts journeys with a fixed number of users, scaled by `load`, to request rates (mean value analysis). Two solvers
+ * alternate until throughput converges. `solveClosedWaits` computes queueing delays, so that users = throughput × time
+ * per request (Little's law) to 1e-9. The fixed-rate solver adds the remaining time: delays, parallel calls, retries,
+ * blocking, and bounded queues.
  */
 export function solveClosedAtLoad(prepared: PreparedModel, load: number): ClosedAtLoad {
   const { model } = prepared;
@@ -170,8 +173,8 @@ export function solveClosedAtLoad(prepared: PreparedModel, load: number): Closed
 }
 
 /**
- * Finds a scalar fixed point by the secant method. Each step moves toward the measured value: less far if the iteration
- * oscillates, and further if it converges slowly.
+ * Searches for a value that equals the measurement that it produces (secant method). Each step moves toward the
+ * measurement: less far if the iteration oscillates, and further if it converges slowly.
  */
 class SecantStep {
   /** True if the last value matched its measurement to a relative error of 1e-8. */
@@ -245,7 +248,7 @@ export function withoutAsyncCalls(model: AnalysisModel, conditions: OutcomeProba
 interface CycleVisits {
   /** Synchronous visits per user request, by station. */
   readonly sync: Float64Array;
-  /** Includes async visits. */
+  /** Requests to each resource, including async ones. */
   readonly all: Float64Array;
   readonly syncByStep: Traffic["arrivalsByStep"];
 }
@@ -292,7 +295,8 @@ interface IterationState {
 }
 
 /**
- * Returns the stations to solve as a closed network: those that never reject and that open traffic doesn't saturate.
+ * Returns the resources to solve for a fixed number of users: those that never reject and that fixed-rate traffic
+ * doesn't saturate.
  */
 function visitedStations(iterationState: IterationState): readonly VisitedStation[] {
   const { prepared, evaluation, openTraffic, visits, cycles, bounds, users, waits } = iterationState;
@@ -309,7 +313,7 @@ function visitedStations(iterationState: IterationState): readonly VisitedStatio
     );
     const totalOpenPerMs = (openTraffic.arrivals[index] ?? 0) / 1000 + Math.max(0, asyncPerMs);
     const openPerMs = totalOpenPerMs < 1e-15 ? 0 : totalOpenPerMs;
-    // A bounded queue never rejects if it fits all users and has no open traffic.
+    // A bounded queue never rejects if it fits all users and has no other traffic.
     const mayReject = station.queueLimit !== null && (openPerMs > 0 || total > station.servers + station.queueLimit);
     if (mayReject) return [];
     if (openPerMs * meanServiceMs >= sustainedServers(station) * (1 - 1e-9)) return [];

@@ -9,7 +9,7 @@ import type { Accuracy } from "../model/accuracy.ts";
 import type { Scalability } from "../model/analysis-model.ts";
 import type { LatencyDistribution } from "../model/latency-distribution.ts";
 
-/** A station in a closed network, which has a fixed number of users. It can also receive open traffic. */
+/** A resource that serves a fixed number of users (a closed network). It can also receive fixed-rate traffic. */
 export interface VisitedStation {
   /** Index in `AnalysisModel.stations`. */
   readonly index: number;
@@ -23,9 +23,7 @@ export interface VisitedStation {
   }[];
   /** Mean service time, excluding queueing at the stations in `nestedVisits`. */
   readonly serviceMs: number;
-  /**
-   * Visits to other stations while a server here is blocked, by position in the station list. Null if it never blocks.
-   */
+  /** Requests to other resources while a server here is blocked, in resource list order. Null if it never blocks. */
   readonly nestedVisits: readonly number[] | null;
   readonly serviceScv: number;
   readonly openPerMs: number;
@@ -54,13 +52,16 @@ export interface Wait {
   readonly waitDistribution: LatencyDistribution;
 }
 
-/** Queueing delays at a station of a closed network. They replace the open-station results. */
+/**
+ * Queueing delays at a resource with a fixed number of users. They replace the delays computed for a fixed request
+ * rate.
+ */
 export interface ClosedWait {
-  /** Averaged over all arrivals. */
+  /** Mean queueing delay over all requests. */
   readonly all: Wait;
   /** Delay per user class. Empty if there is only one class. */
   readonly byClass: readonly Wait[];
-  /** Delay of open traffic. Null if there is none. */
+  /** Queueing delay of traffic that arrives at a fixed rate, not from the users. Null if there is none. */
   readonly open: Wait | null;
   /** Factor by which contention lengthens the service time. Default 1. */
   readonly serviceStretch?: number;
@@ -101,8 +102,8 @@ const nonProductFormAccuracy: Accuracy = {
 const MAX_POPULATIONS = 5000;
 const EPSILON = 1e-9;
 /**
- * A delay distribution is rescaled to a target mean by at most this factor. Beyond that, it's refitted from a
- * single-station model.
+ * A delay distribution is rescaled to a target mean by at most this factor. Beyond that, it's recomputed from a
+ * single-queue model.
  */
 const MAX_RESCALE_FACTOR = 4;
 
@@ -116,9 +117,10 @@ interface FlatQueueGroup {
 }
 
 /**
- * Computes the queueing delays in a network with a fixed number of users. A single-class, product-form network is
- * solved exactly. Others (multiple classes, open traffic, general service, or blocking) use approximate mean value
- * analysis. Their delay distributions come from merging all classes into one and rescaling to the approximate means.
+ * Computes queueing delays for a fixed number of users. The result is exact for one class of users and simple
+ * (product-form) queues. Several classes, fixed-rate traffic, non-exponential service times, or blocking calls use
+ * approximate mean value analysis. Their delay distributions come from merging all classes and rescaling to the
+ * approximate means.
  */
 export function solveClosedWaits(
   classes: readonly VisitingClass[],
@@ -259,7 +261,7 @@ function waitOf(tail: ArrivalTail, departureMs: number): Wait {
   return { meanWaitMs: waitDistribution.meanMs, waitProbability: Math.min(1, tail[0] ?? 0), waitDistribution };
 }
 
-/** Mixes the delays of a station's queues, weighted by traffic. */
+/** Combines the delay distributions of a resource's queues, weighted by traffic. */
 function mixAcrossQueues(queueGroups: readonly FlatQueueGroup[], stationIndex: number, waits: readonly Wait[]): Wait {
   return mixWaits(
     queueGroups.flatMap((group, at) => {
@@ -288,8 +290,8 @@ function mixWaits(weightedWaits: readonly { readonly weight: number; readonly wa
 }
 
 /**
- * Runs exact mean value analysis. Returns null unless the population is small and all stations are exponential single
- * servers.
+ * Computes exact mean delays (mean value analysis). Returns null unless there are few users and every resource is one
+ * server with exponential service times.
  */
 function exactMeans(
   classes: readonly VisitingClass[],
@@ -327,8 +329,8 @@ function exactMeans(
 }
 
 /**
- * Returns each queue's length distribution as arrivals see it, with all user classes merged. Null if the network is too
- * large.
+ * Returns the distribution of queue lengths that arriving requests find, with all user classes merged. Null if the
+ * network is too large.
  */
 function computeArrivalTails(
   cyclesPerMs: readonly number[],
@@ -360,7 +362,7 @@ function computeArrivalTails(
   if (!Number.isFinite(maxCyclesPerMs(high, delayMs, closedStations)) || !isSolvable(network(high))) return null;
   const above = solveClosedNetwork(network(high)).arrivalTails;
   if (low === high) return above;
-  // Interpolate between the adjacent integer populations.
+  // The user count can be fractional, so interpolate between the adjacent integers.
   const below = solveClosedNetwork(network(low)).arrivalTails;
   return above.map((tail, at) =>
     tail.map((probability, k) => probability * (users - low) + (below[at]?.[k] ?? 0) * (high - users)),

@@ -47,7 +47,7 @@ export function solveUserPool(prepared: PreparedModel, journey: number, users: n
   const unloaded = evaluate({ ...prepared, closedWaits: waitsOf(() => stationWaits(noWait, 1)) });
   const baseHolding = holdingTimeDistribution(unloaded.routines[routine] ?? instantSuccess);
   if (baseHolding === null || !(baseHolding.meanMs > 0)) return null;
-  // With zero think time, an instant response must count as `MIN_CYCLE_MS`, which this solver can't model.
+  // If users never pause, an instant response must count as `MIN_CYCLE_MS`, which this solver can't model.
   const [first] = baseHolding.pieces;
   if (closed.thinkTimeMs === 0 && first?.shiftMs === 0 && first.atom > 0) return null;
   const own = {
@@ -85,8 +85,8 @@ export function solveUserPool(prepared: PreparedModel, journey: number, users: n
 }
 
 /**
- * Finds the factor to scale all queueing delays by so that Little's law is satisfied. It's 1 unless calls run in
- * parallel.
+ * Finds the factor to scale all queueing delays by so that users = throughput × time per request (Little's law). It's 1
+ * unless calls run in parallel.
  */
 function fitWaitFactor(targetMs: number, unloadedMs: number, cycleWith: (factor: number) => number) {
   let [before, now] = [
@@ -133,7 +133,7 @@ function buildUserPool(prepared: PreparedModel, journey: number, users: number):
 }
 
 function solveCached(prepared: PreparedModel, { root, parallelWait }: PoolProblem, users: number) {
-  // Rounding up to a power of two lets most loads reuse the cached network.
+  // Round the user limit up to a power of two, so that most loads reuse the cached solution.
   const length = Math.min(MAX_POPULATION, 2 ** Math.ceil(Math.log2(MAX_CUSTOMERS_PER_USER * users + 2)));
   const key = JSON.stringify([length, root]);
   const last = lastSolved.get(prepared);

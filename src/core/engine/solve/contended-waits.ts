@@ -14,7 +14,7 @@ const contentionAccuracy: Accuracy = {
   typicalErrorPercent: 10,
 };
 
-/** Relative change of a slowdown factor at which the iteration stops. */
+/** The iteration stops when no slowdown factor changes by more than this relative amount. */
 const TOLERANCE = 1e-10;
 const MAX_ITERATIONS = 100;
 
@@ -22,8 +22,8 @@ const MAX_ITERATIONS = 100;
 type Slowdowns = readonly (readonly number[])[];
 
 /**
- * Solves a closed network in which `contention` and `coherency` lengthen service times. The slowdown depends on how many
- * servers are busy, which depends on the slowdown, so this iterates to a fixed point.
+ * Computes queueing delays for a fixed number of users if `contention` and `coherency` lengthen service times. The
+ * slowdown depends on how many servers are busy, which depends on the slowdown, so this iterates until they agree.
  *
  * All times in `classes` and `stations` exclude the slowdown.
  */
@@ -84,7 +84,9 @@ function solveWithSlowdowns(
   return { ...solution, waits };
 }
 
-/** Computes each queue's slowdown factor, treating time spent elsewhere in the network as think time. */
+/**
+ * Computes how much contention slows each queue, treating time spent elsewhere as a pause between a user's requests.
+ */
 function slowdownsAt(
   { queueGroups, contention, serviceMs, openPerMs, maxUsers }: VisitedStation,
   index: number,

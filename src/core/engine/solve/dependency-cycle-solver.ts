@@ -9,8 +9,8 @@ import type { PreparedModel, SolveStep } from "./prepared-model.ts";
 import type { StationState } from "./station-types.ts";
 
 /**
- * A call loop that almost always repeats converges slowly, so loops get more iterations. Blocking stations converge
- * quickly or not at all.
+ * A call loop that almost always repeats converges slowly, so loops get more iterations. Cycles of blocking calls
+ * converge quickly or not at all.
  */
 const MAX_LOOP_SWEEPS = 5000;
 const MAX_SWEEPS = 200;
@@ -27,7 +27,10 @@ interface RelaxedEvaluation {
 
 /** Solves one dependency cycle iteratively. Meanwhile, calls within the loop take their latency from `placeholders`. */
 export class Relaxation {
-  /** True while the iteration tracks only means and variances, which is enough for a loop of sums and mixtures. */
+  /**
+   * True while the iteration tracks only latency means and variances, which is enough for a loop of sequential steps
+   * and random choices.
+   */
   relaxesMoments = false;
   placeholders: Pick<ReadonlyMap<number, LatencyDistribution>, "get"> = new Map();
   private readonly prepared: PreparedModel;
@@ -40,7 +43,10 @@ export class Relaxation {
     this.sweep = sweep;
   }
 
-  /** Runs Gauss–Seidel iteration over the cycle until its means, variances, and probabilities converge. */
+  /**
+   * Reevaluates the cycle in place (Gauss–Seidel iteration) until its latency means, variances, and probabilities
+   * converge.
+   */
   relax(step: SolveStep): void {
     const { evaluation } = this;
     const members = new Set(step.routines);
@@ -50,8 +56,8 @@ export class Relaxation {
     );
     let before: readonly number[] = [];
     let converged = false;
-    // A loop that almost always repeats needs many iterations. Sums and mixtures are cheap enough for that, but
-    // timeouts, joins, and blocking calls aren't.
+    // A loop that almost always repeats needs many iterations. Sequential steps and random choices are cheap enough for
+    // that, but timeouts, parallel calls, and blocking calls aren't.
     const cheap = looping.length > 0 && looping.every((routine) => hasPointwiseTransform(this.prepared, routine));
     const maxSweeps = cheap ? MAX_LOOP_SWEEPS : MAX_SWEEPS;
     this.relaxesMoments = cheap;

@@ -10,7 +10,7 @@ const MIN_QUEUEING_UTILIZATION = 0.5;
 export interface UncontendedLimits {
   /** Multiple of peak load at which the station would saturate. */
   readonly load: number;
-  /** Stations that it blocks on, with their saturation loads. */
+  /** The resources that this one blocks on, and the load at which each saturates. */
   readonly downstream: readonly { readonly station: number; readonly load: number }[];
 }
 

@@ -90,7 +90,7 @@ export class Evaluation {
     for (const station of only) this.stations[station] = this.solveStation(station);
   }
 
-  /** Evaluates the steps, which must be in `PreparedModel.steps` order and include all their dependencies. */
+  /** Runs the solver steps, which must be in `PreparedModel.steps` order and include all their dependencies. */
   run(steps: readonly SolveStep[] = this.prepared.steps): this {
     for (const step of steps) {
       if (step.isCyclic) {
@@ -104,8 +104,8 @@ export class Evaluation {
   }
 
   /**
-   * Returns the evaluation for the next fixed-point iteration, reusing results whose inputs didn't change. `previous`
-   * contains the outcome probabilities that this evaluation used.
+   * Returns the evaluation for the solver's next iteration, reusing results whose inputs didn't change. `previous`
+   * contains the success and failure probabilities that this evaluation used.
    */
   advance(traffic: Traffic, conditions: OutcomeProbabilities, previous: OutcomeProbabilities): Evaluation {
     const { prepared } = this;

@@ -64,7 +64,8 @@ describe("an overloaded station", () => {
     const api = builder.routine("api", fallback(builder.call(slow, { timeoutMs: 100 }), builder.call(spare)));
     builder.journey(200, api);
     const solution = solve(builder.build());
-    // In steady state, every attempt times out after 100 ms and falls back to an M/M/1 station (1 ms, ρ = 0.2).
+    // In steady state, every attempt times out after 100 ms and falls back to a single server (1 ms service time, 20%
+    // utilization).
     expect(solution.stations[0]?.saturated).toBe(true);
     expect(solution.stations[1]?.arrivalsPerSecond).toBeCloseTo(200, 9);
     expect(distributionOf(solution).meanMs).toBeCloseTo(100 + 1 / 0.8, 9);
@@ -156,8 +157,8 @@ describe("timeouts and retries", () => {
       return solve(builder.build());
     };
     const half = solveAtRate(0.5);
-    // With timeout probability f = e^(−(1 − x)10), the attempt rate x = λ(1 + f + f² + f³) has its lower root at
-    // 0.5035.
+    // At request rate λ, the attempt rate is x = λ(1 + f + f² + f³), where f = e^(−(1 − x)10) is the timeout
+    // probability. The lower solution is 0.5035.
     const x = (half.stations[0]?.arrivalsPerSecond ?? 0) / 1000;
     const f = Math.exp(-(1 - x) * 10);
     expect(x).toBeCloseTo(0.5 * (1 + f + f ** 2 + f ** 3), 7);
@@ -179,7 +180,7 @@ describe("timeouts and retries", () => {
     const solution = solve(builder.build());
     const started = Math.exp(-2);
     expect(solution.calls[0]?.attemptsPerSecond).toBeCloseTo(1 + started, 8);
-    // For attempt latencies T and T' and a hedge at 20 ms, E[min(T, 20 + T')] = 10(1 − e⁻²) + e⁻² · 5.
+    // With a hedge at 20 ms and attempt latencies T and T', the mean of min(T, 20 + T') is 10(1 − e⁻²) + e⁻² · 5.
     expect(distributionOf(solution).meanMs).toBeCloseTo(10 * (1 - started) + started * 5, 4);
   });
 

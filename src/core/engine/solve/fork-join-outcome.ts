@@ -11,7 +11,9 @@ export interface ForkJoinBranch {
   readonly outcome: Outcome;
 }
 
-/** Up to this many fallible branches, latency is computed separately for each combination of successes and failures. */
+/**
+ * If at most this many parallel branches can fail, latency is computed for each combination of successes and failures.
+ */
 const MAX_UNCERTAIN_BRANCHES = 5;
 
 /**

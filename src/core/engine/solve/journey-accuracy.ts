@@ -17,9 +17,9 @@ const decomposition: Accuracy = {
   source: "Whitt 1983",
   typicalErrorPercent: 4,
 };
-/** Two-moment decomposition overestimates variability after deterministic service and for repeat visits. */
+/** The model overestimates burstiness after constant service times and for requests that reuse a resource. */
 const coarseDecomposition: Accuracy = { ...decomposition, typicalErrorPercent: 12 };
-/** Below this service time SCV, departures are smoother than the decomposition assumes. */
+/** Below this service time variability (variance / mean²), outgoing traffic is smoother than the model assumes. */
 const NEAR_DETERMINISTIC_SCV = 0.2;
 const closedNetwork: Accuracy = {
   kind: "approximation",
@@ -72,7 +72,8 @@ const exact: Accuracy = {
 
 /**
  * Determines the accuracy of a journey's latency distribution. It's exact if the journey queues at one exactly solved
- * station, or in a tree of M/M/1 queues. Otherwise, it's that of the least accurate model that the journey uses.
+ * resource, or in a tree of simple single-server (M/M/1) queues. Otherwise, it's that of the least accurate model that
+ * the journey uses.
  */
 export class JourneyAccuracy {
   private readonly prepared: PreparedModel;

@@ -349,7 +349,7 @@ function joinDistribution(
     const value = distribution();
     if (value === null) return null;
     const branch = program.branches[index];
-    // A skipped branch isn't included in the join.
+    // Don't wait for a parallel branch that this path skips.
     if (branch !== undefined && skipProbability(branch) > 0 && nodes.length === 0) continue;
     branches.push({ absent: 0, outcome: successAfter(value) });
   }

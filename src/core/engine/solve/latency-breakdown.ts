@@ -12,7 +12,7 @@ import { servedWaitMs } from "./station-state.ts";
 interface VisitTimes {
   serviceMs: number;
   delayMs: number;
-  /** Infinite if a station on the path has no steady state. */
+  /** Queueing delay. Infinite if a queue on the path grows without bound. */
   waitMs: number;
   /** Mean number of synchronous calls, by called handler. */
   readonly calls: Map<number, number>;
@@ -49,7 +49,7 @@ export function computeLatencyBreakdown(
   };
   const add = (weight: number, times: VisitTimes, routine: number): void => {
     const row = rowOf(routine);
-    // A connection's handler doesn't count as a visit to the caller, but its queueing delay is charged there.
+    // Using a connection isn't another request to the caller, but time queued for it counts toward the caller.
     if (prepared.model.routines[routine]?.edge === null) row.visits += weight;
     row.serviceMs += weight * times.serviceMs;
     row.delayMs += weight * times.delayMs;
@@ -86,7 +86,9 @@ export function computeLatencyBreakdown(
   }));
 }
 
-/** For a connection's request handler, returns the handler that it calls. Returns any other unchanged. */
+/**
+ * If the request handler only models a connection, returns the handler that it calls. Otherwise, returns it unchanged.
+ */
 function resolveTargetRoutine({ model }: PreparedModel, routine: number): number {
   const { edge = null, program } = model.routines[routine] ?? {};
   let visit = routine;
@@ -239,7 +241,9 @@ class TimeCollector {
     if (total > 0) for (const { probability, step } of options) this.collect(step, (weight * probability) / total);
   }
 
-  /** `demandMs` is the requested service time, or null for a blocking server. */
+  /**
+   * Adds a resource's queueing delay. `demandMs` is the request's service time, or null if the server blocks on calls.
+   */
   private addWait(station: number, weight: number, demandMs: number | null): void {
     const state = this.flows.evaluation.stationFor(station, this.routine);
     const waitMs = state === undefined ? null : servedWaitMs(state, demandMs ?? state.meanServiceMs);

@@ -21,7 +21,8 @@ export function momentPlaceholders(
 }
 
 /**
- * Like `momentPlaceholders`, but reads the latest outcomes, so that a change travels around the loop in one iteration.
+ * Returns temporary latency distributions for a call loop. Unlike `momentPlaceholders`, it reads the latest results, so
+ * a change travels around the loop in one iteration.
  */
 export function livePlaceholders(
   members: readonly number[],

@@ -3,7 +3,7 @@ import { type Composition, compositionOf } from "../latency/distribution-cache.t
 import type { ComplexVector, LatencyDistribution } from "../model/latency-distribution.ts";
 import { AitkenExtrapolation } from "./aitken-extrapolation.ts";
 
-/** The iteration stops when no transform changes by more than this in a round. */
+/** The iteration stops when no value changes by more than this amount. */
 const TOLERANCE = 1e-12;
 const MAX_ROUNDS = 20_000;
 const STEPS_PER_OPERAND = 3;
@@ -20,15 +20,15 @@ interface Instruction {
 }
 
 /**
- * Solves for the Laplace transforms φ of the latencies in a call loop. They satisfy φ = G(φ), where G consists of sums,
- * mixtures, and repetitions. G is compiled to one instruction per operation and iterated from φ = 0. Evaluating the
- * distributions directly would cost up to 256 products per sum in every round.
+ * Computes the latency distributions in a call loop, as Laplace transforms φ. They satisfy φ = G(φ), where G consists
+ * of the loop's sums, weighted choices, and repetitions. G is compiled to one instruction per operation and iterated
+ * from φ = 0. Evaluating the distributions directly would cost up to 256 products per sum in every round.
  */
 export class LoopEquations {
   private readonly instructions: Instruction[] = [];
-  /** Distributions that don't depend on the loop, with their offsets. */
+  /** Latency distributions that don't depend on the call loop, with their offsets in the value array. */
   private readonly constants = new Map<LatencyDistribution, number>();
-  /** Distributions that depend on the loop, starting with those of its request handlers. */
+  /** Latency distributions that depend on the call loop, starting with those of its request handlers. */
   private readonly variables = new Map<LatencyDistribution | undefined, number>();
   private readonly visited = new Set<LatencyDistribution>();
   private readonly memberCount: number;
@@ -44,7 +44,7 @@ export class LoopEquations {
     }
   }
 
-  /** Returns the Laplace transform of each handler's latency at `points`. */
+  /** Returns each request handler's latency distribution, as Laplace transform values at `points`. */
   solve(points: ComplexVector): readonly ComplexVector[] {
     const { length } = points.re;
     const constants = [...this.constants].map(([distribution, offset]) => ({
@@ -80,7 +80,9 @@ export class LoopEquations {
     }
   }
 
-  /** Emits operands before their users. It uses no recursion, because compositions can nest thousands deep. */
+  /**
+   * Compiles operands before the operations that use them. It uses no recursion, because they can nest thousands deep.
+   */
   private compile(body: LatencyDistribution): void {
     const stack = [{ distribution: body, isExpanded: false }];
     for (let top = stack.pop(); top !== undefined; top = stack.pop()) {
@@ -97,7 +99,10 @@ export class LoopEquations {
     }
   }
 
-  /** Emits a sum, mixture, or repetition. Any other operation stays a constant, computed from placeholder latencies. */
+  /**
+   * Compiles a sum, weighted choice, or repetition of latencies to an instruction. Other operations stay constant,
+   * computed from placeholder latencies.
+   */
   private emit(
     distribution: LatencyDistribution,
     { operator, operands: operandDistributions, parameters }: Composition,
@@ -166,7 +171,10 @@ function complexVector(length: number): ComplexVector {
   return { re: new Float64Array(length), im: new Float64Array(length) };
 }
 
-/** Returns the Laplace transform E[e^(−sT)] in new arrays, including point masses and fixed delays. */
+/**
+ * Returns the Laplace transform E[e^(−sT)] of the latency T at each point s, including its constant parts. Allocates
+ * new arrays.
+ */
 function wholeTransform(distribution: LatencyDistribution, points: ComplexVector): ComplexVector {
   const { length } = points.re;
   const { re, im } = complexVector(length);

@@ -67,7 +67,7 @@ export class LoopExtrapolation {
     });
   }
 
-  /** Call this after each iteration. It replaces the loop's outcomes with their limit if it can predict it. */
+  /** Call this after each iteration. It replaces the loop's results with their final values if it can predict them. */
   improve(routines: (Outcome | undefined)[]): void {
     for (const { group, width, values, aitken } of this.stages) {
       let offset = 0;

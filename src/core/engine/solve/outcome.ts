@@ -4,8 +4,8 @@ import { sequence } from "../latency/sequence.ts";
 import type { LatencyDistribution } from "../model/latency-distribution.ts";
 
 /**
- * The result of a visit or a step. "Late" results complete behind a growing backlog and have unbounded latency. If the
- * four probabilities sum to less than 1, the remainder stays in a backlog forever.
+ * Success and failure probabilities and latencies of a request or one of its steps. "Late" requests complete behind a
+ * growing backlog, with unbounded latency. If the four probabilities sum to less than 1, the rest stay queued forever.
  */
 export interface Outcome {
   /** Probability of success in finite time. `distribution` is its latency, or null if the probability is 0. */
@@ -45,12 +45,12 @@ export function neverCompletesRatio(outcome: Outcome): number {
   return total > 1 - 1e-12 ? 0 : 1 - total;
 }
 
-/** Includes late successes. */
+/** Includes requests that succeed behind a growing backlog. */
 export function totalSuccessRatio(outcome: Outcome): number {
   return outcome.succeeded + outcome.succeededLate;
 }
 
-/** Includes late failures. */
+/** Includes requests that fail behind a growing backlog. */
 export function failureRatio(outcome: Outcome): number {
   return outcome.failed + outcome.failedLate;
 }

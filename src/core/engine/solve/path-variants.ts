@@ -7,7 +7,8 @@ import type { LatencyDistribution } from "../model/latency-distribution.ts";
 import { mixWeighted } from "./outcome.ts";
 
 /**
- * One route through a request handler: its nodes in order, its fraction of successful requests, and its lazy latency.
+ * One path through a request handler: its nodes in order, its fraction of successful requests, and its lazily computed
+ * latency.
  */
 export interface PathVariant {
   readonly fraction: number;

@@ -3,24 +3,24 @@ const MAX_STEP = 1;
 const MIN_STEP = 1e-12;
 /** An admitted fraction below this value counts as 0. */
 const MIN_FRACTION = 1e-9;
-/** Allowed difference between the admitted fraction and the fraction that the station completes. */
+/** The search ends when the fractions of requests admitted and completed differ by at most this value. */
 const TOLERANCE = 1e-8;
 
 /**
- * Finds the fraction of arrivals, x, that a blocking station can admit. Admitting more slows its callees, so each
- * request blocks a server for a longer time H. The right side of x = completed(E[H(x)]) therefore decreases. The step
- * halves when the direction reverses and grows otherwise, which tolerates simultaneous changes at other stations.
+ * Finds the fraction of requests that a pool that blocks on calls can admit. Admitting more slows its callees, so each
+ * request blocks a server longer and a smaller fraction completes. The step halves when the direction reverses and
+ * grows otherwise, which tolerates simultaneous changes at other resources.
  *
- * If pools block on each other in a cycle, there may be no solution: the station completes everything just below some
- * fraction and nothing just above it. The search then stops just above that discontinuity.
+ * If pools block on each other in a cycle, there may be no solution: the pool completes everything just below some
+ * fraction and nothing just above it. The search then stops just above that fraction.
  */
 export class PoolAdmissionSearch {
   fraction = 1;
   private step = MAX_STEP;
   private direction = 0;
-  /** Difference between the admitted and completed fractions. 1 while the holding time is infinite. */
+  /** Difference between the fractions of requests admitted and completed. 1 while servers block forever. */
   residual = 0;
-  /** True if the search stopped at a discontinuity. */
+  /** True if no fraction is a solution, because pools block on each other. */
   isDeadlocked = false;
 
   /** Returns the next fraction to try, given the fraction that completed in this trial (0 if servers block forever). */

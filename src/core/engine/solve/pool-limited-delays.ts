@@ -20,11 +20,12 @@ export const layeredAccuracy: Accuracy = {
 };
 
 /**
- * Non-exponential departures and repeat visits to a station are approximated by two moments, so the error is larger.
+ * The error is larger if service times aren't exponential or requests reuse a resource, because only means and
+ * variances are modeled.
  */
 export const twoMomentLayeredAccuracy: Accuracy = { ...layeredAccuracy, typicalErrorPercent: 12 };
 
-/** Returns the accuracy of the queueing delay at a station in a layered network. */
+/** Returns the accuracy of the queueing delay at a resource that's solved together with its calling pool. */
 export function layeredAccuracyAt({ children }: LayeredStation, stations: readonly LayeredStation[]): Accuracy {
   const needsTwoMoments = stations.some(
     (station) => station.children === null && (Math.abs(station.scv - 1) > 0.1 || station.visits > 1.1),
@@ -32,7 +33,7 @@ export function layeredAccuracyAt({ children }: LayeredStation, stations: readon
   return children === null && stations.length > 2 && needsTwoMoments ? twoMomentLayeredAccuracy : layeredAccuracy;
 }
 
-/** A pool that is saturated less often than this is ignored, and its stations are solved as open queues. */
+/** If a pool is saturated less often than this, its callees are solved as if its size were unlimited. */
 export const MIN_SATURATED_FRACTION = 1e-6;
 
 export const noWait: WaitMoments = { waitProbability: 0, conditionalMeanMs: 0, conditionalScv: 1 };
@@ -50,7 +51,8 @@ export function waitFromMetrics(
   if (!(flow > MIN_WAIT * arrivals && waiting > 0)) return noWait;
   const waitProbability = Math.min(1, flow / arrivals);
   const exponentialScv = Math.max(0, (second * flow) / (waiting * waiting) - 1);
-  // The delay varies with the number of requests ahead and with the time between departures. This is the second part.
+  // The part of the delay's variability that comes from the time between completions, not from the number of requests
+  // ahead.
   const departureScv = Math.min(exponentialScv, (flow * serviceMs) / (waiting * (queueGroups[0]?.servers ?? 1)));
   return {
     waitProbability,
@@ -59,7 +61,10 @@ export function waitFromMetrics(
   };
 }
 
-/** Returns the ratio of an open station's mean queueing delay to that of M/M/c. Null without a steady state. */
+/**
+ * Returns a resource's mean queueing delay relative to that with random arrivals and exponential service times (M/M/c).
+ * Null without a steady state.
+ */
 export function openVariabilityFactor(
   { solution, arrivalsPerSecond, meanServiceMs }: StationState,
   { queueGroups }: LayeredStation,
@@ -110,9 +115,9 @@ export function withBoundedWait(state: StationState, wait: WaitMoments, accuracy
 }
 
 /**
- * Corrects a pool's solution for the fact that requests block a server for less time below saturation.
- * @param saturatedState the pool solved as a simple station with the holding time at saturation
- * @param holding the distribution of the holding time
+ * Corrects a pool's results, because requests block a server for less time below saturation.
+ * @param saturatedState the pool solved as a simple queue, with the blocking time at saturation
+ * @param holding the distribution of the blocking time
  */
 export function withOpenPoolCorrection(
   saturatedState: StationState,
@@ -168,9 +173,9 @@ function scaleWaitProbability(distribution: LatencyDistribution | null, factor: 
 }
 
 /**
- * Corrects for the correlation between queueing delay and holding time. A request that queued finds the pool saturated,
- * so it also blocks its server longer (`saturatedHoldMs`). A rarer but longer delay, treated as independent, gives the
- * same mean and tail for the total time.
+ * Lengthens the tail of the queueing delay, because a request that queued finds the pool saturated and so also blocks
+ * its server longer (`saturatedHoldMs`). A rarer but longer delay, treated as independent, gives the same mean and tail
+ * for the total time.
  */
 export function withCorrelatedWait(saturatedHoldMs: number | undefined, state: StationState): StationState {
   const { servedWaitDistribution = null, waitProbability = 0 } = state.solution ?? {};
@@ -181,8 +186,8 @@ export function withCorrelatedWait(saturatedHoldMs: number | undefined, state: S
   const waitMs = meanMs / waitProbability;
   const conditionalVarianceMs2 = (varianceMs2 + meanMs * meanMs) / waitProbability - waitMs * waitMs;
   if (!(waitMs > 0 && conditionalVarianceMs2 > 0)) return state;
-  // Making a delay 1 + x times longer and rarer scales its exponential tail by e^x/(1 + x). Solve for x by Newton's
-  // method.
+  // Find how much to stretch the delay, by Newton's method. Making it 1 + x times longer and rarer multiplies the
+  // probability of long delays by e^x/(1 + x).
   const height = extraHoldMs / waitMs;
   let x = height + Math.sqrt(2 * height);
   for (let step = 0; step < 5; step++) x -= ((x - Math.log1p(x) - height) * (1 + x)) / x;

@@ -3,7 +3,7 @@ import type { AnalysisModel, Program } from "../model/analysis-model.ts";
 import { programSum, sumValues } from "./program-sum.ts";
 import { bodiesOf, type PoolContext } from "./worker-pools.ts";
 
-/** Averages `measure` over the programs that run while a pool's server is blocked, weighted by arrival rate. */
+/** Averages `measure` over the steps that run while a pool's server is blocked, weighted by arrival rate. */
 export function meanOverBodies(
   context: PoolContext,
   pool: number,
@@ -17,8 +17,8 @@ export function meanOverBodies(
 }
 
 /**
- * Returns a function that estimates a program's mean time, given the queueing delay per station. Parallel branches
- * combine as the cube root of the sum of their cubed means, which approximates the mean of their maximum.
+ * Returns a function that estimates a request handler's mean time, given each resource's queueing delay. For parallel
+ * branches, the cube root of the sum of their cubed means approximates the slowest one's mean.
  */
 export function meanTimeEstimator(
   model: AnalysisModel,

@@ -9,7 +9,7 @@ import type { SharedWaits } from "./shared-station-delays.ts";
 import type { StationState } from "./station-types.ts";
 import type { PoolMember, WorkerPool } from "./worker-pools.ts";
 
-/** A worker pool and its callees, described as a layered queueing network. */
+/** Solver input for a worker pool and its callees (a layered queueing network). */
 export interface PoolProblem {
   readonly root: Pool;
   /** Maps each index in the network to a station index in the model. */
@@ -21,7 +21,8 @@ export interface PoolProblem {
 const NEGLIGIBLE = 1e-9;
 
 /**
- * @param states station solutions without queueing
+ * Builds the solver input for a pool and its callees.
+ * @param states each resource's results without queueing
  * @param cycles the pool's request rate in `traffic`
  * @param shared the pool's callees that other callers also use
  */

@@ -148,7 +148,7 @@ function buildSolveSteps(
   const position = new Int32Array(model.routines.length);
   let nextPosition = 0;
   for (const members of graph.components) {
-    // Reverse each strongly connected component, because it lists its deepest callee first.
+    // Reverse each group of handlers that call each other, because it lists its deepest callee first.
     for (const routine of members.toReversed()) position[routine] = nextPosition++;
   }
   const isNonBlocking = (vertex: number): boolean => vertex >= first && isBlockingStation[vertex - first] !== true;
@@ -185,8 +185,8 @@ function buildSolveSteps(
 }
 
 /**
- * Returns the program's synchronous calls, or null if its outcome can't be cached. Limiters, forks, and priorities
- * prevent caching because they depend directly on request rates.
+ * Returns a request handler's synchronous calls, or null if its result can't be cached. Rate limiters, parallel calls,
+ * and priorities prevent caching because they depend directly on request rates.
  */
 function cacheableCallsOf(program: Program): SolveStep["cacheableCalls"] {
   const calls: number[] = [];

@@ -25,7 +25,7 @@ export interface StationUsage {
   readonly works: readonly WorkStep[];
   /** Steps that block a server, each with its request handler. If handlers share a step, any one of them is listed. */
   readonly holds: readonly { readonly step: HoldStep; readonly routine: number }[];
-  /** The station's service time distribution. Null if its demands differ or any step blocks. */
+  /** The resource's service time distribution. Null if it differs between steps or any step blocks on a call. */
   readonly uniformDemand: TimeDistribution | null;
   readonly roundRobin: readonly RoundRobinStream[];
 }
@@ -34,7 +34,7 @@ export interface StationUsage {
 export interface SolveStep {
   readonly routines: readonly number[];
   readonly blockingStations: readonly number[];
-  /** Non-blocking stations that this step's handlers visit. */
+  /** Resources that this step's handlers use and that never block on calls. */
   readonly nonBlockingStations: readonly number[];
   /** Indices of the steps that this step depends on. */
   readonly dependencies: readonly number[];
@@ -57,18 +57,18 @@ export interface PreparedModel {
   readonly stations: readonly StationUsage[];
   /** Indices of the stations whose servers never block on calls. */
   readonly nonBlockingStations: readonly number[];
-  /** Ordered with callees before callers. */
+  /** The solver's evaluation order, callees before callers. */
   readonly steps: readonly SolveStep[];
   /** ID of each request handler's synchronous call loop, or −1 if it isn't in one. */
   readonly loopOf: Int32Array;
-  /** Each request handler's strongly connected component, as an index into `graph.components`. */
+  /** Each request handler's group of mutually reachable handlers, as an index into `graph.components`. */
   readonly componentOf: Int32Array;
   /** Request handlers of each journey, callers before callees. */
   readonly routinesOfJourney: readonly (readonly number[])[];
-  /** True if any station has non-exponential service, so its departures aren't Poisson. */
+  /** True if any service time isn't exponential, which changes how bursty downstream traffic is. */
   readonly changesVariability: boolean;
   readonly origins: StreamOriginsCache;
-  /** Tracks batch arrivals at each station. */
+  /** Tracks requests that arrive at each resource simultaneously. */
   readonly simultaneous: SimultaneousArrivals;
   /** Queueing delays at stations with a fixed number of users. Valid only at the load that they were solved for. */
   readonly closedWaits: ReadonlyMap<number, StationWaits>;

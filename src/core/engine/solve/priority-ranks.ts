@@ -8,9 +8,7 @@ import type { StationLoad, StationSolution } from "../queueing/solve-station.ts"
 import { mixWeighted } from "./outcome.ts";
 import type { Demand, StationState } from "./station-types.ts";
 
-/**
- * Splits a station's FCFS solution into one solution per priority. `load` is null if its servers are blocked forever.
- */
+/** Splits a resource's FIFO queueing results by priority. `load` is null if its servers are blocked forever. */
 export function withPriorityRanks(
   state: StationState,
   { ranks, firstLane, rankOfJourney }: Priorities,
@@ -74,7 +72,7 @@ export function withPriorityRanks(
 }
 
 /**
- * Returns the arrival rate times moments 0 to 3 of the service time. The third assumes a gamma distribution, or a
+ * Returns the arrival rate × E[Sᵏ] for service time S and k = 0 to 3. E[S³] assumes a gamma distribution, or a
  * hyperexponential one with balanced means.
  */
 function offerOf({ ratePerSecond: rate, distribution }: Demand): ClassLoad {

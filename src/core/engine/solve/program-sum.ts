@@ -11,7 +11,6 @@ export interface SumRules {
   /** Returns a step's own value, excluding nested steps. A call adds its network time multiplied by `networkMs`. */
   step(step: Program): number;
   readonly networkMs: number;
-  /** Combines the values of parallel branches. */
   join(branches: readonly number[]): number;
   /** If true, computes the worst case. If false, computes the expected value, assuming no failures. */
   readonly isWorstCase: boolean;
@@ -21,7 +20,10 @@ export function sumValues(values: readonly number[]): number {
   return values.reduce((sum, value) => sum + value, 0);
 }
 
-/** Returns a function that sums over a program and its synchronous callees. A call loop counts once. */
+/**
+ * Returns a function that sums a quantity over a request handler's steps and synchronous callees. A call loop counts
+ * once.
+ */
 export function programSum(model: AnalysisModel, rules: SumRules): (program: Program) => number {
   const totals = new Map<number, number>();
   const { isWorstCase } = rules;
@@ -80,7 +82,7 @@ export function programSum(model: AnalysisModel, rules: SumRules): (program: Pro
   return sum;
 }
 
-/** Returns a function that counts the mean or maximum visits to a station in one run of a program. */
+/** Returns a function that counts how often one run of a request handler uses a resource, on average or at most. */
 export function visitCounter(
   model: AnalysisModel,
   station: number,

@@ -12,9 +12,8 @@ const MIN_WAIT_FRACTION = 1e-6;
 const ROUNDING = 1e-6;
 
 /**
- * Maps each connection pool's station to the single queue that all its calls reach first, if there is one. The two are
- * solved together to avoid counting delay twice: a call that queues for a connection would otherwise queue at the
- * callee.
+ * Maps each connection pool to the single queue that all its calls reach first, if there is one. The two are solved
+ * together to avoid counting delay twice: a call that queues for a connection would otherwise queue at the callee.
  */
 export function queuesBehindPools(model: AnalysisModel): ReadonlyMap<number, number> {
   const candidates = new Map<number, number | null>();
@@ -59,7 +58,7 @@ function firstWork(program: Program): number | null {
 /**
  * Solves a connection pool together with a callee that serves only that pool (see `solveLimitedConcurrency`). The
  * callee keeps the queueing delay that it would have without a pool. The pool gets the rest of the total delay, scaled
- * for holding time variability as in M/G/c.
+ * for how much call durations vary (as in M/G/c).
  */
 export function solvePoolWithQueue(
   pool: StationState,

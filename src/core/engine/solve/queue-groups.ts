@@ -2,7 +2,10 @@ import type { Station } from "../model/analysis-model.ts";
 import { groupQueuesByLoad } from "../queueing/group-queues-by-load.ts";
 import type { VisitedStation } from "./closed-network.ts";
 
-/** Returns the SCV of interarrival times at one queue, assuming Poisson arrivals at the station. */
+/**
+ * Returns how bursty one queue's arrivals are (variance / mean² of the gaps), assuming random (Poisson) arrivals at the
+ * resource.
+ */
 export function arrivalScvOf({ dispatch, queues }: Station): number {
   return dispatch === "round-robin" ? 1 / queues : 1;
 }

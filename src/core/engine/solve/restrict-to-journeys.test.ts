@@ -32,7 +32,7 @@ test("restrictToJourneys keeps only the journeys that share a component with the
 });
 
 test("findMaxLoadWithinSlos includes traffic from journeys that have no SLO", () => {
-  // The p99 latency of M/M/1 is ln 100 / (μ − λ).
+  // For one server with service rate μ and arrival rate λ (M/M/1), p99 latency is ln 100 / (μ − λ).
   expect(findMaxLoadWithinSlos(buildModel(3))).toBeCloseTo((100 - Math.log(100) / 0.1) / 40, 3);
 });
 

@@ -77,7 +77,6 @@ export interface RetryStability {
   readonly nodes: readonly number[];
 }
 
-/** Relative tolerance of the search. */
 const TOLERANCE = 2e-4;
 /** Convergence is very slow just below the retry storm threshold, so a residual below this value counts as stable. */
 const NEAR_CONVERGENCE = 1e-4;

@@ -86,8 +86,8 @@ export function findMaxLoad(prepared: PreparedModel): number | null {
 }
 
 /**
- * Returns a test for whether the pool `root` limits a station's concurrency. A pool that other callers share doesn't
- * pass, because it loads its callees like open traffic.
+ * Returns a test for whether the pool `root` limits a resource's concurrency. A pool that other callers share fails the
+ * test, because its callees see unlimited concurrency.
  */
 function boundedBy({ workerPools, stations }: PreparedModel, root: number): (station: number) => boolean {
   const pools = workerPools.filter((pool) => pool.station === root || stationsIn(pool).includes(root));
@@ -159,7 +159,10 @@ function stationSaturationLoads(prepared: PreparedModel): {
   return { loads, uncontended };
 }
 
-/** Returns the server count, reduced so that a station with unequal queues saturates with its busiest queue. */
+/**
+ * Returns the effective server count, reduced so that an unevenly loaded resource saturates when its busiest queue
+ * does.
+ */
 function effectiveServers(station: PreparedModel["model"]["stations"][number]): number {
   const all = sustainedServers(station);
   if (station.queueFractions === null || station.dispatch === "shared-queue") return all;
@@ -167,7 +170,7 @@ function effectiveServers(station: PreparedModel["model"]["stations"][number]): 
   return total > 0 ? ((all / station.queues) * total) / Math.max(...station.queueFractions) : all;
 }
 
-/** Relative tolerance for the saturation load of a blocking station. */
+/** Relative tolerance for the saturation load of a resource that blocks on calls. */
 const TOLERANCE = 1e-10;
 const MAX_ITERATIONS = 200;
 
@@ -216,9 +219,9 @@ function autoscaledPoolCapacity(
 }
 
 /**
- * Finds the load that equals a blocking station's capacity, servers / (peak rate × mean holding time). Holding time
- * grows with load, without bound as a callee saturates. Capacity therefore decreases and there's one root, which false
- * position with bisection finds.
+ * Finds the load at which a pool that blocks on calls saturates. Its capacity is servers / (peak rate × mean blocking
+ * time). Blocking time grows with load, without bound as a callee saturates, so capacity equals load at only one point.
+ * Uses false position with bisection.
  */
 function blockingSaturationLoad(
   capacityAt: (load: number) => number,
@@ -263,7 +266,7 @@ interface StepDependencies {
   readonly blockingStations: ReadonlySet<number>;
 }
 
-/** Returns a step, its transitive dependencies, and their stations. */
+/** Returns a solver step, its transitive dependencies, and the resources that they use. */
 function collectDependencies(prepared: PreparedModel, stepIndex: number): StepDependencies {
   const needed = new Set<number>();
   const pending = [stepIndex];

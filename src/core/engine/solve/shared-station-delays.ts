@@ -27,14 +27,14 @@ export interface EvaluationFlows {
   readonly factor: number;
 }
 
-/** The solution of a shared station whose calling pools sometimes saturate. */
+/** Queueing results for a resource that's shared by worker pools that sometimes saturate. */
 export interface SharedWaits {
   readonly state: StationState;
-  /** Returns the station's parameters in one calling pool's network. `visits` is per request of that pool. */
+  /** Returns the resource's parameters as one calling pool sees them. `visits` is per request of that pool. */
   inPoolNetwork(pool: number): Pick<LayeredStation, "visits" | "queueGroups" | "inelasticLoadRatio" | "scv">;
 }
 
-/** A pool's visit rate and the number of its servers that those visits occupy without queueing. */
+/** A pool's request rate to a shared resource, and the number of pool servers that are busy without queueing. */
 interface CallerFlow {
   readonly caller: CallingPool;
   readonly perMs: number;
@@ -47,13 +47,13 @@ const ROUNDING = 1e-9;
 const DEVIATIONS = 5;
 
 /**
- * Solves a station that several callers share. Returns null if it behaves as an open queue, because no calling pool
- * saturates or the pool sizes don't limit its queue.
+ * Computes queueing at a resource that several callers share. Returns null if pool sizes have no effect, because no
+ * calling pool saturates or they don't limit its queue.
  */
 export function solveSharedWaits(prepared: PreparedModel, station: number, open: StationState, flows: EvaluationFlows) {
   const [shared, spec] = [prepared.sharedStations.get(station), prepared.model.stations[station]];
   const { solution, meanServiceMs: serviceMs } = open;
-  // If the station is itself a blocking pool, model its holding time as exponential.
+  // If the resource also blocks on calls, assume that the time it blocks is exponentially distributed.
   const isBlocking = prepared.stations[station]?.holds.length !== 0;
   const scv = isBlocking ? 1 : open.serviceScv;
   if (shared === undefined || spec === undefined || solution === null || !(serviceMs > 0)) return null;
@@ -174,7 +174,10 @@ function exponentialSize(
   return Number((busy + (size - busy) / variabilityFactor).toPrecision(12));
 }
 
-/** Moves the service time SCV toward 1 for a small pool, whose callers take turns regardless of variability. */
+/**
+ * Moves service time variability (variance / mean²) toward 1 for a small pool, whose callers take turns regardless of
+ * variability.
+ */
 function scvFor({ size }: CallingPool, scv: number): number {
   return 1 + ((scv - 1) * size) / (size + 1);
 }
@@ -190,7 +193,7 @@ function mixAcrossQueues(
   return metrics.map((value, index) => value * serviceMs ** Math.max(0, index - 1));
 }
 
-/** Returns each journey's visit rate through each calling pool, followed by its direct visit rate. */
+/** Returns each journey's request rate to the resource through each calling pool, followed by its direct rate. */
 function ratesByJourney(
   { model, stations }: PreparedModel,
   { routines }: SharedStation,

@@ -19,7 +19,7 @@ import {
   type WorkerPool,
 } from "./worker-pools.ts";
 
-/** A pool that blocks a server during each visit to a shared station. */
+/** A worker pool that blocks a server during each call to a shared resource. */
 export interface CallingPool {
   readonly pool: number;
   readonly size: number;
@@ -28,18 +28,18 @@ export interface CallingPool {
   readonly timeMs: (body: Program) => number;
 }
 
-/** A station that is called by several worker pools, or by one pool and open traffic. */
+/** A resource that's called by several worker pools, or by one pool and callers with no concurrency limit. */
 export interface SharedStation {
   readonly callers: readonly CallingPool[];
   /** Shortest timeout or hedge delay among the callers. */
   readonly timeoutMs: number;
   /** Request handlers that visit the station. */
   readonly routines: readonly number[];
-  /** Work per second at peak load, without queueing. */
+  /** Service time requested per second at peak load, in ms, without queueing. */
   readonly workMs: number;
 }
 
-/** Limits on pool size and count. Beyond them, modeling the pools as open traffic is accurate to a few percent. */
+/** Limits on pool size and count. Beyond them, ignoring the pools' concurrency limits is accurate to a few percent. */
 const MAX_POOL_SIZE = 64;
 const MAX_TOTAL_POOL_SIZE = 128;
 const MAX_CALLERS = 6;
@@ -84,7 +84,7 @@ export function findPoolsAndSharedStations(context: FlowContext): {
   return { pools, shared };
 }
 
-/** Adds the candidate stations that the pool reaches without passing through an unrelated pool. */
+/** Adds the shared resources in `candidates` that the pool calls without passing through an unrelated pool. */
 function addSharedStations(
   context: FlowContext,
   pool: WorkerPool,
@@ -119,8 +119,8 @@ function addSharedStations(
 }
 
 /**
- * Returns one member per pool that calls the station directly. Returns none if those pools are nested or a server makes
- * concurrent visits.
+ * Returns one entry per pool that calls the resource directly. Returns none if those pools are nested or a server calls
+ * it concurrently.
  */
 function membersAt(
   context: FlowContext,
@@ -151,7 +151,8 @@ function visitsSequentially(context: FlowContext, home: number, station: number)
       if (maxVisits(step) > (isQuorum ? 0 : 1)) isSequential = false;
     });
   }
-  // The model charges every visit the station's mean service time, so their total must fit in the pool's holding time.
+  // The model assumes the resource's mean service time for every call, so their total must fit in the time that the
+  // pool blocks.
   const visits = meanOverBodies(context, home, unthrottled, visitCounter(model, station, false));
   const stationMs = (visits * workAt(context, station)) / (unthrottled.arrivals[station] ?? 0);
   return (

@@ -5,14 +5,13 @@ import { restrictToJourneys } from "./restrict-to-journeys.ts";
 import { findMaxLoad } from "./saturation-loads.ts";
 import { solveJourneys } from "./solve-model.ts";
 
-/** Relative tolerance of `findMaxLoadWithinSlos`. */
 const TOLERANCE = 1e-4;
 /** Loads below and above this range count as zero and unlimited. */
 const MIN_LOAD = 1e-6;
 const MAX_LOAD = 1e6;
 /** Allows for rounding error in a tail probability. */
 const SLACK = 1e-9;
-/** The bracket is narrowed to this fraction of the tolerance before the final bisection. */
+/** The search narrows its load interval to this fraction of the tolerance before the final bisection. */
 const BRACKET_TOLERANCE_FRACTION = 0.25;
 const MAX_ITERATIONS = 60;
 /** The highest fraction of the saturation load that the search evaluates. */
@@ -112,8 +111,8 @@ class Bracket {
   }
 
   /**
-   * Picks the next load by false position on the log tail probability, avoiding the interval's ends. Bisects if
-   * progress is slow.
+   * Picks the next load by interpolating the log fraction of slow requests (false position), avoiding the interval's
+   * ends. Bisects if progress is slow.
    */
   propose(): number {
     const { met, missed, metExcess, missedExcess } = this;

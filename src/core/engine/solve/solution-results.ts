@@ -39,7 +39,8 @@ export function stationResults(prepared: PreparedModel, flows: SolvedFlows, load
       ranks !== undefined && state.rejectedFraction > 0
         ? Math.max(0, arrivalsPerSecond - completed)
         : arrivalsPerSecond * Math.min(state.rejectedFraction, 1 - completedFraction);
-    // Under heavy contention (Universal Scalability Law), a few users can exceed the throughput of fully busy servers.
+    // If concurrent requests slow each other down (Universal Scalability Law), a few users can get more throughput than
+    // fully busy servers.
     const stretch = prepared.closedWaits.get(index)?.serviceStretch;
     const reached = stretch === undefined ? 0 : Math.min(completed, capacityOf(state, servers / stretch, completed));
     const capacity = Math.max(capacityOf(state, servers * scalingEfficiency(station), completed), reached);
@@ -94,7 +95,7 @@ function scalingEfficiency(station: Station): number {
 }
 
 function capacityOf(state: StationState, servers: number, completedPerSecond: number): number {
-  // If the holding time is unbounded, capacity equals the throughput that the callees allow.
+  // If requests block a server forever, capacity equals the throughput that the callees allow.
   if (state.solution === null) return completedPerSecond;
   return state.meanServiceMs > 0 ? (servers * 1000) / state.meanServiceMs : Number.POSITIVE_INFINITY;
 }
@@ -114,7 +115,7 @@ function sojournDistribution(
 ): LatencyDistribution | null {
   if (prepared.stations[index]?.uniformDemand !== null || serviceDistribution === null)
     return solution.sojournDistribution;
-  // Under processor sharing, the station's sojourn time distribution already accounts for mixed service times.
+  // If requests share the processor, the latency distribution already accounts for mixed service times.
   if (solution.isProcessorSharing) return solution.sojournDistribution;
   const { servedWaitDistribution, serviceStretch } = solution;
   return servedWaitDistribution === null

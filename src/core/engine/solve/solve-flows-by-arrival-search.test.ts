@@ -46,7 +46,8 @@ describe("overloaded models on which fixed-point iteration oscillates", () => {
     const solution = solveOrThrow(builder.build());
     const stationAt = (station: number | undefined) => solution.stations[station ?? -1];
     expect(solution.warnings).toEqual([]);
-    // Every disk request comes through one of the callers and blocks a worker equally long, so throughput splits 5:8.
+    // Every disk request comes through one of the two pools and blocks a worker equally long, so throughput splits by
+    // worker count, 5:8.
     const [firstRate, secondRate] = [
       stationAt(first)?.completedPerSecond ?? 0,
       stationAt(second)?.completedPerSecond ?? 0,

@@ -19,7 +19,7 @@ const MAX_ROUNDS = 400;
 export function solveByArrivals(prepared: PreparedModel, load: number, admitted: Float64Array | null): SolvedFlows {
   const { model, graph } = prepared;
   let conditions = initialConditions(prepared, admitted);
-  // This search covers blocking stations too, so they need no `PoolAdmissionSearch`.
+  // This search also covers resources that block on calls, so they need no `PoolAdmissionSearch`.
   const admissions = prepared.stations.map(() => null);
   let traffic = solveTraffic(model, graph, conditions, load);
   const search = new ArrivalSearch(traffic.arrivals);

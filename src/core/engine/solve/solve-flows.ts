@@ -17,16 +17,19 @@ import { computeNextConditions, initialConditions } from "./update-outcome-proba
 /** The iteration has converged when no outcome probability changes by more than this value. */
 const TOLERANCE = 1e-9;
 const MAX_ROUNDS = 400;
-/** Iteration limit per circuit breaker trial. A trial that takes longer is near a discontinuity. */
+/**
+ * Iteration limit for each guess of how many calls the circuit breakers admit. Needing more means that the guess is
+ * near an abrupt change in traffic.
+ */
 const MAX_ROUNDS_PER_TRIAL = 80;
-/** The step is halved if the residual doesn't drop by 10% within this many rounds. */
+/** The solver halves its step size if its error doesn't drop by 10% within this many rounds. */
 const MAX_STALLED_ROUNDS = 12;
 /** After this many rounds, an oscillating model with call loops falls back to `solveByArrivals`. */
 const ROUNDS_WITH_LOOPS = 60;
 const MIN_WEIGHT = 1 / 16;
-/** Anderson mixing starts only below this residual, because earlier it could lead to a different steady state. */
+/** Extrapolation starts only below this error, because earlier it could lead to a different steady state. */
 const MIXING_THRESHOLD = 0.05;
-/** Rounds to pause Anderson mixing after one of its steps diverges. Doubles each time. */
+/** Rounds to pause extrapolation after one of its steps diverges. Doubles each time. */
 const INITIAL_MIXING_PAUSE = 4;
 
 export interface SolvedFlows {
@@ -39,7 +42,7 @@ export interface SolvedFlows {
   /** Largest remaining change in any outcome probability. 0 if one round was enough. */
   readonly residual: number;
   readonly converged: boolean;
-  /** Blocking stations that are deadlocked on each other and have no steady flow. See `PoolAdmissionSearch`. */
+  /** Resources that are deadlocked on each other and have no steady throughput. See `PoolAdmissionSearch`. */
   readonly deadlockedStations: readonly number[];
   readonly breakers: readonly SolvedBreaker[];
 }
@@ -86,8 +89,9 @@ function solveWithClosedBreakers(prepared: PreparedModel, load: number): SolvedF
 }
 
 /**
- * Iterates the request rates. `admitted` is the fraction of each call that its circuit breaker admits, or null for all.
- * If `isPatient` is false, it gives up on large oscillations that persist at maximum damping.
+ * Recomputes request rates until they converge. `admitted` is the fraction of each call that its circuit breaker
+ * admits, or null for all. If `isPatient` is false, it gives up on large oscillations that persist at the smallest step
+ * size.
  */
 function iterateFlows(
   prepared: PreparedModel,
@@ -102,7 +106,7 @@ function iterateFlows(
     admitted === null ? scaleTraffic(prepared.unthrottled, load) : solveTraffic(model, graph, conditions, load);
   let evaluation = new Evaluation(prepared, traffic, conditions).run();
   const maxRounds = admitted === null ? MAX_ROUNDS : MAX_ROUNDS_PER_TRIAL;
-  // Anderson mixing needs the same function in every round, but `PoolAdmissionSearch` is stateful.
+  // Extrapolation needs the same function in every round, but `PoolAdmissionSearch` is stateful.
   const mixing = admissions.every((admission) => admission === null) ? new StepAccelerator() : null;
   const hasLoops = prepared.loopOf.some((loop) => loop >= 0);
   let weight = 1;
@@ -159,10 +163,12 @@ function iterateFlows(
   }
 }
 
-/** Applies Anderson mixing to slow or oscillating rounds and undoes mixed steps that diverge. */
+/**
+ * Speeds up slow or oscillating iterations by extrapolating (Anderson mixing), and undoes extrapolations that diverge.
+ */
 class StepAccelerator {
   private readonly mixing = new AndersonMixing();
-  /** The ordinary step that Anderson mixing last replaced, and its residual. Restored if mixing diverges. */
+  /** The ordinary step that extrapolation last replaced, and its error. Restored if extrapolation diverges. */
   private fallback: { readonly conditions: OutcomeProbabilities; readonly residual: number } | null = null;
   private lastResidual = Number.POSITIVE_INFINITY;
   private roundsUntilMixing = 0;
@@ -174,7 +180,7 @@ class StepAccelerator {
   }
 
   /**
-   * Overwrites `conditions` with an Anderson mixing step, if that's better than the ordinary step from `before` to
+   * Overwrites `conditions` with extrapolated probabilities, if that's better than the ordinary step from `before` to
    * `next`.
    */
   improve(

@@ -27,7 +27,8 @@ describe("solveModel with one M/M/c station", () => {
   }
 
   it("matches the Erlang C mean", () => {
-    // Compute Erlang B recursively for 8 servers, 80% utilization, and a 4 ms service time.
+    // Compute the probability of queueing from the Erlang B recurrence, for 8 servers, 80% utilization, and a 4 ms
+    // service time.
     const offered = 6.4;
     let blocking = 1;
     for (let k = 1; k <= 8; k++) blocking = (offered * blocking) / (k + offered * blocking);
@@ -51,8 +52,8 @@ describe("solveModel with one M/M/c station", () => {
     quantiles(far, ps).forEach((value, index) => {
       expect(relativeError(value, (nearQuantiles[index] ?? 0) + 7.5)).toBeLessThan(1e-6);
     });
-    // From Gross and Harris, with Erlang C probability C and d = cμ − λ: P(T > t) = (1 − C)e^(−μt) + C(d e^(−μt) − μ
-    // e^(−dt))/(d − μ).
+    // The probability that latency exceeds t is (1 − C)e^(−μt) + C(d e^(−μt) − μ e^(−dt))/(d − μ) (Gross and Harris). C
+    // is the probability of queueing (Erlang C), and d = cμ − λ for c servers, service rate μ, and arrival rate λ.
     let blocking = 1;
     for (let k = 1; k <= 8; k++) blocking = (6.4 * blocking) / (k + 6.4 * blocking);
     const c = blocking / (1 - 0.8 + 0.8 * blocking);
@@ -180,10 +181,12 @@ describe("solveModel with textbook networks", () => {
     const [cpuResult, diskResult] = solution.stations;
     const classA = solution.routines[0]?.visitsPerSecond ?? 0;
     expect(relativeError(classA, 30 / 19)).toBeLessThan(1e-9);
-    // By the utilization law, the CPU is at 0.158 for class 1 and 0.368 in total. The disk is at 0.474 + 0.421.
+    // Utilization is throughput × service time. The CPU is at 0.158 for request class 1 and 0.368 in total. The disk is
+    // at 0.474 + 0.421.
     expect(relativeError(cpuResult?.utilization, (30 / 19) * 0.1 + (10 / 19) * 0.4)).toBeLessThan(1e-9);
     expect(relativeError(diskResult?.utilization, 27 / 19 / 3 + 8 / 19)).toBeLessThan(1e-9);
-    // Under FIFO, both classes have the same wait: Pollaczek–Khinchine for a mixture of two exponential service times.
+    // In a FIFO queue, both request classes have the same queueing delay (Pollaczek–Khinchine formula, for two
+    // exponential service times).
     const rate = 40 / 19;
     const second = ((30 / 19) * 2 * 0.1 ** 2 + (10 / 19) * 2 * 0.4 ** 2) / rate;
     const wait = (rate * second) / 2 / (1 - ((30 / 19) * 0.1 + (10 / 19) * 0.4));

@@ -13,8 +13,8 @@ export interface SolveOptions {
 }
 
 /**
- * Solves a model at `load` × peak load by open-network decomposition. Traffic equations give the arrival rates, each
- * station is solved in isolation, and latency distributions are composed assuming independence. Throws a RangeError if
+ * Computes steady-state metrics at `load` × peak load (open-network decomposition). It finds the arrival rates, solves
+ * each resource's queue separately, and combines their latency distributions as if independent. Throws a RangeError if
  * `load` is negative or not finite.
  */
 export function solveModel(model: PreparedModel, load: number, options: SolveOptions = {}): Solution {
@@ -48,7 +48,7 @@ export function solveModel(model: PreparedModel, load: number, options: SolveOpt
   };
 }
 
-/** If an unconverged residual exceeds this value, the results are meaningless. */
+/** If the solver stops with a larger remaining error than this, its results are meaningless. */
 const MAX_USABLE_RESIDUAL = 1e-3;
 
 function isUnsolved({ converged, residual }: SolvedFlows): boolean {

@@ -10,12 +10,12 @@ const STEPS_PER_ITEM = 2e5;
 /** Maximum budget for any stage: about a minute of computation. */
 const MAX_STEPS = 5e9;
 
-/** Returns the part of the budget that grows with the model's size. */
+/** Returns the part of the solver's work budget that grows with the model's size. */
 export function stepsForModel({ model }: PreparedModel): number {
   return STEPS_PER_ITEM * (model.routines.length + model.calls.length);
 }
 
-/** Returns one journey's fraction of `stepsForModel`. */
+/** Returns one journey's part of the solver's work budget (`stepsForModel`). */
 export function stepsForJourney({ routinesOfJourney, graph }: PreparedModel, journey: number): number {
   const routines = routinesOfJourney[journey] ?? [];
   return STEPS_PER_ITEM * routines.reduce((sum, routine) => sum + 1 + (graph.callees[routine]?.length ?? 0), 0);

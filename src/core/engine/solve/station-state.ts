@@ -136,8 +136,8 @@ export function stateFor(state: StationState | undefined, journey: number): Stat
 }
 
 /**
- * Replaces the queueing delay with the closed-network one. The station can't overload, because queued users send no new
- * requests.
+ * With a fixed number of users, a resource can't overload, because waiting users send no new requests. Uses that
+ * model's queueing delay.
  */
 function withClosedWait(
   solution: StationSolution,
@@ -174,8 +174,8 @@ function withClosedWait(
 }
 
 /**
- * Arrivals from other stations are approximated by two moments or as Poisson, so individual delays can be off by up to
- * 35%.
+ * Only the mean and variance of upstream traffic are modeled, or it's assumed to be random (Poisson), so individual
+ * delays can be off by up to 35%.
  */
 function withQnaAccuracy(solution: StationSolution): StationSolution {
   const { model, source, typicalErrorPercent } = solution.exactness;
@@ -221,7 +221,10 @@ export function visitOutcome(state: StationState, admitted: number, distribution
   };
 }
 
-/** Returns queueing delay plus service time. Under processor sharing, the delay is proportional to the demand. */
+/**
+ * Returns queueing delay plus service time. If requests share the processor, the delay is proportional to the service
+ * time.
+ */
 function sojournOf(
   state: StationState,
   solution: StationSolution,
@@ -261,7 +264,8 @@ function failureDistributionOf({
 const zeroTime: LatencyDistribution = constantDistribution(0);
 
 /**
- * Snaps variability near 1 to exactly 1, so that a mixture of identical exponential demands is solved as exponential.
+ * Rounds variability near 1 to exactly 1, so that a mix of identical exponential service times is still treated as
+ * exponential.
  */
 function snapToExponential(variability: number): number {
   return Math.abs(variability - 1) < 1e-9 ? 1 : variability;

@@ -1,7 +1,7 @@
 import type { LatencyDistribution } from "../model/latency-distribution.ts";
 import type { StationSolution } from "../queueing/solve-station.ts";
 
-/** A station's solution at given request rates. */
+/** A resource's queueing results at given request rates. */
 export interface StationState {
   readonly arrivalsPerSecond: number;
   /** Active servers. With autoscaling, this counts only the instances that the load requires. */
@@ -19,15 +19,15 @@ export interface StationState {
   /** Distribution of the time that a visit occupies a server. Null if it's infinite. */
   readonly serviceDistribution: LatencyDistribution | null;
   /**
-   * Set for a worker pool and its callees. Their saturation comes from the layered queueing network, not the mean
-   * service time.
+   * Set for a worker pool and its callees. Their saturation comes from solving them together, not from the mean service
+   * time.
    */
   readonly isBounded?: true;
   /** For a worker pool: its throughput at saturation. */
   readonly maxPerSecond?: number;
   /**
-   * The queueing delay with the same mean but a longer tail, for its correlation with holding time. See
-   * `withCorrelatedWait`.
+   * The queueing delay, with a longer tail but the same mean, because requests that queue also block a server longer.
+   * See `withCorrelatedWait`.
    */
   readonly correlatedWaitDistribution?: LatencyDistribution;
   /**
@@ -36,7 +36,7 @@ export interface StationState {
    */
   readonly byJourney?: ReadonlyMap<number, StationState>;
   readonly otherTraffic?: StationState;
-  /** With priority scheduling: each priority's solution and relative offered work. */
+  /** With priority scheduling: each priority's queueing results and relative load. */
   readonly ranks?: readonly { readonly work: number; readonly state: StationState }[];
 }
 

@@ -25,8 +25,8 @@ export function initialConditions(prepared: PreparedModel, admitted: Float64Arra
 }
 
 /**
- * Computes the next iteration's outcome probabilities from `evaluation`. Blocking stations get theirs from
- * `admissions`, and `residual` is the largest residual of those searches.
+ * Computes the next iteration's success and failure probabilities from `evaluation`. Resources that block on calls get
+ * theirs from the searches in `admissions`, whose largest error is `residual`.
  */
 export function computeNextConditions(
   prepared: PreparedModel,

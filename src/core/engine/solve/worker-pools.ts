@@ -7,7 +7,7 @@ import type { PreparedModel, SolveStep } from "./prepared-model.ts";
 import { visitCounter } from "./program-sum.ts";
 import { queueGroupsOf } from "./queue-groups.ts";
 
-/** A queueing station that requests visit while blocking a server of a pool. */
+/** A resource that requests use while they block one of a pool's servers. */
 export interface PoolMember {
   readonly station: number;
   /** The innermost pool that calls the station. */
@@ -18,15 +18,16 @@ export interface PoolMember {
 
 /** A pool of servers that block on calls, with the stations whose concurrency it limits. */
 export interface WorkerPool {
-  /** The pool's station index. If the pool represents a journey's fixed users, it's −1 − the journey index. */
+  /**
+   * The pool's resource index. A journey's fixed set of users also counts as a pool, with index −1 − the journey index.
+   */
   readonly station: number;
-  /** Each member appears after its parent pool. */
+  /** The resources that the pool calls. Each appears after its parent pool. */
   readonly members: readonly PoolMember[];
-  /** Stations that other callers also visit, listed once per parent pool. */
+  /** Resources that this pool shares with other callers, listed once per parent pool. */
   readonly shared: readonly PoolMember[];
   /** Stations with enough servers that the pool's requests never queue. */
   readonly uncontended: readonly number[];
-  /** True if the pool makes parallel calls. */
   readonly hasForks: boolean;
   /** The steps to reevaluate if delays at these stations change, and the calls that lead to them. */
   readonly steps: readonly SolveStep[];
@@ -81,7 +82,7 @@ export function stationsIn({ members, uncontended }: Pick<WorkerPool, "members" 
   return [...members.map(({ station }) => station), ...uncontended];
 }
 
-/** Returns the programs that run while a pool's server is blocked, or while a journey's user waits for a response. */
+/** Returns the steps that run while a pool's server is blocked, or while a journey's user waits for a response. */
 export function bodiesOf(
   { model, stations }: Pick<PoolContext, "model" | "stations">,
   pool: number,
@@ -148,8 +149,8 @@ export function isSimpleFcfs({
 }
 
 /**
- * Assigns a station to its parent pool. Returns null unless it's called from one pool, or from a pool and its direct
- * child.
+ * Assigns a resource to the pool that calls it. Returns null unless it's called from one pool, or from a pool and its
+ * direct child.
  */
 function toPoolMember(
   { model, stations }: PoolContext,
@@ -206,7 +207,7 @@ export function stepsBetween(
   return { steps: [...found.values()], calls };
 }
 
-/** Returns `bodies` and all programs that they call synchronously. */
+/** Returns the steps in `bodies` and all request handlers that they call synchronously. */
 export function programsIn({ model }: PoolContext, bodies: readonly Program[]): ReadonlySet<Program> {
   const programs = new Set(bodies);
   for (const program of programs) {

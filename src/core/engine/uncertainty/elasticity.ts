@@ -7,7 +7,10 @@ export interface ElasticityPoints {
   readonly above: number;
 }
 
-/** Step in log space. The central difference's error is its square, which stays below 1e-7 for queueing metrics. */
+/**
+ * Change in the input's logarithm for estimating the slope. The estimate's error is its square, which stays below 1e-7
+ * for queueing metrics.
+ */
 const step = 1e-4;
 
 /** Returns the sample points for a positive value within [minimum, maximum]. */

@@ -18,7 +18,7 @@ export function latinHypercube(samples: number, dimensions: number, seed: number
       strata[chosen] = temp;
     }
     for (const [index, point] of points.entries()) {
-      // Adding half the generator's resolution keeps the point strictly inside its stratum.
+      // Adding half the random generator's resolution keeps the point strictly inside its interval.
       point[dimension] = ((strata[index] ?? 0) + random.next() + 2 ** -33) / samples;
     }
   }

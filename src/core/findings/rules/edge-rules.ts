@@ -3,7 +3,6 @@ import { type EdgeReport, type EdgeResourceReport, utilizationTarget } from "#sr
 import { formatDurationMs, formatNumber, formatPercent, formatRateOf } from "#src/core/util/format.ts";
 import type { StructuralFinding, StructuralRule, StructureContext } from "../evaluation/structural-rule.ts";
 
-/** Text fragments that describe a connection pool or a network link. */
 interface ResourceText {
   readonly subject: string;
   readonly size: string;

@@ -206,7 +206,7 @@ function blockedFinding(node: NodeReport, nameOf: (id: string) => string): Struc
   const [name, bottleneck] = [nameOf(node.id), nameOf(node.waitsFor ?? "")];
   return {
     nodes: [node.id, ...(node.waitsFor === null ? [] : [node.waitsFor])],
-    // Use 0 because the finding for the downstream bottleneck already counts the impact.
+    // Report no downtime, because the finding for the downstream bottleneck already counts it.
     budgetImpact: { minutesPerYear: 0 },
     title: `${name} is saturated because it blocks on ${bottleneck}`,
     evidence: { arrivalsPerSecond: node.arrivalsPerSecond, backlogGrowthPerSecond: node.backlogGrowthPerSecond },

@@ -6,7 +6,6 @@ export function numericSetting({ settings }: Pick<NodeFacts, "settings">, name: 
   return typeof value === "number" ? value : null;
 }
 
-/** Formats a count with its noun, such as "1 zone" or "3 zones." */
 export function formatQuantity(count: number, singular: string, plural = `${singular}s`): string {
   return `${count} ${count === 1 ? singular : plural}`;
 }

@@ -26,7 +26,6 @@ import { storeSettingRules } from "./store-setting-rules.ts";
 import { survivorOverloadRule } from "./survivor-overload-rule.ts";
 import { unboundedLoopRule } from "./unbounded-loop-rule.ts";
 
-/** All rules that check the whole design rather than one component type. */
 export const structuralRules: readonly StructuralRule[] = [
   unboundedLoopRule,
   ...loadRules,

@@ -8,7 +8,7 @@ export interface ParsedName {
   readonly kind: string | null;
   /** The container type to use if the name labels a group. */
   readonly containerKind: string | null;
-  /** All name table entries in the name: the main phrase's entries in reverse order, then the qualifiers' entries. */
+  /** The known terms found in the name: the main phrase's in reverse order, then the qualifiers'. */
   readonly entries: readonly NameEntry[];
   readonly words: ReadonlySet<string>;
 }

@@ -21,7 +21,6 @@ export interface History {
   readonly isSampled: boolean;
 }
 
-/** A node with the traffic that reaches it. */
 export interface Visit extends History {
   readonly node: SketchNode;
   readonly flows: readonly Flow[];

@@ -4,11 +4,10 @@ import measured from "./solver-differences.json" with { type: "json" };
 export interface SolverDifferenceRow {
   /** The metric or the design category. */
   readonly name: string;
-  /** The number of values compared. */
   readonly cases: number;
   /** The percentage of values within the simulation's confidence interval (99.9% jointly for a whole design). */
   readonly withinIntervalPercent: number;
-  /** Quantiles of the difference, including simulation noise. */
+  /** Percentiles of the difference between the analysis and the simulation, including simulation noise. */
   readonly medianPercent: number;
   readonly p90Percent: number;
   readonly p99Percent: number;
@@ -24,7 +23,6 @@ export interface SolverDifferences {
   /** The tolerance adds a multiple of the model's typical error and a fixed percentage. */
   readonly allowedTypicalErrors: number;
   readonly allowedPercent: number;
-  /** The number of values within the tolerance. */
   readonly allowedCases: number;
   /**
    * Designs with a value outside the tolerance: the largest difference, and the features that the analysis doesn't

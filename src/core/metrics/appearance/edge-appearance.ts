@@ -41,7 +41,7 @@ export function plainEdgeAppearance(edge: DesignEdge, appearance: EdgeAppearance
   return { ...appearance, width: 1.75, state: "unknown", label: edge.name ?? "" };
 }
 
-/** Returns 1.5 for up to 1 call/s, plus 0.6 for each tenfold increase, up to 5. */
+/** Returns the line width: 1.5 for up to 1 call/s, plus 0.6 for each tenfold increase, up to 5. */
 export function edgeWidth(callsPerSecond: number): number {
   return Math.min(5, 1.5 + 0.6 * Math.max(0, Math.log10(Math.max(1, callsPerSecond))));
 }

@@ -13,9 +13,9 @@ export type NodeDetailLevel = "whole" | "medium" | "small" | "least";
  */
 export interface NameSegment {
   readonly text: string;
-  /** The detail levels at which a line break follows the segment. */
+  /** The zoom levels at which a line break follows this part of the name. */
   readonly breakAfterAt: readonly NodeDetailLevel[];
-  /** The detail levels at which "…" replaces the segment. */
+  /** The zoom levels at which "…" replaces this part of the name. */
   readonly hiddenAt: readonly NodeDetailLevel[];
 }
 
@@ -38,7 +38,6 @@ export function segmentPlainName(name: string): readonly NameSegment[] {
   return segmentName(name, { whole: sketched, medium: sketched, small, least: smallest });
 }
 
-/** Returns true if the name is truncated at this detail level. */
 export function isNameTruncated(segments: readonly NameSegment[], level: NodeDetailLevel): boolean {
   return segments.some(({ hiddenAt }) => hiddenAt.includes(level));
 }

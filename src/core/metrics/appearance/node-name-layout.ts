@@ -7,7 +7,6 @@ import {
   wrapParagraph,
 } from "#src/core/design/geometry/wrap-text.ts";
 
-/** The layout of a component's name on the canvas. */
 export interface NodeNameLayout {
   /** One or two lines of text. A second line replaces the caption. */
   readonly lines: readonly string[];

@@ -67,7 +67,6 @@ export const autoscalingMetrics = {
   },
 } as const satisfies Readonly<Record<string, MetricDefinition<Scaling>>>;
 
-/** Returns null if the component doesn't autoscale. */
 export function explainAutoscaling(
   context: ExplanationContext,
   id: string,

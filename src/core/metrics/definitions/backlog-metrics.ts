@@ -5,7 +5,6 @@ import { approximate } from "./exactness.ts";
 import type { Explanation, ExplanationContext } from "./explanation.ts";
 import { buildExplanation, type MetricDefinition } from "./metric-definition.ts";
 
-/** A consumer backlog and its arrival rate. */
 export interface Backlog extends BacklogReport {
   readonly arrivalsPerSecond: number;
 }

@@ -77,7 +77,6 @@ export const circuitBreakerMetrics = {
   },
 } as const satisfies Readonly<Record<string, MetricDefinition<Breaker>>>;
 
-/** Returns null if the edge has no circuit breaker. */
 export function explainCircuitBreaker(
   context: ExplanationContext,
   id: string,

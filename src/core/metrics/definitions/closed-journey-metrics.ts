@@ -71,8 +71,8 @@ export function closedJourneySymbols({ closed, latencyMs }: JourneyReport, _cont
 }
 
 /**
- * Each bound's formula for think time plus response time, and when it applies. Throughput is N users divided by it, and
- * latency is it minus the think time Z.
+ * Formulas that bound a user's cycle time (pause Z plus response time), and when each applies. Throughput is N users /
+ * cycle time, and latency is cycle time − Z.
  */
 const cycles = {
   "asymptotic.least": ["(N · D + Z)", "a request queues behind every other user at every component"],

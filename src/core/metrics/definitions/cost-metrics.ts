@@ -68,7 +68,6 @@ export const costMetrics = {
   },
 } as const satisfies Readonly<Record<string, MetricDefinition<Costs>>>;
 
-/** Explains a cost total for the whole design. */
 export function explainCost(context: ExplanationContext, name: keyof typeof costMetrics): Explanation {
   const { design, report } = context;
   const { lines, peakFactor } = report.cost;
@@ -265,7 +264,6 @@ function formatMissingItems(lines: readonly CostLine[]): string {
     : `, excluding ${missing} ${missing === 1 ? "item" : "items"} with an unknown size or price`;
 }
 
-/** Lists each distinct price with its source. */
 function priceAssumptions(design: Design, lines: readonly CostLine[]): Explanation["assumptions"] {
   return [...new Set(lines.map(({ resource }) => resource))].flatMap((resource) => {
     if (resource === null) return [];

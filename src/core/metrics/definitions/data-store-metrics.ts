@@ -20,7 +20,6 @@ const downtimeFormulas: Record<StoreReport["oneLost"]["remedy"], string> = {
 };
 const restoreSettings = ["backupEveryHours", "archiveEveryMinutes", "mttrMinutes"];
 
-/** Fault tolerance and durability metrics of a data store. */
 export const dataStoreMetrics = {
   copies: {
     title: "replication factor",

@@ -19,7 +19,6 @@ const saturationSymbols = ({ breakingLoads }: AnalysisReport, context: Explanati
     value: formatLimit(load),
   }));
 
-/** The capacity metrics of the whole design. */
 export const designMetrics = {
   loadLimit: {
     title: "load limit",

@@ -12,11 +12,9 @@ export interface ReportedNode {
   readonly kind: ComponentKind;
   readonly report: NodeReport;
   readonly name: string;
-  /** Returns the assumption rows for the given settings. */
   readonly assume: (settings: readonly string[]) => Explanation["assumptions"];
 }
 
-/** Returns null if the node no longer exists. */
 export function findReportedNode({ design, report, catalog }: ExplanationContext, id: string): ReportedNode | null {
   const node = design.nodes.get(ownerId(id));
   const kind = node === undefined ? undefined : catalog.get(node.kind);
@@ -26,7 +24,6 @@ export function findReportedNode({ design, report, catalog }: ExplanationContext
   return { node, kind, report: found, name: nodeName(design, id), assume };
 }
 
-/** Returns an empty list if the node no longer exists. */
 export function nodeAssumptions({ design, catalog }: ExplanationContext, id: string, settings: readonly string[]) {
   const node = design.nodes.get(ownerId(id));
   const kind = node === undefined ? undefined : catalog.get(node.kind);

@@ -116,7 +116,6 @@ interface MetricFamilies {
   readonly "circuit-breaker": WithId & { readonly figure: keyof typeof circuitBreakerMetrics };
 }
 
-/** Identifies one metric in a report. */
 export type MetricReference = {
   readonly [Family in keyof MetricFamilies]: { readonly of: Family } & MetricFamilies[Family];
 }[keyof MetricFamilies];

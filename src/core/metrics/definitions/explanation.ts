@@ -10,10 +10,8 @@ export interface ExplanationContext {
   readonly catalog: Catalog;
 }
 
-/** Describes how a metric was computed. */
 export interface Explanation {
   readonly title: string;
-  /** The formatted value with its unit. */
   readonly value: string;
   /** For example, "ρ = λ · S / (c · n)". */
   readonly formula: string;

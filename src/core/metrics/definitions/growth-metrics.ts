@@ -17,7 +17,6 @@ import { buildExplanation, formatAmount, type MetricDefinition, type MetricUnit 
 
 const noSize = "The record size isn't set.";
 
-/** The ingest and storage metrics of a data store. */
 export const growthMetrics = {
   recordsPerDay: {
     title: "new records per day, including replicas",

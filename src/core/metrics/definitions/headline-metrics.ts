@@ -55,7 +55,6 @@ export function metricUnitOf(reference: MetricReference): MetricUnit {
   return isHeadline(reference) ? definitionOf(reference).unit : "number";
 }
 
-/** Formats a value in the metric's unit. */
 export function formatMetricValue(reference: MetricReference, value: number | null): string {
   return formatAmount(metricUnitOf(reference), value);
 }

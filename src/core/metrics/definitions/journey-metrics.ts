@@ -155,7 +155,6 @@ export const journeyMetrics = {
   },
 } as const satisfies Readonly<Record<string, MetricDefinition<JourneyReport>>>;
 
-/** Returns null if the journey no longer exists. */
 export function explainJourney(
   context: ExplanationContext,
   id: string,

@@ -306,7 +306,6 @@ export const workloadMetrics = {
   },
 } as const satisfies Readonly<Record<string, MetricDefinition<NodeReport>>>;
 
-/** Returns null if the node no longer exists. */
 export function explainNode(
   context: ExplanationContext,
   id: string,

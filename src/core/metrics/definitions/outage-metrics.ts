@@ -155,7 +155,7 @@ export const cutSetMetrics = {
   },
 } as const satisfies Readonly<Record<string, MetricDefinition<CutSet>>>;
 
-/** Explains a cut set, identified by its index in the report. */
+/** Explains a combination of failures that causes an outage (a cut set), identified by its index in the report. */
 export function explainCutSet(
   context: ExplanationContext,
   id: string | null,

@@ -77,7 +77,6 @@ export function explainPath(
   });
 }
 
-/** A node's contribution to a journey's mean latency. */
 type LatencyContribution = JourneyReport["breakdown"][number];
 type Hop = LatencyContribution & { readonly nodeReport: NodeReport };
 

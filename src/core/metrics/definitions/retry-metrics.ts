@@ -86,7 +86,6 @@ function describeSafeLoad({ id, retrySafeUpToLoad: safe }: RetryLimits, context:
   return `${formatLimit(safe)} = ${formatLimit(saturationLoad)} / ${attempts}: ${nodeName(context.design, node)} saturates at ${formatLimit(saturationLoad)}, and retries can multiply its load by ${attempts}`;
 }
 
-/** Returns the assumption rows for every connection with retries. */
 export function retryAssumptions(context: ExplanationContext): Explanation["assumptions"] {
   return [...context.design.edges.values()]
     .filter((edge) => (edgeSettingsOf(edge).retries ?? 0) > 0)

@@ -49,7 +49,6 @@ export const shardMetrics = {
 
 export type ShardMetric = keyof typeof shardMetrics;
 
-/** Returns null if the shard or the metric no longer exists. */
 export function explainShard(
   context: ExplanationContext,
   id: string,

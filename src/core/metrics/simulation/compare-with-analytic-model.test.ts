@@ -55,8 +55,8 @@ const verdictOnMean = (mean: number | null, exactness: typeof approximate | type
 test("agrees within a metric's confidence interval, or within the wider joint interval", () => {
   expect(verdictOnMean(101.9, exact)).toBe("within-interval");
   expect(verdictOnMean(98.1, exact)).toBe("within-interval");
-  // With five metrics, the interval widens by the ratio of t at 99% to t at 95% (7 degrees of freedom): 3.4995 /
-  // 2.3646.
+  // Comparing five metrics widens the confidence interval by 3.4995 / 2.3646, the ratio of Student's t at 99% and 95%
+  // (7 degrees of freedom).
   expect(verdictOnMean(102.9, exact)).toBe("within-joint-interval");
   expect(verdictOnMean(103, exact)).toBe("off");
 });
@@ -82,7 +82,6 @@ test("deterministic metrics agree if they're within a microsecond", () => {
   expect(rows.find(({ figure }) => figure === "p50")?.verdict).toBe("within-interval");
   expect(rows.find(({ figure }) => figure === "errorRate")?.verdict).toBe("within-interval");
   expect(rows.find(({ figure }) => figure === "mean")?.deviation).toBe(0);
-  // Connections without traffic are omitted.
   expect(rows.filter(({ part }) => part.type === "edge")).toEqual([]);
 });
 

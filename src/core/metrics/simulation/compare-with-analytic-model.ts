@@ -16,7 +16,6 @@ interface PendingRow extends Omit<ComparisonRow, "deviation" | "verdict"> {
 }
 
 const CONFIDENCE = 0.95;
-/** The relative tolerance for floating-point error. */
 const ROUNDING = 1e-9;
 /** Time differences below one microsecond are ignored. */
 const NEGLIGIBLE_MS = 1e-3;
@@ -227,7 +226,7 @@ function unitOf(metric: SimulatedMetricName): ComparisonRow["unit"] {
 }
 
 /**
- * Returns the Bonferroni factor that widens each interval so that all of them are jointly valid (C. E. Bonferroni
+ * Returns the factor that widens each confidence interval so that all of them are valid together (C. E. Bonferroni
  * 1936).
  */
 function bonferroniFactor(metricCount: number, replications: number): number {

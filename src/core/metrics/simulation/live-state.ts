@@ -1,6 +1,5 @@
 import type { SeriesPoint, SimulationLogEntry } from "#src/core/results/simulation-report.ts";
 
-/** A node's simulated metrics at one point in time. */
 export interface LiveNode {
   /** Busy servers divided by active servers. */
   readonly utilization: number;

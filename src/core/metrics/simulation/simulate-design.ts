@@ -30,7 +30,6 @@ export interface DesignRunOptions {
   readonly scenario: string | null;
   /** Effects that apply from the start of the run, in addition to the scenario. */
   readonly whatIf?: readonly ScenarioEffect[];
-  /** The number of requests to trace per journey. */
   readonly tracedRequests?: number;
   /** Allows the user to flush caches during the run. */
   readonly mayEmptyCaches?: boolean;
@@ -145,7 +144,7 @@ function scenarioStateOf({
 }
 
 /**
- * Clears the residence time of nodes where one call visits several instances. The analysis times each visit and the
+ * Clears the latency of nodes where one call fans out to several instances. The analysis times each instance and the
  * simulator times the whole call, so the two aren't comparable.
  */
 function withoutFanOutResidence(design: Design, report: AnalysisReport): AnalysisReport {

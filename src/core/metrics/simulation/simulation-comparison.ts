@@ -22,7 +22,6 @@ export type SimulatedMetricName =
   | "hitRatio"
   | "callsPerSecond";
 
-/** One metric's analytic and simulated values. */
 export interface ComparisonRow {
   readonly part: { readonly type: "journey" | "node" | "edge"; readonly id: string };
   readonly figure: SimulatedMetricName;

@@ -29,7 +29,6 @@ const defaultSkew = 0.8;
 /** Caps the key count in the Zipf calculation. Larger counts change the result negligibly. */
 const maxKeys = 1e15;
 
-/** Estimates cache memory for hot data, and the cache's effect on reads. */
 export function cacheGroup(
   requirements: Requirements,
   rates: RequiredRates | null,

@@ -96,8 +96,8 @@ const expected: Readonly<Record<string, number>> = {
 test("the estimates for a URL shortener match independently computed values", () => {
   const rows = rowsOf(shortener);
   for (const [id, value] of Object.entries(expected)) expect((rows.get(id)?.value ?? 0) / value, id).toBeCloseTo(1, 5);
-  // For the fraction of reads that go to hot data, Euler-Maclaurin gives (5 · 0.2^0.2 · n^0.2 + ζ(0.8)) / (5 · n^0.2 +
-  // ζ(0.8)), with n = 182.5e9 and ζ(0.8) = −4.4375.
+  // Expected fraction of reads that go to hot data, from the Euler–Maclaurin approximation of the Zipf sum: (5 ·
+  // 0.2^0.2 · n^0.2 + ζ(0.8)) / (5 · n^0.2 + ζ(0.8)), with n = 182.5e9 records and ζ(0.8) = −4.4375.
   const total = 5 * 182.5e9 ** 0.2;
   const hot = (total * 0.2 ** 0.2 - 4.4375) / (total - 4.4375);
   expect(rows.get("hot-reads")?.value).toBeCloseTo(hot, 4);

@@ -29,7 +29,6 @@ import {
 } from "./formula.ts";
 import { volumeFormulas } from "./volume-formulas.ts";
 
-/** Estimates data volume, shard count, and replica fault tolerance. */
 export function dataGroup(
   requirements: Requirements,
   rates: RequiredRates | null,

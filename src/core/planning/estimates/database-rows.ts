@@ -22,7 +22,6 @@ import { poolSource } from "./server-rows.ts";
 const virtualNodes = constantTerm("virtual nodes per shard", "count", 150);
 const indexCost = constantTerm("overhead per index", "share", defaultIndexOverhead);
 
-/** Estimates database connections, index overhead, read capacity, Bloom filter size, and key distribution. */
 export function databaseGroup(requirements: Requirements, shards: number | null): EstimateGroupSpec {
   const { storeCores, storeMemoryBytes, indexes, copyReadsPerSecond, recordsPerDay } = requirements;
   return {

@@ -14,7 +14,6 @@ export interface ConnectionPoolSummary {
   readonly size: number;
   /** Concurrent requests per data store instance, treated as its core count. */
   readonly cores: number;
-  /** Number of data store instances. */
   readonly instances: number;
 }
 
@@ -28,12 +27,11 @@ export interface DesignCapacity {
   readonly writesPerSecond: number | null;
   /** Max throughput. Null if it's unlimited or wasn't computed. */
   readonly maxThroughputPerSecond: number | null;
-  /** Total application server instances. */
   readonly serverInstances: number | null;
   readonly cacheBytes: number | null;
   /** Zipf exponent of the first cache that sets one. */
   readonly cacheSkew: number | null;
-  /** Mean over all caches, weighted by reads. */
+  /** Mean hit ratio over all caches, weighted by reads. */
   readonly hitRatio: number | null;
   /** Total shard instances if the design has shards, and otherwise total data store instances. */
   readonly storeInstances: number | null;

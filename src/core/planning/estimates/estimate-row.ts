@@ -15,7 +15,6 @@ export type EstimateUnit =
 
 export interface EstimateInput {
   readonly meaning: string;
-  /** The formatted value, with its unit. */
   readonly text: string;
   /** True if the value is a default instead of user input. */
   readonly isUsual: boolean;
@@ -35,7 +34,6 @@ export interface EstimateRow {
   readonly title: string;
   readonly value: number;
   readonly unit: EstimateUnit;
-  /** The formatted value, with its unit. */
   readonly text: string;
   /** The formula with named terms. */
   readonly formula: string;
@@ -99,7 +97,6 @@ export function rowsIfSet<Value>(
   return value === undefined ? [] : [rowsOf(value)].flat();
 }
 
-/** Returns a message that lists the unset requirements, or null if all are set. */
 export function describeUnset(requirements: Requirements, names: readonly RequirementField["name"][]): string | null {
   const titles = requirementFields.flatMap(({ name, title }) =>
     names.includes(name) && requirements[name] === undefined ? [inSentence(title)] : [],

@@ -68,7 +68,6 @@ export const roundedUp = formulaNote(", rounded up");
 export const roundedDown = formulaNote(", rounded down");
 export const secondsPerDay = 86_400;
 
-/** Returns the terms' inputs without duplicates. */
 export function inputsOf(...terms: readonly Term[]): readonly EstimateInput[] {
   const inputs = terms.flatMap((term) => term.inputs);
   return inputs.filter(({ meaning }, index) => inputs.findIndex((input) => input.meaning === meaning) === index);

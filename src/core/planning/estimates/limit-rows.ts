@@ -26,7 +26,6 @@ import { utilizationTargetTerm } from "./server-rows.ts";
 const phi = constantTerm("phi", "count", 8);
 const heartbeat = constantTerm("heartbeat interval", "time", 1000);
 
-/** Estimates rate limits, timeouts, and partition counts for the traffic. */
 export function limitGroup(requirements: Requirements, rates: RequiredRates | null): EstimateGroupSpec {
   const title = "Limits and timeouts";
   if (rates === null) {

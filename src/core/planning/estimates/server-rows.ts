@@ -23,7 +23,6 @@ import { buildFormula, constantTerm, derivedTerm, inputsOf, relabel, requirement
 
 export const utilizationTargetTerm = constantTerm("utilization target", "share", utilizationTarget);
 
-/** Estimates application servers and database connections. */
 export function serverGroup(
   requirements: Requirements,
   rates: RequiredRates | null,

@@ -14,7 +14,6 @@ import { buildFormula, derivedTerm, formulaNote, requirementTerm } from "./formu
 
 const minuteMs = 60_000;
 
-/** Estimates the allowed downtime, recovery objectives, and costs. */
 export function sloGroup(
   requirements: Requirements,
   rates: RequiredRates | null,

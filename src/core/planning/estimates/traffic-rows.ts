@@ -26,7 +26,6 @@ import {
 
 const formatJourneyRate = (rate: number): string => `journeys total ${formatRateOf(rate)}`;
 
-/** Estimates average, peak, and future request rates, and bandwidth. */
 export function trafficGroup(
   requirements: Requirements,
   rates: RequiredRates | null,
@@ -133,7 +132,6 @@ function growthRow(
   };
 }
 
-/** Estimates the request rate that polling generates. */
 function pollingRows({ connectedUsers, pollEveryMs }: Requirements): readonly EstimateRowSpec[] {
   if (connectedUsers === undefined || pollEveryMs === undefined) return [];
   const delayNote = formulaNote(

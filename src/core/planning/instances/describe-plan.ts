@@ -77,7 +77,6 @@ export function findNonLatencyMisses({ after: { verdict } }: InstancePlan): read
   return verdict.overloaded ? [] : missedSlos(verdict).filter(({ type }) => type !== "latency");
 }
 
-/** Summarizes the plan in one sentence. */
 export function describePlan(plan: InstancePlan): string {
   const loadLabel = plan.load === 1 ? "peak load" : `${formatMultiple(plan.load)} peak load`;
   const isSaturated = plan.stuck.some(({ utilization }) => utilization === null || utilization >= 1);

@@ -58,7 +58,6 @@ export type PlanViolation =
 export interface StuckNode {
   readonly node: string;
   readonly utilization: number | null;
-  /** Explains why the component can't scale out. */
   readonly reason: string;
 }
 

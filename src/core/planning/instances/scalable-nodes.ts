@@ -5,7 +5,6 @@ import { nodeCostItems, sumCosts } from "#src/core/compile/results/cost-items.ts
 import { findSharedCoreUsage } from "#src/core/compile/shared-cores.ts";
 import { isDerivedId } from "#src/core/design/replica-set-id.ts";
 
-/** A component whose instance count the planner can change. */
 export interface ScalableNode {
   readonly id: string;
   readonly node: number;
@@ -58,7 +57,7 @@ export function classifyNodesForPlanning({ compiled, loadIndependent }: Prepared
   return { scalable, fixed: others };
 }
 
-/** Returns the monthly cost of the instances with no traffic. */
+/** Returns the instances' monthly cost at zero traffic. */
 function costOfInstances({ resolved }: CompiledDesign, node: ResolvedNode, instances: number): number {
   const idle = { instances, reads: 0, writes: 0, bytes: 0, busySeconds: 0, storedBytes: null };
   return sumCosts(nodeCostItems(resolved.design.prices, node, idle)) ?? 0;
