@@ -51,7 +51,7 @@ export default defineKind({
   data: (config) => storageSpecOf(config, 1, null),
   reliability: (config) => ({
     ...parallelReliability(config, "Amazon EBS volumes have an annual failure rate of 0.1% to 0.2%."),
-    // A striped set fails if any of its volumes fails.
+    // Data is striped across the volumes, so all of them must be up.
     unitsNeeded: config.instances,
   }),
   rules: storageRules,

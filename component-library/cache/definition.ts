@@ -9,7 +9,6 @@ import { visit } from "./behavior.ts";
 import { rules } from "./rules.ts";
 import { settings, withUsableMemory } from "./settings.ts";
 
-/** Maps each caching strategy to how the cache handles writes. */
 const writeModeByStrategy = {
   "cache-aside": "invalidate",
   "read-through": "through",

@@ -13,7 +13,7 @@ export function visit(context: VisitContext<LoadBalancerSettings>): Program {
   const workFactor = 1 + settings.handshakeMs / serviceTimeMs(settings);
   const route = () => context.routeToOne(effectivePolicy(settings));
   if (settings.holdsWorkerWhileWaiting) return serveWithSlowFraction(context, handshakeRatio, workFactor, route);
-  // Route after the handshake branch, so that all requests share one round-robin counter.
+  // Route after choosing whether a request needs a TLS handshake, so that all requests share one round-robin counter.
   return context.sequence(serveWithSlowFraction(context, handshakeRatio, workFactor, context.nothing), route());
 }
 

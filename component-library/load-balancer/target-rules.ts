@@ -206,7 +206,7 @@ interface MissedSlo {
   readonly percentile: number;
   readonly ms: number;
   readonly actualMs: number | null;
-  /** Latency with the slow instance, or null if there's no steady state. */
+  /** Latency with the slow instance, or null if it's unbounded. */
   readonly degradedMs: number | null;
 }
 

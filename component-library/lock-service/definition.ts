@@ -30,7 +30,10 @@ export default defineKind({
   settings,
   cost: machineCost,
   serving: servingOf,
-  /** Outgoing calls are the critical section. They run under the lock if `holdsWorkerWhileWaiting` is set. */
+  /**
+   * The outgoing calls are the work that the lock protects. The lock stays held during them if
+   * `holdsWorkerWhileWaiting` is set.
+   */
   visit: serveThenCall,
   quorum: ({ members }) => majorityOf(members),
   failover: (config) => failoverOf(config, leaderStandbyCount(config)),

@@ -22,7 +22,7 @@ export const settings = v.intersect([
 
 export type NotificationProviderSettings = v.InferOutput<typeof settings>;
 
-/** Converts the rate limit from segments to messages. */
+/** Converts the rate limit from SMS segments or email recipients to whole messages. */
 export function messageRateLimitOf(settings: NotificationProviderSettings): ReturnType<typeof rateLimitOf> {
   const limit = rateLimitOf(settings);
   if (limit === null) return null;

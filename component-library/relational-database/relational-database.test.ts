@@ -62,8 +62,8 @@ testRules("relational-database", {
   },
 });
 
-// The load is 1,000 reads/s at a capacity of 4,000. Scans are 1% of reads and take 100 times the work, so the total
-// work is 0.99 + 1 times that of indexed reads.
+// The load is 1,000 reads/s at a capacity of 4,000. Scans are 1% of reads and take 100 times the work, so total work
+// grows by a factor of 0.99 + 0.01 × 100 = 1.99.
 test("database.slow-query fires for unindexed reads", () => {
   const scanDesign = (scanRatio: number): DesignText => ({
     nodes: [client, ["db", "relational-database", serves(1, 4, { scanRatio, scanWork: 100 })]],

@@ -121,8 +121,8 @@ function maxConnectionsOf(settings: WebsocketGatewaySettings): number {
 }
 
 /**
- * Models the connection limit as a token bucket on messages. If C connections exceed the limit, the fraction 1 − limit
- * / C of messages is rejected. The bucket stores one second of messages, so lower loads aren't rejected.
+ * Models the connection limit as a message rate limit (token bucket). If C connections exceed the limit, the fraction 1
+ * − limit / C of messages is rejected. The bucket allows a one-second burst, so lower loads aren't rejected.
  */
 function connectionLimit(gateway: WebsocketGatewaySettings): RateLimit | null {
   // The connection count is derived from the message rate per connection, which varies too widely to have a default.

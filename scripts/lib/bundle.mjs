@@ -82,7 +82,7 @@ export async function buildForNode(entries, outDir, licenses) {
           format: "es",
           entryFileNames: "[name].mjs",
           chunkFileNames: "[name]-[hash].mjs",
-          // Keep `const` declarations so that V8 can fold them. See vite.config.ts.
+          // Don't turn `const` into `var`, so that V8 can inline the constants. See vite.config.ts.
           topLevelVar: false,
           // JSDoc comments would be a sixth of the code that Node reads at startup.
           comments: { jsdoc: false },

@@ -3,7 +3,6 @@ import { readFileSync, realpathSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 
-/** The repository root. */
 export const root = fileURLToPath(new URL("../../", import.meta.url));
 
 /**

@@ -2,7 +2,9 @@ import { expect, test } from "vitest";
 import { analyze, DesignError, draw, kinds, plan, readDesign, report, simulate, templates, whatIf } from "./api.ts";
 import type { Design } from "./types.ts";
 
-/** An M/M/1 queue with 100 req/s and a capacity of 200 req/s. Latency is exponential with a mean of 10 ms. */
+/**
+ * One server with a capacity of 200 req/s gets 100 req/s (an M/M/1 queue). Latency is exponential with a mean of 10 ms.
+ */
 const design: Design = {
   format: "plimsoll",
   version: 1,

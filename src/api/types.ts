@@ -167,7 +167,7 @@ export interface AnalysedJourney {
   readonly id: string;
   readonly offeredPerSecond: number;
   readonly completedPerSecond: number | null;
-  /** Latency of completed requests. Null if there is no steady state. */
+  /** Latency of completed requests. Null if it's unbounded. */
   readonly latencyMs: Percentiles<number | null>;
   readonly availability: number;
   readonly maxPerSecond: number | null;
@@ -181,7 +181,6 @@ export interface AnalysedJourney {
     share: number;
     latencyMs: Percentiles<number | null>;
   }>[];
-  /** Latency breakdown by component. */
   readonly breakdown: readonly Readonly<{
     node: string;
     visits: number;

@@ -25,7 +25,6 @@ export interface VersionHistorySession {
 
 const clock = { nowMs: () => Date.now() };
 
-/** The analysis of the selected version. */
 const analysis = (
   <ReadOnlyPane
     when="after you restore this version or return to the editor"

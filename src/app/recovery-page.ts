@@ -88,7 +88,6 @@ export function showLoopbackNotice(root: HTMLElement, localhostUrl: URL): Promis
   });
 }
 
-/** Shows an error page if the app fails to load. */
 export function showStartFailure(root: HTMLElement, error: unknown): void {
   const page = newPage(root, "Plimsoll didn't start");
   const recover = document.createElement("a");

@@ -18,7 +18,10 @@ beforeAll(() => {
 
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-/** An M/M/1 queue with a capacity of 200 req/s. At 100 req/s, p99 is ln(100) / 100 s = 46 ms (Kleinrock 1975, 3.2). */
+/**
+ * One server with a capacity of 200 req/s (an M/M/1 queue). At 100 req/s, p99 is ln(100) / (200 − 100) s = 46 ms
+ * (Kleinrock 1975, 3.2).
+ */
 function shop(targetMs: number) {
   return {
     format: "plimsoll",

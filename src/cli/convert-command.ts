@@ -41,7 +41,6 @@ function createWriter({ title, needs = "", write }: Format): Writer {
   };
 }
 
-/** Writers by file extension. */
 const writers: Readonly<Record<string, Writer>> = {
   ".json": printDesignFile,
   ".txt": (design) => writeTextSyntax(design),

@@ -23,7 +23,7 @@ test("drill prints the six steps and the unanswered questions for a component", 
   expect(checklists).toEqual(all.checklists.filter(({ node }: { node: string }) => node === "order-store"));
   const { alike: _, ...ownDrill } = drills[0];
   expect(all.drills).toContainEqual(expect.objectContaining(ownDrill));
-  // Only two outages are solved: one instance of this component, and all of its instances.
+  // Only two outages are analyzed: one instance of this component, and all of its instances.
   expect(solved).toBe(2);
   expect(all.solved).toBeGreaterThan(10);
   const unknownComponent = run("nobody");

@@ -25,7 +25,7 @@ interface DrillCommandOptions {
 }
 
 interface PrintedDrill extends Drill {
-  /** The user's answers. Steps without a user answer show the computed answer. */
+  /** The user's answers to the failure drill. Unanswered steps show the computed answer. */
   readonly own: ReturnType<typeof userDrillAnswers>;
   /** IDs of other components with the same drill results. */
   readonly alike: readonly string[];

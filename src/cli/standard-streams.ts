@@ -42,7 +42,6 @@ export function print(text: string): void {
   }
 }
 
-/** Prints an error or a warning to standard error. */
 export function printToStderr(text: string): void {
   process.stderr.write(`${escapeControlChars(text)}\n`);
 }

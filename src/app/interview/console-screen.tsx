@@ -25,7 +25,7 @@ export function ConsoleScreen({ console, remote, boardId }: ConsoleScreenProps) 
   const isNew =
     recording.people.some(({ role }) => role === "interviewer") &&
     recording.events.every(({ type }) => type === "lead" || type === "figures");
-  // A remote candidate edits a design in their own browser, so opening a room moves the local design to the trash.
+  // Opening a room moves the local design to the trash, because a remote candidate edits one in their own browser.
   const invite = (
     <InviteButton
       label="Invite"

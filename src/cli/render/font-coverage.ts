@@ -27,7 +27,7 @@ function hasCodePoint(map: Buffer, code: number): boolean {
     }
   }
   if (format !== 4) return false;
-  // Format 4 has four arrays of this byte length: endCode, startCode, idDelta, and idRangeOffset.
+  // A format 4 `cmap` table has four arrays of this byte length: endCode, startCode, idDelta, and idRangeOffset.
   const arrayBytes = map.readUInt16BE(6);
   for (let at = 0; at < arrayBytes; at += 2) {
     if (code > map.readUInt16BE(14 + at)) continue;

@@ -83,7 +83,8 @@ function describeProduct(node: DesignNode, kind: ComponentKind, values: Settings
     key in values && defaultValue !== null ? [[key, defaultValue as JsonValue] as const] : [],
   );
   const generic: Alternative = { label: `generic ${inSentence(kind.title)}`, values: Object.fromEntries(defaults) };
-  // Offer the generic defaults only if none is null. A null can't be stored, so that setting would be guessed again.
+  // Offer the component type's defaults only if none is null. A null can't be stored, so that setting would be guessed
+  // again.
   const isStorable =
     defaults.length === Object.keys(values).length &&
     kindDirectory.checkSettings(kind.id, { ...node.settings, ...generic.values }).length === 0;

@@ -101,7 +101,7 @@ function callees(design: Design, edge: DesignEdge, role: string | undefined): re
   );
 }
 
-/** Returns the competing edges if the source sends each request to only one target. */
+/** If the source sends each request to only one target, returns the other edges that it could pick. */
 function peersOf(design: Design, edge: DesignEdge): readonly DesignEdge[] {
   const picksOne = roleOf(design, edge.source) === "router" || design.nodes.get(edge.source)?.kind === "queue";
   return picksOne ? callees(design, edge, roleOf(design, edge.target)) : [];

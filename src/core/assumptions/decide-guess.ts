@@ -32,7 +32,7 @@ export const acceptGuesses: Command<{ readonly guesses: readonly Decision[] }> =
       for (const journey of [rate?.journey, rate?.writeJourney])
         if (journey) journeys.set(journey.id, confirmAll(journey));
     } else if (type === "connection" && edge !== undefined) {
-      // Store the values, because an inferred "on cache miss" condition isn't in the edge's settings yet.
+      // Write the guessed values to the edge, because an inferred "on cache miss" condition isn't in its settings yet.
       const { drawnOnly, ...settings } = values;
       const stored = drawnOnly === undefined ? { ...edge, settings: { ...edge.settings, ...settings } } : edge;
       edges.set(record, confirmAll(stored));
@@ -46,8 +46,8 @@ function confirmAll<Item extends Pick<DesignEdge, "guessed">>(record: Item): Ite
 }
 
 /**
- * Confirms any other guess that rerunning inference would drop or change. Some guesses, such as an even traffic split,
- * are valid only together.
+ * Keeps traffic unchanged by making a guess explicit if rerunning inference would drop or change it. Some guesses, such
+ * as an even traffic split, are valid only together.
  */
 function preserveTraffic(design: Design): Design {
   let current = design;
@@ -92,7 +92,9 @@ function replaceComponent(design: Design, id: string, values: Settings): Command
   return setSettings({ ...design, nodes }, { id, settings: { ...node.settings, ...values }, kinds: kindDirectory });
 }
 
-/** Values that don't change traffic. Storing one prevents another inference rule from guessing that setting. */
+/**
+ * Edge settings that leave traffic unchanged. Storing one prevents another inference rule from guessing that setting.
+ */
 const neutral: Settings = { condition: "always", calls: 1, batch: 1 };
 
 function replaceTraffic(design: Design, id: string, values: Settings): CommandResult {

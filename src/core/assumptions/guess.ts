@@ -11,15 +11,14 @@ export interface GuessKey {
 export interface Alternative {
   readonly label: string;
   /**
-   * Settings to store. `drawnOnly` and `kind` are fields of the edge or node. `mix` splits a rate into reads and
-   * writes.
+   * The settings to store if the user picks this alternative. Special keys: `drawnOnly` and `kind` set fields of the
+   * edge or node, and `mix` splits a rate into reads and writes.
    */
   readonly values: Settings;
 }
 
 /** One row of the Assumptions list. */
 export interface Guess extends GuessKey, Alternative {
-  /** Display name of the connection or component. */
   readonly subject: string;
   readonly question: string;
   readonly rules: readonly string[];
@@ -32,7 +31,10 @@ export function guessId({ type, record }: GuessKey): string {
   return `${type}:${record}`;
 }
 
-/** Guessed component settings are numerous and rarely wrong, so lists group them. */
+/**
+ * Whether a guess is about a component's settings. Lists group these guesses, because they're numerous and rarely
+ * wrong.
+ */
 export function isMinor({ type }: GuessKey): boolean {
   return type === "product" || type === "worker" || type === "replica";
 }

@@ -11,7 +11,9 @@ export type TrafficRule = Exclude<EdgeRule, "push"> | "cache-miss";
 export interface GuessedValue {
   readonly key: string;
   readonly value: JsonValue;
-  /** A `TrafficRule`, unless a newer version of Plimsoll wrote the file. */
+  /**
+   * The inference rule that made the guess. It's a `TrafficRule`, unless a newer version of Plimsoll wrote the file.
+   */
   readonly rule: string;
 }
 

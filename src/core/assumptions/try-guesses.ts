@@ -30,7 +30,9 @@ export interface GuessOutcome {
   readonly utilization: number | null;
 }
 
-/** Returns the outcome of the current guess, followed by each alternative. An entry is null if it can't be analyzed. */
+/**
+ * Analyzes the design with the guessed value, and then with each alternative. An entry is null if its analysis fails.
+ */
 export function tryAlternatives(
   design: Design,
   catalog: Catalog,
@@ -63,7 +65,10 @@ function prepareTrial({ design, catalog, whatIfEffects }: Context, decision: Dec
   return prepared.ok ? prepared.value : null;
 }
 
-/** Upper bound on the number of trials times the model size. A 200-component design gets about three trials. */
+/**
+ * Limits the alternatives to test: their count times the design's size can't exceed this. A 200-component design gets
+ * about three.
+ */
 const workBudget = 1200;
 const maxTrials = 40;
 

@@ -16,12 +16,10 @@ export interface ChangeMarker {
   readonly text: string;
 }
 
-/** The differences between two designs and their effect on the metrics. */
 export interface DesignComparison {
   readonly headline: ComparisonHeadline;
   readonly metrics: readonly MetricComparison[];
   readonly changes: readonly ChangeLine[];
-  /** The number of added, removed, and changed components. */
   readonly nodeCounts: NodeChangeCounts;
   /** Markers by ID. Removed IDs refer to the earlier design, and all others to the later design. */
   readonly markers: ReadonlyMap<string, ChangeMarker>;

@@ -8,7 +8,6 @@ import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import type { ComparedVersion, VersionPair } from "./compared-version.ts";
 import { compareValues, type MetricComparison, toComparedValue } from "./metric-comparison.ts";
 
-/** A metric value, or the reason that it's unavailable. */
 type ValueOrReason = number | string;
 
 /** Compares max throughput, p99 latency per journey, downtime, and cost. */

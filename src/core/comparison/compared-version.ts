@@ -2,7 +2,6 @@ import type { Catalog } from "#src/core/compile/resolved-design.ts";
 import type { Design } from "#src/core/design/document.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 
-/** A design with its analysis report. */
 export interface ComparedVersion {
   readonly design: Design;
   /** The report at peak load. Null while the analysis is running or if it failed. */

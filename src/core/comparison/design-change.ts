@@ -6,7 +6,6 @@ export type ChangeType = "new" | "gone" | "changed";
 /** One difference between two designs. Changes with the same description are merged into one line. */
 export interface DesignChange {
   readonly changeType: ChangeType;
-  /** The display name of the changed item. */
   readonly subject: string;
   /**
    * The description, such as "1 → 2 instances". If `isSentence` is set, it follows the item's name: "calls PostgreSQL".

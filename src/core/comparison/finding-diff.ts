@@ -47,12 +47,13 @@ interface Cause {
 /** Compares the findings of two analyses. Returns null if either is unsolved and so has no findings. */
 export function diffFindings(before: EvaluatedState, after: EvaluatedState, catalog: Catalog): FindingDiff | null {
   if (before.report.isUnsolved === true || after.report.isUnsolved === true) return null;
-  // Under a what-if scenario, ignore most risks that no metric proves, because they assume a healthy design.
+  // In a what-if scenario, ignore most risks that the metrics don't confirm, because those risks assume a healthy
+  // design.
   const hasWhatIf = before.whatIfEffects.length + after.whatIfEffects.length > 0;
   const reported = hasWhatIf ? risksOfScenario : significantRisks;
   const [previous, current] = [reported(before.report.risks), reported(after.report.risks)];
-  // A risk that only drops in rank isn't resolved. For example, a scenario that blocks requests reduces the impact of
-  // other single points of failure.
+  // A risk isn't resolved just because its severity drops. For example, a scenario that blocks requests reduces the
+  // impact of other single points of failure.
   const remaining = hasWhatIf
     ? openRisks(after.report.risks).filter((risk) => !risk.waitsForReview || usesWholeBudget(risk))
     : current;
@@ -82,8 +83,8 @@ export function diffFindings(before: EvaluatedState, after: EvaluatedState, cata
 const usesWholeBudget = ({ budgetShare }: Risk): boolean => budgetShare >= severityLimits.critical;
 
 /**
- * Returns the risks to compare under a scenario: those that a metric proves, and those that could use the whole error
- * budget.
+ * Returns the risks to compare under a scenario: those that the metrics confirm, and those that could use the whole
+ * error budget.
  */
 function risksOfScenario(risks: readonly Risk[]): readonly Risk[] {
   return [
@@ -92,7 +93,9 @@ function risksOfScenario(risks: readonly Risk[]): readonly Risk[] {
   ];
 }
 
-/** Merges changes that report the same fact. The first is kept, and its title counts the others. */
+/**
+ * Merges changed findings that describe the same issue. Keeps the first, and adds a count of the others to its title.
+ */
 export function mergeDuplicateChanges(changes: readonly FindingChange[]): readonly FindingChange[] {
   const reasons = new Map(changes.map(({ risk, reason }) => [risk, reason]));
   return groupByIssue([...reasons.keys()]).map((fact) => ({
@@ -196,8 +199,8 @@ function explainChange(risk: Risk, causes: readonly Cause[], before: EvaluatedSt
 }
 
 /**
- * Returns the causes at the finding's location. If there are none, returns the nearest causes by hop count and the
- * design-wide causes.
+ * Returns the edits that likely explain a finding: those at its location, or else the nearest by hop count plus the
+ * design-wide ones.
  */
 function findNearestCauses(
   { at, nodes, edges }: Risk,

@@ -2,7 +2,6 @@ import type { MetricReference } from "#src/core/metrics/definitions/explain-metr
 import { formatAmount, type MetricUnit } from "#src/core/metrics/definitions/metric-definition.ts";
 import { formatNumber, formatPercent, NO_VALUE } from "#src/core/util/format.ts";
 
-/** A metric's value in one of the two compared designs. */
 export interface ComparedValue {
   /** Infinity if unbounded. Null if unavailable, in which case `unavailableReason` is set. */
   readonly value: number | null;
@@ -16,7 +15,7 @@ export interface MetricComparison {
   readonly metric: MetricReference;
   /** The row label, such as "Max throughput" or "Browse seats". */
   readonly name: string;
-  /** Qualifies the name, for example with the percentile or the bottleneck. */
+  /** A note next to the metric's name, such as the percentile or the bottleneck. */
   readonly note: string | null;
   readonly before: ComparedValue;
   readonly after: ComparedValue;

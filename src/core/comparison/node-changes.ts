@@ -127,7 +127,7 @@ export function findMoves({ before, after }: VersionPair): readonly DesignChange
   return [{ changeType: "changed", subject, description: "moved", isSentence: true, elementIds: at, isUnmarked: true }];
 }
 
-/** Ignores an item that changed groups, because its position always changes too. */
+/** Whether an item moved or was resized. Ignores one that changed groups, because its position always changes too. */
 function isMoved(previous: Positioned | undefined, current: Positioned): boolean {
   if (previous === undefined || previous.parent !== current.parent) return false;
   return !sameJson(previous.position, current.position) || !sameJson(previous.size, current.size);

@@ -46,7 +46,6 @@ export interface PreparedAnalysis {
   readonly prepared: PreparedModel;
   readonly loadIndependent: LoadIndependent;
   readonly unmodeled: UnmodeledSettings;
-  /** Warnings about the accuracy of the load limit. */
   loadLimitWarnings(): readonly string[];
   readonly breaksFirst: readonly SaturationPointReport[];
   /** The analysis at each journey's mean rate, computed on first use. Null if no journey defines a peak. */
@@ -68,11 +67,14 @@ export interface PreparedAnalysis {
 }
 
 /**
- * Compute budget for finding saturation loads, in full solves. For a blocking thread pool, the search solves its
- * callees many times.
+ * Compute budget for finding the load at which each node saturates, as a multiple of one full analysis. For a blocking
+ * thread pool, the search analyzes its callees many times.
  */
 const SOLUTIONS_PER_SATURATION_SEARCH = 2;
-/** Compute budget for the load curve, in full solves. The curve has 22 points, each with two percentiles. */
+/**
+ * Compute budget for the load-latency curve, as a multiple of one full analysis. The curve has 22 points, each with two
+ * percentiles.
+ */
 const SOLUTIONS_PER_CURVE = 22;
 
 export function prepareAnalysis(
@@ -90,7 +92,8 @@ export function prepareAnalysis(
   const allSaturationLoads = once(() =>
     stageBudget(prepared.value, SOLUTIONS_PER_SATURATION_SEARCH).run(() => computeSaturationLoads(prepared.value)),
   );
-  // If the full search exceeds its budget, search only the stations that make no blocking calls.
+  // If finding every saturation load takes too much computation, check only the resources that don't block on
+  // downstream calls.
   const saturationLoads = once(() => allSaturationLoads() ?? computeSaturationLoads({ ...prepared.value, steps: [] }));
   const fixed = once(() => computeLoadIndependent(compiled.value, prepared.value, saturationLoads()));
   const breaksFirst = once(() => saturationOrderOf(compiled.value, saturationLoads()));
@@ -179,7 +182,10 @@ export interface ReportOptions {
    * node's effect on availability, and p99.9 latency unless an SLO is near it. Defaults to false.
    */
   readonly isBrief?: boolean;
-  /** Set for a temporary variant, which must not evict the displayed design's cached solution. Defaults to false. */
+  /**
+   * Set for a temporary variant of the design, so that it doesn't evict the displayed design's cached results. Defaults
+   * to false.
+   */
   readonly isTrial?: boolean;
 }
 
@@ -281,7 +287,8 @@ export function* loadCurve(analysis: PreparedAnalysis): Generator<undefined, rea
       return values === undefined ? [] : [{ id, completedPerSecond, p50: values[0] ?? null, p99: values[1] ?? null }];
     });
     const journeys = journeyPoints.flat();
-    // End the curve if the compute budget runs out. A point with null percentiles would look like saturation.
+    // End the load-latency curve if the compute budget runs out, because a point with no percentiles would look like
+    // saturation.
     if (journeys.length < journeyPoints.length) break;
     points.push({ load, journeys });
   }

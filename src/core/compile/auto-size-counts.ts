@@ -14,32 +14,32 @@ import { hashedKeysOf } from "./routing-fractions.ts";
 /** Above this utilization, a dependency is the bottleneck, and more caller instances would only queue for it. */
 const maxDependencyUtilization = 0.9;
 
-/** Max sizing rounds. Each round accounts for queueing delay in one more level of blocking callers. */
+/** Max auto-sizing iterations. Each one propagates queueing delay one level further up a chain of blocking callers. */
 const maxRounds = 4;
 
 /**
- * Max instance count to try, as a multiple of the count for even traffic. With a hot key or partition, no count might
- * be enough.
+ * Auto-sizing tries up to this multiple of the instances that evenly spread traffic would need. With a hot key or
+ * partition, no count might be enough.
  */
 const maxSkew = 4;
 
 const rounding = 1e-9;
 
-/** An auto-sized node and the stations that scale with it. */
+/** A node whose instance count is computed, and the resources that scale with that count. */
 interface SizingTarget {
   readonly node: ResolvedNode;
   readonly station: number;
-  /** Station indices of the per-instance connection pools. */
+  /** Indices of the connection pools, which grow with the instance count. */
   readonly pools: readonly number[];
-  /** Instances that the offered load would fill under a per-instance limit, such as max WebSocket connections. */
+  /** Instances needed to stay within a per-instance limit, such as max WebSocket connections. */
   readonly limitLoad: number;
   readonly maxInstances: number;
   stationWith(instances: number): Station;
 }
 
 /**
- * Returns each node's smallest count that stays at or below the utilization target at peak load with one instance down. It uses
- * offered load, so that an overloaded caller doesn't mask downstream demand.
+ * Returns the fewest instances that keep each node within the utilization target at peak load with one instance down.
+ * It ignores upstream bottlenecks, so that an overloaded caller doesn't hide downstream demand.
  */
 export function autoSizeCounts(
   compiled: CompiledDesign,
@@ -53,7 +53,8 @@ export function autoSizeCounts(
   for (let round = 0; round < maxRounds && steps.length > 0; round++) {
     const [earlierBusy, earlierCounts] = [busy, counts];
     const loaded = busyServers(withHeadroom(prepared, targets, counts, busy), steps, 1);
-    // If a callee saturates, its callers' demand is infinite. Use the previous value, and size them in the next round.
+    // If a callee saturates, its callers would need infinite threads. Keep their previous value, and size them in the
+    // next round.
     busy = loaded.map((servers, index) => (Number.isFinite(servers) ? servers : (earlierBusy[index] ?? 0)));
     counts = targets.map((target) => computeInstanceCount(target, prepared, busy));
     if (loaded.every(Number.isFinite) && counts.every((count, index) => count === earlierCounts[index])) break;
@@ -93,8 +94,8 @@ function targetsOf(compiled: CompiledDesign, prepared: PreparedModel, nodes: rea
 }
 
 /**
- * Returns the solver steps, callees first, that compute how long a request occupies these stations. Empty if none makes
- * blocking calls.
+ * Returns the solver steps, callees first, that compute how long a request occupies these resources. Empty if none
+ * blocks on downstream calls.
  */
 function stepsNeededBy({ steps }: PreparedModel, stations: ReadonlySet<number>): readonly SolveStep[] {
   const isNeeded = steps.map(({ blockingStations }) => blockingStations.some((station) => stations.has(station)));
@@ -105,8 +106,8 @@ function stepsNeededBy({ steps }: PreparedModel, stations: ReadonlySet<number>):
 }
 
 /**
- * Returns mean busy servers per station at the offered peak load (Little's law). The duration of blocking calls is
- * evaluated at `load`.
+ * Returns each resource's mean number of busy servers at peak load: arrival rate × time per request (Little's law).
+ * Time blocked on downstream calls is computed at `load`.
  */
 function busyServers(prepared: PreparedModel, steps: readonly SolveStep[], load: number): readonly number[] {
   const { unthrottled, conditions } = prepared;
@@ -145,7 +146,9 @@ function computeInstanceCount(target: SizingTarget, { model }: PreparedModel, bu
   return last === maxInstances ? maxInstances : even + 1;
 }
 
-/** Returns the model with these instance counts, and with extra servers at every station at or near saturation. */
+/**
+ * Returns the model with these instance counts, and with extra capacity at every resource that's at or near saturation.
+ */
 function withHeadroom(
   prepared: PreparedModel,
   targets: readonly SizingTarget[],

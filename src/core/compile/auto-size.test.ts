@@ -67,7 +67,8 @@ describe("auto-sized instance count", () => {
   });
 
   it("includes queueing delay at a callee", () => {
-    // An M/M/1 callee with a 40 ms service time at 80% takes 200 ms, so 20 jobs/s keep 1.2 instances busy.
+    // A single-server callee (M/M/1) at 80% utilization takes 40 ms / (1 − 0.8) = 200 ms, so 20 jobs/s keep 1.2 worker
+    // instances busy.
     const callee = { kind: "service", settings: { concurrency: 1, capacityPerSecond: 25 } };
     expect(metricsOf(chain(20, worker, callee), "a").instances).toBe(Math.ceil(1.2 / 0.7) + 1);
   });

@@ -34,9 +34,7 @@ const statelessKinds: ReadonlySet<string> = new Set([
 /** The `guessed` value that marks an auto-sized count. It's never saved with the design. */
 const autoSizeRule = "auto-size";
 
-/**
- * Whether the analysis computes the node's instance count. It overrides a count that was guessed from a product preset.
- */
+/** Whether the analysis chooses the node's instance count, overriding any count guessed from a product preset. */
 export function isAutoSized(node: DesignNode, kind: ComponentKind): boolean {
   const { guessed, settings } = node;
   if (guessed === undefined || !statelessKinds.has(kind.id)) return false;
@@ -52,7 +50,7 @@ export function hasAutoPartitions(node: DesignNode): boolean {
   return settings?.["partitions"] === undefined || isGuessed(node, "partitions");
 }
 
-/** The default of 12 partitions grows to at most 12 × 4⁵ = 12,288. */
+/** Auto-sizing quadruples a stream's partitions up to 5 times, so the default of 12 can reach 12,288. */
 const partitionGrowth = { factor: 4, maxRounds: 5 };
 
 const sizedDesigns = new WeakMap<Design, Design>();

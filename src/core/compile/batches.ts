@@ -3,7 +3,7 @@ import type { CompiledDesign } from "./compiled-design.ts";
 import { type Operation, operationOver } from "./read-write-operations.ts";
 import type { ResolvedEdge } from "./resolved-design.ts";
 
-/** Writes per call on an edge, for a visit with the given operation. Returns 1 if the call isn't a batch. */
+/** Returns the number of writes that one call over the edge carries, or 1 if the call isn't a batch. */
 export function batchSize(edge: ResolvedEdge, operation: Operation): number {
   return operationOver(edge, operation) === "write" ? edge.batch : 1;
 }

@@ -4,8 +4,8 @@ import { ignoreFailure, sequenceOf } from "./program-steps.ts";
 import type { ResolvedDesign, ResolvedEdge, ResolvedNode } from "./resolved-design.ts";
 
 /**
- * A message queue with an overflow policy. The analytic model represents its capacity as a queue limit on its single
- * consumer.
+ * A message queue with a size limit and an overflow policy. The analytic model applies the limit to the queue of its
+ * single consumer.
  */
 interface BoundedQueue {
   readonly edge: ResolvedEdge;
@@ -14,7 +14,7 @@ interface BoundedQueue {
   readonly slots: number;
 }
 
-/** The largest queue limit that a station supports. */
+/** The largest queue limit that the model supports. */
 const maxQueueSlots = 1e9;
 
 /**
@@ -52,8 +52,8 @@ export function boundedQueueAt(
 }
 
 /**
- * Returns, by edge index, the steps that send a message through each bounded queue. Also sets consumer queue limits in
- * `stations` and appends to `limiters`.
+ * Returns, by edge index, the steps that send a message through each size-limited queue. Also sets the consumers' queue
+ * limits in `stations` and appends to `limiters`.
  */
 export function applyQueueBounds(
   resolved: ResolvedDesign,
@@ -82,9 +82,9 @@ export function applyQueueBounds(
     };
     sendPrograms.set(edge.index, (call) =>
       whenFull === "refuse"
-        ? // The consumer's queue drops the overflow, and the capacity check fails the same fraction of senders.
+        ? // The consumer's queue drops excess messages, and the capacity check returns an error to the same fraction of senders.
           sequenceOf([{ op: "send", call }, capacityCheck])
-        : // If the queue is full, approximate the sender's wait as a sync call to the consumer. The two are equal for M/M/1.
+        : // If the queue is full, approximate the sender's wait as a sync call to the consumer. This is exact for one server with random arrivals and exponential service times (M/M/1).
           {
             op: "fallback",
             attempt: sequenceOf([capacityCheck, { op: "send", call }]),

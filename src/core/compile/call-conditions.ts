@@ -109,8 +109,8 @@ class CacheAsideLookups {
   }
 
   /**
-   * Whether a cache hit can skip this call. The target must be a data store, and not one that has different data from
-   * another store that the caller reads.
+   * Whether a cache hit can skip this call. The target must be a data store, but not a secondary store with different
+   * data from another that the caller reads.
    */
   canGuard(callIndex: number): boolean {
     const call = this.calls[callIndex];

@@ -8,9 +8,9 @@ export interface CallGroup {
 }
 
 /**
- * Builds a group of parallel calls and their fallbacks. A failed optional call must not count toward a quorum, and must
- * still trigger its fallback. In those cases, the group becomes optional instead of its calls, and only if all of them
- * were optional.
+ * Builds a group of parallel calls and their fallbacks. With a quorum or a fallback, failures of optional calls can't
+ * be ignored: they must not count toward the quorum, and must trigger the fallback. So the calls become required, and
+ * the group is optional if all of them were.
  */
 export function createCallGroup(edges: readonly ResolvedEdge[], fallbacks: readonly ResolvedEdge[]): CallGroup {
   if (!edges.some(({ optional }) => optional)) return { edges, fallbacks };
@@ -22,7 +22,7 @@ export function createCallGroup(edges: readonly ResolvedEdge[], fallbacks: reado
   return { edges: edges.map((edge) => ({ ...edge, optional: false })), fallbacks, isOptional };
 }
 
-/** @param allEdges All outgoing edges, including those that this visit skips. */
+/** @param allEdges All outgoing edges, including those that this request skips. */
 export function groupByOrder(edges: readonly ResolvedEdge[], allEdges: readonly ResolvedEdge[]): readonly CallGroup[] {
   const cacheOrders = new Map<string, number>();
   for (const { target, operation, order } of edges) {

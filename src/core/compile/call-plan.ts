@@ -17,13 +17,13 @@ import type { ShardConnections } from "./shard-routes.ts";
 /** Registers the current journey's calls in the queueing model. */
 export interface CallLinker {
   /**
-   * Returns the index of the model's call over an edge. `outcome` fixes a cache hit or miss. `calls` is the number of
+   * Returns the index of the model's call over an edge. `outcome` forces a cache hit or miss. `calls` is the number of
    * calls in the round trip.
    */
   link(edge: ResolvedEdge, outcome: "hit" | "miss" | null, calls?: number, keys?: KeyRange): number;
   /**
-   * Splits a call by whether the target's failed instances affect its key, with one `step` per key range. Builds one
-   * step if nothing has failed.
+   * Builds separate steps for keys that the target's failed instances affect and keys that they don't. Calls `step`
+   * once per key range, or just once if nothing has failed.
    */
   forEachKeyRange(edge: ResolvedEdge, step: (keys?: KeyRange) => Program): Program;
   /** Returns the steps that make the call asynchronously. */
@@ -42,7 +42,7 @@ export interface PlanContext {
   readonly shards: readonly ShardConnections[] | null;
 }
 
-/** Mean calls per visit on an edge for one journey. Returns 0 if a per-journey `calls` object omits the journey. */
+/** Mean calls over an edge per request of one journey. Returns 0 if a per-journey `calls` object omits the journey. */
 export function meanCalls(edge: Pick<ResolvedEdge, "calls">, journeyId: string): number {
   if (typeof edge.calls === "number") return edge.calls;
   return Object.hasOwn(edge.calls, journeyId) ? (edge.calls[journeyId] ?? 0) : 0;
@@ -68,7 +68,7 @@ function syncCallProgram({ optional }: ResolvedEdge, call: number): Program {
   return optional ? ignoreFailure({ op: "call", call }) : { op: "call", call };
 }
 
-/** Multiplies each edge's call count, for a visit that handles several requests at once. */
+/** Multiplies each edge's call count by `times`, for a node that handles several requests at once. */
 export function scaleCalls(edges: readonly ResolvedEdge[], times: number, journeyId: string): readonly ResolvedEdge[] {
   if (times === 1) return edges;
   return edges.map((edge) => {
@@ -138,8 +138,8 @@ function tolerateCacheFailure(edge: ResolvedEdge, context: PlanContext): Resolve
 }
 
 /**
- * Marks each call as a read or a write, for a visit that makes both. Only a cache read can hit or miss. A write is
- * conditional on a miss only if the user set that condition.
+ * Marks each call as a read or a write, for a request that makes both. Only a cache read can hit or miss. A write
+ * depends on a miss only if the user set that condition.
  */
 function planMixedOperations(applicable: readonly ResolvedEdge[], context: PlanContext): readonly ResolvedEdge[] {
   const edges = applicable.map((edge) => ({ ...edge, operation: operationOver(edge, context.operation) }));
@@ -181,7 +181,7 @@ function planGroups(groups: readonly CallGroup[], outcomes: CacheOutcomes, conte
       steps.push(withFallbacks(planGroup(edges, context, outcomes), group, context));
       continue;
     }
-    // `planLookup` also plans the remaining groups, for each cache outcome.
+    // Stop here, because `planLookup` also plans the remaining calls, for both a cache hit and a miss.
     steps.push(planLookup(cacheEdge, edges, group, groups.slice(groupIndex + 1), outcomes, context));
     break;
   }
@@ -265,7 +265,8 @@ function planLookup(
         : protectedLookup;
     return sequenceOf([step, after]);
   }
-  // The lookup runs in parallel with other calls and can't branch before the join, so choose hit or miss up front.
+  // The cache lookup runs in parallel with other calls, so the plan can't branch on its result until all finish. Choose
+  // hit or miss up front instead.
   const option = (outcome: "hit" | "miss", probability: number) => ({
     probability,
     step: sequenceOf([

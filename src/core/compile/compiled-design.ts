@@ -9,11 +9,11 @@ import type { ScenarioState } from "./scenario.ts";
 export interface CompiledDesign {
   readonly resolved: ResolvedDesign;
   readonly model: AnalysisModel;
-  /** Station index by node index. Null if the node serves no requests. */
+  /** Index of each node's server pool in `model.stations`. Null if the node serves no requests. */
   readonly stationOfNode: readonly (number | null)[];
-  /** Indices into `model.calls`, by edge index. */
+  /** The model's calls over each edge, as indices into `model.calls`. */
   readonly callsOfEdge: readonly (readonly number[])[];
-  /** Connection pool and link stations by edge index. */
+  /** Each edge's connection pool and network link, by edge index. */
   readonly stationsOfEdge: ReadonlyMap<number, EdgeStations>;
   /** Rate limits by node index. */
   readonly rateLimits: ReadonlyMap<number, RateLimitRef>;
@@ -25,7 +25,10 @@ export interface CompiledDesign {
   readonly unreachable: ReadonlySet<number>;
   /** Key distribution and failed instances of each partitioned node, by node index. */
   readonly partitions: ReadonlyMap<number, PartitionState>;
-  /** For each infinite call loop, the edges that close it. The analytic model runs only one round of such a loop. */
+  /**
+   * For each infinite call loop, the edges that lead back to its start. The analytic model runs only one round of such
+   * a loop.
+   */
   readonly unboundedLoops: readonly (readonly ResolvedEdge[])[];
   readonly state: ScenarioState;
 }

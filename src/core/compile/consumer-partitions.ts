@@ -1,8 +1,8 @@
 import type { ResolvedDesign } from "./resolved-design.ts";
 
 /**
- * Returns, by node index, the traffic fraction of each partition that a consumer group divides among its instances.
- * Covers only nodes that receive all their requests from streams. Multiple streams are weighted equally.
+ * Returns, for each stream consumer by node index, the fraction of its traffic that comes from each partition. Covers
+ * only nodes that receive all their requests from streams. Multiple streams are weighted equally.
  */
 export function partitionsByConsumer(resolved: ResolvedDesign): ReadonlyMap<number, readonly number[]> {
   const streamsByConsumer = new Map<number, (readonly number[] | null)[]>();

@@ -2,18 +2,18 @@ import type { Program, Station } from "#src/core/engine/model/analysis-model.ts"
 import { sequenceOf } from "./program-steps.ts";
 import type { ResolvedEdge } from "./resolved-design.ts";
 
-/** Station indices of an edge's connection pool and network link. */
+/** Indices in `model.stations` of an edge's connection pool and network link. */
 export interface EdgeStations {
   readonly pool: number | null;
   readonly link: number | null;
 }
 
 /**
- * Builds the stations where calls on an edge can queue. `caller` is the station index of the source.
+ * Builds the two resources where an edge's calls can queue. `caller` is the source's index in `stations`.
  *
- * The pool has `connectionPool` servers per caller instance. A call holds one for the whole round trip, even if the
- * call is abandoned. The link is one server that sends `payloadBytes` at the bandwidth: an M/D/1 queue for constant
- * payloads (Erlang 1909).
+ * The connection pool has `connectionPool` connections per caller instance. A call uses one for the whole round trip,
+ * even if it's abandoned. The network link sends one payload at a time, taking `payloadBytes` / bandwidth (an M/D/1
+ * queue, Erlang 1909).
  */
 export function stationsOfEdge(
   edge: ResolvedEdge,
@@ -54,7 +54,10 @@ export function transmissionMs({ bandwidthBytesPerSecond, payloadBytes }: Resolv
   return bandwidthBytesPerSecond === null ? 0 : (payloadBytes / bandwidthBytesPerSecond) * 1000;
 }
 
-/** Calls arrive at each instance's pool at random, in proportion to the traffic that the instance serves. */
+/**
+ * Models one connection pool per caller instance. Each call picks a pool at random, weighted by that instance's
+ * traffic.
+ */
 function buildPoolStation(
   edge: ResolvedEdge,
   connections: number,
@@ -114,7 +117,7 @@ export function edgeTransitProgram(
 }
 
 /**
- * Settings for a call that is nested in an edge's pool and link steps. The enclosing call already applies the timeout,
+ * Settings for the inner call that runs after a connection is acquired. The enclosing call already applies the timeout,
  * retries, and circuit breaker.
  */
 export const unprotectedCall = {

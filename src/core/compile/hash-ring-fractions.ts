@@ -1,8 +1,9 @@
 /**
  * Returns each instance's fraction of a consistent hash ring with `virtualNodes` points per instance (Karger et al.
- * 1997). The node's name seeds the ring, so the result is deterministic. The arcs follow a beta distribution, so a
- * fraction's coefficient of variation is √((n − 1)/(n·v + 1)). With weights, the same total number of points is divided
- * proportionally.
+ * 1997). The node's name seeds the ring, so the result is deterministic. For n instances with v points each, a
+ * fraction's standard deviation is √((n − 1)/(n·v + 1)) of its mean (beta distribution).
+ *
+ * With weights, the same total number of points is divided proportionally.
  */
 export function hashRingFractions(
   name: string,

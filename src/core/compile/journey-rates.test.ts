@@ -3,7 +3,7 @@ import type { Design, Journey, Requirements } from "#src/core/design/document.ts
 import { emptyDesign } from "#src/core/design/empty-design.ts";
 import { journeyRatePerSecond, linkedRatePerSecond } from "./journey-rates.ts";
 
-/** Gives 57.87 req/s on average and 173.61 req/s at the 3× peak. */
+/** These requirements give 57.87 req/s on average and 173.61 req/s at the 3× peak. */
 const millionUsers: Requirements = { dailyActiveUsers: 1_000_000, requestsPerUserPerDay: 5 };
 
 function ratesOf(requirements: Requirements, ...journeys: readonly Omit<Journey, "source">[]): readonly number[] {

@@ -309,7 +309,10 @@ export class Linker {
     });
   }
 
-  /** Creates a request handler for work on the caller's side of an edge. It doesn't count as a visit to a node. */
+  /**
+   * Creates a request handler for the caller's side of an edge, such as waiting for a connection. It adds no requests
+   * to any node.
+   */
   private edgeRoutine(key: string, edge: ResolvedEdge, request: VisitRequest, write: () => Program): number {
     const existing = this.routineIndex.get(key);
     if (existing !== undefined) return existing;

@@ -3,8 +3,8 @@ import { formatMultiple } from "#src/core/util/format.ts";
 import type { CompiledDesign } from "./compile-design.ts";
 
 /**
- * Typical relative error of a thread pool's load limit, even with a model that accounts for the pool size. Smaller gaps
- * get no warning.
+ * The max load computed for a thread pool is typically off by this fraction, even if the model accounts for the pool
+ * size. Smaller possible errors get no warning.
  */
 const TYPICAL_ERROR = 0.06;
 

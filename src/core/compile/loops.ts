@@ -1,7 +1,7 @@
 import { stronglyConnectedComponents } from "#src/core/engine/flow/strongly-connected-components.ts";
 import type { ResolvedDesign, ResolvedEdge, ResolvedNode } from "./resolved-design.ts";
 
-/** A request's progress through the loop that contains the current node. */
+/** Tracks a request inside a call loop (such as A → B → A), so that the loop can end. */
 export interface LoopProgress {
   /** Set after the request crosses an edge that ends the loop. */
   readonly isLastRound?: true;
@@ -17,7 +17,7 @@ export class Loops {
   readonly hasCycle: boolean;
   private readonly closing: ReadonlySet<number>;
   private readonly loopOf: Int32Array;
-  /** Edges between databases that replicate to each other in a loop that has an end, by source node index. */
+  /** Edges between databases that replicate to each other in a finite loop, by source node index. */
   private readonly peerEdges = new Map<number, ResolvedEdge[]>();
   private readonly treeByOrigin = new Map<number, ReadonlySet<number>>();
 
@@ -48,7 +48,10 @@ export class Loops {
     return this.loopAt(source) === this.loopAt(target);
   }
 
-  /** Returns a request's progress after it crosses the edge. */
+  /**
+   * Returns a request's loop state after it follows the edge: whether it's in the last round, and which database first
+   * received the write.
+   */
   after(edge: ResolvedEdge, { isLastRound, origin }: LoopProgress): LoopProgress {
     if (!this.contains(edge)) return {};
     return {
@@ -58,8 +61,8 @@ export class Loops {
   }
 
   /**
-   * Sets `calls` to 0 on the edges that a visit skips. They stay in the list, so that each fallback can be matched to
-   * its call.
+   * Sets `calls` to 0 on the edges that a request in a loop skips. They stay in the list, so that each fallback can be
+   * matched to its call.
    */
   restrict(edges: readonly ResolvedEdge[], progress: LoopProgress): readonly ResolvedEdge[] {
     if (!this.hasCycle) return edges;
@@ -67,8 +70,8 @@ export class Loops {
   }
 
   /**
-   * Whether a request uses this edge. Replication continues even in a loop's last round, and reaches each database
-   * once, over the fewest hops.
+   * Whether a request in a call loop follows this edge. Replication continues even in the loop's last round, and
+   * reaches each database once, over the fewest hops.
    */
   private follows(edge: ResolvedEdge, { isLastRound, origin }: LoopProgress): boolean {
     if (this.joinsPeers(edge)) return this.treeFrom(origin ?? edge.source.index).has(edge.index);

@@ -45,7 +45,7 @@ test("diagram-only connections don't affect metrics, create loops, or appear in 
   const report = reportOf(designOf([push, ...calls, back, into, twice]));
   expect(report).toEqual(reportOf(designOf(calls)));
   expect(report.edges.map(({ id }) => id)).toEqual(["ask", "store"]);
-  // As a real call, the same connection creates a loop.
+  // If the connection is a real call rather than diagram-only, it creates a loop.
   expect(reportOf(designOf([...calls, { ...back, drawnOnly: false }])).verdict.unboundedLoopEdge).toBe(back.id);
 });
 

@@ -8,8 +8,8 @@ import { hashRingFractions } from "./hash-ring-fractions.ts";
 import type { ResolvedDesign, ResolvedNode } from "./resolved-design.ts";
 
 /**
- * Builds a node's station. A stream consumer uses at most one instance per partition, each with a separate queue.
- * Hashing keys across instances makes their traffic uneven.
+ * Builds a node's queue and server pool (station). A stream consumer uses at most one instance per partition, each with
+ * a separate queue. Hashing keys across instances makes their traffic uneven.
  */
 export function buildNodeStation(
   node: ResolvedNode,
@@ -38,7 +38,8 @@ export function buildNodeStation(
         : serving.dispatch;
   const shared = dispatch === "shared-queue";
   const scalability = scalabilityOf(serving);
-  // Contention is modeled per instance, so merge the instances into one server pool only if they have none.
+  // Merge instances that share a queue into one server pool, unless they have contention, which is modeled per
+  // instance.
   const isSinglePool = shared && scalability === null;
   const virtualNodes = Number(router?.settings.virtualNodes ?? 0);
   return {
@@ -50,7 +51,7 @@ export function buildNodeStation(
     queueFractions:
       partitionShares !== null && dispatch === "random"
         ? unevenConsumerFractions(partitionShares, instances)
-        : // Skip hash ring fractions under autoscaling, because they change with the instance count.
+        : // Ignore a hash ring's uneven load under autoscaling, because it changes with the instance count.
           dispatch === "hash" && scaling === null
           ? hashFractions(node.node.id, instances, virtualNodes, keys, weights)
           : dispatch === "random" || dispatch === "round-robin"
@@ -58,7 +59,8 @@ export function buildNodeStation(
             : null,
     queueLimit: serving.queueLimit,
     nominalServiceMs: serviceTimeMs(serving) + sharedBatchMs(serving),
-    // Model every discipline as FIFO, except processor sharing on a non-blocking node.
+    // Treat every queue as FIFO, unless the node time-slices its requests (processor sharing) and uses non-blocking
+    // I/O.
     discipline:
       serving.holdsWorkerWhileWaiting || serving.discipline !== "processor-sharing" ? "first-come" : serving.discipline,
     patienceMs: serving.patienceMs,
@@ -80,8 +82,8 @@ export function buildNodeStation(
 }
 
 /**
- * Returns the contention and coherency coefficients. Null if both are 0 or the node uses blocking I/O, because blocked
- * threads don't contend.
+ * Returns the coefficients for how an instance slows down as concurrency grows. Null if both are 0 or the node uses
+ * blocking I/O, because blocked threads don't contend.
  */
 function scalabilityOf({ contention, coherency, holdsWorkerWhileWaiting }: ServingSettings): Scalability | null {
   return holdsWorkerWhileWaiting || (contention === 0 && coherency === 0) ? null : { contention, coherency };

@@ -8,7 +8,7 @@ import { stationDuringDeployment } from "./rolling-deployment.ts";
 import { hashedKeysOf } from "./routing-fractions.ts";
 import type { ScenarioState } from "./scenario.ts";
 
-/** Builds the stations by node index. The entry is null for a node that serves no requests. */
+/** Builds each node's queue and server pool (station), by node index. Null for a node that serves no requests. */
 export function buildNodeStations(
   resolved: ResolvedDesign,
   state: ScenarioState,
@@ -35,8 +35,8 @@ export function buildNodeStations(
 }
 
 /**
- * Routes requests to instances by key. Hash dispatch models a ring or key skew. Without either, random dispatch spreads
- * the keys evenly.
+ * Routes requests to instances by key. With no hash ring or key skew, keys spread evenly, so random routing is
+ * equivalent.
  */
 function withKeyedDispatch(node: ResolvedNode, isHashed: boolean): ResolvedNode {
   const { serving } = node;
@@ -48,7 +48,7 @@ function withKeyedDispatch(node: ResolvedNode, isHashed: boolean): ResolvedNode 
 }
 
 /**
- * Turns off a shard router's default hash ring, so that instances get equal key ranges, as separate shard nodes do.
+ * Turns off a shard router's default hash ring, so that instances get equal key ranges, like separately drawn shards.
  * Keeps a ring that the user configured.
  */
 function withoutDefaultRing(router: ResolvedNode | undefined): ResolvedNode | undefined {

@@ -20,7 +20,7 @@ import type { VisitRequest } from "./visit-request.ts";
  */
 const maxBranches = 1024;
 
-/** The instances that one visit uses in parallel. See `VisitContext.serve`. */
+/** How one request fans out to a node's instances in parallel. See `VisitContext.serve`. */
 export interface Branches {
   readonly count: number;
   readonly needed: number;
@@ -39,7 +39,9 @@ export class PartitionLayout {
   }
 
   /**
-   * Builds the node's station and records its key distribution. Call this for a database before its replicas.
+   * Builds the node's server pool and records how keys are spread over its instances. Call this for a database before
+   * its replicas.
+   *
    * @param build Receives `true` if the key selects the instance, which overrides the caller's routing policy.
    */
   addStation(node: ResolvedNode, build: (isKeyed: boolean) => Station | null): Station | null {
@@ -144,8 +146,8 @@ function withoutFailed(station: Station, instances: number, failed: number, shar
 }
 
 /**
- * Returns the fractions, or null if they're all equal, because the solvers have exact and faster formulas for that
- * case.
+ * Returns the instances' traffic fractions, or null if they're all equal, because even traffic has exact and faster
+ * formulas.
  */
 export function unlessEven(shares: readonly number[]): readonly number[] | null {
   const [first = 0] = shares;

@@ -47,7 +47,9 @@ export function hasMultiplePartitions(partitioning: Partitioning | null): boolea
   return partitioning !== null && partitionCount(partitioning) > 1;
 }
 
-/** The keys of shards `firstShard` (inclusive) to `endShard` (exclusive), which a failure affects in the same way. */
+/**
+ * A range of shards that a failure affects in the same way, from `firstShard` (inclusive) to `endShard` (exclusive).
+ */
 export interface KeyRange {
   readonly firstShard: number;
   readonly endShard: number;
@@ -68,7 +70,7 @@ export interface PartitionState {
 }
 
 /**
- * Splits the requests to a node by how its failed instances affect them.
+ * Splits a node's keys into ranges that its failed instances affect differently, each with its fraction of requests.
  * @param fanOut Partitions per request: 1 for a keyed request, more for scatter-gather.
  */
 export function splitByFailure(

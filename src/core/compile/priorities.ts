@@ -9,7 +9,7 @@ export function prioritiesIn({ journeys }: Design): readonly Priority[] {
 }
 
 /**
- * Adds priority ranks to the stations that use priority scheduling. Does nothing if all journeys have the same
+ * Gives each journey's priority to the queues that use priority scheduling. Does nothing if all journeys have the same
  * priority.
  */
 export function withPriorities(

@@ -34,8 +34,8 @@ export function inRoundTrips(meanCalls: number, perTrip: number, trip: (calls: n
 }
 
 /**
- * Branches on the number of missed keys, given that at least one missed. Set `isDrawnHere` to false if the caller's
- * lookup already decided the outcome.
+ * Branches on how many keys of a cache lookup missed, given that at least one did. Set `isDrawnHere` to false if the
+ * caller's lookup already decided the outcome.
  */
 export function branchOnMisses(
   keys: number,

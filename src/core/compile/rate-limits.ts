@@ -1,18 +1,21 @@
 import type { RateLimit } from "#src/core/component-api/kind.ts";
 import type { Limiter, Program, Station } from "#src/core/engine/model/analysis-model.ts";
 
-/** A node's rate limit in the model: a limiter, or a traffic-shaping station for a leaky bucket. */
+/** A node's rate limit: a `limiter` that rejects excess requests, or a `shaper` (leaky bucket) that queues them. */
 export type RateLimitRef =
   | { readonly type: "limiter"; readonly limiter: number }
   | { readonly type: "shaper"; readonly station: number; readonly limit: RateLimit };
 
-/** Returns the limiter for a rate limit, or null for a leaky bucket. */
+/** Builds a limiter that rejects excess requests. Returns null for a leaky bucket, which queues them instead. */
 export function limiterOf(node: number, limit: RateLimit): Limiter | null {
   const { policy, ratePerSecond, burst, windowMs } = limit;
   return policy === "leaky-bucket" ? null : { node, policy, ratePerSecond, burst, windowMs };
 }
 
-/** Models a leaky bucket as an M/D/1/b queue, with service time 1/rate and a total capacity of `burst` requests. */
+/**
+ * Models a leaky bucket as a queue that releases one request every 1/rate and contains at most `burst` requests
+ * (M/D/1/b).
+ */
 export function shaperOf(node: number, { ratePerSecond, burst }: RateLimit): Station {
   return {
     node,
@@ -29,7 +32,7 @@ export function shaperOf(node: number, { ratePerSecond, burst }: RateLimit): Sta
   };
 }
 
-/** Returns the rate limit step that runs before a visit is served. */
+/** Returns the step that applies a rate limit before a request is served. */
 export function limitProgram(ref: RateLimitRef): Program {
   return ref.type === "limiter"
     ? { op: "limit", limiter: ref.limiter }

@@ -4,7 +4,7 @@ import { buildRoutineGraph } from "#src/core/engine/flow/routine-graph.ts";
 import { solveTraffic } from "#src/core/engine/flow/traffic-equations.ts";
 import type { CompiledDesign } from "./compiled-design.ts";
 
-/** Returns reads per second at 1× load, by node index, using only the traffic equations. */
+/** Returns reads per second at 1× load, by node index, without computing any queueing. */
 export function readRates({ model, unreachable }: CompiledDesign): readonly number[] {
   const rates = new Array<number>(model.nodeIds.length).fill(0);
   // Return zeros if there is an infinite call loop. The simulator reports that error later.

@@ -10,12 +10,15 @@ const maxRounds = 8;
 const tolerance = 1e-9;
 
 /**
- * Computes the hit ratio of each cache. If two caches have computed hit ratios and the same keys and skew, the
- * downstream cache receives the upstream cache's miss stream (H. Che, Y. Tung, and Z. Wang, IEEE JSAC 2002). Other
- * caches are treated as independent, because their key overlap is unknown.
+ * Computes the hit ratio of each cache.
  *
- * A TTL requires a read rate, which defaults to the cache's traffic at 1× load. The resulting hit ratio applies at every
- * load, so the load slider changes only the rate.
+ * If two caches have computed hit ratios and the same keys and skew, the downstream cache sees only the upstream
+ * cache's misses (H. Che, Y. Tung, and Z. Wang, IEEE JSAC 2002). Other caches are treated as independent, because their
+ * key overlap is unknown.
+ *
+ * The effect of a TTL depends on the read rate, which defaults to the cache's traffic at 1× load. The resulting hit
+ * ratio applies at every load, so the load slider changes only the rate.
+ *
  * @param readsPerSecond Returns the read rates at 1× load by node index, given a design's hit ratios. Called only if
  * needed.
  */

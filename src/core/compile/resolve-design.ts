@@ -37,7 +37,7 @@ export function resolveDesign(design: Design, nodes: readonly ResolvedNode[]): R
 
 function findPrimary(upstream: ReadonlyMap<ResolvedNode, ResolvedNode>, node: ResolvedNode): ResolvedNode {
   let primary = node;
-  // The step limit guards against a replication cycle.
+  // Limit the iterations, in case replication edges form a cycle.
   for (let steps = 0; steps < upstream.size; steps++) {
     const next = upstream.get(primary);
     if (next === undefined) break;

@@ -127,14 +127,16 @@ export function resolveNodes(design: Design, catalog: Catalog): Result<readonly 
   return problems.length > 0 ? fail(problems) : succeed(nodes);
 }
 
-/** Models a machine's cores. Its child nodes supply the work, and an idle machine assumes a 1 ms service time. */
+/**
+ * Models a machine's cores as a server pool that the nodes inside it share. An idle machine assumes 1 ms per request.
+ */
 function servingOfCores(cores: number | null): ServingSettings | null {
   if (cores === null) return null;
   return {
     ...{ instances: 1, concurrency: cores, capacityPerSecond: 1000 * cores, latencyMs: 1, variability: 1 },
     ...{ dispatch: "shared-queue", discipline: "processor-sharing", instanceWeights: "", contention: 0, coherency: 0 },
     ...{ queueLimit: null, patienceMs: null, shedAfterMs: null, holdsWorkerWhileWaiting: false },
-    // These placeholders add no failures, because the machine's component type defines its reliability.
+    // Add no failures here, because the machine's component type defines its reliability.
     ...{ mtbfHours: Number.POSITIVE_INFINITY, mttrMinutes: 0 },
   };
 }

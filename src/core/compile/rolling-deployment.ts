@@ -17,7 +17,7 @@ export function scheduledInstances({ minInstances, maxInstances }: AutoscalingSe
 }
 
 /**
- * Shrinks an autoscaled station by the instances that a deployment is replacing. At least one instance stays in
+ * Shrinks an autoscaled server pool by the instances that a deployment is replacing. At least one instance stays in
  * service.
  */
 export function stationDuringDeployment(station: Station | null, awayInstances: number): Station | null {

@@ -17,11 +17,10 @@ export interface ScenarioState {
   /** Fraction of instances still up, for each partially failed node. */
   readonly instancesLeft: ReadonlyMap<string, number>;
   /**
-   * Failed instance counts of partitioned nodes and replicas, by node ID. For other nodes, `design` has a reduced
-   * instance count instead.
+   * Number of failed instances of each partitioned node or replica, by node ID. Other nodes get a lower instance count
+   * in `design` instead.
    */
   readonly failedInstances?: ReadonlyMap<string, number>;
-  /** Error rate by node ID. */
   readonly errorRatio: ReadonlyMap<string, number>;
   /** IDs of the edges that drop all calls. */
   readonly cutEdges: ReadonlySet<string>;
@@ -36,9 +35,7 @@ export interface ScenarioState {
   readonly flushedCaches?: ReadonlySet<string>;
 }
 
-/**
- * The `guessed` value that marks a setting that a scenario derived from a default. It's never saved with the design.
- */
+/** Marks, in `guessed`, a setting that a scenario derived from a default. It's never saved with the design. */
 export const scenarioRule = "scenario";
 
 /** The JSON path in errors about an effect that isn't stored in the design file. */
@@ -145,7 +142,7 @@ export function applyEffects(
         else nodes.set(target.id, { ...target, settings: { ...target.settings, minInstances } });
         continue;
       }
-      // In the steady state, an instance that is being replaced is equivalent to a failed one.
+      // Treat an instance that a deployment is replacing as failed, because the analysis has no timeline.
       const steady: ScenarioEffect = replacedInstances > 0 ? { type: "down", amount: replacedInstances } : effect;
       const instances = serving?.instances ?? 1;
       const ids = replicasPerShardOf(target.settings) > 0 ? [target.id, replicaSetId(target.id)] : [target.id];

@@ -47,7 +47,8 @@ export function withShardLoads(
     for (const { routine, node, request } of visits.filter((visit) => visit.node.index === index)) {
       const program = model.routines[routine]?.program;
       const work = program === undefined ? 0 : (rates[routine] ?? 0) * workMs(program, stationIndex);
-      // In a read of several shards, the key selects only the first. The rest of the work goes to the other shards.
+      // If a read queries several shards, its key selects one of them, and the rest of the work is spread over the
+      // others.
       const fanOut = layout.fanOut(node, request);
       const keyed = Math.max(0, 1 - (fanOut - 1) / Math.max(1, state.partitioning.shards - 1, fanOut - 1)) / fanOut;
       for (const [instance, share] of survivorFractions(state, request.keys).entries())
@@ -58,7 +59,7 @@ export function withShardLoads(
   return { ...model, stations };
 }
 
-/** Returns the mean time that these steps occupy a station, excluding downstream calls. */
+/** Returns the mean time that these steps use the given resource, excluding downstream calls. */
 function workMs(program: Program, station: number): number {
   if (program.op === "work") return program.station === station ? program.demand.meanMs : 0;
   if (program.op === "hold" && program.station === station) {

@@ -6,7 +6,7 @@ import { routingFractions } from "./routing-fractions.ts";
 /** A router's edges to one shard's primary, replicas, or both. */
 export interface ShardConnections {
   readonly primary: ResolvedNode;
-  /** The edge to the primary is first. */
+  /** The edge to the shard's primary comes first. */
   readonly edges: readonly [ResolvedEdge, ...ResolvedEdge[]];
 }
 

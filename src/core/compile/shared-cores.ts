@@ -37,7 +37,9 @@ function takesBatches({ batch }: ServingSettings): boolean {
   return batch !== undefined && batch.size > 1;
 }
 
-/** Splits a service time into a delay and work at the machine's station, preserving the total mean and variance. */
+/**
+ * Splits processing time into a plain delay and CPU work on the shared machine, preserving the total mean and variance.
+ */
 export function sharedCoreProgram(
   { meanMs, variability }: TimeDistribution,
   station: number,

@@ -121,8 +121,8 @@ function flushedNodes(timeline: readonly TimedEffect[]): ReadonlySet<number> {
 }
 
 /**
- * A cache with a key count is simulated key by key. A cache with a fixed hit ratio hits at random until it's flushed.
- * To model the refill, it then switches to a key set with the same long-run hit ratio.
+ * Chooses how to simulate a cache. With a key count, each key is tracked. With a fixed hit ratio, hits are random until
+ * a flush. The cache then tracks a key set with the same long-run hit ratio, to model the refill.
  */
 function cacheBehavior(
   { cache, expectations }: ResolvedNode,

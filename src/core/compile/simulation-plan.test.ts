@@ -251,7 +251,8 @@ describe("caches", () => {
         startsWarm: false,
         usesHitRatioUntilFlush: true,
       });
-      // A 1,000-entry cache has a 75% hit ratio for some key count in this range. Other tests check the exact count.
+      // For 1,000 entries to give a 75% hit ratio, the total key count must be in this range. Other tests check the
+      // exact count.
       expect(node("cache").cache?.content.keys).toBeGreaterThan(1500);
       expect(node("cache").cache?.content.keys).toBeLessThan(4000);
     }

@@ -19,7 +19,6 @@ export interface SimulationOptions {
   /** Measurement duration, excluding the warm-up. */
   readonly durationMs: number;
   readonly warmUpMs: number | "found";
-  /** ID of the scenario to simulate, or null. */
   readonly scenario: string | null;
   /** Effects that apply from the start of the run, in addition to the scenario. */
   readonly whatIf?: readonly ScenarioEffect[];

@@ -7,9 +7,9 @@ import { deploymentBatchSize, scheduledInstances } from "./rolling-deployment.ts
 import { defaultEffectAmounts, isTargetedBy } from "./scenario.ts";
 
 /**
- * Returns a scenario's effects in time order. `atMs` defaults to the start of the run, and `forMs` to no end. A
- * container expands to its nodes, and a partition of nodes expands to the edges that cross the boundary. Amounts and
- * their defaults match `applyScenario`.
+ * Returns a scenario's effects in time order. By default, an effect starts with the run (`atMs`) and never ends
+ * (`forMs`). An effect on a container applies to its nodes, and a network partition applies to the edges that cross it.
+ * Amounts and their defaults match `applyScenario`.
  */
 export function timelineOf(
   resolved: ResolvedDesign,

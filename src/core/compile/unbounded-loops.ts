@@ -34,8 +34,8 @@ interface Hop {
 }
 
 /**
- * Returns the indices of the edges that close the infinite loops: the back edges of a depth-first search from each
- * loop's entry point.
+ * Returns the indices of the edges that lead back to the start of an infinite call loop (back edges in a depth-first
+ * search).
  */
 function closingEdges(model: AnalysisModel): ReadonlySet<number> {
   const graph = buildRoutineGraph(model);
@@ -64,8 +64,8 @@ function closingEdges(model: AnalysisModel): ReadonlySet<number> {
 }
 
 /**
- * Returns, by calling node, the calls in loops that never end, because each round triggers at least one more on
- * average.
+ * Returns, by calling node, the calls that are part of an infinite loop: one where each round triggers at least one
+ * more on average.
  */
 function unboundedHops(model: AnalysisModel, graph: RoutineGraph): ReadonlyMap<number, readonly Hop[]> {
   const conditions = once(() => staticOutcomes(model, graph));

@@ -16,7 +16,7 @@ export function findUpstreamCacheMisses(resolved: ResolvedDesign): readonly (Rea
     missed[node.index] = new Set();
     pending.push(node.index);
   }
-  // A read can also start at a node where a write journey makes a read call.
+  // Also start from any node that makes a read call, because a write journey can read too.
   for (const { source, operation } of resolved.edges) {
     if (operation !== "read" || readers.length === resolved.design.journeys.size) continue;
     missed[source.index] = new Set();

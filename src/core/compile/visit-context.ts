@@ -20,13 +20,13 @@ import { routeToShard } from "./shard-routes.ts";
 import { sharedCoreProgram } from "./shared-cores.ts";
 import { edgesForRequest, serviceDemandOf, type VisitRequest } from "./visit-request.ts";
 
-/** The station that serves a visit. */
+/** The server pool that handles a request at a node. */
 interface Servers {
   readonly station: number;
   readonly lane: number | undefined;
-  /** Fraction of visits that fail after service. */
+  /** Fraction of requests that fail after being processed. */
   readonly failureFraction: number;
-  /** The station of the machine whose cores the node shares, and the fraction of service time that runs there. */
+  /** The shared machine's CPU pool, and the fraction of the node's processing time that runs there. */
   readonly cores: { readonly station: number; readonly share: number } | null;
   branches(requested: Branches): Branches;
 }

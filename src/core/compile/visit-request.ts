@@ -9,7 +9,7 @@ import type { KeyRange } from "./partitions.ts";
 import { type Operation, operationOver } from "./read-write-operations.ts";
 import type { ResolvedEdge, ResolvedNode } from "./resolved-design.ts";
 
-/** The request that a visit serves: its journey, operation, and amount of work. */
+/** A request as one node receives it: its journey, operation, and amount of work. */
 export interface VisitRequest extends Pick<Routine, "journey" | "calls" | "work" | "records">, LoopProgress {
   readonly operation: Operation;
   /** Set for a scatter-gather read, which queries every partition. */
@@ -19,8 +19,8 @@ export interface VisitRequest extends Pick<Routine, "journey" | "calls" | "work"
 }
 
 /**
- * Returns a cache key suffix that distinguishes a journey's requests by size, key range, and loop progress. Empty for
- * the default request.
+ * Returns a lookup key suffix that distinguishes a journey's requests by size, key range, and position in a call loop.
+ * Empty for the default request.
  */
 export function requestVariantKey({
   calls,
@@ -39,8 +39,8 @@ export function requestVariantKey({
 }
 
 /**
- * Returns the request that the edge's target receives for `calls` calls in one round trip. A router passes on the work
- * factor that it received.
+ * Returns the request that the edge's target receives if `calls` calls share one round trip. A router passes on the
+ * request's work multiplier.
  */
 export function requestOverEdge(
   edge: ResolvedEdge,
@@ -72,8 +72,8 @@ export function requestOverEdge(
 }
 
 /**
- * Returns a request's service time distribution: the sum of one independent service time per call. A router forwards a
- * round trip as a single unit. `kindWorkFactor` is the component type's multiplier for this visit.
+ * Returns a request's processing time: the sum of one independent time per call in its round trip. A router handles the
+ * round trip as one call. `kindWorkFactor` is the component type's multiplier for this request.
  */
 export function serviceDemandOf(
   { kind }: ResolvedNode,
@@ -89,8 +89,8 @@ export function serviceDemandOf(
 }
 
 /**
- * Scales outgoing calls by the number of calls that arrived in one round trip. Routed and replicated calls stay in one
- * round trip. Auth and rate limit checks run only once.
+ * If several calls arrived in one round trip, multiplies the outgoing calls to match. Routed and replicated calls still
+ * share one round trip. Auth and rate limit checks run only once.
  */
 export function edgesForRequest(
   edges: readonly ResolvedEdge[],

@@ -98,7 +98,6 @@ const sameProduct: readonly (readonly [typed: string, plain: string])[] = [
   ["third-party", "third party"],
 ];
 
-/** Products that have a preset. */
 const productsWithPresets = [
   ..."NGINX,HAProxy,ALB,NLB,Redis,Memcached,PostgreSQL,MySQL,Aurora,DynamoDB,Cassandra,MongoDB,Kafka,RabbitMQ,SQS,SNS".split(
     ",",

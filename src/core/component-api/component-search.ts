@@ -21,7 +21,7 @@ export interface ComponentEntry {
   readonly named: "product" | "kind" | null;
 }
 
-/** The matches within one component type, with sort keys that are compared in order. */
+/** Search results within one component type. `ranks` sorts the types, by title match and then by product match. */
 interface KindMatches {
   readonly ranks: readonly [title: number, product: number];
   readonly entries: readonly ComponentEntry[];

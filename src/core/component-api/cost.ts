@@ -80,7 +80,7 @@ export function noCost(explanation: string, location?: ComponentCost["location"]
 export interface MachineSettings extends CpuSettings {
   readonly cpusPerInstance: number;
   readonly standbys?: number;
-  /** Multiplies the standby count, because each shard has its own standbys. */
+  /** Number of shards. Each has its own standbys. */
   readonly shards?: number;
   /** Members of a consensus group, each on a separate machine. */
   readonly members?: number;
@@ -94,13 +94,12 @@ function standbyNote({ standbys }: MachineSettings): string {
   return standbys === undefined ? "" : " (including standbys)";
 }
 
-/** General-purpose machine hours, including standbys and members. */
+/** General-purpose machine hours, including standbys and consensus group members. */
 function machineHours(settings: MachineSettings, use: MonthlyUsage): readonly ResourceUse[] {
   const cpus = cpusOf(settings) * machinesOf(settings, use);
   return [hoursOf("machine-cpu", cpus), hoursOf("machine-memory", cpus * gigabytesPerCpu)];
 }
 
-/** Cost model for component types that use only machines. */
 export function machineCost(settings: MachineSettings, use: MonthlyUsage): ComponentCost {
   const machineNote = settings.members !== undefined ? " (one per member)" : standbyNote(settings);
   return {

@@ -26,7 +26,7 @@ const MAX_CACHED_SETTINGS = 1024;
 const emptySettings = Object.freeze({});
 
 /**
- * Creates a `ComponentKind` that hides the definition's settings type. Its functions take raw settings from a file,
+ * Turns a component type's definition into a `ComponentKind`, whose functions take untyped settings from a file. They
  * apply defaults, and throw if `check` reports an error.
  */
 export function defineKind<Schema extends v.GenericSchema<unknown, object>>(
@@ -82,7 +82,6 @@ export function defineKind<Schema extends v.GenericSchema<unknown, object>>(
     throw new Error(`${definition.id}: ${error.path.join(".")}: ${error.message} Expected ${error.expected}.`);
   }
 
-  /** Memoizes a function by settings object. */
   function memoize<Result extends object>(compute: (settings: v.InferOutput<Schema>) => Result) {
     const results = new WeakMap<object, Result>();
     return (raw: unknown): Result => {

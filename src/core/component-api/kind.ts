@@ -45,7 +45,9 @@ export interface ServingSettings {
   readonly patienceMs: number | null;
   /** Requests that queued for longer are dropped when dequeued. Null disables shedding. */
   readonly shedAfterMs: number | null;
-  /** Coefficients of Gunther's universal scalability law. 0 disables them. */
+  /**
+   * How much an instance slows down as concurrency grows (Gunther's universal scalability law). 0 disables the effect.
+   */
   readonly contention: number;
   readonly coherency: number;
   readonly holdsWorkerWhileWaiting: boolean;
@@ -112,7 +114,6 @@ export interface MessageLog {
   readonly deliveryDelayMs?: number;
 }
 
-/** Timing of a failover to a replica. */
 export interface Failover {
   /** Time from the failure until it's detected. */
   readonly detectionMs: number;
@@ -175,7 +176,7 @@ export interface ReliabilitySpec {
   readonly unitsNeeded: number;
   /** Number of active units. The rest are standbys. Omitted if all are active. */
   readonly unitsActive?: number;
-  /** Number of key ranges. Each has its own group of units, and every group must be up. Defaults to 1. */
+  /** Number of partitions. Each has its own set of instances, and every partition must be up. Defaults to 1. */
   readonly partitions?: number;
   /** Fraction of unit failures that take down all units together. Defaults to 0. */
   readonly commonCauseShare?: number;
@@ -199,8 +200,8 @@ export interface EdgeHints {
   /** Default condition of incoming edges. `fallback` calls the component only after a failure. */
   readonly incomingCondition?: "fallback";
   /**
-   * This data store's data differs from that in the caller's other types of data stores and their caches, so the caller
-   * queries it as well.
+   * This type stores different data from the caller's other data stores and their caches, so a cache hit doesn't skip
+   * the call to it.
    */
   readonly hasDistinctData?: boolean;
   /**
@@ -210,7 +211,6 @@ export interface EdgeHints {
   readonly admission?: "asks" | "answers" | "counts";
   /** The rate limit policy with which the component enforces the per-user quotas of incoming journeys. */
   readonly quotaPolicy?: RateLimit["policy"];
-  /** The router uses sticky sessions. */
   readonly hasStickySessions?: boolean;
   /** The router gathers responses from all targets, so no target can replace another. */
   readonly callsAllTargets?: boolean;
@@ -244,13 +244,10 @@ export interface KindTraits {
   readonly rateLimit: RateLimit;
   /** For a group that represents one machine, the number of cores that its components share. */
   readonly cores: number;
-  /** A broker's retention and delivery settings. */
   readonly messageLog: MessageLog;
   /** Quorum settings of a data store with built-in replication. */
   readonly quorum: QuorumSettings;
-  /** Size and recovery settings of a data store or replica. */
   readonly data: StorageSpec;
-  /** A shard router's key assignment scheme. */
   readonly keyPlacement: KeyPlacement;
   /** Scatter-gather reads of a shard router or sharded data store. */
   readonly scatteredReads: ScatteredReads;
@@ -258,7 +255,10 @@ export interface KindTraits {
   readonly partitioning: Partitioning;
 }
 
-/** Functions that compute each trait from the settings. They return null if the trait doesn't apply. */
+/**
+ * Functions that compute a component type's optional properties (traits) from its settings. They return null if the
+ * trait doesn't apply.
+ */
 type TraitGetters<Settings> = {
   readonly [Name in keyof KindTraits]: (settings: Settings) => KindTraits[Name] | null;
 };
@@ -291,15 +291,13 @@ export interface KindDefinition<Schema extends v.GenericSchema<unknown, object>>
   readonly reliability: (settings: v.InferOutput<Schema>) => ReliabilitySpec;
   /** The typical provider SLA, for types that can be either self-hosted or managed. */
   readonly managedSla?: number;
-  /** Risk rules for this type's failure modes. */
   readonly rules?: readonly FailureRule<v.InferOutput<Schema>>[];
   /** Returns the type and size shown on the canvas: "service, 4 × 16". */
   readonly caption: (settings: v.InferOutput<Schema>) => string;
-  /** Settings for common products and sizes. */
   readonly presets: readonly Preset[];
 }
 
-/** A component type with its settings type erased. Its functions parse raw settings and apply defaults first. */
+/** A component type whose functions accept untyped settings. They parse the settings and apply defaults first. */
 export interface ComponentKind extends TraitGetters<unknown> {
   readonly id: string;
   readonly title: string;
@@ -335,7 +333,6 @@ export interface ComponentKind extends TraitGetters<unknown> {
   caption(raw: unknown): string;
 }
 
-/** Settings for a common product or size. */
 export interface Preset {
   readonly title: string;
   readonly settings: Readonly<Record<string, unknown>>;

@@ -37,9 +37,10 @@ const maxFactors = 300;
 type SensitivityOutcome = Result<SensitivityResult, readonly Problem[]>;
 
 /**
- * Computes how the metrics change with the inputs (factors). Latin hypercube sampling of the input ranges gives an
- * interval for each metric. To rank the inputs, each is varied alone: slightly (central differences) and to its bounds.
- * Yields after each solve so that the caller can cancel.
+ * Computes how the metrics change with the inputs (factors). Sampling the input ranges (Latin hypercube) gives an
+ * interval for each metric. To rank the inputs, each is varied alone: slightly in both directions, and to its bounds.
+ *
+ * Yields after each analysis so that the caller can cancel.
  */
 export function* analyzeSensitivity(
   design: Design,
@@ -165,8 +166,8 @@ function intervalOf(values: readonly number[]): MetricInterval {
 const noiseThreshold = 1e-9;
 
 /**
- * Sorts factors as in a tornado diagram: by swing (the metric's change from the factor's low to high value), unbounded
- * first, then by elasticity. Drops factors that don't affect the metric.
+ * Sorts inputs by how much the metric changes between their low and high values, unbounded changes first. Breaks ties
+ * by the effect of a 1% change (elasticity). Drops inputs that have no effect.
  */
 function rankInfluences(influences: readonly Influence[], likely: number): readonly Influence[] {
   const swing = ({ atLow, atHigh }: Influence): number =>

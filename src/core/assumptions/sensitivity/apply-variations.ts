@@ -12,7 +12,7 @@ export interface Variation {
  * Sets every journey's rate explicitly, so that one rate can vary without changing others that share the same total.
  */
 export function withExplicitRates(design: Design): Design {
-  // Closed-loop journeys have a user count instead of a rate.
+  // A journey with a fixed number of users has no rate to set.
   const journeys = [...design.journeys.values()].map((journey) =>
     journey.users === undefined ? { ...journey, ratePerSecond: journeyRatePerSecond(design, journey) } : journey,
   );

@@ -20,7 +20,7 @@ export interface AssumptionCandidate extends AssumedValue {
   readonly tried: number | string;
   /** The metric that the assumption is expected to affect. */
   readonly affectedMetric: VerdictMetric;
-  /** Estimated effect on the metric, in doublings (log2). */
+  /** Estimated change in the metric on a log2 scale: 1 means 2×. */
   readonly estimatedEffect: number;
 }
 
@@ -40,7 +40,6 @@ const capacitySettings: Readonly<Record<string, Degrade>> = {
   writeWork: scaleUp,
   queryWork: scaleUp,
 };
-/** Settings that determine a component's latency. */
 const latencySettings: Readonly<Record<string, Degrade>> = {
   latencyMs: scaleUp,
   coldStartMs: scaleUp,
@@ -116,8 +115,8 @@ class CandidateFinder {
     return this.#state.report.breakingLoads.slice(0, maxBottlenecks).flatMap(({ node: id, load }) => {
       const resolvedNode = resolved.nodeById.get(id);
       if (resolvedNode === undefined) return [];
-      // Discount the effect by the component's spare capacity. If it saturates at 1.5× the load limit, halving its
-      // capacity lowers the limit by less than half.
+      // A component with spare capacity matters less. If it saturates at 1.5× the design's load limit, halving its
+      // capacity lowers that limit by less than half.
       const slack = Math.log2(load / maxLoad);
       const isBlocking = resolvedNode.serving?.holdsWorkerWhileWaiting === true;
       const called = isBlocking
@@ -165,7 +164,7 @@ class CandidateFinder {
     const { report, analysis } = this.#state;
     const { nodeById, incoming } = analysis.compiled.resolved;
     const hops = itemById(report.journeys, journey)?.breakdown ?? [];
-    // Use the time per visit for rarely visited components, because the slowest requests are the ones that visit them.
+    // Count a rarely called component's full time per call, because the slowest requests are the ones that call it.
     const inTail = (ms: number, visits: number) => (visits > 0.01 ? ms / Math.min(1, visits) : ms);
     const total = hops.reduce(
       (sum, hop) => sum + inTail(hop.serviceMs + (hop.waitMs ?? 0) + hop.networkMs, hop.visits),
@@ -176,7 +175,7 @@ class CandidateFinder {
       if (resolvedNode === undefined || !(total > 0)) return [];
       const fractionOf = (ms: number | null) => inTail(ms ?? 0, visits) / total;
       const { concurrency = 0, capacityPerSecond = 1 } = resolvedNode.serving ?? {};
-      // Count only service and queueing time. The rest of the latency is a fixed delay.
+      // Count only processing and queueing time, because capacity doesn't affect the rest of the latency.
       const variableFraction = fractionOf(
         Math.min(serviceMs, (visits * concurrency * 1000) / capacityPerSecond) + (waitMs ?? 0),
       );
@@ -208,8 +207,8 @@ class CandidateFinder {
     return (itemById(report.journeys, journey)?.cutSets ?? []).flatMap(({ nodes: [id = ""], shareOfDowntime }) => {
       const [resolvedNode, nodeReport] = [analysis.compiled.resolved.nodeById.get(id), itemById(report.nodes, id)];
       if (resolvedNode === undefined || nodeReport?.availabilityFrom !== "failures-and-repairs") return [];
-      // With a spare instance, vary the common-cause fraction: it causes far more outages than coinciding independent
-      // failures.
+      // With a spare instance, vary the fraction of failures that take down all instances at once. They cause far more
+      // outages than overlapping independent failures.
       const hasSpare = nodeReport.units > nodeReport.unitsNeeded;
       return this.#settings(
         resolvedNode,

@@ -25,7 +25,6 @@ const peakField: Field = {
 };
 
 export interface KeyAssumptionText {
-  /** The form field that sets the value. */
   readonly field: Field;
   /** Display name: the component or connection, followed by the setting. */
   readonly title: string;

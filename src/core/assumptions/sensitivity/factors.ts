@@ -17,7 +17,7 @@ export function hasRanges(design: Design): boolean {
   );
 }
 
-/** Returns a factor for every input that has a range in the design. */
+/** Lists the inputs for the sensitivity analysis to vary: those that have a range in the design. */
 export function rangedFactors(analysis: PreparedAnalysis): readonly Factor[] {
   const { resolved } = analysis.compiled;
   return [
@@ -41,8 +41,8 @@ export function rangedFactors(analysis: PreparedAnalysis): readonly Factor[] {
 }
 
 /**
- * Returns ±10% factors for a design without ranges. Covers explicit values and basic defaults of the components that
- * journeys visit. Skips a latency that is only service time, because capacity determines it.
+ * Lists the inputs to vary by ±10% if the design has no ranges: the explicit values and basic defaults of the
+ * components that journeys use. Skips a latency that capacity already determines.
  */
 export function assumedFactors(analysis: PreparedAnalysis): readonly Factor[] {
   const { compiled, loadIndependent } = analysis;
@@ -106,7 +106,10 @@ function journeyFactor(design: Design, journey: Journey, range: SettingRange | n
   };
 }
 
-/** Returns the user count and think time factors of a closed-loop journey. */
+/**
+ * Returns the inputs to vary for a journey with a fixed number of users: the user count and the time between requests
+ * (think time).
+ */
 function userFactors({ id, name, users = 0, thinkTimeMs = 0 }: Journey): readonly Factor[] {
   const base = { of: "journey", id, basis: "stated" } as const;
   const count = { integer: true, minimum: 1, maximum: limits.users };

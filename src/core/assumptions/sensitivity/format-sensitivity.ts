@@ -31,12 +31,14 @@ export function formatSensitivityInterval({ figure: metric, interval }: MetricSe
   return `${formatSensitivityValue(metric, interval.low)} to ${formatSensitivityValue(metric, interval.high)}`;
 }
 
-/** Formats a factor's range, such as "800/s to 1,200/s". */
+/** Formats an input's range, such as "800/s to 1,200/s". */
 export function formatFactorRange({ low, high, unit }: Factor): string {
   return `${formatSetting(low, unit)} to ${formatSetting(high, unit)}`;
 }
 
-/** Formats an elasticity, such as "A 1% increase raises the metric by 2.3%". Returns null if there is no elasticity. */
+/**
+ * Describes an input's effect (elasticity), such as "A 1% increase raises the metric by 2.3%". Null if it's undefined.
+ */
 export function formatElasticity({ elasticity }: Influence): string | null {
   if (elasticity === null) return null;
   const size = Math.abs(elasticity);

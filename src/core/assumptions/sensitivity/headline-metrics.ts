@@ -11,8 +11,8 @@ export interface Measurement {
 }
 
 /**
- * The metrics to track, chosen once from the unmodified design. A component that gets no traffic in a variation reports
- * 0 utilization.
+ * The metrics to track as inputs vary, chosen once from the unmodified design. A component that gets no traffic in a
+ * variant reports 0 utilization.
  */
 export interface HeadlineMetrics {
   readonly metrics: readonly MetricReference[];

@@ -15,7 +15,7 @@ export interface IntervalReport {
     readonly low: number | null;
     readonly high: number | null;
     readonly unboundedShare: number;
-    /** Inputs that affect the metric, largest swing first. `assumption` is an index into `assumptions`. */
+    /** Inputs that affect the metric, largest effect first. `assumption` is an index into `assumptions`. */
     readonly influences: readonly (Omit<Influence, "factor"> & { readonly assumption: number })[];
   }[];
   readonly breaksFirst: SensitivityResult["breaksFirst"];

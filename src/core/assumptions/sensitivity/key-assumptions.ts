@@ -85,13 +85,13 @@ function tryAlternative(
     .filter(({ type }) => (type === "unanswered") === (affectedMetric.type === "unanswered"))
     .flatMap((before) => {
       const after = { ...before, value: evaluateMetric(before) };
-      // Cap the score at one doubling for latency and two for other metrics. Unbounded latency means an overload, which
-      // the load limit describes better.
+      // Score the change on a log2 scale, capped at 2× for latency and 4× for other metrics. Unbounded latency means an
+      // overload, which the load limit describes better.
       const change = Math.min(before.type === "wait" ? 1 : 2, Math.abs(Math.log2(after.value / before.value)));
       const flipsVerdict = allowanceUsedBy(before) > 1 !== allowanceUsedBy(after) > 1;
       if (!(change > minLog2Change) && !flipsVerdict) return [];
-      // Ignore changes in the unexpected direction. For example, lower concurrency at the same capacity implies faster
-      // service.
+      // Ignore a metric that moves the opposite way from what's expected. For example, lower concurrency at the same
+      // capacity implies faster requests.
       const isWorse = after.value > before.value !== (before.type === "limit");
       if (isWorse === allowanceUsedBy(affectedMetric) > 1) return [];
       const weight = (change + (flipsVerdict ? 2 : 0)) * verdictWeightOf(before, metrics);

@@ -21,13 +21,13 @@ export interface Factor {
   readonly basis: "range" | "stated" | "default";
 }
 
-/** The effect of one factor on one metric, with all other factors at their most likely values. */
+/** The effect of one input on one metric, with all other inputs at their most likely values. */
 export interface Influence {
-  /** Index into `factors`. */
+  /** The varied input, as an index into `factors`. */
   readonly factor: number;
-  /** Percent change in the metric per 1% increase in the factor: d ln y / d ln x. Null if undefined. */
+  /** Percent change in the metric y per 1% increase in the input x: d ln y / d ln x. Null if undefined. */
   readonly elasticity: number | null;
-  /** Metric values at the factor's low and high bounds. Null if unbounded. */
+  /** The metric at the input's low and high values. Null if unbounded. */
   readonly atLow: number | null;
   readonly atHigh: number | null;
   /** Spearman's rank correlation over the samples, from −1 to 1. Null if there are no samples or no variation. */
@@ -40,7 +40,7 @@ export interface MetricSensitivity {
   readonly likely: number | null;
   /** 5th and 95th percentiles over the samples. Null if the design has no input ranges. */
   readonly interval: MetricInterval | null;
-  /** Factors that affect the metric, sorted by swing in descending order. */
+  /** Inputs that affect the metric, largest effect first. */
   readonly influences: readonly Influence[];
 }
 
@@ -63,7 +63,7 @@ export interface SensitivityResult {
   /** Number of samples that were discarded because their settings conflict. */
   readonly unusableSamples: number;
   readonly factors: readonly Factor[];
-  /** Number of factors that were skipped because of the factor limit. */
+  /** Number of inputs that weren't varied because there were too many. */
   readonly skippedFactors: number;
   readonly metrics: readonly MetricSensitivity[];
   /** Fraction of samples in which each component is the bottleneck, in descending order. */

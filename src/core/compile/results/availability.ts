@@ -5,7 +5,10 @@ import type { StructureFunction } from "#src/core/engine/model/reliability.ts";
 import { containersOf, type ResolvedDesign } from "../resolved-design.ts";
 import type { OutageComponent, ReplicaFailover } from "./replica-failovers.ts";
 
-/** A node is available if its instances and all its containers are up, and no common-cause failure affects it. */
+/**
+ * A node is available if its instances and its containers (such as its zone) are up, and no failure shared with its
+ * redundant peers has occurred.
+ */
 function nodeStructure(resolved: ResolvedDesign, nodeIndex: number, common: number | undefined): StructureFunction {
   const resolvedNode = resolved.nodes[nodeIndex];
   if (resolvedNode === undefined) throw new Error(`No node ${nodeIndex}`);
@@ -57,7 +60,7 @@ export function journeyStructure(
   const ofCall = (call: number): StructureFunction => {
     const site = model.calls[call];
     if (site === undefined) throw new Error(`No call site ${call}`);
-    // A callee with no expression yet is part of a call loop, so it adds no dependencies.
+    // A callee that hasn't been processed yet is part of a call loop, so it adds no dependencies.
     return structureByRoutine.get(site.routine) ?? always;
   };
   const ofProgram = (program: Program): StructureFunction => {
@@ -123,7 +126,7 @@ export function journeyStructure(
   return structureByRoutine.get(routine) ?? always;
 }
 
-/** Whether the visit is a read at a cache that can serve stale data while its origin is down. */
+/** Whether the request is a read at a cache that can serve stale data while its origin is down. */
 function canServeStale({ nodes }: ResolvedDesign, visited: Routine): boolean {
   if (visited.edge !== null || nodes[visited.node]?.expectations.servesStale !== true) return false;
   return visited.operation !== "write";
@@ -132,7 +135,7 @@ function canServeStale({ nodes }: ResolvedDesign, visited: Routine): boolean {
 const always: StructureFunction = { op: "all", of: [] };
 const never: StructureFunction = { op: "any", of: [] };
 
-/** Requires all conditions, omitting the always-true ones that most program steps produce. */
+/** Combines conditions with AND. Drops those that are always true, as most are. */
 function allOf(conditions: readonly StructureFunction[]): StructureFunction {
   const of = conditions.filter((condition) => condition !== always);
   return of.length === 0 ? always : { op: "all", of };

@@ -65,7 +65,7 @@ export function backlogReportAt(
   };
 }
 
-/** Returns a node's arrival rate and max throughput, or null if it has no station. */
+/** Returns a node's arrival rate and max throughput, or null if it serves no requests. */
 export function consumerRates(compiled: CompiledDesign, solution: Solution, node: number): ConsumerRates | null {
   const index = compiled.stationOfNode[node] ?? -1;
   const modelStation = compiled.model.stations[index];
@@ -93,7 +93,7 @@ function deadLetterRate(compiled: CompiledDesign, solution: Solution, edge: Reso
     const attempts = solution.calls[call]?.attemptsPerSecond ?? 0;
     if (site === undefined || routine === undefined || attempts === 0) return sum;
     const { timeoutMs, networkMs, retries } = site;
-    // Count timeouts only if the consumer has a steady state. A message doesn't time out while it is in the backlog.
+    // Count timeouts only if the consumer keeps up. A message doesn't time out while it is in the backlog.
     const timeoutProbability =
       timeoutMs === null || routine.distribution === null
         ? 0

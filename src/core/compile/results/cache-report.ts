@@ -114,8 +114,8 @@ function edgesByCache(resolved: ResolvedDesign) {
 }
 
 /**
- * Converts the cache model's unit of time to milliseconds. Uses the read rate that the hit ratio assumed, or else the
- * current rate.
+ * Returns the milliseconds in one time unit of the cache model, which depends on the read rate. Uses the rate that the
+ * hit ratio assumed, or else the current rate.
  */
 function timeUnitMsOf(computed: ComputedCache, readsNow: number): number | null {
   const reads = computed.readsPerSecond ?? readsNow;

@@ -191,7 +191,7 @@ function instanceFailureAt(
   if (isWaitedFor) return { ...recovery, lossMs: 0, lostWrites: 0 };
   const lags = replicas.flatMap(({ primary, lagMs }) => (primary === node.node.id ? [lagMs.p99] : []));
   if (standbys > 0) lags.push(standbyLagMs(compiled, solution, node));
-  // There are no lags if the replicas receive no writes, so a failover loses nothing.
+  // The list of lags is empty if the replicas receive no writes. A failover then loses nothing.
   if (lags.length === 0) return { ...recovery, lossMs: 0, lostWrites: 0 };
   const boundedLags = lags.filter((lag) => lag !== null);
   if (boundedLags.length === 0) return { ...recovery, lossMs: null, lostWrites: null };

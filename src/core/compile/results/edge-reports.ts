@@ -19,8 +19,7 @@ function isShaper({ rateLimits }: CompiledDesign, station: number): boolean {
 }
 
 /**
- * Returns the resource that a station models: servers, a rate limit, a connection pool, or a link. A null station means
- * a rate limit.
+ * Returns the type of a resource: servers, a rate limit, a connection pool, or a link. A null index means a rate limit.
  */
 export function resourceOf(compiled: CompiledDesign, station: number | null): LimitingResource {
   if (station === null) return "rate-limit";
@@ -72,7 +71,7 @@ function conditionReport(
   };
 }
 
-/** Whether an outage removed the caller's cache lookups, which makes every read a miss. */
+/** Whether the caller skips this cache because of an outage, so that every read is a miss. */
 function isBypassed({ incoming, outgoing }: ResolvedDesign, caller: ResolvedNode, cache: ResolvedNode): boolean {
   const isConnected = incoming[cache.index]?.some(({ source }) => source.index === caller.index) === true;
   return isConnected && outgoing[caller.index]?.every(({ target }) => target.index !== cache.index) === true;
@@ -172,10 +171,7 @@ function edgeResourceReport(station: StationResult): EdgeResourceReport {
   };
 }
 
-/**
- * Reports a connection pool that never queues. Little's law gives the busy connections from the call rate and mean
- * latency.
- */
+/** Reports a connection pool that never queues. Busy connections = call rate × mean latency (Little's law). */
 function nonQueueingPoolReport(
   compiled: CompiledDesign,
   solution: Solution,
@@ -188,7 +184,7 @@ function nonQueueingPoolReport(
     const { routine = -1, networkMs = 0 } = compiled.model.calls[call] ?? {};
     const visit = solution.routines[routine];
     const rate = solution.calls[call]?.attemptsPerSecond ?? 0;
-    // If the target has no steady state, all of the caller's threads block, each with a connection.
+    // If the target is overloaded, all of the caller's threads block, each with a connection.
     const heldMs =
       visit === undefined || visit.distribution === null
         ? Number.POSITIVE_INFINITY

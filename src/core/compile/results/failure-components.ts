@@ -13,7 +13,7 @@ import type { ResolvedDesign, ResolvedNode } from "../resolved-design.ts";
 const millisecondsPerHour = 3_600_000;
 const minutesPerHour = 60;
 
-/** A node's independent downtime: too few instances are up, or a failover is in progress. */
+/** Downtime from a node's own failures: too few instances are up, or a failover is in progress. */
 interface NodeFailures {
   /** Instance failures and failovers combined. */
   readonly metrics: FailureMetrics;

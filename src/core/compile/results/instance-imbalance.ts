@@ -4,7 +4,7 @@ import type { InstanceImbalance } from "#src/core/results/analysis-report.ts";
 import type { ResolvedNode } from "../resolved-design.ts";
 
 /**
- * Measures how unevenly a station's instances are loaded. Returns null if the load is even. A hash ring's layout is
+ * Measures how unevenly a node's instances are loaded. Returns null if the load is even. A hash ring's layout is
  * random, so the result also gives the mean imbalance and 99% range over all layouts.
  */
 export function imbalanceOf(station: Station, router: ResolvedNode | undefined): InstanceImbalance | null {

@@ -49,6 +49,6 @@ test("subdesignFor returns journeys that share components, with their nodes and 
   expect(idsInSubdesign("d")).toEqual(["zone c2 d c3", "e3 e4", "two three"]);
   expect(idsInSubdesign("alone")).toEqual(["alone", "", ""]);
   expect(idsInSubdesign("a", "d")[2]).toBe("one two three");
-  // 86,400 × 10 / 86,400 × 3 = 30 req/s, split across three journeys.
+  // 86,400 users × 10 requests/day × a peak factor of 3 = 30 req/s, split across three journeys.
   expect(subdesignFor("d").journeys.get("two")?.ratePerSecond).toBeCloseTo(10, 12);
 });

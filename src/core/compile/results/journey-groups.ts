@@ -31,8 +31,8 @@ export class JourneyGroups {
   }
 
   /**
-   * Returns a design with these nodes, their containers, and every journey that they can affect. It includes the
-   * visited nodes and their direct neighbors, so that inferred settings stay the same.
+   * Returns a smaller design with these nodes, their containers, and every journey that they can affect. It keeps each
+   * journey's nodes and their direct neighbors, so that inferred settings stay the same.
    */
   subdesignFor(nodes: readonly number[]): Design {
     const groups = this.#groups.filter((group) => nodes.some((node) => this.#groupOfNode.get(node) === group));

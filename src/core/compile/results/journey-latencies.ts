@@ -9,7 +9,7 @@ const highestLevel = 0.999;
 const levels = [0.5, 0.9, 0.95, 0.99, highestLevel];
 const unknown: Percentiles = { mean: null, p50: null, p90: null, p95: null, p99: null, p999: null };
 
-/** Returns a latency distribution's percentiles. All are null if there is no steady state. */
+/** Returns a latency distribution's percentiles. All are null if latency is unbounded. */
 export function percentilesOf(distribution: LatencyDistribution | null): Percentiles {
   return distribution === null ? unknown : namedPercentiles(distribution.meanMs, quantiles(distribution, levels));
 }
@@ -33,8 +33,8 @@ export function journeyLatencies(
   const wantedLevels = latencyTargets.map(({ percentile }) =>
     successQuantileLevel(percentile, journey.successFraction),
   );
-  // A brief report can omit p99.9 without changing the other percentiles, because one search finds them in ascending
-  // order and evaluates each point once.
+  // Omitting p99.9 from a brief report doesn't change the other percentiles, because they're computed first, in
+  // ascending order.
   const reportedLevels =
     isBrief && wantedLevels.every((level) => (level ?? 0) < highestLevel) ? levels.slice(0, -1) : levels;
   const found =

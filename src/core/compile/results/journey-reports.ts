@@ -21,8 +21,7 @@ export function journeyReporter(
     const entry = model.journeys[index];
     if (entry === undefined) throw new Error(`No journey ${index}`);
     const latencies = (): ReturnType<typeof journeyLatencies> => journeyLatencies(entry, journey, isBrief);
-    // Bypass the compute budget if there are no percentiles to find, unless the distribution is missing because the
-    // budget ran out.
+    // Skip the compute budget if there are no percentiles to compute, unless that's because the budget already ran out.
     const isFree = !hasRequests(journey) || (journey.distribution === null && solution.isConverged);
     const { latencyMs, targets } = isFree
       ? latencies()

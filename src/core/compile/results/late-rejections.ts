@@ -3,8 +3,8 @@ import type { Solution } from "#src/core/engine/model/solution.ts";
 import type { CompiledDesign } from "../compile-design.ts";
 
 /**
- * Returns, by node index, the fraction of served visits that the component type rejects after service, across all
- * journeys. Omits nodes that reject none.
+ * Returns, by node index, the fraction of processed requests that the node then rejects, across all journeys. Omits
+ * nodes that reject none.
  */
 export function lateRejectionsByNode(compiled: CompiledDesign, solution: Solution): ReadonlyMap<number, number> {
   const visits = new Map<number, number>();

@@ -23,7 +23,7 @@ export function computeLoadIndependent(
   for (const { node, load } of saturationLoads) breakingLoad[node] = load;
   const ratePerSecond = prepared.model.journeys.map((journey) => journey.ratePerSecond);
   const { journeys } = resolved.design;
-  // Yearly availability uses mean rates.
+  // Weight yearly availability by each journey's mean rate, not its peak rate.
   const meanRates = ratePerSecond.map((rate, index) => {
     const journey = journeys.get(model.journeyIds[index] ?? "");
     return journey === undefined ? rate : rate / peakToMeanRatio(journey);
@@ -43,7 +43,10 @@ export function computeLoadIndependent(
   };
 }
 
-/** Converts the saturation loads to design IDs, and lists each root bottleneck before the nodes that block on it. */
+/**
+ * Lists the load at which each node saturates, by design ID. Each root bottleneck comes before the nodes that block on
+ * it.
+ */
 export function saturationOrderOf(
   compiled: CompiledDesign,
   saturationLoads: readonly SaturationLoad[],
@@ -58,8 +61,8 @@ export function saturationOrderOf(
 }
 
 /**
- * For each node that saturates by waiting on a dependency, returns the root bottleneck. Also gives the servers that the
- * node would use at 1× load without that queueing.
+ * For each node that saturates by waiting on a dependency, returns the root bottleneck, and the threads or connections
+ * that the node would use at 1× load if that dependency had no queue.
  */
 function blockingCausesOf(saturationLoads: readonly SaturationLoad[]): LoadIndependent["waitsFor"] {
   const byNode = new Map(saturationLoads.map((entry) => [entry.node, entry]));

@@ -14,7 +14,7 @@ import { stationResultOf } from "./solved-design.ts";
 
 /** A node's arrival rate and utilization, with the intermediate values. */
 interface NodeTraffic extends Omit<NodeLoad, "id" | "saturated"> {
-  /** Visits per second, excluding rate limit rejections. */
+  /** Requests per second, excluding rate limit rejections. */
   readonly passed: number;
   /** Requests per second that a scenario fails or a quota rejects before they are served. */
   readonly refused: number;
@@ -80,7 +80,7 @@ export function trafficOfNodes(compiled: CompiledDesign, solution: Solution) {
   };
 }
 
-/** Fraction of visits that a scenario fails before they are served. */
+/** Fraction of a node's requests that the scenario fails before they are served. */
 function injectedErrorRate({ state }: CompiledDesign, { node }: ResolvedNode): number {
   return state.down.has(node.id) ? 1 : (state.errorRatio.get(node.id) ?? 0);
 }

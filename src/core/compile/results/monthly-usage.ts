@@ -14,15 +14,15 @@ import { stationResultOf } from "./solved-design.ts";
 import { bytesOfCall } from "./traffic-costs.ts";
 
 /**
- * Returns the month's peak-to-mean ratio. The 1× load is the peak if the requirements set a peak factor or daily users.
- * Otherwise, it is treated as the mean.
+ * Returns peak traffic divided by mean monthly traffic. It's 1 unless the requirements set a peak factor or daily
+ * users.
  */
 export function peakFactorOf(design: Design): number {
   const { peakFactor } = design.requirements;
   return Math.max(1, peakFactor ?? (requiredRates(design.requirements) === null ? 1 : defaultRequirements.peakFactor));
 }
 
-/** Read and write rates per journey. The list is sparse, because few journeys visit any one node. */
+/** One node's read and write rates. Lists only the journeys that reach the node, which are usually few. */
 export type JourneyRates = { readonly journey: number; readonly isWrite: boolean; perSecond: number }[];
 
 /** Adds a request handler's call rate to the entry for its journey and operation. */

@@ -12,8 +12,8 @@ import { serviceDemandOf } from "../visit-request.ts";
 import { stationResultOf } from "./solved-design.ts";
 
 /**
- * Returns, by node index, the time per visit that uses no server, across all journeys. It combines the configured delay
- * with type-specific pauses, such as cold starts and window waits. Omits nodes that have no such pauses.
+ * Returns, by node index, the time per request that uses no capacity, across all journeys: the fixed delay plus pauses
+ * such as cold starts and window waits. Omits nodes that have no such pauses.
  */
 export function pausesByNode(compiled: CompiledDesign, solution: Solution): ReadonlyMap<number, LatencyDistribution> {
   const members = new Map<number, MixtureMember[]>();
@@ -33,8 +33,8 @@ export function pausesByNode(compiled: CompiledDesign, solution: Solution): Read
 }
 
 /**
- * Returns, by node index, a blocking node's own work time if it differs from the configured service time. That happens
- * if calls share a round trip, their work factors vary, or the node shares cores.
+ * Returns, by node index, the processing time of nodes that use blocking I/O, if it differs from the configured time.
+ * That happens if calls share a round trip, their work multipliers vary, or the node shares cores.
  */
 export function variableWorkByNode(
   compiled: CompiledDesign,
@@ -69,8 +69,8 @@ type Delay = Extract<Program, { readonly op: "delay" }>;
 type Choice = Extract<Program, { readonly op: "choice" }>;
 
 /**
- * Returns the delay steps and the branches that contain delays. Skips the first delay after acquiring a thread
- * (`hold`), which is service time.
+ * Returns the steps that are or contain a delay. Skips the first delay after acquiring a thread (`hold`), which
+ * represents processing time.
  */
 function delaysOf(program: Program): readonly (Delay | Choice)[] {
   switch (program.op) {
@@ -95,7 +95,7 @@ function pureDelayOf(compiled: CompiledDesign, node: number): number {
   return serving === null ? 0 : serving.latencyMs - (serving.concurrency / serving.capacityPerSecond) * 1000;
 }
 
-/** Whether a step contains a delay other than the configured one. */
+/** Whether a step contains a delay, such as a cold start, other than the node's configured fixed delay. */
 function hasPause(step: Delay | Choice, pureDelayMs: number): boolean {
   if (step.op === "choice")
     return step.options.some((option) => delaysOf(option.step).some((inner) => hasPause(inner, pureDelayMs)));

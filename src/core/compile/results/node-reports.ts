@@ -103,7 +103,7 @@ export function nodeReporter(
   };
 }
 
-/** Metrics for a node with no station, which passes requests through instantly. */
+/** Metrics for a node with no queue or servers, which passes requests through instantly. */
 const passThroughMetrics = {
   utilization: 0,
   offeredUtilization: 0,
@@ -223,8 +223,8 @@ function metricsOfNodes({ compiled, solution, loadIndependent }: SolvedDesign, b
 }
 
 /**
- * Returns the distribution of the sum of two latencies. If `first` is undefined, returns `second` unchanged, so that
- * its percentiles still have a closed form.
+ * Adds two latency distributions. If `first` is undefined, returns `second` unchanged, so that its percentiles can
+ * still use a direct formula.
  */
 function addLatencies(
   first: LatencyDistribution | null | undefined,

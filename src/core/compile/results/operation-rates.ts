@@ -8,7 +8,7 @@ export interface OperationRates {
   readonly writes: readonly number[];
   /** Records written per second, counting every record in a batch. */
   readonly records: readonly number[];
-  /** Writes capped at one per request. A request's later writes are treated as updates. */
+  /** Writes per second, counting at most one per request. A request's later writes are treated as updates. */
   readonly firstWrites: readonly number[];
   /** Request rate of the journeys that write to a data store. */
   readonly storedPerSecond: number;
@@ -42,7 +42,10 @@ export function operationRates({ model, resolved, unreachable }: CompiledDesign,
   return { reads, writes, records, firstWrites, storedPerSecond };
 }
 
-/** Returns the writes beyond one per request, by node index. Shards behind the same caller count as one data store. */
+/**
+ * Returns, by node index, the rate of writes beyond each request's first. Shards behind the same caller count as one
+ * data store.
+ */
 function extraWrites(
   { nodes, incoming }: ResolvedDesign,
   written: ReadonlyMap<number, number>,

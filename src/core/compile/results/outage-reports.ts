@@ -24,7 +24,7 @@ const maxImprovements = 10;
 /** A system's failure analysis, or bounds if the system is too large to solve exactly. */
 export type SystemOutcome = Result<SystemFailures, DiagramTooLarge>;
 
-/** Builds the outage report for one journey or for all journeys, identifying failure components by node ID. */
+/** Builds the outage report for one journey or for all journeys, identifying each cause by node ID. */
 export function outagesOf(
   outcome: SystemOutcome,
   components: readonly OutageComponent[],
@@ -62,7 +62,7 @@ function cutSetsOf(system: SystemFailures, components: readonly OutageComponent[
       (componentIndex) => components[componentIndex]?.affectedNodeIds ?? components[componentIndex]?.id ?? "",
     );
   for (const { components: set, probability } of system.mostProbableCutSets()) {
-    // Cut sets are sorted by probability, so all those after a zero are also zero.
+    // Failure combinations are sorted by descending probability, so stop at the first zero.
     if (cutSets.length === maxCutSets || probability === 0) break;
     const ordered = [...set].sort((first, second) => first - second);
     const copies = ordered.flatMap((componentIndex) => {
@@ -96,7 +96,8 @@ export function nodeOutages(
   resolved: ResolvedDesign,
   components: readonly OutageComponent[],
 ): readonly NodeOutages[] {
-  // For each node, the unavailability of its failover and common-cause failure sources if the node itself never failed.
+  // For each node, the failovers and shared failures that involve it, with their unavailability if the node itself
+  // never failed.
   const relatedByNode = new Map<number, ReadonlyMap<number, number>>();
   const add = (node: number, componentIndex: number, unavailability: number) =>
     relatedByNode.set(node, new Map(relatedByNode.get(node)).set(componentIndex, unavailability));
@@ -142,9 +143,8 @@ export function designOutages(system: DesignSystem): Omit<DesignOutageReport, "i
 export type Improvement = Omit<ImprovementReport, "monthlyCost">;
 
 /**
- * Ranks the availability gain from adding one instance or standby to each eligible node, largest first. System
- * availability is linear in each node's availability, so the gain is exactly the node's Birnbaum importance times the
- * drop in its unavailability.
+ * Ranks nodes by the availability gained from one more instance or standby, largest first. The gain is exactly the drop
+ * in the node's unavailability times the probability that the system is up only if that node is (Birnbaum importance).
  */
 export function improvementsOf({ overall: outcome, resolved, components }: DesignSystem): readonly Improvement[] {
   if (!outcome.ok) return [];

@@ -16,7 +16,7 @@ export function priorityReports({ resolved }: CompiledDesign, ranks: readonly Ra
   });
 }
 
-/** @param healthyFraction Fraction of visits that the scenario doesn't fail before the quota check. */
+/** @param healthyFraction Fraction of requests that reach the quota check without an injected failure. */
 export function quotaReports(
   { model, quotas, unreachable, state }: CompiledDesign,
   solution: Solution,

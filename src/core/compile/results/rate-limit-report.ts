@@ -4,7 +4,7 @@ import { limitPerSecond, maxAdmittedPerWindow } from "#src/core/engine/rate-limi
 import type { RateLimitReport } from "#src/core/results/analysis-report.ts";
 import type { CompiledDesign } from "../compile-design.ts";
 
-/** A node's rate limit report, and its traffic-shaping station if it delays requests. */
+/** A node's rate limit report, plus queue metrics (`shaper`) if the limit delays requests. */
 export interface RateLimitResult {
   readonly report: RateLimitReport;
   readonly shaper: StationResult | null;

@@ -65,8 +65,8 @@ function staleSourceOf(
   const { id } = node.node;
   const ownWritesVisible = node.settings["ownWritesVisible"] === true;
   /**
-   * Converts a stale probability to stale reads per second. Assumes that each write is read back once, with normal
-   * routing.
+   * Converts the probability that a read is stale to stale reads per second. Assumes that each write is read back once,
+   * with normal routing.
    */
   const readBack = (stale: number | null) => (stale === null ? null : (rates.records[node.index] ?? 0) * share * stale);
   const replica = replicas.find((candidate) => candidate.node === id && candidate.mode === "asynchronous");

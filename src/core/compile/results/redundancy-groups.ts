@@ -8,7 +8,7 @@ import type { ResolvedDesign, ResolvedNode } from "../resolved-design.ts";
 import { failureComponentOf, unitReliabilityOf } from "./failure-components.ts";
 import type { OutageComponent, ReplicaFailover } from "./replica-failovers.ts";
 
-/** Separate nodes that are redundant to each other, and the common-cause failures that take all of them down. */
+/** Nodes that can replace each other, and the failures that take all of them down at once (common-cause failures). */
 export interface RedundancyGroup {
   readonly nodes: readonly ResolvedNode[];
   readonly commonCause: FailureMetrics;
@@ -84,8 +84,8 @@ export function withRedundancyGroups(
 ): readonly OutageComponent[] {
   const all = [...components];
   for (const { nodes, commonCause } of groups) {
-    // Common-cause failures are per shard. A generated replica node's metrics cover one shard, but its primary's cover
-    // all shards.
+    // Failures that take down all replicas together occur per shard. A generated replica node's metrics cover one
+    // shard, but its primary's cover all shards.
     const shards = Number(nodes.find(({ node }) => isDerivedId(node.id))?.settings["shards"] ?? 1);
     const inAnyShard = inSeries(commonCause, shards);
     for (const { index, node } of nodes) {

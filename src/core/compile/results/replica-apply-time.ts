@@ -8,8 +8,9 @@ import type { LatencyDistribution } from "#src/core/engine/model/latency-distrib
 import type { ResolvedNode } from "../resolved-design.ts";
 
 /**
- * Returns the time for one replica instance to apply a write. Staleness depends on the single instance that a read
- * uses, whereas the write's latency is that of the slowest instance.
+ * Returns the time for one replica instance to apply a write. This determines staleness, because a read uses one
+ * instance. The write's own latency depends on the slowest instance instead.
+ *
  * @param queueDelay Null if the instance is overloaded.
  */
 export function applyTimeAtInstance(

@@ -27,8 +27,8 @@ export function findReplicaFailover(
 }
 
 /**
- * Returns all possible failovers. Excludes nodes that a scenario takes down, because it models the time before failover
- * completes.
+ * Returns all possible failovers. Excludes nodes that a scenario takes down, because a scenario shows the time before
+ * failover completes.
  */
 export function replicaFailoversOf(resolved: ResolvedDesign, down: ReadonlySet<string>): readonly ReplicaFailover[] {
   return resolved.nodes.flatMap((node) => {
@@ -37,18 +37,21 @@ export function replicaFailoversOf(resolved: ResolvedDesign, down: ReadonlySet<s
   });
 }
 
-/** A source of outages: a node's instances, a failover in progress, or a common-cause failure. */
+/**
+ * A source of outages: a node's instances, a failover in progress, or a failure that takes down redundant nodes
+ * together.
+ */
 export interface OutageComponent extends FailureComponent {
   readonly failover: {
     readonly node: number;
-    /** Unavailability due to failover if only the node's containers could fail. */
+    /** Fraction of time spent failing over, counting only failures of the node's containers, such as its zone. */
     readonly unavailabilityFromContainers: number;
   } | null;
-  /** For a redundant node: the index of the common-cause failure source that it shares with its peers. */
+  /** For a redundant node: the index of the failure that takes it and its peers down together. */
   readonly commonCauseIndex?: number;
   /**
-   * For a synchronous replica with several instances: the index of the failure source that is down if any instance is
-   * down.
+   * For a synchronous replica with several instances: the index of the entry that represents "at least one instance is
+   * down".
    */
   readonly everyInstance?: number;
   /** For a common-cause failure: the IDs of the affected nodes. */
@@ -56,10 +59,11 @@ export interface OutageComponent extends FailureComponent {
 }
 
 /**
- * Appends one failure source for each failover to a replica. It covers the downtime after the node or one of its
- * containers fails. It also covers failovers to the node's standby, during which replicas don't serve. The node retains
- * only its instance failures, which are treated as independent of the new source.
- * @param nodes Failure sources by node index.
+ * Adds each failover to a replica as a separate source of downtime. It covers the switch after the node or one of its
+ * containers fails, and failovers to the node's standby, during which replicas don't serve. The node's own entry keeps
+ * only instance failures, which are treated as independent of the failover.
+ *
+ * @param nodes Each node's failure metrics, by node index.
  */
 export function withReplicaFailovers(
   nodes: readonly FailureComponent[],

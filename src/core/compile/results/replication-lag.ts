@@ -69,7 +69,7 @@ function feeds({ model }: CompiledDesign, first: ResolvedEdge, next: ResolvedEdg
 interface ReplicatedWrites {
   readonly ratePerSecond: number;
   readonly networkMs: number;
-  /** Time to apply a write. Null if the replica has no steady state. */
+  /** Time to apply a write. Null if the replica can't keep up. */
   readonly distribution: LatencyDistribution | null;
 }
 

@@ -17,7 +17,7 @@ const STEPS_PER_NODE = 1e6;
 const SHARED_PATH_STEPS = 3e7;
 
 /**
- * Runs a report's expensive computations within a step limit. One that exceeds it returns undefined and is recorded in
+ * Limits the computation spent on a report. A task that exceeds the limit returns undefined and is recorded in
  * `omitted`.
  */
 export class ReportBudget {

@@ -9,9 +9,12 @@ import type { ResolvedNode } from "../resolved-design.ts";
 export function residenceDistribution(
   node: ResolvedNode,
   station: StationResult | undefined,
-  /** The configured delay plus type-specific pauses. Omit it if the node has no such pauses. */
+  /** The node's fixed delay plus pauses such as cold starts. Omit it if the node has no such pauses. */
   pauses?: LatencyDistribution,
-  /** A blocking node's own work time, if it varies between visits. */
+  /**
+   * Processing time, excluding downstream calls, of a node that uses blocking I/O. Set only if it differs between
+   * requests.
+   */
   work?: LatencyDistribution,
 ): LatencyDistribution | null {
   const { serving } = node;
@@ -28,6 +31,6 @@ export function residenceDistribution(
     ? sequence([station.servedWaitDistribution, work ?? serviceTimeDistribution(serviceTimeMs, serving.variability)])
     : station.sojournDistribution;
   if (pauses !== undefined) return sequence([served, pauses]);
-  // Skip `sequence` if there is no delay, so that the distribution's percentiles still have a closed form.
+  // Don't add a zero delay, because percentiles of a sum can't be computed with a direct formula.
   return delayMs > 0 ? sequence([served, constantDistribution(delayMs)]) : served;
 }

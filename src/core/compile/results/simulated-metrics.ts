@@ -90,7 +90,7 @@ const impatient = failureCauses.indexOf("impatient");
 /** Failure causes that reject a request before it queues. */
 const preQueueCauses = [failureCauses.indexOf("limited"), failureCauses.indexOf("error")];
 
-/** Whether a visit calls several of the node's replicas or shards in parallel. */
+/** Whether a request goes to several of the node's replicas or shards in parallel. */
 function fansOutToInstances({ model }: CompiledDesign, node: number): boolean {
   const serves = (program: Program | undefined): boolean =>
     program?.op === "work" || program?.op === "hold" || (program?.op === "sequence" && serves(program.steps[0]));
@@ -104,7 +104,7 @@ function fansOutToInstances({ model }: CompiledDesign, node: number): boolean {
   return hasFanOut;
 }
 
-/** Returns a node's server station, and all its stations where requests can queue, including its rate limit. */
+/** Returns simulation results for a node's server pool, and for each of its queues, including its rate limit. */
 function nodeStationsOf(compiled: CompiledDesign, pooled: PooledRecords, node: number) {
   const station = compiled.stationOfNode[node] ?? null;
   const queues = compiled.model.stations.flatMap((candidate, index) =>

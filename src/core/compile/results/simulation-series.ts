@@ -82,7 +82,7 @@ function journeyPoint(
 
 interface NodeStations {
   readonly servers: number | null;
-  /** Stations where the node's requests can queue, including its rate limit. */
+  /** Indices of the resources where the node's requests can queue, including its rate limit. */
   readonly queues: readonly number[];
 }
 

@@ -42,12 +42,12 @@ export function singlePointsOfFailure(
 }
 
 /**
- * Returns the critical components: those whose failure alone makes the availability expression false. Null if it's
- * false with all components up. The result is exact because the expression is monotone.
+ * Returns the components whose failure alone takes the system down, or null if it's down with all components up. The
+ * result is exact because a failure can never bring the system back up.
  */
 function criticalComponents(structure: StructureFunction): ReadonlySet<number> | null {
   const live = new Set<StructureFunction>();
-  /** For each redundant subexpression that is up, the components whose failure alone takes it down. */
+  /** For each redundant group that is up, the components whose failure alone takes it down. */
   const criticalByExpression = new Map<StructureFunction, ReadonlySet<number>>();
   for (const expression of structurePostOrder(structure)) {
     if (expression.op === "component") {
@@ -69,7 +69,7 @@ function neededOf(structure: Exclude<StructureFunction, { op: "component" }>): n
   return structure.op === "any" ? 1 : structure.needed;
 }
 
-/** Returns the components whose failure takes down more than `spare` operands. */
+/** Returns the components whose failure takes down more members of a redundant group than it can lose (`spare`). */
 function criticalToMoreThan(
   spare: number,
   operands: readonly StructureFunction[],
@@ -86,8 +86,8 @@ function criticalToMoreThan(
 }
 
 /**
- * Collects an expression's critical components. Without redundancy, they're the union of its working operands' critical
- * components.
+ * Returns the components whose failure alone takes down this part of the system. Without redundancy, they're the union
+ * over its working subparts.
  */
 function criticalOf(
   structure: StructureFunction,

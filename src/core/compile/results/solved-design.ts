@@ -14,8 +14,8 @@ export interface SolvedDesign {
 }
 
 /**
- * Returns a node's station result, or undefined if it has no station. If its instances get uneven traffic, the busiest
- * one limits capacity.
+ * Returns the metrics of a node's server pool, or undefined if it has none. If its instances get uneven traffic, the
+ * busiest one limits capacity.
  */
 export function stationResultOf(compiled: CompiledDesign, solution: Solution, node: number): StationResult | undefined {
   const index = compiled.stationOfNode[node] ?? -1;
@@ -35,8 +35,8 @@ export interface LoadIndependent {
   /** Indices of the nodes that are or contain a hot shard. */
   readonly hotShards: ReadonlySet<number>;
   /**
-   * By node index, the nodes whose threads or connections saturate only because they block on a dependency. Each entry
-   * has the root bottleneck, and the servers that the node would use at peak load without queueing for it.
+   * Nodes that run out of threads or connections only because they block on a dependency, by node index. Each entry has
+   * the root bottleneck, and how many the node would use at peak load if that dependency had no queue.
    */
   readonly waitsFor: ReadonlyMap<
     number,

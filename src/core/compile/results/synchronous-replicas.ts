@@ -7,7 +7,7 @@ import { commonCauseFailuresOf } from "./redundancy-groups.ts";
 import type { OutageComponent } from "./replica-failovers.ts";
 
 /**
- * Appends a failure source for each synchronous replica with several instances, because any one failed instance can
+ * Adds a source of downtime for each synchronous replica with several instances, because any one failed instance can
  * block writes.
  */
 export function withSynchronousReplicas(
@@ -21,8 +21,8 @@ export function withSynchronousReplicas(
     if (target.kind.role !== "replica" || instances === 1 || own === undefined) continue;
     const reliability = target.kind.reliability(target.rawSettings);
     const unit = kOfNFailureMetrics({ ...unitReliabilityOf(reliability), units: 1, needed: 1 });
-    // Count failures per instance, or per shard if an SLA covers the shard's replicas. Subtract one if the replica's
-    // own availability already covers exactly that unit.
+    // Count the units that can fail separately: instances, or whole shards if an SLA covers a shard's replicas.
+    // Subtract one if the replica's own availability already covers exactly one unit.
     const size = reliability.basis === "service-level" ? reliability.units : 1;
     const count = instances / size - (size === reliability.units ? 1 : 0);
     // Exclude common-cause failures, which are already counted.
