@@ -82,9 +82,9 @@ export function applyQueueBounds(
     };
     sendPrograms.set(edge.index, (call) =>
       whenFull === "refuse"
-        ? // The consumer's queue drops excess messages, and the capacity check returns an error to the same fraction of senders.
+        ? // The consumer's queue drops excess messages, and the capacity check fails the same fraction of sends.
           sequenceOf([{ op: "send", call }, capacityCheck])
-        : // If the queue is full, approximate the sender's wait as a sync call to the consumer. This is exact for one server with random arrivals and exponential service times (M/M/1).
+        : // Approximate a sender's wait on a full queue as a sync call (exact for one server with random timing, M/M/1).
           {
             op: "fallback",
             attempt: sequenceOf([capacityCheck, { op: "send", call }]),
