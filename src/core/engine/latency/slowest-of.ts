@@ -12,7 +12,8 @@ const MIN_SHARED_QUEUEING = 1e-4;
  */
 const CORRELATION_DECAY = 0.3;
 /**
- * Limits for fitting the correlation to the target mean. The tolerance is relative to the required latency reduction.
+ * Limits for the search for the branch correlation that gives the target mean latency. The tolerance is relative to the
+ * required latency reduction.
  */
 const MAX_ITERATIONS = 8;
 const MEAN_TOLERANCE = 1e-5;
@@ -21,11 +22,13 @@ const MEAN_TOLERANCE = 1e-5;
  * rounding error.
  */
 const MIN_JOIN_OVERHEAD = 1e-3;
-/** Upper bound on the correlation parameter κ, which keeps the exponent in `correlatedTail` positive. */
+/**
+ * Upper bound on the correlation κ between parallel branches, which keeps the exponent in `correlatedTail` positive.
+ */
 const MAX_KAPPA = 0.999;
 
 /**
- * Fork-join latency: the maximum of parallel branches, F(t) = Π Fᵢ(t). Returns 0 for an empty list.
+ * Latency of the slowest parallel branch. Its CDF F is the product of theirs. Returns 0 for an empty list.
  * @param probabilities independent probability that each branch runs (default 1). If none run, the latency is 0.
  * @param sharedQueueing fraction of a branch's latency spent queueing behind the same arrivals as the other branches,
  * from 0 to 1. It replaces F with F^(1 − κ(1 − F)^0.3), where κ matches the Nelson–Tantawi mean. The result is never
@@ -60,7 +63,8 @@ function maxDistribution(
     joinMeanMs * (1 - forkJoinMeanRatio(joinMeanMs / slowestBranch, Math.min(1, sharedQueueing)));
   const at = (kappa: number): LatencyDistribution =>
     joinDistribution(distributions, (tails) => correlatedTail(tails, probabilities, kappa));
-  // The mean is decreasing and concave in the correlation parameter κ, so the secant method converges from below.
+  // Search for the branch correlation κ that gives the target mean. The mean is decreasing and concave in κ, so the
+  // secant method converges from below.
   let previous = { kappa: 0, gainedMs: 0 };
   let kappa = 0.4;
   let distribution = at(kappa);
@@ -70,7 +74,7 @@ function maxDistribution(
     const slope = (reductionMs - previous.gainedMs) / (kappa - previous.kappa);
     if (!(slope > 0)) break;
     previous = { kappa, gainedMs: reductionMs };
-    // Clamp κ, because the slope is mostly rounding error if one branch dominates.
+    // Clamp the branch correlation κ, because the slope is mostly rounding error if one branch dominates.
     kappa = Math.max(0, Math.min(MAX_KAPPA, kappa + (targetReductionMs - reductionMs) / slope));
     if (kappa === previous.kappa) break;
     distribution = at(kappa);

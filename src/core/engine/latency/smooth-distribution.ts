@@ -2,22 +2,22 @@ import type { LatencyDistribution, Transform } from "../model/latency-distributi
 import { isMemoized, memoizeTransform } from "./laplace-transform.ts";
 
 export interface SmoothDistributionSpec {
-  /** Mean latency, including the point mass at 0. */
+  /** Mean latency, including zero latencies. */
   readonly meanMs: number;
-  /** Latency variance, including the point mass at 0. */
+  /** Latency variance, including zero latencies. */
   readonly varianceMs2: number;
-  /** Laplace transform E[e^(−sT)] of the latency T, including the point mass at 0. The unit of s is 1/ms. */
+  /** Laplace transform E[e^(−sT)] of the latency T, including zero latencies. The unit of s is 1/ms. */
   readonly transform: Transform;
-  /** P(T > t) for t ≥ 0 ms, if a closed form is known. */
+  /** P(latency > t) for t ≥ 0 ms, if a closed form is known. */
   readonly tail?: (ms: number) => number;
-  /** P(T = 0), from 0 to 1. Default 0. */
+  /** Probability of zero latency. Defaults to 0. */
   readonly atomAtZero?: number;
 }
 
 /**
- * Builds a latency distribution from its Laplace transform. The distribution must be continuous except for a point mass
- * at 0. Queueing models use this for sojourn times and fitted delays. `transform` is called once per vector of points,
- * so it can allocate.
+ * Builds a latency distribution from its Laplace transform. It must be continuous except for a chance of exactly 0.
+ * Queueing models use this for latencies and fitted delays. `transform` is called once per vector of points, so it can
+ * allocate.
  */
 export function smoothDistribution(spec: SmoothDistributionSpec): LatencyDistribution {
   const { meanMs, varianceMs2, transform, tail, atomAtZero = 0 } = spec;

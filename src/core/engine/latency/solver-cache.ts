@@ -38,7 +38,7 @@ export class SolverCache<Value> {
   private displayedWeight = 0;
   private solveId = 0;
 
-  /** @param capacity maximum total weight of the entries from solves that the user doesn't see */
+  /** @param capacity size limit, in weighted entries, for solves that the user doesn't see */
   constructor(capacity: number) {
     this.recent = new GenerationalCache(capacity);
   }

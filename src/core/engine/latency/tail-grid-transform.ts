@@ -8,8 +8,8 @@ import type { Panel } from "./tail-grid.ts";
 const NEGLIGIBLE_EXPONENT = 40;
 
 /**
- * Laplace transform of a distribution whose tail u(t) = P(T > t) is a piecewise polynomial (`panels`) from t = 0: mass
- * − s ∫ u(t) e^(−st) dt. Integrates each polynomial in closed form and sums the results by Horner's rule.
+ * Laplace transform of a distribution whose curve u(t) = P(latency > t) is a piecewise polynomial (`panels`) from t =
+ * 0: mass − s ∫ u(t) e^(−st) dt. Integrates each polynomial in closed form and sums the results by Horner's rule.
  */
 export function panelsTransform(panels: readonly Panel[], mass: number): Transform {
   const steps = [...new Set(panels.map(({ stepMs }) => stepMs))];

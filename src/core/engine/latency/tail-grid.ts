@@ -1,10 +1,8 @@
 import { DEGREE, firstMomentWeights, integralWeights, interpolatePanel } from "./panel-polynomial.ts";
 
-/**
- * One interval of a tail function P(T > t), represented by the degree-8 polynomial through nine equally spaced samples.
- */
+/** One interval of the curve P(latency > t), stored as a degree-8 polynomial through nine equally spaced samples. */
 export interface Panel {
-  /** Offset from the start of the grid. */
+  /** Start of the interval, relative to the origin of the sampled curve. */
   readonly startMs: number;
   /** Spacing of the samples: one eighth of the interval's width. */
   readonly stepMs: number;
@@ -13,8 +11,8 @@ export interface Panel {
 
 const COARSE = DEGREE / 2;
 /**
- * Maximum eighth-order finite difference of an interval's samples. The interpolation error is about 1% of it, or 3e-9
- * in probability.
+ * An interval is split if its samples' roughness (eighth-order finite difference) exceeds this. The interpolation error
+ * is about 1% of it, or 3e-9 in probability.
  */
 const MAX_DIFFERENCE = 2.5e-7;
 /**
@@ -66,7 +64,7 @@ function eighthDifference(u: Float64Array): number {
   return at(0) + at(8) - 8 * (at(1) + at(7)) + 28 * (at(2) + at(6)) - 56 * (at(3) + at(5)) + 70 * at(4);
 }
 
-/** Returns P(T > t) at `ms` after the start of the grid, or 0 beyond the last interval. */
+/** Returns P(latency > t) at `ms` after the sampled curve's origin, or 0 beyond the last interval. */
 export function tailOnPanels(panels: readonly Panel[], ms: number): number {
   let low = 0;
   let high = panels.length;
@@ -80,7 +78,10 @@ export function tailOnPanels(panels: readonly Panel[], ms: number): number {
   return panel === undefined ? 0 : interpolatePanel(panel.tails, Math.max(0, (ms - panel.startMs) / panel.stepMs));
 }
 
-/** Returns ∫ u(t) dt and ∫ t u(t) dt for the tail u(t) = P(T > t). Exact for the interpolating polynomials. */
+/**
+ * Integrates u(t) = P(latency > t) and t·u(t), which give the mean and variance. Exact for the interpolating
+ * polynomials.
+ */
 export function integralsOfTail(panels: readonly Panel[]): { readonly integral: number; readonly firstMoment: number } {
   let integral = 0;
   let firstMoment = 0;

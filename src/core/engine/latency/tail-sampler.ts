@@ -3,20 +3,20 @@ import type { ComplexVector, DistributionPiece, LatencyDistribution } from "../m
 import { massOf } from "./distribution-pieces.ts";
 import { densitySeries, directTermsFor, octavePoints, type Series, sumSeries, tailSeries } from "./euler-inversion.ts";
 
-/** Selects the left or right limit where the CDF has a jump or a sharp corner. */
+/** Whether to evaluate just before or just after a time at which the distribution jumps or bends sharply. */
 export type LimitSide = "before" | "after";
 
-/** P(T > t) and the continuous density at t, per ms. */
+/** The probability that the latency exceeds t, and its density at t per ms. */
 export interface TailAndDensity {
   readonly tail: number;
   readonly density: number;
 }
 
-/** The density at time 0 of a mixture term is sampled slightly later, at this fraction of the term's mean. */
+/** A distribution's density at time 0 is sampled slightly later, at this fraction of its mean. */
 const START_OFFSET = 1e-8;
 /** Finite-difference step for the density of a closed-form tail, relative to the mean. */
 const DIFFERENCE_STEP = 1e-5;
-/** Estimated cost of one evaluation of P(T > t), in the steps that `spend` counts. */
+/** Work budget (`spend` steps) charged per evaluation of P(latency > t). */
 const STEPS_PER_SAMPLE = 60;
 
 /**
@@ -30,14 +30,14 @@ export class TailSampler {
     this.pieces = distribution.pieces.map((piece) => new PieceSampler(piece));
   }
 
-  /** Returns P(T > ms), or P(T ≥ ms) if `side` is "before". */
+  /** Returns P(latency > ms), or P(latency ≥ ms) if `side` is "before". */
   at(ms: number, side: LimitSide): number {
     let sum = 0;
     for (const sampler of this.pieces) sum += sampler.tailAt(ms, side);
     return sum > 0 ? Math.min(1, sum) : 0;
   }
 
-  /** Returns P(T > t) and the density as t approaches `ms` from above. */
+  /** Returns P(latency > t) and the density as t approaches `ms` from above. */
   withDensity(ms: number): TailAndDensity {
     let sum = 0;
     let density = 0;
@@ -60,7 +60,7 @@ export function samplerOf(distribution: LatencyDistribution): TailSampler {
   return sampler;
 }
 
-/** Lazily computed series for P(T > t) and the density, for t between two consecutive powers of two. */
+/** Lazily computed series for P(latency > t) and its density, for t between two consecutive powers of two. */
 interface Octave {
   readonly exponent: number;
   readonly longestMs: number;
@@ -77,7 +77,7 @@ class PieceSampler {
     this.piece = piece;
   }
 
-  /** Returns this mixture term's contribution to P(T > ms). */
+  /** Returns this mixture term's contribution to P(latency > ms). */
   tailAt(ms: number, side: LimitSide): number {
     const { shiftMs, smooth, smoothTail, smoothMass } = this.piece;
     const elapsedMs = ms - shiftMs;

@@ -7,7 +7,7 @@ const pointsAt = (value: number): ComplexVector => ({
   im: new Float64Array(1000).fill(value / 2),
 });
 
-/** Creates the transform φ(s) = rate · s and counts its evaluations. */
+/** Creates a fake Laplace transform, rate · s, that counts its evaluations. */
 function createCountingTransform(rate: number): { readonly transform: Transform; readonly count: () => number } {
   let count = 0;
   const transform = memoizeTransform((points, result) => {
@@ -48,7 +48,7 @@ test("the transform cache evicts nothing during an evaluation, so a shared facto
     result.im.fill(0);
     for (const product of products) result.re[0] = (result.re[0] ?? 0) + (product(points).re[0] ?? 0);
   }, products);
-  // The real part of (2 + i)² is 3.
+  // Each product evaluates to (2 + i)², whose real part is 3.
   expect(total(pointsAt(2)).re[0]).toBe(30_000);
   expect(shared.count()).toBe(1);
 });

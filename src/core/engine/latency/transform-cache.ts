@@ -17,7 +17,7 @@ const MAX_CAPACITY = 8e6;
 /** The cache grows if more than this fraction of its contents was evicted and then recomputed. */
 const MAX_MISS_RATIO = 1 / 8;
 
-/** Estimated cost of evaluating and storing a simple transform at one point, in the steps that `spend` counts. */
+/** Work budget (`spend` steps) charged per point for evaluating and storing a simple Laplace transform. */
 const STEPS_PER_POINT = 4;
 
 let capacity = MIN_CAPACITY;
@@ -27,7 +27,7 @@ let recomputedSize = 0;
 let entries: TransformCacheEntry[] = [];
 let cachedSize = 0;
 const vectorPool = new Map<number, ComplexVector[]>();
-/** Scratch vectors for uncached evaluations, indexed by nesting depth. */
+/** Reusable buffers for uncached Laplace transform evaluations, one per nesting depth. */
 const scratchVectors: ComplexVector[] = [];
 let depth = 0;
 

@@ -8,11 +8,11 @@ import {
 } from "./flow-equivalent-server.ts";
 
 const NEGLIGIBLE = 1e-14;
-/** A closed network counts as saturated if its last request raises throughput by less than this fraction. */
+/** A pool counts as saturated if one more concurrent request raises throughput by less than this fraction. */
 const SATURATION_TOLERANCE = 1e-4;
 /**
- * The model assumes exponential service and may need up to this many requests to represent one real user, because
- * constant service gives at least a quarter of the exponential queue length.
+ * Maximum modeled requests per real user. The model assumes exponential service, and constant service gives at least a
+ * quarter of its queue length.
  */
 export const MAX_CUSTOMERS_PER_USER = 4;
 

@@ -1,19 +1,21 @@
 import type { LayeredStation, QueueGroup } from "./layered-station.ts";
 
 /**
- * Metrics of a closed network at one population (number of circulating requests). Element 0 is the throughput per ms.
- * Three values per station follow, all for its queued requests: their departure rate per ms, their mean number, and the
- * second moment of their delay times that rate. All are means, so they can be averaged by state probability.
+ * Metrics of a group of resources with a fixed number of requests inside (population). Element 0 is the throughput per
+ * ms. Three values per resource follow, all for its queued requests: their departure rate per ms, their mean number,
+ * and the mean square of their delay times that rate. All are means, so they can be averaged by state probability.
  */
 export type PopulationMetrics = Float64Array;
 
 /**
- * A subnetwork reduced to one load-dependent server (Chandy, Herzog, and Woo 1975). Element n has its metrics with n
- * requests inside.
+ * A group of resources treated as one server whose speed depends on its request count (Chandy, Herzog, and Woo 1975).
+ * Element n has its metrics with n requests inside.
  */
 export type FlowEquivalentServer = readonly PopulationMetrics[];
 
-/** Maximum requests in a closed network. It keeps the unnormalized state probabilities below e^650. */
+/**
+ * Maximum concurrent requests modeled in a pool. Keeps intermediate values (unnormalized probabilities) below e^650.
+ */
 export const MAX_POPULATION = 384;
 const NEGLIGIBLE = 1e-14;
 
@@ -86,7 +88,7 @@ export function buildDelayServer(stationCount: number, maxPopulation: number, de
   });
 }
 
-/** Returns a single queue with exponential servers. */
+/** Builds the metrics table of one queue with exponential service times. */
 export function buildQueueServer(
   stationCount: number,
   maxPopulation: number,
@@ -103,8 +105,8 @@ export function buildQueueServer(
 }
 
 /**
- * Combines two subnetworks that every request visits, by convolution (Buzen 1973). Both arrays must have the same
- * length.
+ * Merges the metrics tables of two groups of resources that every request uses (convolution; Buzen 1973). Both arrays
+ * must have the same length.
  */
 export function convolve(first: FlowEquivalentServer, second: FlowEquivalentServer): FlowEquivalentServer {
   const scale = Math.min(throughputOf(first.at(-1)), throughputOf(second.at(-1)));
@@ -127,7 +129,7 @@ export function convolve(first: FlowEquivalentServer, second: FlowEquivalentServ
   });
 }
 
-/** Combines `count` identical, equally visited subnetworks. */
+/** Combines `count` identical, equally loaded resources into one metrics table. */
 export function convolvePower(server: FlowEquivalentServer, count: number): FlowEquivalentServer {
   if (count <= 1) return server;
   const half = convolvePower(server, Math.floor(count / 2));
@@ -142,7 +144,7 @@ function weightsOf(server: FlowEquivalentServer, scale: number): Float64Array {
   return weights;
 }
 
-/** Returns the unnormalized distribution of the sum of two independent counts. */
+/** Returns the relative probabilities of the sum of two independent counts. */
 export function convolveWeights(first: Float64Array, second: Float64Array): Float64Array {
   const sum = new Float64Array(first.length + second.length - 1);
   for (let i = 0; i < first.length; i++)
@@ -150,7 +152,7 @@ export function convolveWeights(first: Float64Array, second: Float64Array): Floa
   return sum;
 }
 
-/** Returns the unnormalized log probability of each request count, at an arrival rate of `perMs`. */
+/** Returns the log of each request count's relative probability at arrival rate `perMs`. */
 export function logWeightsOf(server: FlowEquivalentServer, perMs: number): Float64Array {
   const logs = new Float64Array(server.length);
   for (let population = 1; population < server.length; population++)
@@ -177,7 +179,10 @@ export function findPopulation(counts: readonly number[], target: number): numbe
   return high - target <= 1e-9 ? above : above - 1 + (target - low) / (high - low);
 }
 
-/** Resamples `server` so that element k has the metrics at which `counts` equals k, up to the maximum of `counts`. */
+/**
+ * Reindexes the metrics table `server` by another count: element k is interpolated where `counts` equals k, up to its
+ * maximum.
+ */
 export function reindexPopulation(server: FlowEquivalentServer, counts: readonly number[]): FlowEquivalentServer {
   const maxPopulation = Math.max(1, Math.min(server.length - 1, Math.floor(Math.max(...counts) + 1e-9)));
   return buildFlowEquivalent(maxPopulation, (count) =>

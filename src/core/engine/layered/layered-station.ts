@@ -11,17 +11,16 @@ export interface QueueGroup {
 }
 
 /**
- * A station in a layered queueing network. It's either a pool, whose servers block while they call other stations, or a
- * station that a pool calls.
+ * Either a pool, whose servers block while they call other resources, or a resource that a pool calls (layered queueing
+ * network).
  */
 export interface LayeredStation {
-  /** Index among the outermost pool (index 0) and all stations below it. */
+  /** Index among the outermost pool (index 0) and all resources that it depends on. */
   readonly stationIndex: number;
-  /** Visits to this station per request to the outermost pool. Greater than 0. */
+  /** Calls to this resource per request to the outermost pool, above 0. */
   readonly visits: number;
   /**
-   * Mean time that a visit occupies a server, excluding downstream queueing (greater than 0), and its squared
-   * coefficient of variation.
+   * Mean time (above 0) that a call occupies a server, excluding downstream queueing. `scv` is its variance / mean².
    */
   readonly serviceMs: number;
   readonly scv: number;
@@ -31,16 +30,13 @@ export interface LayeredStation {
   readonly arrivalScv: number;
   readonly queueGroups: readonly QueueGroup[];
   /**
-   * If other callers share the station: their load that doesn't back off under contention, divided by the remaining
+   * If other callers share the resource: their load that doesn't back off under contention, divided by the remaining
    * capacity.
    */
   readonly inelasticLoadRatio?: number;
-  /** Stations that this one calls while blocking a server. Null if it isn't a pool. */
+  /** Resources that this one calls while blocking a server. Null if it isn't a pool. */
   readonly children: readonly LayeredStation[] | null;
-  /**
-   * If a pool with the same parent makes some of the visits to this station: that pool's index and its fraction of the
-   * visits.
-   */
+  /** If a sibling pool also calls this resource: that pool's index and its fraction of the calls. */
   readonly viaPool: { readonly pool: number; readonly fraction: number } | null;
 }
 
@@ -50,7 +46,7 @@ export function totalServers({ queueGroups }: LayeredStation): number {
   return queueGroups.reduce((sum, { count, servers }) => sum + count * servers, 0);
 }
 
-/** Returns the station's total service time per request to the outermost pool. */
+/** Returns the resource's total service time per request to the outermost pool. */
 export function demandMsOf({ visits, serviceMs }: LayeredStation): number {
   return visits * serviceMs;
 }

@@ -1,6 +1,6 @@
 /**
- * Metrics of a station that serves both blocking pools (a closed workload) and open traffic, indexed by the number of
- * pool requests present.
+ * Metrics of a resource that serves both blocking pools and fixed-rate traffic, indexed by the number of pool requests
+ * present.
  */
 export interface MixedStationMetrics {
   /** Mean number of servers that are serving pool requests. */
@@ -10,10 +10,10 @@ export interface MixedStationMetrics {
 }
 
 /**
- * Solves a station with exponential servers that has both open and closed workloads (Baskett, Chandy, Muntz, and
- * Palacios 1975). Summing over the number of open requests leaves a load-dependent server for the closed workload.
- * States with an idle server form a partial exponential series. The other states follow by Pascal's rule, which avoids
- * subtraction.
+ * Solves a resource with exponential servers that serves both fixed-rate (open) traffic and a fixed number of blocking
+ * callers (closed) (Baskett, Chandy, Muntz, and Palacios 1975). Summing over the number of open requests leaves a
+ * load-dependent server for the closed workload. States with an idle server form a partial exponential series. The
+ * other states follow by Pascal's rule, which avoids subtraction.
  * @param openLoad mean number of servers that open traffic occupies, less than `servers`
  */
 export function solveMixedStation(servers: number, openLoad: number, maxCount: number): MixedStationMetrics {

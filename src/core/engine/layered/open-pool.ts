@@ -13,7 +13,7 @@ import {
 } from "./flow-equivalent-server.ts";
 import type { SolvedPool } from "./pool-network.ts";
 
-/** Open traffic into a pool, split evenly across its queues. */
+/** Fixed-rate traffic into a pool, split evenly across its queues. */
 export interface PoolArrivals {
   readonly perMs: number;
   readonly queues: number;
@@ -25,7 +25,7 @@ export interface PoolArrivals {
 
 export interface OpenPoolSolution {
   /**
-   * Time-averaged metrics of the stations that the pool calls. `saturatedMetrics` applies while all pool servers are
+   * Time-averaged metrics of the resources that the pool calls. `saturatedMetrics` applies while all pool servers are
    * busy.
    */
   readonly metrics: PopulationMetrics;
@@ -41,17 +41,17 @@ export interface OpenPoolSolution {
   readonly idleOddsRatio: number;
 }
 
-/** Fixed-point iterations for a pool with several queues. */
+/** Number of refinement rounds for a pool with several queues. */
 const ITERATIONS = 16;
 
 /**
- * Solves a pool of blocking servers with open arrivals, as a birth–death chain. Its service rates come from the closed
- * network of the stations that the pool calls.
+ * Solves a pool of blocking servers with a fixed arrival rate. Its throughput at each request count comes from the
+ * resources that it calls.
  *
- * Once all servers are busy, the pool acts as a simple station with service time `saturatedHoldMs`. The single-station
+ * Once all servers are busy, the pool acts as a simple queue with service time `saturatedHoldMs`. The single-queue
  * models then give the delay of requests that wait, and `idleOddsRatio` corrects the probability of waiting. Several
- * queues interact through the product form of the stations that they all call. Each queue's saturated states are merged
- * into one.
+ * queues interact through the product form of the resources that they all call. Each queue's saturated states are
+ * merged into one.
  */
 export function solveOpenPool(pool: SolvedPool, arrivals: PoolArrivals): OpenPoolSolution {
   const { perMs, queues, servers } = arrivals;
@@ -104,7 +104,7 @@ export function solveOpenPool(pool: SolvedPool, arrivals: PoolArrivals): OpenPoo
 }
 
 /**
- * Returns the factors of a state's unnormalized probability: one for the total request count, and one for each queue's
+ * Returns the factors of a pool state's relative probability: one for the total request count, and one for each queue's
  * count.
  */
 function weightsOf(server: FlowEquivalentServer, perMs: number, queues: number, maxPerQueue: number) {

@@ -3,23 +3,22 @@ import type { LayeredStation, Pool } from "./layered-station.ts";
 
 export interface PoolDispersion {
   /**
-   * Variance divided by mean of the number of requests that a saturated pool completes in a long interval. It's 1 for a
-   * Poisson process.
+   * Burstiness of a saturated pool's completions: variance / mean of their count over a long interval. 1 for Poisson.
    */
   readonly dispersionIndex: number;
   /**
-   * By station index: the relative drop in throughput if each request spends 1 ms longer there. A pool's entry covers
-   * the time outside the stations that it calls.
+   * Per resource: the relative drop in throughput if each request spends 1 ms longer there. A pool's entry covers the
+   * time outside the resources that it calls.
    */
   readonly sensitivities: ReadonlyMap<number, number>;
 }
 
 /**
- * Computes the index of dispersion (variance / mean) of a saturated pool's departures. It's the sum over stations of
- * elasticity² times the squared coefficient of variation of the service time.
+ * Computes how bursty a saturated pool's completions are (variance / mean). It's the sum over resources of elasticity²
+ * times the squared coefficient of variation of the service time.
  *
  * Elasticity is the relative change in throughput per relative change in service time. In a closed network, it equals
- * the fraction of one extra request that joins that station (Kobayashi and Gerla 1983). The index is exact for one
+ * the fraction of one extra request that joins that resource (Kobayashi and Gerla 1983). The index is exact for one
  * server, for a pool without internal queueing, and for a single bottleneck. Alternating bottlenecks increase it: two
  * equal ones give 2/3, not 1/2 (Nazarathy and Weiss 2008).
  * @param metrics metrics at one request below saturation and at saturation
@@ -63,13 +62,13 @@ export function computeDispersion(
     sensitivities.set(stationIndex, sensitivity);
     const ownVariance = (children ?? []).reduce((sum, child) => sum - varianceOf(child), varianceOf(station));
     variance += (sensitivity * sensitivity - base * base) * Math.max(0, ownVariance);
-    // Add the variance from visit counts that differ between requests.
+    // Add the variance from requests making different numbers of calls.
     const visitsPerCycle = visits / pool.visits;
     const visitVariance = (visitsPerCycle % 1) * (1 - (visitsPerCycle % 1));
     variance +=
       (fraction * (fraction + 2 * base * visits * serviceMs) * visitVariance) /
       (visitsPerCycle * visitsPerCycle * pool.visits);
-    // Add the variance from other callers' load on this station.
+    // Add the variance from other callers' load on this resource.
     variance +=
       (sensitivity * serviceMs) ** 2 * visits * (station.inelasticLoadRatio ?? 0) * (1 + station.scv) * fraction;
     weightedScv += fraction * (children === null ? station.scv : 1);
@@ -80,7 +79,7 @@ export function computeDispersion(
   return { dispersionIndex: pool.visits * variance + (weightedScv * queuedFraction - squares) / 3, sensitivities };
 }
 
-/** Returns the variance of the station's total service time per request to the outermost pool. */
+/** Returns the variance of the resource's total service time per request to the outermost pool. */
 function varianceOf({ visits, serviceMs, scv }: LayeredStation): number {
   return visits * serviceMs * serviceMs * scv;
 }

@@ -21,10 +21,10 @@ import { correctForSaturation } from "./saturated-pool.ts";
 import { buildSharedServer } from "./shared-flow-equivalent.ts";
 import { sharedVariabilityFactor, variabilityFactor } from "./variability-factors.ts";
 
-/** The stations that a pool calls, solved as a closed network with exponential service. */
+/** Results for the resources that a pool calls, by number of concurrent requests. Assumes exponential service. */
 export interface SolvedPool extends PoolDispersion {
   readonly server: FlowEquivalentServer;
-  /** Busy pool servers for each request count in that network, corrected for service time variability. */
+  /** Busy pool servers at each number of concurrent requests, corrected for service time variability. */
   readonly busyServers: readonly number[];
   /** Request count at which all pool servers are busy. Infinite if it exceeds the computed range. */
   readonly saturationPopulation: number;
@@ -32,24 +32,24 @@ export interface SolvedPool extends PoolDispersion {
 }
 
 /**
- * Returns how much longer a pool with parallel calls blocks a server, given each station's queueing delay. Returns null
- * if its calls are sequential.
+ * Returns how much longer a pool with parallel calls blocks a server, given each resource's queueing delay. Returns
+ * null if its calls are sequential.
  */
 export type ParallelWaitFn = (pool: number, waitMs: (stationIndex: number) => number) => number | null;
 
-/** Minimum fraction of a pool's service time that is spent outside the stations that it calls. */
+/** Minimum fraction of a pool's service time that is spent outside the resources that it calls. */
 const MIN_DELAY_FRACTION = 1e-9;
 
 /**
- * Solves a pool of blocking servers and the pools that it calls, from the innermost outward. Each pool is a closed
- * network that acts as a load-dependent server in its caller (Avi-Itzhak and Heyman 1973). The networks assume
- * exponential service. Other distributions change queue lengths, so the modeled request count at saturation can differ
- * from the pool's server count.
+ * Solves a pool of blocking servers and the pools that it calls, from the innermost outward. Its caller sees each pool
+ * as one server whose speed depends on the request count (Avi-Itzhak and Heyman 1973). The model assumes exponential
+ * service. Other distributions change queue lengths, so the modeled request count at saturation can differ from the
+ * pool's server count.
  */
 export class PoolNetwork {
-  /** By station index: the queue length divided by what it would be with exponential times. */
+  /** Per resource: its queue length relative to that with exponentially distributed times. */
   readonly variabilityFactors: number[] = [];
-  /** By station index: the mean time that a request occupies a server of a saturated nested pool. */
+  /** Per saturated nested pool: the mean time that a request occupies a server. */
   readonly saturatedHoldMs: number[] = [];
   readonly stations: LayeredStation[] = [];
   /** The values of `variabilityFactors` before nested pools are solved. */
@@ -92,8 +92,8 @@ export class PoolNetwork {
       const metrics = interpolateMetrics(server, saturationPopulation ?? population);
       const corrected =
         saturationPopulation === null ? metrics : correctForSaturation(pool, metrics, { ...this, inner });
-      // With parallel calls, the variability is that of the slowest branch, not of the time between visits. The
-      // correction must then not lower throughput.
+      // With parallel calls, the slowest branch determines the variability, so ignore a correction that lowers
+      // throughput.
       const saturatedMetrics =
         this.isParallel(pool) && throughputOf(corrected) < throughputOf(metrics) ? metrics : corrected;
       return {
@@ -122,8 +122,8 @@ export class PoolNetwork {
   }
 
   /**
-   * Reduces the stations that a pool calls to one load-dependent server. It covers up to `maxPopulation` busy pool
-   * servers, or fewer if they make too many parallel calls.
+   * Reduces the resources that a pool calls to one table of metrics by request count. It covers up to `maxPopulation`
+   * busy pool servers, or fewer if they make too many parallel calls.
    */
   aggregateChildren(
     pool: Pool,
@@ -181,7 +181,9 @@ export class PoolNetwork {
       .reduce((combined, next) => convolve(combined, next));
   }
 
-  /** Reduces a nested pool, and the stations that both it and its parent call, to one load-dependent server. */
+  /**
+   * Reduces a nested pool, and the resources that it shares with its caller, to one table of metrics by request count.
+   */
   private aggregateNestedPool(
     pool: Pool,
     shared: readonly LayeredStation[],
@@ -200,7 +202,7 @@ export class PoolNetwork {
         );
     };
     updateSharedFactors(1);
-    // First solve the nested pool as if it were the only caller of the shared stations.
+    // First solve the nested pool as if it were the only caller of the shared resources.
     const asPrivate = shared.map((station) => ({
       ...station,
       visits: station.visits * (station.viaPool?.fraction ?? 0),

@@ -1,29 +1,29 @@
 import { type PopulationMetrics, queueLengthAt, throughputOf } from "./flow-equivalent-server.ts";
 import { demandMsOf, type LayeredStation, type Pool, totalServers } from "./layered-station.ts";
 
-/** Results for a pool's stations, by station index. */
+/** Results for each resource that a pool calls. */
 interface StationSolutions {
   readonly variabilityFactors: readonly number[];
-  /** For each saturated nested pool: the variance-to-mean ratio of its completions, and its mean service time. */
+  /** For each saturated nested pool: how bursty its completions are (variance / mean), and its mean service time. */
   readonly inner: ReadonlyMap<number, { readonly dispersionIndex: number }>;
   readonly saturatedHoldMs: readonly number[];
 }
 
 /**
- * The peakedness formula in `correctForSaturation` assumes many concurrent requests. This empirical exponent adapts it
- * to a small pool.
+ * The burstiness (peakedness) formula in `correctForSaturation` assumes many concurrent requests. This empirical
+ * exponent adapts it to a small pool.
  */
 const PEAKEDNESS_EXPONENT = 0.7;
 
 /**
- * Corrects the metrics of a pool whose servers are always busy. Each request that leaves a station is replaced one
- * cycle later, so the station's queue depends on the variability of the rest of the cycle. If all times are constant,
- * no request queues while a server is idle.
+ * Corrects the metrics of a pool whose servers are always busy. Each request that leaves a resource returns one cycle
+ * later, so that resource's queue depends on the variability of the rest of the cycle. If all times are constant, no
+ * request queues while a server is idle.
  *
- * The number of requests in transit has peakedness (variance / mean) 1 + (SCV − 1) · E[min of two cycles] / E[cycle]
- * (Eckberg 1983), where SCV is the squared coefficient of variation. That equals the open-traffic factor (1 + SCV) / 2
- * only for an exponential cycle. The time between departures exceeds its two highest lower bounds by a queueing time
- * and an idle time. Their product is proportional to that variance.
+ * The number of requests in transit has burstiness (peakedness, variance / mean) 1 + (SCV − 1) · E[min of two cycles] /
+ * E[cycle] (Eckberg 1983), where SCV is the squared coefficient of variation. That equals the open-traffic factor (1 +
+ * SCV) / 2 only for an exponential cycle. The time between departures exceeds its two highest lower bounds by a
+ * queueing time and an idle time. Their product is proportional to that variance.
  * @param metrics metrics of the saturated pool, with queue lengths as for open traffic
  */
 export function correctForSaturation(
@@ -31,7 +31,7 @@ export function correctForSaturation(
   metrics: PopulationMetrics,
   { variabilityFactors, inner, saturatedHoldMs }: StationSolutions,
 ): PopulationMetrics {
-  // Skip the correction if other callers share a station, because their arrivals don't follow this pool's cycle.
+  // Skip the correction if other callers share a resource, because their arrivals don't follow this pool's completions.
   if (pool.children.some(({ inelasticLoadRatio }) => inelasticLoadRatio !== undefined)) return metrics;
   const shared = new Set(pool.children.map(({ viaPool }) => viaPool?.pool));
   let [before, after] = [0, 0];
@@ -59,7 +59,7 @@ export function correctForSaturation(
   if (!(before > 0 && Math.abs(after / before - 1) > 1e-9 && interdepartureMs > first)) return metrics;
   const product = (interdepartureMs - first) * (interdepartureMs - second) * (after / before) ** PEAKEDNESS_EXPONENT;
   const correctedMs = (first + second) / 2 + Math.sqrt((first - second) ** 2 / 4 + product);
-  // By Little's law, the pool servers that aren't being served downstream are waiting in downstream queues.
+  // Rescale queue lengths: pool requests that aren't being served are queued downstream (Little's law).
   const waiting = (1 - minInterdepartureMs(pool) / correctedMs) / (1 - minInterdepartureMs(pool) / interdepartureMs);
   const speedup = interdepartureMs / correctedMs;
   // Split the change in mean delay evenly between the probability of waiting and the length of a wait.
@@ -69,8 +69,8 @@ export function correctForSaturation(
 }
 
 /**
- * Returns a station's queue length under a saturated pool, divided by what it would be with exponential times. `factor`
- * is the same ratio for open traffic.
+ * Returns how much variability scales a resource's queue length if its calling pool is saturated. `factor` is the value
+ * for independent arrivals.
  */
 function cyclicVariabilityFactor(
   station: LayeredStation,
@@ -82,12 +82,12 @@ function cyclicVariabilityFactor(
   const ownOverlap = cycleOverlap(station, pool);
   const sharingPool = pool.children.find(({ stationIndex }) => stationIndex === viaPool?.pool);
   if (viaPool === null || sharingPool === undefined) {
-    // Consecutive visits by one request don't count as separate cycles through the pool.
+    // Back-to-back calls by one request don't count as separate requests to the pool.
     const overlap = 0.5 + (ownOverlap - 0.5) / Math.max(1, station.visits / pool.visits);
     return scv * overlap + Math.max(0, 2 * factor - scv) * (1 - overlap);
   }
-  // A nested pool also calls this station. While that pool has a queue, its cycle time determines the arrival pattern,
-  // and its calls find a single-server station busy.
+  // A nested pool also calls this resource. While that pool has a queue, its cycle time determines the arrival pattern,
+  // and its calls find a single-server resource busy.
   const saturation = Math.min(1, queueLengthAt(metrics, sharingPool.stationIndex)) ** 2;
   const overlap =
     ownOverlap +
@@ -96,14 +96,14 @@ function cyclicVariabilityFactor(
   return regular + ((factor - regular) * saturation) / totalServers(station) ** 2;
 }
 
-/** Returns the minimum time between departures from the outermost pool that this station's capacity allows. */
+/** Returns the minimum time between departures from the outermost pool that this resource's capacity allows. */
 function minInterdepartureMs(station: LayeredStation, holdMs = station.serviceMs): number {
   return (station.visits * holdMs) / totalServers(station);
 }
 
 /**
- * Returns E[min(X₁, X₂)] / E[X], where X is the time between visits to a station, fitted as a gamma distribution. It's
- * 1 if X is constant and 1/2 if X is exponential.
+ * Measures how regular the time X between calls to a resource is: 1 if constant, 1/2 if exponential. Computes E[min(X₁,
+ * X₂)] / E[X] for a gamma fit.
  */
 function cycleOverlap(station: LayeredStation, pool: LayeredStation): number {
   const visitsPerCycle = station.visits / pool.visits;

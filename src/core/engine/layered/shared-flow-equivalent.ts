@@ -17,16 +17,16 @@ interface SharingPool {
   readonly stationIndex: number;
   readonly size: number;
   readonly visits: number;
-  /** Fraction of the shared stations' visits that come from this pool. Strictly between 0 and 1. */
+  /** Fraction of calls to the shared resources that come from this pool. Strictly between 0 and 1. */
   readonly fraction: number;
 }
 
 /**
- * Reduces a nested pool, and the stations that both it and its parent call, to one load-dependent server. Requests in
- * the pool and direct calls are the two classes of a product-form network (Baskett, Chandy, Muntz, and Palacios 1975).
- * Their throughputs drive a birth–death chain for the number of requests at the pool. The result is exact while the
- * pool isn't saturated.
- * @param own stations that only the pool calls
+ * Reduces a nested pool, and the resources that it shares with its caller, to one table of metrics by request count.
+ * Requests in the pool and direct calls are the two classes of a product-form network (Baskett, Chandy, Muntz, and
+ * Palacios 1975). Their throughputs drive a birth–death chain for the number of requests at the pool. The result is
+ * exact while the pool isn't saturated.
+ * @param own resources that only the pool calls
  */
 export function buildSharedServer(
   own: FlowEquivalentServer,

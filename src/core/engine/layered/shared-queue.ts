@@ -22,7 +22,7 @@ interface PoolStates {
   readonly saturated: Float64Array;
   readonly unsaturated: Float64Array;
   readonly odds: number;
-  /** Logarithm of the unnormalized probability that the pool is saturated. */
+  /** Logarithm of the relative probability that the pool is saturated. */
   readonly logSaturated: number;
 }
 
@@ -31,10 +31,10 @@ const TOLERANCE = 1e-10;
 const MIN_ODDS = 1e-100;
 
 /**
- * One queue with exponential servers, shared by open traffic and several pools of blocking callers. Each pool is a
- * class in a product-form network. The states in which a pool is saturated are merged into one. That state lasts long
- * enough to serve the pool's arrivals, or forever if the pool is overloaded. The model is exact if no pool ever
- * saturates or if all pools always do.
+ * One queue with exponential servers, shared by fixed-rate (open) traffic and several pools of blocking callers. Each
+ * pool is a request class (product-form network). The states in which a pool is saturated are merged into one. That
+ * state lasts long enough to serve the pool's arrivals, or forever if the pool is overloaded. The model is exact if no
+ * pool ever saturates or if all pools always do.
  */
 export class SharedQueue {
   private readonly servers: number;
@@ -42,18 +42,17 @@ export class SharedQueue {
   private readonly callers: readonly CallerPool[];
   private readonly stationMetrics: MixedStationMetrics;
   /**
-   * The unnormalized probability of n requests is scaled by the n-th power of this factor to stay in floating-point
-   * range.
+   * The relative probability of n requests is scaled by the n-th power of this factor to stay in floating-point range.
    */
   private readonly scale: number;
   private readonly stationWeights: Float64Array;
   private readonly states: readonly PoolStates[];
-  /** Each pool's states as seen by its own arriving requests, which means with one server fewer. */
+  /** Each pool's request count distribution as its own arrivals see it: with one server fewer. */
   private readonly arrivalStates: readonly PoolStates[];
   /** For each pool, the probability that its queue is empty given that all its servers are busy. */
   private readonly emptyProbabilities: readonly number[];
 
-  /** @param openLoad servers that open traffic occupies, less than `servers` */
+  /** @param openLoad servers that fixed-rate traffic occupies, less than `servers` */
   constructor(servers: number, openLoad: number, callers: readonly CallerPool[]) {
     const total = callers.reduce((sum, { size }) => sum + Math.ceil(size), 0);
     const maxCount = total + Math.max(...callers.map(({ size }) => Math.ceil(size))) + 2;
@@ -91,7 +90,7 @@ export class SharedQueue {
       const [waits = 0, busy = 1] = [this.stationMetrics.waitProbability[n], this.stationMetrics.busy[n + 1]];
       if (waits < 1e-9) return;
       const departures = Math.max(1, (this.servers * ((n + 1) / busy - 1)) / waits);
-      // The number of open-traffic requests ahead in the queue has a negative binomial distribution.
+      // Requests from callers outside the pools that are ahead in the queue (a negative binomial count).
       const openAhead = Math.max(0, departures - 1 - Math.max(0, n - this.servers));
       const probability = (weight / total) * waits;
       waitProbability += probability;
@@ -156,8 +155,8 @@ export class SharedQueue {
   }
 
   /**
-   * Returns the unnormalized probability that a pool has 0, 1, 2, … requests at the queue, summed over the states of
-   * all other pools.
+   * Returns the relative probability that a pool has 0, 1, 2, … requests at the queue, summed over the states of all
+   * other pools.
    */
   private marginalWeights(pool: number, emptyProbabilities: readonly number[], maxCount: number): Float64Array {
     const others = this.states.reduce<Float64Array>(

@@ -1,27 +1,27 @@
 import { demandMsOf, type LayeredStation, type Pool, totalServers } from "./layered-station.ts";
 
 /**
- * Lower bound on the queue length relative to exponential times. In a closed network, departures trigger arrivals, so
+ * Lower bound on the queue length relative to exponential times. With blocking callers, departures trigger arrivals, so
  * requests queue even with round robin and constant service.
  */
 export const MIN_VARIABILITY_FACTOR = 0.25;
 /**
- * Evenly spaced departures from one station make arrivals at the next more even. This fraction of the effect survives
+ * Evenly spaced departures from one resource make arrivals at the next more even. This fraction of the effect survives
  * the delay between them.
  */
 const REGULARITY_CARRYOVER = 0.5;
 
 /**
- * Returns the highest throughput per ms of the outermost pool that this station allows, ignoring downstream queueing.
+ * Returns the highest throughput per ms of the outermost pool that this resource allows, ignoring downstream queueing.
  */
 function maxThroughputOf(station: LayeredStation): number {
   return totalServers(station) / demandMsOf(station);
 }
 
 /**
- * Returns a station's queue length divided by what it would be with exponential times. It's the mean of the squared
- * coefficients of variation of the interarrival and service times, as in heavy traffic (Kingman 1961). Arrivals are the
- * departures of the pool's other busy stations (Whitt 1983). Stations that are called in parallel get the same
+ * Returns how much timing variability scales a resource's queue length (1 for exponential times). It's the mean of the
+ * squared coefficients of variation of the interarrival and service times, as in heavy traffic (Kingman 1961). Arrivals
+ * are the departures of the pool's other busy resources (Whitt 1983). Resources called in parallel get the same
  * arrivals, so arrival variability shifts no requests between their queues.
  */
 export function variabilityFactor(station: LayeredStation, pool: Pool, isParallel: boolean): number {
@@ -38,9 +38,9 @@ export function variabilityFactor(station: LayeredStation, pool: Pool, isParalle
 }
 
 /**
- * Adjusts `variabilityFactor` for a station that both a nested pool and its parent call. A saturated nested pool bounds
- * the station's queue for any service distribution. The parent's calls also become as evenly spaced as the nested
- * pool's departures.
+ * Adjusts the queue length multiplier (`variabilityFactor`) of a resource that both a nested pool and its parent call.
+ * A saturated nested pool bounds that queue for any service distribution. The parent's calls also become as evenly
+ * spaced as the nested pool's departures.
  */
 export function sharedVariabilityFactor(
   station: LayeredStation,

@@ -3,7 +3,6 @@ export interface BatchFill {
   readonly meanItems: number;
   /** Mean time until the batch closes. */
   readonly meanMs: number;
-  /** Mean time that an item waits for its batch to close. */
   readonly meanItemWaitMs: number;
 }
 

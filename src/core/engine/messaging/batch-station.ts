@@ -35,8 +35,9 @@ interface SolvedBatches {
 }
 
 /**
- * Solves a batch-service station: M/G^[1,B]/c with a linger. `serviceTimeMs` is the per-item time in a full batch. A
- * batch of k items takes `fixedMs` plus k times the marginal cost, with the station's service variability.
+ * Solves a resource that processes items in batches and can wait (linger) to fill one (M/G^[1,B]/c). `serviceTimeMs` is
+ * the per-item time in a full batch. A batch of k items takes `fixedMs` plus k times the marginal cost, with the
+ * resource's service variability.
  *
  * One server is solved by `solveBulkServiceChain`. For c servers, the delay of one server that's c times as fast is
  * scaled by the ratio of the two delays under exponential batch times. An item that finds an idle server waits for its
@@ -164,8 +165,7 @@ function solveBatchQueue(
     const busyWaitMs = Math.max(0, chain.meanWaitMs - (1 - waitProbability) * idleWaitMs) / waitProbability;
     return { ...chain, fill, waitProbability, busyWaitMs, busyServers };
   }
-  // Scale the fast server's delay by the ratio of the multi-server delay to the single-server delay, both with
-  // exponential batch times.
+  // Convert the single-fast-server delay to several servers, using their delay ratio under exponential batch times.
   const single = bulk(1, 1);
   const multiServer = bulk(servers, 1);
   if (single === null || multiServer === null) return null;

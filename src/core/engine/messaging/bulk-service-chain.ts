@@ -23,13 +23,15 @@ export interface BulkServiceMeans {
 /** To bound the state space, a batch of more items than this is modeled as this many equal units. */
 const MAX_UNITS = 16;
 /**
- * Queues that are more than this many batches too long share one state, because the length at which they first drop
- * below one batch no longer differs.
+ * Backlogs beyond this many extra batches share one state, because they all drain to the same distribution of leftover
+ * items.
  */
 const MAX_EXTRA_BATCHES = 3;
-/** The distribution of arrivals during a batch covers at least this many units (see `MAX_UNITS`). */
+/** Minimum range of the arrival count modeled per batch, in units (see `MAX_UNITS`). */
 const MIN_ARRIVAL_RANGE = 64;
-/** Queue lengths below one batch are rounded to a geometric grid with this ratio. The smallest lengths stay exact. */
+/**
+ * To save states, queue lengths below one batch are rounded to values that grow by this ratio. The smallest stay exact.
+ */
 const LEVEL_RATIO = 1.2;
 const TOLERANCE = 1e-12;
 const MAX_ITERATIONS = 400;
@@ -80,7 +82,9 @@ function solveChain(service: BulkService): BulkServiceMeans | null {
     return row;
   });
   const starts = levels.map((leftover) => collectBatch(service, leftover, lingerMs));
-  /** Returns the distribution of the next queue length below one full batch, after serving a batch of `items`. */
+  /**
+   * Returns the distribution of leftover items the next time that less than a batch is queued, after serving `items`.
+   */
   const transitionsAfter = (items: number): Float64Array => {
     const row = new Float64Array(levels.length + 1);
     const counts = arrivals(items);
@@ -90,7 +94,7 @@ function solveChain(service: BulkService): BulkServiceMeans | null {
       if (count < size) addAt(row, gridPositionOf(count), weight);
       else addRow(row, endsAbove[Math.min(endsAbove.length - 1, Math.round((count - size) / itemsPerUnit))], weight);
     }
-    // Interpolation rounds some queue lengths above the last grid point up to a full batch.
+    // Queue lengths that were rounded up to a full batch count as a backlog of that size.
     const full = row[levels.length] ?? 0;
     row[levels.length] = 0;
     addRow(row, endsAbove[0], full);
@@ -162,11 +166,14 @@ function levelsBelow(size: number): readonly number[] {
 
 interface GridPosition {
   readonly level: number;
-  /** Fraction of the probability that goes to the next grid point, so that the mean queue length is preserved. */
+  /**
+   * A queue length between two modeled lengths counts as the longer one with this probability, which preserves the
+   * mean.
+   */
   readonly next: number;
 }
 
-/** Returns a function that maps a queue length to its grid position. `size` acts as one more grid point at the end. */
+/** Returns a function that locates a queue length between the modeled lengths: `levels`, then `size`. */
 function createGridLookup(levels: readonly number[], size: number): (items: number) => GridPosition {
   const bounds = [...levels, size];
   const positions: GridPosition[] = [];
@@ -237,8 +244,8 @@ function firstPassageBelow(step: Float64Array, units: number): readonly Float64A
 }
 
 /**
- * Repeatedly applies `first`, the distribution of the queue's first drop (the descending ladder height), until less
- * than one full batch is left.
+ * Drains each backlog until less than one batch is left. `first` is the distribution of each drop to a new low
+ * (descending ladder height).
  */
 function convolveDescents(first: Float64Array, heights: number, units: number): readonly Float64Array[] {
   const landing: Float64Array[] = [];
@@ -261,7 +268,7 @@ interface BatchStart {
   readonly taken: readonly { readonly items: number; readonly probability: number }[];
   /** Time from the first item at an idle server until the batch starts. */
   readonly collectMs: number;
-  /** Queue length integrated over `collectMs`. */
+  /** Total time that items spend queued during `collectMs`. */
   readonly collectArea: number;
 }
 
@@ -304,7 +311,8 @@ function collectBatch(service: BulkService, leftover: number, lingerMs: number):
 }
 
 /**
- * Stationary distribution of a Markov chain, by subtraction-free GTH elimination (Grassmann, Taksar, and Heyman 1985).
+ * Long-run state probabilities of a Markov chain, by subtraction-free GTH elimination (Grassmann, Taksar, and Heyman
+ * 1985).
  */
 function stationaryDistribution(matrix: readonly Float64Array[]): Float64Array {
   const count = matrix.length;

@@ -27,8 +27,8 @@ export interface BulkServiceWait {
 }
 
 /**
- * Solves M/M^[1,B]/c: Poisson arrivals, exponential batch times, and up to B items per batch (Bailey 1954; Neuts 1967;
- * Chaudhry and Templeton 1983, section 4.2).
+ * Solves c servers that each take up to B items per batch, with Poisson arrivals at rate λ and exponential batch times
+ * at rate μ (M/M^[1,B]/c; Bailey 1954; Neuts 1967; Chaudhry and Templeton 1983, section 4.2).
  *
  * While all servers are busy, the queue length is geometric with ratio r, the root in (0, 1) of λ + cμr^(B+1) = (λ +
  * cμ)r. The conditional delay is therefore exponential with rate cμ(1 − r^B). The lower states follow the Erlang loss
@@ -52,7 +52,10 @@ export function solveBulkServiceQueue(queue: BulkServiceQueue): BulkServiceWait 
   };
 }
 
-/** The root in (0, 1) of a + r^(B+1) = (1 + a)r, where a = λ/(cμ) < B, by bisection of r + … + r^B = a. */
+/**
+ * Returns r, the factor by which each extra queued item scales the probability. Bisects r + … + r^B = `offered` < B on
+ * (0, 1), for batch size B.
+ */
 function waitingRatio(offered: number, batchSize: number): number {
   if (batchSize === 1) return offered;
   let low = 0;

@@ -8,7 +8,7 @@ export type Program =
   | { readonly op: "work"; readonly station: number; readonly demand: TimeDistribution; readonly lane?: number }
   /** Adds latency without occupying a server. */
   | { readonly op: "delay"; readonly time: TimeDistribution }
-  /** Acquires a server and blocks it while `body` runs. `body` starts with the station's own service time. */
+  /** Acquires a server and blocks it while `body` runs. `body` starts with the resource's own service time. */
   | { readonly op: "hold"; readonly station: number; readonly body: Program; readonly lane?: number }
   /** Calls the target's request handler synchronously. */
   | { readonly op: "call"; readonly call: number }
@@ -58,7 +58,6 @@ export type Program =
       readonly miss: Program;
       readonly keys?: MultiKeyLookup;
     }
-  /** Runs `attempt`. If it fails, returns the result of `otherwise`. */
   | { readonly op: "fallback"; readonly attempt: Program; readonly otherwise: Program }
   /**
    * Rejects the request with this probability. If `isIntentional` is set, rejecting is the node's job and doesn't count
@@ -106,11 +105,11 @@ export interface TimeDistribution {
 
 export type Dispatch = "shared-queue" | "random" | "round-robin" | "least-connections" | "power-of-two" | "hash";
 
-/** A queueing station with `queues` identical queues (instances) of `servers` servers each. */
+/** A resource that requests queue for (station): `queues` identical instances of `servers` servers each. */
 export interface Station {
-  /** Index of the node that owns this station. If the station models an edge, it's the calling node. */
+  /** Index of the node that owns this resource. If it models an edge, it's the calling node. */
   readonly node: number;
-  /** Index of the edge whose connection pool or bandwidth this station models. Null for a node's servers. */
+  /** Index of the edge whose connection pool or bandwidth this resource models. Null for a node's servers. */
   readonly edge: number | null;
   readonly servers: number;
   readonly queues: number;
@@ -138,7 +137,7 @@ export interface Station {
   readonly scalesWith?: number;
   readonly batch?: Batching;
   /**
-   * If set, the station models a machine's CPU cores. It serves the work of the nodes on that machine and isn't called
+   * If set, the resource models a machine's CPU cores. It serves the work of the nodes on that machine and isn't called
    * directly.
    */
   readonly isMachine?: true;
@@ -197,7 +196,6 @@ export interface Scalability {
 }
 
 export interface Limiter {
-  /** Index of the owning node. */
   readonly node: number;
   readonly policy: LimiterPolicy;
   readonly ratePerSecond: number;

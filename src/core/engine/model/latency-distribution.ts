@@ -24,21 +24,17 @@ export interface DistributionPiece {
   readonly atom: number;
   readonly smoothMass: number;
   readonly smooth: Transform | null;
-  /**
-   * P(continuous time > t) in closed form, if available. t is in ms after the shift, and the value at 0 is
-   * `smoothMass`.
-   */
+  /** Closed-form probability that the time exceeds `shiftMs` + `ms`, if available. Equals `smoothMass` at 0. */
   readonly smoothTail?: ((ms: number) => number) | undefined;
-  /** Conditional mean of the continuous time, excluding the shift. 0 if `smooth` is null. */
+  /** Mean of the random time added to `shiftMs`. 0 if `smooth` is null. */
   readonly smoothMeanMs: number;
-  /** Upper bound of the continuous time, excluding the shift. Omitted if no bound is known. */
+  /** Upper bound of the random time added to `shiftMs`. Omitted if unknown. */
   readonly smoothEndMs?: number | undefined;
-  /** Conditional variance of the continuous time. 0 if `smooth` is null. */
+  /** Variance of the random time added to `shiftMs`. 0 if `smooth` is null. */
   readonly smoothVarianceMs2: number;
   /**
-   * Mean divided by standard deviation of the narrowest distribution in the continuous mixture. If times are added, the
-   * squares of their sharpness values add. Transform inversion uses more terms for larger values. 0 if `smooth` is
-   * null.
+   * How peaked the random time is: mean / standard deviation of its narrowest term. If times are added, the squares of
+   * their sharpness values add. Transform inversion uses more terms for larger values. 0 if `smooth` is null.
    */
   readonly sharpness: number;
 }

@@ -13,12 +13,13 @@ export interface Abandonment {
   readonly distributions: ((serviceTimeMs: number) => AbandonmentDistributions) | null;
 }
 
-/** Lower bound on `stretch`, which would be 0 for constant service and interarrival times. */
+/** Lower bound on the delay multiplier `stretch`, which would be 0 for constant service and interarrival times. */
 const MIN_STRETCH = 1e-3;
 
 /**
- * Solves a queue whose requests abandon after an exponential time. Uses Erlang-A, which is exact for Poisson arrivals
- * and exponential service. Otherwise, service and interarrival times are scaled by g, and patience is unchanged.
+ * Solves a queue whose requests time out after a random, exponential time (patience). The Erlang-A model is exact for
+ * Poisson arrivals and exponential service. Otherwise, service and interarrival times are scaled by g, and patience is
+ * unchanged.
  *
  * The approximation has the correct limits: the no-abandonment delay for long patience, Erlang B for zero patience, the
  * fluid limit in overload, and the reflected Ornstein–Uhlenbeck limit for one busy server (Ward and Glynn 2003).

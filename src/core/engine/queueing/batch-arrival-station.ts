@@ -6,7 +6,7 @@ import { type BatchSizeFraction, batchSizesPerQueue, solveBatchArrivalQueue } fr
 import type { StationLoad, StationSolution } from "./solve-station.ts";
 
 const singleArrivals: readonly BatchSizeFraction[] = [{ size: 1, fraction: 1 }];
-/** Slightly above the 3% mean delay error measured on the random designs in `tests/slow/two-solvers.test.ts`. */
+/** Reported error. Slightly above the 3% in mean delay measured by `tests/slow/two-solvers.test.ts`. */
 const TYPICAL_ERROR_PERCENT = 4;
 
 /**

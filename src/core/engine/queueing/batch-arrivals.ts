@@ -21,10 +21,10 @@ const NEGLIGIBLE = 1e-14;
 const RESCALE_THRESHOLD = 1e200;
 
 /**
- * Solves M^X/M/c (Poisson batches of random size X) exactly. With a queue limit, the part of a batch that fits is
- * accepted. The state probabilities π at offered load a follow from level crossing: π(n+1)·min(n+1, c) = a/E[X]·Σ
- * π(i)·P(X > n − i) (Chaudhry and Templeton 1983, "A First Course in Bulk Queues", section 3.2). Returns null if the
- * chain has too many states.
+ * Exactly solves a server pool whose requests arrive in batches of random size X (M^X/M/c). With a queue limit, the
+ * part of a batch that fits is accepted. The state probabilities π at offered load a follow from level crossing:
+ * π(n+1)·min(n+1, c) = a/E[X]·Σ π(i)·P(X > n − i) (Chaudhry and Templeton 1983, "A First Course in Bulk Queues",
+ * section 3.2). Returns null if the chain has too many states.
  * @param offeredLoad in erlangs, above 0, and below `servers` if the queue is unbounded
  * @param queueLimit max queue length, or null if unbounded
  */

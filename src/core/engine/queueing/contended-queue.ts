@@ -7,17 +7,16 @@ import type { QueueSolution, QueueSpec } from "./solve-queue.ts";
 import { scaledGeometricSum, truncatedGeometricMean, truncatedGeometricVariance } from "./truncated-geometric.ts";
 
 /**
- * Solves a queue whose servers slow each other down according to the universal scalability law (Gunther 1993), as a
- * birth–death chain.
+ * Solves a queue whose servers slow each other down according to the universal scalability law (Gunther 1993).
  *
  * Exact for Poisson arrivals and exponential service, except that the slowed service times are modeled as exponential.
  * Other distributions scale the delay by g and the queue limit by 1/g.
  *
  * Returns null if an unbounded queue's load exceeds the throughput with all servers busy. With more than `N* = √((1 −
- * α)/β)` servers (contention α, coherency β), that's below the peak throughput. It's still the limit, because open
- * arrivals keep every server busy.
+ * α)/β)` servers (contention α, coherency β), that's below the peak throughput. It's still the limit, because
+ * continuing arrivals keep every server busy.
  * @param spec a queue without abandonment
- * @param stretch g, the ratio of the M/G/c delay to the M/M/c delay at the same load
+ * @param stretch g, the mean delay relative to exponential service at the same load
  */
 export function solveContendedQueue(spec: QueueSpec, scalability: Scalability, stretch: number): QueueSolution | null {
   const { servers, offeredLoad, arrivalScv, variability, queueLimit, instances = 1 } = spec;

@@ -26,11 +26,12 @@ const MAX_STATES = 5000;
 const MIN_PROBABILITY = 1e-15;
 
 /**
- * Exact Erlang-A delay distributions (Palm 1957; Zeltyn and Mandelbaum 2005, section 5).
+ * Exact delay distributions for a queue with timeouts (Erlang-A; Palm 1957; Zeltyn and Mandelbaum 2005, section 5).
  *
- * An arrival that finds j requests queued has an offered wait V with density ∝ e^(−rate·t)(1 − e^(−t/θ))^j, where θ is
- * the mean patience. So P(V > t) = P(N ≤ j) for a negative binomial N with shape rate·θ and success probability
- * e^(−t/θ). For served requests, the shape is rate·θ + 1. Abandoning requests wait for min(V, patience).
+ * An arrival that finds j requests queued would, without its timeout, wait for a time V with density ∝ e^(−rate·t)(1 −
+ * e^(−t/θ))^j, where θ is the mean patience. So P(V > t) = P(N ≤ j) for a negative binomial N with shape rate·θ and
+ * success probability e^(−t/θ). For served requests, the shape is rate·θ + 1. Abandoning requests wait for min(V,
+ * patience).
  * @param queue the result of `solveErlangA`
  * @param unitMs that result's time unit in ms, above 0
  */
@@ -117,7 +118,7 @@ function fitDistribution(
   return fitWaitDistribution({ waitProbability, conditionalMeanMs: conditionalMean * unitMs, conditionalScv });
 }
 
-/** Returns suffix sums: element j is the total weight of queue lengths j and up, each multiplied by `factor`. */
+/** Element j of the result sums the relative probabilities of queue lengths j and up, each times `factor`. */
 function tailWeights({ first, weights }: WaitingStates, factor: (waiting: number) => number): Float64Array {
   const sums = new Float64Array(first + weights.length);
   let sum = 0;
@@ -130,12 +131,12 @@ function tailWeights({ first, weights }: WaitingStates, factor: (waiting: number
 
 /** Terms below this fraction of the largest are dropped. */
 const NEGLIGIBLE = 1e-18;
-/** Beyond this exponent, the first term underflows. */
+/** Beyond this x, the sum's first term e^(−x) underflows. */
 const MAX_EXPONENT = 600;
 
 /**
- * Computes E[weights[N]] for a negative binomial N with the given shape and success probability e^(−exponent). Weights
- * beyond the array are 0. Recurs upward from 0, or outward from the mode if P(N = 0) underflows.
+ * Averages `weights` over a random index N, which is negative binomial with the given shape and success probability
+ * e^(−exponent). Weights beyond the array are 0. Recurs upward from 0, or outward from the mode if P(N = 0) underflows.
  */
 function mixedNegativeBinomial(shape: number, exponent: number, weights: Float64Array): number {
   const success = Math.exp(-exponent);

@@ -7,7 +7,9 @@ import { erlangB } from "./erlang-b.ts";
 import { erlangC, meanWaitMMc } from "./erlang-c.ts";
 import { solveMMcK } from "./mmck.ts";
 
-/** Returns the stationary probabilities of a birth–death chain with death rate `deathAt(n)`, up to `maxState`. */
+/**
+ * Returns the long-run probability of each request count n up to `maxState`, if requests leave at rate `deathAt(n)`.
+ */
 function birthDeath(arrival: number, deathAt: (n: number) => number, maxState: number): readonly number[] {
   const logs = [0];
   for (let n = 1; n <= maxState; n += 1) logs.push((logs[n - 1] ?? 0) + Math.log(arrival / deathAt(n)));
@@ -67,8 +69,8 @@ describe.each(cases)(
     });
 
     /**
-     * Computes the wait tails of a tagged request by uniformization. With i requests ahead, it advances at rate servers +
-     * i/patience and abandons at rate 1/patience.
+     * Computes P(wait > t) by following one request through the queue (uniformization). With i requests ahead, it
+     * advances at rate servers + i/patience and abandons at rate 1/patience.
      */
     const exactWaitTails = (t: number): { readonly accepted: number; readonly served: number } => {
       const maxState = queueLimit ?? 500;

@@ -2,11 +2,11 @@ import type { Scalability } from "../model/analysis-model.ts";
 import { harmonicSums } from "./harmonic-sums.ts";
 import { idleServerStates } from "./idle-server-states.ts";
 
-/** A queue with abandonment. Times are in units of the mean service time. */
+/** A queue whose requests can time out (abandon). Times are in mean service times. */
 export interface ErlangAQueue {
   /** Server count c, an integer of 1 or more. */
   readonly servers: number;
-  /** Offered load a in erlangs, above 0. Can exceed c. */
+  /** Arrival rate times mean service time, above 0. Can exceed `servers`. */
   readonly offeredLoad: number;
   /** Max queue length (an integer, 0 or more), or null if unbounded. */
   readonly queueLimit: number | null;
@@ -19,11 +19,10 @@ export interface ErlangAQueue {
 
 /** Queueing delay statistics, in units of the mean service time. */
 export interface WaitStats {
-  /** Probability that the delay is nonzero. */
   readonly waitProbability: number;
   /** Mean delay of requests that wait. */
   readonly conditionalMean: number;
-  /** Squared coefficient of variation of the delay of requests that wait. */
+  /** Variance / mean² of the delay of requests that wait. */
   readonly conditionalScv: number;
 }
 
@@ -38,13 +37,11 @@ export interface ErlangA {
   readonly abandoned: WaitStats;
   /** Mean number of busy servers. */
   readonly busy: number;
-  /** Unnormalized distribution of the queue length seen by arrivals that wait. */
+  /** Relative probabilities of the queue lengths seen by arrivals that wait. */
   readonly seenOnArrival: WaitingStates;
 }
 
-/**
- * Unnormalized probabilities of the queue lengths `first`, `first` + 1, and so on. All other lengths are negligible.
- */
+/** Relative probabilities of the queue lengths `first`, `first` + 1, and so on. All other lengths are negligible. */
 export interface WaitingStates {
   readonly first: number;
   readonly weights: readonly number[];
@@ -57,9 +54,9 @@ export interface WaitingStates {
 const NEGLIGIBLE = 1e-18;
 
 /**
- * Solves Erlang-A, a birth–death queue in which each queued request abandons at rate 1/patience. Supports M/M/c+M and
- * M/M/c/K+M (Palm 1957; Garnett, Mandelbaum, and Reiman 2002). Exact and stable at any load, including overload. Takes
- * O(√c + √(a·patience)) time. Queue states are computed outward from the mode to avoid overflow.
+ * Solves a queue whose requests time out after `patience` on average (Erlang-A). Supports M/M/c+M and M/M/c/K+M (Palm
+ * 1957; Garnett, Mandelbaum, and Reiman 2002). Exact and stable at any load, including overload. Takes O(√c +
+ * √(a·patience)) time. Queue states are computed outward from the mode to avoid overflow.
  */
 export function solveErlangA(queue: ErlangAQueue): ErlangA {
   const { servers, offeredLoad, patience, scalability = null, instances = 1 } = queue;
@@ -97,7 +94,7 @@ export function solveErlangA(queue: ErlangAQueue): ErlangA {
   };
 }
 
-/** `noWaitWeight` is the unnormalized probability of not waiting. `scale` converts `weight` to the same units. */
+/** `noWaitWeight` is the relative probability of not waiting. `scale` converts `weight` to the same units. */
 function waitStatsOf(noWaitWeight: number, scale: number, { weight, first, second }: Moments): WaitStats {
   const waiting = scale * weight;
   if (waiting < MIN_WEIGHT || first === 0) return { waitProbability: 0, conditionalMean: 0, conditionalScv: 1 };
@@ -109,10 +106,10 @@ function waitStatsOf(noWaitWeight: number, scale: number, { weight, first, secon
   };
 }
 
-/** Smaller unnormalized probabilities might underflow. */
+/** Smaller relative probabilities might underflow. */
 const MIN_WEIGHT = 1e-250;
 
-/** P(j queued) = P(j − 1 queued) · offered load / (rate + j/patience). */
+/** Computes each likely queue length's relative probability: P(j) = P(j − 1) · offeredLoad / (rate + j/patience). */
 function waitingStates(rate: number, offeredLoad: number, patience: number, queueLimit: number): WaitingStates {
   const exitRateAt = (waiting: number): number => rate + waiting / patience;
   const mode = Math.min(queueLimit, Math.max(0, Math.floor((offeredLoad - rate) * patience)));
@@ -142,14 +139,15 @@ interface Moments {
 }
 
 /**
- * Computes delay moments. An arrival that finds j queued advances at rates rate + i/patience for i = j … 0 and abandons
- * at rate 1/patience. It's served with probability rate/(rate + (j + 1)/patience), after a sum of exponential times
- * with rates rate + i/patience for i = 1 … j + 1. Its unconditional mean delay is (j + 1)/(rate + (j + 1)/patience).
+ * Computes the mean and mean square delay of served and timed-out requests. An arrival that finds j queued advances at
+ * rates rate + i/patience for i = j … 0 and abandons at rate 1/patience. It's served with probability rate/(rate + (j +
+ * 1)/patience), after a sum of exponential times with rates rate + i/patience for i = 1 … j + 1. Its unconditional mean
+ * delay is (j + 1)/(rate + (j + 1)/patience).
  */
 function waitMoments({ first, weights, rate, patience }: WaitingStates) {
   const served: Moments = { weight: 0, first: 0, second: 0 };
   const abandoning: Moments = { weight: 0, first: 0, second: 0 };
-  // Σ 1/r(i), Σ 1/r(i)² and Σ i/r(i) over i = 1 … j + 1, with r(i) = rate + i/patience.
+  // Running sums for the delay statistics (see `harmonicSums`), extended by one term per queue length.
   let { inverse, square, position } = harmonicSums(rate, patience, first);
   for (const [index, weight] of weights.entries()) {
     const stages = first + index + 1;

@@ -7,7 +7,7 @@ const NODES = 24;
 const MAX_ARRIVALS = 10_000;
 
 /**
- * Blocking probability of servers with no queue under Erlang interarrival times, as behind a round-robin balancer.
+ * Rejection rate B of servers with no queue behind a round-robin balancer (Erlang interarrival times).
  *
  * For one server and any service distribution, it's E[m]/(1 + E[m]), where m is the number of arrivals during a
  * service. For c servers, 1/B = Σ C(c, j)·Π (1 − φ(i))/φ(i), where φ is the interarrival transform (Takács 1962,
@@ -22,7 +22,10 @@ export function erlangArrivalsBlocking(
   variability: number,
 ): number {
   const perService = phases * offeredLoad;
-  /** Mean arrivals during an exponential time with rate s (per service time): φ(s)/(1 − φ(s)). */
+  /**
+   * Mean arrivals during an exponential time with this rate: φ/(1 − φ), where φ is the interarrival time's Laplace
+   * transform.
+   */
   const duringExponential = (rate: number): number => 1 / Math.expm1(phases * Math.log1p(rate / perService));
   if (servers === 1) {
     const meanArrivals = arrivalsDuring(variability, duringExponential, (duration) =>
@@ -54,7 +57,7 @@ function arrivalsDuring(
     );
   }
   if (variability === 0) return duringTime(1);
-  // Gauss–Laguerre quadrature for a gamma distribution with shape 1/v².
+  // Average over the gamma-distributed service time (Gauss–Laguerre quadrature).
   const shape = 1 / (variability * variability);
   const { nodes, weights } = gaussQuadrature(
     Array.from({ length: NODES }, (_, k) => 2 * k + shape),
@@ -63,7 +66,7 @@ function arrivalsDuring(
   return nodes.reduce((sum, node, k) => sum + (weights[k] ?? 0) * duringTime(node / shape), 0);
 }
 
-/** Mean number of Erlang arrivals in an interval that contains `meanPhases` phase completions on average. */
+/** Mean arrivals in an interval of `meanPhases` stages on average, if each arrival takes `phases` stages. */
 function duringConstant(phases: number, meanPhases: number): number {
   let sum = 0;
   for (let arrival = 1; arrival < MAX_ARRIVALS; arrival++) {

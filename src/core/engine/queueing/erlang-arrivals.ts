@@ -1,15 +1,15 @@
 /**
- * Exact wait probability σ of E_N/M/1, which models one of N single servers that receive Poisson traffic round-robin. σ
- * is the root below 1 of σ = (Nρ/(Nρ + 1 − σ))^N (Kleinrock 1975, section 6.4, GI/M/1). The conditional delay is
- * exponential with rate (1 − σ)/S, so the mean delay is Sσ/(1 − σ).
+ * Exact probability σ of queueing at one of N single servers that receive Poisson traffic round-robin (E_N/M/1). σ is
+ * the root below 1 of σ = (Nρ/(Nρ + 1 − σ))^N (Kleinrock 1975, section 6.4, GI/M/1). For mean service time S, a nonzero
+ * delay is exponential with rate (1 − σ)/S, so the mean delay is Sσ/(1 − σ).
  * @param phases N, an integer of 1 or more (1 is M/M/1, and a large N approaches D/M/1)
  * @param utilization ρ per server, above 0 and below 1
  */
 export function waitProbabilityErlangM1(phases: number, utilization: number): number {
   if (phases === 1) return utilization;
   const scale = 1 / (phases * utilization);
-  // With x = 1 − σ, solve −ln(1 − x) = N ln(1 + x/(Nρ)). The difference is convex, so after a few fixed-point steps,
-  // Newton's method converges from the right.
+  // Find x, the probability of not waiting, from −ln(1 − x) = N ln(1 + x/(Nρ)). The difference is convex, so after a
+  // few fixed-point steps, Newton's method converges from the right.
   let x = 1;
   for (let step = 0; step < 4; step += 1) x = -Math.expm1(-phases * Math.log1p(x * scale));
   for (let step = 0; step < 60 && x < 1; step += 1) {
@@ -26,8 +26,8 @@ export function waitProbabilityErlangM1(phases: number, utilization: number): nu
 const MIN_PROBABILITY = 1e-150;
 
 /**
- * Exact wait probability of E_N/M/c, which models one of N groups of c exponential servers that receive Poisson traffic
- * round-robin. The conditional delay is exponential with rate c(1 − σ)/S, with σ from `waitProbabilityErlangM1`.
+ * Exact probability of queueing at one of N groups of c exponential servers that receive Poisson traffic round-robin
+ * (E_N/M/c). A nonzero delay is exponential with rate c(1 − σ)/S, with σ from `waitProbabilityErlangM1`.
  *
  * The chain counts arrival stages, N per request. Flow up from stage m balances service completions from m + 1 … m + N.
  * Each probability is therefore a positive sum of higher ones, starting from the geometric tail of GI/M/c (Takács 1962;
@@ -41,7 +41,8 @@ export function waitProbabilityErlangMMc(phases: number, servers: number, utiliz
   if (sigma < MIN_PROBABILITY) return 0;
   const stageRate = phases * servers * utilization;
   const ratio = (phases * utilization) / (phases * utilization + 1 - sigma);
-  // Prefix sums over stages 0 … r of the next level up, relative to the last stage before all servers are busy.
+  // Cumulative probabilities of arrival stages 0 … r with one more request present, relative to the last stage before
+  // all servers are busy.
   let sums = new Float64Array(phases);
   for (let r = 0, stage = 1, sum = 0; r < phases; r += 1) {
     stage *= ratio;
@@ -58,7 +59,7 @@ export function waitProbabilityErlangMMc(phases: number, servers: number, utiliz
       stages[r] = stage;
       later += stage;
     }
-    // An arriving request sees the state in which the last stage of the Erlang interarrival time ends.
+    // The gap between arrivals is modeled as a series of stages, so a request arrives in the last one.
     const found = stages[phases - 1] ?? 0;
     total += found;
     // Below the mean number of busy servers, the probabilities only decrease, so stop once they're negligible.

@@ -1,4 +1,4 @@
-/** Up to this many servers, the recursion is as fast as the series. */
+/** Up to this many servers, the simple Erlang B loop is as fast as the series. */
 const RECURSION_LIMIT = 200;
 
 /**
@@ -23,7 +23,7 @@ export function erlangB(servers: number, offeredLoad: number): number {
   return offeredLoad > servers ? 1 / partialSum(servers, offeredLoad) : poissonRatio(servers, offeredLoad);
 }
 
-/** Computes 1/B = Σ c(c−1)…(c−k+1)/a^k, whose terms decrease if a > c. */
+/** Returns 1 / P(all c servers busy) = Σ c(c−1)…(c−k+1)/a^k, whose terms decrease if the load a exceeds c. */
 function partialSum(servers: number, offeredLoad: number): number {
   let term = 1;
   let sum = 1;
@@ -34,7 +34,10 @@ function partialSum(servers: number, offeredLoad: number): number {
   return sum;
 }
 
-/** Computes B = p(c)/(1 − P(N > c)) for Poisson N with mean a ≤ c, which keeps P(N > c) below ½. */
+/**
+ * Probability that all c servers are busy: P(N = c)/(1 − P(N > c)) for Poisson N with mean `offeredLoad` ≤ c, which
+ * keeps P(N > c) below ½.
+ */
 function poissonRatio(servers: number, offeredLoad: number): number {
   const probability = poissonProbability(servers, offeredLoad);
   let term = 1;
@@ -58,7 +61,10 @@ export function poissonProbability(count: number, mean: number): number {
   return Math.exp(-stirlingError(count) - deviance(count, mean)) / Math.sqrt(2 * Math.PI * count);
 }
 
-/** Computes ln n! − ln(√(2πn)(n/e)^n), directly for n < 16 and by its asymptotic series otherwise. */
+/**
+ * Error of Stirling's factorial approximation: ln n! − ln(√(2πn)(n/e)^n), directly for n < 16 and by its asymptotic
+ * series otherwise.
+ */
 function stirlingError(count: number): number {
   if (count < 16) {
     let logFactorial = 0;

@@ -15,7 +15,8 @@ export function erlangC(servers: number, offeredLoad: number): number {
 }
 
 /**
- * Mean M/M/c queueing delay in mean service times: C/(c − a) (Erlang 1917). Returns Infinity if a ≥ c.
+ * Mean queueing delay of a server pool (M/M/c), in mean service times: P(wait)/(c − a) (Erlang 1917). Returns Infinity
+ * if a ≥ c.
  * @param servers c, an integer of 1 or more
  * @param offeredLoad a in erlangs, 0 or more
  */

@@ -6,7 +6,7 @@ import { solveMMcK } from "./mmck.ts";
 import { waitDistributionMMcK } from "./mmck-wait-distribution.ts";
 import { truncatedGeometricMean, truncatedGeometricVariance } from "./truncated-geometric.ts";
 
-/** Solves M/M/c/K by summing the birth–death weights directly. */
+/** Reference solution for a bounded queue (M/M/c/K) that sums every state's probability. */
 function directMMcK(servers: number, load: number, queueLimit: number) {
   const weights = [1];
   for (let n = 1; n <= servers + queueLimit; n += 1) {

@@ -6,9 +6,9 @@ export interface Quadrature {
 const MAX_ROTATIONS = 60;
 
 /**
- * Builds the Gauss quadrature rule of a probability measure from its Jacobi matrix (Golub and Welsch 1969). The nodes
- * are the eigenvalues, and the weights are the squared first components of the eigenvectors. Uses QL with implicit
- * shifts, in O(n²).
+ * Computes sample points (nodes) and weights for averaging over a distribution, from its Jacobi matrix (Gauss
+ * quadrature; Golub and Welsch 1969). The nodes are the eigenvalues, and the weights are the squared first components
+ * of the eigenvectors. Uses QL with implicit shifts, in O(n²).
  * @param diagonal n elements
  * @param offDiagonal at least n − 1 elements
  */
@@ -31,7 +31,7 @@ export function gaussQuadrature(diagonal: readonly number[], offDiagonal: readon
   return { nodes: d, weights: z.map((first) => first * first) };
 }
 
-/** Runs one QL step on the block from `low` to `high`. */
+/** Runs one eigenvalue iteration (QL step) on matrix rows `low` to `high`. */
 function sweep(d: number[], e: number[], z: number[], low: number, high: number): void {
   const corner = d[low] ?? 0;
   let g = ((d[low + 1] ?? 0) - corner) / (2 * (e[low] ?? 1));

@@ -1,6 +1,7 @@
 /**
- * Ratio of the mean GI/G/1 delay to the mean M/M/1 delay: (ca² + cs²)/2 · g, where g < 1 corrects Kingman's bound
- * (Krämer and Langenbach-Belz 1976). Exact for Poisson arrivals.
+ * Factor by which timing variability scales one server's mean queueing delay (GI/G/1 over M/M/1): (arrivalScv +
+ * serviceScv)/2 · g, where g < 1 corrects Kingman's bound (Krämer and Langenbach-Belz 1976). Exact for Poisson
+ * arrivals.
  * @param utilization ρ, above 0 and at most 1
  * @param arrivalScv squared coefficient of variation of the interarrival time, 0 or more
  * @param serviceScv squared coefficient of variation of the service time, 0 or more
@@ -17,8 +18,8 @@ export function waitRatioGG1(utilization: number, arrivalScv: number, serviceScv
 }
 
 /**
- * Wait probability of GI/G/1 (Krämer and Langenbach-Belz 1976, as given in Whitt 1983, equations 49–50). For Poisson
- * arrivals, it's exact and equals ρ.
+ * Probability of queueing at one server with any timing variability (GI/G/1; Krämer and Langenbach-Belz 1976, as given
+ * in Whitt 1983, equations 49–50). For Poisson arrivals, it's exact and equals ρ.
  * @param utilization ρ, 0 to 1
  * @param arrivalScv squared coefficient of variation of the interarrival time, 0 or more
  * @param serviceScv squared coefficient of variation of the service time, 0 or more

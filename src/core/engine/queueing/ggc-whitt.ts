@@ -1,7 +1,7 @@
 /**
- * Ratio of the mean GI/G/c delay to the mean M/M/c delay (Whitt 1993, "Approximations for the GI/G/m queue", equations
- * 2.10–2.25). The error against exact and simulated values ranges from 2% (c² = 9, ρ ≥ 0.9) to 9% (ρ = 0.7). It's much
- * larger if the delay is negligible.
+ * Factor by which arrival and service variability scale a server pool's mean queueing delay (GI/G/c over M/M/c; Whitt
+ * 1993, "Approximations for the GI/G/m queue", equations 2.10–2.25). The error against exact and simulated values
+ * ranges from 2% (variance / mean² = 9, ρ ≥ 0.9) to 9% (ρ = 0.7). It's much larger if the delay is negligible.
  * @param servers c, an integer of 1 or more
  * @param utilization ρ, above 0 and at most 1
  * @param arrivalScv squared coefficient of variation of the interarrival time, 0 or more

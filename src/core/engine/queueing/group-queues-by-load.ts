@@ -4,7 +4,7 @@ export interface QueueLoadGroup {
   readonly count: number;
 }
 
-/** Beyond this many distinct fractions, similar ones are merged, except for the largest. */
+/** With more distinct per-queue traffic fractions than this, similar ones are merged, except the largest. */
 const MAX_GROUPS = 64;
 const UNMERGED_GROUPS = 16;
 

@@ -2,8 +2,9 @@
 const SERIES_FROM = 12;
 
 /**
- * Computes Σ 1/r(i), Σ 1/r(i)², and Σ i/r(i) over i = 1 … `count`, where r(i) = rate + i/patience. Runs in constant
- * time by using differences of the digamma and trigamma functions (Abramowitz and Stegun 6.3.6, 6.4.6).
+ * Computes the sums for the delay in a queue with timeouts: Σ 1/r(i), Σ 1/r(i)², and Σ i/r(i) over i = 1 … `count`,
+ * where r(i) = rate + i/patience. Runs in constant time by using differences of the digamma and trigamma functions
+ * (Abramowitz and Stegun 6.3.6, 6.4.6).
  * @param rate above 0
  * @param patience above 0
  * @param count an integer, 0 or more
@@ -29,7 +30,7 @@ export function harmonicSums(
   return { inverse, square, position: patience * (count - rate * inverse) };
 }
 
-/** ψ(x + n) − ψ(x) = Σ 1/(x + i), i = 0 … n − 1. */
+/** Returns Σ 1/(x + i) for i < `count`, as a difference of digamma function values. */
 function digammaDifference(x: number, count: number): number {
   let low = x;
   let sum = 0;
@@ -39,7 +40,7 @@ function digammaDifference(x: number, count: number): number {
   return sum + Math.log1p(remaining / low) + (digammaRemainder(low + remaining) - digammaRemainder(low));
 }
 
-/** ψ(x) − ln x. */
+/** Returns digamma(x) − ln x. */
 function digammaRemainder(x: number): number {
   const square = 1 / (x * x);
   const series = 1 / 12 - square * (1 / 120 - square * (1 / 252 - square * (1 / 240 - square / 132)));

@@ -30,9 +30,7 @@ export function hashRingImbalance(targets: number, pointsPerTarget: number): Has
 
 const STEPS = 2000;
 
-/**
- * Expected maximum of n gamma variables of shape v: ∫ 1 − F(x)ⁿ dx, by Simpson's rule over the effective support of F.
- */
+/** Expected maximum of `count` gamma-distributed values with CDF F: ∫ 1 − F(x)^count dx, by Simpson's rule. */
 function largestGamma(count: number, shape: number): number {
   const spread = Math.sqrt(shape);
   const low = Math.max(0, shape - 9 * spread);
@@ -58,7 +56,7 @@ function betaQuantile(a: number, b: number, probability: number): number {
   return (low + high) / 2;
 }
 
-/** P(X ≤ x) for X ~ Beta(a, b), by its continued fraction (Abramowitz and Stegun 26.5.8) and Lentz's method. */
+/** CDF of the beta distribution, by its continued fraction (Abramowitz and Stegun 26.5.8) and Lentz's method. */
 function betaCdf(a: number, b: number, x: number): number {
   if (x <= 0) return 0;
   if (x >= 1) return 1;

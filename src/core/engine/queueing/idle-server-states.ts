@@ -2,13 +2,13 @@ import type { Scalability } from "../model/analysis-model.ts";
 import { erlangB } from "./erlang-b.ts";
 import { relativeCapacity } from "./universal-scalability.ts";
 
-/** Unnormalized probabilities (weights) of the states of a birth–death queue in which no request is waiting. */
+/** Relative probabilities (weights) of the states in which no request is queued. */
 export interface IdleServerStates {
-  /** Weight of the state with all servers busy. 0 if it underflows. */
+  /** Relative probability that all servers are busy. 0 if it underflows. */
   readonly allBusyWeight: number;
-  /** Total weight of the states with an idle server. */
+  /** Relative probability that a server is idle. */
   readonly idleWeight: number;
-  /** Sum over the states with an idle server of the weight times the number of busy servers. */
+  /** Relative probability times busy server count, summed over the states with an idle server. */
   readonly busyServerSum: number;
   /** Total capacity with all servers busy, as the equivalent number of servers without contention. */
   readonly rate: number;
@@ -17,9 +17,9 @@ export interface IdleServerStates {
 const RESCALE = 1e200;
 
 /**
- * Computes the states of M/M/c in which no request is waiting (Kleinrock 1975, section 3.1). Independent servers use
- * Erlang B. With contention inside each instance, uses the O(c) recursion p(n − 1) = p(n)·C(n)/a, where C(n) is the
- * capacity of n busy servers.
+ * Computes a server pool's relative probabilities of having no queue (M/M/c; Kleinrock 1975, section 3.1). Independent
+ * servers use Erlang B. With contention inside each instance, uses the O(c) recursion p(n − 1) = p(n)·C(n)/a, where
+ * C(n) is the capacity of n busy servers.
  * @param servers c across all instances, an integer of 1 or more
  * @param offeredLoad a in erlangs, above 0
  */

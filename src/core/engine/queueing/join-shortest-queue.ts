@@ -1,8 +1,9 @@
 import { interpolateTable, type PolicyTable } from "./load-balancing-table.ts";
 
 /**
- * Table of ln(r)/((1 − ρ) ln N), where r is the mean delay of join-the-shortest-queue with N single exponential servers
- * divided by that of M/M/N. This form is 1 at zero load and varies slowly enough for linear interpolation.
+ * Delay penalty r of least-connections balancing over N single exponential servers, relative to one shared queue.
+ * Stored as ln(r)/((1 − ρ) ln N) at utilization ρ. This form is 1 at zero load and varies slowly enough for linear
+ * interpolation.
  *
  * N = 2 comes from the truncated Markov chain. The other rows are simulated with 1.5·10⁸ events per cell, and their 95%
  * confidence intervals range from 0.2% (ρ ≤ 0.7) to 1% (ρ = 0.95) of the mean delay. Values at ρ = 0.98 and 1 are
@@ -24,7 +25,10 @@ const WAIT_EXPONENT: PolicyTable = {
   ],
 };
 
-/** The excess delay over a pooled queue scales as c^(−0.42ρ²) for c servers per queue. Fitted at c = 4 and 16. */
+/**
+ * The extra delay over one shared queue scales as c^(−0.42ρ²) for c servers per queue at utilization ρ. Fitted at c = 4
+ * and 16.
+ */
 const SERVERS_EXPONENT = -0.42;
 
 /**
@@ -43,8 +47,9 @@ export function waitRatioJoinShortestQueue(queues: number, servers: number, util
 }
 
 /**
- * Mean delay of requests that wait, in service times: 1/(c(1 − ρ^N)). The length of the shortest of N queues is roughly
- * geometric with ratio ρ^N, so the delay is exponential. Within 3% of simulation.
+ * Mean delay of requests that wait, in service times: 1/(c(1 − ρ^N)) for c servers per queue at utilization ρ. The
+ * length of the shortest of N queues is roughly geometric with ratio ρ^N, so the delay is exponential. Within 3% of
+ * simulation.
  */
 export function conditionalWaitJoinShortestQueue(queues: number, servers: number, utilization: number): number {
   return 1 / (servers * (1 - utilization ** queues));

@@ -34,7 +34,7 @@ it("solveLimitedConcurrency adds no queueing delay if tokens never run out", () 
 });
 
 it("solveLimitedConcurrency has no steady state above the max throughput of the token pool", () => {
-  // For two tokens, one server, and an equally long delay, the machine-repair model gives X(2) = 4/5.
+  // Two concurrency slots, one server, and an equally long delay give a max throughput of 4/5 (machine-repair model).
   const { steady, capacityPerMs } = solveLimitedConcurrency(0.85, 2, 1, 1, 1);
   expect(capacityPerMs).toBeCloseTo(0.8, 12);
   expect(steady).toBeNull();

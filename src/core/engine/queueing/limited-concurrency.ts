@@ -3,16 +3,16 @@ export const MAX_TOKENS = 128;
 const NEGLIGIBLE = 1e-13;
 const TOLERANCE = 1e-9;
 const MAX_ITERATIONS = 60;
-/** The chain is truncated at this many active plus queued requests, which is reached only near saturation. */
+/** The model stops at this many active plus queued requests, which is reached only near saturation. */
 const MAX_REQUESTS = 20_000;
 
 export interface LimitedConcurrency {
   /** Mean number of tokens (concurrency slots, such as connections) in use. */
   readonly busyTokens: number;
-  /** Probability that all tokens in the request's pool are in use. */
+  /** Probability that the request finds no free concurrency slot (token). */
   readonly waitProbability: number;
   readonly tokenWaitMs: number;
-  /** Mean wait for a server after acquiring a token. */
+  /** Mean wait for a server after acquiring a concurrency slot. */
   readonly serverWaitMs: number;
 }
 
@@ -68,7 +68,7 @@ interface PoolOccupancy {
   readonly waitProbability: number;
 }
 
-/** Solves one birth–death chain for the total request count, assuming that each request is in a random pool. */
+/** Computes pool occupancy from the total request count alone, assuming that each request is in a random pool. */
 function solveRandomAssignment(
   rate: number,
   tokens: number,
@@ -76,7 +76,7 @@ function solveRandomAssignment(
   throughputs: readonly number[],
 ): PoolOccupancy {
   const poolProbability = 1 / pools;
-  // Element k is the probability that a pool has k of the n requests, for k below its token count.
+  // Element k is the probability that a pool has k of the n requests, for k below its concurrency limit.
   const below = new Float64Array(tokens);
   below[0] = 1;
   let poolUsage = 0;
@@ -119,7 +119,7 @@ function sumOfAll(values: Float64Array): number {
   return sum;
 }
 
-/** Mean-field approximation: solves one pool's chain against the other pools' stationary distribution. */
+/** Solves one pool against the long-run usage of the other pools (mean-field approximation). */
 function solveMeanField(rate: number, tokens: number, pools: number, throughputs: readonly number[]): PoolOccupancy {
   const poolRate = rate / pools;
   let poolUsage = new Float64Array(tokens + 1);
@@ -132,7 +132,7 @@ function solveMeanField(rate: number, tokens: number, pools: number, throughputs
     let total = 1;
     let last = 0;
     for (let n = 1; n <= tokens; n++) {
-      // With FCFS service, a pool's throughput is proportional to its number of active requests.
+      // With FIFO service, a pool's throughput is proportional to its number of active requests.
       last = others.reduce(
         (sum, probability, otherCount) =>
           sum + (probability * n * (throughputs[n + otherCount] ?? 0)) / (n + otherCount),
@@ -186,8 +186,8 @@ function interpolateThroughput(throughputs: readonly number[], active: number): 
 }
 
 /**
- * Returns the throughput per service time of a closed network of one queue and one delay, with n = 0, 1, … requests.
- * It's G(n − 1)/G(n), where G is the normalizing constant.
+ * Returns the throughput per service time if n = 0, 1, … requests loop through one queue and one delay. It's G(n −
+ * 1)/G(n), where G is the normalizing constant.
  */
 function closedThroughputs(maxPopulation: number, servers: number, delay: number): readonly number[] {
   const queue = [1];

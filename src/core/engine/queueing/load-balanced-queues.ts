@@ -26,8 +26,8 @@ export interface BalancedQueues {
 }
 
 /**
- * Solves least-connections balancing over N queues of c servers as one pooled M/G/(N·c) queue. The mean delay and wait
- * probability are then scaled by the join-the-shortest-queue factors for exponential service, which are 1 at
+ * Solves least-connections balancing over N queues of c servers as one shared queue with N·c servers. The mean delay
+ * and wait probability are then scaled by the join-the-shortest-queue factors for exponential service, which are 1 at
  * saturation.
  *
  * The rejection rate is the pooled queue's. Below saturation, that's 20–30% too low for queue limits of 1 or 2, and 8%
@@ -125,7 +125,7 @@ export function solvePowerOfTwoChoices(balanced: BalancedQueues): QueueSolution 
 
 /**
  * Rejection rate of power-of-two-choices balancing over N queues, for any service variability. Blends the rate for two
- * queues (weight 2/N) with the mean-field limit. Returns null if the queue capacity is too large to compute.
+ * queues (weight 2/N) with that for infinitely many. Returns null if the queue capacity is too large to compute.
  */
 function twoChoicesRejectionRate(balanced: BalancedQueues): number | null {
   const { queues, servers, offeredLoad, queueLimit } = balanced;
@@ -137,8 +137,8 @@ function twoChoicesRejectionRate(balanced: BalancedQueues): number | null {
 }
 
 /**
- * Squared coefficient of variation of the delay of requests that wait. That delay is the rest of one service plus a
- * geometric number of full ones. Uses M/G/1 at the load that gives M/M/1 the same mean.
+ * Variance / mean² of the delay of requests that wait. That delay is the rest of one service plus a geometric number of
+ * full ones. Uses M/G/1 at the load that gives M/M/1 the same mean.
  */
 function waitScv(load: number, variability: number): number {
   return conditionalWaitScv(Math.max(0, load), variability);
@@ -163,7 +163,7 @@ function carriedUtilization(balanced: BalancedQueues, { rejectedFraction, abando
 }
 
 /**
- * Solves power-of-two-choices balancing with abandonment. Interpolates between shortest-queue and random dispatch,
+ * Solves power-of-two-choices balancing with queue timeouts. Interpolates between shortest-queue and random dispatch,
  * weighted by `positionTwoChoices`.
  */
 function twoChoicesWithAbandonment(

@@ -3,10 +3,10 @@ import type { ComplexVector, LatencyDistribution } from "../model/latency-distri
 import { type QueueMDc, waitTailMDc } from "./m-d-c.ts";
 
 /**
- * Exact M/D/c queueing delay distribution. The tail follows Franx 2001. The transform is W*(s) = E[z^Q] at z = 1 − s/a,
- * by the distributional Little's law (Keilson and Servi 1988). Inside the circle |z| = 1/ρ, E[z^Q] is the ascending
- * Wiener–Hopf factor. Outside, it's 1/(1 − z^(−c)e^(a(z−1))) divided by the descending factor, which has no
- * singularities there.
+ * Exact queueing delay distribution for constant service times (M/D/c). The tail follows Franx 2001. The transform is
+ * W*(s) = E[z^Q] at z = 1 − s/a, by the distributional Little's law (Keilson and Servi 1988). Inside the circle |z| =
+ * 1/ρ, E[z^Q] is the ascending Wiener–Hopf factor. Outside, it's 1/(1 − z^(−c)e^(a(z−1))) divided by the descending
+ * factor, which has no singularities there.
  * @param serviceTimeMs above 0
  */
 export function waitDistributionMDc(queue: QueueMDc, serviceTimeMs: number): LatencyDistribution {
@@ -32,7 +32,7 @@ export function waitDistributionMDc(queue: QueueMDc, serviceTimeMs: number): Lat
       if (normSquared * utilization * utilization <= 1) {
         const { re: u, im: v } = seriesAt(ascending, zx * utilization, zy * utilization);
         const growth = Math.exp(u - constant) * decay;
-        // (τ − 1)/(τ − z)
+        // Multiply by the Laplace transform's factor for long queues, (τ − 1)/(τ − z), where τ = 1 + `decay`.
         const a = decay + x / arrivals;
         const b = y / arrivals;
         const norm = a * a + b * b;
@@ -47,7 +47,7 @@ export function waitDistributionMDc(queue: QueueMDc, serviceTimeMs: number): Lat
         zx / (normSquared * utilization),
         -zy / (normSquared * utilization),
       );
-      // Compute ln(z^(−c)e^(−s)), then a + ib = 1 − z^(−c)e^(−s).
+      // Denominator of the delay's Laplace transform, via logarithms: a + ib = 1 − z^(−servers)e^(−s).
       const logMagnitude = -x - (servers / 2) * Math.log(normSquared);
       const angle = -y - servers * Math.atan2(zy, zx);
       const magnitude = Math.exp(logMagnitude);
@@ -55,7 +55,7 @@ export function waitDistributionMDc(queue: QueueMDc, serviceTimeMs: number): Lat
       const b = -magnitude * Math.sin(angle);
       const norm = a * a + b * b;
       const growth = (scale * Math.exp(-u)) / norm;
-      // e^(−iv)(1 − 1/z)/(a + ib)
+      // Multiply by the Laplace transform's remaining factor, e^(−iv)(1 − 1/z)/(a + ib).
       const p = 1 - zx / normSquared;
       const q = zy / normSquared;
       const cos = Math.cos(v);
@@ -77,7 +77,7 @@ export function waitDistributionMDc(queue: QueueMDc, serviceTimeMs: number): Lat
   });
 }
 
-/** Σ coefficients[n]·(x + iy)ⁿ over n ≥ 1. */
+/** Evaluates a polynomial at the complex number x + iy, omitting its constant term. */
 function seriesAt(coefficients: Float64Array, x: number, y: number): { readonly re: number; readonly im: number } {
   let re = 0;
   let im = 0;

@@ -1,5 +1,6 @@
 /**
- * Exact M/D/c solution by Wiener–Hopf factorization, in units of the service time.
+ * Exact solution for c servers with constant service times (M/D/c) at utilization ρ, in service times. Uses Wiener–Hopf
+ * factorization.
  *
  * Sampled once per service time, the queue length is a reflected random walk: Q' = max(0, Q + A − c), where A is
  * Poisson with mean a = cρ (Crommelin 1932). By Spitzer 1956, E[z^Q] = exp(−Σ γₙ(1 − zⁿ)). The γₙ (n ≥ 1) are the
@@ -15,14 +16,15 @@ export interface QueueMDc {
   readonly waitProbability: number;
   readonly meanWait: number;
   readonly secondMomentOfWait: number;
-  /** τ − 1: P(Q > n + 1) tends to P(Q > n)/τ. */
+  /** τ − 1, where each extra request makes a long queue τ times less likely. */
   readonly decay: number;
   /**
-   * Coefficients of (z/r)ⁿ and (r/z)ⁿ in the log term with the roots removed, for n = 0, 1, …. Index 0 is the constant.
+   * Series coefficients that determine the queue length distribution: those of (z/r)ⁿ and (r/z)ⁿ in the log term of
+   * `QueueMDc`, with its roots removed. Index 0 is the constant.
    */
   readonly ascending: Float64Array;
   readonly descending: Float64Array;
-  /** P(Q > n) for n = 0, 1, …, up to where the tail becomes geometric with ratio 1/τ. */
+  /** Element n is P(more than n queued). Later values shrink by 1 + `decay` each. */
   readonly queueTail: Float64Array;
 }
 
@@ -32,6 +34,7 @@ const MAX_POINTS = 8192;
 const NEGLIGIBLE = 1e-16;
 
 /**
+ * Solves a server pool with constant service times.
  * @param servers c, an integer of 1 or more
  * @param utilization ρ, above 0 and below 1
  */
@@ -55,7 +58,7 @@ export function solveMDc(servers: number, utilization: number): QueueMDc {
   };
 }
 
-/** Returns τ − 1, the positive root of x − ln(1 + x) = (1 − ρ)x. */
+/** Returns how fast long queues become unlikely (`decay`): the positive root of x − ln(1 + x) = (1 − utilization)x. */
 function decayRoot(utilization: number): number {
   const spare = 1 - utilization;
   // Start to the right of the minimum. Newton's method overshoots the root once and then converges from above.
@@ -69,7 +72,7 @@ function decayRoot(utilization: number): number {
   return x;
 }
 
-/** x − ln(1 + x) for x > −1, without cancellation near 0. */
+/** x − ln(1 + x) for x > −1, without precision loss near 0. */
 function xMinusLog1p(x: number): number {
   if (Math.abs(x) > 0.1) return x - Math.log1p(x);
   let power = x * x;
@@ -98,7 +101,10 @@ function trimmed(coefficients: Float64Array): Float64Array {
   return coefficients.slice(0, length);
 }
 
-/** Fourier coefficients of −ln((1 − e^E)/((1 − ρe^(−iφ))(1 − e^(iφ)/(ρτ)))), E = c(ln ρ + e^(iφ) − ρ − iφ), at φ = 2πk/points. */
+/**
+ * Computes the series for the queue length distribution (see `QueueMDc`): the Fourier coefficients of −ln((1 − e^E)/((1
+ * − ρe^(−iφ))(1 − e^(iφ)/(ρτ)))), E = c(ln ρ + e^(iφ) − ρ − iφ), at φ = 2πk/points.
+ */
 function fourier(servers: number, utilization: number, decay: number, points: number) {
   const half = points / 2;
   const re = new Float64Array(half + 1);
@@ -107,7 +113,7 @@ function fourier(servers: number, utilization: number, decay: number, points: nu
   const sin = new Float64Array(points);
   const minExponent = -xMinusLog1p(utilization - 1);
   const scale = utilization * (1 + decay);
-  // ρτ − 1
+  // `scale` − 1, without precision loss.
   const rootOffset = utilization * decay - (1 - utilization);
   for (let k = 0; k < points; k += 1) {
     cos[k] = Math.cos((2 * Math.PI * k) / points);
@@ -144,7 +150,7 @@ function fourier(servers: number, utilization: number, decay: number, points: nu
   return { rising: ascending, falling: descending };
 }
 
-/** Σ nᵖhₙ with hₙ = ascending[n]·ρⁿ. */
+/** Returns Σ n^power · ascending[n] · utilization^n, a term of the queue length's statistics. */
 function momentOf(ascending: Float64Array, utilization: number, power: 0 | 1 | 2): number {
   let sum = 0;
   let weight = 1;
@@ -156,7 +162,8 @@ function momentOf(ascending: Float64Array, utilization: number, power: 0 | 1 | 2
 }
 
 /**
- * Computes P(Q > n). Q is a geometric variable plus a lighter-tailed one with generating function exp(−Σ hₙ(1 − zⁿ)).
+ * Computes P(Q > n) for the queue length Q, which is a geometric variable plus a lighter-tailed one with generating
+ * function exp(−Σ hₙ(1 − zⁿ)).
  */
 function tailOfQueue(ascending: Float64Array, utilization: number, decay: number): Float64Array {
   const length = ascending.length;
@@ -188,9 +195,9 @@ function tailOfQueue(ascending: Float64Array, utilization: number, decay: number
 }
 
 /**
- * Exact P(W > t), with t in service times. For k − 1 ≤ t < k, it's P(Q + A ≥ kc), where A is Poisson with mean a(k − t)
- * (Franx 2001, "A simple solution for the M/D/c waiting time distribution"). Unlike in the classical alternating sum,
- * all terms are positive.
+ * Exact P(wait > t), with t in service times. For k − 1 ≤ t < k, it's P(Q + A ≥ kc), for queue length Q, c servers, and
+ * A arrivals (Poisson) during k − t (Franx 2001, "A simple solution for the M/D/c waiting time distribution"). Unlike
+ * in the classical alternating sum, all terms are positive.
  */
 export function waitTailMDc({ servers, utilization, queueTail, decay }: QueueMDc, serviceTimes: number): number {
   return waitTail(servers, servers * utilization, queueTail, decay, serviceTimes);
@@ -204,7 +211,8 @@ function waitTail(
   serviceTimes: number,
 ): number {
   const logDecay = -Math.log1p(decay);
-  // Beyond this time, every term is in the geometric tail, apart from negligible Poisson outliers.
+  // Beyond this time, the probability of still waiting falls by a constant factor per service time, apart from
+  // negligible outliers.
   const geometricFrom = Math.ceil((queueTail.length + arrivals + 12 * Math.sqrt(arrivals) + 40) / servers) + 1;
   const extraPeriods = Math.max(0, Math.floor(serviceTimes) - geometricFrom);
   const t = serviceTimes - extraPeriods;

@@ -5,14 +5,14 @@ import type { QueueMPHc } from "./m-ph-c.ts";
 import { rowTimes } from "./matrix.ts";
 import type { PhaseType } from "./phase-type.ts";
 
-/** One term of P(W > t) = Σ weight·e^(−rate·t), with t in mean service times. Weights can be negative. */
+/** One term of P(wait > t) = Σ weight·e^(−rate·t), with t in mean service times. Weights can be negative. */
 export interface ExponentialTerm {
   readonly weight: number;
   readonly rate: number;
 }
 
 /**
- * Exact delay tail of two-phase M/PH/c, as a sum of c + 1 exponentials.
+ * Exact P(wait > t) for c servers with two-phase service times (M/PH/c), as a sum of c + 1 exponentials.
  *
  * By the distributional Little's law (Keilson and Servi 1988), E[e^(−sW)] is the queue length's generating function at
  * z = 1 − s/λ. It has one pole above 1 for each i = 0 … c, at λ(z − 1) + iμ₁(1/z) + (c − i)μ₂(1/z) = 0. Here μ₁ and μ₂
@@ -47,12 +47,13 @@ export function waitTermsMPHc(
     for (let x = 0; x <= servers; x += 1) {
       source += (column[x] ?? 0) * (w * (fromBusy[x] ?? 0) - arrivals * (fromFree[x] ?? 0));
     }
-    // Derivative of λ(z − 1) + iμ₁(1/z) + (c − i)μ₂(1/z) with respect to z = 1/w.
+    // Slope of the function that `findPole` solves, with respect to z = 1/w.
     const slope = arrivals - w * w * (i * slow.slope + (servers - i) * fast.slope);
     const norm = ofSlow.product ** i * ofFast.product ** (servers - i);
     const mass = ofSlow.leftSum ** i * ofFast.leftSum ** (servers - i);
     const rate = arrivals * y;
-    // The left and right eigenvectors overlap in only one of the server arrangements.
+    // Weight of this term of the delay distribution. Only one assignment of servers to phases contributes to the
+    // eigenvectors' product.
     const weight = (-arrivals * arrangements * source * mass) / (norm * slope * rate);
     terms.push({ weight, rate });
   }
@@ -60,7 +61,7 @@ export function waitTermsMPHc(
 }
 
 /**
- * Builds the M/PH/c delay distribution from the queue's moments and its lazily computed exponential terms.
+ * Builds the queueing delay distribution for multi-phase service (M/PH/c). `terms` is evaluated lazily.
  * @param serviceTimeMs above 0
  */
 export function waitDistributionMPHc(
@@ -97,10 +98,10 @@ export function waitDistributionMPHc(
   });
 }
 
-/** One server's service phases and the coefficients of their characteristic equation. */
+/** One server's service phases, and the coefficients of the quadratic that `eigenvalue` solves. */
 interface OneServer {
   readonly service: PhaseType;
-  /** Sum and product of the phase rates, and the completion rate at the start of a service. */
+  /** Sum and product of the two service phases' rates, and the completion rate at the start of a service. */
   readonly sum: number;
   readonly product: number;
   readonly endRate: number;
@@ -119,13 +120,13 @@ function endRates({ rates, next }: PhaseType): readonly [number, number] {
 
 interface Eigenvalue {
   readonly mu: number;
-  /** Derivative with respect to w. */
+  /** Derivative of `mu` with respect to w (see `eigenvalue`). */
   readonly slope: number;
 }
 
 /**
- * Returns one of the two real roots of μ² + (sum − w·endRate)μ + product·(1 − w) = 0, that is, of S*(μ) = 1/w, where w
- * = 1/(1 + y).
+ * Returns the slow or fast decay rate μ of one server's service phases at w = 1/(1 + y): a real root of μ² + (sum −
+ * w·endRate)μ + product·(1 − w) = 0, or S*(μ) = 1/w for service transform S*.
  */
 function eigenvalue({ sum, product, endRate }: OneServer, y: number, which: "slow" | "fast"): Eigenvalue {
   const w = 1 / (1 + y);
@@ -142,7 +143,10 @@ interface Eigenvectors {
   readonly product: number;
 }
 
-/** Computes eigenvectors by applying the adjugate of μ − T to the initial vector and the completion rates. */
+/**
+ * Computes the eigenvectors of one server's phase transition matrix T by applying the adjugate of μ − T to the initial
+ * vector and the completion rates.
+ */
 function eigenvectors({ service }: OneServer, mu: number): Eigenvectors {
   const [first = 0, second = 0] = service.rates;
   const [p = 0, q = 0] = service.initial;
@@ -161,8 +165,8 @@ function normalized(x: number, y: number): readonly [number, number] {
 const MAX_HALVINGS = 1000;
 
 /**
- * Finds the positive root y = z − 1 of λy + iμ₁ + (c − i)μ₂, which is negative to its left, by bracketed Newton's
- * method.
+ * Finds the decay rate of one delay term, relative to `arrivals`: the positive y at which arrivals·y + slow·μ₁ +
+ * fast·μ₂ turns positive. μ₁ and μ₂ come from `eigenvalue`. Uses bracketed Newton's method.
  */
 function findPole(server: OneServer, slow: number, fast: number, arrivals: number): number {
   const at = (y: number): number =>
@@ -194,8 +198,8 @@ function findPole(server: OneServer, slow: number, fast: number, arrivals: numbe
 }
 
 /**
- * Symmetrized product of `count` copies of one vector and `rest` copies of another. Element x is the mean over all
- * arrangements with x servers in the second phase.
+ * Combines per-server phase vectors into one for the pool: `count` copies of `one` times `rest` copies of `other`.
+ * Element x is the mean over all arrangements with x servers in the second phase.
  */
 function symmetrised(
   one: readonly [number, number],

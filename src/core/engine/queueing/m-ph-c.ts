@@ -15,24 +15,24 @@ import type { PhaseType } from "./phase-type.ts";
 import { cloneMatrix, firstPassageDown } from "./quasi-birth-death.ts";
 import { type BusyServers, busyServers } from "./server-phase-states.ts";
 
-/** M/PH/c solution, in units of the mean service time. */
+/** Delay metrics for multi-phase service (M/PH/c), in mean service times. */
 export interface QueueMPHc {
   readonly waitProbability: number;
   readonly meanWait: number;
   readonly secondMomentOfWait: number;
-  /** Phase probabilities with c − 1 and with c requests in the system. */
+  /** Probability of each assignment of servers to service phases, with an empty queue and one or no server free. */
   readonly oneFree: Float64Array;
   readonly allBusy: Float64Array;
   readonly servers: BusyServers;
 }
 
 /**
- * Solves M/PH/c exactly: Poisson arrivals, phase-type service, and an unbounded queue.
+ * Exactly solves a server pool with Poisson arrivals, multi-phase service times, and an unbounded queue (M/PH/c).
  *
  * With c or more requests, it's a level-independent quasi-birth–death process whose states count the servers in each
- * phase (Neuts 1981). G comes from logarithmic reduction (Latouche and Ramaswami 1993), and the lower levels come from
- * block elimination (Gaver, Jacobs, and Latouche 1984). The distributional Little's law gives the delay moments: E[Q] =
- * λE[W] and E[Q(Q − 1)] = λ²E[W²] (Keilson and Servi 1988).
+ * phase (Neuts 1981). Its first-passage matrix comes from logarithmic reduction (Latouche and Ramaswami 1993), and the
+ * lower levels come from block elimination (Gaver, Jacobs, and Latouche 1984). The distributional Little's law gives
+ * the delay moments: E[Q] = λE[W] and E[Q(Q − 1)] = λ²E[W²] (Keilson and Servi 1988).
  *
  * Time is cubic in the states per level (c + 1 for two phases). The relative error is about 1e-15/(1 − ρ).
  * @param servers c, an integer of 1 or more
@@ -56,7 +56,8 @@ export function solveMPHc(servers: number, utilization: number, service: PhaseTy
   const allBusy = row;
   const size = allBusy.length;
 
-  // With R = λS⁻¹ and K = S − λ: (I − R)⁻¹ = I + λK⁻¹ and R(I − R)⁻¹ = λK⁻¹ =: V.
+  // Sum over all queue lengths in closed form. Each extra request multiplies the probabilities by matrix R = λS⁻¹, so
+  // with K = S − λ and V = λK⁻¹, Σ Rⁿ = I + V.
   const inverse = solveLinear(decay, identity(size));
   const once = timesColumn(inverse, new Float64Array(size).fill(arrivals));
   const twice = timesColumn(inverse, scaled(once, arrivals));
@@ -66,7 +67,8 @@ export function solveMPHc(servers: number, utilization: number, service: PhaseTy
   let pairs = 0;
   for (let x = 0; x < size; x += 1) {
     const probability = allBusy[x] ?? 0;
-    // Summing from n = 0: Σ Rⁿ1 = 1 + V1, Σ nRⁿ1 = V1 + V²1, and Σ n(n − 1)Rⁿ1 = 2(V²1 + V³1).
+    // Accumulate P(wait), E[Q], and E[Q(Q − 1)] for queue length Q, using Σ Rⁿ = I + V, Σ nRⁿ = V + V², and Σ n(n −
+    // 1)Rⁿ = 2(V² + V³).
     waiting += probability * (1 + (once[x] ?? 0));
     queue += probability * ((once[x] ?? 0) + (twice[x] ?? 0));
     pairs += 2 * probability * ((twice[x] ?? 0) + (thrice[x] ?? 0));
@@ -84,8 +86,8 @@ export function solveMPHc(servers: number, utilization: number, service: PhaseTy
 }
 
 /**
- * Returns the factored matrix S of each level, where S⁻¹ gives the expected time in each phase before the process drops
- * a level. Also returns the unfactored K = S − λ for levels c and up.
+ * For each request count (level), returns a factored matrix S. S⁻¹ gives the expected time in each service phase before
+ * the count drops. Also returns the unfactored K = S − λ for levels c and up.
  */
 function passagesOf({ levels, endAndStart }: BusyServers, arrivals: number) {
   const passages: GthFactorization[] = [];
@@ -95,8 +97,8 @@ function passagesOf({ levels, endAndStart }: BusyServers, arrivals: number) {
   for (let n = top; n >= 1; n -= 1) {
     const level = levels[n];
     if (level === undefined) break;
-    // `back` gives the phases on return to this level after an arrival. The arrival starts service only if a server is
-    // idle.
+    // `back` gives the service phases when the request count returns to n after an arrival, which starts service only
+    // if a server is idle.
     const back: Matrix =
       below === null || level.start === null
         ? firstPassageDown(arrivals, level.within, endAndStart)

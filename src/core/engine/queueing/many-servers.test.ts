@@ -22,7 +22,7 @@ function phasesOf(scv: number) {
   return scv > 1 ? hyperexponentialPhases(scv) : erlangPhases(Math.round(1 / scv));
 }
 
-/** Computes P(T > ms) by transform inversion, ignoring the closed-form tail. */
+/** Computes P(latency > ms) by transform inversion, ignoring the closed-form tail. */
 function invertedTail(distribution: LatencyDistribution, ms: number): number {
   const pieces = distribution.pieces.map(({ smoothTail: _, ...piece }) => piece);
   return tailProbability({ ...distribution, pieces }, ms);
@@ -177,7 +177,7 @@ test.each([3, 4, 5])(
     for (const servers of [2, 3, 4]) {
       for (const rho of [0.3, 0.5, 0.7, 0.9]) {
         const exact = solveMPHc(servers, rho, erlangPhases(phases));
-        // Use a slightly noninteger gamma shape to bypass the exact solver for Erlang service times.
+        // Perturb the variability so that the solver interpolates instead of using its exact Erlang case.
         const actual = solveMGcNumerically(servers, rho, Math.sqrt((1 + 1e-6) / phases));
         expect(actual?.exactness.model).toContain("interpolated from");
         expect(Math.abs((actual?.meanWait ?? 0) / exact.meanWait - 1)).toBeLessThan(0.004);
@@ -200,7 +200,10 @@ describe("switch from numerical solution to approximation", () => {
       queueLimit: null,
     });
 
-  /** The second column is the largest percentage error of Kimura 1986 and Whitt 1993 for ρ ≥ 0.7. */
+  /**
+   * Each row is [variability, largest percentage error of the formulas (Kimura 1986, Whitt 1993) at 70% utilization or
+   * more].
+   */
   test.each([
     [0.5, 1.6],
     [Math.SQRT1_2, 1.6],
@@ -271,7 +274,7 @@ describe("E_N/M/c", () => {
     },
   );
 
-  /** Simulated mean wait of E2/M/4 and its 95% half-width. */
+  /** Each row is [utilization, simulated mean wait, 95% margin of error] (E2/M/4). */
   test.each([
     [0.7, 0.22229, 0.00205],
     [0.9, 1.41028, 0.02297],

@@ -70,17 +70,18 @@ export function vectorSum(x: Float64Array): number {
 }
 
 /**
- * Subtraction-free factorization of S = D − B, which preserves the precision of small probabilities (Grassmann, Taksar,
- * and Heyman 1985). B ≥ 0 contains the transition rates. D contains each state's total outflow, including `exits`.
+ * A factored Markov chain matrix S = D − B. Avoiding subtraction preserves the precision of small probabilities
+ * (Grassmann, Taksar, and Heyman 1985). B ≥ 0 contains the transition rates. D contains each state's total outflow,
+ * including `exits`.
  */
 export interface GthFactorization {
   readonly size: number;
-  /** The eliminated B on and above the diagonal, and the multipliers below it. */
+  /** The factored rate matrix: eliminated rows on and above the diagonal, and multipliers below it. */
   readonly cells: Float64Array;
   readonly pivots: Float64Array;
 }
 
-/** Overwrites both arguments. Ignores the diagonal of `rates`. */
+/** Factors a transition rate matrix for `solveGth`, ignoring its diagonal. Overwrites both arguments. */
 export function factorGth(rates: Matrix, exits: Float64Array): GthFactorization {
   const { rows: size, cells } = rates;
   const pivots = new Float64Array(size);
@@ -103,7 +104,7 @@ export function factorGth(rates: Matrix, exits: Float64Array): GthFactorization 
   return { size, cells, pivots };
 }
 
-/** Solves S·X = `right` in place. */
+/** Solves S·X = `right` in place, where S is the factored matrix. */
 export function solveGth({ size, cells, pivots }: GthFactorization, right: Matrix): Matrix {
   const { columns, cells: x } = right;
   for (let k = 0; k < size; k += 1) {
@@ -129,7 +130,7 @@ function addRow(x: Float64Array, columns: number, to: number, from: number, fact
   }
 }
 
-/** Solves y·S = `left` for the row vector y. */
+/** Solves y·S = `left` for the row vector y, where S is the factored matrix. */
 export function solveGthFromLeft({ size, cells, pivots }: GthFactorization, left: Float64Array): Float64Array {
   const y = Float64Array.from(left);
   for (let k = 0; k < size; k += 1) {

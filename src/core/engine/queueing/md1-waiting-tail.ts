@@ -1,7 +1,8 @@
 import { departureWeights } from "./mg1k.ts";
 
 /**
- * Exact P(W > t) for M/D/1, with t in service times.
+ * Exact probability that the wait W exceeds t at one server with constant service times (M/D/1), with t in service
+ * times.
  *
  * For k − 1 ≤ t < k, P(W ≤ t) = Σ Q(k − 1 − j) e^(−λ(k−t)) (λ(k−t))^j/j! over j = 0 … k − 1, where Q is the CDF of the
  * queue length (Franx 2001, "A simple solution for the M/D/c waiting time distribution"). This function computes the
@@ -14,7 +15,7 @@ export function waitTailMD1(utilization: number): (serviceTimes: number) => numb
   if (departures === null) throw new RangeError(`waitTailMD1: ${utilization} is not a utilization below 1`);
   const { head, logRatio } = departures;
   const ratio = Math.exp(logRatio);
-  // queueTail[m] = P(more than m queued) = P(more than m + 1 in the system)
+  // Element m is the probability that more than m requests are queued.
   const queueTail: number[] = [];
   let above = ((1 - utilization) * (head[head.length - 1] ?? 0) * ratio) / -Math.expm1(logRatio);
   for (let n = head.length - 1; n >= 1; n -= 1) {

@@ -8,8 +8,9 @@ import { meanWaitMG1, secondMomentOfWaitMG1 } from "./mg1.ts";
 import { balancedHyperexponential } from "./service-moments.ts";
 
 /**
- * Exact M/G/1 delay distribution from the Pollaczek–Khinchine transform W*(s) = (1 − ρ)/(1 − ρR*(s)), where R is the
- * residual service time. Hyperexponential service gives two exponentials. Constant service uses the tail of Franx 2001.
+ * Exact queueing delay distribution of one server (M/G/1), from the Pollaczek–Khinchine transform W*(s) = (1 − ρ)/(1 −
+ * ρR*(s)), where R is the remaining service time. Hyperexponential service gives two exponentials. Constant service
+ * uses the tail of Franx 2001.
  * @param utilization ρ, above 0 and below 1
  * @param variability coefficient of variation of the service time, 0 or more
  * @param serviceTimeMs above 0
@@ -54,8 +55,9 @@ function hyperexponentialWait(utilization: number, variability: number, serviceT
 }
 
 /**
- * M/G/1 delay tail for balanced-means hyperexponential service: P(W > t) = Σ weight·e^(−rate·t), with t in mean service
- * times. The residual service is in either phase with probability ½, and the terms follow by partial fractions.
+ * Queueing delay of one server with highly variable (balanced hyperexponential) service times: P(wait > t) = Σ
+ * weight·e^(−rate·t), with t in mean service times. The residual service is in either phase with probability ½, and the
+ * terms follow by partial fractions.
  * @param utilization ρ, above 0 and below 1
  * @param variability coefficient of variation, above 1
  */
@@ -79,7 +81,10 @@ export function hyperexponentialWaitPhases(
   ];
 }
 
-/** Delay transform for gamma service with the given squared coefficient of variation (0 for constant service). */
+/**
+ * Laplace transform of one server's queueing delay for gamma service times. `scv` is their variance / mean² (0 if
+ * constant).
+ */
 function pollaczekKhinchine(
   utilization: number,
   scv: number,
@@ -92,15 +97,15 @@ function pollaczekKhinchine(
     for (let k = 0; k < length; k += 1) {
       const x = serviceTimeMs * (points.re[k] ?? 0);
       const y = serviceTimeMs * (points.im[k] ?? 0);
-      // ln S*(s) = −ln(1 + c²s)/c²
+      // Log of the service time's Laplace transform S*(s): −ln(1 + scv·s)/scv.
       const logMagnitude = scv === 0 ? -x : -Math.log1p(scv * (2 * x + scv * (x * x + y * y))) / (2 * scv);
       const angle = scv === 0 ? -y : -Math.atan2(scv * y, 1 + scv * x) / scv;
-      // 1 − S*(s) without cancellation near s = 0
+      // 1 minus the service time's Laplace transform, without precision loss near s = 0.
       const half = Math.sin(angle / 2);
       const magnitude = Math.exp(logMagnitude);
       const u = -Math.expm1(logMagnitude) + 2 * magnitude * half * half;
       const v = -magnitude * Math.sin(angle);
-      // 1 − ρR*(s) with R*(s) = (1 − S*(s))/s
+      // Denominator of the delay's Laplace transform: 1 − ρ(1 − S*(s))/s at utilization ρ.
       const norm = x * x + y * y;
       const a = norm === 0 ? 1 - utilization : 1 - (utilization * (u * x + v * y)) / norm;
       const b = norm === 0 ? 0 : (-utilization * (v * x - u * y)) / norm;

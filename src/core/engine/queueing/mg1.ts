@@ -1,7 +1,8 @@
 import { serviceMoments } from "./service-moments.ts";
 
 /**
- * Exact mean M/G/1 queueing delay in mean service times: ρE[S²]/(2(1−ρ)) (Pollaczek 1930; Khinchine 1932).
+ * Exact mean queueing delay of one server with service time S (M/G/1), in mean service times: ρE[S²]/(2(1−ρ))
+ * (Pollaczek 1930; Khinchine 1932).
  * @param utilization ρ, in [0, 1)
  * @param variability coefficient of variation of the service time, 0 or more
  */
@@ -10,8 +11,8 @@ export function meanWaitMG1(utilization: number, variability: number): number {
 }
 
 /**
- * Exact second moment of the M/G/1 queueing delay, in squared mean service times: E[W²] = 2E[W]² + ρE[S³]/(3(1−ρ))
- * (Takács 1962).
+ * Exact mean square of one server's queueing delay W for service time S (M/G/1), in squared mean service times: E[W²] =
+ * 2E[W]² + ρE[S³]/(3(1−ρ)) (Takács 1962).
  * @param utilization ρ, in [0, 1)
  * @param variability coefficient of variation of the service time, 0 or more
  */
@@ -21,8 +22,8 @@ export function secondMomentOfWaitMG1(utilization: number, variability: number):
 }
 
 /**
- * Squared coefficient of variation of the M/G/1 delay, given that a request waits: 2ρ − 1 + 4(1−ρ)E[S³]/(3E[S²]²). It's
- * 1 for exponential service and ranges from 1/3 to 1 for constant service.
+ * Variance / mean² of the nonzero queueing delay at one server with service time S (M/G/1): 2ρ − 1 +
+ * 4(1−ρ)E[S³]/(3E[S²]²). It's 1 for exponential service and ranges from 1/3 to 1 for constant service.
  * @param utilization ρ, 0 or more, clamped to 1
  * @param variability coefficient of variation of the service time, 0 or more
  */

@@ -9,9 +9,10 @@ const MAX_UTILIZATION = 1e4;
 const MAX_HEAD_LENGTH = 2000;
 
 /**
- * Solves M/G/1/K with K = queueLimit + 1. The rejection rate and mean delay are exact at any load. They come from the
- * chain embedded at departures (Kendall 1953; Tijms 2003, section 9.8), using the subtraction-free recursion of
- * Ramaswami 1988. Delay variability is that of M/M/1/K times the M/G/1 correction.
+ * Solves one server with a bounded queue and any service distribution (M/G/1/K, K = queueLimit + 1). The rejection rate
+ * and mean delay are exact at any load. They come from the chain embedded at departures (Kendall 1953; Tijms 2003,
+ * section 9.8), using the subtraction-free recursion of Ramaswami 1988. Delay variability is that of M/M/1/K times the
+ * M/G/1 correction.
  * @param utilization offered load ρ in erlangs, above 0
  * @param variability coefficient of variation of the service time, 0 or more
  * @param queueLimit an integer, 0 or more
@@ -21,8 +22,8 @@ export function solveMG1K(utilization: number, variability: number, queueLimit: 
   const departures = departureWeights(utilization, variability);
   if (departures === null) return null;
   const { head, logRatio } = departures;
-  // Sum the busy states and the queue length at departures, relative to an empty system. The queue length is O(ρ²) at
-  // low load, so it's summed separately to avoid cancellation.
+  // Sum the busy states and the queue length at departures, relative to an empty system. The queue length is tiny at
+  // low load, so it's summed separately to keep precision.
   let busy = 0;
   let queued = 0;
   const listed = Math.min(queueLimit + 1, head.length);
@@ -30,8 +31,8 @@ export function solveMG1K(utilization: number, variability: number, queueLimit: 
     busy += head[n] ?? 0;
     queued += (n - 1) * (head[n] ?? 0);
   }
-  // States beyond those listed in `head` are geometric. All probabilities are multiplied by `rescale` to stay finite in
-  // overload.
+  // Beyond `head`, each queue length's probability changes by a constant ratio. All probabilities are multiplied by
+  // `rescale` to stay finite in overload.
   const rest = queueLimit + 1 - listed;
   const rescale = Math.exp(-Math.max(0, logRatio) * rest);
   const first = Math.exp(logRatio) * (head[head.length - 1] ?? 0);
@@ -42,11 +43,12 @@ export function solveMG1K(utilization: number, variability: number, queueLimit: 
   const queuedAtDeparture = (queued * rescale + tail * (tailMean - 1)) / sum;
   if (!Number.isFinite(sum) || !Number.isFinite(queuedAtDeparture)) return null;
 
-  // Time-average probabilities of the non-full states are the departure probabilities divided by π0 + ρ.
+  // Dividing by this converts the probabilities that departures see to time averages, except for a full queue.
   const norm = empty + utilization;
   let rejectedFraction = (norm - 1) / norm;
   if (utilization < 1 && rejectedFraction < 1e-3) {
-    // Compute π0 − (1 − ρ) from the weights at and above K, because direct subtraction loses precision.
+    // Compute a tiny rejection rate from the states beyond the queue limit, because P(empty) − (1 − utilization) loses
+    // precision.
     let above = (first * Math.exp(logRatio * rest)) / -Math.expm1(logRatio);
     for (let n = queueLimit + 1; n < head.length; n += 1) above += head[n] ?? 0;
     rejectedFraction = ((1 - utilization) * above) / sum / norm;
@@ -100,7 +102,7 @@ interface ArrivalsDuringService {
   readonly atLeast: (count: number) => number;
 }
 
-/** For gamma service, the count is negative binomial. This form becomes Poisson as the variability goes to 0. */
+/** Distribution of arrivals during a gamma service time: negative binomial, or Poisson at variability 0. */
 function gammaTail(utilization: number, variability: number): ArrivalsDuringService {
   const scv = variability * variability;
   const spread = utilization * scv;

@@ -19,12 +19,12 @@ const MAX_SERVERS_CONSTANT = 64;
 const MIN_WAIT = 1e-11;
 const MIN_HEADROOM = 1e-7;
 /**
- * Below this wait probability, the delay is negligible, and its exact formula suffers from cancellation for
- * low-variability service.
+ * Below this wait probability, the delay is negligible, and its exact formula loses precision for low-variability
+ * service.
  */
 const MIN_PROBABILITY = 1e-9;
 
-/** M/G/c solution, in units of the mean service time. */
+/** A server pool's delay metrics (M/G/c), in mean service times. */
 export interface NumericalMGc {
   readonly waitProbability: number;
   readonly meanWait: number;
@@ -38,7 +38,7 @@ const cache = new Map<string, NumericalMGc>();
 const MAX_CACHE_SIZE = 1000;
 
 /**
- * Solves unbounded M/G/c numerically and caches the result.
+ * Numerically solves a server pool with any service distribution and an unbounded queue (M/G/c), and caches the result.
  *
  * - Constant service: exact M/D/c, up to 64 servers.
  * - Two-phase hyperexponential (variability above 1) or Erlang-2 (variability 1/√2) service: exact M/PH/c.
@@ -145,7 +145,7 @@ function interpolateExactSolutions(
   };
 }
 
-/** Squared coefficient of variation of the delay of requests that wait. */
+/** Variance / mean² of the delay of requests that wait. */
 export function conditionalScvOf({ waitProbability, meanWait, secondMomentOfWait }: NumericalMGc): number {
   return (waitProbability * secondMomentOfWait) / (meanWait * meanWait) - 1;
 }

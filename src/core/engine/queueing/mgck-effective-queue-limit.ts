@@ -1,8 +1,8 @@
 import { type FiniteQueue, solveMMcK } from "./mmck.ts";
 
 /**
- * Lower bound on the delay relative to M/M/c. At this ratio, the queue is effectively always empty below saturation and
- * always full in overload.
+ * Lower bound on the delay relative to exponential timing. At this ratio, the queue is effectively always empty below
+ * saturation and always full in overload.
  */
 const MIN_RATIO = 1e-9;
 /**
@@ -13,17 +13,21 @@ const SATURATION = 1e-6;
 
 /** Properties of the same queue without a length limit. */
 export interface UnboundedQueueStats {
-  /** g, the ratio of the mean delay to that of M/M/c at the same load (0 or more). */
+  /** g, the factor by which timing variability scales the mean delay (0 or more). */
   readonly waitRatio: number;
-  /** ln τ, where P(n + 1 queued) = τ·P(n queued) for large n. τ > 1 in overload. Null if unknown. */
+  /**
+   * ln τ, where τ is the factor by which each extra request scales a long queue's probability. τ > 1 in overload. Null
+   * if unknown.
+   */
   readonly logDecay: number | null;
-  /** Squared coefficient of variation of the delay of requests that wait. */
+  /** Variance / mean² of the delay of requests that wait. */
   readonly conditionalScv: number;
 }
 
 /**
- * Approximates a bounded M/G/c or GI/G/c queue by M/M/c with an effective queue limit (a two-moment buffer
- * transformation, as in Kimura 1996 and MacGregor Smith 2003). `UnboundedQueueStats` defines g and τ.
+ * Approximates a bounded queue with any timing variability (GI/G/c) by an exponential one (M/M/c) with an adjusted
+ * limit (two-moment buffer transformation; Kimura 1996 and MacGregor Smith 2003). `UnboundedQueueStats` defines g and
+ * τ.
  *
  * A slot deep in the queue is worth w = ln τ/ln ρ M/M/c slots, or 1/g if τ is unknown or the queue is at saturation.
  * The first slot is worth 1, because blocking with no queue is insensitive to the service distribution. The effective
@@ -64,7 +68,7 @@ export function solveWithEffectiveQueueLimit(
 }
 
 /**
- * Returns the equivalent M/M/c queue limit (see `solveWithEffectiveQueueLimit`).
+ * Returns the equivalent queue limit under exponential timing (M/M/c). See `solveWithEffectiveQueueLimit`.
  * @param slotWeight the number of M/M/c slots that a slot deep in the queue is worth, above 0
  */
 export function effectiveQueueLimit(servers: number, queueLimit: number, slotWeight: number): number {

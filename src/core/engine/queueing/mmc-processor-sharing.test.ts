@@ -31,13 +31,13 @@ describe("processor sharing on one server", () => {
     (rho) => {
       const { mean, variance } = momentsOf(solveOrThrow({ servers: 1, offeredLoad: rho, ...unlimited }));
       expect(mean * (1 - rho)).toBeCloseTo(1, 9);
-      // The variance is (2 + ρ)/(2 − ρ) times that of first come, first served.
+      // The latency variance is (2 + ρ)/(2 − ρ) times a FIFO queue's, at utilization ρ.
       expect(variance * (1 - rho) ** 2 * ((2 - rho) / (2 + rho))).toBeCloseTo(1, 7);
     },
   );
 });
 
-/** Computes P(sojourn > t) for a tagged request by uniformizing the chain that counts the other requests. */
+/** Computes P(latency > t) by following one request as others arrive and leave (uniformization). */
 function tailByUniformization(
   rateOf: (jobs: number) => number,
   arrival: number,

@@ -6,11 +6,11 @@ import { relativeCapacity } from "./universal-scalability.ts";
 
 /** Servers that are divided equally among all requests in the system. Times are in units of the mean service time. */
 export interface ProcessorSharingQueue {
-  /** c, an integer of 1 or more. Up to c requests run at full speed. */
+  /** Number of requests that can run at full speed, an integer of 1 or more. */
   readonly servers: number;
-  /** Offered load a in erlangs, above 0. */
+  /** Arrival rate times mean service time, above 0. */
   readonly offeredLoad: number;
-  /** Maximum requests beyond c (an integer, 0 or more), or null if unbounded. */
+  /** Maximum requests beyond `servers` (an integer, 0 or more), or null if unbounded. */
   readonly queueLimit: number | null;
   readonly scalability: Scalability | null;
   /** Number of identical instances that provide the servers. Used only with `scalability`. */
@@ -28,20 +28,23 @@ export interface ExponentialMixture {
  * to 99% utilization.
  */
 const STEPS = 32;
-/** Matrix shift σ in units of 1/E[T]. Values from 1 to 3 make short and long sojourn times converge equally fast. */
+/**
+ * Added to the matrix diagonal, in units of 1/mean latency. With 1 to 3, short and long latencies converge equally
+ * fast.
+ */
 const SHIFT = 2;
 /** States less likely than this fraction of the most likely state are dropped. */
 const NEGLIGIBLE = 1e-18;
-/** This many states are needed at about 99.5% utilization. */
+/** Limit on the request counts modeled, reached at about 99.5% utilization. */
 const MAX_STATES = 8000;
 
 /**
- * Sojourn time distribution of M/M/c with processor sharing and an optional limit. The tail is exact up to rounding.
- * Returns null if the queue is unstable or needs more than `MAX_STATES` states.
+ * Latency distribution if all requests share the servers (M/M/c processor sharing), with an optional limit. The tail is
+ * exact up to rounding. Returns null if the queue is unstable or needs more than `MAX_STATES` states.
  *
  * Let r(k) be the total service rate with k requests. A request with n others completes at rate r(n + 1)/(n + 1).
  * Others arrive at rate a and complete at rate r(n + 1)·n/(n + 1) (Coffman, Muntz, and Trotter 1970, for one server).
- * The chain is reversible, and the distribution seen on arrival is its measure times the completion rate. The sojourn
+ * The chain is reversible, and the distribution seen on arrival is its measure times the completion rate. The latency
  * density is therefore ⟨e, exp(−At)e⟩ for a symmetric tridiagonal A, which is a positive mixture of exponentials. The
  * Lanczos method on (A + σ)⁻¹ gives a short Gauss rule for that mixture.
  */
@@ -88,13 +91,13 @@ function solve({
     completionRates[k] = completionRate;
     diagonal[k] = up + down + completionRate;
     subdiagonal[k] = k + 1 < size ? -Math.sqrt((offeredLoad * rateOf(jobs + 1) * jobs) / (jobs + 1)) : 0;
-    // The probability p(n) seen on arrival is the reversible measure times the request's completion rate.
+    // Starting vector: the square root of each state's probability on arrival times its completion rate.
     start[k] = Math.sqrt((weights[k] ?? 0) * completionRate);
   }
   return gaussRule(diagonal, subdiagonal, start, SHIFT / meanSojourn(weights, completionRates));
 }
 
-/** Mean sojourn time: the mean of 1/completion rate over the states seen on arrival. */
+/** Mean latency: 1/completion rate, averaged over the states that arrivals see. */
 function meanSojourn(weights: readonly number[], completionRates: Float64Array): number {
   let total = 0;
   let time = 0;
@@ -106,7 +109,8 @@ function meanSojourn(weights: readonly number[], completionRates: Float64Array):
 }
 
 /**
- * Unnormalized probabilities of seeing n others, from n = `lowest`. Returns null if too many states are significant.
+ * Relative probabilities that an arrival finds `lowest`, `lowest` + 1, … other requests. Null if too many counts are
+ * likely.
  */
 function likelyStates(
   rateOf: (jobs: number) => number,
@@ -137,7 +141,10 @@ function likelyStates(
   return { lowest, weights: [...below, ...above] };
 }
 
-/** Builds the mixture ⟨start, A⁻¹exp(−At)start⟩, normalized to 1 at t = 0, from the Gauss rule of (A + shift)⁻¹. */
+/**
+ * Approximates P(latency > t) by a few exponentials. For the tridiagonal matrix A, it's ⟨start, A⁻¹exp(−At)start⟩,
+ * normalized to 1 at t = 0. Uses the Gauss rule of (A + shift)⁻¹.
+ */
 function gaussRule(
   diagonal: Float64Array,
   subdiagonal: Float64Array,
@@ -145,7 +152,7 @@ function gaussRule(
   shift: number,
 ): ExponentialMixture {
   const size = diagonal.length;
-  // A + shift = L·D·Lᵀ with a unit bidiagonal L.
+  // Factor the shifted tridiagonal matrix as L·D·Lᵀ (L unit bidiagonal, D diagonal).
   const pivots = new Float64Array(size);
   const factors = new Float64Array(size);
   for (let k = 0; k < size; k += 1) {

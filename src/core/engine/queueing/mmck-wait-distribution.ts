@@ -6,8 +6,8 @@ import type { FiniteQueue } from "./mmck.ts";
 import { scaledGeometricSum } from "./truncated-geometric.ts";
 
 /**
- * Exact delay distribution of accepted requests in M/M/c/K. With probability proportional to ρ^j for j < queueLimit, a
- * request waits for j + 1 departures at rate c/S.
+ * Exact delay distribution of accepted requests in a bounded queue (M/M/c/K). With probability proportional to ρ^j for
+ * j < queueLimit, a request waits for j + 1 departures at rate c / `serviceTimeMs`.
  * @param queue the result of `solveMMcK`
  * @param servers c, an integer of 1 or more
  * @param offeredLoad in erlangs, above 0
@@ -81,7 +81,7 @@ function waitTransform(
 ): (points: ComplexVector) => ComplexVector {
   const ratio = offeredLoad / servers;
   const logRatio = Math.log1p((offeredLoad - servers) / servers);
-  // Σ ρ^j, divided by ρ^(queueLimit − 1) in overload.
+  // Normalizes queue length probabilities: Σ ρ^j at utilization ρ, divided by ρ^(queueLimit − 1) in overload.
   const norm = scaledGeometricSum(logRatio, queueLimit) * Math.max(1, ratio);
   return (points) => {
     const { length } = points.re;
@@ -93,7 +93,8 @@ function waitTransform(
       const normSquared = x * x + y * y;
       const logDeparture = Math.log(servers) - Math.log(normSquared) / 2;
       const angleDeparture = -Math.atan2(y, x);
-      // Compute Σ z^j with z = λ/(cμ + s). If |z| > 1, sum down from the last term to avoid overflow.
+      // Sum over queue lengths j: Σ z^j with z = arrival rate / (total service rate + s). If |z| > 1, sum down from the
+      // last term to avoid overflow.
       const large = offeredLoad * offeredLoad > normSquared;
       const sum = large
         ? powerSum((x - offeredLoad) / offeredLoad, y / offeredLoad, queueLimit)
@@ -116,7 +117,9 @@ function waitTransform(
   };
 }
 
-/** Computes Σ z^j for j < `count`, where z = 1 + u + iv and |z| ≤ 1. Stays accurate for z near 1. */
+/**
+ * Sums the complex geometric series z^j for j < `count`, where z = 1 + u + iv and |z| ≤ 1. Stays accurate for z near 1.
+ */
 function powerSum(u: number, v: number, count: number): { readonly re: number; readonly im: number } {
   const normSquared = u * u + v * v;
   if (normSquared === 0) return { re: count, im: 0 };

@@ -9,14 +9,15 @@ export interface FiniteQueue {
   readonly waitProbability: number;
   /** Mean delay of requests that wait. Defined even if none do. */
   readonly conditionalMeanWait: number;
-  /** Squared coefficient of variation of the delay of requests that wait. */
+  /** Variance / mean² of the delay of requests that wait. */
   readonly conditionalScv: number;
 }
 
 /**
- * Solves M/M/c/K with K = c + queueLimit from its birth–death equations (Kleinrock 1975, section 3.6). Exact at any
- * load, in O(√c) time for any limit. An accepted request that finds all servers busy and n queued waits for n + 1
- * departures. The conditional delay is therefore an Erlang mixture with truncated geometric weights.
+ * Solves a server pool with a bounded queue and exponential timing (M/M/c/K, K = c + queueLimit; Kleinrock 1975,
+ * section 3.6). Exact at any load, in O(√c) time for any limit. An accepted request that finds all servers busy and n
+ * queued waits for n + 1 departures. The conditional delay is therefore an Erlang mixture with truncated geometric
+ * weights.
  * @param servers c, an integer of 1 or more
  * @param offeredLoad in erlangs, above 0
  * @param queueLimit 0 or more. Fractional values are interpolated.
@@ -24,7 +25,8 @@ export interface FiniteQueue {
 export function solveMMcK(servers: number, offeredLoad: number, queueLimit: number): FiniteQueue {
   const logRatio = Math.log1p((offeredLoad - servers) / servers);
   const blocking = erlangB(servers, offeredLoad);
-  // State probabilities are relative to "all servers busy, queue empty" and divided by max(1, ρ^queueLimit).
+  // State probabilities are relative to "all servers busy, queue empty" and divided by max(1, utilization^queueLimit)
+  // to avoid overflow.
   const scale = Math.exp(-Math.max(0, logRatio) * queueLimit);
   const full = Math.exp(Math.min(0, logRatio) * queueLimit);
   const freeServer = scale * (1 / blocking - 1);

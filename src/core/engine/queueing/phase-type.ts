@@ -1,18 +1,18 @@
 import { balancedHyperexponential } from "./service-moments.ts";
 
-/** A phase-type service time with mean 1: a chain of exponential phases. */
+/** A service time with mean 1, modeled as a chain of exponentially distributed steps (phases). */
 export interface PhaseType {
   /** Probability of starting in each phase. */
   readonly initial: readonly number[];
-  /** Exit rate of each phase. */
+  /** Completion rate of each service phase. */
   readonly rates: readonly number[];
   /** Successor of each phase, or null if service ends there. */
   readonly next: readonly (number | null)[];
 }
 
 /**
- * Two-phase hyperexponential distribution with balanced means (Tijms 2003, appendix B).
- * @param scv 1 or more
+ * A highly variable service time: one of two exponential phases (balanced hyperexponential; Tijms 2003, appendix B).
+ * @param scv variance / mean², 1 or more
  */
 export function hyperexponentialPhases(scv: number): PhaseType {
   const { probabilities, means } = balancedHyperexponential(scv);
@@ -20,7 +20,7 @@ export function hyperexponentialPhases(scv: number): PhaseType {
 }
 
 /**
- * Erlang distribution with `count` equal-rate phases.
+ * A service time of `count` equal exponential phases in sequence (Erlang distribution).
  * @param count an integer, 1 or more
  */
 export function erlangPhases(count: number): PhaseType {

@@ -1,8 +1,9 @@
 import { interpolateTable, type PolicyTable } from "./load-balancing-table.ts";
 
 /**
- * Table of N(1 − ρ)(T − T∞)/ρ², the O(1/N) correction to the mean-field response time T∞ (Gast and Van Houdt 2017). It
- * models N single exponential servers, with each arrival joining the shorter of two distinct random queues.
+ * How far the latency T with N servers exceeds the latency T∞ with infinitely many, stored as N(1 − ρ)(T − T∞)/ρ² at
+ * utilization ρ (Gast and Van Houdt 2017). It models N single exponential servers, with each arrival joining the
+ * shorter of two distinct random queues.
  *
  * N = 2 comes from the truncated Markov chain. The other rows are simulated with 1.5·10⁸ events per cell, and their 95%
  * confidence intervals range from 0.05% (ρ ≤ 0.7) to 0.7% (ρ = 0.95) of the response time. The outer columns are
@@ -25,8 +26,8 @@ const EXCESS: PolicyTable = {
 };
 
 /**
- * Mean-field delay of power-of-two-choices balancing with single exponential servers, in service times: Σ ρ^(2^i − 2)
- * for i ≥ 2. Exact for infinitely many servers (Vvedenskaya, Dobrushin, and Karpelevich 1996; Mitzenmacher 2001).
+ * Mean queueing delay of power-of-two-choices balancing with single exponential servers, in service times: Σ ρ^(2^i −
+ * 2) for i ≥ 2. Exact for infinitely many servers (Vvedenskaya, Dobrushin, and Karpelevich 1996; Mitzenmacher 2001).
  * @param utilization ρ, in [0, 1)
  */
 export function meanFieldWaitTwoChoices(utilization: number): number {
@@ -34,8 +35,8 @@ export function meanFieldWaitTwoChoices(utilization: number): number {
 }
 
 /**
- * Mean delay of power-of-two-choices balancing with N single exponential servers, in service times: the mean-field
- * limit plus the tabulated O(1/N) correction. Response times are within 1% of simulation. For N = 2, this is
+ * Mean delay of power-of-two-choices balancing with N single exponential servers, in service times: the value for
+ * infinite N plus the tabulated O(1/N) correction. Response times are within 1% of simulation. For N = 2, this is
  * join-the-shortest-queue.
  * @param queues N, an integer of 2 or more
  * @param utilization ρ, in [0, 1)
@@ -47,8 +48,9 @@ export function meanWaitTwoChoices(queues: number, utilization: number): number 
 }
 
 /**
- * Probability that both sampled single exponential servers are busy: ρ² plus their covariance. The correlation ρ/((1 +
- * ρ)(N − 1)) is fitted to simulation (within 3% for two queues and 1% for more).
+ * Probability that both servers that a power-of-two-choices balancer samples are busy: utilization ρ squared, plus
+ * their covariance. The correlation ρ/((1 + ρ)(N − 1)) is fitted to simulation (within 3% for two queues and 1% for
+ * more).
  */
 export function waitProbabilityTwoChoices(queues: number, utilization: number): number {
   const correlation = utilization / ((1 + utilization) * (queues - 1));
@@ -56,7 +58,7 @@ export function waitProbabilityTwoChoices(queues: number, utilization: number): 
 }
 
 /**
- * Squared coefficient of variation of the delay of requests that wait. Blends the mean-field value (weight 1 − 2/N)
+ * Variance / mean² of the delay of requests that wait. For N queues, blends the infinite-queue value (weight 1 − 2/N)
  * with the two-queue value of 1. Within 0.03 of simulation.
  */
 export function conditionalScvTwoChoices(queues: number, utilization: number): number {
@@ -67,7 +69,8 @@ export function conditionalScvTwoChoices(queues: number, utilization: number): n
 }
 
 /**
- * The chosen queue has at least i requests with probability ρ^(2^(i+1) − 2), and each adds one service time of delay.
+ * At utilization ρ, the chosen queue has at least i requests with probability ρ^(2^(i+1) − 2), and each adds one
+ * service time of delay.
  */
 function meanFieldMoments(utilization: number): {
   readonly mean: number;

@@ -23,9 +23,8 @@ export function sumClassLoads(classLoads: readonly ClassLoad[], fractions: reado
 }
 
 /**
- * Solves each class of a priority station, highest priority first. `fcfs` is the station's first-come, first-served
- * solution. By the conservation law, service order changes neither the wait probability nor the queued work (Kleinrock
- * 1965).
+ * Solves each priority class of a resource, highest priority first. `fcfs` is its first-come, first-served solution. By
+ * the conservation law, service order changes neither the wait probability nor the queued work (Kleinrock 1965).
  */
 export function solvePriorityQueue(
   load: StationLoad,
@@ -101,8 +100,8 @@ function maxQueueUtilization(
 }
 
 /**
- * Returns the actual utilization if all queues get equal Poisson traffic. Otherwise, returns the ρ at which the M/G/1
- * delay of waiting requests, residual service time / (1 − ρ), equals the station's.
+ * Returns the actual utilization if all queues get equal Poisson traffic. Otherwise, returns the utilization ρ at which
+ * one server's nonzero delay, remaining service time / (1 − ρ), matches this resource's.
  */
 function effectiveUtilization(load: StationLoad, fcfs: StationSolution, residualOverWait: number): number {
   const isEvenRandomSplit = (load.dispatch === "random" || load.dispatch === "hash") && load.shares === undefined;

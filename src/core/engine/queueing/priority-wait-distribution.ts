@@ -47,19 +47,22 @@ export function cobhamWaitDistribution(priorityClass: CobhamClass): LatencyDistr
   });
 }
 
-/** Computes θ = s + λ(1 − B(s)) for the M/M/1 busy period B: the root of mθ² + (1 − σ − ms)θ − s = 0 with θ(0) = 0. */
+/**
+ * Shifts the Laplace transform's points s to account for higher-priority arrivals: θ = s + λ(1 − B(s)), where B is
+ * their M/M/1 busy period. θ solves mθ² + (1 − σ − ms)θ − s = 0 with θ(0) = 0, for m = `meanMs` and σ = `utilization`.
+ */
 function busyPeriodPoints(points: ComplexVector, utilization: number, meanMs: number): ComplexVector {
   const re = new Float64Array(points.re.length);
   const im = new Float64Array(re.length);
   for (let k = 0; k < re.length; k++) {
     const x = meanMs * (points.re[k] ?? 0);
     const y = meanMs * (points.im[k] ?? 0);
-    // Take the square root of (1 + σ + ms)² − 4σ from its two factors, which are both in the right half-plane.
+    // Take the complex square root of (1 + σ + ms)² − 4σ from its two factors, which are both in the right half-plane.
     const near = x + (1 - Math.sqrt(utilization)) ** 2;
     const far = x + (1 + Math.sqrt(utilization)) ** 2;
     const magnitude = Math.sqrt(Math.hypot(near, y) * Math.hypot(far, y));
     const angle = (Math.atan2(y, near) + Math.atan2(y, far)) / 2;
-    // The form θ = s(1 + 2σ / (1 − σ + ms + root)) avoids cancellation.
+    // Compute the shifted point as s(1 + 2σ / (1 − σ + ms + root)) to avoid losing precision.
     const a = 1 - utilization + x + magnitude * Math.cos(angle);
     const b = y + magnitude * Math.sin(angle);
     const factor = (2 * utilization) / (a * a + b * b);

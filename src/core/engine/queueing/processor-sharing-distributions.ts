@@ -17,7 +17,7 @@ import { fitWaitDistribution } from "./wait-distribution.ts";
 
 export interface ProcessorSharingStats {
   readonly servers: number;
-  /** Offered load in erlangs. For non-Poisson arrivals, it's the load at which M/M/c has the same `slowdown`. */
+  /** Arrival rate times mean service time. For non-Poisson arrivals, it's the Poisson load with the same `slowdown`. */
   readonly offeredLoad: number;
   readonly queueLimit: number | null;
   readonly scalability: Scalability | null;
@@ -38,8 +38,9 @@ export interface ProcessorSharingDistributions {
 }
 
 /**
- * Returns the sojourn time and extra latency under processor sharing. Exact for exponential service. For other service
- * with Poisson arrivals, only the mean is exact (Sakata, Noguchi, and Oizumi 1971; insensitivity: Kelly 1979).
+ * Returns the total and extra latency if all requests share the servers (processor sharing). Exact for exponential
+ * service. For other service with Poisson arrivals, only the mean is exact (Sakata, Noguchi, and Oizumi 1971;
+ * insensitivity: Kelly 1979).
  *
  * The variance is then that of M/M/c, scaled by the single-server ratio for the service distribution (Yashkov 1983).
  * Low-variability service is fitted as the service time plus an independent delay. Hyperexponential service is fitted
@@ -128,8 +129,8 @@ function addedProbability(queue: ProcessorSharingStats, utilization: number): nu
 }
 
 /**
- * Fits the sojourn time separately for each phase of hyperexponential service. A phase's service time is exponential,
- * so the fit can assume a decreasing density.
+ * Fits the latency separately for short and long requests (hyperexponential service). Each group's service time is
+ * exponential, so the fit can assume a decreasing density.
  */
 function hyperexponentialSojourn(
   { slowdown, variability }: ProcessorSharingStats,

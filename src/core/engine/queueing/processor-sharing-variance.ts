@@ -2,9 +2,9 @@ import { hyperexponentialWaitPhases } from "./mg1-wait-distribution.ts";
 import { balancedHyperexponential } from "./service-moments.ts";
 
 /**
- * Sojourn time variance that processor sharing adds in M/G/1: E[Var(T | x)] over the service time x, in squared mean
- * service times. Exact for constant, exponential, and balanced hyperexponential service. Gamma service is interpolated
- * linearly in c² between the first two.
+ * Variance that sharing one server adds to the latency T (M/G/1 processor sharing): E[Var(T | x)] over the service time
+ * x, in squared mean service times. Exact for constant, exponential, and balanced hyperexponential service. Gamma
+ * service is interpolated linearly in c² between the first two.
  *
  * Var(T | x) = 2/(1 − ρ)² ∫ (x − u)·P(W > u) du from 0 to x, where W is the same queue's FCFS delay (Yashkov 1983; Ott
  * 1984).
@@ -23,9 +23,12 @@ export function sharingVariance(utilization: number, variability: number): numbe
   return slowdown * slowdown * (scv * exponential + (1 - scv) * constantService(utilization));
 }
 
-/** Uses the M/D/1 tail P(W > u) = 1 − (1 − ρ)e^(ρu), which is valid for u below the service time (Erlang 1909). */
+/**
+ * Variance term for constant service times. Uses P(wait > u) = 1 − (1 − ρ)e^(ρu) at utilization ρ, valid for u below
+ * the service time (Erlang 1909).
+ */
 function constantService(utilization: number): number {
-  // Sum the series for (e^ρ − 1 − ρ)/ρ² to avoid cancellation.
+  // Sum the series for (e^ρ − 1 − ρ)/ρ², because the direct form loses precision at low utilization ρ.
   let term = 0.5;
   let sum = term;
   for (let k = 3; term > 1e-17 * sum; k += 1) {
@@ -36,8 +39,8 @@ function constantService(utilization: number): number {
 }
 
 /**
- * Returns `sharingVariance` for each hyperexponential phase: 2/(1 − ρ)² Σ cₖm/(κₖ + 1/m), where P(W > u) = Σ cₖe^(−κₖu)
- * and m is the phase's mean.
+ * Returns `sharingVariance` separately for short and long requests (hyperexponential phases): 2/(1 − ρ)² Σ cₖm/(κₖ +
+ * 1/m), where P(W > u) = Σ cₖe^(−κₖu) and m is the phase's mean.
  * @param variability above 1
  */
 export function sharingVarianceByPhase(utilization: number, variability: number): readonly [number, number] {

@@ -1,12 +1,13 @@
 import { factorGth, type Matrix, multiply, rowSums, solveGth, vectorSum, zeroMatrix } from "./matrix.ts";
 
-/** Each step doubles the number of levels covered, and 2^60 levels are always enough. */
+/** Each step doubles the queue length covered, and 2^60 is always enough. */
 const MAX_STEPS = 60;
 const TOLERANCE = 1e-16;
 
 /**
- * Computes the matrix G of a level-independent quasi-birth–death process: the phase distribution at first passage to
- * the next lower level. Uses subtraction-free logarithmic reduction (Latouche and Ramaswami 1993).
+ * Computes the probability of each service phase when the request count (level) first drops by one (matrix G of a
+ * level-independent quasi-birth–death process). Uses subtraction-free logarithmic reduction (Latouche and Ramaswami
+ * 1993).
  * @param up rate of moving up a level without changing phase, above 0 and equal for all phases
  * @param within phase transition rates within a level. The diagonal is ignored.
  * @param down transition rates to the phases of the next lower level

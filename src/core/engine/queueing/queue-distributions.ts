@@ -20,8 +20,9 @@ export interface QueueDistributions {
 }
 
 /**
- * Returns the latency distributions of a solved queue. They're exact for M/M/c, M/M/c/K, M/G/1, and the numerically
- * solved cases of M/D/c and two-phase M/PH/c. Otherwise, they're fitted to the wait probability and two moments.
+ * Returns the latency distributions of a solved queue. They're exact for the textbook models M/M/c, M/M/c/K, M/G/1, and
+ * the numerically solved cases of M/D/c and two-phase M/PH/c. Otherwise, they're fitted to the wait probability and the
+ * delay's mean and variance.
  * @param serviceTimeMs above 0
  */
 export function queueDistributions(
@@ -79,7 +80,10 @@ function contendedDistributions(spec: QueueSpec, solution: QueueSolution, servic
   );
 }
 
-/** With abandonment, uses the Erlang-A distributions if available, and fits the moments otherwise. */
+/**
+ * Delay distributions for a queue with timeouts: exact (Erlang-A) if available, and otherwise fitted to the mean and
+ * variance.
+ */
 function abandonmentDistributions(spec: QueueSpec, solution: QueueSolution, serviceTimeMs: number): QueueDistributions {
   const { abandonment, serviceStretch = 1 } = solution;
   if (abandonment === undefined) throw new Error("abandonmentDistributions: the solution has no abandonment metrics");

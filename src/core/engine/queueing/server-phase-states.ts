@@ -9,7 +9,7 @@ interface PhaseStates {
   readonly count: number;
   /** Number of servers in phase i in state x, at index x·phases + i. */
   readonly inPhase: Int32Array;
-  /** Index of the state with one more or one fewer server in phase i, or −1 if there's none. */
+  /** Index of the state with one more or one fewer server in service phase i, or −1 if there's none. */
   readonly withOneMore: Int32Array;
   readonly withOneFewer: Int32Array;
 }
@@ -52,25 +52,28 @@ function enumerateStates(servers: number, phases: number): number[][] {
   return states;
 }
 
-/** Number of ways to distribute the servers over the phases, which is the order of the matrices. */
+/** Number of ways to assign busy servers to service phases, which is the solver's matrix size. */
 export function phaseStateCount(servers: number, phases: number): number {
   let count = 1;
   for (let k = 1; k < phases; k += 1) count = (count * (servers + k)) / k;
   return Math.round(count);
 }
 
-/** Transition matrices for one number of busy servers. */
+/** Rates of moving between service states, for a given number of busy servers. */
 export interface BusyLevel {
   readonly count: number;
-  /** Rates at which a server changes phase without completing its request. */
+  /** Rates at which a request moves between service phases without completing. */
   readonly within: Matrix;
-  /** State distribution after an arrival starts service. Null if all servers are busy. */
+  /** Transition probabilities for an arrival that starts service. Null if all servers are busy. */
   readonly start: Matrix | null;
   /** Completion rates if the queue is empty. */
   readonly end: Matrix;
 }
 
-/** The matrices of every level. `endAndStart` gives the rates at which a completion starts the next queued request. */
+/**
+ * Transition matrices for each number of busy servers. `endAndStart` has the rates of completions that start a queued
+ * request.
+ */
 export interface BusyServers {
   readonly levels: readonly BusyLevel[];
   readonly endAndStart: Matrix;

@@ -9,7 +9,10 @@ export function serviceMoments(variability: number): { readonly second: number; 
   return { second: 1 + scv, third };
 }
 
-/** A two-phase hyperexponential distribution. Phase i has probability `probabilities[i]` and mean `means[i]`. */
+/**
+ * A random choice between two exponential times (hyperexponential). Choice i has probability `probabilities[i]` and
+ * mean `means[i]`.
+ */
 export interface BalancedHyperexponential {
   readonly probabilities: readonly [number, number];
   readonly means: readonly [number, number];
@@ -21,7 +24,7 @@ export interface BalancedHyperexponential {
  */
 export function balancedHyperexponential(scv: number): BalancedHyperexponential {
   const shortProbability = (1 + Math.sqrt((scv - 1) / (scv + 1))) / 2;
-  // Computing 1 − p would lose all precision for a large scv, so use p(1 − p) = 1/(2(scv + 1)).
+  // Computing 1 − p for p = `shortProbability` loses all precision at a large `scv`, so use p(1 − p) = 1/(2(scv + 1)).
   const longProbability = 1 / (2 * (scv + 1) * shortProbability);
   return { probabilities: [shortProbability, longProbability], means: [0.5 / shortProbability, 0.5 / longProbability] };
 }

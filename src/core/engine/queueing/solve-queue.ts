@@ -20,7 +20,7 @@ export interface QueueSpec {
   /** Arrival rate times mean service time (erlangs), above 0. */
   readonly offeredLoad: number;
   readonly arrivalScv: number;
-  /** Number of phases if interarrival times are known to be Erlang. */
+  /** Set if each gap between arrivals is a sum of this many exponential times (Erlang), as under round robin. */
   readonly arrivalPhases?: number | null;
   /** Coefficient of variation of the service time. */
   readonly variability: number;
@@ -52,7 +52,7 @@ export function solveQueue(spec: QueueSpec): QueueSolution | null {
     const effectiveServers =
       scalability === null ? servers : instances * relativeCapacity(scalability, servers / instances);
     const offeredLoad = (spec.offeredLoad * servers) / effectiveServers;
-    // `stretch` is the delay relative to M/M/c, for a queue with the same capacity but no abandonment or contention.
+    // `stretch` is how much timing variability scales the delay at the same capacity, ignoring timeouts and contention.
     const isExact = spec.variability === 1 && spec.arrivalScv === 1;
     const stretch = isExact ? 1 : waitRatio({ ...spec, offeredLoad });
     if (patience !== null) return solveAbandonmentQueue(spec, patience, stretch);
@@ -62,8 +62,8 @@ export function solveQueue(spec: QueueSpec): QueueSolution | null {
 }
 
 /**
- * Ratio of the mean delay to that of M/M/c at the same load. At or above saturation, it's the mean of the squared
- * coefficients of variation of the interarrival and service times.
+ * Factor by which timing variability scales the mean delay (1 for exponential times). At or above saturation, it's the
+ * mean of the squared coefficients of variation of the interarrival and service times.
  */
 function waitRatio(spec: QueueSpec): number {
   const { servers, offeredLoad, arrivalScv, variability } = spec;
@@ -81,7 +81,7 @@ function waitRatio(spec: QueueSpec): number {
   if (arrivalScv >= 1) return ratio;
   // Evenly spaced arrivals help multiple servers at least as much as one, which Whitt's formula misses. Cap the ratio
   // at the single-server value, times a correction for low-variability service on multiple servers. This cuts the error
-  // for E2/D/4 at ρ = 0.9 from +12% to +8%.
+  // for four constant-time servers at 90% utilization (E2/D/4) from +12% to +8%.
   const multiServerFactor =
     waitRatioMGc(servers, utilization, Math.min(1, serviceScv)) / ((1 + Math.min(1, serviceScv)) / 2);
   return Math.min(ratio, waitRatioGG1(utilization, arrivalScv, serviceScv) * Math.max(1, multiServerFactor));
@@ -100,7 +100,7 @@ const MAX_PHASES = 100_000;
 const MIN_WAIT = 1e-150;
 
 /**
- * Solves an unbounded queue with Erlang interarrival times and exponential service (E_N/M/c). Returns null for other
+ * Solves an unbounded queue with round-robin arrivals and exponential service times (E_N/M/c). Returns null for other
  * queues, and at or above saturation.
  */
 function solveErlangArrivals({ servers, offeredLoad, arrivalPhases, variability }: QueueSpec): QueueSolution | null {
@@ -181,7 +181,7 @@ function solveBounded(spec: QueueSpec, queueLimit: number): QueueSolution {
   }
   const limited = solveWithEffectiveQueueLimit(servers, offeredLoad, queueLimit, {
     waitRatio: waitRatio(spec),
-    // The M/G/c tail decays like that of M/G/1 with the same ρ (Tijms 2003, section 9.6).
+    // Long queues become unlikely at the same rate as with one equally utilized server (Tijms 2003, section 9.6).
     logDecay: arrivalScv === 1 ? (departureWeights(utilization, variability)?.logRatio ?? null) : null,
     conditionalScv: conditionalWaitScv(utilization, variability),
   });

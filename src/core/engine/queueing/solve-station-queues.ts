@@ -128,8 +128,8 @@ function balancedDistributions(
 }
 
 /**
- * For any service distribution, processor sharing has the same number of requests in the system as FCFS with
- * exponential service (Kelly 1979).
+ * Sharing servers among all requests gives the same request count as a FIFO queue with exponential service, for any
+ * service distribution (Kelly 1979).
  */
 function solveProcessorSharing(
   spec: QueueSpec,
@@ -185,7 +185,7 @@ function toProcessorSharing(
   };
 }
 
-/** Returns the M/M/c load, in erlangs, that gives this mean delay (in service times). */
+/** Returns the load, in busy servers, at which an M/M/c pool has this mean queueing delay (in service times). */
 function loadWithWait(servers: number, meanWait: number): number {
   let low = 0;
   let high = servers;

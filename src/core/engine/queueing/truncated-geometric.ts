@@ -1,12 +1,9 @@
 /**
- * The truncated geometric distribution: P(N = n) ∝ r^n for n = 0 … size − 1. It describes the queue length seen on
- * arrival at a bounded queue. The formulas also apply to r ≥ 1, and they interpolate for fractional sizes.
+ * Distribution of the length N that arrivals see at a bounded queue: P(N = n) ∝ r^n for n = 0 … size − 1 (truncated
+ * geometric). The formulas also apply to r ≥ 1, and they interpolate for fractional sizes.
  */
 
-/**
- * Below this |size · ln r|, the closed forms lose precision, so a series in the uniform distribution's cumulants is
- * used.
- */
+/** Below this |size · logRatio|, the closed forms lose precision, so a series expansion replaces them. */
 const SERIES_LIMIT = 0.5;
 
 /** Returns Σ r^n for n < `size`, divided by max(1, r^size) to avoid overflow. `logRatio` is ln r. */
@@ -16,7 +13,10 @@ export function scaledGeometricSum(logRatio: number, size: number): number {
   return decay / Math.abs(Math.expm1(logRatio));
 }
 
-/** Returns E[N]. `logRatio` is ln r (−Infinity for r = 0), and `size` must be above 0. */
+/**
+ * Returns the mean queue length. `logRatio` is the log ratio of successive lengths' probabilities (can be −Infinity),
+ * and `size` must be above 0.
+ */
 export function truncatedGeometricMean(logRatio: number, size: number): number {
   const center = (size - 1) / 2;
   const x = logRatio;
@@ -36,7 +36,7 @@ export function truncatedGeometricMean(logRatio: number, size: number): number {
   return center + (size * coth((x * size) / 2) - coth(x / 2)) / 2;
 }
 
-/** Returns Var[N]. Takes the same arguments as `truncatedGeometricMean`. */
+/** Returns the queue length's variance. Takes the same arguments as `truncatedGeometricMean`. */
 export function truncatedGeometricVariance(logRatio: number, size: number): number {
   const x = logRatio;
   if (Math.abs(x * size) < SERIES_LIMIT && Math.abs(x) < SERIES_LIMIT) {
@@ -54,7 +54,9 @@ export function truncatedGeometricVariance(logRatio: number, size: number): numb
   return (1 / (one * one) - 1 / (all * all)) / 4;
 }
 
-/** Even cumulants of the uniform distribution on 0 … size − 1: B_k(size^k − 1)/k. */
+/**
+ * Series coefficient: the k-th cumulant of a uniform integer below `size`, B_k(size^k − 1)/k for Bernoulli number B_k.
+ */
 function cumulant(order: 2 | 4 | 6 | 8 | 10, size: number): number {
   const factor = { 2: 1 / 12, 4: -1 / 120, 6: 1 / 252, 8: -1 / 240, 10: 1 / 132 }[order];
   return factor * (size ** order - 1);

@@ -5,8 +5,9 @@
 export const MAX_TWO_CHOICES_CAPACITY = 2000;
 
 /**
- * Mean-field probability that both sampled queues are full, with exponential servers (Vvedenskaya, Dobrushin, and
- * Karpelevich 1996, with a finite buffer). Exact for infinitely many queues, including in overload.
+ * Probability that both queues that a power-of-two-choices balancer samples are full, with exponential servers
+ * (Vvedenskaya, Dobrushin, and Karpelevich 1996, with a finite buffer). Exact for infinitely many queues, including in
+ * overload.
  *
  * If u(i) is the fraction of queues with at least i requests, cρ(u(i−1)² − u(i)²) = min(i, c)(u(i) − u(i+1)). Bisection
  * finds the fraction of full queues that gives u(0) = 1.

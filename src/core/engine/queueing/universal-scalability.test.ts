@@ -18,7 +18,7 @@ test.each([
   [216, 1702.2],
 ])("relativeCapacity fits the SPEC SDM91 throughput at %d generators", (load, measured) => {
   const throughput = 89.9952 * relativeCapacity(sdm91, load);
-  // The three-coefficient fit misses individual measurements by about 10%, and the first one by more.
+  // The fitted scalability curve misses each measurement by about 10%, and the first by more.
   expect(Math.abs(throughput / measured - 1)).toBeLessThan(load === 1 ? 0.4 : 0.13);
 });
 

@@ -23,11 +23,11 @@ export interface WaitMoments {
 }
 
 /**
- * Fits a delay distribution to a wait probability and two moments. It has an atom at 0, plus a gamma (scv < 1),
- * exponential, or balanced two-phase hyperexponential (scv > 1) distribution.
+ * Fits a delay distribution to a wait probability, mean, and variability (scv = variance / mean²). Nonzero delays have
+ * a gamma (scv < 1), exponential, or balanced two-phase hyperexponential (scv > 1) distribution.
  *
- * For M/G/c with the conditional scv of M/G/1, latency percentiles are within 1–2% (c² ≤ 1) to 5% (hyperexponential) of
- * simulation. A single exponential is off by 3–10%.
+ * For M/G/c with the conditional scv of M/G/1, latency percentiles are within 1–2% (scv ≤ 1) to 5% (hyperexponential)
+ * of simulation. A single exponential is off by 3–10%.
  */
 export function fitWaitDistribution({
   waitProbability,
@@ -47,10 +47,10 @@ function fitTwoMoments(meanMs: number, scv: number): LatencyDistribution {
 }
 
 /**
- * Closed-form sojourn time for an exponential conditional delay and exponential service, as in M/M/c, GI/M/1, and
- * GI/M/c. `serviceTimeMs` must be above 0.
+ * Latency distribution if both the nonzero delay (rate d, probability C) and the service time (rate μ) are exponential,
+ * as in M/M/c, GI/M/1, and GI/M/c. `serviceTimeMs` must be above 0.
  *
- * P(T > t) = (1 − C)e^(−μt) + C(de^(−μt) − μe^(−dt))/(d − μ), computed with expm1 to stay accurate for d near μ.
+ * P(latency > t) = (1 − C)e^(−μt) + C(de^(−μt) − μe^(−dt))/(d − μ), computed with expm1 to stay accurate for d near μ.
  */
 export function exponentialSojournDistribution(
   waitProbability: number,
@@ -66,7 +66,8 @@ export function exponentialSojournDistribution(
     for (let k = 0; k < re.length; k += 1) {
       const x = points.re[k] ?? 0;
       const y = points.im[k] ?? 0;
-      // ((1 − C)·s·w + 1)/((1 + s·w)(1 + s·S)), which is (1 − C) + C/(1 + s·w) times the service transform.
+      // Laplace transform of wait plus service: ((1 − C)sw + 1)/((1 + sw)(1 + sS)), for wait probability C, mean
+      // nonzero wait w, and mean service time S.
       const a = 1 + (1 - waitProbability) * conditionalMeanMs * x;
       const b = (1 - waitProbability) * conditionalMeanMs * y;
       const p = 1 + conditionalMeanMs * x;

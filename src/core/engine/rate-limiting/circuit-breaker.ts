@@ -14,7 +14,6 @@ export interface BreakerLoad {
 }
 
 export interface BreakerCycle {
-  /** Fraction of calls that are admitted. */
   readonly admittedFraction: number;
   /** Mean time in the closed state. Infinity if the breaker never opens. */
   readonly meanClosedMs: number;
@@ -143,8 +142,8 @@ function fillingPassage({ failureRatio, minimumCalls }: CircuitBreaker, failure:
 
 /**
  * Mean time until a closed breaker trips once its sliding window of length W is in steady state. Approximated by the
- * time until an Ornstein–Uhlenbeck process with relaxation time W first crosses an equally unlikely level. To first
- * order, its covariance e^(−t/W) matches the 1 − t/W of the window's failure ratio.
+ * time until a value that fluctuates around its mean (Ornstein–Uhlenbeck process, relaxation time W) first crosses an
+ * equally unlikely level. To first order, its covariance e^(−t/W) matches the 1 − t/W of the window's failure ratio.
  */
 function fullWindowPassageMs(breaker: CircuitBreaker, failure: number, perWindow: number): number {
   const { failureRatio, minimumCalls, windowMs } = breaker;
@@ -152,7 +151,7 @@ function fullWindowPassageMs(breaker: CircuitBreaker, failure: number, perWindow
     return perWindow < minimumCalls
       ? windowMs * meanPassageTime(normalLevel(tripRegionProbability(breaker, failure, perWindow)))
       : 0;
-  // Skip the sum if the saddle-point estimate shows that the trip condition is almost always or almost never met.
+  // Skip the sum if a quick (saddle-point) estimate shows that the trip condition is almost always or almost never met.
   const exponent = perWindow - saddlePoint(failureRatio, failure, perWindow);
   if (exponent > MAX_EXPONENT) return failure < failureRatio ? Number.POSITIVE_INFINITY : 0;
   const variance = perWindow * (failure * (1 - failureRatio) ** 2 + (1 - failure) * failureRatio ** 2);

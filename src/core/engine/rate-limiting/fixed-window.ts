@@ -15,7 +15,7 @@ const MAX_DIRECT_SUM_MEAN = 1e4;
 export function fixedWindowRejectionRate(meanArrivals: number, limit: number): number {
   if (meanArrivals === 0) return 0;
   if (limit > meanArrivals && meanArrivals < MAX_DIRECT_SUM_MEAN) {
-    // Σ (k − N) p(k), all terms positive.
+    // Sum the requests over the limit, weighted by probability. All terms are positive.
     let weight = poissonProbability(limit, meanArrivals);
     let sum = 0;
     for (let excess = 1; ; excess++) {
@@ -26,7 +26,7 @@ export function fixedWindowRejectionRate(meanArrivals: number, limit: number): n
     }
     return Math.min(1, sum / meanArrivals);
   }
-  // E[(A − N)⁺] = a·p(N) + (a − N)·P(A > N), and P(A ≤ N) = Q(N + 1, a).
+  // Mean rejections for A arrivals with mean a and limit N: a·P(A = N) + (a − N)·P(A > N).
   const tailProbability = 1 - upperIncompleteGammaRatio(limit + 1, meanArrivals);
   const rejected = meanArrivals * poissonProbability(limit, meanArrivals) + (meanArrivals - limit) * tailProbability;
   return Math.min(1, Math.max(0, rejected / meanArrivals));

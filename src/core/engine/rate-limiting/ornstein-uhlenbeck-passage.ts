@@ -6,7 +6,7 @@ function normalTail(z: number): number {
   return z >= 0 ? half : 1 - half;
 }
 
-/** Above this level, the passage time overflows a double. */
+/** Above this many standard deviations, the time to reach a level overflows a double. */
 const MAX_LEVEL = 37;
 
 /** Returns the z in [−37, 37] that a standard normal exceeds with the given probability. Uses bisection. */
@@ -21,7 +21,7 @@ export function normalLevel(probability: number): number {
   return (low + high) / 2;
 }
 
-/** Computes Φ(u)e^(u²/2), which is proportional to the Mills ratio of −u. Uses the asymptotic series for u ≤ −6. */
+/** Computes the normal CDF at u times e^(u²/2) (a scaled Mills ratio). Uses the asymptotic series for u ≤ −6. */
 function millsRatio(u: number): number {
   if (u > -6) return (1 - normalTail(u)) * Math.exp((u * u) / 2);
   const inverse = 1 / (u * u);
@@ -31,15 +31,15 @@ function millsRatio(u: number): number {
 const PANELS = 64;
 
 /**
- * Mean first-passage time through level z for a stationary Ornstein–Uhlenbeck process that starts below z, in units of
- * its relaxation time. It's √(2π) ∫ Φ(u)e^(u²/2) du from the conditional mean −φ(z)/Φ(z) to z, or √(2π)e^(z²/2)/z for
- * large z (Siegert 1951, "On the first passage time probability problem").
+ * Mean time until a value that fluctuates around its mean first rises to z, in relaxation times (stationary
+ * Ornstein–Uhlenbeck process). It's √(2π) ∫ Φ(u)e^(u²/2) du from the conditional mean −φ(z)/Φ(z) to z, or
+ * √(2π)e^(z²/2)/z for large z (Siegert 1951, "On the first passage time probability problem").
  * @param level z, in standard deviations above the mean
  */
 export function meanPassageTime(level: number): number {
   if (level >= MAX_LEVEL) return Number.POSITIVE_INFINITY;
   const from = -1 / (Math.sqrt(2 * Math.PI) * millsRatio(level));
-  // Simpson's rule. The integrand is smooth and grows quickly only near the level.
+  // Integrate by Simpson's rule. The function is smooth and grows quickly only near `level`.
   let sum = 0;
   for (let panel = 0; panel < PANELS; panel++) {
     const [left, right] = [panel / PANELS, (panel + 1) / PANELS].map(

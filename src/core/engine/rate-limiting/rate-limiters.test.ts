@@ -77,7 +77,7 @@ describe("token bucket", () => {
 
 describe("fixed window", () => {
   it("rejects the mean excess of a Poisson count over the limit", () => {
-    // N = 1: E[(A − 1)⁺] = a − 1 + e^{−a}.
+    // With a limit of 1 and a mean of a arrivals, a − 1 + e^(−a) are rejected on average.
     for (const mean of [0.2, 1, 3])
       expect(fixedWindowRejectionRate(mean, 1)).toBeCloseTo((mean - 1 + Math.exp(-mean)) / mean, 12);
     // The result is continuous where the function switches between summation methods.

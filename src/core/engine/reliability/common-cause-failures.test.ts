@@ -7,7 +7,8 @@ const sensor = { mtbfHours: 999, mttrHours: 1 };
 
 describe("withCommonCause", () => {
   test("gives the published 5.3e-5 for 2-of-3 voting with 5% common-cause failures, versus 3e-6 without them", () => {
-    // FTA Studio, "Common-cause failure: Beta-factor vs Multiple Greek Letter": 0.05·1e-3 + 3·0.95²·1e-6, printed to two digits.
+    // Expected value from FTA Studio, "Common-cause failure: Beta-factor vs Multiple Greek Letter": 0.05·1e-3 +
+    // 3·0.95²·1e-6, printed to two digits.
     const voted = { ...sensor, units: 3, needed: 2 };
     expect(withCommonCause(voted, 0.05).unavailability).toBeGreaterThan(5.25e-5);
     expect(withCommonCause(voted, 0.05).unavailability).toBeLessThan(5.35e-5);
@@ -32,7 +33,8 @@ describe("withCommonCause", () => {
 
   test("adds the common-cause outage rate to the independent outage rate", () => {
     const { failuresPerHour } = withCommonCause({ ...sensor, units: 2, needed: 1 }, 0.1);
-    // The rate is β·λ + 2·((1 − β)·λ)²·r, up to terms of order MTTR / MTBF.
+    // Expected rate: βλ + 2((1 − β)λ)² · MTTR, for unit failure rate λ and common-cause fraction β, up to terms of
+    // order MTTR / MTBF.
     expect(failuresPerHour / (0.1 / 999 + 2 * (0.9 / 999) ** 2)).toBeCloseTo(1, 2);
   });
 });

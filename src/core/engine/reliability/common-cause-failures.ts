@@ -12,7 +12,7 @@ export function withCommonCause(units: RepairableUnits, beta: number): FailureMe
   return eitherDown(kOfNFailureMetrics({ ...units, mtbfHours: units.mtbfHours / (1 - beta) }), commonCause);
 }
 
-/** Models the common-cause fraction β of a unit's failures as a separate component. */
+/** Models the fraction β of failures that take down all units at once as a separate component. */
 export function commonFailures(
   { mtbfHours, mttrHours }: Pick<RepairableUnits, "mtbfHours" | "mttrHours">,
   beta: number,

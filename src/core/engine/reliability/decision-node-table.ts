@@ -5,14 +5,14 @@
 export const falseNode = 0;
 export const trueNode = 1;
 
-/** The leaves' level, which sorts below that of every variable. */
+/** Level of the true and false leaves, which sort below every variable in the decision diagram. */
 const terminalLevel = 2 ** 31 - 1;
 
 /** The initial capacity is small because each journey has its own tables, and most need only a few nodes. */
 const initialCapacity = 64;
 
 /**
- * Unique table of (level, low, high) decision diagram nodes, stored in typed arrays with a chained hash table (Brace,
+ * Stores each distinct decision diagram node (level, low, high) once, in typed arrays with a chained hash table (Brace,
  * Rudell, and Bryant 1990). Children always have lower IDs than their parents. Beyond `maxNodes`, `make` returns
  * `falseNode` and sets `isFull`.
  */
@@ -111,10 +111,10 @@ export class NodeTable {
   }
 }
 
-/** Average steps allowed per node before an operation aborts. */
+/** Work limit for decision diagram operations, in average steps per node. */
 export const stepsPerNode = 32;
 
-/** Direct-mapped cache for operations on up to three nodes. A collision overwrites the older entry. */
+/** Caches the results of operations on up to three decision diagram nodes. A collision overwrites the older entry. */
 export class ResultCache {
   private keys = new Int32Array(0);
   private results = new Int32Array(0);

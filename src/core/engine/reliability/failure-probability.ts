@@ -39,8 +39,8 @@ export function nodeProbabilities(
 }
 
 /**
- * Birnbaum importance of every variable, P(root | variable true) − P(root | variable false), in one top-down pass. It's
- * the sum over the variable's nodes of P(reaching the node) · (P(high) − P(low)).
+ * Computes in one pass how much each component matters: P(root | its variable true) − P(root | false) (Birnbaum
+ * importance). It's the sum over the variable's nodes of P(reaching the node) · (P(high) − P(low)).
  */
 export function birnbaumImportances(
   table: NodeTable,

@@ -3,15 +3,16 @@
  * are the system's and the component's unavailability. Q(down) and Q(up) assume that the component is down or up.
  */
 export interface ImportanceMeasures {
-  /**
-   * ∂Q/∂q = Q(down) − Q(up): the probability that the component determines whether the system is up (Birnbaum 1969).
-   */
+  /** Probability that the component determines whether the system is up: Q(down) − Q(up) (Birnbaum 1969). */
   readonly birnbaum: number;
-  /** q · `birnbaum` / Q: the probability that the component is down and critical, given that the system is down. */
+  /**
+   * Probability that the component is down and decisive, given a system outage: `birnbaum` times its unavailability
+   * over the system's.
+   */
   readonly criticality: number;
-  /** Q(down) / Q: the factor by which unavailability grows if the component is always down. 1 or more. */
+  /** Factor by which system unavailability grows if the component is always down. 1 or more. */
   readonly riskAchievementWorth: number;
-  /** Q / Q(up): the factor by which unavailability shrinks if the component never fails. Null if Q(up) is 0. */
+  /** Factor by which system unavailability shrinks if the component never fails. Null if it would be 0. */
   readonly riskReductionWorth: number | null;
 }
 

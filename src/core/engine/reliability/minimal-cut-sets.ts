@@ -10,9 +10,9 @@ export interface CutSets {
 }
 
 /**
- * Computes the minimal cut sets of a monotone function bottom-up (Rauzy 1993, "minimal solutions"). For x · F₁ + F₀,
- * they're those of F₀, plus x added to each set of F₁ that contains no set of F₀. Returns null if that takes more than
- * `maxNodes` nodes or `maxNodes · stepsPerNode` steps.
+ * Finds the minimal sets of components whose joint failure causes an outage (minimal cut sets; Rauzy 1993, "minimal
+ * solutions"). For x · F₁ + F₀, they're those of F₀, plus x added to each set of F₁ that contains no set of F₀. Returns
+ * null if that takes more than `maxNodes` nodes or `maxNodes · stepsPerNode` steps.
  */
 export function minimalCutSets(diagram: NodeTable, root: number, maxNodes: number): CutSets | null {
   const families = new FamilyTable(maxNodes);
@@ -38,7 +38,7 @@ export function countSets({ table, root }: CutSets): number {
   return counts[root] ?? 0;
 }
 
-/** Returns the diagram levels of the components that are cut sets on their own. */
+/** Returns the components, as diagram levels, that are single points of failure. */
 export function singletonCutSets({ table, root }: CutSets): readonly number[] {
   const singles: number[] = [];
   for (let node = root; node > trueNode; node = table.low(node)) {
@@ -51,10 +51,10 @@ class FamilyTable {
   readonly table: NodeTable;
   private readonly cache = new ResultCache();
   /**
-   * Explicit call stack for `without`. Each entry has two operand families, a stage, and the result of the high branch.
+   * Explicit call stack for `without`. Each entry has two collections of sets, a stage, and the high branch's result.
    */
   private frames = new Int32Array(1024);
-  /** Whether each node's family contains the empty set. */
+  /** Per decision diagram node: whether its sets include the empty set. */
   private hasEmpty = new Uint8Array(1024);
   private stepsLeft: number;
 
@@ -89,7 +89,7 @@ class FamilyTable {
       let result = -1;
       if (a === b || (this.hasEmpty[b] ?? 0) === 1) result = falseNode;
       else if (a > trueNode) {
-        // Skip components that the first family doesn't use, because its sets can't be supersets of a set that has one.
+        // Skip components that no set in `a` uses: a set in `b` that has one can't be a subset.
         while (b > trueNode && table.level(b) < table.level(a)) b = table.low(b);
         result = b === falseNode ? a : a === b ? falseNode : (cache.get(a, b, 0) ?? -1);
       } else result = a;
@@ -137,8 +137,10 @@ class FamilyTable {
   }
 }
 
-/** Stages of `without`. The first two filter the high branch by the second family's low and high branches. */
+/**
+ * Stages of the set filter `without`. The first two filter the high branch by the second operand's low and high
+ * branches. The last filters the low branch.
+ */
 const withLow = 0;
 const withHigh = 1;
-/** The last stage of `without` filters the low branch. */
 const withoutLevel = 2;
