@@ -2,8 +2,8 @@ import { falseNode, trueNode } from "./decision-node-table.ts";
 import type { CutSets } from "./minimal-cut-sets.ts";
 
 /**
- * Equally probable paths take turns being expanded, so that tied cut sets come out in the diagram's variable order.
- * That takes 2ⁿ steps for n tied choices, so after this many paths, the search switches to depth-first.
+ * The search alternates between equally probable paths, so that tied failure combinations come out in component order.
+ * That takes 2ⁿ steps for n tied choices, so after this many paths, it switches to depth-first.
  */
 const MAX_TIED_PATHS = 10_000;
 
@@ -12,13 +12,13 @@ interface ProbableCutSet {
   readonly probability: number;
 }
 
-/** A partial path through the decision diagram of cut sets. */
+/** A partly built combination of component failures in the search for likely outages. */
 interface SearchPath {
   readonly node: number;
   readonly chosen: ChosenLevel | null;
   /** Probability that all components chosen so far are down. */
   readonly probability: number;
-  /** Probability of the most probable cut set that extends this path. */
+  /** Probability of the most likely outage-causing combination of failures that extends this search path. */
   readonly best: number;
   readonly sequenceNumber: number;
 }
@@ -29,8 +29,8 @@ interface ChosenLevel {
 }
 
 /**
- * Yields cut sets from most to least probable, with ties in the diagram's variable order. Uses best-first search with
- * exact bounds, so no expansion is wasted.
+ * Yields the failure combinations that cause an outage (cut sets), most probable first, with ties in component order.
+ * Uses best-first search with exact bounds, so no step is wasted.
  */
 export function* mostProbableFirst(
   { table, root }: CutSets,
@@ -57,7 +57,7 @@ export function* mostProbableFirst(
   enqueue(root, null, 1);
   for (let next = frontier.pop(); next !== undefined; next = frontier.pop()) {
     let { node, chosen, probability } = next;
-    // Follow the branch with the more probable cut set, and enqueue the other.
+    // Follow the branch that leads to the more probable outage, and enqueue the other.
     while (node > trueNode) {
       const level = table.level(node);
       const levelProbability = levelProbabilities[level] ?? 0;
@@ -84,7 +84,7 @@ function levelsOf(chosen: ChosenLevel | null): readonly number[] {
   return levels.reverse();
 }
 
-/** Max-heap by best probability, with ties broken by creation order. */
+/** A heap of search paths with the most probable outage first. Ties go by creation order. */
 class PathHeap {
   private readonly paths: SearchPath[] = [];
 

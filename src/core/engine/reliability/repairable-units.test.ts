@@ -46,7 +46,7 @@ describe("k-of-n repairable units", () => {
     const up = 1000 / 1010;
     expect(both.failuresPerHour).toBeCloseTo(up * up * 2 * failures, 15);
     const either = kOfNFailureMetrics({ ...unit, units: 2, needed: 1 });
-    // The flow from "one up" into "both down" equals the flow out through either repair.
+    // In steady state, the pair enters the "both down" state as often as a repair of either unit ends it.
     expect(either.failuresPerHour / (2 * up * (1 - up) * failures)).toBeCloseTo(1, 12);
     expect((either.unavailability * 2 * repairs) / either.failuresPerHour).toBeCloseTo(1, 12);
   });
@@ -89,7 +89,7 @@ function solveFailoverChain(
     [4, 3, 2 * repair],
   ];
   let probabilities = [1, 0, 0, 0, 0];
-  // Iterate the uniformized chain until it converges.
+  // Step the state probabilities forward in small time increments until they converge (uniformization).
   const uniformRate = 2 * (failoverRate + 2 * repair + 2 * failure);
   for (let step = 0; step < 2_000_000; step++) {
     const next = [...probabilities];

@@ -35,7 +35,7 @@ export function kOfNFailureMetrics({ mtbfHours, mttrHours, units, needed }: Repa
   const odds = down / up;
   let sum = 0;
   if (minDown >= units * down) {
-    // The sum starts past the binomial's mode, so its terms only decrease.
+    // The sum starts past the most likely number of failed units, so its terms only decrease.
     let term = exactlyDown(minDown);
     for (let count = minDown; count <= units && term > sum * 1e-18; count++) {
       sum += term;

@@ -1,8 +1,8 @@
 import type { StructureFunction } from "../model/reliability.ts";
 
 /**
- * Lists the distinct subfunctions of a structure function in post-order. Iterative, so long chains can't overflow the
- * stack.
+ * Lists the distinct subexpressions of a system's up/down condition, children first. Iterative, so long chains can't
+ * overflow the stack.
  */
 export function structurePostOrder(structure: StructureFunction): readonly StructureFunction[] {
   const ordered: StructureFunction[] = [];

@@ -17,7 +17,7 @@ import { orderDepthFirst, orderSharedLast } from "./variable-order.ts";
  * unavailability.
  */
 const defaultMaxNodes = 2 ** 16;
-/** Each variable order is first tried with this diagram size limit, which grows by a fixed factor on each retry. */
+/** The initial size limit for the decision diagram. It grows by a fixed factor if no component order fits. */
 const initialNodeLimit = 2 ** 13;
 const limitGrowth = 8;
 
@@ -28,7 +28,7 @@ interface SystemOptions {
   readonly order?: readonly number[];
 }
 
-/** The decision diagram is too large, so only bounds on the unavailability are available. */
+/** The system is too large to analyze exactly, so its unavailability has only bounds. */
 export interface DiagramTooLarge {
   readonly code: "too-large";
   readonly maxNodes: number;
@@ -36,22 +36,22 @@ export interface DiagramTooLarge {
 }
 
 interface CutSet {
-  /** The cut set's components, in the decision diagram's variable order. */
+  /** The components whose combined failure causes an outage, in decision diagram order. */
   readonly components: readonly number[];
   /** Probability that all the components are down. */
   readonly probability: number;
 }
 
 /**
- * Exact steady-state failure analysis of a system of independent repairable components. The decision diagram represents
- * system failure, not success, which preserves the precision of a small unavailability. Components that never fail
- * aren't in any cut set.
+ * Computes the exact long-run unavailability and outage rate of a system of independent repairable components. Its
+ * binary decision diagram represents failure, not success, which preserves the precision of a small unavailability.
+ * Components that never fail aren't in any failure combination (cut set).
  */
 export class SystemFailures {
   readonly unavailability: number;
   /**
-   * System failure rate: the sum over all components of Birnbaum importance times failure rate (Ushakov; Schneeweiss
-   * 1981).
+   * System outages per hour: the sum of each component's failure rate times its effect on unavailability (Birnbaum
+   * importance; Ushakov; Schneeweiss 1981).
    */
   readonly failuresPerHour: number;
   private readonly diagram: DecisionDiagram;
@@ -100,7 +100,7 @@ export class SystemFailures {
       customOrder === undefined
         ? [once(() => orderSharedLast(faults)), once(() => orderDepthFirst(faults))]
         : [() => customOrder];
-    // A good variable order needs few diagram nodes, so try every order before raising the size limit.
+    // A good component order keeps the decision diagram small, so try every order before raising the size limit.
     for (let limit = initialNodeLimit; limit < maxNodes * limitGrowth; limit *= limitGrowth) {
       for (const orderOf of orders) {
         const order = orderOf();
@@ -127,7 +127,10 @@ export class SystemFailures {
     return this.reached.length;
   }
 
-  /** The importance is 0 if the component never fails or doesn't affect the system. */
+  /**
+   * Returns how much the component's failure raises system unavailability (Birnbaum importance), or 0 if it never fails
+   * or has no effect.
+   */
   birnbaum(component: number): number {
     const level = this.levelOf.get(component);
     return level === undefined ? 0 : (this.birnbaumAt[level] ?? 0);
@@ -142,8 +145,8 @@ export class SystemFailures {
   }
 
   /**
-   * Importance of a component, including the failures that it causes. `others` maps each affected component to its
-   * unavailability if this one never fails.
+   * Measures how much a component contributes to downtime, including the failures that it causes. `others` maps each
+   * affected component to its unavailability if this one never fails.
    */
   importanceWith(component: number, others: ReadonlyMap<number, number>): ImportanceMeasures {
     return importanceOfCause(
@@ -163,19 +166,25 @@ export class SystemFailures {
     return nodeProbabilities(this.diagram.table, this.root, changed, this.reached)[this.root] ?? 0;
   }
 
-  /** Returns the single points of failure, or null if the cut set diagram is too large. */
+  /** Returns the single points of failure, or null if the system is too large to analyze. */
   singlePointsOfFailure(): readonly number[] | null {
     const sets = this.minimal();
     return sets === null ? null : singletonCutSets(sets).map((level) => this.order[level] ?? -1);
   }
 
-  /** Counts the minimal cut sets, exactly up to 2⁵³. Returns null if their diagram is too large. */
+  /**
+   * Counts the minimal combinations of failures that cause an outage (cut sets), exactly up to 2⁵³. Returns null if
+   * their decision diagram is too large.
+   */
   cutSetCount(): number | null {
     const sets = this.minimal();
     return sets === null ? null : countSets(sets);
   }
 
-  /** Yields the minimal cut sets, most probable first. Yields nothing if their diagram is too large. */
+  /**
+   * Yields the minimal combinations of failures that cause an outage, most probable first. Yields nothing if their
+   * decision diagram is too large.
+   */
   *mostProbableCutSets(): Generator<CutSet, void> {
     const sets = this.minimal();
     if (sets === null || sets.root === falseNode) return;

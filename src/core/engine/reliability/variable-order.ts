@@ -2,7 +2,7 @@ import type { StructureFunction } from "../model/reliability.ts";
 import { structurePostOrder } from "./structure-post-order.ts";
 
 /**
- * Orders components by depth-first traversal, which keeps related components adjacent (Malik et al. 1988).
+ * Orders components depth-first, which keeps related ones adjacent and the decision diagram small (Malik et al. 1988).
  * Series-parallel systems then need one diagram node per component.
  */
 export function orderDepthFirst(structure: StructureFunction): readonly number[] {

@@ -12,12 +12,12 @@ export interface QuorumMessages {
 
 /** Each latency distribution is approximated by this many equally likely values. */
 const POINTS = 100;
-/** Number of integration points for the commit time and for the time of the R-th read response. */
+/** Number of numerical integration steps for the write's commit time and for the read quorum's response time. */
 const INTEGRATION_POINTS = 40;
 
 /**
- * Probability that a read starting t after a write commits is stale, under the WARS model (Bailis et al. 2012, section
- * 4). Message latencies are independent across replicas.
+ * Probability that a quorum read starting t after a write commits is stale (WARS model: Bailis et al. 2012, section 4).
+ * Inside P(…), W, A, R, and S are the write, acknowledgment, read, and response latencies, independent across replicas.
  *
  * The write commits at time x, when W of N replicas have acknowledged it. Each of the other N − W replicas is stale and
  * has responded by time y with probability G(y) = ∫ P(W > x + t + r) dP(R = r, R + S ≤ y) / P(W + A > x). The R fastest
@@ -41,7 +41,7 @@ export function staleProbabilities(quorum: Quorum, messages: QuorumMessages, aft
   const ackLatencies = sumsOf(writes, acks);
   const readLatencies = sumsOf(reads, responses);
   const written = tableOf(messages.write);
-  // For each grid time and read latency, compute the fraction of responses that have arrived.
+  // For each sampled time and read latency, compute the fraction of responses that have arrived.
   const times = Array.from({ length: INTEGRATION_POINTS }, (_, i) =>
     quantileOf(readLatencies, (i + 1) / INTEGRATION_POINTS),
   );
@@ -74,7 +74,10 @@ export function staleProbabilities(quorum: Quorum, messages: QuorumMessages, aft
 const GRID = 300;
 const LAST_TAIL = 1e-4;
 
-/** A lookup table for P(T > t), with log-linear interpolation and extrapolation. */
+/**
+ * A lookup table for the probability that a latency exceeds a given time, with log-linear interpolation and
+ * extrapolation.
+ */
 class TailTable {
   private readonly times: readonly number[];
   private readonly tails: readonly number[];
@@ -116,7 +119,7 @@ class TailTable {
       const below = this.tails[i] ?? 0;
       const from = this.times[i - 1] ?? 0;
       const to = this.times[i] ?? 0;
-      // A point mass at the first grid time has no earlier point to interpolate from.
+      // If the first table entry already reaches the target, there is no earlier entry to interpolate from.
       found.push(
         above === undefined || above <= below ? to : to - ((to - from) * (targetTail - below)) / (above - below),
       );
@@ -154,7 +157,7 @@ function combinations(n: number, k: number): number {
   return count;
 }
 
-/** Finds the quantile level u at which P(at least k of n samples ≤ u) = p, by bisection. */
+/** Returns the p-quantile of the kth smallest of n uniform random numbers, found by bisection. */
 function orderStatisticLevel(k: number, n: number, p: number): number {
   let low = 0;
   let high = 1;

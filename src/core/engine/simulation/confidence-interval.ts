@@ -21,11 +21,11 @@ const CONFIDENCE = 0.95;
 const MIN_REPLICATIONS = 2;
 
 /**
- * Each replication needs this many observations beyond a percentile to estimate it. With few observations n, intervals
- * are too narrow, because the bias (order 1/n) is large relative to the standard error (order 1/√n).
+ * The number of samples beyond a percentile that each run needs to estimate it. With few samples n, confidence
+ * intervals are too narrow, because the bias (order 1/n) is large relative to the standard error (order 1/√n).
  *
- * This minimum ignores autocorrelation. For the p99 of M/M/1 with 10 replications of 12,000 visits, 37 of 40 intervals
- * contained the true value at 50% load, and 34 at 90% load.
+ * This minimum ignores correlation between samples. For the p99 of a single-server queue (M/M/1) with 10 runs of 12,000
+ * requests, 37 of 40 intervals contained the true value at 50% load, and 34 at 90% load.
  */
 const MIN_TAIL_OBSERVATIONS = 100;
 
@@ -71,9 +71,10 @@ export function quantileInterval(
 }
 
 /**
- * Computes the interval on a log scale and uses its wider side as the half-width. Percentiles of small samples are
- * right-skewed, so an interval that misses is almost always too low. For the p99 of M/M/3 at 80% load (10 replications
- * of 11,000 visits), 93% of 800 intervals contained the true value, versus 92% on a linear scale.
+ * Computes a percentile's confidence interval on a log scale and uses its wider side as the half-width. Percentiles of
+ * small samples are right-skewed, so an interval that misses is almost always too low. For the p99 of a three-server
+ * queue (M/M/3) at 80% load (10 runs of 11,000 requests), 93% of 800 intervals contained the true value, versus 92% on
+ * a linear scale.
  */
 function logScaleInterval(value: number, observations: readonly number[], confidence: number): Estimate {
   if (!(value > 0 && observations.every((observation) => observation > 0)))
@@ -95,7 +96,7 @@ export function findQuantileShortfall(
 ): Extract<Estimate, { kind: "too-short" }> | null {
   const minCount = Math.min(...samples.map(({ count }) => count));
   if (minCount === 0) return tooShortEstimate("observations", 0, 1);
-  // The epsilon absorbs rounding, so that the 0.99 quantile of 1,000 values has a tail of 10 instead of 9.99…98.
+  // The 1e-6 absorbs rounding, so that 1,000 values have 10 above the p99 instead of 9.99…98.
   const tail = Math.floor(minCount * Math.min(probability, 1 - probability) + 1e-6);
   if (tail < MIN_TAIL_OBSERVATIONS) return tooShortEstimate("tail-observations", tail, MIN_TAIL_OBSERVATIONS);
   return null;

@@ -14,7 +14,7 @@ export interface SimulationPlan {
   readonly seed: number;
   /** The length of the measurement period, which follows the warm-up. */
   readonly durationMs: number;
-  /** The length of the unmeasured warm-up, or "found" to detect it automatically (MSER-5, at most `durationMs`). */
+  /** The length of the unmeasured warm-up, or "found" to detect it automatically (at most `durationMs`). */
   readonly warmUpMs: number | "found";
   /** The faults and load changes to inject, sorted by start time. */
   readonly timeline: readonly TimedEffect[];
@@ -32,7 +32,7 @@ export type TimedEffect = { readonly startMs: number; readonly endMs: number | n
   | { readonly type: "down"; readonly node: number /** Null for all instances. */; readonly instances: number | null }
   /** Multiplies the node's service times and delays by `factor`, including those in progress. */
   | { readonly type: "slow"; readonly node: number; readonly factor: number }
-  /** Fails the fraction `ratio` of the node's visits immediately. */
+  /** Immediately fails the fraction `ratio` of the node's requests. */
   | { readonly type: "errors"; readonly node: number; readonly ratio: number }
   /** Flushes the cache at `startMs`, after which traffic refills it. `endMs` is ignored. */
   | { readonly type: "cold"; readonly node: number }
@@ -54,7 +54,7 @@ export interface SimulationBehavior {
 }
 
 export interface NodeBehavior {
-  /** The number of instances, 1 or more. For an autoscaled node, the station holds the current count. */
+  /** The number of instances, 1 or more. With autoscaling, the server pool has the current count. */
   readonly instances: number;
   readonly queueDiscipline: "first-come" | "last-come";
   /** A request that has queued longer than this is shed when it is dequeued. Null disables shedding. */
@@ -143,9 +143,7 @@ export interface JourneyBehavior {
   readonly operation: "read" | "write";
 }
 
-/**
- * The request arrival process of an open workload. The mean rate is the journey's rate, except for a recorded trace.
- */
+/** The arrival pattern of rate-driven traffic. The mean rate is the journey's rate, except for a recorded trace. */
 export type ArrivalPattern =
   | { readonly type: "poisson" }
   | { readonly type: "deterministic" }

@@ -50,7 +50,7 @@ describe("randomStream", () => {
     for (const [index, value] of values.entries()) {
       distance = Math.max(distance, (index + 1) / values.length - value, value - index / values.length);
     }
-    // The Kolmogorov–Smirnov distance exceeds 1.95/√n with probability 0.1%.
+    // The largest gap between the sampled and expected CDFs (Kolmogorov–Smirnov) exceeds 1.95/√n with probability 0.1%.
     expect(distance * Math.sqrt(values.length)).toBeLessThan(1.95);
     expect(distance * Math.sqrt(values.length)).toBeGreaterThan(0.3);
     const odd = values.filter((value) => (value * 2 ** 53) % 2 === 1).length;

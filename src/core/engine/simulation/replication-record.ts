@@ -20,7 +20,7 @@ export interface ReplicationRecord {
   readonly eventLog: readonly SimulationLogEvent[];
 }
 
-/** A serialized quantile sketch of durations. See `QuantileSketch.write`. */
+/** A serialized histogram of durations. See `QuantileSketch.write`. */
 export interface SketchData {
   /** The index of the first non-empty bucket. `counts` runs from there to the last non-empty bucket. */
   readonly firstBucket: number;
@@ -32,7 +32,7 @@ export interface SketchData {
   readonly maximum: number;
 }
 
-/** The reasons that a request or visit can fail. */
+/** The reasons that a request can fail, overall or at one node. */
 export const failureCauses = [
   "queue-full",
   "limited",
@@ -61,12 +61,12 @@ export interface JourneyRecord {
 }
 
 export interface NodeRecord {
-  /** The number of visits, including rejected ones. */
+  /** The number of requests that reached the node, including rejected ones. */
   readonly arrivals: number;
   readonly completed: number;
-  /** Visits rejected or failed at this node, by cause. Excludes failures propagated from downstream calls. */
+  /** Requests rejected or failed at this node, by cause. Excludes failures propagated from downstream calls. */
   readonly failedByCause: readonly number[];
-  /** The queueing, service, and delay time of accepted visits, excluding downstream calls. */
+  /** The time that accepted requests spent on queueing, service, and delays, excluding downstream calls. */
   readonly residenceMs: SketchData;
   readonly waitMs: SketchData;
   /** Cache lookup counts, for caches that track keys. */
@@ -91,11 +91,16 @@ export interface StationRecord {
   readonly arrivals: number;
   readonly started: number;
   readonly departures: number;
-  /** Time integrals of queued requests, busy servers, and active servers over the measurement period. */
+  /**
+   * Time-weighted sums (count × ms) of queued requests, busy servers, and active servers over the measurement period.
+   */
   readonly waitingIntegralMs: number;
   readonly busyIntegralMs: number;
   readonly serversIntegralMs: number;
-  /** Queueing and service times summed over requests. By Little's law, they match the time integrals. */
+  /**
+   * Queueing and service times summed over requests. They must equal `waitingIntegralMs` and `busyIntegralMs` (Little's
+   * law).
+   */
   readonly waitedMs: number;
   readonly occupiedMs: number;
 }
@@ -173,7 +178,6 @@ export interface SimulationLogEvent {
   readonly amount: number;
 }
 
-/** The trace of one request from arrival to completion. */
 export interface RequestTrace {
   readonly journey: number;
   readonly arrivedMs: number;

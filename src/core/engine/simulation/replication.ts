@@ -43,7 +43,7 @@ export class Replication {
     return this.run.inFlight;
   }
 
-  /** The number of visits in progress, including async messages and replicated writes. */
+  /** The number of calls in progress at all nodes, including async messages and replicated writes. */
   get visits(): number {
     return this.run.visits;
   }
@@ -77,12 +77,10 @@ export class Replication {
     this.run.recover(serializeEffect(effect));
   }
 
-  /** Returns only the time series recorded so far, without the other measurements. */
   timeSeries(): ReplicationTimeSeries {
     return readTimeSeries(this.run.timeSeries(), this.plan);
   }
 
-  /** Returns all measurements so far. */
   record(): ReplicationRecord {
     return readRecord(this.run.record(), this.plan, this.replication);
   }

@@ -49,7 +49,8 @@ describe("studentTFactor", () => {
   });
 
   it("approaches the normal quantile for many degrees of freedom", () => {
-    // With ν degrees of freedom and normal quantile z, t ≈ z + (z³ + z)/(4ν) (Abramowitz and Stegun 26.7.5).
+    // For many degrees of freedom ν, Student's t approaches the normal quantile z: t ≈ z + (z³ + z)/(4ν) (Abramowitz
+    // and Stegun 26.7.5).
     const z = 1.959963984540054;
     expect(studentTFactor(0.95, 1_000_000)).toBeCloseTo(z + (z ** 3 + z) / 4e6, 10);
   });

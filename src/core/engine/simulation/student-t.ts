@@ -1,6 +1,6 @@
-/** The relative change at which Lentz's continued fraction has converged. */
+/** `betaFraction` stops iterating once its relative change is this small. */
 const PRECISION = 4e-16;
-/** Prevents division by 0 in Lentz's method. */
+/** Replaces a zero denominator in `betaFraction` (Lentz's method). */
 const TINY = 1e-300;
 
 /**
@@ -30,21 +30,24 @@ export function studentTFactor(confidence: number, degreesOfFreedom: number): nu
 }
 
 /**
- * Returns P(|T| > t) for ν degrees of freedom: the regularized incomplete beta function Iₓ(ν/2, ½) with x = ν/(ν + t²)
- * (Abramowitz & Stegun 26.7.1, 26.5.27).
+ * Returns the probability that a Student's t variable with ν degrees of freedom falls outside ±t. This equals the
+ * regularized incomplete beta function Iₓ(ν/2, ½) with x = ν/(ν + t²) (Abramowitz & Stegun 26.7.1, 26.5.27).
  */
 function bothTails(t: number, degreesOfFreedom: number, beta: number): number {
   const square = t * t;
   const x = degreesOfFreedom / (degreesOfFreedom + square);
   const complement = square / (degreesOfFreedom + square);
   const a = degreesOfFreedom / 2;
-  // Both forms below share the factor xᵃ(1 − x)^½/B(a, ½).
+  // Both formulas below share the factor xᵃ(1 − x)^½ / `beta`.
   const factor = (integerPower(Math.sqrt(x), degreesOfFreedom) * Math.sqrt(complement)) / beta;
   if (x < (a + 1) / (a + 2.5)) return (factor / a) * betaFraction(x, a, 0.5);
   return 1 - 2 * factor * betaFraction(complement, 0.5, a);
 }
 
-/** Computes the beta function B(ν/2, ½) from B(½, ½) = π or B(1, ½) = 2, using B(a + 1, ½) = B(a, ½)·a/(a + ½). */
+/**
+ * Computes the beta function B(ν/2, ½) for ν degrees of freedom. Starts from B(½, ½) = π or B(1, ½) = 2, and applies
+ * B(a + 1, ½) = B(a, ½)·a/(a + ½).
+ */
 function betaWithHalf(degreesOfFreedom: number): number {
   let beta = degreesOfFreedom % 2 === 1 ? Math.PI : 2;
   for (let n = degreesOfFreedom % 2 === 1 ? 1 : 2; n < degreesOfFreedom; n += 2) beta *= n / (n + 1);

@@ -1,4 +1,3 @@
-/** Reads a replication's serialized output sequentially. */
 export class TapeReader {
   private readonly values: Float64Array<ArrayBuffer>;
   private position = 0;
@@ -20,7 +19,6 @@ export class TapeReader {
     return this.values.slice(this.position - count, this.position);
   }
 
-  /** Calls `read` `count` times and returns the results. */
   each<T>(count: number, read: (index: number) => T): readonly T[] {
     return Array.from({ length: count }, (_, index) => read(index));
   }

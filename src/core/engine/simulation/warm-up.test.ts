@@ -9,7 +9,7 @@ function noise(count: number, replication: number): number[] {
 
 const discarded = (warmUp: WarmUp): number => (warmUp.kind === "settled" ? warmUp.discardedObservations : -1);
 
-/** Evaluates White's MSER-5 criterion directly at every truncation point. */
+/** Finds the warm-up by brute force, evaluating White's MSER-5 criterion at every possible cutoff. */
 function byDefinition(observations: readonly number[]): number {
   const groups = Array.from({ length: Math.floor(observations.length / 5) }, (_, group) => {
     const values = observations.slice(5 * group, 5 * group + 5);

@@ -1,6 +1,6 @@
-/** Observations are averaged in batches of this size to reduce noise (the 5 in MSER-5). */
+/** Warm-up detection averages samples in batches of this size to reduce noise (the 5 in MSER-5). */
 const BATCH_SIZE = 5;
-/** With fewer batches than this, the standard error is unreliable. */
+/** With fewer batches of samples than this, warm-up detection is unreliable. */
 const MIN_BATCHES = 10;
 
 export type WarmUp =
@@ -9,10 +9,10 @@ export type WarmUp =
   | { readonly kind: "too-short"; readonly observations: number };
 
 /**
- * Finds the warm-up period with MSER-5 (K. P. White, "An effective truncation heuristic for bias reduction in
- * simulation output," Simulation 69, 1997). It selects the truncation point in the first half of the series that
- * minimizes the standard error of the remaining mean. If that point is the midpoint, the run hasn't reached steady
- * state (W. W. Franklin and K. P. White, WSC 2008).
+ * Finds how many initial samples to discard as warm-up (MSER-5: K. P. White, "An effective truncation heuristic for
+ * bias reduction in simulation output," Simulation 69, 1997). It selects the cutoff in the first half of the series
+ * that minimizes the standard error of the remaining mean. If that cutoff is the midpoint, the run hasn't reached
+ * steady state (W. W. Franklin and K. P. White, WSC 2008).
  *
  * Use this only for steady-state runs. A transient scenario, such as an outage, has no warm-up.
  * @param observations Finite values in time order.
@@ -21,7 +21,8 @@ export function findWarmUp(observations: ArrayLike<number>): WarmUp {
   const tooShort = { kind: "too-short", observations: observations.length } as const;
   const batches = Math.floor(observations.length / BATCH_SIZE);
   if (batches < MIN_BATCHES) return tooShort;
-  // Running Welford's algorithm backward gives the mean and squared deviations of every suffix.
+  // One backward pass gives the mean and squared deviations of the data after each possible cutoff (Welford's
+  // algorithm).
   let mean = 0;
   let squares = 0;
   let best = 0;
@@ -34,7 +35,7 @@ export function findWarmUp(observations: ArrayLike<number>): WarmUp {
     mean += deviation / remaining;
     squares += deviation * (value - mean);
     const criterion = squares / (remaining * remaining);
-    // On a tie, prefer the shortest truncation.
+    // On a tie, prefer the shortest warm-up.
     if (first <= half && criterion <= minCriterion) {
       minCriterion = criterion;
       best = first;
@@ -44,10 +45,10 @@ export function findWarmUp(observations: ArrayLike<number>): WarmUp {
 }
 
 /**
- * Finds one warm-up period for all replications by applying MSER-5 to their pointwise average (as in P. D. Welch,
- * 1983). Truncating each replication separately is biased, because it removes busy starts and keeps idle ones. For the
- * mean queueing delay of M/M/3 at 70% load (400 runs of 6,000 visits), separate truncation was 3.8% too low and common
- * truncation was 0.6% too low.
+ * Finds one warm-up period for all runs by applying `findWarmUp` to their pointwise average (as in P. D. Welch, 1983).
+ * Cutting each run separately is biased, because it removes busy starts and keeps idle ones. For the mean queueing
+ * delay of three servers (M/M/3) at 70% load (400 runs of 6,000 requests), separate cutoffs gave 3.8% too little and a
+ * common cutoff 0.6% too little.
  * @param replications Series of finite values in time order. Each is truncated to the length of the shortest.
  */
 export function findCommonWarmUp(replications: readonly ArrayLike<number>[]): WarmUp {

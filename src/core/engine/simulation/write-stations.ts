@@ -6,7 +6,6 @@ import type { NodeBehavior, SimulationPlan } from "./plan.ts";
 import type { PlanWriter } from "./plan-writer.ts";
 import { writeAutoscaler } from "./write-kernel-settings.ts";
 
-/** Serializes the initial state of a plan's stations. */
 export function writeStations(plan: PlanWriter, { model, behavior }: SimulationPlan, code: Code): void {
   const nodesSeen = new Set<number>();
   const blockingStationIds = findBlockingStations(code);
@@ -28,15 +27,15 @@ export function writeStations(plan: PlanWriter, { model, behavior }: SimulationP
     plan.put(policyCodes[station.dispatch]);
     plan.putStream(name, `dispatch${suffix}`);
     writeScaling(plan, station, node?.autoscaling ?? null);
-    // The number of connection pools whose caller instances haven't started yet.
+    // The number of connection pools that start inactive because autoscaling hasn't added their caller instances yet.
     const first = model.stations[station.scalesWith ?? -1]?.autoscaling?.minInstances;
     plan.put(first === undefined ? 0 : station.queues - first);
   });
 }
 
 /**
- * Returns the suffix that distinguishes the random number streams of a node's additional stations. These strings are
- * part of the seed, so changing them changes simulation results.
+ * Returns a suffix that gives each of a node's extra resources its own random numbers. These strings are part of the
+ * seed, so changing them changes simulation results.
  */
 function streamSuffixOf({ edge, servers }: Station): string {
   if (edge === null) return " of the line in front";
@@ -49,7 +48,7 @@ function writeServers(plan: PlanWriter, station: Station, isBlocking: boolean): 
   plan.put(queues, servers, queueCountOf(station), queueLimit ?? Number.POSITIVE_INFINITY);
   plan.put(patienceMs ?? Number.POSITIVE_INFINITY, isProcessorSharing, isProcessorSharing || scalability !== null);
   plan.put(scalability?.contention ?? 0, scalability?.coherency ?? 0);
-  // Batching doesn't apply to stations that use blocking I/O or processor sharing.
+  // Batching doesn't apply to servers that use blocking I/O or time slicing.
   const batch = isBlocking || isProcessorSharing ? undefined : station.batch;
   plan.put(batch?.size ?? 0, batch?.lingerMs ?? 0, batch?.fixedMs ?? 0);
 }
@@ -58,7 +57,7 @@ function queueCountOf({ dispatch, queues }: Station): number {
   return dispatch === "shared-queue" ? 1 : queues;
 }
 
-/** Serializes a station's load balancing weights and autoscaling settings. */
+/** Serializes a resource's load balancing weights and autoscaling settings. */
 function writeScaling(plan: PlanWriter, station: Station, timing: NodeBehavior["autoscaling"]): void {
   const scaling = timing === null ? undefined : station.autoscaling;
   plan.putList(scaling === undefined ? weightsOf(station) : []);

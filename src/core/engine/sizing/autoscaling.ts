@@ -17,12 +17,12 @@ export function instancesFor(scaling: Autoscaling, busyServers: number): number 
   return Math.min(maxInstances, Math.max(minInstances, desired - (scaling.unavailableInstances ?? 0)));
 }
 
-/** Ratio of a fully busy instance's throughput to its throughput without contention. */
+/** The fraction of a fully busy instance's ideal throughput that remains after contention. */
 function effectivenessOf(scalability: Scalability | null, { instanceServers }: Autoscaling): number {
   return scalability === null ? 1 : relativeCapacity(scalability, instanceServers) / instanceServers;
 }
 
-/** Returns the station scaled to its steady-state instance count, or unchanged if it has no autoscaling. */
+/** Returns the resource scaled to its steady-state instance count, or unchanged if it has no autoscaling. */
 export function scaledStation(station: Station, busyServers: number): Station {
   const scaling = station.autoscaling;
   if (scaling === undefined) return station;

@@ -10,7 +10,6 @@ export function retainedBytes(perDay: number, retentionDays: number, replicas: n
   return perDay * retentionDays * replicas;
 }
 
-/** Converts a daily count to a mean rate per second. */
 export function ratePerSecond(perDay: number): number {
   return perDay / secondsPerDay;
 }

@@ -9,8 +9,8 @@ interface AssemblyContext {
   /** The instruction to jump to on failure. */
   readonly onFail: number;
   /**
-   * Whether this code already occupies a server or is inside a loop. A frame (the simulator's execution state for a
-   * visit) tracks only one of each, so nesting requires a child frame.
+   * Whether this code already occupies a server or is inside a loop. A request's execution state tracks only one of
+   * each, so nesting requires a subtask.
    */
   readonly holdsServer: boolean;
   readonly isInLoop: boolean;
@@ -33,7 +33,7 @@ class Assembler {
   private readonly routes: Route[] = [];
   private readonly branches: Branches[] = [];
   private readonly lookups: Lookup[] = [];
-  /** Code that runs as a separate task (child frame) of a visit. It's emitted after the code that starts it. */
+  /** Code that runs as a subtask of a request. It's emitted after the code that starts it. */
   private readonly pending: { readonly emitProgram: () => void }[] = [];
   private readonly model: AnalysisModel;
   private readonly behavior: SimulationBehavior;
@@ -123,10 +123,7 @@ class Assembler {
     return this.distributions.push({ meanMs, variability }) - 1;
   }
 
-  /**
-   * Defers code that runs as a separate task (child frame). `onEmitted` later receives the address of its first
-   * instruction.
-   */
+  /** Defers compiling code that runs as a subtask. `onEmitted` later receives the address of its first instruction. */
   private deferToChildFrame(program: Program, context: AssemblyContext, onEmitted: (first: number) => void): void {
     this.pending.push({
       emitProgram: () => {
@@ -200,7 +197,7 @@ class Assembler {
     const bodyContext = { ...context, onFail: releaseFailed, holdsServer: true };
     const first = this.nextAddress;
     this.emitProgram(program.body, bodyContext);
-    // If the body starts with a delay, mark that delay as the station's service time.
+    // If the code that holds the server starts with a delay, count that delay as service time.
     if (this.operation[first] === instruction.delay) this.b[first] = 1;
     this.emit(instruction.release, 0, 0, context.onFail);
   }
@@ -363,8 +360,7 @@ class Assembler {
       this.emitProgram(step, context);
       return first;
     }
-    // Loops in the fetch draw new keys. Treat them as nested, so that they get their own state and don't overwrite the
-    // key being fetched.
+    // Loops draw new cache keys. Treat loops in a fetch as nested, so that they don't overwrite the key being fetched.
     const loopContext = { ...context, isInLoop: true };
     if (!cacheConfig.coalesces) {
       this.emitProgram(step, loopContext);

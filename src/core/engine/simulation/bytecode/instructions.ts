@@ -1,7 +1,8 @@
 /** The options of a branching instruction, with the jump target of each. */
 export interface ChoiceTable {
   /**
-   * Cumulative option probabilities, ending in 1. For `choiceByMisses`, the most cache misses that each option handles.
+   * Cumulative branch probabilities, ending in 1. For `choiceByMisses`, the maximum cache misses that each branch
+   * handles.
    */
   readonly cumulative: readonly number[];
   readonly targets: readonly number[];
@@ -9,8 +10,8 @@ export interface ChoiceTable {
 
 export interface Route {
   /**
-   * True if the options are shards. `readers` has the node that serves each option's reads, and `spare` is the option
-   * to use if all others are down. Both use −1 for none.
+   * True if the router's targets are shards. `readers` has the node that serves each target's reads, and `spare` is the
+   * target to use if all others are down. Both use −1 for none.
    */
   readonly isByKey: boolean;
   readonly readers: readonly number[];
@@ -18,9 +19,8 @@ export interface Route {
   readonly policy: import("../../model/analysis-model.ts").RoutingPolicy;
   readonly shares: readonly number[];
   readonly targets: readonly number[];
-  /** The edge that each routing option calls first, or −1 if it makes no call. */
+  /** The edge that each of the router's targets calls first, or −1 if it makes no call. */
   readonly edges: readonly number[];
-  /** The index of the routing node. */
   readonly node: number;
 }
 

@@ -1,4 +1,4 @@
-// Codes for the request arrival patterns of an open workload.
+// Codes for the arrival patterns of rate-driven traffic (an open workload).
 
 export const poisson = 0;
 export const deterministic = 1;

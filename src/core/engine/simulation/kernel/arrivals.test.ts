@@ -34,7 +34,7 @@ function mean(values: readonly number[]): number {
   return values.reduce((sum, value) => sum + value, 0) / values.length;
 }
 
-/** Expects the 99.9% confidence interval of the batch means to contain the true value. */
+/** Expects the 99.9% confidence interval of the sample means in `batches` to contain the true mean. */
 function expectMean(batches: readonly number[], trueMean: number): void {
   const estimate = meanInterval(batches, 0.999);
   if (estimate.kind !== "interval") throw new Error(estimate.reason);
@@ -47,7 +47,7 @@ function batchesOf(counts: readonly number[], batches: number): number[][] {
   return Array.from({ length: batches }, (_, batch) => counts.slice(batch * size, (batch + 1) * size));
 }
 
-/** Returns the index of dispersion (variance / mean) of each batch, using the known mean. */
+/** Returns the burstiness (variance / mean) of each batch of arrival counts, using the known mean. */
 function dispersions(counts: readonly number[], trueMean: number): number[] {
   return batchesOf(counts, 20).map((batch) => mean(batch.map((count) => (count - trueMean) ** 2)) / trueMean);
 }
@@ -107,7 +107,8 @@ describe("bursty arrivals", () => {
   it.each([Number.POSITIVE_INFINITY, 60])(
     "have the mean and dispersion of an MMPP-2 if requeried every %f ms",
     (requeryEveryMs) => {
-      // The dispersion of the count over time t is from Fischer and Meier-Hellstern 1993, equation 19.
+      // The expected variance-to-mean ratio of the arrival count in t ms (Fischer and Meier-Hellstern 1993, equation
+      // 19).
       const t = 500;
       const both = leaveBurst + leaveQuiet;
       const relaxed = 1 - (1 - Math.exp(-both * t)) / (both * t);
@@ -126,7 +127,7 @@ describe("bursty arrivals", () => {
     const process = arrivalsOf({ ...pattern, burstFactor: 5 }, 50, stream("on and off"));
     const counts = windowCounts(process, 40_000, 50, 20);
     expectMean(batchesOf(counts, 20).map(mean), 2.5);
-    // A window between bursts is always empty, and that has probability 0.8·e^(−50/800).
+    // A counting window that falls between bursts is empty. That happens with probability 0.8·e^(−50/800).
     expect(counts.filter((count) => count === 0).length / 40_000).toBeGreaterThan(0.72);
   });
 
@@ -191,7 +192,7 @@ describe("trace arrivals", () => {
     expect(takeArrivals(arrivalsOf(trace, 0, stream("trace")), 9, 2)).toEqual([0, 0, 10, 10, 10, 10, 35, 35, 50]);
     for (const factor of [0.3, 2.25]) {
       const times = takeArrivals(arrivalsOf(trace, 0, stream("thinned")), 40_000, factor);
-      // Each 50 ms period has 4 · factor arrivals.
+      // Each 50 ms period has 4 arrivals times the load factor.
       expect(Math.abs((times.at(-1) ?? 0) / (10_000 / factor) / 50 - 1)).toBeLessThan(0.02);
       expect(new Set(times.map((time) => time % 50))).toEqual(new Set([0, 10, 35]));
     }

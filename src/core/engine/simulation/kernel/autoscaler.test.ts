@@ -67,10 +67,10 @@ describe("autoscaler", () => {
     // With 40 busy servers for 10 of the 60 s, the average is 23.3.
     scaler.observe(95_000, 40);
     expect(scaler.decide(105_000)).toBe(12);
-    // The window starts mid-period. It covers 23 s with 20 busy servers and 37 s with 40.
+    // The metric window starts between two autoscaler checks. It covers 23 s with 20 busy servers and 37 s with 40.
     expect(scaler.decide(132_000)).toBe(17);
     scaler.observe(140_000, 0);
-    // There was no recommendation in the previous five minutes.
+    // The autoscaler made no decision in the previous five minutes, so nothing delays the scale-down.
     expect(scaler.decide(1_000_000)).toBe(2);
   });
 

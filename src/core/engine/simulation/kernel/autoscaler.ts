@@ -38,7 +38,7 @@ export class AutoscalerState {
   /** The minimum instance count set by a schedule. */
   private scheduledMinimum: number = 0;
 
-  // The current number of busy servers, and its time integral at the end of each recent bucket.
+  // The current number of busy servers, and the cumulative busy time at the end of each recent time bucket.
   private busy: number = 0;
   private sinceMs: number = 0;
   private integral: number = 0;

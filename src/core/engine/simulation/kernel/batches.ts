@@ -8,9 +8,8 @@ import type { StationState } from "./station-state.ts";
 import { begin, canStart, openSpan, takeNext } from "./wait-queues.ts";
 
 /**
- * Starts batches on the group's idle servers. A full batch starts immediately, and a partial batch starts when its
- * oldest request has waited for the linger time. A batch of k items takes the fixed time plus k times the per-item
- * time.
+ * Starts batches on the instance's idle servers. A full batch starts immediately, and a partial batch starts when its
+ * oldest request has waited `batchLingerMs`. A batch of k items takes the fixed time plus k times the per-item time.
  */
 export function tryBatch(machine: Machine, station: StationState, group: ServerGroup): void {
   const queue = station.queueOf(group);
@@ -30,7 +29,7 @@ function scheduleLinger(machine: Machine, station: StationState, queue: WaitQueu
   queue.lingerEvent = machine.queue.schedule(readyMs, eventCode.linger, station.index, queue.index);
 }
 
-/** Handles the end of a queue's linger time: any idle group that serves the queue starts a partial batch. */
+/** Starts a partial batch on any idle instance that serves the queue, once the wait for a full batch ends. */
 export function onLingerExpired(machine: Machine, station: StationState, queueIndex: i32): void {
   station.queues[queueIndex]!.lingerEvent = -1;
   if (station.queueCount > 1) tryBatch(machine, station, station.groups[queueIndex]!);

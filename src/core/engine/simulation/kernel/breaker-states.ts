@@ -1,5 +1,3 @@
-// Circuit breaker states.
-
 export const closed = 0;
 export const open = 1;
 export const halfOpen = 2;

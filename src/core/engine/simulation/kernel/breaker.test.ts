@@ -94,7 +94,8 @@ describe("circuit breaker", () => {
     );
   });
 
-  // `circuitBreakerCycle` only approximates a full window, so it's up to 12% too high if the breaker rarely opens.
+  // The analytic model (`circuitBreakerCycle`) approximates a full window, so it's up to 12% too high if the breaker
+  // rarely opens.
   it.each([
     [{ ...settings, minimumCalls: 20, windowMs: 1000, openMs: 500, halfOpenCalls: 3 }, 50, 0.4, 0.12],
     [{ ...settings, minimumCalls: 10, windowMs: 10_000, openMs: 5000, halfOpenCalls: 1 }, 20, 0.6, 0.03],

@@ -18,7 +18,7 @@ export class BurstyArrivals extends ArrivalProcess {
   private readonly meanQuietMs: number;
   private readonly stream: RandomStream;
   private isBursting: boolean;
-  /** A ring buffer of the end times of the sampled phases, starting with the current phase. */
+  /** A ring buffer of the end times of the current and upcoming burst and quiet periods. */
   private phaseEnds: Doubles = new Doubles(INITIAL_CAPACITY);
   private first: i32 = 0;
   private phaseCount: i32 = 1;

@@ -13,7 +13,8 @@ export const ON_FAIL = 3;
 /** The options of a branching instruction, with the jump target of each. */
 export class ChoiceTable {
   /**
-   * Cumulative option probabilities, ending in 1. For `choiceByMisses`, the most cache misses that each option handles.
+   * Cumulative branch probabilities, ending in 1. For `choiceByMisses`, the maximum cache misses that each branch
+   * handles.
    */
   readonly cumulative: Doubles;
   readonly targets: Int32s;

@@ -6,7 +6,10 @@ import type { Machine } from "./machine.ts";
 import { isColdRemappedKey } from "./moved-keys.ts";
 import type { NodeState } from "./node-state.ts";
 
-/** Looks up a cache and returns the address of the hit or miss handler. If keys aren't tracked, hits are random. */
+/**
+ * Simulates a cache lookup and returns the bytecode address of the hit or miss handler. If keys aren't tracked, hits
+ * are random.
+ */
 export function resolveLookup(machine: Machine, frame: Frame, lookup: Lookup): i32 {
   const node = lookup.node;
   const isPartitioned = lookup.edge !== null && lookup.edge!.isPartitioned;
@@ -31,7 +34,6 @@ export function resolveLookup(machine: Machine, frame: Frame, lookup: Lookup): i
   return missed === 0 ? lookup.hit : lookup.miss;
 }
 
-/** Returns true if the request's key is a cache hit. */
 function lookUpKey(machine: Machine, frame: Frame, lookup: Lookup): boolean {
   const node = lookup.node;
   const meter = node.meter;

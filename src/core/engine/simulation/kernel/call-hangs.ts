@@ -18,7 +18,6 @@ export function hangCall(machine: Machine, frame: Frame, edge: EdgeState, isResp
   }
 }
 
-/** Fails a hung call as unreachable. */
 export function failHungCall(machine: Machine, frame: Frame): void {
   frame.hungCallId = 0;
   machine.failFrame(frame, cause.unreachable);

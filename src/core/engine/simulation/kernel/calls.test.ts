@@ -15,7 +15,7 @@ const reject: Program = { op: "reject", probability: 1 };
 
 /**
  * Builds a plan with one caller and one callee. `site` sets the call policy, and `callee` is the program that can use
- * station 0.
+ * server pool 0.
  */
 function callerAndCallee(
   site: Partial<CallSite>,

@@ -22,7 +22,7 @@ const ASYNC_FLAGS = frameFlag.message | frameFlag.apply;
 
 /**
  * Starts a call with no timeout, retries, hedging, or breaker. The request and response each take half the network
- * round trip. Returns the frame to run immediately, if any.
+ * round trip. Returns the request to run next, if any.
  */
 export function callPlain(machine: Machine, frame: Frame, call: CallState): Frame | null {
   frame.call = call;

@@ -28,7 +28,6 @@ export class CancelToken {
 }
 
 export class CancelTokenPool {
-  /** The number of tokens in use. */
   live: i32 = 0;
   private firstFree: CancelToken | null = null;
 

@@ -35,7 +35,6 @@ export class CompensatedSum {
     this.low += productError(x, y, product);
   }
 
-  /** Adds the first `count` terms. */
   addAll(terms: Doubles, count: i32): void {
     let high = this.high;
     let low = this.low;

@@ -8,9 +8,9 @@ const INITIAL_CAPACITY = 16;
 export class CountHeap {
   private size: i32 = 0;
   private updateCount: number = 0;
-  /** Indexed by heap position. */
+  /** Cache entry indices, in heap order. */
   private slots: Int32s = new Int32s(INITIAL_CAPACITY);
-  // These arrays are indexed by slot.
+  // These arrays are indexed by cache entry (slot).
   private positions: Int32s = new Int32s(INITIAL_CAPACITY);
   private counts: Int32s = new Int32s(INITIAL_CAPACITY);
   private orders: Doubles = new Doubles(INITIAL_CAPACITY);

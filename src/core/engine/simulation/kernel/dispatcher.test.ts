@@ -94,7 +94,7 @@ describe("random dispatch", () => {
   it.each(["random", "by-journey", "shared-queue"] as const)("%s follows the weights", (policy) => {
     const weights = [0.1, 0, 0.4, 0.2, 0.3];
     const observed = countPicks(dispatcherOf(policy, weights, 5, stream()), new FakeView([]), 100_000);
-    // With 3 degrees of freedom, the statistic exceeds 16.3 with probability 0.1%.
+    // With 3 degrees of freedom, the chi-squared statistic exceeds 16.3 with probability 0.1%.
     expect(chiSquare(observed, weights)).toBeLessThan(16.3);
     expect(
       chiSquare(countPicks(dispatcherOf(policy, null, 4, stream()), new FakeView([]), 100_000), Array(4).fill(0.25)),

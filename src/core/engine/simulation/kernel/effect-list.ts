@@ -4,7 +4,6 @@ import { List } from "./typed-arrays.ts";
 
 const INITIAL_CAPACITY = 16;
 
-/** An ordered list of injected faults and load changes. */
 export class EffectList {
   length: i32 = 0;
   private effects: List<Effect> = new List<Effect>(INITIAL_CAPACITY);

@@ -1,22 +1,22 @@
-// Event type codes. Each comment lists the event's payload.
+// Codes for simulation events.
 
 /** A request arrives. Payload: the journey. */
 export const arrival = 0;
 /** A user's think time ends. Payload: the journey and the user. */
 export const thinkTimeEnded = 1;
-/** A server finishes serving a request. Payload: the frame. */
+/** A server finishes serving a request. The payload identifies the request. */
 export const served = 2;
-/** A delay ends. Payload: the frame. */
+/** A request's delay ends. The payload identifies the request. */
 export const delayed = 3;
-/** A call reaches its target. Payload: the frame. */
+/** A call reaches its target. The payload identifies the request. */
 export const arrived = 4;
-/** A response reaches the caller. Payload: the frame. */
+/** A response reaches the caller. The payload identifies the request. */
 export const responded = 5;
-/** A processor-sharing service completes. Payload: the station and the server group. */
+/** A request finishes on time-sliced servers. Payload: the resource and the instance. */
 export const sharedServiceEnded = 6;
-/** The wait for a full batch ends. Payload: the station and the queue. */
+/** The wait for a full batch ends. Payload: the resource and the queue. */
 export const linger = 7;
-/** A queued request abandons the queue. Payload: the frame. */
+/** A request gives up waiting in a queue. The payload identifies the request. */
 export const reneged = 8;
 /** The timeout, hedge, and retry timers of a call. Payload: the `PendingRecord` and its `epoch`. */
 export const timeout = 9;
@@ -33,12 +33,12 @@ export const effectEnds = 15;
 export const detected = 16;
 /** A failover completes. Payload: the node and the failure's sequence number. */
 export const failoverEnded = 17;
-/** The autoscaler evaluates its metric. Payload: the station. */
+/** The autoscaler evaluates its metric. Payload: the server pool. */
 export const scalingCheck = 18;
-/** A scaling change takes effect. Payload: the station and the instance count. */
+/** A scaling change takes effect. Payload: the server pool and the instance count. */
 export const scaled = 19;
-/** A consumer group rebalance ends. Payload: the station. */
+/** A consumer group rebalance ends. Payload: the consumers' server pool. */
 export const rebalanced = 20;
 export const interval = 21;
-/** A call blocked by a network partition times out. Payload: the frame. */
+/** A call blocked by a network partition times out. The payload identifies the request. */
 export const hungCallFailed = 22;

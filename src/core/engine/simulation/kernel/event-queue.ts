@@ -20,7 +20,7 @@ const PENDING = 1;
 const CANCELED = 2;
 /** Canceled events are purged when they outnumber pending events by more than this. */
 const PURGE_SLACK = 64;
-/** The capacity of the front (the sorted array of next events). On overflow, the later half moves to a new `Rung`. */
+/** The capacity of the sorted array of next events. On overflow, the later half moves to unsorted time buckets. */
 const FRONT_CAPACITY = 48;
 const HALF_OF_FRONT = 24;
 const INITIAL_RUNGS = 8;
@@ -48,14 +48,14 @@ export class EventQueue {
   private pendingCount: i32 = 0;
   private canceled: i32 = 0;
 
-  /** The front: the next few events, sorted with the earliest last. */
+  /** The next few events, sorted with the earliest last (the front array). */
   private readonly frontTimes: Doubles = new Doubles(FRONT_CAPACITY);
   private readonly frontSlots: Int32s = new Int32s(FRONT_CAPACITY);
   private frontCount: i32 = 0;
   /** The time that separates the sorted front array from the later, unsorted events. */
   private horizon: number = Number.POSITIVE_INFINITY;
 
-  /** The ladder's levels, latest first: all events in a rung are due before those in the previous rung. */
+  /** Levels of time buckets, latest first: all events in a level are due before those in the previous level. */
   private rungs: List<Rung> = new List<Rung>(INITIAL_RUNGS);
   private allocatedRungs: i32 = 0;
   private depth: i32 = 0;
@@ -145,7 +145,6 @@ export class EventQueue {
     if (this.canceled > this.pendingCount + PURGE_SLACK) this.clearCanceled();
   }
 
-  /** Returns the scheduled time of a pending event. */
   timeOf(event: i32): number {
     return this.times[event << TIMES_SHIFT]!;
   }
@@ -168,7 +167,7 @@ export class EventQueue {
     this.freeSlot = slot;
   }
 
-  /** Returns true if an event is pending, after moving the earliest one to the end of the sorted front array. */
+  /** Returns true if an event is pending. The earliest one is then last in `frontSlots`. */
   private hasNext(): boolean {
     while (this.frontCount > 0 || this.fillFront()) {
       const slot = this.frontSlots[this.frontCount - 1]!;
@@ -204,7 +203,7 @@ export class EventQueue {
     frontSlots[index] = slot;
   }
 
-  /** Adds an event that is too late for the sorted front array to the rung that covers its time. */
+  /** Adds an event that isn't due soon to the unsorted time bucket that covers it. */
   private addToRung(time: number, slot: i32): void {
     let index = this.depth - 1;
     while (index > 0 && time >= this.rungs[index]!.end) index--;
@@ -234,7 +233,7 @@ export class EventQueue {
     this.rungs[this.allocatedRungs++] = new Rung();
   }
 
-  /** Moves the later half of the full front array to a new rung. */
+  /** Moves the later half of the full sorted array to a new level of unsorted time buckets. */
   private spillFront(): void {
     const frontTimes = this.frontTimes;
     const frontSlots = this.frontSlots;
@@ -250,7 +249,7 @@ export class EventQueue {
     this.frontCount -= HALF_OF_FRONT;
   }
 
-  /** Refills the empty front array with the earliest unsorted events. Returns false if there are none. */
+  /** Refills the empty sorted array with the earliest unsorted events. Returns false if there are none. */
   private fillFront(): boolean {
     while (this.depth > 0) {
       const rung = this.rungs[this.depth - 1]!;
@@ -287,8 +286,8 @@ export class EventQueue {
   }
 
   /**
-   * Moves up to `HALF_OF_FRONT` events from the next bucket to the front array. Only a bucket of simultaneous events
-   * can have more, so the first scheduled are moved.
+   * Moves up to `HALF_OF_FRONT` events from the next time bucket to the sorted array. A bucket has more only if its
+   * events are simultaneous, so the first scheduled are moved.
    */
   private sortIntoFront(rung: Rung): void {
     let slot = rung.first;
@@ -301,7 +300,9 @@ export class EventQueue {
     rung.setHead(slot);
   }
 
-  /** Splits the next bucket into a new rung with narrower buckets. Drops the current rung if that leaves it empty. */
+  /**
+   * Splits the next time bucket into a new level of narrower buckets. Drops the current level if that leaves it empty.
+   */
   private split(rung: Rung, earliest: number, latest: number, count: i32): void {
     let slot = rung.first;
     rung.setHead(NONE);

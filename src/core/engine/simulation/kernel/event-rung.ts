@@ -1,6 +1,6 @@
 import { Int32s, wholeOf } from "./typed-arrays.ts";
 
-/** The mean number of events per bucket. */
+/** The mean number of events per time bucket. */
 const PER_BUCKET = 4;
 const NONE = -1;
 
@@ -9,17 +9,17 @@ const NONE = -1;
  */
 export class Rung {
   start: number = 0;
-  /** The end of the time range. Events from this time on belong to the level above, if there is one. */
+  /** The end of the time range. Later events belong to the next coarser level of the event queue, if any. */
   end: number = 0;
   buckets: i32 = 0;
-  /** The first bucket that might be non-empty. */
+  /** The first time bucket that might be non-empty. */
   next: i32 = 0;
   /** The first and last event of each bucket, or −1 if the bucket is empty. */
   heads: Int32s = new Int32s(0);
   tails: Int32s = new Int32s(0);
   private span: number = 0;
 
-  /** Resets the rung to cover `start` to `end`, with enough buckets for the given number of events. */
+  /** Resets the time range to `start` through `end`, with enough buckets for the given number of events. */
   reset(start: number, end: number, events: i32): void {
     this.start = start;
     this.end = end;
@@ -57,7 +57,7 @@ export class Rung {
     return this.span === 0 && this.next === 0;
   }
 
-  /** The first event in the next bucket. */
+  /** The first event in the next time bucket. */
   get first(): i32 {
     return this.heads[this.next]!;
   }

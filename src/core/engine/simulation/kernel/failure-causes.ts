@@ -1,4 +1,4 @@
-// Failure cause codes for requests and visits. Each is its index in `failureCauses` plus 1, and 0 means success.
+// Failure cause codes. Each is its index in `failureCauses` plus 1, and 0 means success.
 
 export const queueFull = 1;
 export const limited = 2;

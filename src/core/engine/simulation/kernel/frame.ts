@@ -17,48 +17,45 @@ import { referenceTo } from "./typed-arrays.ts";
  */
 export class Frame {
   generation: i32 = 0;
-  /** A code from `frame-states`. */
+  /** The request's current activity, as a code from `frame-states`. */
   state: i32 = frameState.free;
   /** Bits from `frame-flags`. */
   flags: i32 = 0;
-  /** A code from `failure-causes`, or 0 if the frame hasn't failed. */
+  /** A code from `failure-causes`, or 0 if the request hasn't failed. */
   cause: i32 = 0;
-  /** The time when the frame entered its current state. */
+  /** The time when the request entered its current state. */
   since: number = 0;
   /** The time spent at this node so far on queueing, service, and delays, excluding downstream calls. */
   ownMs: number = 0;
-  /** The address of the current instruction. */
   instruction: i32 = 0;
   /** The trace ID, or −1 if the request isn't traced. */
   trace: i32 = -1;
-  /** The station at which the frame is queued or in service. */
+  /** The resource at which the request is queued or being served. */
   station: StationState | null = null;
   group: ServerGroup | null = null;
-  /** The parent frame or `PendingRecord` to notify on completion, if any. */
+  /** The parent request or `PendingRecord` to notify on completion, if any. */
   caller: Frame | null = null;
   record: PendingRecord | null = null;
-  /** The `generation` of `caller` or the `epoch` of `record` at call time. A mismatch means that it stopped waiting. */
+  /** The caller's version (`generation` or `epoch`) at call time. A mismatch means that it stopped waiting. */
   callerGeneration: i32 = 0;
   token: CancelToken | null = null;
 
-  /** The next frame in the list that this one is in: a queue, a batch, a cache fetch's waiters, or the free list. */
+  /** The next request in the same list: a queue, a batch, a cache fetch's waiters, or the free list. */
   next: Frame | null = null;
-  /** The outgoing call in progress. */
   call: CallState | null = null;
-  /** The node being visited. */
   node: NodeState | null = null;
   journey: i32 = -1;
   /** The start time. For a request, this is its scheduled arrival time, and for a message, its send time. */
   started: number = 0;
   /** The queueing delay included in `ownMs`. */
   queueDelayMs: number = 0;
-  /** The ID of the scheduled event that resumes this frame, or −1 if there is none. */
+  /** The ID of the scheduled event that resumes this request, or −1 if there is none. */
   event: i32 = -1;
   /** The index of the service time distribution. */
   distribution: i32 = 0;
   /** The index of the node instance that serves the request, or −1 if unknown. */
   instance: i32 = -1;
-  /** The station whose server the request occupies while it runs other steps, as in blocking I/O. */
+  /** The pool whose server the request occupies while it runs other steps, as in blocking I/O. */
   heldStation: StationState | null = null;
 
   queue: WaitQueue | null = null;
@@ -67,31 +64,31 @@ export class Frame {
   heldSince: number = 0;
   /** The request's key as a uniform number from 0 to 1. Set only if the model uses keys. */
   key: number = 0;
-  /** The trace spans of the whole visit and of its current step, if the request is traced. */
+  /** The trace spans of the request's whole time at this node and of its current step, if it's traced. */
   visitSpan: i32 = -1;
   span: i32 = -1;
-  /** The parallel branches or the call with a resilience policy that the frame is waiting for. */
+  /** The parallel branches, or the call with a resilience policy, that the request is waiting for. */
   waitsFor: PendingRecord | null = null;
-  /** Links in the list of queued frames that share a cancellation token. */
+  /** Links in the list of queued requests that share a cancellation token. */
   tokenNext: Frame | null = null;
   tokenPrevious: Frame | null = null;
   /** The number of loop iterations remaining. */
   repetitions: i32 = 0;
   /** The number of keys missed in the last multi-key lookup. */
   missed: i32 = 0;
-  /** The cache whose fetch the frame is waiting for, and the instruction to resume at. */
+  /** The cache whose fetch the request is waiting for, and the instruction to resume at. */
   fetchesFrom: CacheState | null = null;
   resumeAt: i32 = 0;
-  /** The ID of the frame's most recent call that a network partition blocked. See `HungCalls`. */
+  /** The ID of the request's most recent call that a network partition blocked. See `HungCalls`. */
   hungCallId: i32 = 0;
-  /** The index in the frame pool. */
+  /** The index of this object in its pool. */
   readonly index: i32;
 
   constructor(index: i32) {
     this.index = index;
   }
 
-  /** The handle that identifies this frame in event payloads. */
+  /** The handle that identifies this request in event payloads. */
   get reference(): i32 {
     return referenceTo(this, this.index);
   }

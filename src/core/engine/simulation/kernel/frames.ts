@@ -16,12 +16,14 @@ export class Frames {
     return this.all[index]!;
   }
 
-  /** Returns the frame for a handle from an event payload. */
+  /** Returns the request for a handle from an event payload. */
   of(reference: i32): Frame {
     return referred(this.all, reference);
   }
 
-  /** Takes a frame from the pool and resets its status and timings. The caller must set the other fields. */
+  /**
+   * Takes a request state object from the pool and resets its status and timings. The caller must set the other fields.
+   */
   take(): Frame {
     let frame = this.firstFree;
     if (frame === null) frame = this.allocate();

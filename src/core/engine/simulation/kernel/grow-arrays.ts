@@ -1,7 +1,5 @@
 import { Doubles, Int32s, List } from "./typed-arrays.ts";
 
-// These functions copy an array into a new array with a larger capacity.
-
 export function growInt32Array(array: Int32s, capacity: i32): Int32s {
   const grown = new Int32s(capacity);
   grown.set(array);

@@ -117,7 +117,7 @@ function sampleOption(machine: Machine, frame: Frame, table: i32): i32 {
   return optionAt(machine, table, frame.node!.decisionStream.uniform());
 }
 
-/** Returns the jump target of the first option whose cumulative value exceeds `value`. */
+/** Returns the jump target of the first branch whose cumulative threshold exceeds `value`. */
 function optionAt(machine: Machine, table: i32, value: number): i32 {
   const options = machine.options[table]!;
   const last = options.targets.length - 1;

@@ -18,7 +18,7 @@ import { arrive, refill } from "./stations.ts";
 import { visitEnded } from "./visits.ts";
 import { closeSpan } from "./wait-queues.ts";
 
-/** Runs the bytecode of `first` and then of all other ready frames, until each has finished or must wait. */
+/** Runs the bytecode of `first` and then of all other runnable requests, until each has finished or must wait. */
 export function runReady(machine: Machine, first: Frame | null): void {
   let frame = first === null ? machine.pop() : first;
   while (frame !== null) {
@@ -30,8 +30,8 @@ export function runReady(machine: Machine, first: Frame | null): void {
 }
 
 /**
- * Runs a frame's bytecode until an instruction takes simulated time. A failed frame resumes at its failure handler.
- * Returns the frame to run immediately, if any.
+ * Runs a request's bytecode until an instruction takes simulated time. A failed request resumes at its failure handler.
+ * Returns the request to run next, if any.
  */
 function runFrame(machine: Machine, frame: Frame): Frame | null {
   const code = machine.code;
@@ -98,18 +98,21 @@ function call(machine: Machine, frame: Frame, callSite: CallState, isCounted: bo
   return callPlain(machine, frame, callSite);
 }
 
-/** Resumes a frame after an event. Finishes the frame if it has no steps left, and returns the frame to run next. */
+/** Resumes a request after an event, or finishes it if it has no steps left. Returns the request to run next. */
 export function resume(machine: Machine, frame: Frame): Frame | null {
   const next = (frame.instruction + 1) << CODE_SHIFT;
   return frame.cause === 0 && machine.code[next] === operation.done ? finish(machine, frame) : frame;
 }
 
-/** Finishes a frame and passes its result to whatever waits for it. Returns the frame to run immediately, if any. */
+/**
+ * Finishes a request or subtask and passes its result to whatever waits for it. Returns the request to run next, if
+ * any.
+ */
 function finish(machine: Machine, frame: Frame): Frame | null {
   if ((frame.flags & frameFlag.visit) !== 0) visitEnded(machine, frame);
   const caller = frame.caller;
   if (caller !== null) {
-    // Returning the frame to the pool first is safe, because its fields stay readable until it is reused.
+    // Releasing the object to the pool first is safe, because its fields stay readable until it is reused.
     machine.release(frame);
     return caller.generation === frame.callerGeneration ? callerReturned(machine, caller, frame) : null;
   }

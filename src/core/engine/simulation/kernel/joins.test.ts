@@ -58,7 +58,7 @@ describe("simulated join", () => {
   it("ignores optional branches that are skipped", () => {
     const optional: Program = { op: "repeat", meanCalls: 0.5, step: delayOf(10) };
     expect(Math.abs(meanLatency(parallel([optional, optional], null)) - 7.5)).toBeLessThan(0.1);
-    // The join requires 2 responses, but it waits only for the one branch that runs.
+    // The request requires 2 responses, but it waits only for the one parallel branch that runs.
     expect(meanLatency(parallel([{ ...optional, meanCalls: 0 }, delayOf(3)], 2))).toBeCloseTo(3, 9);
     const repeated: Program = { op: "repeat", meanCalls: 3, step: delayOf(2) };
     expect(latenciesOf(singleNode(parallel([repeated, delayOf(5)], null), requestsAt(0)), 50)).toEqual([6]);

@@ -25,7 +25,10 @@ function closedLoop(
   };
 }
 
-/** Returns the throughput of the single-server machine-repair model: (1 − P(idle)) / service time. */
+/**
+ * Returns the exact throughput of one server with a fixed number of users: busy fraction / service time (machine-repair
+ * model).
+ */
 function throughput(users: number, thinkTimeMs: number, serviceMs: number): number {
   let weight = 1;
   let total = 1;

@@ -35,7 +35,7 @@ function scheduleThinkTime(machine: Machine, journey: JourneyState, minMs: numbe
   machine.queue.schedule(machine.nowMs + pauseMs, eventCode.thinkTimeEnded, journey.index, 0);
 }
 
-/** Starts a request of an open workload and schedules the next arrival. Returns the frame to run immediately. */
+/** Starts a request of rate-driven traffic and schedules the next arrival. Returns the request to run next. */
 export function onArrival(machine: Machine, journey: JourneyState): Frame {
   const frame = beginRequest(machine, journey);
   scheduleArrival(machine, journey);
@@ -64,7 +64,6 @@ function beginRequest(machine: Machine, journey: JourneyState): Frame {
   return frame;
 }
 
-/** Records the outcome and latency of a finished client request. */
 export function requestEnded(machine: Machine, frame: Frame): void {
   const nowMs = machine.nowMs;
   const journey = machine.journeys[frame.journey]!;

@@ -111,7 +111,7 @@ export class Kernel {
   }
 }
 
-/** Handles an event and returns the frame to run immediately, if any. */
+/** Handles an event and returns the request to run next, if any. */
 function handleEvent(machine: Machine, code: i32, first: i32, second: i32): Frame | null {
   switch (code) {
     case eventCode.arrival:

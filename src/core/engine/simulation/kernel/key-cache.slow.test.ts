@@ -156,8 +156,8 @@ describe("hit ratios with a TTL", () => {
     for (const ttlRenewedByHits of [false, true]) {
       const config = cacheConfig(100, 1000, 0.9, { eviction, ttlMs: 300, ttlRenewedByHits });
       const { cache } = computeCache(config, null, 1000);
-      // The analytic approximations (Che and residence time) are accurate to 1.5%. LFU needs a wider tolerance, because
-      // it replaces expired keys with less popular ones.
+      // The analytic hit ratios (Che and residence-time approximations) are accurate to 1.5%. LFU needs a wider
+      // tolerance, because it replaces expired keys with less popular ones.
       const tolerance = eviction === "lfu" ? 0.05 : 0.015;
       expectRatio(hitRatios(config, 10_000, 200_000), cache.hitRatio, tolerance);
     }

@@ -84,7 +84,6 @@ export class KeyCache {
     this.insert(key, timeMs);
   }
 
-  /** Invalidates a key. */
   remove(key: number): void {
     const slot = this.slots.slotOf(key);
     if (slot >= 0) this.drop(slot);

@@ -3,21 +3,21 @@ import { exponentialMinusOne, naturalExponential, positivePower } from "./natura
 import { naturalLogarithm } from "./natural-logarithm.ts";
 import { Doubles, Int32s, List, wholeOf } from "./typed-arrays.ts";
 
-/** The probabilities of this many of the most popular keys are precomputed. The rest use an integral. */
+/** Number of popular keys whose probabilities are precomputed. The rest use an integral. */
 const EXACT_RANKS: number = 1_000_000;
 const MAX_KEYS = 1e15;
 const MAX_SKEW = 10;
 
-/** The cumulative distribution of the most popular ranks. */
+/** The cumulative request probabilities of the most popular keys. */
 class RankTable {
   readonly keys: number;
   readonly skew: number;
   readonly ranks: i32;
-  /** The cumulative probability of each rank. Empty if popularity is uniform. */
+  /** The cumulative request probability of the keys, most popular first. Empty if popularity is uniform. */
   readonly cumulative: Doubles;
-  /** A search index: the lowest possible rank for each equal-width range of the uniform input. */
+  /** Speeds up key sampling: the lowest possible popularity rank for each equal-width range of the random input. */
   readonly guide: Int32s;
-  /** The total probability of the ranks in the table. */
+  /** The fraction of requests that go to the keys in the table. */
   readonly headProbability: number;
 
   constructor(keys: number, skew: number) {
@@ -113,8 +113,8 @@ export class KeyPopularity {
     const exponent = 1 - this.skew;
     const length = naturalLogarithm(to / from);
     const scaled = exponent * length;
-    // Invert the tail's CDF: rank = from·(1 + fraction·(e^scaled − 1))^(1/exponent). Near exponent 0, use the limit
-    // from·e^(fraction·length).
+    // Find the key's popularity rank by inverting the CDF: rank = from·(1 + fraction·(e^scaled − 1))^(1/exponent). Near
+    // exponent 0, use the limit from·e^(fraction·length).
     const logRatio =
       scaled < 1e-12 && scaled > -1e-12
         ? fraction * length

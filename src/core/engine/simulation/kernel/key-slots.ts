@@ -14,7 +14,6 @@ export class KeySlots {
   /** Each bucket holds slot + 1, or 0 if it is empty. */
   private table: Int32s = new Int32s(2 * INITIAL_SLOTS);
   private mask: i32 = 2 * INITIAL_SLOTS - 1;
-  /** A stack of freed slots. */
   private free: Int32s = new Int32s(INITIAL_SLOTS);
   private freeCount: i32 = 0;
   private used: i32 = 0;
@@ -46,7 +45,6 @@ export class KeySlots {
     }
   }
 
-  /** Assigns a slot to a new key. */
   add(key: number): i32 {
     if (this.count === this.keys.length) this.grow();
     const slot = this.freeCount > 0 ? this.free[--this.freeCount]! : this.used++;
@@ -56,7 +54,6 @@ export class KeySlots {
     return slot;
   }
 
-  /** Frees a slot and removes its key. */
   remove(slot: i32): void {
     const table = this.table;
     const mask = this.mask;

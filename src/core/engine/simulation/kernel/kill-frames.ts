@@ -18,7 +18,7 @@ import { closeSpan } from "./wait-queues.ts";
 /** Identifies what failed: a whole node, or some of its instances. */
 export class FailureScope {
   readonly node: NodeState;
-  /** The station whose instances fail, or null if the whole node fails. */
+  /** The server pool whose instances fail, or null if the whole node fails. */
   readonly station: StationState | null;
   /** The range of failed instances, excluding `until`. */
   readonly from: number;

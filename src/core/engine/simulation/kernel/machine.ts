@@ -34,7 +34,7 @@ export class Machine {
   readonly load: number;
   /** The time after which a call fails if it gets no response. */
   readonly hangTimeoutMs: number;
-  /** In a closed workload, the minimum delay before a user's next request if the last one took no time. */
+  /** With a fixed number of users, the minimum delay before a user's next request if the last one took no time. */
   readonly minCycleMs: number;
   /** True if any behavior depends on the request's key. */
   readonly usesKeys: boolean;
@@ -79,12 +79,14 @@ export class Machine {
   nowMs: number = 0;
   events: number = 0;
 
-  /** The next frame to run. Other ready frames are on a stack, each with its `generation` to detect reuse. */
+  /**
+   * The next request to run. Other runnable requests are on a stack, each with its `generation` to detect object reuse.
+   */
   private readyNext: Frame | null = null;
   private readyFrames: List<Frame> = new List<Frame>(INITIAL_READY_CAPACITY);
   private readyGenerations: Int32s = new Int32s(INITIAL_READY_CAPACITY);
   private readyCount: i32 = 0;
-  /** A placeholder on the stack of ready frames. When it is popped, idle servers take work from their queue. */
+  /** A placeholder on the stack of runnable requests. When it is popped, idle servers take work from their queue. */
   readonly refill: Frame = new Frame(-1);
   private refillStations: List<StationState> = new List<StationState>(INITIAL_READY_CAPACITY);
   private refillGroups: List<ServerGroup> = new List<ServerGroup>(INITIAL_READY_CAPACITY);
@@ -183,14 +185,14 @@ export class Machine {
     return inFlight;
   }
 
-  /** Queues a frame to run before the simulation clock advances. */
+  /** Queues a request to run before the simulation clock advances. */
   push(frame: Frame): void {
     frame.state = frameState.ready;
     this.pushNext(frame);
   }
 
   private pushNext(frame: Frame): void {
-    // Usually only one frame is ready, so this fast path avoids the stack.
+    // Usually only one request is ready to run, so this fast path avoids the stack.
     if (this.readyNext !== null) this.pushToStack();
     this.readyNext = frame;
   }
@@ -207,7 +209,7 @@ export class Machine {
     this.readyGenerations = growInt32Array(this.readyGenerations, 2 * this.readyCount);
   }
 
-  /** Defers starting queued requests on the group's idle servers until all work pushed after this call has run. */
+  /** Defers starting queued requests on the instance's idle servers until all work pushed after this call has run. */
   pushRefill(station: StationState, group: ServerGroup): void {
     if (this.refillCount === this.refillGroups.length) this.growRefills();
     this.refillStations[this.refillCount] = station;
@@ -229,7 +231,7 @@ export class Machine {
     return this.refillStations[--this.refillCount]!;
   }
 
-  /** Pops the next frame to run (possibly the `refill` placeholder), or returns null if none is ready. */
+  /** Pops the next request to run (possibly the `refill` placeholder), or returns null if none is ready. */
   pop(): Frame | null {
     const next = this.readyNext;
     if (next === null && this.readyCount > 0) return this.popFromStack();
@@ -245,7 +247,7 @@ export class Machine {
     return null;
   }
 
-  /** Schedules the event that resumes the frame, and saves the event ID for cancellation. */
+  /** Schedules the event that resumes the request, and saves the event ID for cancellation. */
   schedule(frame: Frame, timeMs: number, code: i32): void {
     frame.event = this.queue.schedule(timeMs, code, frame.reference, 0);
   }
@@ -255,13 +257,13 @@ export class Machine {
     frame.event = -1;
   }
 
-  /** Marks the frame as failed, so that it resumes at its failure handler. */
+  /** Marks the request as failed, so that it resumes at its failure handler. */
   failFrame(frame: Frame, cause: i32): void {
     frame.cause = cause;
     this.push(frame);
   }
 
-  /** Rejects a visit and counts the failure against the visited node. */
+  /** Rejects a request and counts the failure against its node. */
   reject(frame: Frame, cause: i32): void {
     this.countRejection(frame, cause);
     this.failFrame(frame, cause);
@@ -272,7 +274,10 @@ export class Machine {
     if (node !== null) node.meter.failedByCause[cause - 1]! += 1;
   }
 
-  /** Creates a child frame of `from` that starts at the bytecode address `entry`. The caller must run or push it. */
+  /**
+   * Creates a subtask of the request `from` that starts at the bytecode address `entry`. The caller must run or push
+   * it.
+   */
   private spawn(entry: i32, from: Frame, node: NodeState | null, instance: i32): Frame {
     const frame = this.frames.take();
     frame.instruction = entry - 1;
@@ -293,7 +298,7 @@ export class Machine {
     return frame;
   }
 
-  /** Creates a child frame that `from` waits for. */
+  /** Creates a subtask that the request `from` waits for. */
   spawnFor(entry: i32, from: Frame, node: NodeState | null, instance: i32): Frame {
     const frame = this.spawn(entry, from, node, instance);
     frame.caller = from;
@@ -302,7 +307,7 @@ export class Machine {
     return frame;
   }
 
-  /** Creates a child frame at the same node as `from` that reports its result to `record`. */
+  /** Creates a subtask that runs at the same node as the request `from` and reports its result to `record`. */
   spawnForRecord(entry: i32, from: Frame, record: PendingRecord): Frame {
     const frame = this.spawn(entry, from, from.node, from.instance);
     frame.caller = null;
@@ -311,7 +316,7 @@ export class Machine {
     return frame;
   }
 
-  /** Creates a frame with no parent, for a new request or a message. */
+  /** Creates the execution state for a new request or message, with no parent. */
   spawnRoot(entry: i32, journey: i32, flags: i32): Frame {
     const frame = this.frames.take();
     frame.instruction = entry - 1;

@@ -103,7 +103,6 @@ export function replayMissedApplies(machine: Machine, replica: NodeState): void 
   }
 }
 
-/** Delivers or redelivers the message to a consumer. */
 function deliver(machine: Machine, record: PendingRecord): void {
   record.attempts++;
   record.outstanding++;
@@ -120,7 +119,7 @@ function deliver(machine: Machine, record: PendingRecord): void {
 /** Returns the delivery state of the message that a consumer is processing, or null if the message has ended. */
 export function messageRecordOf(frame: Frame): PendingRecord | null {
   let current = frame;
-  // Follow the callers up to the frame that started the delivery, through any connection pool or link.
+  // Follow the callers up to the task that started the delivery, through any connection pool or link.
   while (current.caller !== null) {
     const caller = current.caller!;
     if (caller.generation !== current.callerGeneration) return null;

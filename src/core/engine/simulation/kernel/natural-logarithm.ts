@@ -3,10 +3,13 @@ import { Doubles, highWordOf, scaledDown, wholeOf } from "./typed-arrays.ts";
 
 const LOG_2_HIGH = 0.6931471803691238;
 const LOG_2_LOW = 1.9082149292705877e-10;
-/** 2²⁰ minus the top 20 fraction bits of √2. Adding it to a mantissa above √2 carries into bit 20. */
+/**
+ * Detects a mantissa above √2: adding this constant then carries into bit 20. It is 2²⁰ minus the top 20 fraction bits
+ * of √2.
+ */
 const BELOW_SQUARE_ROOT_OF_2 = 0x95f62;
 
-/** The table has an entry for each multiple of 1/128 from 90/128 (below √½) to 182/128 (above √2). */
+/** The logarithm table has an entry for each multiple of 1/128 from 90/128 (below √½) to 182/128 (above √2). */
 const CELLS = 128;
 const CELL_WIDTH = 0.0078125;
 const FIRST_CELL = 90;
@@ -44,9 +47,9 @@ export function naturalLogarithm(x: number): number {
   const nearest = wholeOf(mantissa * CELLS + 0.5);
   const cell = nearest - FIRST_CELL;
   const r = (mantissa - nearest * CELL_WIDTH) * inverses[cell]!;
-  // |r| ≤ 0.0056, so the first omitted term is below 10⁻¹⁷ of r.
+  // |r| ≤ 0.0056, so the first term omitted from the series for ln(1 + r) is below 10⁻¹⁷ of r.
   const z = r * r;
-  // Estrin's scheme evaluates the terms in independent pairs.
+  // Evaluate the polynomial in independent pairs of terms (Estrin's scheme).
   const higher =
     z *
     (-0.5 +

@@ -10,7 +10,7 @@ import { type Int32s, List } from "./typed-arrays.ts";
 export class NodeState {
   readonly index: i32;
   readonly meter: NodeMeter = new NodeMeter();
-  /** The number of instances, 1 or more. For an autoscaled node, the station holds the current count. */
+  /** The number of instances, 1 or more. With autoscaling, `StationState` has the current count. */
   readonly instances: i32;
   /** The time that callers take to detect an instance or node failure, and to detect a recovery. */
   readonly detectionMs: number;
@@ -49,7 +49,7 @@ export class NodeState {
   replicaEdges: List<EdgeState> = new List<EdgeState>(0);
   primaryEdges: List<EdgeState> = new List<EdgeState>(0);
   readonly primaryCount: i32;
-  /** The node's stations: its own servers (the main station), and its rate limiter's queue if it has one. */
+  /** The node's resources: its own server pool (`mainStation`), and its rate limiter's queue if it has one. */
   readonly stations: List<StationState>;
   stationCount: i32 = 0;
   mainStation: StationState | null = null;

@@ -4,17 +4,17 @@
  * until `caught` clears it or `failed` ends the handler.
  */
 
-/** Ends the handler successfully. */
+/** Ends the request handler successfully. */
 export const done = 0;
-/** Ends the handler with a failure. */
+/** Ends the request handler with a failure. */
 export const failed = 1;
-/** Starts a visit to node `a`. This is always a handler's first instruction. */
+/** Records a request's arrival at node `a`. This is always a handler's first instruction. */
 export const enter = 2;
-/** Waits for a server at station `a` and occupies it for a time sampled from distribution `b`. */
+/** Waits for a server in pool `a` and occupies it for a time sampled from distribution `b`. */
 export const work = 3;
 /** Waits for a time sampled from distribution `a`. `b` is 1 if this is the service time after a `hold`. */
 export const delay = 4;
-/** Waits for a server at station `a` and occupies it until `release`. */
+/** Waits for a server in pool `a` and occupies it until `release`. */
 export const hold = 5;
 /** Releases the server acquired by `hold`. */
 export const release = 6;
@@ -26,7 +26,7 @@ export const call = 8;
 export const send = 9;
 /** Forks the branches in table `a` and waits for `b` responses, or for all of them if `b` is −1. */
 export const parallel = 10;
-/** Jumps to a randomly sampled option in table `a`. */
+/** Jumps to a random branch from choice table `a`. */
 export const choice = 11;
 /** Jumps to the target that router `a` selects with its load balancing policy. */
 export const route = 12;
@@ -53,7 +53,10 @@ export const limit = 22;
 export const block = 23;
 /** Clears the current failure. */
 export const caught = 24;
-/** Jumps to the first option in table `a` if the entry in cache `b` is due for refresh, and otherwise to the second. */
+/**
+ * Jumps to the first branch in choice table `a` if the entry in cache `b` is due for refresh, and otherwise to the
+ * second.
+ */
 export const refresh = 25;
-/** Jumps to the option in table `a` for the number of keys that the last cache lookup missed. */
+/** Jumps to the branch in choice table `a` that handles the last cache lookup's number of misses. */
 export const choiceByMisses = 26;

@@ -55,7 +55,6 @@ export function applyOutageEffects(machine: Machine, node: NodeState): void {
   scheduleDetection(machine, node);
 }
 
-/** Returns the station's current instance count. */
 function instancesOf(station: StationState): number {
   return station.autoscaler === null ? station.pooledInstances : station.instances;
 }
@@ -91,7 +90,7 @@ function recoverInstances(machine: Machine, node: NodeState, wasDown: boolean): 
   if (wasDown) replayMissedApplies(machine, node);
 }
 
-/** Marks the station's server groups as up or down according to the node's failed instances. */
+/** Marks each instance's servers as up or down to match the node's failed instances. */
 function updateGroupStatus(machine: Machine, node: NodeState, station: StationState): void {
   for (let index = 0; index < station.groupCount; index++) {
     const group = station.groups[index]!;

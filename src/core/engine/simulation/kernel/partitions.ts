@@ -36,7 +36,7 @@ export function instanceByKey(machine: Machine, station: StationState, frame: Fr
   const branch = record!.assignedBranches++;
   const branches = record!.outstanding;
   if (branches > (isWrite ? node.replicationFactor : quorum)) {
-    // More branches than replicas or quorum members means scatter-gather, so each goes to a different partition.
+    // More parallel calls than replicas or quorum members means scatter-gather, so each goes to a different partition.
     const instances: number = station.groupCount;
     const stride = wholeOf(Math.max(1, Math.floor(instances / branches)));
     return replicaOf(node, (home + branch * stride) % station.groupCount, 0, quorum, frame.key);

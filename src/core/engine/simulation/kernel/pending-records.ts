@@ -16,7 +16,7 @@ export class PendingRecord {
   /** A code from `pending-kinds`. */
   kind: i32 = 0;
   isFree: boolean = true;
-  /** Incremented when outstanding work is abandoned or the record is freed. */
+  /** A version number that invalidates late results. Incremented when work is abandoned or the record is freed. */
   epoch: i32 = 0;
   /** The caller that waits for the result. Null for a message. */
   frame: Frame | null = null;
@@ -26,10 +26,10 @@ export class PendingRecord {
   attempts: i32 = 0;
   /** The number of attempts, branches, or deliveries still running. */
   outstanding: i32 = 0;
-  /** For a fork-join, the number of responses still required and the number of failures still tolerated. */
+  /** For parallel calls, the number of responses still required and the number of failures still tolerated. */
   needed: i32 = 0;
   toleratedFailures: i32 = 0;
-  /** For a fork-join, the number of branches assigned to distinct instances, and the first branch's instance. */
+  /** For parallel calls, how many are assigned to distinct instances, and the first call's instance. */
   assignedBranches: i32 = 0;
   firstInstance: i32 = 0;
   /** The index of the edge's circuit breaker for this call, or −1 if the edge has no breaker. */
@@ -44,7 +44,7 @@ export class PendingRecord {
   hedge: i32 = -1;
   /** The start time of the attempt, or the send time of a message. */
   started: number = 0;
-  /** For a fork-join, the longest time that any branch spent at the calling node itself. */
+  /** For parallel calls, the longest time that any branch spent at the calling node itself. */
   ownMs: number = 0;
   key: number = 0;
   nextFree: PendingRecord | null = null;

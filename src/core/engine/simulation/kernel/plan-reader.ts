@@ -1,7 +1,6 @@
 import { RandomStream } from "./random-stream.ts";
 import { Doubles, Int32s, lowBitsOf, wholeOf } from "./typed-arrays.ts";
 
-/** Reads a serialized simulation plan sequentially. */
 export class PlanReader {
   private readonly values: Doubles;
   private position: i32 = 0;

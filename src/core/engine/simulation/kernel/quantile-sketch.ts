@@ -2,16 +2,16 @@ import { CompensatedSum } from "./compensated-sum.ts";
 import type { Tape } from "./tape.ts";
 import { Doubles, doubleOfHighWord, HIGH_WORD, highWordOf, Int32s, viewAsInt32 } from "./typed-arrays.ts";
 
-/** The relative error α of a quantile. */
+/** The relative error α of a reported percentile. */
 export const quantileRelativeError = 0.005;
-/** The ratio γ of a bucket's upper bound to its lower bound. */
+/** The ratio γ of a histogram bucket's upper bound to its lower bound. */
 const GROWTH = (1 + quantileRelativeError) / (1 - quantileRelativeError);
 /** Smaller values aren't bucketed, but still affect the count, mean, and minimum. In milliseconds, this is 1 ns. */
 const MIN_VALUE = 1e-6;
 const MAX_VALUE = 1e9;
 /** Below this limit, sums keep full precision for any number of values. */
 const VALUE_LIMIT = 1e140;
-/** The number of values buffered before they are bucketed. */
+/** The number of values buffered before they are added to the histogram. */
 const BUFFER_SIZE = 64;
 const LAST_BUFFER_INDEX = 63;
 
@@ -37,15 +37,16 @@ function computeLowerBounds(): Doubles {
 }
 
 /**
- * Shifting a double's high 32 bits right by this much gives its cell in the bucket lookup table. A cell spans at most
- * 1/256 of a power of 2, which is less than one bucket.
+ * Shifting a double's high 32 bits right by this much gives its index in the histogram's lookup table. Each entry spans
+ * at most 1/256 of a power of 2, which is less than one bucket.
  */
 const CELL_BITS = 12;
 const FIRST_CELL = highWordOf(MIN_VALUE) >>> CELL_BITS;
 const cellTable = buildCellTable();
 
 /**
- * Maps each cell (a narrow range of doubles) to the bucket of its lowest value. Its other values can be in the next.
+ * Builds a table from narrow ranges of doubles to histogram buckets. Each range maps to the bucket of its lowest value,
+ * and can extend into the next bucket.
  */
 function buildCellTable(): Int32s {
   const buckets = new Int32s((highWordOf(LAST_LOWER_BOUND) >>> CELL_BITS) - FIRST_CELL + 1);
@@ -70,16 +71,14 @@ function bucketOf(value: number, highWord: i32): i32 {
 }
 
 /**
- * A fixed-size (14 kB) quantile sketch (DDSketch: C. Masson, J. E. Rim, and H. K. Lee, PVLDB 12, 2019). Buckets grow by
- * γ = (1 + α)/(1 − α), so each quantile is within α = 0.5% of the exact value from 10⁻⁶ to 10⁹. Quantiles below that
- * range are reported as the minimum (off by at most 10⁻⁶), and those above it as the maximum. The count, mean, minimum,
- * and maximum are exact.
- *
- * Merging adds bucket counts, so the result doesn't depend on merge order.
+ * A fixed-size (14 kB) histogram for percentiles (DDSketch: C. Masson, J. E. Rim, and H. K. Lee, PVLDB 12, 2019).
+ * Buckets grow by γ = (1 + α)/(1 − α), so each quantile is within α = 0.5% of the exact value from 10⁻⁶ to 10⁹.
+ * Quantiles below that range are reported as the minimum (off by at most 10⁻⁶), and those above it as the maximum. The
+ * count, mean, minimum, and maximum are exact. Merging adds bucket counts, so the result doesn't depend on merge order.
  */
 export class QuantileSketch {
   private readonly buckets: Int32s = new Int32s(BUCKETS);
-  /** Values that haven't been bucketed yet. */
+  /** Values not yet added to the histogram. */
   private readonly buffer: Doubles = new Doubles(BUFFER_SIZE);
   private bufferCount: i32 = 0;
   /**
@@ -231,7 +230,8 @@ export class QuantileSketch {
     let bucket = -1;
     while (cumulativeCount < rank && bucket < BUCKETS - 1) cumulativeCount += this.buckets[++bucket]!;
     if (bucket === BUCKETS - 1) return this.largest;
-    // Report bucket i as MIN_VALUE·2γⁱ⁺¹/(γ + 1), which is within the relative error α of all its values.
+    // Report the value that is within the relative error of everything in histogram bucket i: MIN_VALUE·2γⁱ⁺¹/(γ + 1),
+    // where γ is `GROWTH`.
     const representative = (lowerBounds[bucket]! * 2 * GROWTH) / (GROWTH + 1);
     return Math.min(this.largest, Math.max(this.smallest, representative));
   }

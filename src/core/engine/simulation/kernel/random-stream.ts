@@ -3,7 +3,7 @@ import { Doubles, productOf } from "./typed-arrays.ts";
 
 const HIGH_27_BITS = 7.450580596923828e-9;
 const LOW_26_BITS = 1.1102230246251565e-16;
-/** The number of values generated per batch. */
+/** The number of random numbers generated at a time. */
 const BATCH_SIZE = 32;
 
 /**
@@ -19,7 +19,7 @@ export class RandomStream {
   /** Pregenerated uniform values. Generating them in a tight loop is several times faster. */
   private readonly uniforms: Doubles = new Doubles(BATCH_SIZE);
   private next: i32 = BATCH_SIZE;
-  /** The unused uniform values converted to exponential variates, computed on first use. */
+  /** The unused `uniforms` converted to exponentially distributed numbers, computed on first use. */
   private readonly exponentials: Doubles = new Doubles(BATCH_SIZE);
   private hasExponentials: boolean = false;
 
@@ -75,14 +75,14 @@ export class RandomStream {
     return Math.floor(this.uniform() * count);
   }
 
-  /** Returns an exponential variate with mean 1. Inversion makes it a monotonic function of the uniform value. */
+  /** Returns an exponentially distributed number with mean 1. It's monotonic in the underlying uniform number. */
   exponential(): number {
     if (this.next === BATCH_SIZE) this.generateBatch();
     if (!this.hasExponentials) this.computeExponentials();
     return this.exponentials[this.next++]!;
   }
 
-  /** Converts the rest of the batch in one loop, so that the CPU can pipeline the logarithms. */
+  /** Converts the remaining random numbers in one loop, so that the CPU can pipeline the logarithms. */
   private computeExponentials(): void {
     const uniforms = this.uniforms;
     const exponentials = this.exponentials;

@@ -14,7 +14,7 @@ function limiterOf(policy: LimiterPolicy, ratePerSecond: number, burst: number, 
   return { node: 0, policy, ratePerSecond, burst, windowMs };
 }
 
-/** Returns the rejection rate of Poisson arrivals, per batch. */
+/** Returns the limiter's rejection rate for each batch of random (Poisson) arrivals. */
 function rejectionRates(limiter: Limiter, ratePerSecond: number, arrivals = 20_000): number[] {
   const stream = randomStream({ seed: 11, replication: 0, owner: limiter.policy, purpose: "arrivals" });
   const rateLimiter = rateLimiterOf(limiter);
@@ -68,7 +68,7 @@ describe("window-based rate limiters", () => {
     expectRate(rejectionRates(limiterOf("fixed-window", 10, 0, 500), 14), fixedWindowRejectionRate(7, 5));
     expectRate(rejectionRates(limiterOf("sliding-log", 10, 0, 1000), 9), slidingLogRejectionRate(9, 10));
     expectRate(rejectionRates(limiterOf("sliding-log", 100, 0, 1000), 120), slidingLogRejectionRate(120, 100));
-    // The sliding-counter formula is accurate to 5%.
+    // The analytic rejection rate of a sliding-counter limiter is accurate to 5%.
     const counter = limiterOf("sliding-counter", 20, 0, 1000);
     const batches = rejectionRates(counter, 22);
     const mean = batches.reduce((sum, rate) => sum + rate, 0) / BATCHES;

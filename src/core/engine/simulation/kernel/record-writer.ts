@@ -27,7 +27,6 @@ export function writeRecord(machine: Machine, tape: Tape): void {
   tape.putTape(machine.eventLog);
 }
 
-/** Serializes the time series recorded so far. */
 export function writeTimeSeries(machine: Machine, tape: Tape): void {
   tape.put(machine.measuredFromMs);
   tape.put(machine.nowMs - machine.measuredFromMs);
@@ -76,7 +75,7 @@ function writeSketch(sketch: QuantileSketch | null, tape: Tape): void {
   else sketch.write(tape);
 }
 
-/** Serializes station statistics, including the elapsed portion of waits and services still in progress. */
+/** Serializes each resource's statistics, including the elapsed portion of waits and services still in progress. */
 function writeStations(machine: Machine, tape: Tape): void {
   const nowMs = machine.nowMs;
   for (let index = 0; index < machine.stationCount; index++) {

@@ -50,7 +50,8 @@ export class RequestCounts {
     const count = this.of(key) + requests;
     for (let row = 0; row < ROWS; row++) {
       const index = sketchIndexOf(key, row);
-      // Conservative update (C. Estan and G. Varghese, 2002): raise a counter only to the new estimate.
+      // To limit overcounting, raise a shared counter only to the new estimate (conservative update: C. Estan and G.
+      // Varghese, 2002).
       if (this.sketch[index]! < count) this.sketch[index] = count;
     }
     return count;

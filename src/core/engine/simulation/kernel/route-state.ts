@@ -13,7 +13,7 @@ export class RouteState extends DispatchView {
   private readonly dispatcher: Dispatcher;
   /** True while the router ignores health checks because no target is healthy. */
   private failsOpen: boolean = false;
-  /** The edge that each routing option calls first, or −1 if it makes no call. */
+  /** The edge that each of the router's targets calls first, or −1 if it makes no call. */
   private readonly edgeOfOption: Int32s;
   private readonly edges: List<EdgeState>;
   /** The node that serves reads for each routing option, or −1 if it's the node that the option calls first. */

@@ -7,7 +7,6 @@ import type { StationState } from "./station-state.ts";
 import { Tape } from "./tape.ts";
 import { Doubles, List } from "./typed-arrays.ts";
 
-/** Records a journey's time series and latency distribution. */
 export class JourneySeries {
   private readonly offered: Tape = new Tape();
   private readonly completed: Tape = new Tape();

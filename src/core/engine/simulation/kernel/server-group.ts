@@ -1,7 +1,7 @@
 import type { Frame } from "./frame.ts";
 import type { SharedServers } from "./shared-servers.ts";
 
-/** The servers of one instance at a station. */
+/** The servers (workers or connections) of one instance of a resource. */
 export class ServerGroup {
   readonly index: i32;
   servers: i32;
@@ -11,11 +11,11 @@ export class ServerGroup {
   changedMs: number = Number.NEGATIVE_INFINITY;
   isKnownUp: boolean = true;
   receivesTraffic: boolean = true;
-  /** Under processor sharing, the requests in excess of the server count. They count as waiting but aren't queued. */
+  /** On time-sliced servers, the requests in excess of the server count. They count as waiting but aren't queued. */
   excessJobs: i32 = 0;
-  /** The processor-sharing and contention model, or null if the group needs neither. */
+  /** Simulates requests that slow each other down by time slicing or contention. Null if neither applies. */
   shared: SharedServers | null = null;
-  /** The ID of the next completion event under processor sharing, or −1 if no event is scheduled. */
+  /** The ID of the next completion event on time-sliced servers, or −1 if none is scheduled. */
   event: i32 = -1;
 
   constructor(index: i32, servers: i32) {
@@ -24,7 +24,7 @@ export class ServerGroup {
   }
 }
 
-/** The queue of one server group, or the shared queue of all groups at a station. */
+/** The queue of one instance, or the shared queue of all instances of a resource. */
 export class WaitQueue {
   readonly index: i32;
   head: Frame | null = null;

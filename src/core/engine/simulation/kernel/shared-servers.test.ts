@@ -17,12 +17,14 @@ function slowedServers({ contention, coherency }: Scalability): SharedServers {
   return new SharedServers(Number.POSITIVE_INFINITY, contention, coherency);
 }
 
-/** Returns the service rate per job under the Universal Scalability Law. */
+/** Returns each job's speed when servers contend with each other (Universal Scalability Law). */
 function ratePerJob(servers: number, scalability: Scalability, jobs: number): number {
   return relativeCapacity(scalability, Math.min(jobs, servers)) / jobs;
 }
 
-/** Returns the mean sojourn time per batch for Poisson arrivals. Jobs beyond `maxConcurrency` wait in a queue. */
+/**
+ * Returns the mean latency of each batch of random (Poisson) arrivals. Jobs beyond `maxConcurrency` wait in a queue.
+ */
 function sojourns(
   servers: SharedServers,
   maxConcurrency: number,
@@ -68,7 +70,10 @@ function expectMean(batches: readonly number[], expected: number): void {
   expect(estimate.halfWidth).toBeLessThan(0.15 * expected);
 }
 
-/** Returns the mean sojourn time of a birth–death chain with arrival rate λ and death rate μ(n), by Little's law. */
+/**
+ * Returns a queue's exact mean latency, given its arrival rate and its completion rate for each number of requests
+ * present (birth–death chain and Little's law).
+ */
 function birthDeathSojourn(ratePerMs: number, deathRate: (present: number) => number): number {
   let weight = 1;
   let total = 1;

@@ -5,12 +5,13 @@ import { Doubles, Int32s } from "./typed-arrays.ts";
 const INITIAL_CAPACITY = 16;
 
 /**
- * Simulates processor sharing (L. Kleinrock, JACM 14, 1967) and contention between servers. All jobs progress at the
- * same speed, which a virtual clock tracks. A job ends when that clock has advanced by its service time. Jobs are in a
- * heap ordered by virtual end time, so a speed change doesn't reorder them.
+ * Simulates jobs that slow each other down through time slicing (processor sharing: L. Kleinrock, JACM 14, 1967) or
+ * contention between servers. All jobs progress at the same speed, which a virtual clock tracks. A job ends when that
+ * clock has advanced by its service time. Jobs are in a heap ordered by virtual end time, so a speed change doesn't
+ * reorder them.
  *
- * With n jobs on s servers, b = min(n, s) servers are busy, and each job's speed is C(b)/n. C(b) = b/(1 + α(b − 1) +
- * βb(b − 1)) is the Universal Scalability Law (N. J. Gunther, 1993), with contention α and coherency β.
+ * With n jobs on s servers, b = min(n, s) servers are busy, and each job's speed is C(b)/n. The capacity C(b) = b/(1 +
+ * α(b − 1) + βb(b − 1)) is the Universal Scalability Law (N. J. Gunther, 1993), with contention α and coherency β.
  *
  * After every change, the caller must set a timer for `nextEndMs`, and must remove completed jobs before making a later
  * change.
@@ -19,7 +20,10 @@ export class SharedServers {
   private servers: number;
   private readonly contention: number;
   private readonly coherency: number;
-  /** The virtual clock (cumulative work per job), and the simulation time of its last update. */
+  /**
+   * The service time that a continuously running job would have received (the virtual clock), and when it was last
+   * updated.
+   */
   private clock: number = 0;
   private clockMs: number = 0;
   private speed: number = 0;
@@ -36,9 +40,9 @@ export class SharedServers {
   private positions: Int32s = new Int32s(INITIAL_CAPACITY);
 
   /**
-   * @param servers The server count s, or Infinity if the caller never admits more jobs than servers.
-   * @param contention α, from 0 to 1.
-   * @param coherency β, 0 or more.
+   * @param servers The server count, or Infinity if the caller never admits more jobs than servers.
+   * @param contention The serialized fraction of the work (α), from 0 to 1.
+   * @param coherency The coordination cost per pair of servers (β), 0 or more.
    */
   constructor(servers: number, contention: number, coherency: number) {
     this.servers = servers;

@@ -20,7 +20,7 @@ function coefficientsOfSine(): Doubles {
  * series. The absolute error is below 10⁻¹⁵, plus any error in `turns`.
  */
 export function sineOfTurns(turns: number): number {
-  // Reduce to [−½, ½], and then by symmetry to [−¼, ¼].
+  // Use the sine's periodicity to reduce the angle to ±½ turn, then its symmetry to reduce it to ±¼.
   let reduced = turns - Math.floor(turns + 0.5);
   if (reduced > 0.25) reduced = 0.5 - reduced;
   else if (reduced < -0.25) reduced = -0.5 - reduced;

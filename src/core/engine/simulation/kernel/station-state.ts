@@ -9,13 +9,13 @@ import { SharedServers } from "./shared-servers.ts";
 import { Doubles, Int32s, List, wholeOf } from "./typed-arrays.ts";
 
 /**
- * A queueing station: its servers, queues, and statistics. Each instance has one `ServerGroup`. The groups either share
- * one queue or each have their own, depending on the load balancing policy.
+ * A resource that requests queue for, with its servers, queues, and statistics. Each instance has one `ServerGroup`.
+ * Instances either share one queue or each have their own, depending on the load balancing policy.
  */
 export class StationState extends DispatchView {
   readonly index: i32;
   readonly node: NodeState;
-  /** The edge index for a connection pool or link, or −1 for a node's station. */
+  /** The edge index for a connection pool or link, or −1 for a node's resource. */
   readonly edge: i32;
   /** True for a node's own servers, and false for a connection pool, network link, or traffic shaper. */
   readonly isMain: boolean;
@@ -30,9 +30,9 @@ export class StationState extends DispatchView {
    */
   readonly patienceMs: number;
   readonly isProcessorSharing: boolean;
-  /** True if the servers use processor sharing or contend with each other. */
+  /** True if the servers are time-sliced (processor sharing) or contend with each other. */
   readonly isShared: boolean;
-  /** The maximum batch size, or 0 if the station doesn't batch. */
+  /** The maximum batch size, or 0 if the resource doesn't batch. */
   readonly batchSize: i32;
   readonly batchLingerMs: number;
   readonly batchFixedMs: number;
@@ -44,11 +44,11 @@ export class StationState extends DispatchView {
   readonly rankOfJourney: Int32s;
   /** The `Frame` index of the newest waiting request for each queue and priority, or −1 if none is waiting. */
   readonly lastOfRank: Int32s;
-  /** The number of instances that share one queue, if the station doesn't autoscale. */
+  /** The number of instances that share one queue, if the resource doesn't autoscale. */
   readonly pooledInstances: i32;
   readonly serviceTimes: RandomStream;
   readonly patience: RandomStream;
-  /** Selects the instance for each request. Null if the station has only one queue. */
+  /** Selects the instance for each request. Null if the resource has only one queue. */
   readonly dispatcher: Dispatcher | null;
   readonly autoscaler: AutoscalerState | null;
   /** For autoscaled consumers of a partitioned stream, each partition's fraction of the traffic. Otherwise empty. */
@@ -56,7 +56,7 @@ export class StationState extends DispatchView {
   private readonly weights: Doubles;
   private readonly totalServers: i32;
   private readonly serversPerInstance: i32;
-  /** The number of instances in use and the number requested, if the station autoscales. */
+  /** The number of instances in use and the number requested, if the resource autoscales. */
   instances: i32;
   requestedInstances: i32;
   /**
@@ -78,11 +78,16 @@ export class StationState extends DispatchView {
   private serversNow: i32;
   private touchedMs: number = 0;
   private serversSinceMs: number = 0;
-  /** Time integrals of queued requests, busy servers, and active servers since the last call to `integrate`. */
+  /**
+   * Time-weighted sums (count × ms) of queued requests, busy servers, and active servers since the last `integrate`.
+   */
   private waitingArea: number = 0;
   private busyArea: number = 0;
   private serversArea: number = 0;
-  /** Time integrals of queued requests, busy servers, and active servers over the current time series interval. */
+  /**
+   * Time-weighted sums (count × ms) of queued requests, busy servers, and active servers in the current time series
+   * interval.
+   */
   intervalWaitingMs: number = 0;
   intervalBusyMs: number = 0;
   intervalServersMs: number = 0;
@@ -145,7 +150,7 @@ export class StationState extends DispatchView {
     const groups = new List<ServerGroup>(groupCount);
     for (let group = 0; group < groupCount; group++) {
       const newGroup = new ServerGroup(group, servers);
-      // With contention but no processor sharing, the queue already limits the number of jobs to the server count.
+      // Without time slicing, the queue already limits concurrent requests to the server count.
       const serverLimit: number = isProcessorSharing ? servers : Number.POSITIVE_INFINITY;
       if (isShared) newGroup.shared = new SharedServers(serverLimit, contention, coherency);
       groups[group] = newGroup;
@@ -183,7 +188,7 @@ export class StationState extends DispatchView {
     return this.failsOpen ? this.isInUse(group) : this.groups[group]!.receivesTraffic;
   }
 
-  /** Returns true if the group's instance is neither drained nor scaled down. */
+  /** Returns true if the instance is neither drained nor scaled down. */
   private isInUse(group: i32): boolean {
     return this.groupCount === 1 || group < this.serving;
   }
@@ -194,7 +199,7 @@ export class StationState extends DispatchView {
     return instances > this.drainedInstances ? instances - this.drainedInstances : 1;
   }
 
-  /** Returns the server count if all instances are merged into one group, excluding failed instances. */
+  /** Returns the total server count of the working instances, if they are simulated as one pool. */
   workingServers(): i32 {
     const instances = this.autoscaler === null ? this.pooledInstances : this.instances;
     const available = this.serving > this.failedInstances ? this.serving - this.failedInstances : 0;
@@ -207,7 +212,7 @@ export class StationState extends DispatchView {
     this.failedInstances = wholeOf(failedInstances);
   }
 
-  /** Sets the instance count of an autoscaled station. Removed instances finish their current work. */
+  /** Sets the instance count of an autoscaled server pool. Removed instances finish their current work. */
   useInstances(instances: i32, nowMs: number): void {
     this.touch(nowMs);
     this.instances = instances;
@@ -228,12 +233,14 @@ export class StationState extends DispatchView {
     this.dispatcher!.setWeights(this.weights);
   }
 
-  /** The number of requests that are queued or in service. */
   get inSystemCount(): i32 {
     return this.waitingNow + this.busyNow;
   }
 
-  /** Updates the time integrals. Call this before changing the number of queued or in-service requests. */
+  /**
+   * Adds the elapsed time to the time-weighted counts. Call this before changing the number of queued or in-service
+   * requests.
+   */
   touch(nowMs: number): void {
     const elapsedMs = nowMs - this.touchedMs;
     if (elapsedMs === 0) return;
@@ -249,7 +256,7 @@ export class StationState extends DispatchView {
   }
 
   /**
-   * Moves the recent time integrals into the high-precision totals. This runs rarely, so the hot path uses plain
+   * Moves the recent time-weighted sums into the high-precision totals. This runs rarely, so the hot path uses plain
    * addition.
    */
   integrate(nowMs: number): void {
@@ -310,7 +317,7 @@ export class StationState extends DispatchView {
     this.recount(nowMs);
   }
 
-  /** Recounts the active servers after a group changes. */
+  /** Recounts the active servers after an instance changes. */
   recount(nowMs: number): void {
     this.touchServers(nowMs);
     let servers = 0;

@@ -16,7 +16,7 @@ type StationPlanOptions = Partial<PartialPlan> & {
   readonly variability?: number;
 };
 
-/** Builds a plan with one node and one station. */
+/** Builds a plan with one node and one server pool. */
 function singleStation({
   station = {},
   node = {},
@@ -54,14 +54,14 @@ describe("simulated station", () => {
   });
 
   it("matches the rejection rates of M/M/1/K and Erlang B", () => {
-    // With a limit of 4 requests and utilization ρ = 0.8, the rejection rate is (1 − ρ)ρ⁴ / (1 − ρ⁵).
+    // With a limit of 4 requests and utilization ρ = 0.8, one server's rejection rate is (1 − ρ)ρ⁴ / (1 − ρ⁵).
     const finite = recordAfter(
       singleStation({ ...markov, station: { queueLimit: 3 }, journey: { ratePerSecond: 800 } }),
       60_000,
     );
     const [journey] = finite.journeys;
     expect((journey?.failed ?? 0) / (journey?.offered ?? 0)).toBeCloseTo((0.2 * 0.8 ** 4) / (1 - 0.8 ** 5), 2);
-    // The Erlang B rejection rate for 6 erlangs on 10 servers is 0.0431418.
+    // With 10 servers, no queue, and enough load to keep 6 busy, the rejection rate is 0.0431418 (Erlang B formula).
     const lossStation = { servers: 10, queueLimit: 0 };
     const lossRecord = recordAfter(
       singleStation({ ...markov, station: lossStation, journey: { ratePerSecond: 6000 } }),
@@ -72,8 +72,8 @@ describe("simulated station", () => {
   });
 
   it("matches the abandonment rate of Erlang A", () => {
-    // Garnett, Mandelbaum, and Reiman 2002: with 48 calls/min, 50 agents, 1 min of service, and 2 min of patience, 3.1%
-    // abandon.
+    // With 48 calls/min, 50 agents, 1 min of service, and a mean wait of 2 min before callers give up, 3.1% hang up
+    // (Garnett, Mandelbaum, and Reiman 2002).
     const station = { servers: 50, patienceMs: 2 };
     const record = recordAfter(singleStation({ ...markov, station, journey: { ratePerSecond: 48_000 } }), 1500, 20);
     const [journey] = record.journeys;
@@ -90,7 +90,8 @@ describe("simulated station", () => {
     const sketch = deserializeSketch(waits);
     const quantiles = Array.from({ length: 10_000 }, (_, index) => sketch.quantile((index + 0.5) / 10_000));
     const meanSquare = quantiles.reduce((sum, wait) => sum + wait * wait, 0) / quantiles.length;
-    // For M/M/1 at ρ = 0.5, the mean wait is 1. Its second moment is 4 under FIFO and 4 / 0.5 under LIFO.
+    // For one server at 50% utilization (M/M/1), the mean queueing delay is 1. The mean squared delay is 4 under FIFO
+    // and 4 / 0.5 under LIFO.
     expect(Math.abs(waits.sum / waits.total - 1)).toBeLessThan(0.06);
     expect(Math.abs(meanSquare - 8)).toBeLessThan(2);
   });
@@ -125,7 +126,7 @@ describe("simulated station", () => {
   });
 
   it("slows down busy servers by the Universal Scalability Law", () => {
-    // Two servers have a capacity of 2 / (1 + 0.5), so each runs at 2/3 speed.
+    // Contention of 0.5 cuts the capacity of two servers to 2 / (1 + 0.5), so each runs at 2/3 speed.
     const station = { servers: 2, scalability: { contention: 0.5, coherency: 0 } };
     expect(latenciesOf(singleStation({ ...arrivalsAt(0, 0, 50), station }), 100)).toEqual([15, 15, 10]);
   });

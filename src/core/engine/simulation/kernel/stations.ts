@@ -28,8 +28,8 @@ import {
 export const HOLDS = -1;
 
 /**
- * Serves, queues, or rejects a request that arrives at a station. `distribution` is the service time distribution or
- * `HOLDS`. Returns `frame` if it can continue immediately because it acquired a server or failed.
+ * Serves, queues, or rejects a request that arrives at a resource. `distribution` is the service time distribution or
+ * `HOLDS`. Returns the request if it can continue immediately because it acquired a server or failed.
  */
 export function arrive(machine: Machine, frame: Frame, station: StationState, distribution: i32): Frame | null {
   if (machine.isCancellationRequested(frame)) {
@@ -122,7 +122,7 @@ function selectAnyGroup(station: StationState): ServerGroup {
   return station.groups[picked < 0 ? 0 : picked]!;
 }
 
-/** Returns the healthy group with the lowest fraction of busy servers, for a station with a shared queue. */
+/** Returns the healthy instance with the lowest fraction of busy servers, if instances share a queue. */
 function leastBusyGroup(station: StationState): ServerGroup | null {
   let best: ServerGroup | null = null;
   let minUtilization: number = 0;
@@ -138,7 +138,9 @@ function leastBusyGroup(station: StationState): ServerGroup | null {
   return best;
 }
 
-/** Starts serving a request that isn't queued. Returns `frame` if it only acquires the server and continues at once. */
+/**
+ * Starts serving a request that isn't queued. Returns the request if it only acquires the server and continues at once.
+ */
 function start(machine: Machine, station: StationState, group: ServerGroup, frame: Frame): Frame | null {
   const nowMs = machine.nowMs;
   station.touch(nowMs);
@@ -164,7 +166,6 @@ function start(machine: Machine, station: StationState, group: ServerGroup, fram
   return null;
 }
 
-/** Completes a request's service and frees its server. */
 export function finishService(machine: Machine, frame: Frame): void {
   frame.ownMs += machine.nowMs - frame.since;
   closeSpan(machine, frame, false);
@@ -230,7 +231,7 @@ export function releaseHeld(machine: Machine, frame: Frame): void {
   freeServerOf(machine, station, frame.heldGroup!, frame.heldSince, frame);
 }
 
-/** Starts queued requests on the group's idle servers. */
+/** Starts queued requests on the instance's idle servers. */
 function startWaiting(machine: Machine, station: StationState, group: ServerGroup): void {
   const queue = station.queueOf(group);
   if (station.batchSize > 0) {
@@ -256,7 +257,7 @@ export function startWaitingInAllGroups(machine: Machine, station: StationState)
   for (let group = 0; group < station.groupCount; group++) startWaiting(machine, station, station.groups[group]!);
 }
 
-/** Returns true if a processor-sharing group can accept requests. Otherwise, the requests queue. */
+/** Returns true if a time-sliced instance can accept requests. Otherwise, the requests queue. */
 function canShare(station: StationState, group: ServerGroup): boolean {
   return group.isUp && station.pausedUntilMs === Number.NEGATIVE_INFINITY;
 }
@@ -281,7 +282,7 @@ function arriveShared(machine: Machine, station: StationState, group: ServerGrou
   scheduleShared(machine, station, group);
 }
 
-/** Updates the counts under processor sharing: jobs up to the server count are busy, and the rest count as waiting. */
+/** Updates the counts for time-sliced servers: jobs up to the server count are busy, and the rest count as waiting. */
 function countShared(station: StationState, group: ServerGroup, jobCount: i32, nowMs: number): void {
   station.touch(nowMs);
   const busy = jobCount < group.servers ? jobCount : group.servers;
@@ -305,7 +306,7 @@ export function setServers(machine: Machine, station: StationState, group: Serve
   station.recount(nowMs);
 }
 
-/** Applies a slowdown factor to a station with processor sharing or contention. */
+/** Applies a slowdown factor to a server pool with time slicing or contention. */
 export function changeSharedSpeed(machine: Machine, station: StationState, slowFactor: number): void {
   if (!station.isShared) return;
   for (let index = 0; index < station.groupCount; index++) {
@@ -329,7 +330,7 @@ function scheduleShared(machine: Machine, station: StationState, group: ServerGr
         );
 }
 
-/** Completes the jobs that have finished by now at a station with processor sharing or contention. */
+/** Completes the requests that have finished by now in a server pool with time slicing or contention. */
 export function finishShared(machine: Machine, station: StationState, group: ServerGroup): void {
   const nowMs = machine.nowMs;
   const shared = group.shared!;

@@ -1,10 +1,10 @@
-// Codes for time distributions. Each comment lists the distribution's parameters.
+// Codes for the probability distributions of durations.
 
-/** Parameter: the mean. */
+/** A fixed duration. Parameter: the mean. */
 export const constant = 0;
-/** Parameter: the mean. */
+/** Exponentially distributed durations. Parameter: the mean. */
 export const exponential = 1;
-/** Parameters: the scale, and a shape of 1 or more. */
+/** Gamma-distributed durations. Parameters: the scale, and a shape of 1 or more. */
 export const gamma = 2;
 /** A mix of two exponentials. Parameters: the probability of the first, its mean, and the mean of the second. */
 export const hyperexponential = 3;

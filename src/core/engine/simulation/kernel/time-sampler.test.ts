@@ -12,8 +12,8 @@ function sample(meanMs: number, variability: number, replication = 0): Float64Ar
 }
 
 /**
- * Returns the expected CDF for mean 1: gamma if `variability` < 1, exponential at 1, and balanced hyperexponential
- * above.
+ * Returns the expected fraction of samples up to x, for mean 1. The distribution is gamma if `variability` < 1,
+ * exponential at 1, and a balanced mix of two exponentials above.
  */
 function cumulative(x: number, variability: number): number {
   if (variability <= 1) return 1 - upperIncompleteGammaRatio(variability ** -2, x * variability ** -2);
@@ -36,7 +36,8 @@ describe("time sampler", () => {
         const below = cumulative(value / 20, variability);
         distance = Math.max(distance, (index + 1) / SAMPLES - below, below - index / SAMPLES);
       }
-      // The Kolmogorov–Smirnov distance exceeds 1.95/√n with probability 0.1%.
+      // The largest gap between the sampled and expected CDFs (Kolmogorov–Smirnov) exceeds 1.95/√n with probability
+      // 0.1%.
       expect(distance * Math.sqrt(SAMPLES)).toBeLessThan(1.95);
       expect(distance * Math.sqrt(SAMPLES)).toBeGreaterThan(0.2);
     },

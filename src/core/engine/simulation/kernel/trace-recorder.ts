@@ -8,7 +8,6 @@ const SPAN_LENGTH = 7;
 const END = 5;
 const FAILED = 6;
 
-/** The trace of one request. */
 class Trace {
   /** A unique ID that is never reused. */
   id: i32;

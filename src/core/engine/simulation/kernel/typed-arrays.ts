@@ -33,12 +33,10 @@ export function referred<T>(list: List<T>, reference: i32): T {
 /** Prefetches the referenced object into the CPU cache. Has an effect only in WebAssembly. */
 export function prefetch(_reference: i32): void {}
 
-/** Returns a float64 view of the same memory. */
 export function viewAsDoubles(array: Int32s): Doubles {
   return new Float64Array(array.buffer);
 }
 
-/** Returns an int32 view of the same memory. */
 export function viewAsInt32(array: Doubles): Int32s {
   return new Int32Array(array.buffer);
 }
@@ -53,7 +51,6 @@ export function lowBitsOf(value: number): i32 {
   return value | 0;
 }
 
-/** Reinterprets an int32 as unsigned. */
 export function unsignedOf(bits: i32): number {
   return bits >>> 0;
 }

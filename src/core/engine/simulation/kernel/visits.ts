@@ -54,7 +54,7 @@ export function visitEnded(machine: Machine, frame: Frame): void {
   const hasSucceeded = frame.cause === 0;
   const meter = frame.node!.meter;
   if (hasSucceeded) meter.completed++;
-  // Record the time of accepted visits. A node with no station never sets `accepted`, so also count any success.
+  // Record the time of accepted requests. A node with no server pool never sets `accepted`, so also count any success.
   if (hasSucceeded || (flags & frameFlag.accepted) !== 0) meter.residenceMs.add(frame.ownMs);
   if ((flags & frameFlag.apply) !== 0 && hasSucceeded) {
     if ((flags & frameFlag.lagRecorded) === 0) meter.recordReplicationLag(machine.nowMs - frame.started);

@@ -147,7 +147,6 @@ export function reassignMessages(machine: Machine, station: StationState): void 
   }
 }
 
-/** Moves a queued message to another instance's queue. */
 function requeue(machine: Machine, station: StationState, frame: Frame): void {
   const nowMs = machine.nowMs;
   station.keyUniform = machine.usesKeys ? frame.key : Number.NaN;
@@ -187,7 +186,7 @@ export function begin(machine: Machine, station: StationState, group: ServerGrou
   }
 }
 
-/** Samples a service time, scaled by the node's slowdown. Processor-sharing stations apply the slowdown separately. */
+/** Samples a service time, scaled by the node's slowdown. Time-sliced servers apply the slowdown separately. */
 export function drawDemand(machine: Machine, station: StationState, distribution: i32): number {
   const demandMs = machine.samplers[distribution]!.draw(station.serviceTimes);
   return station.edge >= 0 || station.isShared ? demandMs : station.node.slowFactor * demandMs;

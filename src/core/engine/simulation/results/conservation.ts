@@ -1,13 +1,13 @@
 import type { JourneyRecord, ReplicationRecord, StationRecord } from "../replication-record.ts";
 
 /**
- * The relative tolerance for the Little's law check. Each visit adds rounding error from its duration and timestamps.
+ * The relative tolerance for the Little's law check. Each request adds rounding error from its duration and timestamps.
  */
 const ROUNDING = 1e-9;
 
 /**
- * Throws unless every request is accounted for and each station satisfies Little's law (J. D. C. Little, Operations
- * Research 9, 1961). A violation is a simulator bug, so the results must not be shown.
+ * Throws unless every request is accounted for and each resource's occupancy matches its requests' total time (Little's
+ * law: J. D. C. Little, Operations Research 9, 1961). A violation is a simulator bug, so the results must not be shown.
  */
 export function assertConserved(record: ReplicationRecord): void {
   const violations = [
@@ -39,7 +39,7 @@ function findStationViolations(station: StationRecord, index: number, measuredMs
   const differs = (integral: number, sum: number): boolean =>
     !(Math.abs(integral - sum) <= ROUNDING * Math.max(integral, sum, measuredMs));
   const { waitingIntegralMs, waitedMs, busyIntegralMs, occupiedMs } = station;
-  // Check queueing and service time together, because processor sharing doesn't separate them.
+  // Check queueing and service time together, because time-sliced servers don't separate them.
   const integral = waitingIntegralMs + busyIntegralMs;
   const times = waitedMs + occupiedMs;
   return differs(integral, times)

@@ -60,7 +60,6 @@ export class InteractiveRun {
     return stop === target;
   }
 
-  /** Injects a fault or load change now. */
   disturb(effect: TimedEffect): void {
     this.engine.disturb(effect);
   }
@@ -70,7 +69,6 @@ export class InteractiveRun {
     this.engine.recover(effect);
   }
 
-  /** Returns all measurements so far. */
   record(): ReplicationRecord {
     return this.engine.record();
   }

@@ -64,12 +64,11 @@ export class PooledRecords {
     return ({ edges }) => requireEntry(edges[index], "edge", index);
   }
 
-  /** Converts a count per replication to a rate per second. */
   perSecond(count: RecordSelector<number>): PooledMetric {
     return this.average((record) => rate(count(record), record.measuredMs));
   }
 
-  /** Converts an integral over the measurement period to a time average. */
+  /** Converts a time-weighted sum over the measurement period to an average. */
   timeAverage(integralMs: RecordSelector<number>): PooledMetric {
     return this.average((record) => (record.measuredMs === 0 ? 0 : integralMs(record) / record.measuredMs));
   }

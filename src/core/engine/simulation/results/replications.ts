@@ -15,7 +15,6 @@ interface ReplicationProgress {
   timeMs: number;
   peakVisits: number;
   isMeasuring: boolean;
-  /** True if the replication has finished the current phase. */
   isDone: boolean;
 }
 
@@ -44,17 +43,15 @@ export class Replications {
     }));
   }
 
-  /** The number of events processed by all replications. */
   get events(): number {
     return this.replications.reduce((sum, { events }) => sum + events, 0);
   }
 
-  /** The simulated time, summed over all replications. */
   get simulatedMs(): number {
     return this.replications.reduce((sum, { timeMs }) => sum + timeMs, 0);
   }
 
-  /** Each replication's number of visits in progress, sampled every `observeEveryMs` since the start. */
+  /** Each replication's number of calls in progress, sampled every `observeEveryMs` since the start. */
   get observations(): readonly (readonly number[])[] {
     return this.replications.map(({ observations }) => observations);
   }
@@ -67,7 +64,6 @@ export class Replications {
     });
   }
 
-  /** Returns each replication's time series so far. */
   timeSeries(): readonly ReplicationTimeSeries[] {
     return this.replications.flatMap(({ engine, record }) => record ?? engine?.timeSeries() ?? []);
   }

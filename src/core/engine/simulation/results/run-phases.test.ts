@@ -36,7 +36,7 @@ describe("RunPhases", () => {
     const phases = new RunPhases({ durationMs, warmUpMs: "found", timeline: noEffects });
     expect(phases.current).toEqual({ measureFromMs: null, untilMs: 6400, isLast: false, observeEveryMs: 100 });
     expect([phases.minTotalMs, phases.maxTotalMs]).toEqual([57_600, 102_400]);
-    // The initial transient covers about half of the observations, so the first check can't confirm steady state.
+    // The warm-up covers about half of the samples, so the first check can't confirm steady state.
     phases.completePhase([settling(64, 30), settling(64, 30)]);
     expect(phases.current).toMatchObject({ measureFromMs: null, untilMs: 12_800 });
     expect(phases.warmUp).toBeNull();

@@ -9,7 +9,7 @@ export interface RunPhase {
   readonly measureFromMs: number | null;
   readonly untilMs: number;
   readonly isLast: boolean;
-  /** The sampling interval for visits in progress, used to detect the end of the warm-up. 0 disables sampling. */
+  /** How often to sample the number of calls in progress, to detect the end of the warm-up. 0 disables sampling. */
   readonly observeEveryMs: number;
 }
 
@@ -18,7 +18,7 @@ export type WarmUpOutcome =
   | { readonly how: "stated"; readonly warmUpMs: number }
   /** A scenario with no steady state, such as an outage, is measured from the start of the run. */
   | { readonly how: "none"; readonly warmUpMs: 0 }
-  /** MSER-5 found steady state from `cutMs` on. Measurement starts later, at the check that found it (`warmUpMs`). */
+  /** The run was stable from `cutMs` on. Measurement starts later, at the check that detected this (`warmUpMs`). */
   | { readonly how: "found"; readonly warmUpMs: number; readonly cutMs: number }
   | { readonly how: "not-settled"; readonly warmUpMs: number };
 
@@ -32,9 +32,9 @@ export type RunSchedule = Pick<SimulationPlan, "durationMs" | "warmUpMs" | "time
 
 /**
  * Determines the warm-up and measurement phases of a run. A fixed warm-up needs only one phase. Otherwise, the run
- * pauses at growing intervals to test for steady state with MSER-5. The test uses the number of visits in progress
- * (including queued messages), averaged over the replications. Measurement starts at steady state, or after
- * `durationMs` at the latest. Scenarios with no steady state have no warm-up.
+ * pauses at growing intervals to test whether the number of calls and queued messages in progress, averaged over the
+ * replications, has stabilized (the MSER-5 test). Measurement starts then, or after `durationMs` at the latest.
+ * Scenarios with no steady state have no warm-up.
  */
 export class RunPhases {
   private phase: RunPhase | null;

@@ -7,7 +7,7 @@ import { Replications } from "./replications.ts";
 import { RunPhases } from "./run-phases.ts";
 import { SimulationRun } from "./simulation-run.ts";
 
-/** Builds a plan with Poisson arrivals at one station, such as M/M/c or M/D/1. */
+/** Builds a plan with random (Poisson) arrivals at one server pool. */
 function stationPlan(
   ratePerSecond: number,
   servers: number,
@@ -77,7 +77,7 @@ const exponential: TimeDistribution = { meanMs: 10, variability: 1 };
 const constant: TimeDistribution = { meanMs: 10, variability: 0 };
 
 describe("SimulationRun", () => {
-  // The mean waits are from Erlang 1917 for M/M/c and Pollaczek 1930 for M/D/1.
+  // The expected queueing delays are from Erlang 1917 (exponential service times) and Pollaczek 1930 (constant ones).
   it.each([
     ["M/M/1 at 70%", 70, 1, exponential, 10 * (0.7 / 0.3)],
     ["M/D/1 at 70%", 70, 1, constant, (10 * (0.7 / 0.3)) / 2],
@@ -97,7 +97,7 @@ describe("SimulationRun", () => {
   });
 
   it("estimates the percentiles of M/M/1", () => {
-    // The sojourn time is exponential with mean 1/(μ − λ) = 20 ms (Kleinrock 1975, 3.2).
+    // Latency is exponentially distributed with mean 1/(service rate − arrival rate) = 20 ms (Kleinrock 1975, 3.2).
     const pooled = new PooledRecords(resultOf(stationPlan(50, 1, exponential, { durationMs: 300_000 }), 8).records);
     const levels = [0.5, 0.9, 0.99];
     const percentiles = pooled.percentiles((record) => pooled.journey(0)(record).latencyMs, levels);

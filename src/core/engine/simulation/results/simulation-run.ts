@@ -73,7 +73,6 @@ export function computeRunProgress(phases: RunPhases, count: number, events: num
   };
 }
 
-/** Returns the result of a run that has finished all phases. */
 export function buildRunResult(phases: RunPhases, records: readonly ReplicationRecord[]): RunResult {
   if (phases.current !== null || phases.warmUp === null) throw new Error("The simulation hasn't finished");
   return buildResultFromRecords(phases.warmUp, records);

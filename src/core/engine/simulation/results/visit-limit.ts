@@ -1,6 +1,6 @@
 import { formatCount } from "#src/core/util/format.ts";
 
-/** Limits memory use: each visit in progress takes about 200 bytes, and the kernel frees nothing during a run. */
+/** Limits memory use: each call in progress takes about 200 bytes, and the simulator frees nothing during a run. */
 export const MAX_VISITS = 1_500_000;
 
 /** Stops a simulation before it runs out of memory. */
