@@ -29,7 +29,6 @@ import {
   type ResponseLines,
 } from "./format-responses.ts";
 
-/** JSON Schemas for all tool arguments. */
 export const inputs = {
   design: {
     anyOf: [{ type: "object" }, { type: "string" }],

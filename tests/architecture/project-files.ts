@@ -17,7 +17,6 @@ export const projectFiles: readonly string[] = listFiles("");
 
 export const projectTree: ReadonlySet<string> = new Set(projectFiles);
 
-/** The files that the import rules apply to. */
 export const sourceFiles: readonly string[] = projectFiles.filter(
   (path) => /^(?:src|component-library)\//.test(path) && /\.(?:ts|tsx|css|html)$|^src\/server\//.test(path),
 );

@@ -11,8 +11,8 @@ function chain(hops: number): LatencyDistribution {
 }
 
 /**
- * Counts how many times each hop's Laplace transform is evaluated to compute five percentiles. It counts by adding a
- * hop with negligible latency.
+ * Measures the work to compute five percentiles, as Laplace transform evaluations per hop. It counts by adding a hop
+ * with negligible latency.
  */
 function pointsPerHop(distribution: LatencyDistribution): number {
   let points = 0;
@@ -32,7 +32,7 @@ const VECTOR = 64;
 const re = new Float64Array(VECTOR).fill(0.999);
 const im = new Float64Array(VECTOR).fill(0.01);
 
-/** Runs only the complex multiplications, as a lower bound on the time to evaluate a chain of hops. */
+/** Baseline: only the complex-number multiplications that computing a call chain's latency requires. */
 function bareLoop(multiplications: number): number {
   let x = 1;
   let y = 0;

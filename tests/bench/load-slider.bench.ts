@@ -10,7 +10,7 @@ import { assertRatios, measuredOnce, once, type RatioRow } from "./support/ratio
 
 // Measures the analysis worker's time for a load slider step. `load-slider.browser.ts` adds the page's time.
 
-/** Components × steps is the same for each size. With fewer steps, JIT compilation would take half of the time. */
+/** Smaller designs run proportionally more slider steps. Otherwise, JIT compilation would take half of the time. */
 const sizes = [
   { nodeCount: 100, steps: 20, maxUtilizationRatio: 1 / 3 },
   { nodeCount: 1000, steps: 2, maxUtilizationRatio: 1 / 4 },

@@ -13,7 +13,9 @@ const GAPS = 1 << 16;
 const stream = randomStream({ seed: 1, replication: 0, owner: "bench", purpose: "gaps" });
 const gaps = Float64Array.from({ length: GAPS }, () => stream.exponential());
 
-/** The hold model (D. W. Jones, CACM 29, 1986) removes the earliest event and reschedules it. */
+/**
+ * Benchmarks the event queue by repeatedly rescheduling its earliest event (hold model, D. W. Jones, CACM 29, 1986).
+ */
 function holdOnQueue(pending: number): number {
   const queue = new EventQueue();
   for (let event = 0; event < pending; event++) queue.schedule(gaps[event % GAPS] ?? 0, 1, event, 0);
@@ -23,7 +25,7 @@ function holdOnQueue(pending: number): number {
   return queue.time;
 }
 
-/** Runs the hold model, and each event also reschedules a distant timeout, like a request that completes in time. */
+/** Like `holdOnQueue`, but each event also reschedules a distant timeout, like a request that completes in time. */
 function holdWithTimeouts(pending: number): number {
   const queue = new EventQueue();
   const timeouts = new Int32Array(pending);
@@ -39,7 +41,9 @@ function holdWithTimeouts(pending: number): number {
   return queue.time;
 }
 
-/** Uses a typed-array heap of times, the simplest possible future event list: no tie-breaking, payloads, or handles. */
+/**
+ * Baseline: the simplest possible event queue, a typed-array heap of times with no tie-breaking, payloads, or handles.
+ */
 function holdOnBareHeap(pending: number): number {
   const heap = new Float64Array(pending);
   for (let event = 0; event < pending; event++) heap[event] = gaps[event % GAPS] ?? 0;

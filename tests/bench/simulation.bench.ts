@@ -27,8 +27,8 @@ describe("simulator events per CPU second", () => {
         ["requests in flight", "ratio", "ratio of logarithms"],
         ...growth.map(({ users, ratio, ratioOfLogarithms }) => [String(users), ratio, ratioOfLogarithms]),
       ]);
-      // The simulator must reach 50% (M/M/1) and 25% (20 services) of the bare loop's speed. It was measured as 1.3 to
-      // 1.6 and 1.4 to 2.6 times slower, depending on how V8 optimizes the loop.
+      // The simulator must reach 50% (one queue) and 25% (20 services) of a minimal event loop's speed. It was measured
+      // as 1.3 to 1.6 and 1.4 to 2.6 times slower, depending on how V8 optimizes the loop.
       assertRatio("bare loop speed relative to the simulator, M/M/1", 1 / single, 2);
       assertRatio("bare loop speed relative to the simulator, 20 services", 1 / twenty, 4);
       for (const { users, ratio, ratioOfLogarithms } of growth) {

@@ -31,6 +31,5 @@ export const inlineCode = (value: unknown): string => `\`${value}\``;
 
 export const codeBlock = (language: string, text: string): string => `\`\`\`${language}\n${text.trim()}\n\`\`\``;
 
-/** Returns the content of each fenced code block in the given language. */
 export const readCodeBlocks = (path: string, language: string): readonly string[] =>
   [...readText(path).matchAll(new RegExp(`^\`\`\`${language}\n(.*?)\n\`\`\``, "gms"))].map(([, code = ""]) => code);

@@ -10,7 +10,6 @@ async function stubSaveFilePicker(page: Page): Promise<void> {
   });
 }
 
-/** Returns the contents of the backup file, or an empty buffer if the file doesn't exist. */
 async function readBackupFile(page: Page): Promise<Buffer> {
   const bytes = await page.evaluate(async () => {
     const root = await navigator.storage.getDirectory();

@@ -48,7 +48,6 @@ test("a connection can be labeled by mouse and by keyboard", async ({ page }) =>
   await page.keyboard.press("Enter");
   await expect(connection(page, /^Client to Service, .*book/)).toBeFocused();
 
-  // The arrow keys select a suggested label.
   await page.keyboard.press("Enter");
   await expect(page.getByLabel("Label of Client → Service")).toHaveValue("book");
   await page.keyboard.press("ArrowDown");
@@ -92,7 +91,6 @@ test("a connection can be reversed and rerouted", async ({ page }) => {
     await page.mouse.up();
     await expect(segmentHandle).toHaveAttribute("aria-valuetext", "pinned");
     await expect.poll(async () => Math.round((await boxOf(segmentHandle)).x - before.x)).toBe(40);
-    // The arrow keys also move the segment.
     await segmentHandle.press("ArrowLeft");
     await expect.poll(async () => Math.round((await boxOf(segmentHandle)).x - before.x)).toBe(32);
     await page.mouse.click(x + 32, y, { button: "right" });

@@ -30,7 +30,6 @@ test("WebAssembly is allowed in the simulation worker but not in the page", asyn
   expect(await page.evaluate(compilesWebAssembly)).toBe(false);
 });
 
-/** Returns true if an empty WebAssembly module compiles. */
 function compilesWebAssembly(): boolean {
   try {
     return new WebAssembly.Module(Uint8Array.of(0, 97, 115, 109, 1, 0, 0, 0)) instanceof WebAssembly.Module;

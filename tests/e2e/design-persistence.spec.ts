@@ -3,7 +3,6 @@ import { bySize } from "../support/sample-size.ts";
 import { storedDesigns, storedSnapshots } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 
-/** Opens the URL shortener template and waits until it's saved. */
 async function openTemplate(page: Page): Promise<void> {
   await page.goto("/");
   await page.getByRole("button", { name: /URL shortener/ }).click();

@@ -19,7 +19,6 @@ test("the pointer can place, connect, move, rename, copy, and delete components,
   });
   await expect(componentNode(page, "Service")).toBeVisible();
 
-  // Drag from one component's handle to any point on the other component.
   await componentNode(page, "Client").hover();
   await componentNode(page, "Client").locator('[data-side="right"]').hover();
   await page.mouse.down();
@@ -29,7 +28,6 @@ test("the pointer can place, connect, move, rename, copy, and delete components,
   await page.mouse.up();
   await expect(page.getByRole("group", { name: /^Client to Service/ })).toHaveCount(1);
 
-  // Dropping a connection on empty canvas opens the component picker.
   await componentNode(page, "Service").hover();
   await componentNode(page, "Service").locator('[data-side="bottom"]').hover();
   await page.mouse.down();
@@ -84,7 +82,6 @@ test("the keyboard can add, connect, move, duplicate, and delete components, wit
   await addComponent(page, "redis, one shard");
   await expect(componentNodes(page)).toHaveCount(3);
 
-  // Connect the API to the new component by typing its name.
   await componentNode(page, "Redirect API").focus();
   await page.keyboard.press("Enter");
   await page.keyboard.press("-");
@@ -139,7 +136,6 @@ test("dragging a component into or out of a container is one undo step", async (
   });
   await expect(region).toHaveAccessibleName("Region, region with 1 component");
 
-  // Moving a container moves its contents.
   const inside = await boxOf(componentNode(page, "Service"));
   await page.mouse.move(target.x + 40, target.y + 14);
   await page.mouse.down();

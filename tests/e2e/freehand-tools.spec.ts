@@ -38,7 +38,6 @@ test("the pen draws, the wheel still pans, the eraser removes only ink, and each
   await page.mouse.wheel(0, -50);
   await expect.poll(async () => (await boxOf(client)).y).toBeCloseTo(y, 0);
 
-  // Escape cancels the stroke in progress.
   await page.mouse.move(x - 80, y - 80);
   await page.mouse.down();
   await page.mouse.move(x, y - 90, { steps: 4 });
@@ -57,7 +56,6 @@ test("the pen draws, the wheel still pans, the eraser removes only ink, and each
   await expect(client).toBeVisible();
   await expect(drawings(page)).toHaveCount(1);
 
-  // The laser pointer doesn't change the design.
   const undo = page.getByRole("button", { name: /^Undo/ });
   const lastStep = await undo.getAttribute("aria-label");
   await page.keyboard.press("k");

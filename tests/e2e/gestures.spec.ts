@@ -6,7 +6,6 @@ import { expect, test } from "./support/test.ts";
 // Reduced motion makes viewport changes instant.
 test.use({ contextOptions: { reducedMotion: "reduce" } });
 
-/** Draws a client that calls a service, and leaves the service selected. */
 async function drawClientAndService(page: Page): Promise<void> {
   await openEmptyDesign(page);
   await addComponent(page, "client");
@@ -134,7 +133,6 @@ test("a dragged component stays under the pointer", async ({ page }) => {
     await expect.poll(async () => (await positionOf(page, "Client")).x).toBeLessThan(client.x - 60);
     const draggedPosition = { x: service.x + to.x - from.x, y: service.y + to.y - from.y };
     expect(await isNear(page, "Service", draggedPosition)).toBe(true);
-    // Canceling the drag stops the panning.
     await page.keyboard.press("Escape");
     await expect(async () => {
       const { x } = await positionOf(page, "Client");

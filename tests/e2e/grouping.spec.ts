@@ -71,7 +71,6 @@ test("Ctrl+G, R groups three components in a region, and ungrouping moves nothin
   await expect(page.getByRole("group", { name: /^eu-west, region with 2 components/ })).toBeFocused();
   expect(await relativePositions()).toEqual(before);
 
-  // Double-clicking the border resizes the container to fit its contents.
   const region = await boxOf(page.getByRole("group", { name: /^eu-west, region/ }));
   await page.mouse.dblclick(region.x + region.width / 3, region.y + region.height - 1);
   await expect(page.getByRole("button", { name: "Undo: Resize eu-west to fit" })).toBeVisible();

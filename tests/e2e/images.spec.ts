@@ -19,7 +19,6 @@ interface ImageInput {
 const screenshot = (): ImageInput => ({ name: "map.png", type: "image/png", bytes: base64(pngBytes(800, 500)) });
 const base64 = (bytes: Uint8Array) => Buffer.from(bytes).toString("base64");
 
-/** Simulates pasting or dropping an image file. */
 async function insertImage(page: Page, image: ImageInput): Promise<void> {
   await page.evaluate(({ name, type, bytes, text, at }) => {
     const data = new DataTransfer();

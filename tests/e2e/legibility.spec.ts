@@ -18,7 +18,6 @@ interface TextMeasurement {
   readonly overflow: number;
 }
 
-/** Measures all visible text on components. */
 function measureNodeText(page: Page): Promise<readonly TextMeasurement[]> {
   return page.evaluate((width) => {
     const found: TextMeasurement[] = [];
@@ -55,7 +54,6 @@ function listComponentKinds(): readonly Kind[] {
   return kinds.filter(({ container }) => !container);
 }
 
-/** Builds a design with one component of each type, using default names. */
 function buildAllKindsDesign(kinds: readonly Kind[]): string {
   const columns = 8;
   return JSON.stringify({

@@ -12,7 +12,6 @@ async function openTicketBooking(page: Page): Promise<void> {
   await expect(savedIndicator(page)).toBeVisible();
 }
 
-/** Returns the bounding box of every component. */
 const nodeBoxes = async (page: Page) => Promise.all((await componentNodes(page).all()).map(boxOf));
 
 test("a design shows no metrics until its client has a rate, which takes five keystrokes", {

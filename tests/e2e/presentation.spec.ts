@@ -38,7 +38,6 @@ test("frames become slides that can be reordered by mouse and keyboard", async (
     await page.keyboard.type(`Only ${name}`);
     await page.keyboard.press("Control+Enter");
   }
-  // Dragging a frame by its title moves its contents.
   const [web, api] = [await boxOf(componentNode(page, "Web")), await boxOf(componentNode(page, "API"))];
   const title = await boxOf(page.getByText("Only Web", { exact: true }));
   await page.mouse.move(title.x + 20, title.y + 12);
@@ -51,7 +50,6 @@ test("frames become slides that can be reordered by mouse and keyboard", async (
     await verticalShift(page.getByText("Only Web", { exact: true }), title.y),
   );
   expect(await boxOf(componentNode(page, "API"))).toEqual(api);
-  // The move is one undo step, named after the dragged frame.
   await expect(page.getByRole("button", { name: "Undo: Move the frame" })).toBeVisible();
   await page.keyboard.press("Control+z");
   await expect.poll(() => boxOf(componentNode(page, "Web"))).toEqual(web);

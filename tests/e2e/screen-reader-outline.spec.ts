@@ -8,7 +8,6 @@ import { expect, test } from "./support/test.ts";
 // Reduced motion makes viewport changes instant.
 test.use({ contextOptions: { reducedMotion: "reduce" } });
 
-/** Enters lines in quick add, then closes it. */
 async function draw(page: Page, ...lines: readonly string[]): Promise<void> {
   await page.keyboard.press("/");
   for (const line of lines) {

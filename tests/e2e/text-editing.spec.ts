@@ -5,7 +5,6 @@ import { expect, test } from "./support/test.ts";
 
 const rationaleLabel = "Why is this component needed? Cite a metric.";
 
-/** Opens a template and selects a component, which shows its settings in the inspector. */
 async function selectComponent(page: Page, name: string): Promise<void> {
   await page.goto("/");
   await page.getByRole("button", { name: /URL shortener/ }).click();

@@ -13,9 +13,7 @@ function designText(nodes: readonly NodeText[], edges: readonly EdgeText[], jour
   };
 }
 
-/** A component that's down 1% of the time. */
 const twoNines = { mtbfHours: 99, mttrMinutes: 60 };
-/** A component that's down 0.1% of the time. */
 const threeNines = { mtbfHours: 999, mttrMinutes: 60 };
 
 describe("design availability, compared with manual calculations", () => {

@@ -19,9 +19,7 @@ function failuresOf(structure: StructureFunction, down: readonly number[]): Syst
   return result.value;
 }
 
-/**
- * The max link count for the round-by-round reachability function. With more, its binary decision diagram is too large.
- */
+/** Max links in a graph for `reachesByRounds`. With more, its binary decision diagram is too large. */
 const linksForRounds = 24;
 
 describe("system availability, compared with tables and enumeration", () => {

@@ -14,7 +14,7 @@ describe("calls batched in one round trip", () => {
   it("solve 10 calls as one M/E10/1 visit with their combined work and payload", () => {
     const text = batchedDesign({ calls: 10, callsPerTrip: 10 });
     const { journey, node, edge } = reportOf(text);
-    // By Pollaczek–Khinchine, W = ρ S (1 + 1/10) / 2 (1 − ρ).
+    // With utilization ρ and service time S, the mean wait is ρS(1 + 1/10) / 2(1 − ρ) (Pollaczek–Khinchine).
     const meanMs = 2 + 5 + 2.75;
     expectNear(journey().latencyMs.mean, meanMs);
     expectNear(node("db").utilization, 0.5);
@@ -125,7 +125,8 @@ describe("per-journey work factors", () => {
 
   it.each([false, true])("form a two-class M/G/1 queue (blocking I/O: %s)", (isBlocking) => {
     const text = shop({ pay: 5 }, isBlocking);
-    // By Pollaczek–Khinchine, W = Σ λ E S² / 2 (1 − ρ), with E S² = 2 S².
+    // Mean wait = Σ λS² / (1 − ρ), for each journey's rate λ and exponential service time S at utilization ρ
+    // (Pollaczek–Khinchine).
     const waitMs = (0.15 * 4 + 0.02 * 100) / 0.5;
     const { node, journey, report } = reportOf(text);
     expectNear(node("api").utilization, 0.5);

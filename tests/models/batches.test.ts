@@ -6,7 +6,6 @@ import { expectSolversAgree } from "./two-solvers/expect-agreement.ts";
 const api: NodeText = ["api", "service", serves(1, 100)];
 const db: NodeText = ["db", "relational-database", serves(50, 1, { writeWork: 1 })];
 
-/** Sends 100 writes/s through `source` to `db`. */
 function through(source: NodeText, settings: object): DesignText {
   const [id] = source;
   return {

@@ -6,7 +6,6 @@ import { fullReportAt } from "#src/core/metrics/full-report.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { templates } from "#src/io/templates/templates.ts";
 
-/** Removes the fields that a brief report omits. */
 function sharedFields({ outages, nodes, journeys, ...others }: AnalysisReport) {
   return {
     ...others,

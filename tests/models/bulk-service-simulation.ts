@@ -16,8 +16,8 @@ export interface SimulatedBatches {
 }
 
 /**
- * Simulates M/G^[1,B]/c. An idle server starts a batch when `size` items are queued or the oldest has waited
- * `lingerMs`.
+ * Simulates servers that process batches (M/G^[1,B]/c). An idle server starts one when `size` items are queued or the
+ * oldest has waited `lingerMs`.
  */
 export function simulateBulkService(config: BulkServiceCase, items: number, seed: number): SimulatedBatches {
   const random = seededRandom(seed);

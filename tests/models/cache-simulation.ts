@@ -8,7 +8,10 @@ export function zipfProbabilities(keys: number, skew: number): readonly number[]
   return weights.map((weight) => weight / total);
 }
 
-/** Finds the characteristic time T with Σ (1 − e^(−pT)) = capacity by bisection, independently of the engine. */
+/**
+ * Returns how long an unread key stays cached (characteristic time T), independently of the engine. Bisects Σ (1 −
+ * e^(−pT)) = capacity over key popularities p.
+ */
 export function characteristicTimeGuess(popularity: readonly number[], capacity: number): number {
   let low = 0;
   let high = 1e12;

@@ -96,7 +96,8 @@ describe("refresh-ahead with a computed hit ratio", () => {
   // Ten equally popular keys at 10 reads/s each. A hit in the last quarter of the 1 s TTL refreshes the entry.
   const content = { keys: 10, skew: 0, memoryBytes: 10, objectBytes: 1, ttlMs: 1000, hitRatio: null };
   const refreshing = { ...content, strategy: "refresh-ahead", refreshWindow: 0.25 };
-  // Each key is fetched once per 0.75 s + 0.1 s. A fraction e^(−2.5) of the fetches are misses.
+  // Each key is fetched once per 0.75 s + 0.1 s. A fetch is a miss if no read came in the refresh window, with
+  // probability e^(−2.5).
   const fetches = 10 / (0.75 + 0.1);
 
   it("fetches each key once per D − w + 1/λ, as either a miss or a refresh", () => {

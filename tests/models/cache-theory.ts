@@ -2,9 +2,9 @@ import { characteristicTimeGuess } from "./cache-simulation.ts";
 
 /**
  * Computes the exact LRU hit ratio for independent requests (W. F. King, IFIP 1971; R. Fagin, 1977). A request for key
- * i hits if fewer than C other keys were requested since the last request for i:
- * hᵢ = ∫ pᵢ e^(−pᵢt) P(Σ_{j≠i} Bernoulli(1 − e^(−pⱼt)) < C) dt.
- * Uses composite Gaussian quadrature and a recursion over keys, so it's practical for hundreds of keys.
+ * i, with popularity pᵢ, hits if fewer than C = `capacity` other keys were requested since its last request: hᵢ = ∫ pᵢ
+ * e^(−pᵢt) P(Σ_{j≠i} Bernoulli(1 − e^(−pⱼt)) < C) dt. Integrates numerically with a recursion over keys, so it's
+ * practical for hundreds of keys.
  */
 export function exactLruHitRatio(popularity: readonly number[], capacity: number): number {
   const scale = characteristicTimeGuess(popularity, capacity);
@@ -45,7 +45,7 @@ function fewerThan(present: readonly number[], targetKey: number, capacity: numb
   return counts.reduce((sum, count) => sum + count, 0);
 }
 
-/** Eight-point Gauss–Legendre quadrature on [0, 1]. */
+/** Sample points and weights for numerical integration on [0, 1] (eight-point Gauss–Legendre). */
 const gauss = [
   [0.1834346424956498, 0.362683783378362],
   [0.525532409916329, 0.3137066458778873],

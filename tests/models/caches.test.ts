@@ -12,7 +12,6 @@ function cacheSettings(keys: number, skew: number, capacity: number, more: objec
   return { ...fast, keys, skew, memoryBytes: capacity, objectBytes: 1, ...more };
 }
 
-/** Builds a client, a chain of read-through caches, and a data store. */
 function chain(caches: readonly object[], more: Partial<DesignText> = {}): DesignText {
   const ids = caches.map((_, index) => `cache-${index + 1}`);
   const nodes: NodeText[] = ids.map((id, index) => [id, "cache", { strategy: "read-through", ...caches[index] }]);
@@ -71,7 +70,7 @@ describe("hit ratio with a TTL", () => {
     const configured = cacheOf(chain([{ ...content, readsPerSecond: 1000 }]));
     expect(solved.hitRatio).toBe(configured.hitRatio);
     expect(solved.weighedReadsPerSecond).toBeCloseTo(1000, 9);
-    // The hit ratio is Σ p·λD / (1 + λD). A key with popularity p gets λD = 500p reads per TTL.
+    // A key with popularity p gets r = 500p reads per TTL, so the hit ratio is Σ p·r / (1 + r).
     const weights = Array.from({ length: 1000 }, (_, rank) => (rank + 1) ** -0.9);
     const total = weights.reduce((sum, weight) => sum + weight, 0);
     const expected = weights.reduce((sum, weight) => {

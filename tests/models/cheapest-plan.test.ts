@@ -12,8 +12,7 @@ function plannedChanges(first: number, second: number): readonly (readonly [node
       ["client", "first"],
       ["first", "second"],
     ],
-    // Two M/M/1 queues at 60% utilization have a mean latency of 25 ms each. The p90 is 97 ms through both and 58 ms
-    // through one.
+    // Each service has a mean latency of 25 ms at 60% utilization. The p90 is 97 ms through both and 58 ms through one.
     journeys: [{ id: "j", source: "client", ratePerSecond: 60, latencyTargets: [{ percentile: 90, ms: 85 }] }],
   });
   const outcome = computeInstancePlan(design, catalog);

@@ -46,7 +46,7 @@ describe("a closed journey in a design file", () => {
     expect(beyond.nodes.some(({ saturated }) => saturated)).toBe(false);
     expect(beyond.journeys[0]?.saturated).toBe(false);
     expect(beyond.journeys[0]?.offeredPerSecond).toBeCloseTo(50, 6);
-    // 100 users at 50 req/s have a 2 s cycle, of which 0.5 s is think time.
+    // 100 users at 50 req/s each send a request every 2 s, of which 0.5 s is think time.
     expect(beyond.journeys[0]?.latencyMs.mean).toBeCloseTo(100 / 0.05 - 500, 3);
   });
 
@@ -148,7 +148,7 @@ describe("a random closed network", () => {
             closedJourneyBounds(prepared.value, 0, load)?.asymptotic.throughputPerSecond.most ?? Number.NaN;
           expect(rate).toBeLessThanOrEqual(upperBound * (1 + 1e-6));
           expect(rate).toBeGreaterThanOrEqual(previousRate * (1 - 1e-6));
-          // A request with no think time and no service time still takes the minimum cycle time.
+          // A user with no think time and an instant response still waits `MIN_CYCLE_MS` between requests.
           const [first] = journey.distribution.pieces;
           const pauseMs = thinkTimeMs > 0 || first?.shiftMs !== 0 ? thinkTimeMs : MIN_CYCLE_MS * first.atom;
           expect((rate * (pauseMs + journey.distribution.meanMs)) / 1000 / (users * load)).toBeCloseTo(1, 6);

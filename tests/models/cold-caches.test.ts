@@ -44,7 +44,10 @@ function simulateCache(effect: object): { readonly ratios: readonly number[]; re
   return { ratios: [...ratios], keys };
 }
 
-/** Returns the expected hit ratio in the first 2 s after a flush: ∫ Σ p(1 − e^(−λt)). */
+/**
+ * Returns the expected hit ratio in the first 2 s after a flush: the time average of Σ p(1 − e^(−λt)), for keys with
+ * popularity p and read rate λ.
+ */
 function expectedColdHitRatio(keys: number): number {
   const requests = (readsPerSecond * intervalMs) / 1000;
   return sumOverKeys(

@@ -92,7 +92,7 @@ describe("common simulator bugs: design file to report", () => {
     expect(withInstances(1).utilization).toBeCloseTo(0.8, 12);
     expect(withInstances(2).utilization).toBeCloseTo(0.4, 12);
     expect(present(withInstances(1).waitMs.mean)).toBeCloseTo(40, 9);
-    // M/M/2: Wq = S ρ² / (1 − ρ²).
+    // Two servers at utilization ρ have a mean wait of 10 ms × ρ² / (1 − ρ²).
     expect(present(withInstances(2).waitMs.mean)).toBeCloseTo((10 * 0.16) / 0.84, 9);
     expect(present(reportOf(service(serves(10, 1, { instances: 2 }), 80)).report.maxLoad)).toBeCloseTo(2.5, 9);
   });

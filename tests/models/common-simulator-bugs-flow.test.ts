@@ -15,7 +15,6 @@ function prepare(model: AnalysisModel): PreparedModel {
 
 const probabilities = [0.5, 0.9, 0.95, 0.99, 0.999];
 
-/** Builds a client and a service that checks a cache and calls its database on a miss. */
 function cacheAside(ratePerSecond: number, hitRatio: number, storePerSecond: number): AnalysisModel {
   const builder = new ModelBuilder();
   const store = builder.server("store", { serviceMs: 1000 / storePerSecond });

@@ -51,7 +51,7 @@ test("Erlang C is exact and numerically stable up to 10,000 servers", () => {
   for (const servers of [1, 2, 10, 199, 200, 201, 1000, 10_000]) {
     for (const rho of [0.5, 0.9, 0.99, 0.999]) {
       const offered = servers * rho;
-      // Computes Erlang B by the textbook recursion, and derives Erlang C from it.
+      // Computes the expected probability of queueing (Erlang C) by the textbook Erlang B recursion.
       let blocking = 1;
       for (let k = 1; k <= servers; k += 1) blocking = (offered * blocking) / (k + offered * blocking);
       const expected = blocking / (1 - rho + rho * blocking);

@@ -8,7 +8,7 @@ import { expectNear, simulated } from "./simulation-helpers.ts";
 const serviceMs = 200;
 const ratePerSecond = 24;
 const busyServers = (ratePerSecond * serviceMs) / 1000;
-/** Six M/M/1 queues at 80% utilization. */
+/** Mean queueing delay if each of six consumers has its own queue at 80% utilization. */
 const separateDelayMs = 800;
 
 function sharedDelayMs(servers: number): number {

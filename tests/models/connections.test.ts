@@ -87,7 +87,7 @@ describe("the connection pools of an autoscaling caller", () => {
   });
 
   it("trigger a scale-out if threads block on them", () => {
-    // With n instances, each connection pool is M/M/1 at load 4.5/n, so 4.5 + 4.5/(1 − 4.5/n) threads are busy. The
+    // With n instances, each connection pool is at utilization 4.5/n, so 4.5 + 4.5/(1 − 4.5/n) threads are busy. The
     // smallest n that keeps this within 70% of the 4n threads is 7.
     const api = serves(10, 4, { maxInstances: 30, holdsWorkerWhileWaiting: true });
     const { node, edge } = reportOf(apiWithDatabase({ connectionPool: 1 }, 450, api));

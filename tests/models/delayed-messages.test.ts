@@ -32,7 +32,7 @@ test("a message with a 3 s delivery delay completes 3 s later, is delivered once
   while (!run.advance(100_000));
   const { report } = reportDesignRun(planned.value, run.result, null);
   const worker = report.nodes.find(({ id }) => id === "w");
-  // M/D/1 at 5% utilization adds 0.26 ms of queueing delay.
+  // Constant service times at 5% utilization add 0.26 ms of queueing delay.
   expect(Math.abs((worker?.messages?.ageMs?.mean?.value ?? 0) - 3010.3)).toBeLessThan(0.5);
   expect(worker?.messages?.redeliveredPerSecond).toBe(0);
   expect(report.journeys[0]?.latencyMs.mean?.value).toBeLessThan(50);

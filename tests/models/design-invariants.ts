@@ -9,7 +9,7 @@ import { solveModel } from "#src/core/engine/solve/solve-model.ts";
 
 /** The factor for changing the time unit. It isn't a power of two, which would hide rounding errors. */
 const timeFactor = 3.7;
-/** Fixed-point iterations stop at a relative change of 1e-9. */
+/** The solver stops iterating at a relative change of 1e-9. */
 const relativeTolerance = 1e-5;
 /** Queueing delays below this fraction of the service time are negligible, so approximations may disagree on them. */
 const negligibleWait = 1e-6;
@@ -135,8 +135,7 @@ function extraServerViolations(model: AnalysisModel, before: Solution): readonly
     const maxWait = (station.meanWaitMs ?? 0) * (1 + relativeTolerance) + negligibleWait * station.meanServiceMs;
     const waitIn = ({ stations }: Solution) => stations[index]?.meanWaitMs ?? Number.NaN;
     if (station.saturated || waitIn(after) <= maxWait) return [];
-    // Extra servers upstream can make arrivals burstier and add queueing here, so retry with an extra server at only
-    // this station.
+    // Extra servers upstream can make arrivals burstier and add queueing here, so retry with an extra server only here.
     const wait = waitIn(solveWithExtraServer((other) => other === index));
     const name = model.nodeIds[model.stations[index]?.node ?? -1];
     return unless(

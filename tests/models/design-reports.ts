@@ -107,7 +107,6 @@ export function reportOf(
   return testReportOf(analysisOf(text, scenario), load);
 }
 
-/** Returns the report of the design after an edit. */
 export function reportAfter(text: DesignText, edit: DesignEdit): AnalysisReport {
   const edited = applyEdit(designOf(text), { edit, kinds: kindDirectory });
   if (!edited.ok) throw new Error(JSON.stringify(edited.problem));
@@ -127,7 +126,10 @@ export function present(value: number | null): number {
   return value;
 }
 
-/** Returns node settings for this mean service time and server count. The queue is M/M/c unless `more` overrides it. */
+/**
+ * Returns node settings for this mean service time and server count. Service times are exponential unless `more`
+ * overrides that.
+ */
 export function serves(serviceMs: number, servers = 1, more: object = {}): object {
   return { concurrency: servers, capacityPerSecond: (servers * 1000) / serviceMs, latencyMs: serviceMs, ...more };
 }

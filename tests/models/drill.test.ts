@@ -34,7 +34,6 @@ function analyzeOutages(text: DesignText) {
   return { context, found: whatIf(analysis, catalog, { load: 1 }) };
 }
 
-/** Replaces non-breaking spaces with regular ones. */
 const plain = (text: string) => text.replace(/[\u00a0\u202f]/gu, " ");
 
 function answersTo(scope: string, target: string): Drill["answers"] {

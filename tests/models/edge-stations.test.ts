@@ -38,7 +38,8 @@ describe("connections", () => {
   });
 
   it("each caller instance has its own pool, and a connection stays busy during the network round trip", () => {
-    // Two pools of 5 get half of the calls each. A call takes 15 ms of network plus exactly 10 ms: M/D/5 at ρ = 0.5.
+    // Two pools of 5 get half of the calls each. A call takes 15 ms of network plus exactly 10 ms, so utilization is
+    // 50%.
     const text = singleEdge(
       { connectionPool: 5, networkMs: 15 },
       200,
@@ -79,7 +80,7 @@ describe("connections", () => {
 
   it("a timeout includes the time spent waiting for a connection", () => {
     const constantTime = { variability: 0 };
-    // M/D/1 at ρ = 0.5: P(no wait) = 1/2. The timeout barely exceeds the 10 ms service time, so any queued call fails.
+    // At 50% utilization, half of the calls queue. The timeout barely exceeds the 10 ms service time, so those fail.
     const { journey } = reportOf(
       singleEdge({ connectionPool: 1, timeoutMs: 10.0000001 }, 50, {}, unlimited(10, constantTime)),
     );
@@ -104,7 +105,7 @@ describe("connections", () => {
 
 describe("bandwidth", () => {
   it("constant payloads over a link are M/D/1: Wq = ρS / 2(1 − ρ)", () => {
-    // 1,000 bytes at 125,000 bytes/s take 8 ms. At 100 calls/s, ρ = 0.8 and Wq = 16 ms.
+    // 1,000 bytes at 125,000 bytes/s take 8 ms. At 100 calls/s, utilization is 80% and the mean wait is 16 ms.
     const link = { payloadBytes: 1000, bandwidthBytesPerSecond: 125_000, networkMs: 2 };
     const { edge, journey, report } = reportOf(singleEdge(link, 100, {}, unlimited(10, { variability: 0 })));
     expect(edge("s-a").link).toMatchObject({ transmissionMs: 8, saturated: false });

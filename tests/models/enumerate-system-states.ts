@@ -3,11 +3,11 @@ import { structurePostOrder } from "#src/core/engine/reliability/structure-post-
 
 /** Exact system metrics from enumerating all states of at most 20 components. */
 interface EnumeratedSystem {
-  /** Probability that the structure function is true. */
+  /** Probability that the system's Boolean formula is true. */
   readonly probability: number;
-  /** Birnbaum importance: the derivative of `probability` with respect to each component's probability. */
+  /** How much `probability` changes per unit change in each component's probability (Birnbaum importance). */
   readonly birnbaum: readonly number[];
-  /** Minimal sets of components that make the function true, as bitmasks in ascending order. */
+  /** Minimal sets of components that make the system's Boolean formula true, as bitmasks in ascending order. */
   readonly minimalSets: readonly number[];
 }
 
@@ -45,7 +45,7 @@ export function enumerateSystemStates(
     let decisive = 0;
     for (let state = 0; state < states; state++) {
       if ((state & bit) !== 0 || isTrue[state | bit] === isTrue[state]) continue;
-      // Adds the probability of the other components' state, regardless of this component.
+      // This component decides the outcome here, so add the probability that the others are in this state.
       decisive +=
         ownProbability < 1
           ? (stateProbability[state] ?? 0) / (1 - ownProbability)

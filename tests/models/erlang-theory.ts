@@ -1,6 +1,9 @@
-/** Erlang's formulas for any number of servers, implemented independently of the engine. */
+/** Exact formulas for a server pool (Erlang's), implemented independently of the engine. */
 
-/** Returns P(wait) for M/M/c at offered load a = λ/μ, using the Erlang B recursion. */
+/**
+ * Returns the probability that a request queues (Erlang C, by the Erlang B recursion). `offered` is arrival rate ×
+ * service time.
+ */
 export function erlangC(servers: number, offered: number): number {
   let blocked = 1;
   for (let k = 1; k <= servers; k++) blocked = (offered * blocked) / (k + offered * blocked);
@@ -8,7 +11,7 @@ export function erlangC(servers: number, offered: number): number {
   return blocked / (1 - utilization + utilization * blocked);
 }
 
-/** Returns a latency quantile of M/M/c, by bisection on the closed-form tail probability. */
+/** Returns a server pool's exact latency percentile (M/M/c), by bisection. */
 export function erlangQuantile(servers: number, utilization: number, serviceMs: number, level: number): number {
   const rate = 1 / serviceMs;
   const waiting = erlangC(servers, utilization * servers);

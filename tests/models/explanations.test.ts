@@ -44,7 +44,6 @@ function explain(result: TestReport, reference: MetricReference): Explanation {
   return explanation;
 }
 
-/** Returns each node metric with its formatted value. */
 function nodeMetricValues(
   node: NodeReport,
 ): readonly (readonly [Extract<MetricReference, { of: "node" }>["figure"], string])[] {

@@ -30,7 +30,7 @@ describe("fork-join of M/M/1 queues with shared Poisson arrivals", () => {
 describe("scatter-gather in a design", () => {
   const instant = serves(1e-6, 64);
 
-  /** A router that queries every shard. Each shard is M/M/1 with a mean service time of 1 ms. */
+  /** A router that queries every shard. Each shard has one server with a mean service time of 1 ms. */
   function shardedDesign(shards: number, rho: number): DesignText {
     const ids = Array.from({ length: shards }, (_, index) => `shard-${index}`);
     return {
@@ -44,7 +44,7 @@ describe("scatter-gather in a design", () => {
     };
   }
 
-  /** A search index whose queries fan out to its instances. Each is M/M/1 with a mean service time of 1 ms. */
+  /** A search index whose queries fan out to its instances. Each has one server with a mean service time of 1 ms. */
   function searchDesign(nodes: number, rho: number, fanOut = nodes): DesignText {
     return {
       nodes: [client, ["index", "search-index", { ...serves(1), instances: nodes, shardsAsked: fanOut }]],

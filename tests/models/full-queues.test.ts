@@ -16,7 +16,7 @@ const queue = (whenFull: string, maxMessages: number, ratePerSecond: number, wor
   ratePerSecond,
 });
 
-/** The blocking probability of M/M/1/5 at ρ = 0.8. */
+/** Rejection probability at 80% load for one server that accepts at most five requests at a time. */
 const blockingProbability = (0.2 * 0.8 ** 5) / (1 - 0.8 ** 6);
 
 describe("a full queue", () => {
@@ -40,7 +40,7 @@ describe("a full queue", () => {
     expect(reportOf(queue("not-stated", 10_000, 250)).journey().errorRate).toBe(0);
   });
 
-  // Erlang C for an offered load of 2.8 on 4 servers is 0.42865.
+  // The third column is the probability of queueing (Erlang C): 0.42865 for 4 servers at 70% utilization.
   it.each([
     [1, 3, 0.7],
     [4, 6, 0.42865],
@@ -61,7 +61,7 @@ describe("a full queue", () => {
     expect(reportOf(text).journey()).toMatchObject({ saturated: true, errorRate: 0 });
     expectNear(reportOf(text).journey().completedPerSecond, 100);
     const users = { ...text, journeys: [{ id: "j", source: "client", users: 30, thinkTimeMs: 100 }] };
-    // By Little's law, 30 users at 100 req/s have a 300 ms cycle.
+    // By Little's law, 30 users at 100 req/s each send a request every 300 ms.
     expectNear(simulated(users, 100, { warmUpSeconds: 5 }).journey().latencyMs.mean.value, 200, 0.07);
   });
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { client, type DesignText, reportOf, serves, type TestReport } from "./design-reports.ts";
 
-/** Client -> service -> database. The service and the database each have one exponential server. */
+/** Client -> service -> database. The service and the database each have one server. */
 function chain({ api = {}, store = {}, edge = {} }: { api?: object; store?: object; edge?: object } = {}): DesignText {
   return {
     nodes: [client, ["api", "service", serves(4, 1, api)], ["store", "relational-database", serves(5, 1, store)]],

@@ -3,7 +3,7 @@ import { reportAt } from "#src/core/compile/analyze.ts";
 import { formatLoadLimit } from "#src/core/metrics/format-verdict.ts";
 import { client, type DesignText, reportOf, serves, type TestReport } from "./design-reports.ts";
 
-/** M/M/1 with a capacity of 100 req/s. */
+/** A single-server service with a capacity of 100 req/s. */
 function service(ratePerSecond: number, journey: object = {}, edge: object = {}): DesignText {
   return {
     nodes: [client, ["api", "service", serves(10, 1, { instances: 1 })]],
@@ -18,7 +18,7 @@ const printed = ({ analysis, report }: TestReport): string =>
 
 describe("load limit", () => {
   it("is where the latency SLO is first missed, rounded down", () => {
-    // p99 = ln(100) / (μ − λ), so 200 ms allows 76.97 req/s, or 1.5395× the peak.
+    // p99 latency = ln 100 / (capacity − load), so 200 ms allows 76.97 req/s, or 1.5395× the peak.
     const answers = reportOf(service(50, p99(200)));
     expect(answers.report.loadLimit?.load).toBeCloseTo((100 - Math.log(100) / 0.2) / 50, 3);
     expect(answers.report.maxLoad).toBe(2);

@@ -1,6 +1,6 @@
 import { exponential, seededRandom } from "./seeded-random.ts";
 
-/** Simulates an overloaded M/M/n queue that starts empty. Returns the mean queue length after `seconds`. */
+/** Simulates an overloaded server pool that starts empty (M/M/n). Returns the mean queue length after `seconds`. */
 export function simulateLoadStep(
   instances: number,
   capacityPerSecond: number,

@@ -27,7 +27,6 @@ const database = (id: string, settings: object = {}): NodeText => [
   serves(2, 4, { writeWork: 1, ...settings }),
 ];
 
-/** 100 writes/s that enter at the first node. */
 function writes(nodes: readonly NodeText[], edges: readonly EdgeText[]): DesignText {
   return { operation: "write", nodes: [client, ...nodes], edges: [["client", nodes[0]?.[0] ?? ""], ...edges] };
 }

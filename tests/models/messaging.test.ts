@@ -9,7 +9,6 @@ import { client, type DesignText, type EdgeText, present, reportOf, serves } fro
 
 const noTime = serves(1e-6);
 
-/** Builds a design with a zero-latency broker in front of the consumers. */
 function brokerDesign(
   broker: readonly [kind: string, settings: object],
   consumers: readonly object[],
@@ -50,7 +49,7 @@ describe("partitions", () => {
     const { node, report } = reportOf(
       brokerDesign(["stream", { partitions: 4, partitionSkew: 1 }], [serves(10, 1, { instances: 4 })], 180),
     );
-    // Averages W = ρS/(1 − ρ) over all messages.
+    // Averages each consumer's wait, 10 ms × ρ/(1 − ρ) at utilization ρ, over all messages.
     const wait = partitionFractions(4, 1).reduce((sum, fraction) => {
       const rho = 1.8 * fraction;
       return sum + (fraction * 10 * rho) / (1 - rho);
@@ -129,7 +128,7 @@ describe("batches", () => {
       meanItems: expect.closeTo(11, 9),
       meanItemWaitMs: expect.closeTo(0.5, 9),
     });
-    // At a low rate, the linger time closes the batch. Messages after the first wait half of it on average.
+    // At a low rate, the batch timeout (linger time) closes the batch. Later messages wait half of it on average.
     const slow = batchFill(1000, 20, 0.5);
     expect(slow.meanItems).toBeCloseTo(11, 9);
     expect(slow.meanItemWaitMs).toBeCloseTo((20 + 10 * 10) / 11, 9);

@@ -1,7 +1,7 @@
 import type { AnalysisModel, RoutingPolicy } from "#src/core/engine/model/analysis-model.ts";
 import { delay, hold, ModelBuilder, sequence, work } from "#tests/support/engine/build-model.ts";
 
-/** A queueing network whose analytic solution is compared with a simulation. */
+/** A network of queues whose computed metrics are compared with a simulation. */
 export interface NetworkCase {
   readonly name: string;
   readonly group: "exponential" | "line" | "balanced" | "held" | "closed" | "closed general" | "closed mixed";
@@ -15,12 +15,15 @@ const distributions = [
   ["hyperexponential c² = 4", 2],
 ] as const;
 
-/** Returns tandem, load-balanced, and blocking networks, and closed networks at light, medium, and heavy load. */
+/**
+ * Returns test networks: in series, load-balanced, with blocking I/O, and with a light, medium, or heavy fixed user
+ * count.
+ */
 export function networkCases(): readonly NetworkCase[] {
   return [...tandemCases(), ...loadBalancedCases(), ...blockingCases(), ...closedCases()];
 }
 
-/** Tandem stations with 4, 8, and 2 servers. */
+/** Three server pools in series, with 4, 8, and 2 servers. */
 function tandemCases(): readonly NetworkCase[] {
   const servers = [4, 8, 2];
   return distributions.flatMap(([distribution, variability]) =>
@@ -111,7 +114,7 @@ function closedCases(): readonly NetworkCase[] {
   ];
 }
 
-/** Networks with two journeys: a closed workload, plus an open or a second closed workload. */
+/** Networks with two journeys: one with a fixed user count, and one with a fixed rate or user count. */
 function mixedCases(): readonly NetworkCase[] {
   const withOpenJourney = [5, 15, 30].map((ratePerSecond): NetworkCase => {
     const builder = new ModelBuilder();

@@ -31,7 +31,7 @@ describe("an optional call", () => {
 
   it("waits up to its timeout without failing the request or skipping later calls", () => {
     const { journey, edge, node } = reportOf(text);
-    // E min(T, 10) = 10 (1 − 1/e).
+    // The optional call averages 10 ms but is cut off at 10 ms, so its mean is 10 (1 − 1/e) ms.
     const meanMs = 1 + 10 * (1 - timeoutProbability) + 10;
     expect(journey().errorRate).toBe(0);
     expectNear(journey().latencyMs.mean, meanMs, 1e-4);

@@ -4,7 +4,7 @@ import fc from "fast-check";
 const component = fc.record({
   kind: fc.constantFrom("service", "cache", "relational-database", "block-storage"),
   calls: fc.constantFrom(0.3, 1, 1, 2, 5, 12.5, 28),
-  /** Capacity as a multiple of the arrival rate at load 1. */
+  /** Capacity as a multiple of the component's request rate at peak load. */
   room: fc.constantFrom(0.2, 0.5, 0.8, 1.3, 2, 5, 20),
   concurrency: fc.constantFrom(1, 4, 20),
   holds: fc.constantFrom(false, false, true),

@@ -1,8 +1,11 @@
-/** A two-phase M/PH/c+M queue. Its stationary solution is the reference for testing the approximation. */
+/**
+ * A server pool with two-stage service times and queue timeouts (M/PH/c+M). Its exact solution is the reference for
+ * testing the approximation.
+ */
 export interface PhaseChain {
   readonly servers: number;
   readonly offeredLoad: number;
-  /** Squared coefficient of variation: 0.5 for Erlang-2, or above 1 for a hyperexponential with balanced means. */
+  /** Service time variance / mean²: 0.5 (Erlang-2), or above 1 (hyperexponential with balanced means). */
   readonly scv: number;
   readonly patience: number;
 }
@@ -13,8 +16,8 @@ export interface PhaseChainSolution {
 }
 
 /**
- * Solves the balance equations by Gauss–Seidel iteration. State (n, k) has n requests in the system, of which k are in
- * the first service phase. The chain is truncated at an n with negligible probability.
+ * Computes the long-run probability of each state by Gauss–Seidel iteration. State (n, k) has n requests in the system,
+ * k of them in the first service stage. Ignores values of n with negligible probability.
  */
 export function solvePhaseChain({ servers, offeredLoad, scv, patience }: PhaseChain): PhaseChainSolution {
   const isErlang = scv < 1;
@@ -26,7 +29,7 @@ export function solvePhaseChain({ servers, offeredLoad, scv, patience }: PhaseCh
   const at = (n: number, k: number): number =>
     n < 0 || n > maxPopulation || k < 0 || k > Math.min(n, servers) ? 0 : (p[n * width + k] ?? 0);
   const startProbability = (phase: 0 | 1): number => (phase === 0 ? firstPhaseProbability : 1 - firstPhaseProbability);
-  // Probability flow into and out of state (n, k).
+  // Rates of entering and leaving the state with n requests, k of them in the first service stage.
   const inflow = (n: number, k: number): number => {
     let rate = 0;
     if (n <= servers)
@@ -36,8 +39,8 @@ export function solvePhaseChain({ servers, offeredLoad, scv, patience }: PhaseCh
       const busyServers = Math.min(n + 1, servers);
       const hasQueue = n + 1 > servers;
       rate += (Math.max(0, n + 1 - servers) / patience) * (hasQueue ? at(n + 1, k) : 0);
-      // Service ends in the second phase, or in either phase if it's hyperexponential. The next queued request then
-      // starts.
+      // A request finishes after its second service stage, or after either if hyperexponential. The next queued one
+      // then starts.
       const endsInFirst = isErlang ? 0 : first;
       if (hasQueue) {
         rate +=

@@ -37,8 +37,8 @@ describe("request priorities", () => {
   });
 
   it("drop the lowest priority first", () => {
-    // M/M/1/3 at ρ = 2 is busy 14/15 of the time and rejects 8/15 of requests. High-priority requests fill both queue
-    // slots for (1/4) / (1 + 1/2 + 1/4) of the busy time.
+    // At twice its capacity, a server with two queue slots is busy 14/15 of the time and rejects 8/15 of requests.
+    // High-priority requests fill both slots for (1/4) / (1 + 1/2 + 1/4) of the busy time.
     const text = priorityDesign(50, 150, { queueLimit: 2 });
     for (const [{ journey }, tolerance] of [
       [reportOf(text), 1e-6],

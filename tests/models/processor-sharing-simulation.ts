@@ -20,8 +20,9 @@ function serviceSampler(variability: number, uniform: () => number): () => numbe
 }
 
 /**
- * Simulates sojourn times under processor sharing, with Poisson arrivals and a mean service time of 1. With n requests
- * in the system, each is served at speed min(1, c/n), so the one with the least remaining work finishes first.
+ * Simulates latencies if n concurrent requests share c servers equally (processor sharing). Arrivals are random and the
+ * mean service time is 1. Each request runs at speed min(1, c/n), so the one with the least remaining work finishes
+ * first.
  */
 export function simulateProcessorSharing(queue: {
   readonly servers: number;
@@ -36,7 +37,9 @@ export function simulateProcessorSharing(queue: {
     (Math.floor(random.next() * 2 ** 26) * 2 ** 26 + Math.floor(random.next() * 2 ** 26)) / 2 ** 52;
   const sample = serviceSampler(queue.variability, uniform);
   const sojourns = new Float64Array(queue.requests);
-  /** Virtual time: cumulative service per request. A request finishes when this reaches its `doneAt`. */
+  /**
+   * Cumulative service that each concurrent request has received. A request finishes when this reaches its `doneAt`.
+   */
   let work = 0;
   let now = 0;
   let nextArrival = -Math.log(1 - uniform()) / queue.offeredLoad;

@@ -77,10 +77,10 @@ const keyedSettings = fc.record(
   { requiredKeys: ["keys"] },
 );
 
-/** Rate limiter settings. Only the "limited" style uses them. */
+/** Rate limiter settings. Only designs of the "limited" style use them. */
 const limitSettings = new Set(["limiterPolicy", "burst", "windowMs"]);
 
-/** Messaging, replication, and autoscaling settings. Only the "flowing" style uses them. */
+/** Messaging, replication, and autoscaling settings. Only designs of the "flowing" style use them. */
 const messagingSettings = new Set([
   "partitions",
   "partitionSkew",
@@ -161,7 +161,7 @@ const edgeSettings = fc.record({
 
 /**
  * Selects the one feature that a design exercises. Combining parallel calls, blocking I/O, retries, and call loops
- * would nest fixed-point iterations, which is too slow for thousands of runs. Any design can have queue limits.
+ * would nest the solver's iterations, which is too slow for thousands of runs. Any design can have queue limits.
  */
 const style = fc.oneof(
   { weight: 16, arbitrary: fc.constant("plain") },
@@ -190,7 +190,7 @@ const edge = fc.record({
   back: fc.boolean(),
 });
 
-/** A closed workload, with a fixed number of users on one or two journeys. */
+/** A fixed number of users on one or two journeys. */
 const closedWorkload = fc.record({
   users: fc.constantFrom(1, 3, 40, 400),
   thinkTimeMs: fc.constantFrom(0, 10, 1000),
@@ -226,7 +226,6 @@ export const randomDesign = randomDesignOf(
   [...catalog.values()].filter((kind) => !kind.isContainer && kind.role !== "source"),
 );
 
-/** Converts the randomly generated values into a design file. */
 function serializeShape(generated: Shape, kinds: readonly ComponentKind[]): RandomDesign {
   const constructs = new Set<string>();
   const recordConstruct = (construct: string): void => {

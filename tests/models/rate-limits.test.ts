@@ -9,7 +9,6 @@ import { client, type DesignText, present, reportOf, serves } from "./design-rep
 
 const noTime = serves(1e-6);
 
-/** Builds a rate-limiting gateway in front of one service. */
 function gatewayDesign(limits: object, ratePerSecond: number, entry: object = {}): DesignText {
   return {
     nodes: [client, ["g", "api-gateway", { ...noTime, ...limits }], ["a", "service", serves(1)]],
@@ -23,7 +22,7 @@ function gatewayDesign(limits: object, ratePerSecond: number, entry: object = {}
 
 describe("rate limits", () => {
   it("rejects the Berger–Whitt fraction at a token bucket and forwards the rest", () => {
-    // At ϱ = 0.9 and a bucket depth of 5, the rejection rate is 0.064362.
+    // At 90% of the refill rate, a bucket of 5 tokens rejects 6.4362% of requests.
     const { node, journey, report } = reportOf(gatewayDesign({ rateLimitPerSecond: 100, burst: 5 }, 90));
     const limiter = node("g");
     expect(limiter.arrivalsPerSecond).toBeCloseTo(90, 9);
@@ -56,12 +55,12 @@ describe("rate limits", () => {
   it("delays requests at a leaky bucket like M/D/1 with a queue of the burst size", () => {
     const shaped = { rateLimitPerSecond: 100, burst: 1000, limiterPolicy: "leaky-bucket" };
     const { node, journey, report } = reportOf(gatewayDesign(shaped, 80));
-    // Wq = ρS / 2(1 − ρ) = 20 ms. A request leaves 10 ms after it reaches the front, and then takes 1 ms in M/M/1 at ρ
-    // = 0.08.
+    // The limiter releases a request every 10 ms at 80% load, so the wait is 0.8 × 10 / (2 × 0.2) = 20 ms. Release
+    // takes 10 ms more, and then the service (8% utilized) takes 1 ms.
     expect(node("g").waitMs.mean).toBeCloseTo(20, 4);
     expect(node("g").residenceMs.mean).toBeCloseTo(30, 4);
     expect(node("g").rateLimit?.waitMs.mean).toBeCloseTo(20, 4);
-    // Evenly spaced departures queue for less than the 0.087 ms that Poisson arrivals would.
+    // The limiter spaces requests evenly, so they queue for less than the 0.087 ms that random arrivals would.
     expect(present(journey().latencyMs.mean)).toBeGreaterThan(31);
     expect(present(journey().latencyMs.mean)).toBeLessThan(30 + 1 / 0.92 + 1e-3);
     expect(report.breakingLoads[0]).toMatchObject({ node: "g", resource: "rate-limit" });

@@ -44,7 +44,7 @@ describe("replication lag", () => {
 
   it("is half the round trip plus the M/M/1 sojourn time with reads and writes", () => {
     const answers = reportOf(replicatedDesign(20, 40, { networkMs: 6 }));
-    // μ − λ = 100 − 60 per second.
+    // Mean time at the replica is 1 / (capacity − load) = 1 / (100 − 60) s.
     const { lagMs, staleAfter, appliesPerSecond } = replicaReport(answers, "r");
     expect(appliesPerSecond).toBeCloseTo(20, 9);
     expect(lagMs.mean).toBeCloseTo(3 + 25, 9);
@@ -56,7 +56,7 @@ describe("replication lag", () => {
 
   it("accumulates across cascading replicas", () => {
     const answers = reportOf(replicatedDesign(20, 40));
-    // The second replica only applies writes, so μ − λ = 200 − 20 per second.
+    // The second replica only applies writes, so it adds 1 / (capacity − load) = 1 / (200 − 20) s.
     expect(replicaReport(answers, "rr").lagMs.mean).toBeCloseTo(25 + 1000 / 180, 9);
   });
 
@@ -98,7 +98,8 @@ describe("quorums", () => {
     expect(missProbability({ replicas: 5, writeQuorum: 3, readQuorum: 3 })).toBe(0);
   });
 
-  // Bailis et al. 2012, section 5.3: N = 3 and R = W = 1. All delays except writes are exponential with a 1 ms mean.
+  // Bailis et al. 2012, section 5.3: three replicas and quorums of one. All delays except writes are exponential with a
+  // 1 ms mean.
   it.each([
     [4, 0, 0.94, 0.005],
     [4, 1, 0.999, 0.0005],

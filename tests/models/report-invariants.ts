@@ -7,7 +7,7 @@ function isClose(first: number, second: number, scale: number): boolean {
   return Math.abs(first - second) <= TOLERANCE * Math.max(Math.abs(scale), 1e-9);
 }
 
-/** Returns true if the traffic has a steady state and every fixed-point iteration converged. */
+/** Returns true if the traffic has a steady state and all of the solver's iterations converged. */
 export function hasConverged(report: AnalysisReport): boolean {
   return report.isUnsolved !== true && !report.warnings.some((warning) => /didn't converge/.test(warning));
 }
@@ -66,7 +66,9 @@ export function findReportViolations(report: AnalysisReport): readonly string[] 
   ];
 }
 
-/** Checks that throughput is within the asymptotic bound, and that every user is either thinking or waiting. */
+/**
+ * For a fixed number of users, checks that throughput is within its upper bound and every user is thinking or waiting.
+ */
 function closedJourneyViolations(journey: JourneyReport): readonly string[] {
   const { id, closed, latencyMs, errorRate } = journey;
   if (closed === null || errorRate === null) return [];

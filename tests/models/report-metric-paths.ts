@@ -16,7 +16,6 @@ type NumbersIn<Value, Path extends string> = Value extends number
 /** Path of any numeric report field. Excludes risks, whose evidence has its own names. */
 export type MetricPath = NumbersIn<Omit<AnalysisReport, "risks">, "">;
 
-/** A number or null in a report. */
 interface Leaf {
   readonly path: string;
   readonly value: number | null;

@@ -12,7 +12,7 @@ import {
 
 const noTime = serves(1e-6);
 
-/** An M/M/1 service with a 10 ms service time, called with a 100 ms timeout and three retries. */
+/** A single-server service that takes 10 ms on average, called with a 100 ms timeout and three retries. */
 const retried: DesignText = {
   nodes: [client, ["s", "service", noTime], ["a", "service", serves(10)]],
   edges: [

@@ -22,8 +22,8 @@ export function exponential(random: () => number, mean: number): number {
 }
 
 /**
- * Samples a duration. The distribution depends on the coefficient of variation: constant at 0, Erlang below 1,
- * exponential at 1, and balanced hyperexponential above 1.
+ * Samples a duration. `variability` (standard deviation / mean) selects the distribution: constant at 0, Erlang below
+ * 1, exponential at 1, and balanced hyperexponential above 1.
  */
 export function randomTime(random: () => number, mean: number, variability: number): number {
   if (variability === 0) return mean;

@@ -18,7 +18,7 @@ import {
 } from "./design-reports.ts";
 import { expectNear, simulated } from "./simulation-helpers.ts";
 
-/** One server at 1,000 req/s, so each machine is an M/M/1 queue. */
+/** Each machine is one queue with one 1,000 req/s server (M/M/1). */
 const machine = serves(1);
 
 function traffic(reads: number, writes: number): readonly object[] {
@@ -83,7 +83,7 @@ describe("replicas per shard", () => {
     expect(hot).toMatchObject({ replicas: 2, failoverMs: 60_000 });
     expectNear(hot?.utilization, primary);
     expectNear(hot?.replicaUtilization, replica);
-    // The sojourn time of an M/M/1 queue is exponential; a write reaches the replica after half a 0.5 ms round trip.
+    // p99 lag is half of a 0.5 ms round trip, plus the p99 of the replica's exponentially distributed latency.
     expectNear(hot?.replicationLagMs, 0.25 + Math.log(100) / (1 - replica), 0.005);
     expectNear(edge("db/replication").callsPerSecond, 400);
     expectNear(edge("client-db").callsPerSecond, 1600);
@@ -231,8 +231,8 @@ it("gives the same results for settings as for the same topology drawn component
       expectNear(bySettings.report.cost.monthlyTotal, explicit.report.cost.monthlyTotal);
       for (const id of ["read", "write"]) {
         const [actual, expected] = [bySettings.journey(id), explicit.journey(id)];
-        // Allow 5% for synchronous writes. They wait for their own shard's slowest replica, but the single-node form
-        // models the replicas of all shards as one station.
+        // Allow 5% for synchronous writes. They wait for their own shard's slowest replica, but a database drawn as one
+        // node models the replicas of all shards as one resource.
         const isMixed = id === "write" && settings.replication === "synchronous";
         expectNear(actual.latencyMs.mean, expected.latencyMs.mean, isMixed ? 0.05 : 1e-4);
         expectNear(actual.latencyMs.p99, expected.latencyMs.p99, isMixed ? 0.05 : 0.005);

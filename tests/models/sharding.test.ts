@@ -119,8 +119,8 @@ describe("shards as instances of one component", () => {
 });
 
 describe("hash ring balance", () => {
-  // A node's fraction of the ring is Beta(v, (n − 1)v). The expected max-to-mean ratios come from sampling that
-  // distribution.
+  // With n nodes of v virtual nodes each, a node's fraction of the ring is Beta(v, (n − 1)v). The expected ratios come
+  // from sampling that distribution.
   it.each([
     [5, 10, 1.39],
     [5, 100, 1.12],

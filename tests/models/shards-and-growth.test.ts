@@ -182,7 +182,7 @@ describe("region outage recovery", () => {
     });
     const pilot = recoveryOf(regions({}, [replica], [toReplica]));
     expect(pilot).toMatchObject({ strategy: "pilot-light", lossFrom: "copies", meetsTime: null, meetsLoss: true });
-    // Half the round trip, plus the p99 of an M/M/1 queue that applies 50 writes/s.
+    // Data loss covers half the round trip, plus the p99 latency of a replica that applies 50 writes/s.
     expect((pilot?.lossMs?.most ?? 0) / (30 + (1000 * Math.log(100)) / 200)).toBeCloseTo(1, 5);
     const standby = regions({}, [replica, ["spare", "service", {}, "b"]], [toReplica, ["spare", "copy"]]);
     expect(recoveryOf(standby)).toMatchObject({ strategy: "warm-standby", costClass: 3, meetsTime: true });

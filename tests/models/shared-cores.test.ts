@@ -58,7 +58,7 @@ describe("components that share a machine's cores", () => {
     "slow each other down as processor sharing predicts (blocking I/O: %s)",
     (holdsWorkerWhileWaiting) => {
       const text = machine(1, 100, { holdsWorkerWhileWaiting });
-      // In M/G/1 with processor sharing, work of size x takes x / (1 − ρ) for any service time distribution.
+      // On a time-sliced core at utilization ρ, x ms of work takes x / (1 − ρ) ms for any service time distribution.
       const meanMs = 2 / 0.5 + 3 / 0.5 + 3;
       const { node, journey } = reportOf(text);
       expectNear(node("box").utilization, 0.5);

@@ -33,7 +33,7 @@ interface Queue {
   head: number;
 }
 
-/** A station's queueing delay and busy time after the warm-up. */
+/** A resource's queueing delay and busy time after the warm-up. */
 interface StationTotals {
   waits: number;
   waitMs: number;
@@ -41,9 +41,9 @@ interface StationTotals {
 }
 
 /**
- * Runs a small discrete-event simulation as a reference for the analytic solver. Supports FIFO queues with shared,
- * random, or round-robin dispatch, sequences, calls, choices, repetition, fork-join, blocking I/O, and open and closed
- * journeys. Calls always succeed: it doesn't simulate timeouts, limits, or failures.
+ * Runs a small simulation as a reference for the analytic solver. Supports FIFO queues with shared, random, or
+ * round-robin dispatch, sequential and parallel calls, choices, repetition, blocking I/O, and fixed rates or user
+ * counts. Calls always succeed: there are no timeouts, limits, or failures.
  */
 export function simulateModel(model: AnalysisModel, plan: SimulationPlan): SimulatedModel {
   return new Simulation(model, plan).run();

@@ -4,12 +4,12 @@ import { randomStream } from "#src/core/engine/simulation/random-streams.ts";
 import { samplerOf } from "#tests/support/engine/simulation-mechanisms.ts";
 import { littlesLawGap, TimeAverage } from "#tests/support/engine/time-average.ts";
 
-/** A FIFO station with Poisson arrivals. Times are in units of the mean service time. */
+/** A server pool with a FIFO queue and random (Poisson) arrivals. Times are multiples of the mean service time. */
 export interface StationPlan {
   readonly servers: number;
-  /** Mean arrivals per mean service time. */
+  /** Arrival rate × mean service time: the average number of servers that the load needs. */
   readonly offeredLoad: number;
-  /** Coefficient of variation of the service times. */
+  /** Standard deviation of the service time divided by its mean. */
   readonly variability: number;
   /** Max queue length, or null if the queue is unbounded. */
   readonly queueLimit: number | null;
@@ -18,7 +18,7 @@ export interface StationPlan {
   readonly replication: number;
 }
 
-/** One replication. Arrays are indexed by arrival, with NaN for requests that were rejected or didn't get that far. */
+/** Results of one simulation run. Arrays are in arrival order, with NaN for rejected or unfinished requests. */
 export interface StationRun {
   readonly events: number;
   /** Queueing delay of each request that started service before the run ended. */
@@ -29,8 +29,8 @@ export interface StationRun {
   /** Server utilization over the whole run. */
   readonly utilization: number;
   /**
-   * Difference between the two sides of Little's law over the whole run. `lost` counts accepted requests that neither
-   * completed nor remain in the station.
+   * Relative error in Little's law (requests in flight = rate × latency) over the run. `lost` counts accepted requests
+   * that are neither completed nor in flight.
    */
   readonly littlesLawGap: number;
   readonly lost: number;
@@ -39,10 +39,7 @@ export interface StationRun {
 const ARRIVAL = 0;
 const DEPARTURE = 1;
 
-/**
- * Simulates one replication from an empty station, using the engine's event queue, random streams, and statistics
- * directly.
- */
+/** Simulates one run from an empty queue, using the engine's event queue, random streams, and statistics directly. */
 export function simulateStation(plan: StationPlan): StationRun {
   const { servers, queueLimit, arrivals } = plan;
   const streamFor = (purpose: string) => randomStream({ ...plan, owner: "station", purpose });
@@ -50,7 +47,7 @@ export function simulateStation(plan: StationPlan): StationRun {
   const gap = samplerOf({ meanMs: 1 / plan.offeredLoad, variability: 1 });
   const service = samplerOf({ meanMs: 1, variability: plan.variability });
   const queue = new EventQueue();
-  // Indexed by arrival. Rejected requests keep NaN for their wait and sojourn time.
+  // Indexed by arrival. Rejected requests keep NaN for their wait and latency.
   const arrivedAt = new Float64Array(arrivals);
   const waits = new Float64Array(arrivals).fill(Number.NaN);
   const sojourns = new Float64Array(arrivals).fill(Number.NaN);
@@ -106,14 +103,14 @@ export function simulateStation(plan: StationPlan): StationRun {
   };
 }
 
-/** Per-replication metrics after a common warm-up. */
+/** Each run's metrics, excluding the same warm-up. */
 export interface StationMetrics {
   readonly meanWaits: readonly number[];
   readonly rejectedFractions: readonly number[];
   readonly sojourns: readonly QuantileSketch[];
 }
 
-/** Computes each replication's metrics, starting at arrival index `first`. */
+/** Computes each run's metrics, starting at arrival index `first`. */
 export function computeStationMetrics(first: number, runs: readonly StationRun[]): StationMetrics {
   const resolvedWaits = runs.map(({ waits, resolvedCount }) => waits.subarray(first, resolvedCount));
   const sketches = (series: readonly Float64Array[]): QuantileSketch[] =>

@@ -1,6 +1,6 @@
 import { type StationLoad, type StationSolution, solveStation } from "#src/core/engine/queueing/solve-station.ts";
 
-/** Solves a station with a mean service time of 1 s, so that seconds match the units of the reference tables. */
+/** Solves a server pool with a mean service time of 1 s, so that seconds match the units of the reference tables. */
 export function solveUnitStation(load: Partial<StationLoad>): StationSolution {
   return solveStation({
     arrivalRatePerSecond: 0.5,
@@ -14,7 +14,7 @@ export function solveUnitStation(load: Partial<StationLoad>): StationSolution {
   });
 }
 
-/** Returns the mean wait in service times. Throws if there's no steady state, so that a test can't pass on null. */
+/** Returns the mean wait as a multiple of the service time. Throws on overload, so that a test can't pass on null. */
 export function meanWaitOf(solution: StationSolution): number {
   if (solution.meanWaitMs === null) throw new Error("The station has no steady state");
   return solution.meanWaitMs / 1000;

@@ -5,7 +5,7 @@ import type { LatencyDistribution } from "#src/core/engine/model/latency-distrib
 import { type StationLoad, type StationSolution, solveStation } from "#src/core/engine/queueing/solve-station.ts";
 import { sustainedServers } from "#src/core/engine/queueing/universal-scalability.ts";
 
-/** A station without its arrival rate. `rho` is the offered load as a fraction of total capacity. */
+/** A server pool's settings, without the arrival rate. `rho` is the load as a fraction of total capacity. */
 export interface RandomStation {
   readonly station: Omit<StationLoad, "arrivalRatePerSecond">;
   readonly rho: number;
@@ -20,7 +20,7 @@ const dispatch = fc.constantFrom<Dispatch>(
   "hash",
 );
 
-/** Generates stations with every option, at loads from nearly 0 to twice their capacity. */
+/** Generates server pools with every option, at loads from nearly 0 to twice their capacity. */
 export const randomStation: fc.Arbitrary<RandomStation> = fc
   .record({
     serviceTimeMs: fc.constantFrom(0.01, 1, 30, 5000),
@@ -65,7 +65,7 @@ function loadOf({ station }: RandomStation, rho: number): StationLoad {
 /** Relative tolerance for rounding and for mismatches at the boundary between two approximations. */
 const SLACK = 1e-6;
 
-/** Returns a message for each invariant that the station's solution violates. */
+/** Returns a message for each invariant that the server pool's solution violates. */
 export function findStationViolations(random: RandomStation): readonly string[] {
   const load = loadOf(random, random.rho);
   const solution = solveStation(load);
@@ -113,7 +113,7 @@ function checkSoundness(load: StationLoad, solution: StationSolution): readonly 
       load.discipline === "processor-sharing" || load.patienceMs == null || !solution.saturated,
       "saturated despite abandonment",
     ),
-    // The abandonment rate equals the queue length divided by the patience.
+    // The rate of queue timeouts equals the queue length divided by the mean timeout.
     ...unless(
       load.patienceMs == null ||
         load.discipline === "processor-sharing" ||
@@ -211,7 +211,7 @@ function checkMonotonicity(random: RandomStation, solution: StationSolution): re
   ];
 }
 
-/** Checks that a nearly idle station has no queueing, rejections, or slowdown. */
+/** Checks that a nearly idle resource has no queueing, rejections, or slowdown. */
 function checkIdleLimit(random: RandomStation): readonly string[] {
   const { station } = random;
   const idle = solveStation(loadOf(random, 1e-8));

@@ -8,7 +8,6 @@ function storeOf(text: DesignText, id = "db"): StoreReport {
   return store;
 }
 
-/** Builds a design that sends 50 writes/s to one data store. */
 function writeDesign(kind: string, settings: object, extra: Partial<DesignText> = {}): DesignText {
   return {
     nodes: [client, ["db", kind, settings], ...(extra.nodes ?? [])],
@@ -21,7 +20,8 @@ function writeDesign(kind: string, settings: object, extra: Partial<DesignText> 
 
 describe("a data store with quorums", () => {
   it.each([
-    // Columns: N, W, R, behavior under a partition, failures tolerated by writes and by reads, and split-brain risk.
+    // Columns: replicas, write quorum, read quorum, partition behavior, failures tolerated by writes and by reads, and
+    // split-brain risk.
     [3, 2, 2, "consistent", 1, 1, null],
     [3, 1, 1, "available", 2, 2, "weak-writes"],
     [3, 3, 1, "consistent", 0, 2, null],

@@ -11,7 +11,7 @@ function solve(model: AnalysisModel, load = 1): Solution {
   return solveModel(ready.value, load);
 }
 
-/** Returns per-station metrics. Valid for processor-sharing or exponential servers. */
+/** Returns per-resource metrics. Valid for time-sliced servers (processor sharing) or exponential service times. */
 function stationMetrics({ stations }: Solution) {
   return stations.map((station) => {
     const sojournMs = station.sojournDistribution?.meanMs ?? Number.NaN;
@@ -32,7 +32,7 @@ function expectPublished(actual: readonly number[], published: readonly number[]
   });
 }
 
-/** Builds one journey that visits each single-server station the given number of times. */
+/** Builds one journey that calls each single-server resource the given number of times. */
 function buildVisitModel(
   visits: readonly number[],
   serviceMs: readonly number[],
@@ -131,7 +131,10 @@ describe("published open networks", () => {
     expect(solution.journeys[0]?.distribution?.meanMs).toBeCloseTo(34_025.97403, 3);
   });
 
-  /** Product form requires processor sharing if service times differ by class. */
+  /**
+   * If service times differ by journey, an exact (product-form) solution requires time-sliced servers (processor
+   * sharing).
+   */
   function sharedStations(builder: ModelBuilder, count: number): readonly number[] {
     return Array.from({ length: count }, (_, index) =>
       builder.station(`node-${index}`, { discipline: "processor-sharing" }),
@@ -213,7 +216,7 @@ describe("published open networks", () => {
     );
     expectPublished(numbers[0] ?? [], [2.5, 0.342, 0.186], 3);
     expectPublished(numbers[1] ?? [], [2.5, 0.451, 0.362], 3);
-    // The number of requests at each station, derived from its sojourn time, must equal the sum over both classes.
+    // The number of requests at each resource, derived from its latency, must equal the sum over both journeys.
     stationMetrics(solution).forEach(({ number }, index) => {
       expect(number).toBeCloseTo((numbers[0]?.[index] ?? 0) + (numbers[1]?.[index] ?? 0), 6);
     });

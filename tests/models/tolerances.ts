@@ -1,4 +1,4 @@
-/** A station model's allowed error against theory or simulation, and the conditions under which it's unreliable. */
+/** A queueing model's allowed error against theory or simulation, and the conditions under which it's unreliable. */
 export interface Tolerance {
   /** Max relative error, in percent. */
   readonly percent: number;

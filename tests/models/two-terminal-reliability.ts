@@ -7,8 +7,7 @@ const never: StructureFunction = { op: "any", of: [] };
 const linkUp = (component: number): StructureFunction => ({ op: "component", component });
 
 /**
- * Builds the structure function for "vertex 0 reaches `to` over working links." Each round extends reachability by one
- * link.
+ * Builds a Boolean formula for "vertex 0 reaches `to` over working links." Each round extends reachability by one link.
  */
 export function reachesByRounds(links: Links, to: number): StructureFunction {
   const count = Math.max(...links.flat()) + 1;
@@ -34,9 +33,9 @@ export function reachesByRounds(links: Links, to: number): StructureFunction {
 }
 
 /**
- * Builds the function "vertex 0 reaches `to`" one link at a time, memoized on which of the still relevant vertices are
- * connected. An extra working link never breaks a path, so each step is "(link up and reachable with it) or reachable
- * without it."
+ * Builds a Boolean formula for "vertex 0 reaches `to`" one link at a time, memoized on which of the remaining vertices
+ * are connected. An extra working link never breaks a path, so each step is "(link up and reachable with it) or
+ * reachable without it."
  */
 export function reachesByFrontier(links: Links, to: number): StructureFunction {
   const lastUse = new Map<number, number>();

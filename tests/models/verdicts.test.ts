@@ -17,7 +17,7 @@ describe("SLO verdicts count only successful requests", () => {
   const boundedQueue = serves(10, 1, { queueLimit: 10 });
 
   it("counts queue rejections against the availability SLO", () => {
-    // M/M/1/11 at twice its capacity rejects half of its requests (Gross et al. 2008, 2.5).
+    // One server with 10 queue slots at twice its capacity rejects half of its requests (Gross et al. 2008, 2.5).
     const { journey } = reportOf(singleService(200, boundedQueue, { availabilityTarget: 0.99 }));
     expect(journey().answeredRatio).toBeLessThan(0.51);
     expect(journey()).toMatchObject({ meetsAvailabilityTarget: false, meetsTargets: false });

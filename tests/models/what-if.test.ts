@@ -7,7 +7,6 @@ import { client, type DesignText, present, reportOf, serves } from "./design-rep
 
 const fast = serves(0.1, 10);
 
-/** Returns the what-if result for one outage. */
 function consequenceOf(text: DesignText, scope: OutageScope, target: string): Consequence {
   const { analysis } = reportOf(text);
   const { consequences } = whatIf(analysis, catalog, { load: 1 });
@@ -16,7 +15,6 @@ function consequenceOf(text: DesignText, scope: OutageScope, target: string): Co
   return found;
 }
 
-/** Three instances with a capacity of 100 req/s each. */
 function instances(ratePerSecond: number): DesignText {
   return {
     ratePerSecond,
@@ -68,7 +66,7 @@ it("a zone outage doubles the other zone's load, which is fine at 800 req/s but 
     moreLoaded: [{ node: "b", arrivalsBefore: 400, arrivalsAfter: 800 }],
   });
   expect(survivable.fullestNext?.utilization).toBeCloseTo(0.8, 9);
-  // M/M/1: p99 is ln 100 / (μ − λ).
+  // For one server, p99 latency is ln 100 / (capacity − load).
   expect(present(survivable.slowest?.afterMs ?? null)).toBeCloseTo(Math.log(100) / 0.2, 0);
   expect(consequenceOf(zones(1200), "zone", "za")).toMatchObject({
     verdict: "lost",
@@ -209,7 +207,7 @@ it("a primary failure with an async replica causes downtime until failover and l
     meetsRecoveryTime: true,
     dataLosses: [{ node: "db", through: "asynchronous-copy", meetsRecoveryPoint: false }],
   });
-  // The loss window is half the round trip plus the M/M/1 p99 at μ = 1,000/s and λ = 100/s, which is ln 100 / 0.9 ms.
+  // The data loss window is half the round trip plus the replica's p99 latency: ln 100 / (1,000/s − 100/s).
   const [dataLoss] = found.dataLosses;
   expect(present(dataLoss?.windowMs ?? null)).toBeCloseTo(20 + Math.log(100) / 0.9, 2);
   expect(present(dataLoss?.writes ?? null)).toBeCloseTo(2.51, 2);

@@ -32,7 +32,7 @@ describe("write work", () => {
     const { node, report } = reportOf(writeDesign("document-store", { ...serves(10), writeWork: 2.5 }, 20));
     expect(node("s").utilization).toBeCloseTo(0.5, 12);
     expect(report.maxLoad).toBeCloseTo(2, 9);
-    // For M/M/1 with S = 25 ms, W = ρS / (1 − ρ).
+    // One server at utilization ρ has a mean wait of 25 ms × ρ / (1 − ρ).
     expect(node("s").waitMs.mean).toBeCloseTo(25, 9);
   });
 

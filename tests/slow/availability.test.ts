@@ -33,7 +33,7 @@ function checkFaultTrees(treeFolder: string): void {
       const tree = readFaultTree(readFileSync(`${treeFolder}/${row.tree}.xml`, "utf8"));
       expect([tree.gates, tree.eventNames.length]).toEqual([row.gates, row.events]);
       const componentRates = tree.probability.map((unavailability) => ({ unavailability, failuresPerHour: 0 }));
-      // The system is up if the top event hasn't occurred.
+      // The system is up unless the fault tree's root failure (top event) has occurred.
       const result = SystemFailures.of(dualOf(tree.top), componentRates, { maxNodes: 2 ** 20 });
       if (!result.ok) throw new Error(`More than ${result.problem.maxNodes} nodes`);
       const system = result.value;

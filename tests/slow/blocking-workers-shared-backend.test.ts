@@ -8,7 +8,7 @@ import { expectMeanWithin } from "../support/sampling-error.ts";
 const FULL_DESIGNS = 49;
 const designs = bySize({ small: 12, full: FULL_DESIGNS });
 const REQUESTS = 5000;
-/** Factor that widens a 95% confidence interval so that those of all designs (two pools each) hold jointly at 99.9%. */
+/** Widens each 95% confidence interval so that, with 99.9% confidence, none misses in any design (two pools each). */
 const JOINT = studentTFactor(1 - 0.001 / (2 * designs), REPLICATIONS - 1) / studentTFactor(0.95, REPLICATIONS - 1);
 
 it("both solvers agree on random designs in which blocking workers share a backend with other callers", () => {
@@ -20,7 +20,7 @@ it("both solvers agree on random designs in which blocking workers share a backe
     const outOfTolerance = metrics.filter(({ isAllowed }) => !isAllowed);
     expect(outOfTolerance, file).toEqual([]);
     const means = metrics.filter(({ metric }) => metric === "mean");
-    // Allow three times the typical error of max throughput, which is half the typical error of latency.
+    // Allowed error in max throughput: three times its typical error, which is half that of latency.
     const allowedPercent = (3 * Math.max(...means.map(({ typicalPercent }) => typicalPercent))) / 2;
     expect(limits.length, file).toBeGreaterThan(0);
     for (const { theory, measured, halfWidth } of limits) {

@@ -10,14 +10,14 @@ const FULL_DESIGNS = 1000;
 const designs = bySize({ small: 50, full: FULL_DESIGNS });
 const BATCH_SIZE = 50;
 /**
- * Requests per design. This leaves queueing delays uncertain by 25%, so only the mean error over all designs is checked
- * tightly.
+ * Requests simulated per design. Queueing delays stay uncertain by 25%, so only the mean error over all designs is
+ * checked tightly.
  */
 const REQUESTS = 5000;
 const TYPICAL_ERROR_PERCENT = layeredAccuracy.typicalErrorPercent ?? 0;
-/** Allows three times the typical error of max throughput, which is half the typical error of latency. */
+/** Allowed error in max throughput: three times its typical error, which is half that of latency. */
 const LIMIT_PERCENT = (3 * TYPICAL_ERROR_PERCENT) / 2;
-/** Factor that widens a 95% confidence interval so that those of all designs hold jointly at 99.9%. */
+/** Widens each 95% confidence interval so that, with 99.9% confidence, none misses in any design. */
 const JOINT = studentTFactor(1 - 0.001 / designs, REPLICATIONS - 1) / studentTFactor(0.95, REPLICATIONS - 1);
 
 const limitErrors: number[] = [];

@@ -8,8 +8,8 @@ const countValues = (cells: readonly TableCell[]): number =>
   cells.reduce((sum, { references }) => sum + references.length, 0);
 
 /**
- * Simulates each reference table cell and checks its values. Then checks all cells together for interval coverage and
- * bias.
+ * Simulates each reference case and checks its values. Then checks all cases together for bias and for how often their
+ * confidence intervals are right.
  */
 export function checkTables(title: string, allCells: readonly TableCell[]): void {
   const tables = new Set(allCells.map(({ table }) => table));
@@ -33,7 +33,7 @@ export function checkTables(title: string, allCells: readonly TableCell[]): void
 
     afterAll(() => {
       expect(results.length).toBe(valueCount);
-      // The per-cell tolerances are wide, so also check how often the plain 95% intervals contain the reference values.
+      // Each case's tolerance is wide, so also check how often the plain 95% intervals contain the expected values.
       const covered = results.filter(({ isCovered }) => isCovered).length / valueCount;
       const { min, max } = coverageRange(valueCount / countValues(allCells));
       expect(covered).toBeGreaterThan(min);

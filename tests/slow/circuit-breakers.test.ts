@@ -6,7 +6,7 @@ import { sampleOf } from "../support/sample-size.ts";
 
 const instantService = serves(1e-6);
 
-/** Service s calls service a, an M/M/1 queue with a 10 ms service time. */
+/** Service s calls service a, which has one server with a 10 ms mean service time. */
 function pair(
   edge: object,
   ratePerSecond: number,

@@ -15,7 +15,7 @@ const designs = bySize({ small: 20, full: 1500 });
 const maxEvents = bySize({ small: 4000, full: 30_000 });
 
 const checkedKernel = new WebAssembly.Module(await compileKernel({ isChecked: true }));
-/** Creates runs of the assertion-enabled WebAssembly build. They share as few memories as possible. */
+/** Creates simulation runs on the WebAssembly build with assertions, using as few memory instances as possible. */
 const checked = createWasmRunFactory(checkedKernel);
 
 /** Returns all outputs of a run, captured before and after an injected slowdown. */

@@ -23,7 +23,7 @@ describe("monthly cost matches a manual calculation", () => {
     const { report, node, edge, journey } = reportOf(design);
     // Two m5.xlarge instances (4 vCPUs, 16 GB) cost $0.192/hour each.
     expect(node("api").monthlyCost).toBeCloseTo(2 * 730 * 0.192, 6);
-    // An average of 500 responses/s at 2 kB is 2,628 GB, at $0.09/GB.
+    // An average of 500 responses/s at 2 kB is 2,628 GB/month, at $0.09/GB.
     expect(edge("client-api").monthlyCost).toBeCloseTo(2628 * 0.09, 6);
     expect(report.cost.monthlyTotal).toBeCloseTo(280.32 + 236.52, 6);
     expect(report.cost.monthlyByUse).toBeCloseTo(236.52, 6);

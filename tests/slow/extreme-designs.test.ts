@@ -15,7 +15,10 @@ import { spend } from "#src/core/util/work-budget.ts";
 import { whatIf } from "#src/core/what-if/what-if.ts";
 import { chain, gateway, ladder, loop, mesh, nesting } from "../support/extreme-designs.ts";
 
-/** Every service is an M/M/1 queue, so each open design is a Jackson network. */
+/**
+ * Every service is one server with exponential service times, so fixed-rate designs have exact solutions (Jackson
+ * networks).
+ */
 const CAPACITY = 1000;
 const service = { capacityPerSecond: CAPACITY, concurrency: 1, latencyMs: 1, variability: 1 };
 const NETWORK_MS = 0.5;
@@ -75,8 +78,8 @@ describe("loads and means of extreme designs", () => {
   test("match a geometric number of rounds in a loop with gain 0.999999", () => {
     const report = analyze(loop(0.999999, { service, journey: { ratePerSecond: 5e-4 } }));
     expectJackson(report, 5e-4, [1e6, 1e6, 1e6]);
-    // Latency is a sum over a geometric number of loop iterations (mean 1 million), so it's exponential by Rényi's
-    // theorem.
+    // Latency sums a random (geometric) number of loop iterations, 1 million on average, so it's exponentially
+    // distributed (Rényi's theorem).
     const { mean = 0, p99 } = report.journeys[0]?.latencyMs ?? {};
     expectRatio(p99, Math.log(100) * (mean ?? 0), 3);
   });

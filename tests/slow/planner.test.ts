@@ -298,8 +298,8 @@ describe("latency SLOs", () => {
     const plan = planOf(design);
     const [target] = plan.targets;
     expect(target).toMatchObject({ outcome: "impossible", beforeMs: null });
-    // Finds the median of two exponentials (10 ms and 40 ms) by bisecting the closed-form CDF. Delay adds 2 ms, and the
-    // network adds 3 ms.
+    // Finds the median of the sum of two exponential service times (10 ms and 40 ms) by bisection. Delay adds 2 ms, and
+    // the network 3 ms.
     const cdf = (t: number) => 1 - (40 * Math.exp(-t / 40) - 10 * Math.exp(-t / 10)) / 30;
     let [low, high] = [0, 200];
     for (let step = 0; step < 60; step++)

@@ -1,11 +1,14 @@
 import type { StructureFunction } from "#src/core/engine/model/reliability.ts";
 
-/** A coherent fault tree. `top` is true if the top event has occurred. Basic events are numbered in file order. */
+/**
+ * A fault tree without negation. `top` is true if the system has failed. Individual failures are numbered in file
+ * order.
+ */
 export interface FaultTree {
   readonly top: StructureFunction;
   readonly gates: number;
   readonly eventNames: readonly string[];
-  /** Probability of each basic event. */
+  /** Probability of each individual failure (basic event). */
   readonly probability: readonly number[];
 }
 
@@ -17,9 +20,8 @@ interface Gate {
 }
 
 /**
- * Reads the subset of the Open-PSA Model Exchange Format that coherent fault trees use: `and`, `or`, and `atleast`
- * gates, and basic events with constant probabilities. The top gate is the one that no other gate references. Throws on
- * any other element.
+ * Reads a fault tree in a subset of the Open-PSA Model Exchange Format: `and`, `or`, and `atleast` gates, and failures
+ * with constant probabilities. The root is the gate that no other gate references. Throws on any other element.
  */
 export function readFaultTree(text: string): FaultTree {
   const gates = new Map<string, Gate>();

@@ -50,7 +50,7 @@ function findMetric(result: SensitivityResult, name: string): MetricSensitivity 
   return match;
 }
 
-/** Returns elasticities keyed by "id setting". */
+/** Returns the metric's % change per 1% change in each setting (elasticity), keyed by "id setting". */
 function elasticities(result: SensitivityResult, name: string): Readonly<Record<string, number | null>> {
   return Object.fromEntries(
     findMetric(result, name).influences.map(({ factor, elasticity }) => {
@@ -91,8 +91,8 @@ describe("elasticities of an M/M/1 queue in a design file", () => {
   });
 
   it("use the user count and think time for a closed workload", () => {
-    // With 100 users, 4 s of think time, and a capacity of 100 req/s, the rate is N / (Z + R), where R is much less
-    // than Z.
+    // Throughput is users / (think time + latency). With 100 users and a 100 req/s capacity, latency is far below the 4
+    // s think time.
     const result = sensitivityOf({ rate: { ratePerSecond: undefined, users: 100, thinkTimeMs: 4000 } });
     const values = elasticities(result, "completedPerSecond");
     expect(values["j users"]).toBeCloseTo(1, 2);
@@ -119,7 +119,7 @@ describe("intervals from ranges", () => {
       [interval?.low, 0.05],
       [interval?.high, 0.95],
     ] as const) {
-      // Sampling takes one value from each of 200 equally probable strata, so a quantile is off by at most two strata
+      // Sampling takes one value from each of 200 equally likely slices, so a quantile is off by at most two slices
       // (0.01).
       const between = [-0.01, 0.01].map((offset) => triangularQuantile(60, 100, 160, probability + offset) / 80);
       expect(value).toBeGreaterThan(between[0] ?? Number.NaN);
@@ -134,7 +134,8 @@ describe("intervals from ranges", () => {
   it("report the probability that latency is unbounded", () => {
     const result = sensitivityOf({ first: { ranges: { capacityPerSecond: [60, 160] } } });
     const { interval, influences } = findMetric(result, "p99");
-    // P(capacity ≤ 80) = 20² / (100 · 40).
+    // Overload needs a capacity of at most 80. On the triangular range 60 to 160, that has probability 20² / (100 ·
+    // 40).
     expect(interval?.unboundedShare).toBeCloseTo(0.1, 2);
     expect(interval?.high).toBeNull();
     expect(interval?.low).toBeGreaterThan(0);
@@ -245,7 +246,7 @@ describe("templates", () => {
       expect(result.factors.length).toBeGreaterThan(5);
       const { likely, influences } = findMetric(result, "maxLoad");
       expect(likely).toBeGreaterThan(0);
-      // Scaling all rates lowers the max load proportionally, so their elasticities sum to −1.
+      // Raising all request rates by 1% lowers the max load by 1%, so their effects (elasticities) sum to −1.
       const byRate = influences
         .filter(({ factor }) => result.factors[factor]?.of === "journey")
         .reduce((sum, { elasticity }) => sum + (elasticity ?? 0), 0);

@@ -17,7 +17,10 @@ beforeAll(() => {
 
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-/** An M/M/2 queue with a capacity of 200 req/s. At 140 req/s, mean latency is 10/(1 − 0.7²) = 19.6 ms (Erlang 1917). */
+/**
+ * A two-server service with a capacity of 200 req/s. At 140 req/s, mean latency is 10/(1 − 0.7²) = 19.6 ms (Erlang
+ * 1917).
+ */
 function shop(ratePerSecond: number) {
   return {
     format: "plimsoll",

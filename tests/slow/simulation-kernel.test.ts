@@ -61,8 +61,8 @@ const relativeHalfWidth = (found: Estimate): number =>
   found.kind === "interval" ? found.halfWidth / found.value : Number.POSITIVE_INFINITY;
 
 /**
- * Returns a quantile of the M/M/c sojourn time, from P(T > t) = e⁻ᵗ + C·(e⁻ᵗ − e^(−(c − a)t))/(c − a − 1) (Kleinrock
- * 1975).
+ * Returns a latency percentile for c servers: P(latency > t) = e⁻ᵗ + C·(e⁻ᵗ − e^(−(c − a)t))/(c − a − 1). C is the
+ * probability of queueing, and a is `offeredLoad` (M/M/c, Kleinrock 1975).
  */
 function sojournQuantile(servers: number, offeredLoad: number, probability: number): number {
   const spareCapacity = servers - offeredLoad;

@@ -70,7 +70,8 @@ export function loop(calls: number, options: ExtremeOptions = {}): string {
 }
 
 /**
- * A gateway whose routes each have a service and a database, which gives 2 ** routes equally probable minimal cut sets.
+ * A gateway whose routes each have a service and a database. 2 ** routes equally likely failure combinations (minimal
+ * cut sets) take it down.
  */
 export function gateway(routes: number): string {
   return fileOf(

@@ -11,7 +11,6 @@ export function sampleOf<Case>(cases: readonly Case[], step: number): readonly C
   return isFullSize ? cases : cases.filter((_, index) => index % step === 0);
 }
 
-/** Returns 0, 1, …, count − 1. */
 export function range(count: number): readonly number[] {
   return Array.from({ length: count }, (_, index) => index);
 }

@@ -20,7 +20,7 @@ export function samplingError(values: readonly number[], fraction: number): numb
   return studentTFactor(CONFIDENCE, degreesOfFreedom) * Math.sqrt((variance / values.length) * (1 - fraction));
 }
 
-/** Expects a mean within ±`limit` at full size. A small run may exceed the limit by its sampling error. */
+/** Asserts that the mean is within ±`limit`. A run on a subset of the cases may exceed that by its sampling error. */
 export function expectMeanWithin(values: readonly number[], limit: number, fraction: number): void {
   expect(Math.abs(meanOf(values))).toBeLessThan(limit + samplingError(values, fraction));
 }

@@ -15,7 +15,7 @@ interface ChainItem {
   readonly label?: Label;
 }
 
-/** The arrow, if any, that's complete once a list of components ends. */
+/** The result of parsing one list of components: the arrow that it completes, if any. */
 interface ChainStep {
   readonly arrow: ParsedArrow | null;
   /** Labels on components that have no incoming arrow. */
@@ -43,7 +43,7 @@ export class Chain {
     return this.#arrowToken !== null;
   }
 
-  /** Ends the current list at the next arrow, or at the end of the statement if `next` is null. */
+  /** Ends the current list of components at the next arrow, or at the end of the statement if `next` is null. */
   end(next: ArrowToken | null): ChainStep {
     const group = this.#group;
     const token = this.#arrowToken;

@@ -5,7 +5,6 @@ import { dirname, join } from "node:path";
 import { checkOutInto, scriptPathIn } from "../../../scripts/lib/check-out.mjs";
 import { root } from "../../../scripts/lib/processes.mjs";
 
-/** The commit that the benchmarks compare against. */
 export const baselineCommit = "ce0ebc1";
 
 /**

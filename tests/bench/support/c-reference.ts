@@ -6,8 +6,8 @@ import { root } from "../../../scripts/lib/processes.mjs";
 const cache = join(root, "node_modules", ".cache", "plimsoll");
 
 /**
- * Compiles a minimal C simulation of a chain of M/M/1 services. Returns a function that runs it and returns the CPU
- * time per event in µs, or null if `cc` isn't installed. Callers alternate it with the code under test.
+ * Compiles a minimal C simulation of a chain of single-server services. Returns a function that runs it and returns the
+ * CPU time per event in µs, or null if `cc` isn't installed. Callers alternate it with the code under test.
  */
 export function compileCReference(): ((services: number) => number) | null {
   const program = join(cache, "bare-chain");

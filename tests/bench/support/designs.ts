@@ -5,7 +5,6 @@ import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 
 type Settings = Readonly<Record<string, unknown>>;
 
-/** Builds a design that has one journey from one client. */
 export class DesignBuilder {
   private readonly nodes: unknown[] = [{ id: "client", kind: "client" }];
   private readonly edges: unknown[] = [];

@@ -1,7 +1,6 @@
 import type { Design } from "#src/core/design/document.ts";
 import { DesignBuilder, designOf } from "./designs.ts";
 
-/** Builds five-component subsystems, each with a journey at the given rate. */
 export function systems(count: number, ratePerSecond: (system: number) => number): Design {
   return repeatSystem(count, ratePerSecond, {
     kinds: { client: "client", balancer: "load-balancer", one: "service", two: "service", store: "key-value-store" },

@@ -11,14 +11,14 @@ const EVENTS = 50_000;
 const ROUNDS = 120;
 /** Warm-up events, enough for JIT compilation and for the requests in flight to reach steady state. */
 const WARM_UP_EVENTS = 1_000_000;
-/** Ring buffer size. An M/M/1 queue at 80% utilization never gets close to it. */
+/** Ring buffer size. The queue never gets close to it at 80% utilization. */
 const RING = 1 << 16;
 const ARRIVAL = 0;
 const DEPARTURE = 1;
 
 /**
- * A minimal M/M/1 simulation: a typed-array event heap, a small random number generator, the built-in logarithm, a ring
- * buffer of arrival times, and a sum of sojourn times. It has no configuration, no statistics, and only one queue.
+ * A minimal single-server simulation: a typed-array event heap, a small random number generator, the built-in
+ * logarithm, a ring buffer of arrival times, and a sum of latencies. It has no configuration or statistics.
  */
 function bareLoop(events: number): number {
   const times = new Float64Array(16);
@@ -81,7 +81,7 @@ function heapPop(times: Float64Array, codes: Int32Array, left: number): void {
   codes[hole] = lastCode;
 }
 
-/** Builds a chain of M/M/1 services at 80% utilization, with the default network latency between them. */
+/** Builds a chain of single-server services at 80% utilization, with the default network latency between them. */
 function chain(services: number): SimulationPlan {
   const names = Array.from({ length: services }, (_, index) => `service-${index}`);
   return planOf({
@@ -92,7 +92,7 @@ function chain(services: number): SimulationPlan {
   });
 }
 
-/** Builds a closed workload with no think time, and a service with one server per user. */
+/** Builds a fixed number of users with no think time, and a service with one server per user. */
 function closedWorkload(users: number): SimulationPlan {
   return planOf({
     journeys: [{ id: "ask", source: "client", users, thinkTimeMs: 0 }],

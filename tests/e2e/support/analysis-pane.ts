@@ -1,7 +1,6 @@
 import type { Locator, Page } from "@playwright/test";
 import { expect } from "./test.ts";
 
-/** The tabs of the analysis pane and their detail pages. */
 export const pagesByTab = {
   Summary: ["Overview"],
   Load: ["Load curve", "Capacity", "Paths", "Simulation"],
@@ -17,7 +16,6 @@ export type PageName = (typeof pagesByTab)[TabName][number];
 export const tabNames = Object.keys(pagesByTab) as TabName[];
 export const pageNames: readonly PageName[] = tabNames.flatMap((tab): readonly PageName[] => pagesByTab[tab]);
 
-/** Clicks a tab and returns its panel. */
 export async function openTab(page: Page, tab: TabName): Promise<Locator> {
   await analysisTab(page, tab).click();
   return page.getByRole("tabpanel", { name: tab });
@@ -27,7 +25,6 @@ export function analysisTab(page: Page, tab: TabName): Locator {
   return page.getByRole("tablist", { name: "Analysis" }).getByRole("tab", { name: tab });
 }
 
-/** Opens a detail page through its tab, as a user would. */
 export async function openPage(page: Page, name: PageName): Promise<Locator> {
   const tab = tabNames.find((each) => (pagesByTab[each] as readonly string[]).includes(name));
   if (tab === undefined) throw new Error(`No tab has the page "${name}"`);
@@ -38,7 +35,6 @@ export async function openPage(page: Page, name: PageName): Promise<Locator> {
   return opened;
 }
 
-/** Locates a detail page that is already open. */
 export function detailPage(page: Page, name: PageName): Locator {
   return page.getByRole("tabpanel").getByRole("region", { name, exact: true }).first();
 }

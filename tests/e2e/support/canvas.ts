@@ -75,7 +75,6 @@ export async function pasteText(page: Page, text: string, html?: string): Promis
   );
 }
 
-/** Dispatches a copy event and returns the clipboard data. */
 export async function copySelection(page: Page): Promise<{ readonly plain: string; readonly html: string }> {
   return page.evaluate(() => {
     const clipboardData = new DataTransfer();

@@ -10,7 +10,6 @@ export interface Chunk {
   readonly gzippedBytes: number;
   /** Static imports, which must load before this chunk runs. */
   readonly imports: readonly string[];
-  /** Chunks that load on demand. */
   readonly lazyImports: readonly string[];
 }
 
@@ -29,7 +28,6 @@ export async function readChunks(request: APIRequestContext): Promise<ReadonlyMa
   return chunks;
 }
 
-/** Returns the paths of the scripts and style sheets that index.html references. */
 export async function readEntryPaths(request: APIRequestContext): Promise<readonly string[]> {
   const page = await fetchText(request, "/");
   return [...page.matchAll(/(?:src|href)="\.(\/[^"]+\.(?:js|css))"/g)].map(([, path = ""]) => path);

@@ -69,7 +69,6 @@ export async function clickMenuItem(page: Page, name: string): Promise<void> {
   await page.getByRole("menu").getByText(name, { exact: true }).click();
 }
 
-/** Searches the command palette and runs the first result. */
 export async function runCommand(page: Page, query: string): Promise<void> {
   await page.keyboard.press("Control+k");
   await page.keyboard.type(query);
@@ -121,7 +120,6 @@ export interface Download {
   readonly bytes: Buffer;
 }
 
-/** Runs an action that starts a download, and returns the file. */
 export async function captureDownload(page: Page, trigger: () => Promise<void>): Promise<Download> {
   const pendingDownload = page.waitForEvent("download");
   await trigger();

@@ -12,7 +12,6 @@ export const recordingText = readFileSync(
 
 export const timeline = (page: Page): Locator => page.getByRole("slider", { name: "Playback position" });
 
-/** Waits until the whole interview is evaluated. */
 export async function waitForScores(page: Page): Promise<void> {
   await expect(page.locator("[aria-busy=false]").filter({ has: region(page, "Scores") })).toBeVisible({
     timeout: 60_000,

@@ -1,7 +1,6 @@
 import { type BrowserContext, chromium, type LaunchOptions, type Page } from "@playwright/test";
 import { collectPageErrors } from "./test.ts";
 
-/** A browser process with a persistent profile. */
 export interface KillableBrowser {
   readonly page: Page;
   /**
@@ -67,8 +66,8 @@ async function browserProcessId(context: BrowserContext): Promise<number> {
 }
 
 /**
- * Reports each save status that the UI shows to the test, along with the page title. The title updates after the design
- * name renders, so it never names a newer edit than the status refers to. Runs in the page.
+ * Runs in the page and sends the test each displayed save status, with the page title. The title updates after the
+ * design name renders, so it never names a newer edit than the status covers.
  */
 function reportSaveStates(): void {
   new MutationObserver(() => {

@@ -3,7 +3,6 @@ import { type BrowserContext, test as base, expect } from "@playwright/test";
 interface PageErrorFixtures {
   /** Matches the errors that the test causes on purpose. Any other error fails the test. */
   readonly expectedFaults: RegExp | null;
-  /** Errors that the page has reported so far. */
   readonly faults: string[];
 }
 

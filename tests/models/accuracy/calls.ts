@@ -13,7 +13,7 @@ import { type Comparison, summarizeErrors } from "./summarize-errors.ts";
 
 const seed = 1954;
 
-/** The closed-form rejection rate of Berger and Whitt, computed as an alternating sum. */
+/** Returns a token bucket's exact rejection rate (Berger and Whitt), computed as an alternating sum. */
 function bergerWhitt(utilization: number, burst: number): number {
   let v = 0;
   let factorial = 1;
@@ -36,7 +36,7 @@ function meanExcess(mean: number, limit: number): number {
   return sum / mean;
 }
 
-/** The Erlang B formula, computed as a quotient of sums. */
+/** Returns the rejection rate of a server pool with no queue (Erlang B), as a quotient of sums. */
 function erlangBQuotient(servers: number, load: number): number {
   let weight = 1;
   let sum = 1;
@@ -98,7 +98,7 @@ function breakerCases(): readonly Comparison[] {
   });
 }
 
-/** Cases in which a connection pool is the only caller of a queue. */
+/** Test cases in which all calls to a service go through one connection pool. */
 function poolCases(): readonly Comparison[] {
   return [
     { connections: 4, servers: 4, networkMs: 0 },
@@ -147,8 +147,8 @@ function linkCases(): readonly Comparison[] {
 }
 
 /**
- * Compares the highest stable load of an M/M/1 queue with retries against theory: the maximum over x of x / Σ e^{−k(1 −
- * x)τ}. Here, x is the utilization, k indexes the attempts, and τ is the timeout in service times.
+ * Compares one server's highest stable load under retries with theory: the maximum over x of x / Σ e^{−k(1 − x)τ}.
+ * Here, x is the utilization, k indexes the attempts, and τ is the timeout divided by the service time.
  */
 function retryLimitCases(): readonly Comparison[] {
   return [

@@ -43,7 +43,9 @@ function percentile(level: number, name: "p50" | "p95" | "p99" | "p999"): readon
   }));
 }
 
-/** Compares the fork-join model of M/M/1 queues with shared Poisson arrivals against theory and simulation. */
+/**
+ * Compares the latency model for parallel calls to single-server queues (M/M/1 fork-join) with theory and simulation.
+ */
 export function measureForkJoinAccuracy(): readonly AccuracyRow[] {
   const utilizations = [0.1, 0.3, 0.5, 0.7, 0.8, 0.9, 0.95];
   const simulated = "simulation of 2 to 50 parallel M/M/1 queues at 50% to 95% utilization";

@@ -21,7 +21,7 @@ interface BatchCase {
   readonly simulated: SimulatedBatches;
 }
 
-/** Selects simulated cases by server count, linger time, and whether batches have a fixed overhead. */
+/** Selects simulated cases by server count, batch timeout, and whether batches have a fixed overhead. */
 function batchCases(servers: number, lingerMs: number, hasOverhead = true): readonly BatchCase[] {
   return table.rows
     .filter((row) => row.servers === servers && row.lingerMs === lingerMs && row.fixedMs > 0 === hasOverhead)
@@ -57,7 +57,10 @@ const p99Latencies = (cases: readonly BatchCase[]): readonly Comparison[] =>
     truth: simulated.p99SojournMs,
   }));
 
-/** Compares the embedded Markov chain with the geometric solution for exponential, size-independent batch times. */
+/**
+ * Compares the numerical batching model (a Markov chain) with the exact formula for exponential, size-independent batch
+ * times.
+ */
 function chainAgainstClosedForm(): readonly Comparison[] {
   return [1, 2, 8, 16].flatMap((batchSize) =>
     [0.2, 0.5, 0.9, 0.98].map((load) => {

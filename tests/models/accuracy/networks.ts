@@ -54,7 +54,7 @@ function compareMetric(groups: readonly NetworkCase["group"][], figure: Metric):
 
 const simulation = "simulation of 800,000 requests (±1%; ±2% at 90% load)";
 
-/** Compares the open and closed queueing network models with simulations. */
+/** Compares the multi-queue models with simulations, for both fixed request rates and fixed user counts. */
 export function measureNetworkAccuracy(): readonly AccuracyRow[] {
   const jackson = { exactness: "exact", against: simulation, breaksWhere: "" } as const;
   const analyzer = {

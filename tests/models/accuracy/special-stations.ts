@@ -80,7 +80,7 @@ function abandonmentRows(): readonly AccuracyRow[] {
   ];
 }
 
-/** Covers length-based queue selection with abandonment, and weighted round robin. */
+/** Measures the accuracy for weighted round robin, and for routing to shorter queues with queue timeouts. */
 function loadBalancingRows(): readonly AccuracyRow[] {
   const against = "simulated Markov chain";
   const impatient = balancedTable.patience.map(({ N, c, rho, patience, d, abandoned }) => {
@@ -126,7 +126,7 @@ function loadBalancingRows(): readonly AccuracyRow[] {
   ];
 }
 
-/** Computes the abandonment rate from the birth-death balance equations, starting at an empty system. */
+/** Computes the rate of queue timeouts from the probability of each queue length, working up from an empty system. */
 function abandonedByRecursion(servers: number, offered: number, patience: number): number {
   let log = 0;
   const logs = [0];
@@ -224,7 +224,8 @@ function processorSharingRows(): readonly AccuracyRow[] {
 }
 
 /**
- * Coefficients fitted to the SPEC SDM91 benchmark (Gunther 2007). `measured` has scripts/hour by load generator count.
+ * Scalability coefficients fitted to the SPEC SDM91 benchmark (Gunther 2007). `measured` has scripts/hour by load
+ * generator count.
  */
 const sdm91 = { contention: 0.0277285, coherency: 0.0001044 };
 const measured = [

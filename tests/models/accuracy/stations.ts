@@ -20,7 +20,7 @@ const levels = [0.5, 0.9, 0.95, 0.99, 0.999];
 const closedForm = "closed-form formula, computed independently";
 const simulated = "discrete-event simulation with 95% confidence intervals";
 
-/** Compares every station model with theory, tables, and simulations, using every row of the reference tables. */
+/** Compares every single-resource model with theory, simulations, and every row of the reference tables. */
 export function measureStationAccuracy(): readonly AccuracyRow[] {
   return [
     ...mmcRows(),
@@ -87,14 +87,14 @@ function mmcRows(): readonly AccuracyRow[] {
   ];
 }
 
-/** Returns P(T > t) for M/M/c with a mean service time of 1. */
+/** Returns the probability that latency exceeds t, for c servers with a mean service time of 1 (M/M/c). */
 function sojournTail(c: number, rho: number, erlangC: number, t: number): number {
   const d = c * (1 - rho);
   if (Math.abs(d - 1) < 1e-9) return (1 + erlangC * t) * Math.exp(-t);
   return (1 - erlangC) * Math.exp(-t) + (erlangC * (d * Math.exp(-t) - Math.exp(-d * t))) / (d - 1);
 }
 
-/** Queueing delays below this many service times are compared only as part of the total latency. */
+/** Queueing delays below this fraction of the service time are compared only as part of the total latency. */
 const negligible = 0.01;
 
 function mgcRows(): readonly AccuracyRow[] {
@@ -156,8 +156,8 @@ function mgcRows(): readonly AccuracyRow[] {
 }
 
 /**
- * Squared coefficients of variation of the simulated distributions: constant, Erlang, exponential, hyperexponential,
- * lognormal, and Pareto.
+ * Variance / mean² of each simulated distribution: constant, Erlang, exponential, hyperexponential, lognormal, and
+ * Pareto.
  */
 const scvOf = new Map([
   ["D", 0],

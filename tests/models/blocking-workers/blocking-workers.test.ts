@@ -48,7 +48,8 @@ it("adding threads never lowers the load limit, which converges to the data stor
     present(reportOf(blockingService(workers)).report.maxLoad),
   );
   expect(limits[0]).toBeCloseTo(1000 / 29 / 150, 9);
-  // Above 256 threads, calls to the store are modeled as an open workload, which lowers the max load by under 0.5%.
+  // Above 256 threads, the solver treats calls to the store as independent arrivals, which lowers the max load by under
+  // 0.5%.
   for (const [index, limit] of limits.entries()) expect(limit).toBeGreaterThan((limits[index - 1] ?? 0) * 0.995);
   expect(limits[6]).toBeCloseTo(200 / 150, 6);
 });
@@ -131,7 +132,7 @@ it("two identical thread pools that share a data store behave like one pool of t
 
 it("one blocking thread and open traffic delay each other at a shared data store, as in a mixed network", () => {
   const text = sharedStore(1, serves(5), serves(1, 100));
-  // At x req/ms per journey, the thread spends 5 / (1 − 5x) ms at the store, so x · (4 + 5 / (1 − 5x)) = 1.
+  // At x req/ms per journey, a request blocks the thread for 4 + 5 / (1 − 5x) ms. It saturates when x times that is 1.
   const perMs = (14 - Math.sqrt(14 * 14 - 80)) / 40;
   expect(reportOf(text).report.maxLoad).toBeCloseTo(perMs * 20, 6);
   const { node, journey } = reportOf(text, { load: 2 });

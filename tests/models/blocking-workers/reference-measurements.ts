@@ -11,7 +11,7 @@ interface MeasuredDesign {
   readonly latency: Readonly<Record<"mean" | "p50" | "p95" | "p99", Measured>>;
   /** Max throughput divided by the peak load or, for a fixed number of users, by their rate without queueing. */
   readonly maxLoad: Measured;
-  /** The bottleneck: the component whose doubling raises throughput the most. */
+  /** The component that raises throughput the most if it's doubled. */
   readonly bottleneck: string;
 }
 

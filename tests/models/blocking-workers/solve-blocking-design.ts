@@ -17,7 +17,7 @@ export interface ThroughputLimit {
 }
 
 export const REPLICATIONS = 10;
-/** The multiple of the load limit that's offered to measure max throughput. */
+/** Max throughput is measured at this multiple of the design's load limit. */
 const OVERLOAD = 1.6;
 
 /** Solves a random design with both solvers. Each simulated metric is based on `requests` requests. */
@@ -73,7 +73,7 @@ function compareBelowLimit(file: string, loadFraction: number, index: number, re
   const { journeys } = analysis.value.prepared.model;
   const perSecond = journeys.reduce((sum, { ratePerSecond }) => sum + ratePerSecond, 0);
   const loadLimit = analysis.value.breaksFirst[0]?.load ?? 0;
-  // Journeys with a fixed number of users stay at load 1, because the user count must be an integer.
+  // Journeys with a fixed number of users stay at 1× load, because user counts are integers.
   const isClosed = journeys.some(({ closed }) => closed !== null);
   const load = isClosed ? 1 : loadFraction * loadLimit;
   const seconds = requests / REPLICATIONS / (perSecond * Math.min(load, loadLimit));

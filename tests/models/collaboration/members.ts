@@ -3,7 +3,6 @@ import type { RoomCredentials } from "#src/editor/session/encrypted-room.ts";
 import { joinRoom } from "#src/features/collaboration/transport/relay-room.ts";
 import { formatTicket, parseTicket } from "#src/features/collaboration/transport/room-ticket.ts";
 
-/** Returns the credentials that a guest gets from a share link. */
 export function credentialsFromLink(ticket: RoomCredentials, withInnerKey = false): RoomCredentials {
   const read = parseTicket(formatTicket(ticket, withInnerKey));
   if (read === null) throw new Error("The link can't be parsed.");

@@ -3,10 +3,8 @@ import { planSimulation } from "#src/core/compile/simulation-plan.ts";
 import { Replication } from "#src/core/engine/simulation/replication.ts";
 import { type DesignText, designOf, reportOf } from "../design-reports.ts";
 
-/** Returns the first risk that a rule reports. */
 export const findRisk = (text: DesignText, id: string) => reportOf(text).report.risks.find(({ rule }) => rule === id);
 
-/** Simulates a scenario once and returns its time series. */
 export function seriesOf(text: DesignText, scenario: string, durationMs: number, intervalMs: number) {
   const planned = planSimulation(designOf(text), catalog, {
     load: 1,

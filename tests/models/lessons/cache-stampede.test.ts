@@ -3,7 +3,7 @@ import { templateDesign } from "#tests/support/io/sample-designs.ts";
 import { meanOf, simulateLesson } from "./simulate-lesson.ts";
 
 /*
- * A page gets 100 req/s and takes 320 ms to render. Each expiry causes 1 + λT = 33 fetches, or one with request
+ * A page gets 100 req/s and takes 320 ms to render. Each expiry causes 1 + 100 × 0.32 = 33 fetches, or one with request
  * coalescing (A. Vattani, F. Chierichetti, K. Lowenstein, Optimal Probabilistic Cache Stampede Prevention, VLDB 2015).
  */
 const lesson = await templateDesign("cache-stampede");
@@ -64,7 +64,7 @@ describe("cache stampede lesson", () => {
       const waiting = busy.station("plain-renderer", "waiting")[index]?.values ?? [];
       return Math.max(...values.slice(2000, 2100).map((working, point) => working + (waiting[2000 + point] ?? 0)));
     });
-    // 1 + 300 · 0.32 = 97 fetches compete for 64 slots.
+    // 1 + 300 req/s × 0.32 s = 97 fetches compete for 64 slots.
     const { low, high } = meanOf(pendingFetches);
     expect(low).toBeLessThan(97);
     expect(high).toBeGreaterThan(94);

@@ -3,11 +3,11 @@ import { templateDesign } from "#tests/support/io/sample-designs.ts";
 import { findFirstTime, meanOf, simulateLesson, valueAt } from "./simulate-lesson.ts";
 
 /*
- * Clients read 4,000 Zipf-distributed articles at λ = 400 req/s, and the database can serve μ = 90 req/s.
- * With request coalescing, each requested article is fetched once. By time t, that's D(t) = Σ (1 − e^(−λ p t)) fetches,
- * where p is an article's popularity. The database catches up when D(t) = μt.
- * Without coalescing, a read at time t hits only if its article was requested before s(t), the arrival time of the read
- * that the database completes at t. This fluid model is integrated in small steps.
+ * Clients read 4,000 Zipf-distributed articles at λ = 400 req/s, and the database can serve μ = 90 req/s. With request
+ * coalescing, each requested article is fetched once. By time t, that's D(t) = Σ (1 − e^(−λ p t)) fetches, where p is
+ * an article's popularity. The database catches up when D(t) = μt. Without coalescing, a read at time t hits only if
+ * its article was requested before s(t), the arrival time of the read that the database completes at t. The test
+ * computes this in small time steps.
  */
 const lesson = await templateDesign("cold-cache");
 const [readsPerSecond, fetchesPerSecond, keys, flushedAt] = [400, 90, 4000, 20];
@@ -71,7 +71,7 @@ describe("cold cache lesson", () => {
       ["joined", coalesced],
     ] as const) {
       const duration = meanOf(idleAgain(path).map((second) => second - flushedAt));
-      // Allow 10%, because the fluid model ignores the random fluctuations of a nearly empty queue.
+      // Allow 10%, because the expected value ignores the random fluctuations of a nearly empty queue.
       expect(Math.abs(duration.value - seconds)).toBeLessThan(0.1 * seconds);
       for (const { values } of run.station(`${path}-store`, "busy")) {
         const busy = values.slice(flushedAt + 1, Math.floor(flushedAt + 0.85 * seconds));

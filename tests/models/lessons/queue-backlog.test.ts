@@ -4,7 +4,7 @@ import { findFirstTime, simulateLesson, valueAt } from "./simulate-lesson.ts";
 
 /*
  * The workload is deterministic: 75 orders/s at 40 ms each. From 20 s to 60 s, only one of five workers runs (25
- * orders/s). The backlog grows at λ − μ′ = 50/s to 2,000, and then drains at μ − λ = 50/s.
+ * orders/s). The backlog grows at 50/s to 2,000, and then drains at 50/s.
  */
 const lesson = await templateDesign("queue-backlog");
 const run = simulateLesson(lesson, { scenario: "stopped", seconds: 120, replications: 2, pointSeconds: 0.1 });

@@ -3,9 +3,10 @@ import { templateDesign } from "#tests/support/io/sample-designs.ts";
 import { meanOf, onlyPath, simulateLesson, withEdge } from "./simulate-lesson.ts";
 
 /*
- * One server handles 100 orders/s. With a timeout of 10 service times and three retries, its hidden capacity is 100 /
- * (1 + 3) = 25 orders/s (N. Bronson et al., Metastable Failures in Distributed Systems, HotOS 2021). The stall starts
- * at 15 s and lasts 1 s, plus the remaining service time of the order in progress.
+ * One server handles 100 orders/s. With a timeout of 10 service times and three retries, it's safe from a retry storm
+ * only up to 100 / (1 + 3) = 25 orders/s ("hidden capacity" in N. Bronson et al., Metastable Failures in Distributed
+ * Systems, HotOS 2021). The stall starts at 15 s and lasts 1 s, plus the remaining service time of the order in
+ * progress.
  */
 const lesson = await templateDesign("retry-storm");
 const plain = onlyPath(lesson, "plain");

@@ -40,16 +40,16 @@ interface TimeSeries {
   readonly values: readonly number[];
 }
 
-/** Measurements of a simulated lesson, looked up by the template's IDs. Arrays have one entry per replication. */
+/** Measurements of a simulated lesson, looked up by the template's IDs. Arrays have one entry per run. */
 export interface SimulatedLesson {
   /** Returns the per-second rate between two times, given in seconds from the start. */
   rates(journey: string, metric: "offered" | "completed" | "failed", from: number, until: number): readonly number[];
   station(node: string, metric: "waiting" | "busy" | "servers"): readonly TimeSeries[];
   hitRatios(node: string): readonly TimeSeries[];
   nodes(node: string): readonly NodeRecord[];
-  /** Pools the replications into `groups` groups, so that each group has enough samples above the percentile. */
+  /** Merges the simulation runs into `groups` groups, so that each has enough samples above the percentile. */
   percentile(journey: string, probability: number, groups: number): Interval;
-  /** Returns the maximum latency of a completed request across all replications. */
+  /** Returns the maximum latency of a completed request across all runs. */
   longestSeconds(journey: string): number;
   events(node: string): readonly (readonly SimulationLogEvent[])[];
   readonly replications: number;
@@ -103,7 +103,7 @@ export function simulateLesson(design: Design, run: LessonOptions): SimulatedLes
   };
 }
 
-/** Returns the 99.9% confidence interval for the mean of the replications. */
+/** Returns the 99.9% confidence interval for the mean of the runs. */
 export function meanOf(samples: readonly number[]): Interval {
   return intervalFrom(meanInterval(samples, CONFIDENCE));
 }
@@ -128,7 +128,6 @@ export function findFirstTime(
   return position < 0 ? Number.POSITIVE_INFINITY : position * pointSeconds;
 }
 
-/** Returns the design with one edge's settings overridden. */
 export function withEdge(design: Design, id: string, settings: Readonly<Record<string, number>>): Design {
   const edge = required(design.edges.get(id));
   const changed = { ...edge, settings: { ...edge.settings, ...settings } };

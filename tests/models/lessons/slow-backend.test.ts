@@ -4,8 +4,8 @@ import { templateDesign } from "#tests/support/io/sample-designs.ts";
 import { type Interval, meanOf, type SimulatedLesson, simulateLesson } from "./simulate-lesson.ts";
 
 /*
- * Three backends with a capacity of 100 req/s each share 90 req/s. Backend A slows to 50 req/s. The expected traffic
- * split and p99 come from M/M/1 for random, E3/M/1 for round robin, and the balance equations of the queue lengths for
+ * Three 100 req/s backends share 90 req/s. Backend A slows to 50 req/s. The expected traffic split and p99 come from
+ * single-server formulas for random routing (M/M/1) and round robin (E3/M/1), and from queue length probabilities for
  * the two load-aware policies.
  */
 const lesson = await templateDesign("slow-backend");
@@ -35,8 +35,8 @@ function routingWeights(policy: "least" | "two", inFlight: readonly number[]): r
 }
 
 /**
- * Computes backend A's fraction of the traffic by power iteration on the Markov chain of queue lengths, truncated at 12
- * per backend. A backend with an infinite service rate is always empty.
+ * Computes backend A's fraction of the traffic from the long-run probabilities of queue lengths, up to 12 per backend.
+ * An infinitely fast backend is always empty.
  */
 function expectedFractionOfA(policy: "least" | "two", ratePerSecond: number, rates: readonly number[]): number {
   const size = 13;
@@ -88,7 +88,7 @@ function percentileMs(phases: readonly (readonly [weight: number, rate: number])
   return low * 1000;
 }
 
-/** Returns the rate of the exponential sojourn time in E3/M/1, for a backend that gets every third of 90 req/s. */
+/** Returns 1 / mean latency for a backend that gets every third of 90 req/s (E3/M/1). Its latency is exponential. */
 function roundRobinRate(served: number): number {
   let root = 0.5;
   for (let step = 0; step < 200; step++) root = (90 / (90 + served * (1 - root))) ** 3;
@@ -170,7 +170,7 @@ describe("one backend that fails fast", () => {
       expectedFractionOfA("least", 90, [instant, 100, 100]),
       expectedFractionOfA("two", 90, [instant, 100, 100]),
     ];
-    // With least connections, zero, one, or two other backends are busy with relative probabilities 1, 0.6, and 0.135.
+    // With least connections, 0, 1, or 2 of the other backends are busy, in the ratio 1 : 0.6 : 0.135.
     expect(least).toBeCloseTo((1 / 3 + 0.6 / 2 + 0.135) / 1.735, 3);
     expectWithin(measuredFractionOfA(run, "random"), 1 / 3, 0.03);
     expectWithin(measuredFractionOfA(run, "rotation"), 1 / 3, 0.002);

@@ -5,7 +5,6 @@ import type { RuleCase } from "./test-rules.ts";
 const selfHosted = { mtbfHours: 4380, mttrMinutes: 5 };
 const neverFails = { mtbfHours: 1e9, mttrMinutes: 0 };
 
-/** Builds a design in which a client publishes to a broker and a worker consumes from it. */
 function brokerDesign(kind: string, settings: object, worker: object, ratePerSecond = 100, sent = {}): DesignText {
   return {
     nodes: [client, ["log", kind, settings], ["group", "worker", { ...worker, ...neverFails }]],
@@ -48,7 +47,6 @@ function sharedRuleCases(kind: string): Readonly<Record<string, RuleCase>> {
   };
 }
 
-/** Returns the rule test cases for a queue or topic. */
 export function messageRuleCases(kind: string): Readonly<Record<string, RuleCase>> {
   return {
     ...sharedRuleCases(kind),

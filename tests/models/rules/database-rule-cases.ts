@@ -53,13 +53,12 @@ export function databaseRuleCases(kind: string, plain: object = {}): Readonly<Re
       silent: writeDesign({ standbys: 1 }),
     },
     "database.replica-lag": {
-      // Replicated writes and reads share an M/M/1 queue with μ = 100/s and λ = 30/s, so lag is exponential at 70/s.
+      // Reads and replicated writes use 30/s of the replica's 100/s, so lag is exponential with a mean of 1/70 s.
       fires: replicated("read-your-writes"),
       evidence: { staleProbability: Math.exp(-0.7), staleReadsPerSecond: 10 * Math.exp(-0.7) },
       silent: replicated("eventual"),
     },
     "database.disk-full": {
-      // The data grows by 1 GB per day.
       fires: writeDesign({ diskBytes: 100e9 }, { recordsPerDay: 1e6, recordBytes: 1000 }),
       evidence: { bytesPerDay: 1e9, daysTo80Percent: 80, daysToFull: 100 },
       silent: writeDesign({ diskBytes: 500e9 }, { recordsPerDay: 1e6, recordBytes: 1000 }),

@@ -54,7 +54,6 @@ const expected: Readonly<Record<string, readonly string[]>> = {
   ],
 };
 
-/** Maps each rule ID to the component types that have the rule. */
 const kindsOfRule = new Map<string, string[]>();
 for (const kind of catalog.values())
   for (const { id } of kind.rules) kindsOfRule.set(id, [...(kindsOfRule.get(id) ?? []), kind.id]);

@@ -3,7 +3,6 @@ import type { RuleCase } from "./test-rules.ts";
 
 const neverFails = { mtbfHours: 1e9, mttrMinutes: 0 };
 
-/** Returns the rule test cases for a third-party service type. */
 export function externalRuleCases(kind: string): Readonly<Record<string, RuleCase>> {
   const callerDesign = (settings: object, call: object = {}, overrides: Partial<DesignText> = {}): DesignText => ({
     nodes: [client, ["api", "service", { ...serves(1, 10), ...neverFails }], ["outside", kind, settings]],

@@ -19,7 +19,7 @@ const withBudget = (monthlyBudget: number) =>
     { requirements: { monthlyBudget }, prices: { own: { "machine-cpu": 1, "machine-memory": 0 } } },
   );
 
-/** The universal scalability law peaks at √(0.95 / 0.002) = 21.8 servers. */
+/** With this contention, throughput peaks at √(0.95 / 0.002) = 21.8 servers (universal scalability law). */
 const contended = (servers: number) =>
   directDesign([["a", "service", serves(10, servers, { contention: 0.05, coherency: 0.002 })]]);
 const relativeCapacity = (servers: number) => servers / (1 + 0.05 * (servers - 1) + 0.002 * servers * (servers - 1));
@@ -40,14 +40,13 @@ const withCache = (isCalled: boolean) =>
       : {},
   );
 
-/** Test cases for the rules about load, SLOs, and connections. */
 export const loadRuleCases: Readonly<Record<string, RuleCase>> = {
   "structure.saturated": {
     fires: singleService(120),
     evidence: { arrivalsPerSecond: 120, capacityPerSecond: 100, backlogGrowthPerSecond: 20 },
     silent: singleService(99),
   },
-  // M/M/1 with one queue slot at ρ = ½ rejects ¼ / (1 + ½ + ¼).
+  // One server with one queue slot at 50% load rejects ¼ / (1 + ½ + ¼) of requests.
   "node.rejects": {
     fires: singleService(50, { queueLimit: 1 }),
     evidence: { share: 1 / 7, rejectedPerSecond: 50 / 7 },
@@ -58,7 +57,7 @@ export const loadRuleCases: Readonly<Record<string, RuleCase>> = {
     evidence: { utilization: 0.71, waitMsMean: 7.1 / 0.29, headroom: 1 / 0.71 },
     silent: singleService(69),
   },
-  // M/M/1: p99 is 20 ms × ln 100 = 92.1 ms.
+  // Latency is exponential with a 20 ms mean, so p99 is 20 ms × ln 100 = 92.1 ms.
   "target.latency-missed": {
     fires: withTarget({ latencyTargets: [{ percentile: 99, ms: 92 }] }),
     evidence: { percentile: 99, targetMs: 92 },
@@ -89,7 +88,7 @@ export const loadRuleCases: Readonly<Record<string, RuleCase>> = {
     evidence: { arrivalsPerSecond: 0, journeys: 1 },
     silent: withCache(true),
   },
-  // With four attempts each, 25 req/s use the full 100 req/s capacity.
+  // If each request makes four attempts, 25 req/s use the full 100 req/s capacity.
   "structure.retry-storm": {
     fires: retried(30),
     evidence: { safeUpToLoad: 25 / 30, mostAttemptsPerRequest: 4 },

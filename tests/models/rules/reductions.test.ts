@@ -34,7 +34,7 @@ describe("the planner", () => {
   });
 
   it("keeps enough instances for the open connections", () => {
-    // 100 messages/s at 0.001/s each means 100,000 connections. At 70% of 20,000 per instance, that needs 7.1
+    // 100 messages/s at 0.001/s per connection is 100,000 connections. At 70% of 20,000 per instance, that needs 7.1
     // instances.
     const text = singleNodeDesign([
       "gateway",

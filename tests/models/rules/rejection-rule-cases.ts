@@ -18,6 +18,6 @@ export const rejectionRuleCases: Readonly<Record<string, RuleCase>> = {
     evidence: { shareOfReads: 0.25, notFoundPerSecond: 25 },
     silent: withFiles(1),
   },
-  // Erlang B at 1 erlang is 1/65 with four slots and 1/326 with five.
+  // At a load of one busy slot, 1 in 65 requests is rejected with four slots, and 1 in 326 with five (Erlang B).
   "structure.over-quota": { fires: limited(4), evidence: { refusedShare: 1 / 65 }, silent: limited(5) },
 };

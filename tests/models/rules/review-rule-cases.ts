@@ -80,7 +80,7 @@ export const reviewRuleCases: Readonly<Record<string, RuleCase>> = {
     195_000,
     { longestRunMs: 900_000 },
   ),
-  // The p99 is 10 s × ln 100 = 46.05 s.
+  // Processing time is exponential with a 10 s mean, so its p99 is 10 s × ln 100 = 46.05 s.
   "queue.late-confirmation": ruleCase(
     queued,
     { visibilityTimeoutMs: 46_000 },

@@ -58,7 +58,7 @@ export function storageRuleCases(kind: string, plain: object = {}): Readonly<Rec
       silent: storageDesign(serves(9), { operation: "read" }),
     },
     "storage.eventual-consistency": {
-      // Replicated writes and reads share an M/M/1 queue with μ = 100/s and λ = 30/s, so lag is exponential at 70/s.
+      // Reads and replicated writes use 30/s of the replica's 100/s, so lag is exponential with a mean of 1/70 s.
       fires: replicated("read-your-writes"),
       evidence: { staleProbability: Math.exp(-0.7), staleReadsPerSecond: 10 * Math.exp(-0.7) },
       silent: replicated("eventual"),

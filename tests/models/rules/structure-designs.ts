@@ -1,10 +1,8 @@
 import { client, type DesignText, type NodeText, serves } from "../design-reports.ts";
 
 export const neverFails = { mtbfHours: 1e9, mttrMinutes: 0 };
-/** Failure settings that give 99% availability. */
 export const twoNines = { mtbfHours: 99, mttrMinutes: 60 };
 
-/** Builds a design in which the client calls the first node directly. */
 export function directDesign(nodes: readonly NodeText[], overrides: Partial<DesignText> = {}): DesignText {
   const [first] = nodes;
   return { nodes: [client, ...nodes], edges: [["client", first?.[0] ?? ""]], ...overrides };

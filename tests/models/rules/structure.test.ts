@@ -85,13 +85,13 @@ const cases: Readonly<Record<string, RuleCase>> = {
     evidence: { partsWaitedFor: 5, availabilityTogether: 0.999 ** 5, availabilityOfWeakest: 0.999 },
     silent: chain(4),
   },
-  // a gets 10 req/s plus half of b's requests, so each gets 20 req/s and 10 req/s loop back.
+  // Service a gets 10 req/s plus half of service b's requests, so each gets 20 req/s and 10 req/s loop back.
   "structure.dependency-cycle": {
     fires: cycleDesign("synchronous"),
     evidence: { partsInCircle: 2, callsInCirclePerSecond: 30 },
     silent: cycleDesign("asynchronous"),
   },
-  // b gets 10 req/s and sends all of it back.
+  // Service b gets 10 req/s and sends all of it back.
   "structure.unbounded-loop": {
     fires: loopWith({}),
     evidence: { closingConnections: 1, callsPerSecond: 10 },
@@ -310,8 +310,7 @@ const cases: Readonly<Record<string, RuleCase>> = {
     evidence: { percentile: 50, targetMs: 30, fullestUtilizationWithout: 0.2 },
     silent: cachedForSpeed(10),
   },
-  // 10 req/s block the thread for 1 ms + 10 ms, or 11% utilization. It saturates if the callee is 1 + 0.89 / 0.1 times
-  // slower.
+  // At 10 req/s and 1 + 10 ms each, the thread is 11% busy. It saturates if the callee is 1 + 0.89 / 0.1 times slower.
   "gateway.cascade": {
     fires: serviceCallDesign({ timeoutMs: 30_000 }, { holdsWorkerWhileWaiting: true }, {}, { calls: 0 }),
     evidence: { smallestSlowdown: 9.9, workers: 1, busyWorkers: 0.11, fullAfterMs: 89 },

@@ -2,12 +2,12 @@ import { PooledRecords } from "#src/core/engine/simulation/results/pooled-record
 import { client, type DesignText, serves } from "../design-reports.ts";
 import { measureDesign } from "./measure-design.ts";
 
-/** An M/M/c station whose simulated confidence intervals are checked against exact values. */
+/** A server pool (M/M/c) whose simulated confidence intervals are checked against exact values. */
 export interface CoverageCase {
   readonly name: string;
   readonly servers: number;
   readonly utilization: number;
-  /** Requests measured per replication. Must be enough for a p99, and more if latencies are strongly autocorrelated. */
+  /** Requests measured per run. Must be enough for a p99, and more if consecutive latencies are strongly correlated. */
   readonly requests: number;
   readonly warmUpRequests: number;
 }
@@ -22,7 +22,7 @@ export type CoverageMetric = (typeof metrics)[number];
 const REPLICATIONS = 10;
 const SERVICE_MS = 1;
 
-/** Computes Erlang C from the Erlang B recursion. */
+/** Returns the probability that a request queues (Erlang C, by the Erlang B recursion). */
 function waitingProbability(servers: number, offeredLoad: number): number {
   let blocking = 1;
   for (let used = 1; used <= servers; used++) blocking = (offeredLoad * blocking) / (used + offeredLoad * blocking);
@@ -31,8 +31,8 @@ function waitingProbability(servers: number, offeredLoad: number): number {
 }
 
 /**
- * Returns exact M/M/c latencies from P(T > t) = (1 − C)e^(−μt) + C(d·e^(−μt) − μ·e^(−dt))/(d − μ), with d = cμ − λ
- * (Kleinrock 1975).
+ * Returns a server pool's exact latencies: P(latency > t) = (1 − C)e^(−μt) + C(d·e^(−μt) − μ·e^(−dt))/(d − μ). C is the
+ * probability of queueing, μ one server's rate, and d the spare capacity (M/M/c, Kleinrock 1975).
  */
 function exactTimes({ servers, utilization }: CoverageCase): Readonly<Record<CoverageMetric, number>> {
   const wait = waitingProbability(servers, servers * utilization);

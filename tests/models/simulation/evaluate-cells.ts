@@ -6,11 +6,11 @@ import { type MeasuredDesign, measureDesign, sampleMean, samplePercentile } from
 import type { CellMetric, CellReference, TableCell } from "./table-cells.ts";
 
 /**
- * Runs per reference table cell. With 20, the Bonferroni-adjusted interval is three times as wide as the 95% interval.
- * With 10, it's four times.
+ * Simulation runs per test case. With 20, the tolerance (Bonferroni-adjusted) is three times the 95% confidence
+ * interval. With 10, it's four times.
  */
 const REPLICATIONS = 20;
-/** Probability that the confidence intervals of all tested cells contain their reference values. */
+/** Probability that the confidence intervals of all test cases contain their expected values. */
 const FAMILY_CONFIDENCE = 0.999;
 
 export interface CellResult {
@@ -19,19 +19,19 @@ export interface CellResult {
   readonly reference: number;
   readonly measured: number;
   /**
-   * Tolerance: the adjusted interval's half-width, including the reference's uncertainty and the quantile sketch's
-   * error.
+   * Max allowed difference: the widened confidence interval's margin of error, plus the errors of the reference value
+   * and the percentile estimate.
    */
   readonly allowed: number;
   /** True if the unadjusted 95% interval contains the reference value. */
   readonly isCovered: boolean;
-  /** Measured minus reference value, in half-widths of the 95% interval. */
+  /** Measured minus expected value, as a multiple of the 95% margin of error. */
   readonly deviation: number;
 }
 
 /**
- * Simulates a reference table cell and compares the results with its values. Each of the n values under test gets an
- * interval with confidence 1 − 0.001/n. All n then contain their reference values with probability 99.9%, even if
+ * Simulates a reference case and compares the results with its expected values. Each of the n values under test gets an
+ * interval with confidence 1 − 0.001/n. All n then contain their expected values with probability 99.9%, even if
  * they're correlated (C. E. Bonferroni 1936).
  * @param valueCount n
  */
@@ -55,7 +55,7 @@ function evaluateMetric(
 ): CellResult {
   const family = intervalOf(estimate(measured, metric, confidence), name);
   const plain = intervalOf(estimate(measured, metric, 0.95), name);
-  // A simulated reference has only a 95% interval, so widen it by the same factor as the measured interval.
+  // A simulated reference value has only a 95% confidence interval, so widen it as much as the measurement's.
   const referenceHalfWidth = halfWidth95 * (family.halfWidth / plain.halfWidth);
   const sketch = /^p\d/.test(metric) ? quantileRelativeError * reference : 0;
   const distance = Math.abs(family.value - reference);

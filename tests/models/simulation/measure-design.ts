@@ -11,7 +11,6 @@ export interface RunSettings {
   readonly warmUpMs: number;
   readonly replications: number;
   readonly seed: number;
-  /** ID of the scenario to run. */
   readonly scenario?: string;
 }
 
@@ -20,12 +19,11 @@ const SLICE_EVENTS = 1_000_000;
 /** Simulation results for a design, looked up by its IDs. */
 export interface MeasuredDesign {
   readonly records: readonly ReplicationRecord[];
-  /** Selects the latency sketch of a journey's completed requests. */
+  /** Selects the latency histogram of a journey's completed requests. */
   journey(id: string): (record: ReplicationRecord) => SketchData;
   node(id: string): (record: ReplicationRecord) => NodeRecord;
 }
 
-/** Compiles, plans, and simulates a design. */
 export function measureDesign(text: DesignText, settings: RunSettings): MeasuredDesign {
   const { durationMs, warmUpMs, replications, seed, scenario = null } = settings;
   const planned = planSimulation(designOf(text), catalog, {

@@ -1,16 +1,22 @@
 import { client, type DesignText, serves } from "../design-reports.ts";
 import { measureDesign } from "./measure-design.ts";
 
-/** An M/M/1 service with a 1 ms service time, called with a 10 ms timeout. It keeps processing abandoned requests. */
+/**
+ * A single-server service that takes 1 ms on average, called with a 10 ms timeout. It keeps processing timed-out
+ * requests.
+ */
 export interface RetryCase {
-  /** Arrivals per service time. */
+  /** Request rate as a fraction of the service's capacity. */
   readonly rate: number;
   readonly retries: number;
   /** If true, the service runs 10× slower for 60 ms, which has about the same effect as stopping for that long. */
   readonly stalls: boolean;
   /** `recovers` means that requests succeed at the end of the run. `collapses` means that none do. */
   readonly end: "recovers" | "collapses";
-  /** Minimum fraction of runs with that outcome. Spontaneous collapses, and outcomes near the threshold, are random. */
+  /**
+   * Minimum fraction of runs that end as `end` specifies. Spontaneous collapses, and outcomes near the threshold, are
+   * random.
+   */
   readonly minFraction: number;
 }
 
@@ -19,7 +25,7 @@ const STALL_MS = 60;
 const END_MS = 50_000;
 
 /**
- * Even if every attempt is retried, the load stays below capacity up to a rate of 0.25 with four attempts, or 0.5 with
+ * Even if every attempt is retried, load stays below capacity up to 25% utilization with four attempts, or 50% with
  * two.
  */
 export const retryCases: readonly RetryCase[] = [

@@ -12,36 +12,40 @@ import cacheTable from "../tables/zipf-caches.json" with { type: "json" };
  */
 export type CellMetric = "meanWait" | "mean" | "p50" | "p95" | "p99" | "p999" | "refusedShare" | "hitRatio";
 
-/** A metric's reference value. `halfWidth95` is its 95% half-width if the value was simulated, and 0 if it's exact. */
+/** A metric's expected value. `halfWidth95` is its 95% margin of error if it was simulated, and 0 if it's exact. */
 export interface CellReference {
   readonly metric: CellMetric;
   readonly reference: number;
   readonly halfWidth95: number;
 }
 
-/** One entry of a reference table, as a design to simulate and its expected values. The mean service time is 1 ms. */
+/**
+ * A test case from a table of known results: a design to simulate and its expected values. The mean service time is 1
+ * ms.
+ */
 export interface TableCell {
   readonly table: string;
   readonly name: string;
   readonly text: DesignText;
   readonly ratePerSecond: number;
-  /** Number of requests to measure, across all replications. */
+  /** Number of requests to measure, across all runs. */
   readonly requests: number;
-  /** Number of initial requests to discard in each replication. */
+  /** Number of warm-up requests to discard in each run. */
   readonly warmUpRequests: number;
   readonly references: readonly CellReference[];
 }
 
-/** Target relative 95% half-width for the mean number in the system. Determines the run length. */
+/** Target relative error (95% confidence) for the mean requests in flight. Determines the run length. */
 const TARGET_HALF_WIDTH = 0.1;
 const MIN_REQUESTS = 100_000;
 const MAX_REQUESTS = 600_000;
 const RELAXATIONS = 5;
 
 /**
- * Returns the requests needed to estimate the mean number in the system with relative half-width ε. M/M/1 needs 2(1 +
- * ρ)z²/(ρ(1 − ρ)²ε²) service times, with z = 1.96 (W. Whitt, Management Science 35, 1989, equation 23). General service
- * times multiply this by (1 + `serviceScv`)/2. Multiple servers need no more requests than one.
+ * Returns how many requests to simulate to estimate the mean requests in flight within relative error ε. One
+ * exponential server at utilization ρ needs 2(1 + ρ)z²/(ρ(1 − ρ)²ε²) service times, with z = 1.96 (W. Whitt, Management
+ * Science 35, 1989, equation 23). Other distributions multiply this by (1 + `serviceScv`)/2. Multiple servers need no
+ * more requests than one.
  */
 function requestsFor(rho: number, serviceScv = 1): number {
   const widths = 1.96 / TARGET_HALF_WIDTH;
@@ -50,8 +54,8 @@ function requestsFor(rho: number, serviceScv = 1): number {
 }
 
 /**
- * Returns five M/M/1 relaxation times, 1/(μ(1 − √ρ)²), in requests. The remaining initial bias is below 1% and
- * has a negligible effect.
+ * Returns the warm-up length in requests: five times a queue's settling time, 1/(μ(1 − √ρ)²) for service rate μ and
+ * utilization ρ. The remaining startup bias is below 1%, which is negligible.
  */
 function warmUpFor(rho: number, serviceScv = 1): number {
   const root = 1 - Math.sqrt(rho);
@@ -66,7 +70,7 @@ function singleService(settings: object, ratePerSecond: number): DesignText {
   return { nodes: [client, ["a", "service", settings]], edges: [["client", "a"]], ratePerSecond };
 }
 
-/** Cells for M/M/c, M/D/c, M/E_k/c, and M/H₂/c. */
+/** Test cases for a server pool with exponential, constant, Erlang, or hyperexponential service times. */
 export function stationCells(): readonly TableCell[] {
   const exponential = mmcTable.rows.map(({ c, rho, Wq }) => ({ c, rho, Wq, law: "M", scv: 1 }));
   const general = mgcTable.rows
@@ -95,7 +99,7 @@ export function stationCells(): readonly TableCell[] {
     });
 }
 
-/** Load-balanced instances, each with one exponential server. */
+/** Load-balanced instances, each with one server and exponential service times. */
 function balanced(instances: number, rho: number, dispatch: string): Omit<TableCell, "table" | "name" | "references"> {
   const ratePerSecond = 1000 * instances * rho;
   return {
@@ -106,7 +110,7 @@ function balanced(instances: number, rho: number, dispatch: string): Omit<TableC
   };
 }
 
-/** Cells for join-the-shortest-queue and power of two choices. */
+/** Test cases for routing to the shortest queue, or to the shorter of two random ones. */
 function balancedCells(): readonly TableCell[] {
   return balancedTable.rows
     .filter(({ rho }) => rhos.includes(rho))
@@ -118,10 +122,10 @@ function balancedCells(): readonly TableCell[] {
     }));
 }
 
-/** Each queue warms up separately, so many queues need a long warm-up. This limit excludes three cells. */
+/** Each queue warms up separately, so many queues need a long warm-up. This limit excludes three test cases. */
 const MAX_WARM_UP_REQUESTS = 200_000;
 
-/** Cells for round robin over exponential servers (E_N/M/1). */
+/** Test cases for round robin over single servers with exponential service times (E_N/M/1). */
 function roundRobinCells(): readonly TableCell[] {
   const cells = roundRobinTable.rows.flatMap(({ N, T }) =>
     roundRobinTable.rhos.map((rho, index) => ({
@@ -136,15 +140,15 @@ function roundRobinCells(): readonly TableCell[] {
 }
 
 const instant = serves(1e-6, 64);
-/** Sample sizes for a p95 and a p99 across 20 replications. */
+/** Requests needed to estimate a p95 and a p99, across 20 runs. */
 const REQUESTS_FOR_P95 = 45_000;
 const REQUESTS_FOR_P99 = 210_000;
-/** Wider fan-outs are checked only up to p95, because each branch adds a visit to every request. */
+/** Wider fan-outs are checked only up to p95, because each branch adds a call to simulate per request. */
 const MAX_BRANCHES_FOR_P99 = 10;
 
 /**
- * Cells for parallel calls to K M/M/1 queues. With two branches, the exact mean is (12 − ρ)/8(1 − ρ) (Flatto and Hahn
- * 1984).
+ * Test cases for parallel calls to single servers at utilization ρ. With two calls, the exact mean latency is (12 −
+ * ρ)/8(1 − ρ) (Flatto and Hahn 1984).
  */
 function forkJoinCells(): readonly TableCell[] {
   return forkJoinTable.rows.map((row) => {
@@ -185,7 +189,7 @@ function forkJoinCells(): readonly TableCell[] {
   });
 }
 
-/** Cells for an LRU cache with independent, Zipf-distributed requests. */
+/** Test cases for an LRU cache with independent, Zipf-distributed requests. */
 function cacheCells(): readonly TableCell[] {
   const ratePerSecond = 1000;
   return cacheTable.rows.map(({ keys, skew, capacity, exact, che }) => ({
@@ -208,12 +212,12 @@ function cacheCells(): readonly TableCell[] {
     // The cache starts with the most popular keys, so warm up until enough other keys have been requested to replace
     // them.
     warmUpRequests: 12 * capacity,
-    // Without an exact value, use Che's approximation, which is accurate to 0.1% for 100 or more objects.
+    // Without an exact hit ratio, use an estimate (Che's approximation) that's accurate to 0.1% for 100 or more
+    // objects.
     references: [{ metric: "hitRatio", reference: exact ?? che, halfWidth95: exact === null ? 0.001 * che : 5e-7 }],
   }));
 }
 
-/** Cells for a token bucket rate limiter. */
 function bucketCells(): readonly TableCell[] {
   return bucketTable.rows.map(({ utilization, burst, refused }) => ({
     table: "Token bucket",
@@ -230,7 +234,10 @@ function bucketCells(): readonly TableCell[] {
   }));
 }
 
-/** Returns a percentile of Gamma(3, 1) by bisection on P(T > t) = e⁻ᵗ(1 + t + t²/2). */
+/**
+ * Returns a percentile of the sum T of three exponential delays with mean 1, by bisection on P(T > t) = e⁻ᵗ(1 + t +
+ * t²/2).
+ */
 function gamma3Quantile(probability: number): number {
   let [low, high] = [0, 100];
   for (let step = 0; step < 60; step++) {
@@ -260,8 +267,8 @@ const percentiles = [
 ] as const;
 
 /**
- * Cells for tandem stations. Single-server values are exact (Reich 1957). The 4/8/2 values come from simulating 2·10⁷
- * requests.
+ * Test cases for queues in series. Single-server values are exact (Reich 1957). Those for 4, 8, and 2 servers come from
+ * simulating 2·10⁷ requests.
  */
 function tandemCells(): readonly TableCell[] {
   const single = [0.5, 0.7, 0.8].map(

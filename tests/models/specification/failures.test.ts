@@ -3,7 +3,7 @@ import { client, type DesignText, type EdgeText, present, reportOf, serves } fro
 
 const noTime = serves(1e-6);
 
-/** Service s calls service a, which by default is M/M/1 with a 10 ms service time. */
+/** Service s calls service a, which by default has one server with a 10 ms mean service time. */
 function pair(edge: object, target: object = {}, overrides: Partial<DesignText> = {}): DesignText {
   return {
     nodes: [client, ["s", "service", noTime], ["a", "service", serves(10, 1, target)]],
@@ -26,7 +26,7 @@ describe("timeouts and retries", () => {
     expect(node("a").completedPerSecond).toBeCloseTo(1e-6, 12);
     // Truncated distributions are discretized, so a percentile near the upper end of a sum is accurate to 0.2%.
     expect(present(journey().latencyMs.p999)).toBeLessThanOrEqual(25 * 1.002);
-    // Latency includes only completed requests: E[T | T < 20] + 5.
+    // Latency covers only completed requests: the mean of the service times under 20 ms, plus 5 ms.
     const within = 10 - (20 * Math.exp(-2)) / (1 - Math.exp(-2));
     expect(present(journey().latencyMs.mean)).toBeCloseTo(within + 5, 4);
   });
@@ -70,12 +70,12 @@ describe("timeouts and retries", () => {
     expect(present(fixed.latencyMs.p50)).toBeCloseTo(24, 3);
     const jittered = reportOf(text(true), { scenario: "out" }).journey();
     expect(present(jittered.latencyMs.mean)).toBeCloseTo(12, 4);
-    // Sum of uniforms on (0, 8) and (0, 16): P(≤ t) = 1 − (24 − t)² / 256 for t ≥ 16.
+    // The jittered backoffs are uniform up to 8 and 16 ms, so P(total ≤ t) = 1 − (24 − t)² / 256 for t ≥ 16.
     expect(present(jittered.latencyMs.p99)).toBeCloseTo(24 - Math.sqrt(2.56), 2);
   });
 
   it("fails a rejected call immediately and retries it like a timeout", () => {
-    // With no queue, the rejection probability is ρ / (1 + ρ), where ρ includes retries.
+    // With no queue, the rejection probability is ρ / (1 + ρ), where ρ is load / capacity, including retries.
     const { journey, node } = reportOf(pair({ retries: 1 }, { queueLimit: 0 }, { ratePerSecond: 40 }));
     const { arrivalsPerSecond, rejectedPerSecond } = node("a");
     const blocking = (arrivalsPerSecond * 0.01) / (1 + arrivalsPerSecond * 0.01);

@@ -20,14 +20,14 @@ describe("patienceMs", () => {
   });
 
   it("keeps a component stable at any load because excess requests are abandoned", () => {
-    // In the fluid limit, M/M/1+M with μ = 100/s, λ = 300/s, and 50 ms of patience abandons two-thirds of requests.
+    // A 100 req/s server gets 300 req/s with a 50 ms mean queue timeout, so about two-thirds of requests time out.
     const { node, journey } = reportOf(service(serves(10, 1, { patienceMs: 50 }), 300));
     expect(node("a").saturated).toBe(false);
     expect(node("a").backlogGrowthPerSecond).toBe(0);
     const busy = present(journey().completedPerSecond) / 100;
     expect(busy).toBeCloseTo(1, 2);
     expect(journey().errorRate).toBeCloseTo(1 - busy / 3, 9);
-    // By Little's law, the abandonment rate is the queue length divided by the patience.
+    // By Little's law, the rate of queue timeouts is the queue length divided by the mean timeout.
     expect(present(node("a").queueLength) / 0.05).toBeCloseTo(300 - present(journey().completedPerSecond), 6);
     expect(present(journey().latencyMs.p99)).toBeGreaterThan(present(journey().latencyMs.p50));
   });
@@ -82,7 +82,7 @@ describe("discipline", () => {
     for (const variability of [0, 0.5, 1, 3]) {
       const shared = serves(10, 4, { discipline: "processor-sharing", variability });
       const { node, journey } = reportOf(service(shared, 320));
-      // Erlang C(4, 3.2) = 0.596432, and the mean latency is the service time plus C / (cμ − λ).
+      // Mean latency = service time + probability of queueing (Erlang C, 0.596432) / spare capacity (80 req/s).
       expect(present(journey().latencyMs.mean)).toBeCloseTo(10 + (0.59643247 / 80) * 1000, 4);
       expect(node("a").utilization).toBeCloseTo(0.8, 12);
     }
@@ -97,7 +97,7 @@ describe("discipline", () => {
     const prepared = prepareModel(builder.build());
     if (!prepared.ok) throw new Error("Model preparation failed");
     const { journeys, stations } = solveModel(prepared.value, 1);
-    // Each journey adds 0.3 to the utilization, so ρ = 0.6.
+    // Each journey adds 30% utilization, for 60% in total.
     expect(journeys[0]?.distribution?.meanMs).toBeCloseTo(25, 6);
     expect(journeys[1]?.distribution?.meanMs).toBeCloseTo(75, 6);
     expect(stations[0]?.sojournDistribution?.meanMs).toBeCloseTo((30 * 25 + 10 * 75) / 40, 6);
@@ -127,7 +127,7 @@ describe("contention and coherency", () => {
   });
 
   it("reduce capacity beyond the optimal concurrency", () => {
-    // The optimal concurrency is √(0.95 / 0.002) = 21.8.
+    // With this contention, throughput peaks at √(0.95 / 0.002) = 21.8 servers.
     const at = (servers: number) =>
       reportOf(service(serves(10, servers, contended), 100)).node("a").capacityPerSecond ?? 0;
     expect(at(22)).toBeGreaterThan(at(12));
@@ -185,7 +185,7 @@ describe("reported queueing metrics", () => {
 describe("instanceWeights", () => {
   it("solves each instance as M/M/1 with its weighted load under random dispatch", () => {
     const { node, report } = reportOf(service(serves(10, 1, { instances: 3, instanceWeights: "2, 1" }), 120));
-    // The instances get 60, 30, and 30 req/s and each has a capacity of 100 req/s. The wait is ρ/(1 − ρ) · 10 ms.
+    // The instances get 60, 30, and 30 req/s, and each can serve 100. At utilization ρ, the wait is ρ/(1 − ρ) · 10 ms.
     const expected = 0.5 * 15 + 0.5 * (0.3 / 0.7) * 10;
     expect(present(node("a").waitMs.mean)).toBeCloseTo(expected, 6);
     expect(present(report.maxLoad)).toBeCloseTo(200 / 120, 9);
@@ -194,7 +194,8 @@ describe("instanceWeights", () => {
   it("solves an instance that gets every second request as E2/M/1 under round robin", () => {
     const weighted = serves(1000, 1, { instances: 3, instanceWeights: "2, 1, 1", dispatch: "round-robin" });
     const { node } = reportOf(service(weighted, 1.6));
-    // Mean sojourn time of E_N/M/1 with N phases: T = 1/(1 − σ), where σ = (Nρ/(Nρ + 1 − σ))^N.
+    // Mean latency of a server that gets every Nth request (E_N/M/1) at utilization ρ: 1/(1 − σ), where σ = (Nρ/(Nρ + 1
+    // − σ))^N.
     const sojourn = (phases: number, rho: number): number => {
       let sigma = 0;
       for (let k = 0; k < 500; k++) sigma = ((phases * rho) / (phases * rho + 1 - sigma)) ** phases;

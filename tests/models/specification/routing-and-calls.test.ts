@@ -57,7 +57,7 @@ describe("routing by component type", () => {
       ],
     };
     expect(rates(text, ["a", "b"])).toEqual([100, 100]);
-    // The M/M/1 callees take 2 / 0.8 + 4 / 0.6 ms, and the service itself takes 0.01 ms.
+    // With queueing, the callees take 2 / 0.8 + 4 / 0.6 ms, and the service itself takes 0.01 ms.
     expect(present(reportOf(text).journey().latencyMs.mean)).toBeCloseTo(2.5 + 4 / 0.6 + 0.01, 6);
   });
 
@@ -71,7 +71,7 @@ describe("routing by component type", () => {
       ],
       ratePerSecond: 0.001,
     };
-    // The mean of the maximum of exponentials with means 2 and 4 is 2 + 4 − 1 / (1/2 + 1/4).
+    // The slower of two exponential calls with 2 and 4 ms means averages 2 + 4 − 1 / (1/2 + 1/4) ms.
     expect(present(reportOf(text).journey().latencyMs.mean)).toBeCloseTo(6 - 4 / 3, 3);
   });
 
@@ -82,7 +82,7 @@ describe("routing by component type", () => {
       edges: [["client", "s"], branch("a"), branch("b"), branch("d")],
       ratePerSecond: 0.001,
     };
-    // The second fastest of three exponentials has a mean of (1/3 + 1/2) × 6.
+    // The second fastest of three exponential 6 ms calls averages (1/3 + 1/2) × 6 ms.
     expect(present(reportOf(text).journey().latencyMs.mean)).toBeCloseTo(5, 3);
     expect(rates(text, ["a", "b", "d"])).toEqual([0.001, 0.001, 0.001]);
   });
@@ -104,7 +104,7 @@ describe("routing by component type", () => {
         ],
       };
       expect(rates(text, ["a", "b"]), kind).toEqual(consumed);
-      // The M/M/1 sojourn time is 1 / 0.9 ms. The fixed delay and the network each add 2 ms.
+      // Queueing and service take 1 / 0.9 ms. The fixed delay and the network each add 2 ms.
       expect(present(reportOf(text).journey().latencyMs.mean), kind).toBeCloseTo(1 / 0.9 + 4, 6);
     }
   });
@@ -177,7 +177,7 @@ describe("calls on a connection", () => {
   it("adds networkMs as a constant round trip to each call", () => {
     const { latencyMs } = reportOf(chain({ networkMs: 8, calls: 2 }, { ratePerSecond: 0.001 })).journey();
     expect(present(latencyMs.mean)).toBeCloseTo(20, 3);
-    // Latency is 16 ms plus an Erlang with two 2 ms phases, whose median is 1.67834699 × 2.
+    // Latency is 16 ms plus two exponential 2 ms delays, whose sum has a median of 1.67834699 × 2.
     expect(present(latencyMs.p50)).toBeCloseTo(16 + 1.67834699 * 2, 3);
   });
 

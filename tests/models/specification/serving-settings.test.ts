@@ -2,7 +2,6 @@ import { describe, expect, it } from "vitest";
 import { client, type DesignText, present, reportOf, serves } from "../design-reports.ts";
 import { erlangC, erlangQuantile } from "../erlang-theory.ts";
 
-/** Builds a client and one service. `edge` has the settings of their connection. */
 function service(settings: object, ratePerSecond: number, edge: object = {}): DesignText {
   return {
     nodes: [client, ["a", "service", settings]],
@@ -40,7 +39,7 @@ describe("settings shared by all serving component types", () => {
   });
 
   it("approximates the M/D/5 wait of 0.776695 service times at ρ = 0.9", () => {
-    // The reference comes from the embedded Markov chain of M/D/c. The closed-form approximation is within 1.5%.
+    // The expected value is an exact numerical solution (embedded Markov chain). The engine's formula is within 1.5%.
     const { node } = reportOf(service(serves(1000, 5, { variability: 0 }), 4.5));
     expect(present(node("a").waitMs.mean) / 776.695).toBeGreaterThan(0.985);
     expect(present(node("a").waitMs.mean) / 776.695).toBeLessThan(1.015);
@@ -66,7 +65,7 @@ describe("settings shared by all serving component types", () => {
     expect(present(node("a").waitMs.mean)).toBeCloseTo(40, 9);
     expect(node("a").capacityPerSecond).toBeCloseTo(400, 9);
     const shared = reportOf(service(serves(10, 1, { instances: 4, dispatch: "shared-queue" }), 320));
-    // Erlang C(4, 3.2) = 0.596432; Wq = C / (cμ − λ).
+    // Mean wait = probability of queueing (Erlang C, 0.596432) / spare capacity (80 req/s).
     expect(present(shared.node("a").waitMs.mean)).toBeCloseTo((erlangC(4, 3.2) / 80) * 1000, 9);
   });
 
@@ -86,7 +85,7 @@ describe("settings shared by all serving component types", () => {
   });
 
   it("rejects a request if the queue is at queueLimit (M/M/c/K)", () => {
-    // With λ = 2.4, μ = 1, c = 3, and K = 8, the rejection rate is 5.108%.
+    // Three 1 req/s servers with five queue slots reject 5.108% of 2.4 req/s.
     const { node, journey } = reportOf(service(serves(1000, 3, { queueLimit: 5 }), 2.4));
     expect(node("a").rejectedPerSecond / 2.4).toBeCloseTo(0.0510804841, 8);
     expect(journey().completedPerSecond).toBeCloseTo(2.2774068382, 8);
@@ -96,7 +95,7 @@ describe("settings shared by all serving component types", () => {
   });
 
   it("applies queueLimit to each instance's queue separately", () => {
-    // Each instance is M/M/1/K with one queue slot and ρ = 1/2, so p2 = (1/4) / (1 + 1/2 + 1/4) = 1/7.
+    // Each instance is at 50% load with one queue slot, so it's full with probability (1/4) / (1 + 1/2 + 1/4) = 1/7.
     const { node } = reportOf(service(serves(1000, 1, { instances: 2, queueLimit: 1 }), 1));
     expect(node("a").rejectedPerSecond).toBeCloseTo(1 / 7, 9);
   });

@@ -9,7 +9,6 @@ import { planDesignRun, reportDesignRun } from "#src/core/metrics/simulation/sim
 import type { ComparisonRow, SimulatedMetricName } from "#src/core/metrics/simulation/simulation-comparison.ts";
 import type { RandomDesign } from "../random-designs.ts";
 
-/** Reason that a design was skipped. */
 export type SkipReason = "refused" | "nothing-happens" | "no-steady-state" | "too-slow" | "grows";
 
 /** One metric of a design, as computed by the analytic model and by the simulator. */
@@ -19,8 +18,8 @@ export interface SolverMetric {
   readonly theory: number;
   readonly measured: number;
   /**
-   * Half-width of the confidence interval, in the same unit as `differencePercent`. The intervals of all of a design's
-   * metrics hold jointly with 99.9% confidence.
+   * The simulation's margin of error, in the same unit as `differencePercent`. With 99.9% confidence, all of a design's
+   * metrics are within their margins.
    */
   readonly intervalPercent: number;
   /** Difference between the solvers, in percent of the metric's scale (see `scaleOf`). */
@@ -33,7 +32,10 @@ export interface SolverMetric {
    */
   readonly typicalPercent: number;
   readonly model: string;
-  /** True if the difference is within the confidence interval plus three typical errors plus `ALLOWED_PERCENT`. */
+  /**
+   * True if the solvers differ by at most the margin of error, plus three times the model's typical error, plus
+   * `ALLOWED_PERCENT`.
+   */
   readonly isAllowed: boolean;
 }
 
@@ -105,7 +107,7 @@ export function compareRandomDesign(
 interface ComparisonOptions {
   readonly load: number;
   readonly seed: number;
-  /** Measured time per replication, after a warm-up of half this length. */
+  /** Measured time per simulation run, after a warm-up of half this length. */
   readonly seconds: number;
   /** Events to simulate between progress checks. After about 24 checks, the design is assumed to be unstable. */
   readonly sliceEvents: number;
@@ -151,7 +153,7 @@ function settings(load: number, index: number) {
   return { load, seed: index, scenario: null, tracedRequests: 0 } as const;
 }
 
-/** Designs with a fixed number of users stay at load 1, because user counts are integers. */
+/** Designs with a fixed number of users stay at 1× load, because user counts are integers. */
 function loadOf(prepared: PreparedAnalysis, style: string, index: number): number {
   const limit = prepared.breaksFirst[0]?.load ?? null;
   if (limit === null || style === "crowded") return 1;

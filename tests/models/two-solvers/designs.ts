@@ -10,7 +10,7 @@ export interface IndexedDesign {
 
 /**
  * Component types used in the compared designs. The list is fixed so that adding a type doesn't change these designs or
- * the Model accuracy page. New types are compared separately in `every-kind-solved-twice.test.ts`.
+ * the Model accuracy page. New types are compared in `two-solvers-component-types.test.ts`.
  */
 const kinds = `
   api-gateway cdn circuit-breaker dns firewall forward-proxy internet-gateway load-balancer nat-gateway rate-limiter reverse-proxy service-mesh-proxy websocket-gateway

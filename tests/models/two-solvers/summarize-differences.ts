@@ -52,7 +52,10 @@ interface DesignMetric {
   readonly metric: SolverMetric;
 }
 
-/** Returns percentiles of the solver differences by metric and by style, and the designs that exceed the tolerance. */
+/**
+ * Summarizes how far the analysis and the simulation differ: percentiles by metric and design style, and designs over
+ * the tolerance.
+ */
 export function summarizeSolverDifferences(solutions: readonly NamedSolution[]): SolverDifferences {
   const compared = solutions.filter(({ solved }) => solved.metrics.length > 0);
   const named = new Set<SimulatedMetricName>(metricGroups.flatMap(([, metrics]) => metrics));

@@ -14,7 +14,6 @@ export interface KindFolder {
   /** Source text of the folder's unit test. */
   readonly test: string;
   readonly icon: string;
-  /** The icon's markup as the editor renders it. */
   readonly renderedIcon: string;
   readonly kind: ComponentKind;
 }

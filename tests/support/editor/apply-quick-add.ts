@@ -5,7 +5,6 @@ import { emptyDesign } from "#src/core/design/empty-design.ts";
 import { parseTextSyntax } from "#src/io/text-syntax/parse-text-syntax.ts";
 import { planText, type TextPlan } from "#src/io/text-syntax/plan-text.ts";
 
-/** Applies quick add text to a design, which is empty by default. */
 export function applyQuickAdd(
   text: string,
   design: Design = emptyDesign("Typed"),

@@ -6,7 +6,6 @@ export function cssIn(theme: Theme, css: string): string {
   return css.replace(themePair, (_, light: string, dark: string) => `${theme === "light" ? light : dark};`);
 }
 
-/** Returns a stylesheet's custom properties for one theme. */
 export function tokensIn(theme: Theme, css: string): ReadonlyMap<string, string> {
   const declarations = cssIn(theme, css).matchAll(/(--[\w-]+):\s*([^;]+);/g);
   return new Map([...declarations].map(([, name = "", value = ""]) => [name, value]));

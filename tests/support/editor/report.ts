@@ -17,7 +17,6 @@ export function analyzeFile(
   return { design: design.value, report: fullReportAt(prepared.value, catalog, load) };
 }
 
-/** Builds a design file object in which a client calls an API with the given capacity, and the API calls a database. */
 export function clientApiStore(
   capacityPerSecond: number,
   ratePerSecond: number | undefined,

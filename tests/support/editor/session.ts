@@ -149,7 +149,6 @@ class RecordingBackgroundEngine implements BackgroundAnalysisEngine {
 
 class RecordingSimulator implements SimulationEngine {
   readonly requests: SimulationRequest[] = [];
-  /** Log of the commands sent to running simulations. */
   readonly commands: string[] = [];
   listener: (response: SimulationResponse) => void = () => {};
   start(request: SimulationRequest, listener: (response: SimulationResponse) => void): RunningSimulation {

@@ -25,7 +25,6 @@ export function openTestStorage(kinds: KindDirectory, indexedDB: IDBFactory, key
   return { connection, storage };
 }
 
-/** Returns a result's value, or throws its error. */
 export function expectStored<Value>(result: Result<Value, { readonly message: string }>): Value {
   if (!result.ok) throw new Error(result.problem.message);
   return result.value;

@@ -21,7 +21,7 @@ export interface StationSettings {
   readonly discipline?: Station["discipline"];
   readonly patienceMs?: number;
   readonly scalability?: Scalability;
-  /** The edge index, if the station models a connection pool or a network link. */
+  /** The edge index, if the resource is a connection pool or a network link. */
   readonly edge?: number;
 }
 
@@ -137,7 +137,10 @@ export class ModelBuilder {
     return this.journeys.length - 1;
   }
 
-  /** Adds a closed-loop journey. Each user waits a mean of `thinkTimeMs` after a response before the next request. */
+  /**
+   * Adds a journey with a fixed number of users. Each waits a mean of `thinkTimeMs` after a response before the next
+   * request.
+   */
   closedJourney(
     users: number,
     thinkTimeMs: number,

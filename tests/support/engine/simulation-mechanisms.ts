@@ -30,8 +30,7 @@ import {
 } from "#src/core/engine/simulation/write-kernel-settings.ts";
 import { assertWeights } from "#src/core/engine/simulation/write-stations.ts";
 
-// The kernel's mechanisms, such as circuit breakers, read their settings from a serialized plan. This builds one for a
-// single mechanism.
+// Builds a serialized plan for one simulator mechanism, such as a circuit breaker, which reads its settings from it.
 
 function serializeSettings(write: (plan: PlanWriter) => void): PlanReader {
   const plan = new PlanWriter({ seed: 0, replication: 0 });

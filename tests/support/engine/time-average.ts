@@ -52,11 +52,11 @@ export class TimeAverage {
 
 /**
  * Returns a run's deviation from Little's law L = λ·W (J. D. C. Little, Operations Research 9, 1961), relative to the
- * larger side, or 0 for an empty system. If each visit counts only its time within the measured interval, L and λ·W are
- * the same integral, so any gap beyond rounding error is a simulator bug.
- * @param meanNumber L, the time-averaged number of visits in the system.
- * @param arrivalRate λ, in visits per unit of time.
- * @param meanTime W, the mean time per visit, in the same unit.
+ * larger side, or 0 for an empty system. If each request counts only its time within the measured interval, both sides
+ * are equal, so any gap beyond rounding error is a simulator bug.
+ * @param meanNumber L, the time-averaged number of requests in the system.
+ * @param arrivalRate λ, in requests per unit of time.
+ * @param meanTime W, the mean time per request, in the same unit.
  */
 export function littlesLawGap(meanNumber: number, arrivalRate: number, meanTime: number): number {
   const predicted = arrivalRate * meanTime;

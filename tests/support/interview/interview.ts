@@ -29,7 +29,6 @@ const cacheFailureQuestion: FollowUpQuestion = {
   supposed: [{ type: "down", target: "link-cache" }],
 };
 
-/** Returns the question's reference design at the question's load. */
 export async function referenceDesignFor(recording: Recording): Promise<Design> {
   const design = applySpec(await loadReferenceDesign(recording.question), specOf(recording));
   return { ...design, name: recording.start.name, scenarios: new Map(), decisions: new Map(), annotations: new Map() };

@@ -29,7 +29,7 @@ export async function findReferenceMismatches(question: Question): Promise<reado
 export async function countBaselineMisses(question: Question): Promise<number> {
   const spec = await loadSpec(question);
   const design = question.kind === "design" ? buildMinimalDesign(spec) : spec;
-  // A staff-only question has no conditions at lower levels.
+  // An interview question for staff engineers only has no grading conditions at lower levels.
   const level = question.levels[0] === "staff" ? "staff" : "senior";
   const applicable = question.expects.filter(({ from }) => levels.indexOf(from) <= levels.indexOf(level));
   const evaluated = evaluateConditions(design, question, spec, level).slice(0, applicable.length);
@@ -37,7 +37,6 @@ export async function countBaselineMisses(question: Question): Promise<number> {
   return question.kind === "design" ? missed / applicable.length : missed;
 }
 
-/** Adds a service and a relational database behind the spec's clients. */
 export function buildMinimalDesign(spec: Design): Design {
   const nodes = ["service", "relational-database"].map((kind) => [kind, { id: kind, kind }] as const);
   const clients = [...spec.nodes.keys()].map((client) => [client, "service"] as const);

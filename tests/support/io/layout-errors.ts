@@ -93,7 +93,7 @@ function segmentOf(from: Position, to: Position): { readonly box: Box; readonly 
   return { box, isHorizontal };
 }
 
-/** Extends a segment, because two segments with a small gap look like one line. */
+/** Lengthens a line segment for overlap checks, because two segments with a small gap look like one line. */
 function extendSegment({ box, isHorizontal }: ReturnType<typeof segmentOf>): Box {
   const gap = 12;
   return isHorizontal

@@ -9,7 +9,6 @@ import type { ReportContext } from "#src/io/report/report-context.ts";
 import { writeMarkdown } from "#src/io/report/write-markdown.ts";
 import { reportOf } from "./sample-designs.ts";
 
-/** Returns the report context for a design at peak load. */
 export function contextOf(design: Design, overrides: Partial<ReportContext> = {}): ReportContext {
   const report = overrides.report ?? reportOf(design);
   return {
@@ -24,7 +23,6 @@ export function contextOf(design: Design, overrides: Partial<ReportContext> = {}
   };
 }
 
-/** Returns the report context, including the impact of every outage. */
 export function contextWithOutages(design: Design, options: Partial<WhatIfOptions> = {}): ReportContext {
   const prepared = prepareAnalysis(design, catalog);
   if (!prepared.ok) throw new Error(JSON.stringify(prepared.problem));
@@ -32,7 +30,6 @@ export function contextWithOutages(design: Design, options: Partial<WhatIfOption
   return contextOf(design, { whatIf: withStressedStates(prepared.value, catalog, outages) });
 }
 
-/** Renders blocks as Markdown, with no-break spaces replaced by regular spaces. */
 export function markdownOf(blocks: Blocks): string {
   return writeMarkdown({ title: "", writtenOn: "", blocks }).replaceAll(/[\u00a0\u202f]/g, " ");
 }

@@ -51,7 +51,6 @@ export function reportOf(design: Design): AnalysisReport {
   return fullReportAt(prepared.value, catalog, 1);
 }
 
-/** Loads a template as a design. Throws if its file is invalid. */
 export async function templateDesign(id: string): Promise<Design> {
   const template = templates.find((candidate) => candidate.id === id);
   if (template === undefined) throw new Error(`Template ${id} not found`);

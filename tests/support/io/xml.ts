@@ -1,4 +1,3 @@
-/** An element parsed by `readXml`. */
 export interface XmlElement {
   readonly name: string;
   readonly attributes: ReadonlyMap<string, string>;
