@@ -3,7 +3,6 @@ import { cachedSearchPhrase, containsPhrase, isSamePhrase, toSearchPhrase } from
 
 interface SettingMatch {
   readonly kind: ComponentKind;
-  /** The setting's title. */
   readonly setting: string;
 }
 

@@ -22,7 +22,7 @@ export interface ActionMatches {
   readonly term: readonly PaletteCommand[];
   /** The label has every word of the query, or the query is a keyword. */
   readonly word: readonly PaletteCommand[];
-  /** The query is the start of a synonym, or combines words from several. */
+  /** Actions for which the query is the start of a synonym, or combines words from several synonyms. */
   readonly partial: readonly PaletteCommand[];
   /** The query contains a standard term among other words, as in "database latency". Longer terms rank first. */
   readonly mention: readonly PaletteCommand[];
@@ -90,8 +90,8 @@ function indexAction(action: PaletteCommand, { formerLabels, terms }: SynonymTab
 }
 
 /**
- * Returns the length of the action's longest label or standard term that the query contains, in characters, or 0 if
- * there's none.
+ * Returns the length in characters of the action's longest label or synonym that appears in the query, or 0 if none
+ * does.
  */
 function longestMention({ label, terms }: IndexedAction, query: SearchPhrase): number {
   const mentioned = [label, ...terms].filter((phrase) => containsPhrase(query, phrase));

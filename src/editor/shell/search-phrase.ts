@@ -4,7 +4,7 @@ import { stemWord, tokenize } from "#src/core/util/search-stems.ts";
 export interface SearchPhrase {
   /** All words without separators, so that "back up" equals "backup". */
   readonly literal: string;
-  /** Excludes filler words, unless the phrase has no others. */
+  /** The phrase's words, without filler such as "the" or "show" unless there's nothing else. */
   readonly words: readonly string[];
   readonly stems: readonly string[];
 }
@@ -17,7 +17,7 @@ const fillers: ReadonlySet<string> = new Set(
   ].flatMap((line) => line.split(" ")),
 );
 
-/** Maps a stem to the stem of the word that the UI uses. */
+/** Maps search words to the UI's terms, such as "node" to "component". Both sides are stemmed. */
 const equivalentStems: ReadonlyMap<string, string> = new Map(
   Object.entries({
     diagram: "design",

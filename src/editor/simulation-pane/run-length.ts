@@ -12,16 +12,19 @@ export interface RunLength {
  */
 const defaultEventBudget = 10_000_000;
 const maxEventBudget = 30_000_000;
-/** Each arrival at a node causes about four events: arrival, service, departure, and call overhead. */
+/** Each request at a node causes about four simulation events: arrival, service, departure, and call overhead. */
 const eventsPerArrival = 4;
 const roundDurations = [1, 2, 5, 10, 20, 30, 60, 120, 300];
-/** Even an expensive scenario is repeated this many times, which gives a confidence interval, although a wide one. */
+/**
+ * The minimum number of repetitions, even for a slow scenario. It's enough for a confidence interval, although a wide
+ * one.
+ */
 const minReplications = 3;
 
 /**
- * Returns the default run length: the longest of `roundDurations` that fits the event budget, given the arrival rate
- * summed over all nodes. A scenario instead runs until its last effect is over, plus time to recover, and repeats as
- * often as the budget allows.
+ * Returns the default run length: the longest of `roundDurations` that stays within the limit on simulated events,
+ * given the total request rate of all nodes. A scenario instead runs until its last effect is over, plus time to
+ * recover, and repeats as often as that limit allows.
  */
 export function computeDefaultRunLength(
   arrivalsPerSecond: number,

@@ -27,8 +27,8 @@ function totalArrivalRate({ nodes }: AnalysisReport): number {
 }
 
 /**
- * A rough arrival rate, summed over all nodes, for use until the analysis finishes. Assumes that each request reaches
- * half of the nodes.
+ * Estimates the total req/s across all nodes until the analysis finishes. Assumes that each request reaches half of the
+ * nodes.
  */
 function estimateArrivalRate({ journeys, nodes }: Design): number {
   let perSecond = 0;

@@ -21,7 +21,7 @@ export function useStartRun(): (runMode: "measure" | "watch") => void {
   return useCallback(
     (runMode) => {
       const { load, design, whatIfEffects } = session.store.getState();
-      // A previewed outage would end when its tab closes, so add it to the active what-if effects.
+      // A previewed outage disappears when the user leaves its tab, so add it to the active what-if effects.
       if (previewed !== undefined) session.setWhatIfEffects([...whatIfEffects, ...previewed]);
       const options = buildSimulationOptions(setup, length, load, (id) => design.scenarios.has(id));
       if (runMode === "measure") {

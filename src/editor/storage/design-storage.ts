@@ -233,8 +233,8 @@ export function createDesignStorage(options: DesignStorageOptions): DesignDataba
   }
 
   /**
-   * Updates a record in one transaction, without checking for a revision conflict. If the update replaces revision
-   * `since`, that revision leaves the version history, unless it's named.
+   * Updates a record in one transaction, without checking for a revision conflict. If the replaced revision is `since`,
+   * it's removed from the version history, unless it's named.
    */
   async function updateRecord(
     id: string,
@@ -339,8 +339,8 @@ export function createDesignStorage(options: DesignStorageOptions): DesignDataba
       return outcome;
     },
     async importFromBackup(design) {
-      // A permanently deleted design leaves a tombstone that blocks local backups up to its revision, so start above
-      // that.
+      // A permanently deleted design leaves a deletion marker that blocks local backups up to its revision, so use a
+      // higher revision.
       const backup = (await copies?.find(design.id)) ?? null;
       const minRevision = backup?.text === null ? backup.revision + 1 : 1;
       const added = await write((database) => importBackupDesign(database, design, clock.nowMs(), minRevision));

@@ -24,8 +24,8 @@ export interface LocalBackup {
 }
 
 /**
- * One of a design's two backup files. `serial` shows which is newer. The revision can't, because trashing a design
- * doesn't change it.
+ * One of a design's two backup files. The newer one has the higher `serial`. Revisions can't order them, because
+ * trashing a design doesn't change its revision.
  */
 export interface BackupSlot {
   readonly serial: number;
@@ -74,7 +74,7 @@ export function decodeSlot(bytes: Uint8Array<ArrayBuffer>): BackupSlot | null {
   const slot = parseSlot(parse(section.text.slice(0, metadataEnd)), section.text.slice(metadataEnd + 1));
   if (slot === null || slot.copy.text === null) return slot;
   const rest = decodeSection(bytes.subarray(section.end), editingHeaderPattern);
-  // A different serial means that the editing state is left over from an earlier, longer write.
+  // If the two sections' serial numbers differ, the editing state is left over from an earlier, longer write.
   return rest?.headerFields[0] === String(slot.serial) ? { ...slot, copy: { ...slot.copy, editing: rest.text } } : slot;
 }
 
@@ -96,7 +96,7 @@ function decodeSection(
   return text === null || checksum(text) !== expectedChecksum ? null : { headerFields, text, end };
 }
 
-/** Returns the most recently written intact slot. */
+/** Returns the newest backup file that isn't corrupt. */
 export function newestSlot(slots: readonly (BackupSlot | null)[]): BackupSlot | null {
   return slots.reduce((best, slot) => (slot !== null && slot.serial > (best?.serial ?? -1) ? slot : best), null);
 }

@@ -7,13 +7,13 @@ const noteSchema = v.object({
   revision: v.number(),
   text: v.string(),
   checksum: v.string(),
-  /** The undo history and uncommitted field text, if they fit in the note. */
+  /** The undo history and uncommitted field text, if they fit in localStorage. */
   editing: v.exactOptional(v.string()),
   /** Images that the database might not have yet, by name. */
   pictures: v.exactOptional(v.record(v.string(), v.string())),
   /**
-   * The saves whose edits this note contains: the last confirmed revision, and the checksums of saves in flight. Notes
-   * from older releases omit it.
+   * The saves that these edits build on: the last confirmed revision, and the checksums of saves in flight. Older
+   * releases omit it.
    */
   base: v.exactOptional(v.object({ revision: v.number(), pending: v.array(v.string()) })),
 });
@@ -28,8 +28,8 @@ export const isSameNote = (left: RecoveryNote | null | undefined, right: Recover
   left != null && right != null && left.revision === right.revision && left.checksum === right.checksum;
 
 /**
- * Stores one design's recovery notes: the latest note, and diverged (conflicting) notes that will be recovered as
- * separate designs. No method throws if the store is full or blocked.
+ * Stores one design's unsaved edits (recovery notes): the latest note, and conflicting (diverged) notes that will be
+ * recovered as separate designs. No method throws if the store is full or blocked.
  */
 export function noteSlots(store: WebStore, id: string) {
   const latestItem = jsonItem(() => store, `plimsoll.leaving.${id}`);
@@ -47,15 +47,18 @@ export function noteSlots(store: WebStore, id: string) {
     },
     setLatest: (note: RecoveryNote | null): boolean => latestItem.write(note),
     diverged,
-    /** Moves the latest note to the diverged notes. Returns false, and changes nothing, if the store rejects it. */
+    /**
+     * Moves the latest recovery note to the list of conflicting notes. Returns false, and changes nothing, if the write
+     * fails.
+     */
     markDiverged(note: RecoveryNote): boolean {
-      // Clear the latest note first, so that the move needs almost no free space.
+      // Delete the old entry before writing the new one, so that this works even if storage is almost full.
       latestItem.write(null);
       if (divergedItem.write([...diverged(), note])) return true;
       latestItem.write(note);
       return false;
     },
-    /** Removes the note, whether it's the latest or a diverged one. */
+    /** Removes a recovery note, whether it's the latest or a conflicting one. */
     remove(note: RecoveryNote): void {
       if (isSameNote(this.latest(), note)) latestItem.write(null);
       const rest = diverged().filter((other) => !isSameNote(other, note));

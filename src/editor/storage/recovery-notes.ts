@@ -36,7 +36,10 @@ export function withRecoveryNotes(storage: DesignStorage, options: RecoveryNotes
   if (store === null) return storage;
   const slotsOf = (id: string) => noteSlots(store, id);
   const storedImages = new StoredImageSet();
-  /** The recovery note whose edits this page has open, by design ID. The page may overwrite or clear only that note. */
+  /**
+   * The recovery note (unsaved edits) that this page owns for each design ID. The page may overwrite or clear only that
+   * note.
+   */
   const claimed = new Map<string, RecoveryNote>();
   const pendingSaves = new Set<{ readonly id: string; readonly design: Design }>();
   const pendingLoads = new Map<string, Loaded>();
@@ -67,8 +70,8 @@ export function withRecoveryNotes(storage: DesignStorage, options: RecoveryNotes
   }
 
   /**
-   * Runs a save. On success, deletes the recovery note that this page had when the save started, because the save
-   * contains its edits regardless of revision numbers.
+   * Runs a save. On success, deletes the recovery note (unsaved edits in localStorage) that this page had when the save
+   * started, because the save includes those edits regardless of revision numbers.
    */
   async function trackSave(id: string, design: Design, extras: SaveExtras | undefined, start: () => Saved): Saved {
     const included = claimed.get(id);
@@ -93,7 +96,7 @@ export function withRecoveryNotes(storage: DesignStorage, options: RecoveryNotes
     return { design: resolveImageRefs(read.value, images), images };
   }
 
-  /** True if the note's edits reached the database after all. */
+  /** True if the database already has the recovery note's edits. */
   async function isSaved(id: string, note: RecoveryNote, { design, summary }: LoadedDesign): Promise<boolean> {
     if (serializeForStorage(design) === note.text) return true;
     if (note.revision > summary.revision) return false;
@@ -116,7 +119,8 @@ export function withRecoveryNotes(storage: DesignStorage, options: RecoveryNotes
     if (edits === null) return succeed(stored);
     const { design, images } = edits;
     const { revision } = stored.summary;
-    // A note without `base` is only probably newer than the stored design, so keep that design as a named version.
+    // A recovery note from an older release has no `base`, so it might not be newer than the stored design. Keep that
+    // design as a named version.
     if (note.base === undefined) await storage.nameSnapshot(id, revision, await recoveryPointName(id, revision));
     const extras = note.editing === undefined ? {} : { editing: note.editing, images };
     const saved = await storage.save(id, design, revision, extras);
@@ -153,7 +157,7 @@ export function withRecoveryNotes(storage: DesignStorage, options: RecoveryNotes
     return loaded;
   }
 
-  /** Loads of one design run in sequence, so that each note is recovered once. */
+  /** Loads of one design run in sequence, so that its unsaved edits are recovered only once. */
   function load(id: string): Loaded {
     const start = () => loadWithNotes(id);
     const loading = (pendingLoads.get(id)?.then(start, start) ?? start()).finally(() => {
@@ -194,8 +198,8 @@ export function withRecoveryNotes(storage: DesignStorage, options: RecoveryNotes
 }
 
 /**
- * True if the note's edits build on the stored design. Revision numbers alone can't show this, because failed saves
- * also consume numbers.
+ * True if the recovery note's unsaved edits build on the stored design. Revision numbers alone can't show this, because
+ * failed saves also consume numbers.
  */
 function includesRecord({ base, revision }: RecoveryNote, { design, summary }: LoadedDesign): boolean {
   if (base === undefined) return revision === summary.revision + 1;

@@ -23,7 +23,7 @@ test("pruning keeps the latest 50 snapshots, then one per hour, then one per day
   const older = retained.slice(0, -50).map((snapshot) => newestMs - snapshot.savedAtMs);
   const hourly = older.filter((ageMs) => ageMs < 47 * hourMs);
   expect(hourly.length).toBe(46);
-  // One daily snapshot each remains for days 1 and 2. Day 3's is less than 49 hours old, so it isn't counted.
+  // Days 1 and 2 each keep one daily snapshot. Day 3's is less than 49 hours old, so it isn't counted.
   expect(older.filter((ageMs) => ageMs > 49 * hourMs).length).toBe(2);
 });
 

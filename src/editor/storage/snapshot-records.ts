@@ -26,7 +26,7 @@ export async function readSnapshotMetadata(
     .where("[designId+revision+savedAtMs+length]")
     .between(...keyRangeOf(id))
     .keys();
-  // Each index key consists of exactly these four fields.
+  // The cast is safe, because each index key consists of exactly these four fields.
   const entries = keys as unknown as readonly SnapshotIndexKey[];
   return entries.map(([, revision, savedAtMs, length]) => ({ revision, savedAtMs, length }));
 }

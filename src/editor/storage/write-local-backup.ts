@@ -33,7 +33,8 @@ export function writeLocalBackup(files: readonly [SyncFile, SyncFile], backup: L
 }
 
 function isOutdated(backup: LocalBackup, newest: LocalBackup): boolean {
-  // The same tombstone may be written twice, because a deletion might have stopped after the first of the two files.
+  // Allow rewriting the same deletion marker, because a deletion might have stopped after the first of the two backup
+  // files.
   if (backup.text !== null && newest.text === null) return backup.revision <= newest.revision;
   return backup.revision < newest.revision;
 }

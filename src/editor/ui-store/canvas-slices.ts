@@ -29,7 +29,7 @@ export const blastRadiusSlice = defineSlice<BlastRadius | null>(() => null);
 export interface CanvasComparison {
   /** Keyed by node, edge, or annotation ID. */
   readonly markers: ReadonlyMap<string, ChangeMarker>;
-  /** Needed to draw removed items. */
+  /** The earlier version of the design, used to draw items that were since removed. */
   readonly earlier: Design;
 }
 
@@ -59,11 +59,9 @@ export function useOutline(nodeIds: readonly string[] | undefined): void {
 export const nodeNotesSlice = defineSlice<ReadonlyMap<string, string> | null>(() => null);
 
 export interface Presentation {
-  /** Index of the current slide. */
   readonly slideIndex: number;
   /** IDs of the items on the slide, or null for all items. */
   readonly visibleIds: ReadonlySet<string> | null;
-  /** True if the slide list is open. */
   readonly isSlideListOpen?: boolean;
 }
 

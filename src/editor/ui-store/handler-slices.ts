@@ -8,7 +8,7 @@ function defineHandler<Handler>(): Slice<Handler | null> {
   return defineSlice<Handler | null>(() => null);
 }
 
-/** Opens quick add and replaces its text. Null keeps the current text. */
+/** Opens the quick add field and replaces its text. Null keeps the current text. */
 export const openQuickAddSlice = defineHandler<(text: string | null) => void>();
 
 /** Previews or drops a component that is dragged by touch. Returns false if the position is outside the canvas. */

@@ -3,8 +3,8 @@ import type { Session } from "#src/editor/session/session.ts";
 import { defineSlice, uiStore } from "./ui-store.ts";
 
 /**
- * Filters the risk list to one component. The ID is wrapped in an object, so that setting it again expands the first
- * risk again.
+ * The component that the risk list is filtered to. The ID is wrapped in an object, so that setting the same ID again
+ * still expands the first risk.
  */
 export const findingsNodeSlice = defineSlice<{ readonly id: string } | null>(() => null);
 

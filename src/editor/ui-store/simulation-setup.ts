@@ -18,7 +18,7 @@ export interface SimulationSetup {
   readonly speed: SimulationSpeed;
   /** The journey shown in charts and request traces. Null selects the first journey. */
   readonly journey: string | null;
-  /** The row key of the component to compare with the analytic model. Null compares the journey. */
+  /** The key of the component whose simulated and analytic metrics are compared. Null compares the journey's. */
   readonly componentKey: string | null;
   readonly trace: string | null;
 }
@@ -34,7 +34,10 @@ const defaultSetup: SimulationSetup = {
   trace: null,
 };
 
-/** Only a simulation can show timed effects, so the first scenario that has any is selected by default. */
+/**
+ * Returns true if a scenario has effects that start partway through. Only a simulation can show those, so the first
+ * such scenario is selected by default.
+ */
 function hasTimedEffects({ effects = [] }: Scenario): boolean {
   return effects.some(({ atMs = 0 }) => atMs > 0);
 }

@@ -9,14 +9,14 @@ import { useSessionCommands } from "./use-session.ts";
  * types. A change notifies only that slice's subscribers, because some state, such as playback, changes on every frame.
  */
 export interface Slice<State> {
-  /** Runs once per session, when the slice is first used. */
+  /** Creates the initial state, once per session on first use. */
   readonly createState: (session: Session) => State;
 }
 
 /** State that panes share. It isn't saved or undoable, and it ends with the session. */
 interface UiStore {
   get<State>(slice: Slice<State>): State;
-  /** Replaces the whole state of the slice. */
+  /** Replaces the stored state instead of merging into it. */
   set<State>(slice: Slice<State>, state: NoInfer<State>): void;
   /** Returns a function that unsubscribes. */
   subscribe<State>(slice: Slice<State>, listener: (state: State, previous: State) => void): () => void;
@@ -54,14 +54,20 @@ export function uiStore(session: Session): UiStore {
 
 const identity = (state: unknown): unknown => state;
 
-/** Reads a slice of the current session. The component renders again only if the selected value changes by identity. */
+/**
+ * Reads one piece (slice) of the session's UI state. The component renders again only if the selected value changes by
+ * identity.
+ */
 export function useUi<State>(slice: Slice<State>): State;
 export function useUi<State, Selected>(slice: Slice<State>, selector: (state: State) => Selected): Selected;
 export function useUi<State>(slice: Slice<State>, selector: (state: State) => unknown = identity): unknown {
   return useStore(sliceStore(useSessionCommands(), slice), selector);
 }
 
-/** Sets a slice while the calling component is mounted, and to null afterward. Memoize `state`. */
+/**
+ * Shares `state` with other panes while the calling component is mounted, and resets it to null afterward. Memoize
+ * `state`.
+ */
 export function usePublish<State>(slice: Slice<State | null>, state: NoInfer<State>): void {
   const session = useSessionCommands();
   useLayoutEffect(() => {

@@ -29,7 +29,6 @@ interface CommandPaletteProps {
   /** Returns the matching commands, best first, or all commands for an empty query. */
   readonly find: (text: string) => readonly PaletteGroup[];
   readonly placeholder?: string;
-  /** The list's accessible name. */
   readonly label?: string;
 }
 

@@ -9,8 +9,8 @@ export interface FieldStore {
   getDraft(key: string): FieldDraft | undefined;
   setDraft(key: string, draft: FieldDraft | null): void;
   /**
-   * Returns an object that changes whenever a rejected value might have become valid. Null while such values must not
-   * be retried.
+   * Returns a token that changes whenever rejected input might have become valid. Null while such input must not be
+   * revalidated.
    */
   version(): object | null;
   /** Calls the listener when a draft might have changed. Returns a function that unsubscribes. */

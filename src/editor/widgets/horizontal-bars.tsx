@@ -14,7 +14,6 @@ interface Bar {
 }
 
 interface HorizontalBarsProps {
-  /** The chart's accessible name. */
   readonly label: string;
   readonly bars: readonly Bar[];
   readonly format: (value: number) => string;

@@ -29,7 +29,7 @@ export interface LineChartSpec {
   readonly target?: { readonly value: number; readonly label: string } | undefined;
   /** A shaded interval around a series. */
   readonly band?: { readonly low: readonly (number | null)[]; readonly high: readonly (number | null)[] } | undefined;
-  /** Vertical lines that mark x values, such as the knee of a curve. */
+  /** Vertical lines that mark x values, such as where a curve turns sharply upward. */
   readonly markers?: readonly { readonly x: number; readonly label: string; readonly tone?: LineTone }[] | undefined;
   /** The minimum left and right margins in pixels, so that stacked charts align. */
   readonly minMargins?: { readonly left: number; readonly right: number } | undefined;

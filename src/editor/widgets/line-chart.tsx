@@ -31,7 +31,7 @@ export function LineChart({ label, height = 200, playhead, onPick, ...specProps 
   const showTable = useCallback(() => setAsTable(true), []);
   // Callers pass inline arrays and formatters, so compare by content to avoid needless redraws.
   const contents = JSON.stringify(specProps);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: `contents` is `specProps` in serialized form.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: `contents` changes whenever `specProps` does.
   const spec = useMemo((): LineChartSpec => specProps, [contents]);
   return (
     <figure className={styles["chart"]} aria-label={label}>

@@ -43,7 +43,9 @@ function describeLoad(load: number, peakRate: number | null): string {
   return peakRate === null ? times : `${times}, ${formatCount(load * peakRate)} requests per second`;
 }
 
-/** Scales all traffic from 0.1× to 100×, and marks the peak load, the load limit, and the max throughput. */
+/**
+ * A slider that scales all traffic from 0.1× to 100×. It marks the peak load, the load limit, and the max throughput.
+ */
 export function LoadSlider({
   load,
   peakRate,

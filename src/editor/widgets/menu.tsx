@@ -195,7 +195,6 @@ export function ContextMenu({ items, children }: ContextMenuProps) {
 interface MenuAtPointProps {
   /** The position in client pixels, or null if the menu is closed. */
   readonly point: { readonly x: number; readonly y: number } | null;
-  /** The menu's accessible name. */
   readonly label: string;
   /** Pass a function to make the menu searchable. It returns the matches for the typed query, best first. */
   readonly items: readonly MenuEntry[] | ((query: string) => readonly MenuEntry[]);

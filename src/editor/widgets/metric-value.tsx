@@ -4,7 +4,6 @@ import styles from "./metric-value.module.css";
 import { VisuallyHidden } from "./visually-hidden.tsx";
 
 interface MetricValueProps {
-  /** The formatted number with its unit. */
   readonly children: ReactNode;
   /** If set, the value is a button that opens its explanation. */
   readonly onExplain?: ((anchor: HTMLElement) => void) | undefined;

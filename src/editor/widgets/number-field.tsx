@@ -20,7 +20,7 @@ interface NumberFieldProps extends Omit<FieldProps, "label"> {
   readonly unit?: string;
   /** Hides the unit, for a placeholder that already includes a unit. */
   readonly isUnitHidden?: boolean;
-  /** The type of quantity, if the unit doesn't imply it. */
+  /** The type of quantity that the field holds, if its unit doesn't imply it. */
   readonly measure?: Measure;
   readonly min?: number;
   readonly max?: number;

@@ -10,7 +10,7 @@ interface SliderProps {
   /** Values snap to multiples of this step from `min`. A log slider needs `round` and `nextValue` instead. */
   readonly step?: number;
   readonly scale?: SliderScale;
-  /** Snaps a dragged value. */
+  /** Rounds the value while the user drags the slider. */
   readonly round?: (value: number) => number;
   readonly nextValue?: (value: number, direction: 1 | -1, large: boolean) => number;
   /** The formatted value for screen readers. */

@@ -6,7 +6,7 @@ import styles from "./stepper.module.css";
 interface StepperProps {
   /** The singular name of the counted item, such as "instance". */
   readonly itemName: string;
-  /** The name of the items' owner, such as "API". */
+  /** The name of the component that has the counted items, such as "API". */
   readonly ownerName: string;
   /** The count, which is at least 1. */
   readonly value: number;

@@ -20,7 +20,6 @@ export interface Column<Row> {
 }
 
 interface TableProps<Row> {
-  /** The table's accessible name. */
   readonly caption: string;
   readonly columns: readonly Column<Row>[];
   readonly rows: readonly Row[];

@@ -10,7 +10,6 @@ interface Tab<Id> {
 }
 
 interface TabsProps<Id> {
-  /** The tab list's accessible name. */
   readonly label: string;
   readonly tabs: readonly Tab<Id>[];
   readonly value: Id;

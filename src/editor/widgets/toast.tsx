@@ -5,7 +5,7 @@ import styles from "./toast.module.css";
 
 export interface ToastMessage {
   readonly message: ReactNode;
-  /** "over" marks an error, which stays visible until the user dismisses it. */
+  /** The toast's style. "over" is for errors, which stay visible until the user dismisses them. */
   readonly tone?: "neutral" | "over";
   readonly actionLabel?: string;
   readonly onAction?: () => void;

@@ -7,8 +7,8 @@ export function useRevalidation(isRejected: boolean, retry: () => void): void {
   const version = useSyncExternalStore(fieldStore.subscribe, () => (isRejected ? fieldStore.version() : null));
   const onVersion = useEffectEvent(retry);
   useEffect(() => {
-    // Skip the retry if another field has changed the design since this render. This field then renders again and
-    // retries with fresh props.
+    // If another field changed the design since this render, skip revalidation. This field renders again and
+    // revalidates with fresh props.
     if (version !== null && version === fieldStore.version()) onVersion();
   }, [fieldStore, version]);
 }

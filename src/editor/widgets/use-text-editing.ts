@@ -34,7 +34,6 @@ export interface TextEditingOptions {
 }
 
 export interface TextEditing {
-  /** The text to display in the field. */
   readonly text: string;
   /** The error for rejected text. Undefined while the user is typing. */
   readonly error: string | undefined;
@@ -130,7 +129,7 @@ export function useDiscardDraft(label: string): (() => void) | null {
   return hasDraft ? () => fieldStore.setDraft(key, null) : null;
 }
 
-/** Returns the labels whose fields have a draft. */
+/** Returns the labels of the fields that contain uncommitted text. */
 export function useLabelsWithDrafts(labels: readonly string[]): readonly string[] {
   const fieldStore = useContext(FieldStoreContext);
   const scope = useContext(FieldScope);

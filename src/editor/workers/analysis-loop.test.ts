@@ -28,7 +28,10 @@ function design(ratePerSecond: number, targetMs?: number): Design {
   };
 }
 
-/** By default, time stands still, so no time budget runs out. Pass a fast clock to exhaust them all. */
+/**
+ * Creates an analysis loop. Its default clock stands still, so no time limit expires. Pass a fast clock to trigger them
+ * all.
+ */
 function loop(nowMs: () => number = () => 0) {
   const responses: AnalysisResponse[] = [];
   const yieldTurn = () => new Promise<void>((resolve) => setImmediate(resolve));
@@ -71,8 +74,8 @@ test("a slow search for the max load within SLOs finishes after the report, and 
   expect(responses.map((response) => response.type)).toEqual(["loads", "report", "target-load", "curve"]);
   const [, first, followUp] = responses;
   expect(first).toMatchObject({ report: { maxLoadWithinTargets: null, isMaxLoadWithinTargetsPending: true } });
-  // An M/M/1 queue that serves 100 req/s at arrival rate λ, plus 0.5 ms of network latency: p99 = 0.5 ms + ln 100 /
-  // (100 − λ) s.
+  // For one server that handles 100 req/s and receives λ req/s at random (M/M/1), plus 0.5 ms of network latency: p99 =
+  // 0.5 ms + ln 100 / (100 − λ) s.
   const load = followUp?.type === "target-load" ? followUp.maxLoadWithinTargets : null;
   expect(Math.abs(((load ?? 0) * 50) / (100 - Math.log(100) / 0.0595) - 1)).toBeLessThan(2e-4);
   await receive({ type: "change-load", revision: 1, load: 0.5 });

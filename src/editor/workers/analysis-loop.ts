@@ -32,23 +32,24 @@ interface CurveJob {
 interface PreparedDesign {
   readonly revision: number;
   readonly analysis: PreparedAnalysis;
-  /** Cached reports, keyed by load and by which journeys have path details (`pathsOf`). */
+  /** Cached reports, keyed by load and by the journeys whose request paths they include (`pathsOf`). */
   readonly reports: GenerationalCache<CheckedReport>;
-  /** True if the load curve computation has started. */
+  /** True once the worker has started computing the metrics across a range of loads (the load curve). */
   hasCurve: boolean;
 }
 
 /** The parameters of a report: the design revision, the load, and the journeys that need path details. */
 type ReportRequest = Pick<AnalysisRequest, "revision" | "load" | "pathsOf"> & { readonly withCurve?: boolean };
 
-/** A report that's being computed. */
 interface ReportJob {
   readonly preparedDesign: PreparedDesign;
   readonly reportRequest: ReportRequest;
   readonly steps: Generator<undefined, IncrementalReport, undefined>;
-  /** Until this time, the job searches for the load limit instead of computing the report. */
+  /**
+   * Until this time, the job searches for the highest load that the design can handle, before it computes the report.
+   */
   readonly searchUntilMs: number;
-  /** Quick load metrics to send early if the full report is slow. Null once they've been sent. */
+  /** Utilization metrics to send early if the full report is slow. Null once they've been sent. */
   loads: LoadsReport | null;
 }
 
@@ -78,9 +79,9 @@ const maxCachedNodes = 20_000;
 /**
  * Schedules analysis work in the worker, newest request first:
  * - A new design cancels all other work.
- * - A new load slider value gets quick load metrics immediately. Its full report waits for the current one to finish,
+ * - A new load slider value gets utilization metrics immediately. Its full report waits for the current one to finish,
  * so that reports keep arriving while the slider moves.
- * - When idle, the worker computes the load limit and then the load curve, in small steps.
+ * - When idle, the worker finds the load limit and then computes metrics across a range of loads, in small steps.
  */
 export function createAnalysisLoop({ catalog, post, yieldToEventLoop, nowMs }: AnalysisLoopOptions) {
   let pendingRequest: AnalysisRequest | null = null;
@@ -211,7 +212,7 @@ export function createAnalysisLoop({ catalog, post, yieldToEventLoop, nowMs }: A
     sendReport(reportRequest, cached);
   }
 
-  /** `first` is set only for the initial request of a design. */
+  /** Starts computing a report. `first` is set only for a design's initial request. */
   function startReport(preparedDesign: PreparedDesign, reportRequest: ReportRequest, first?: AnalysisRequest): void {
     const { analysis } = preparedDesign;
     const { load, pathsOf = [] } = reportRequest;
@@ -232,7 +233,7 @@ export function createAnalysisLoop({ catalog, post, yieldToEventLoop, nowMs }: A
     }
   }
 
-  /** Computes the report until `untilMs`. If it isn't finished by then, sends the load metrics. */
+  /** Computes the report until `untilMs`. If it isn't finished by then, sends only the utilization metrics for now. */
   function computeReportUntil(current: ReportJob, untilMs: number): void {
     while (reportJob === current) {
       if (nowMs() >= untilMs) {
@@ -288,7 +289,7 @@ export function createAnalysisLoop({ catalog, post, yieldToEventLoop, nowMs }: A
     if (remainingChecks.pending() === 0) checkedReport.remainingChecks = null;
   }
 
-  /** Runs one step of the remaining risk checks, which analyzes one modified copy of the design. */
+  /** Runs the next step of the background risk checks. Each step analyzes one modified copy of the design. */
   function advanceRuleChecks(current: RuleCheckJob): void {
     const { checkedReport } = current;
     if (checkedReport.remainingChecks?.step() === false && nowMs() < current.lastSentMs + findingsIntervalMs) return;

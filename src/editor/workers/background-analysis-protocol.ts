@@ -12,7 +12,7 @@ export type BackgroundAnalysisMessage = { readonly type: "study" } & BackgroundA
 
 const load = v.pipe(v.number(), v.finite(), v.gtValue(0));
 
-/** A shallow check. The commands that apply the edit validate it fully. */
+/** Checks only that the edit is an object. The commands that apply it validate it fully. */
 const designEdit = v.custom<DesignEdit>((value) => typeof value === "object" && value !== null);
 const settings = v.custom<Settings>(isPlainRecord);
 

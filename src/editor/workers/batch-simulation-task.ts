@@ -13,8 +13,8 @@ import { SliceSize } from "./slice-size.ts";
 const progressIntervalMs = 200;
 
 /**
- * Runs one worker's share of a simulation's repetitions (replications). After each phase, it waits for the main thread
- * to start the next.
+ * Runs one worker's share of a simulation's repetitions (replications). After each warm-up or measurement phase, it
+ * waits for the main thread to start the next.
  */
 export class BatchSimulationTask implements SimulationTask {
   private readonly run: DesignRun;
@@ -25,7 +25,7 @@ export class BatchSimulationTask implements SimulationTask {
   private phase: RunPhase | null = null;
   private isPaused = false;
   private lastProgressMs = Number.NEGATIVE_INFINITY;
-  /** Only the worker that runs replication 0 sends time series points. */
+  /** True only for the worker that runs the simulation's first repetition, which sends the chart data. */
   private readonly sendsPoints: boolean;
   private sentPointCount = 0;
 

@@ -152,7 +152,7 @@ export class LiveSimulationTask implements SimulationTask {
     });
     if (!timeline.ok) this.post({ type: "problem", problems: timeline.problem, endsRun: false });
     else for (const timed of timeline.value) this.liveRun.recover(timed);
-    // Clearing a scenario's effects also breaks the comparison with the analytic model, which assumes that they last
+    // Clearing a scenario's failures invalidates the comparison with the analytic model, which assumes that they last
     // the whole run.
     this.hasInjectedFailure ||= timeline.ok && this.run.plan.timeline.length > 0;
   }

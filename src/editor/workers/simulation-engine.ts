@@ -120,7 +120,7 @@ class SimulationCoordinator implements RunningSimulation {
   private handleWorkerMessage(assignment: WorkerAssignment, workerMessage: SimulationWorkerMessage): void {
     switch (workerMessage.type) {
       case "ready":
-        // All workers compute the same run plan, so take the phases from the first worker.
+        // All workers compute the same warm-up and measurement schedule, so use the first worker's.
         if (assignment !== this.assignments[0]) return;
         this.phases = new RunPhases(workerMessage.course);
         this.startPhase();

@@ -14,7 +14,9 @@ import { shallowDesignSchema, whatIfEffectsSchema } from "./analysis-protocol.ts
 
 /** A message from the main thread to a simulation worker. */
 export type SimulationMessage =
-  /** Assigns replications to the worker, which then runs them one phase at a time. */
+  /**
+   * Assigns repetitions of the simulation to the worker, which runs them one phase (warm-up or measurement) at a time.
+   */
   | {
       readonly type: "measure";
       readonly design: Design;
@@ -37,12 +39,12 @@ export type SimulationMessage =
   | { readonly type: "recover"; readonly target: string | null }
   | { readonly type: "finish" };
 
-/** A message from a simulation worker: either a response for the caller or the status of that worker's replications. */
+/** A message from a simulation worker: either a response for the caller or that worker's progress. */
 export type SimulationWorkerMessage =
   | { readonly type: "ready"; readonly course: RunSchedule }
   /**
-   * `points` has the time series points since the last message. Only one worker sends them, averaged over its
-   * replications.
+   * A progress update. `points` is the chart data since the last update. Only one worker sends it, averaged over its
+   * repetitions of the simulation.
    */
   | {
       readonly type: "going";
@@ -50,7 +52,7 @@ export type SimulationWorkerMessage =
       readonly simulatedMs: number;
       readonly points: readonly SeriesPoint[];
     }
-  /** The worker finished the phase. `records` is filled only after the last phase. */
+  /** The worker finished a warm-up or measurement phase. `records` has the results only after the last phase. */
   | {
       readonly type: "leg-done";
       readonly events: number;

@@ -4,8 +4,8 @@ const minEvents = 100;
 const maxEvents = 1_000_000;
 
 /**
- * Adapts the number of events per slice so that a slice takes about 10 ms. The worker handles messages only between
- * slices.
+ * Adapts the number of simulation events per batch (slice) so that a batch takes about 10 ms. The worker handles
+ * messages only between batches.
  */
 export class SliceSize {
   private size = 1000;

@@ -4,8 +4,8 @@ import { edgeSettingsOf } from "#src/core/design/edge-settings.ts";
 import type { ExportInput } from "./formats.ts";
 
 /**
- * The shape classes that other tools distinguish. Each is derived from a component type's category, so new types need
- * no change here.
+ * Generic shapes for export to other diagram tools. A component's category determines its shape, so new component types
+ * need no change here.
  */
 export type ShapeClass = "person" | "external" | "service" | "data" | "cache" | "messaging" | "zone";
 
@@ -15,7 +15,7 @@ export interface OutlineNode {
   readonly node: DesignNode;
   readonly name: string;
   readonly form: ShapeClass;
-  /** The key of the enclosing zone. */
+  /** The export ID of the enclosing zone. */
   readonly parent: string | undefined;
 }
 

@@ -161,7 +161,7 @@ export function importCanvas(
   return read.ok && (isEdited || danglingCount > 0) ? { ...read, value: inferTraffic(read.value) } : read;
 }
 
-/** Returns true if the element was added in the other tool. */
+/** Returns true if the element has no Plimsoll data, which means that it was added in another diagram editor. */
 function isForeign({ record }: ImportedElement): boolean {
   return !isPlainRecord(record);
 }
@@ -219,7 +219,7 @@ function isSameLabel(displayed: string, stored: unknown): boolean {
   return plain(displayed) === plain(asString(stored));
 }
 
-/** Returns the element's record, with the name replaced if it was changed in the diagram. */
+/** Returns the Plimsoll data stored on an imported shape, with its name updated if it was renamed in the other tool. */
 function withDisplayedName({ name, record }: ImportedElement, fallbackName: unknown): Fields {
   const fields = asRecord(record);
   if (isSameLabel(name, fields["name"] ?? fallbackName)) return fields;

@@ -3,7 +3,10 @@ import { contextOf, markdownOf } from "#tests/support/io/report.ts";
 import { hostileDesign } from "#tests/support/io/sample-designs.ts";
 import { buildComparison, isRegression } from "./build-comparison.ts";
 
-/** An M/M/1 queue at 10 req/s with an SLO of 100 ms. Its p99 is ln(100) / (capacity − 10) seconds. */
+/**
+ * A single server with random arrivals and service times (M/M/1), 10 req/s of load, and an SLO of 100 ms. Its p99
+ * latency is ln(100) / (capacity − 10) seconds.
+ */
 function withCapacity(capacityPerSecond: number) {
   const design = hostileDesign("Shop");
   const settings = { concurrency: 1, capacityPerSecond, latencyMs: 1000 / capacityPerSecond };

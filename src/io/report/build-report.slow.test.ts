@@ -104,7 +104,7 @@ test("report tables avoid false precision, group identical shards, and omit esti
 
 test("the report shows error budget use, latency and cost breakdowns, and risk prevention", async () => {
   const markdown = reportFor(await templateDesign("url-shortener")).replaceAll(/[\u00a0\u202f]/g, " ");
-  // The error budget is 0.1% of 365.25 days.
+  // A 99.9% SLO allows downtime of 0.1% of 365.25 days, or 8.8 h.
   expect(markdown).toMatch(/\| at least 99\.9% \| 99\.98% \| met \| 14% \(7\d min of 8\.8 h per year\) \|/);
   // The browser's network hop takes 20 ms of about 28 ms.
   expect(markdown).toMatch(/- Follow a link: 2\d\.\d ms \(network 7\d% · /);
@@ -132,7 +132,8 @@ test("the report shows the diagram at the load limit and after the worst outage,
 
 test("the report estimates rates and storage from the requirements", async () => {
   const markdown = reportFor(await templateDesign("url-shortener"));
-  // Peak rate: 100,000,000 × 11 / 86,400 s × 3. Total storage: 100,000,000 × 500 B × 1,825 days × 3.
+  // Peak rate: 100,000,000 users × 11 requests/day / 86,400 s × peak factor 3. Total storage: 100,000,000 records/day ×
+  // 500 B × 1,825 days × 3 replicas.
   expect(markdown).toContain("| Peak rate | 38,200/s | journeys total 38,200\u00a0req/s | average rate × peak");
   expect(markdown).toContain("| Total storage | 274\u00a0TB |");
 });

@@ -18,11 +18,9 @@ export interface Run {
 /** A headline metric of the report. */
 export interface KeyMetric {
   readonly value: string;
-  /** The label that follows the value. */
   readonly label: string;
-  /** A short explanation of the value. */
   readonly explanation: string;
-  /** The formula, shown in an expandable element in HTML. */
+  /** The metric's formula. HTML reports show it in an expandable element. */
   readonly formula?: string;
 }
 
@@ -65,8 +63,8 @@ export type Block =
       readonly type: "pictures";
       readonly items: readonly ReportDiagram[];
       /**
-       * Diagrams of further states. They're selectable on screen, printed after the sections, and omitted from
-       * Markdown.
+       * Additional diagrams, such as the design under stress. They're selectable on screen, printed after the sections,
+       * and omitted from Markdown.
        */
       readonly others?: readonly ReportDiagram[];
     }

@@ -13,9 +13,12 @@ export interface ReportContext {
   readonly report: AnalysisReport;
   /** The sensitivity analysis. Null if the design has no ranges. */
   readonly certainty: SensitivityResult | null;
-  /** The default values that affect the verdict most. Absent if they weren't computed. */
+  /** The default values that most affect whether the design meets its SLOs. Absent if they weren't computed. */
   readonly keyAssumptions?: readonly KeyAssumption[];
-  /** How the verdict changes if the inferred values are different. Absent if that wasn't computed. */
+  /**
+   * Whether the report's conclusion would change if the inferred settings were different. Absent if that wasn't
+   * computed.
+   */
   readonly verdictChanges?: VerdictChanges;
   /** The impact of each component's failure. */
   readonly whatIf: WhatIf | null;

@@ -50,7 +50,7 @@ export function writeTypst({ title, writtenOn, blocks }: ReportDocument): {
 
 type Draw = (diagram: ReportDiagram, maxHeight: string) => string;
 
-/** Renders the stress diagrams, two per page. */
+/** Renders the diagrams of the design under high load or failure, two per page. */
 function renderStressPages(first: Blocks, draw: Draw): string {
   const images = first
     .flatMap((block) => (block.type === "pictures" ? (block.others ?? []) : []))

@@ -84,7 +84,10 @@ function drawText(annotation: Annotation, box: Box, ink: string): string {
   return elements.join("");
 }
 
-/** The stroke's points are relative to the annotation's position, whereas `box` starts at their smallest x and y. */
+/**
+ * Builds a freehand stroke's SVG path. Its points are relative to the annotation's position, whereas `box` starts at
+ * their smallest x and y.
+ */
 function freehandPath({ points = [] }: Annotation, box: Box): string {
   let [left, top] = [0, 0];
   for (const [index, value] of points.entries()) {

@@ -145,7 +145,6 @@ interface DrawnContainer {
   readonly box: Box;
   readonly name: string;
   readonly title: string;
-  /** The bounding box of the title. */
   readonly titleBounds: Box;
 }
 

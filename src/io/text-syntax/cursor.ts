@@ -27,7 +27,10 @@ export class Cursor {
     return pattern.exec(this.text.slice(this.offset, this.offset + maxTokenLength));
   }
 
-  /** Like `match`, for a sticky pattern of bounded length that needs to see the text before the cursor. */
+  /**
+   * Matches a sticky (`y` flag) pattern at the cursor. Unlike `match`, it allows lookbehind. The match length must be
+   * bounded.
+   */
   matchSticky(pattern: RegExp): RegExpExecArray | null {
     pattern.lastIndex = this.offset;
     const found = pattern.exec(this.text);

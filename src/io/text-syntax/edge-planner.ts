@@ -39,7 +39,7 @@ export class EdgePlanner {
     for (const edge of draft.edges.values()) this.#indexEdge(edge);
   }
 
-  /** Adds an arrow and returns the IDs of the resulting calls. */
+  /** Adds the connections for one typed arrow and returns their IDs. */
   draw(planned: PlannedEdge): readonly string[] {
     const { meaning, source, target, at } = planned;
     if (meaning === "reads" && this.#role(target) === "broker") {
@@ -71,7 +71,7 @@ export class EdgePlanner {
     }
   }
 
-  /** Resolves the values that depend on other connections. */
+  /** Sets the call modes and routing weights that can be decided only after all connections are known. */
   finish(): void {
     const { edges } = this.#draft;
     for (const id of this.#dashed) {
@@ -90,8 +90,8 @@ export class EdgePlanner {
   }
 
   /**
-   * While a router has only one target, that target's percentage is stored as `calls`. This converts it to a routing
-   * weight once another target gets a percentage.
+   * Converts a router's first percentage to a routing weight once a second target gets a percentage. Until then, it's
+   * stored as `calls` per request.
    */
   #reweighSiblings(weighted: ReadonlySet<string>): void {
     const { before, edges } = this.#draft;
@@ -144,7 +144,7 @@ export class EdgePlanner {
       return [];
     }
     const isDisplayOnly = meaning === "shows" || this.#touchesEmptyGroup(source, target, at);
-    // A display-only connection has no traffic, so its call options become its label.
+    // A display-only connection has no traffic, so options such as "timeout 2s" become its label.
     const name = (label ?? (isDisplayOnly ? flow?.text : undefined))?.slice(0, limits.labelLength);
     const settings: Settings = {
       ...(meaning === "sends" && { mode: "asynchronous" }),

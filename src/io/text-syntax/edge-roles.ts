@@ -12,7 +12,10 @@ export function canReplicate(sourceKind: string, targetKind: string): boolean {
   return sourceKind === targetKind && ["cache", "messaging", "coordination"].includes(source?.category ?? "");
 }
 
-/** Returns the IDs of the connections on which a percentage is a routing weight. */
+/**
+ * Returns the IDs of the connections whose source picks one target per request, so that a typed percentage is a routing
+ * weight.
+ */
 export function findWeightedEdges(design: Design): ReadonlySet<string> {
   const { edges } = createSketch(design, []);
   return new Set(edges.filter(picksOneTarget).map(({ record }) => record.id));

@@ -5,7 +5,7 @@ import { formatNameList, formatQuantity } from "#src/core/findings/rules/rule-he
 type Member = Pick<DesignNode, "id" | "kind" | "name" | "parent">;
 type Link = Pick<DesignEdge, "source" | "target">;
 
-/** Resolves a connection to or from a group to the group's members. */
+/** Picks the members of a group that a connection to or from the group attaches to. */
 export class GroupResolver {
   readonly #nodes = new Map<string, Member>();
   readonly #children = new Map<string, Member[]>();

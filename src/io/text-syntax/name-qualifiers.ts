@@ -38,8 +38,8 @@ export function typeInParentheses(
 const storeNoun = /(?:^| )(?:db|database|cache|store|storage|index)$/;
 
 /**
- * Joins the lines of an imported label. Lines after a complete name go in parentheses, so "Booking service⏎MySQL" is
- * still a service.
+ * Joins the lines of an imported label into a name. If the first line is a complete name, the rest goes in parentheses,
+ * so "Booking service⏎MySQL" is still recognized as a service.
  */
 export function joinLabelLines([first = "", ...others]: readonly string[]): string {
   const [rest, joined] = [others.join(" "), [first, ...others].join(" ")];

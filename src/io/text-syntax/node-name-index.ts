@@ -2,7 +2,7 @@ import type { DesignNode } from "#src/core/design/document.ts";
 import { normalizeForSearch } from "#src/core/util/search-match.ts";
 
 interface NodeQuery {
-  /** Candidate names. Matching ignores case and hyphens. */
+  /** The names to look for. Matching ignores case and hyphens. */
   readonly names: readonly string[];
   /** The group whose braces enclose the name, or null at the top level. */
   readonly parentGroup: DesignNode | null;

@@ -14,12 +14,12 @@ import { quoteText } from "./quoted-text.ts";
 import { parseCallOptions } from "./read-label.ts";
 import { writeJourneys, writeSettings } from "./write-amounts.ts";
 
-/** The text that introduces a component, with (`typed`) and without (`untyped`) its type in parentheses. */
+/** The text for a component's first appearance, with (`typed`) and without (`untyped`) its type in parentheses. */
 interface Mention {
   readonly typed: string;
-  /** Null if omitting the type would change the type or lose a preset. */
+  /** The text without the type. Null if it would parse to a different type or lose the product preset. */
   readonly untyped: string | null;
-  /** The node that parsing `untyped` produces, before its type is inferred from its connections. */
+  /** The node that results from parsing the text without its type, before a type is inferred from its connections. */
   readonly read: DesignNode;
 }
 
@@ -116,8 +116,8 @@ function writeMention(node: DesignNode, name: string, plain: string, journeys: r
 }
 
 /**
- * Finds the product preset that the user chose. Returns null if it needn't be written, because the name implies it or
- * the written values cover all its settings.
+ * Finds the product preset that the user chose. Returns null if the text can omit it, because the name implies it or
+ * the text already lists all its settings.
  */
 function findProduct(
   name: string,

@@ -19,7 +19,7 @@ interface ParseContext {
   readonly isInList: boolean;
   readonly isSentence: boolean;
   /**
-   * True if the text after a comma can be more values instead of a new component, as in "postgres with 8 shards, 2
+   * True if the text after a comma can be more settings instead of a new component, as in "postgres with 8 shards, 2
    * replicas".
    */
   readonly continuesAmounts: boolean;

@@ -17,7 +17,7 @@ export function parsePastedText(text: string): ParsedText | null {
   const chart = readMermaid(text);
   if (chart !== null) return chart.nodes.length === 0 ? null : chart;
   const lines = text.split(/\r\n|[\n\r]/).filter((line) => line.trim() !== "");
-  // When counting the lines that have an arrow, ignore "#" note lines that have none.
+  // Don't count "#" note lines, unless an arrow comes before the "#".
   const countedLines = lines.filter((line) => {
     const note = line.search(/^\s*#|\s#\s/);
     return note === -1 || arrow.test(line.slice(0, note));

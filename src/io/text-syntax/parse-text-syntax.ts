@@ -48,7 +48,7 @@ class TextSyntaxParser {
   #isSentence = false;
   #listDepth = 0;
   #listStart = 0;
-  /** The number of components in the list that just closed. */
+  /** The number of components in the bracketed list that was just parsed. */
   #closedListSize = 0;
 
   constructor(cursor: Cursor) {
@@ -134,8 +134,8 @@ class TextSyntaxParser {
       !component.isQuoted &&
       component.typeText === undefined &&
       Object.keys(amounts).length > 0;
-    // A rate, instance count, or latency on its own creates an unnamed component. Other values without a name apply to
-    // the previous component.
+    // A rate, instance count, or latency with no name creates an unnamed component. Any other setting with no name
+    // applies to the previous component.
     if (
       isNameless &&
       ((follows && previous !== undefined) ||
@@ -149,7 +149,7 @@ class TextSyntaxParser {
     this.#add(component);
   }
 
-  /** Applies numeric values to the last component, or to each component of the list that just closed. */
+  /** Applies values such as "x4" to the last component, or to each component of the list that was just parsed. */
   #addAmounts(amounts: Amounts, at: TextRange): void {
     if (this.#nodes.length === 0) this.#warnings.push({ at, text: "Write this value after a component name." });
     for (const component of this.#nodes.splice(-Math.max(1, this.#closedListSize)))

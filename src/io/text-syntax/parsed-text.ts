@@ -9,7 +9,6 @@ export interface TextRange {
 /** A warning that part of the text might have been misinterpreted. The rest of the text is still applied. */
 export interface ParseWarning {
   readonly at: TextRange;
-  /** A one-sentence message. */
   readonly text: string;
   /** A quick fix that replaces the text in a range. */
   readonly quickFix?: { readonly label: string; readonly at: TextRange; readonly replacement: string };
@@ -18,7 +17,7 @@ export interface ParseWarning {
 export interface ParsedRate {
   readonly operation: "read" | "write";
   readonly perSecond: number;
-  /** True if this is a total rate, because the text doesn't specify reads or writes. */
+  /** True if the text doesn't say "reads" or "writes", so the rate covers both. */
   readonly isTotal?: true;
 }
 
@@ -29,7 +28,7 @@ export interface ParsedRate {
 export interface Amounts {
   readonly instances?: number;
   readonly latencyMs?: number;
-  /** Each rate defines one journey. */
+  /** Request rates. Each one defines a journey. */
   readonly rates?: readonly ParsedRate[];
   readonly shards?: number;
   readonly partitions?: number;
@@ -49,7 +48,10 @@ export interface Amounts {
 /** The call options set on a connection, such as "on write" or "timeout 2s". */
 export interface CallOptions {
   readonly settings: Settings;
-  /** The connection's percentage. It's stored as a routing `weight` or as `calls` once all connections are known. */
+  /**
+   * The percentage typed on the connection. Once all connections are known, it becomes a routing `weight` or the number
+   * of `calls` per request.
+   */
   readonly fraction?: number;
   readonly isNoReply?: true;
   readonly text: string;
@@ -71,22 +73,21 @@ export interface ParsedNode extends Amounts {
    * not a client.
    */
   readonly isServing?: boolean;
-  /** The type to use if nothing else implies one. */
+  /** The component type to use if nothing else implies one. */
   readonly fallbackKind?: string;
-  /** A description of the component. */
   readonly reason?: string;
   /** The text in parentheses after the name. */
   readonly typeText?: { readonly at: TextRange; readonly text: string };
   /** The index in `nodes` of the enclosing group. */
   readonly parentIndex?: number;
-  /** True if the component has braces, even empty ones. */
+  /** True if the text puts braces after the name, even empty ones, which makes the component a group. */
   readonly isGroup: boolean;
 }
 
 export interface ParsedEndpoint {
-  /** An index in `nodes`. */
+  /** The component's index in the parsed `nodes`. */
   readonly nodeIndex: number;
-  /** The label of the arrows that end here. */
+  /** The label of the arrows that point to this component. */
   readonly label?: string;
   /** True if the label was quoted, in which case it isn't interpreted. */
   readonly isLiteral?: true;
@@ -110,11 +111,13 @@ export type ArrowMeaning = "calls" | "sends" | "copies" | "shows" | "both" | "re
 export interface ParsedArrow {
   readonly at: TextRange;
   readonly meaning: ArrowMeaning;
-  /** The label that a verb such as "reads from" implies. An endpoint's own label overrides it. */
+  /** The connection label implied by a verb such as "reads from". An explicit label overrides it. */
   readonly label?: string;
-  /** Null if the text starts with the arrow, which then connects from the selection. */
+  /**
+   * The arrow's sources. Null if the text starts with the arrow, in which case the selected component is the source.
+   */
   readonly from: readonly ParsedEndpoint[] | null;
-  /** Null if a line starts with "<-", which then connects to the selection. */
+  /** The arrow's targets. Null if the line starts with "<-", in which case the selected component is the target. */
   readonly to: readonly ParsedEndpoint[] | null;
 }
 

@@ -77,7 +77,7 @@ function toPlannedEdge({ at, meaning, label }: ParsedArrow, start: End, end: End
     isFallback: _isFallback,
     ...text
   } = (end.label ?? end.flow) === undefined ? start : end;
-  // A consumer gets every message, so "reads from kafka" isn't labeled as reads.
+  // A queue consumer gets every message, so "reads from kafka" must not restrict the connection to read requests.
   const isConsumer = meaning === "reads" && catalog.get(draft.nodes.get(end.node)?.kind ?? "")?.role === "broker";
   return {
     at,
@@ -90,7 +90,7 @@ function toPlannedEdge({ at, meaning, label }: ParsedArrow, start: End, end: End
   };
 }
 
-/** Extracts the values after a name that apply to incoming calls, as in "stripe timeout 2s". */
+/** Extracts the call options typed after a component's name, such as the timeout in "stripe timeout 2s". */
 function flowOf(component: ParsedNode, kind: string): Omit<CallOptions, "text"> | null {
   const { timeoutMs, retries, fraction } = resolvePercentage(component, kind);
   if ((timeoutMs ?? retries ?? fraction) === undefined) return null;
@@ -100,7 +100,10 @@ function flowOf(component: ParsedNode, kind: string): Omit<CallOptions, "text"> 
   };
 }
 
-/** Returns a component's incoming calls. If it has none, its timeout and retries apply to its outgoing calls. */
+/**
+ * Returns the calls that options typed after a component's name apply to: its incoming calls. If it has none, a timeout
+ * and retries apply to its outgoing calls.
+ */
 function callsOf(node: string, { fraction }: Omit<CallOptions, "text">, { edges }: Draft): readonly string[] {
   const calls = [...edges.values()].filter(({ drawnOnly }) => drawnOnly !== true);
   const incoming = calls.filter(({ target }) => target === node);

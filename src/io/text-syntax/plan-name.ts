@@ -13,9 +13,9 @@ import { planSlos } from "./plan-slos.ts";
 
 /** The changes that result from editing a component's name field. */
 export interface NamePlan {
-  /** Empty if the text has only values, in which case the component keeps its name. */
+  /** The new name. Empty if the user typed only settings, such as "x4", in which case the name doesn't change. */
   readonly name: string;
-  /** The component changes from the values and from a type in parentheses. */
+  /** The design changes that result from the typed settings and type, such as "x4" or "(postgres)". */
   readonly drawn: RecordBatch;
   readonly warnings: readonly ParseWarning[];
 }
@@ -30,7 +30,7 @@ export function planName(design: Design, id: string, text: string): NamePlan {
   const warn = (added: ParseWarning): void => void warnings.push(added);
   warnings.push(...read.warnings);
   const { typeText, ...plain } = read.component;
-  // Other text in parentheses is part of the name, as in "Orders (EU)".
+  // Text in parentheses that isn't a component type is part of the name, as in "Orders (EU)".
   const isType = typeText !== undefined && typeInParentheses(plain.name, typeText.text) !== null;
   const name = typeText !== undefined && !isType ? `${plain.name} (${typeText.text})`.trim() : plain.name;
   const currentName = name === "" ? (node.name ?? id) : name;

@@ -142,7 +142,10 @@ function kindOfNew(component: ParsedNode, { kind, isExplicit }: ResolvedName): s
   return kind ?? component.fallbackKind ?? kindByAmounts(component) ?? undecided;
 }
 
-/** Returns the type that a component's values imply. Used if its name implies no type. */
+/**
+ * Infers a component's type from its typed settings, such as a cache from a hit ratio. Used if its name implies no
+ * type.
+ */
 function kindByAmounts(component: ParsedNode): string | null {
   if (component.rates !== undefined) return "client";
   if (component.hitRatio !== undefined) return "cache";
@@ -165,8 +168,8 @@ function withKind(
   if (kind === null) return node;
   const confirmed = resolved.isExplicit ? confirmGuesses(node, ["kind"]) : node;
   if (kind === node.kind) return confirmed;
-  // A rate or instance count doesn't override a type inferred from the node's connections, because that inference
-  // already uses both.
+  // If the component's type was inferred from its connections, a typed rate or instance count doesn't change it,
+  // because that inference already uses both.
   const isStateful = kind !== "client" && kind !== "service";
   const canChangeKind =
     node.kind === undecided ||

@@ -16,8 +16,8 @@ const leaderLength = 13;
 /** The gap between the diagram and the unpinned notes below it, and between those notes. */
 const noteGap = 38;
 /**
- * The maximum distance and step size when searching for space around a component. If no space is found, the note
- * overlaps something.
+ * The maximum distance and step size of the search for a note's position around its component. If no space is free, the
+ * note overlaps something.
  */
 const [maxDistance, step] = [900, 19];
 /** Penalties, in distance units, for a leader line that crosses an element and for a note that covers a connection. */
@@ -48,7 +48,7 @@ export class NotePlanner {
     const newNotes = notes.flatMap((parsedNote): readonly Note[] => {
       const nodeId = parsedNote.nodeIndex === undefined ? null : ids[parsedNote.nodeIndex];
       const annotation = this.#noteOf(parsedNote);
-      // Skips notes that already exist and notes on components over the limit.
+      // Skip notes that already exist, and notes whose component was dropped because the design has too many.
       return nodeId === undefined || existingKeys.has(keyOf(nodeId, annotation.text ?? ""))
         ? []
         : [{ annotation, nodeId }];

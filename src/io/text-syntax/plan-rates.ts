@@ -41,7 +41,7 @@ export function planRates(
   }
 }
 
-/** Sets a component's total rate. Returns false if one of its journeys isn't defined by a single rate. */
+/** Sets the total request rate that a component sends. Returns false if one of its journeys has no single rate. */
 function setTotal(node: DesignNode, ratePerSecond: number, draft: Draft): boolean {
   const journeys = [...draft.journeys.values()].filter(({ source }) => source === node.id);
   const changed =
@@ -73,7 +73,10 @@ function newJourney(node: DesignNode, operation: ParsedRate["operation"], draft:
   return { id, name, source: node.id, ...(operation === "read" ? {} : { operation }), guessed: {} };
 }
 
-/** Removes the user count and the arrival trace, because each conflicts with an explicit rate. */
+/**
+ * Removes a journey's fixed user count and recorded traffic trace, because each conflicts with an explicit request
+ * rate.
+ */
 function withoutUsers(journey: Journey): Journey {
   const { users, thinkTimeMs, arrivals, ...rest } = journey;
   if (users === undefined && arrivals?.pattern !== "trace") return journey;

@@ -14,8 +14,8 @@ export function replicationFactorKey(kind: string): string | undefined {
 }
 
 /**
- * Decides what an unlabeled percentage means for this component type, such as a cache's hit ratio. In the result,
- * `fraction` is the portion of the caller's requests that reach the component.
+ * Interprets an unlabeled percentage by component type, such as a hit ratio for a cache. The result's `fraction` is the
+ * portion of the caller's requests that reach the component.
  */
 export function resolvePercentage(amounts: Amounts, kind: string): Amounts & { readonly fraction?: number } {
   const role = catalog.get(kind)?.role;

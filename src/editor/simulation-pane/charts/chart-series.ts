@@ -12,7 +12,7 @@ export interface ChartSeries {
 /** Above this count, adjacent points are merged into buckets. */
 const maxPoints = 240;
 const maxSeries = 4;
-/** For each metric, a series is hidden if it never reaches this value. */
+/** A node is left off a metric's chart if its value never reaches this threshold. */
 const minPeak = { queueLength: 0.1, utilization: 0.001, hitRatio: 0 } as const;
 const maxNameLength = 15;
 
@@ -161,7 +161,7 @@ export function nodeSeries(
       peaks.set(node.id, Math.max(peaks.get(node.id) ?? 0, value));
     }
   }
-  // Every point in a run lists its nodes in the same order, so index them from the first point.
+  // Every data point in a run lists its nodes in the same order, so take their indexes from the first point.
   const indexById = new Map(points[0]?.nodes.map((node, nodeIndex) => [node.id, nodeIndex]));
   const shown = [...peaks]
     .filter(([, peak]) => peak >= minPeak[metric])

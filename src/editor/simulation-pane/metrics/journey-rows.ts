@@ -9,7 +9,7 @@ import { formatMeasurement } from "./format-measurement.ts";
 import { findTailLatency } from "./run-headline-text.ts";
 
 export interface JourneyRow extends JourneyCompletion {
-  /** The labeled p99 latency, or the highest known percentile. Null if none is known. */
+  /** The p99 latency as labeled text, or else the highest known percentile. Null if none is known. */
   readonly latency: string | null;
 }
 

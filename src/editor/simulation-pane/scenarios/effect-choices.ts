@@ -101,7 +101,7 @@ function isChoice(name: string): name is EffectChoice {
 
 type KindOf = (kind: string) => ComponentKind | undefined;
 
-/** Returns the UI choice that matches a stored effect. */
+/** Returns the scenario editor's menu choice, such as "zone-down", for a stored effect. */
 export function effectChoiceOf(design: Design, kindOf: KindOf, effect: ScenarioEffect): EffectChoice {
   switch (effect.type) {
     case "down": {

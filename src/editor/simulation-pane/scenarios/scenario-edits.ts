@@ -17,8 +17,8 @@ export function withoutEffect(scenario: Scenario, index: number): Scenario {
 const minEffectMs = 10_000;
 
 /**
- * Adds an effect that spans the middle third of the run. It's the `preferred` one, or else the first type that applies
- * to this design.
+ * Adds an effect, such as an outage, to the middle third of the run. Uses `preferred`, or else the first type that
+ * applies to this design.
  */
 export function withNewEffect(
   design: Design,

@@ -102,7 +102,7 @@ export function traceRows(trace: SimulatedTrace): readonly TraceRow[] {
     .sort((one, other) => one.startMs - other.startMs || one.key - other.key);
 }
 
-/** Returns the network segments for the request before a call and the response after it. */
+/** Returns the waterfall segments for a call's network time: the request before it and the response after it. */
 function networkSegments(startMs: number, endMs: number, networkDelay: NetworkTime | null): TraceSegment[] {
   if (networkDelay === null) return [];
   const segment = (from: number, to: number): TraceSegment[] =>

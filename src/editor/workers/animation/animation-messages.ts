@@ -17,7 +17,6 @@ export interface AnimationRequest {
   readonly edges: Design["edges"];
   readonly palette: DiagramPalette;
   readonly run: Pick<SimulationRun, "points" | "eventLog" | "traces">;
-  /** The simulated duration of the run. */
   readonly durationMs: number;
 }
 

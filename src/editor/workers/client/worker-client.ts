@@ -8,7 +8,6 @@ export interface WorkerLike<Request> {
 }
 
 export interface WorkerClient<Request> {
-  /** Starts a worker if none is running. */
   post(request: Request, transfer?: Transferable[]): void;
   /** Terminates the worker and drops its pending messages. */
   stop(): void;
@@ -89,7 +88,7 @@ export function runWorkerJob<Message, Output>(job: WorkerJob<Message, Output>): 
       };
     const fail = endWith<unknown>(reject);
     const abort = (): void => fail(signal?.reason);
-    // An async handler can outlive the job, and its request must not start another worker.
+    // An async handler can run after the job ends. Drop its requests then, because they would start another worker.
     const post = (request: unknown): void => {
       if (client.isRunning()) client.post(request);
     };

@@ -12,7 +12,7 @@ const rawRecord = v.object({
 });
 type RawRecord = v.InferOutput<typeof rawRecord>;
 
-/** The `store` values that mark a record as a design: from the database, or from a local backup. */
+/** The values of a record's `store` field that mark it as a design, from the database or from a local backup. */
 const designStores: ReadonlySet<string> = new Set(["designs", "second copies"]);
 
 /** Detects `plimsoll-recovered.json`, an array of records whose first key is `store`. */

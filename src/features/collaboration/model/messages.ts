@@ -27,18 +27,21 @@ const participantSchema = recordOf({ number: count, member: label, name, right: 
 export const proposalSchema = recordOf({ number: count, change, isUndo: flag });
 
 /**
- * An accepted change. `by` is the author's participant number, and `number` is the change's position among that
- * author's proposals.
+ * A change that the host accepted. `by` identifies the author, and `number` is that author's sequence number for it.
  */
 const entry = recordOf({ revision: count, by: count, number: count, change });
 
 export const rejectionSchema = recordOf({ number: count, says: longText });
 
-/** Revision numbers are scoped to an `epoch`, which lasts until the host's page reloads. */
+/**
+ * Messages that sync a shared design. Revision numbers are valid within one `epoch`, which lasts until the host's page
+ * reloads.
+ */
 const syncMessageSchema = v.variant("type", [
   // The host announces itself to guests that might be out of date. They reply with "hello".
   v.object({ type: v.literal("holding") }),
-  // `token` identifies the guest across reloads. `settled` is the number of its last change that the host acknowledged.
+  // `token` identifies the guest across reloads. `settled` is the sequence number of its last change that the host
+  // acknowledged.
   v.object({ type: v.literal("hello"), token: label, name, epoch: label, revision: count, settled: count }),
   v.object({
     type: v.literal("state"),
@@ -77,8 +80,8 @@ export type ProposalRejection = Readonly<v.InferOutput<typeof rejectionSchema>>;
 export type PresenceUpdate = Readonly<v.InferOutput<typeof presenceSchema>>;
 
 /**
- * The maximum number of values in a message. It allows for a change that contains the entire design twice, before and
- * after the edit.
+ * The maximum number of JSON values in a message. It allows for a change that contains the entire design twice, before
+ * and after the edit.
  */
 const maxValues = 2_000_000;
 

@@ -52,7 +52,7 @@ export interface GuestOptions {
   readonly canHost: (member: RoomMember) => boolean;
   /** Returns the session's status message, which describes the guest's access. */
   readonly describeAccess: (state: GuestState) => string;
-  /** Overrides how a design is applied to the session, for callers that display more than the shared design. */
+  /** Overrides how the host's design is applied locally, for callers that display extra content with it. */
   readonly show?: (design: Design) => void;
   readonly unsettled?: PendingProposals;
   readonly persist?: (unsettled: PendingProposals) => void;

@@ -18,7 +18,7 @@ import { otherMembersOf, syncChannel, type Transport } from "./transport.ts";
 /** The host's record of a guest. The record remains after the guest disconnects. */
 export interface GuestRecord extends Participant {
   readonly token: string;
-  /** The number of the guest's last change that the host accepted or rejected. */
+  /** The sequence number of the guest's last change that the host accepted or rejected. */
   readonly settled: number;
   readonly refusal: ProposalRejection | null;
 }

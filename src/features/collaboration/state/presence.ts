@@ -10,7 +10,7 @@ export interface RemoteParticipant extends Participant, PresenceUpdate {}
 
 export interface PresenceState {
   readonly others: readonly RemoteParticipant[];
-  /** The participant number of the user being followed. */
+  /** The ID of the participant whose viewport this user is following. */
   readonly followed: number | null;
   readonly canPoint: boolean;
   /** If true, the pointer and selection are hidden from other participants. The laser pointer stays visible. */

@@ -2,7 +2,7 @@ import * as v from "valibot";
 import type { RelayError, RoomCredentials } from "#src/editor/session/encrypted-room.ts";
 import type { Bytes } from "./cipher.ts";
 
-/** Overrides for use outside a browser page. */
+/** Overrides for running the relay client outside a browser page. */
 export interface RelayOptions {
   /** The app's base URL. If this is a function, it's called for each request. */
   readonly baseUrl?: string | (() => string);

@@ -12,14 +12,15 @@ export interface Chapter {
 export interface GuidePage {
   readonly id: string;
   readonly title: string;
-  /** A link label of one to three words. */
+  /** The text of links to this page, in one to three words. */
   readonly label: string;
   /** The introduction shown below the title. */
   readonly lead: string;
   /** Comma-separated search keywords. */
   readonly keywords: string;
   /**
-   * The page lists the open design's components of these types, with metrics, and offers to add one of the first type.
+   * The component types that this page covers. It lists the open design's matching components with metrics, and offers
+   * to add one of the first type.
    */
   readonly kinds?: readonly string[];
   /** Other component types whose reference pages link to this page. */
@@ -57,8 +58,8 @@ export type Block = ReturnType<
 >;
 
 /**
- * Returns a block's statements with their sources. A questionnaire block returns none, because it cites its sources
- * inline.
+ * Returns the claims in a guide page's block, with their sources. A questionnaire returns none, because it cites its
+ * sources inline.
  */
 export function claimsOf(block: Block): readonly Claim[] {
   switch (block.type) {

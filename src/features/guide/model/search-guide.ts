@@ -45,7 +45,7 @@ const entries = guidePages.map((page) => {
 
 type Entry = (typeof entries)[number];
 
-/** The minimum weight of a keyword or title match. Body text matches weigh less. */
+/** The lowest search score that a keyword or title match can get. Body text matches score less. */
 const minTopicWeight = 2;
 
 function weightOf({ title, words, text }: Entry, stem: string): number {
@@ -69,7 +69,10 @@ function correctTypo(stem: string): string {
 
 export interface GuideHit {
   readonly page: GuidePage;
-  /** `named`: the query matches a keyword phrase. `about`: every query term appears in the keywords or title. */
+  /**
+   * How well the page matches. `named`: the query matches a keyword phrase. `about`: every query term is in the
+   * keywords or title.
+   */
   readonly match: "named" | "about" | "loose";
 }
 

@@ -22,7 +22,7 @@ interface Input {
 /** A calculation with inputs that the reader can edit. */
 export interface WorkedExample {
   readonly inputs: readonly Input[];
-  /** Takes one value per input, in order. */
+  /** Computes the result text from the inputs' values, passed in order. */
   readonly describeResult: (...values: number[]) => string;
 }
 

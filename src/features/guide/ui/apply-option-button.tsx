@@ -21,8 +21,8 @@ interface ApplyOptionButtonProps {
 }
 
 /**
- * Applies an option as one undo step: as new components, downstream of the selected component, or as settings on an
- * existing component.
+ * Applies a questionnaire option as one undo step: as new components, downstream of the selected component, or as
+ * settings on an existing component.
  */
 export function ApplyOptionButton({ selection, option, answers }: ApplyOptionButtonProps) {
   const session = useSessionCommands();

@@ -9,7 +9,7 @@ import styles from "./experiment-chart.module.css";
 const top = 18;
 const bottom = 88;
 
-/** Plots a component's utilization from its current configuration to the largest amount that the experiment tested. */
+/** Plots a component's utilization for each value that an experiment tested, such as each replica count. */
 export function ExperimentChart({ experiment }: { readonly experiment: OptimizationExperiment }) {
   const { curve, amount, before, after } = experiment;
   const { formatAmount } = optimizations[experiment.optimization];

@@ -18,7 +18,7 @@ import styles from "./guide.module.css";
 /** Debounces page changes during a search and load changes from the load slider. */
 const debounceMs = 150;
 
-/** Returns the previous results for this optimization until the results for the current design arrive. */
+/** Tests an optimization on the design in the background. Returns the previous results until the new ones arrive. */
 function useExperiments(optimization: ExperimentOptions["remedy"]) {
   const session = useSessionCommands();
   const { result, failure } = useSession((state) => state.trials);

@@ -12,7 +12,7 @@ const LazyGuide = lazyComponent(async () => (await import("./guide.tsx")).Guide,
 interface GuideHostProps {
   /** The right pane's content when the guide is closed. */
   readonly children: ReactNode;
-  /** Rendered below the guide if there's a selection. */
+  /** The settings panel, shown below the guide if something is selected. */
   readonly inspector: ReactNode;
   /** Opens a design as a new document. */
   readonly onAdd: (design: Design) => void;

@@ -100,7 +100,6 @@ function CriterionInput({ criterion, selectedIds, onChange }: CriterionInputProp
 interface OptionRowProps {
   readonly ranked: RankedOption;
   readonly isOpen: boolean;
-  /** Actions for the option. */
   readonly children: ReactNode;
 }
 

@@ -21,7 +21,6 @@ export interface AutomatedInterviewer {
   /** Asks the next question unless one is still unanswered. Resolves when the question is shown. */
   askQuestion(): Promise<void>;
   throwCurveball(): Promise<void>;
-  /** Answers the open question. */
   answer(value: CandidateAnswer): void;
   /** Dismisses the open question's card. */
   dismissQuestion(): void;
@@ -30,7 +29,7 @@ export interface AutomatedInterviewer {
   close(): void;
 }
 
-/** Idle time since the last edit before prompts are generated and before a question is asked. */
+/** How long the candidate must be idle before follow-up questions are generated, and before one is asked. */
 const idleMs = { generate: 3000, ask: 8000 } as const;
 
 /** Replaces a human interviewer: asks questions and throws curveballs on schedule, and reveals the answers. */
@@ -136,8 +135,8 @@ export function startAutomatedInterviewer(
       if (question === null) return;
       const questionId = question.asked.id;
       log.add({ type: "answered", asked: questionId, value });
-      // Reveal the answer, unless a human interviewer asked and so decides when. Always reveal a prediction, because
-      // the canvas shows its outcome.
+      // Reveal the answer, unless a human interviewer asked, because they decide when. Always reveal it for a
+      // prediction question, because the canvas shows the outcome.
       if (question.by === candidate || isPrediction(question.asked)) log.add({ type: "revealed", asked: questionId });
       if (isPrediction(question.asked)) dismissQuestion();
     },

@@ -89,7 +89,7 @@ export function startCandidateSession(session: Session, log: InterviewLog, engin
   };
 }
 
-/** Records when the design first meets the active curveball's conditions. Returns a cleanup function. */
+/** Records when the design first survives the active curveball. Returns a cleanup function. */
 function watchRecovery(session: Session, log: InterviewLog, evaluator: LiveEvaluator, flush: () => void): () => void {
   const cleanups = [
     log.store.subscribe(({ round }, before) => {

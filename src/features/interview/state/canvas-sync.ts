@@ -38,8 +38,8 @@ export function startCanvasSync(session: Session, log: InterviewLog): CanvasSync
   }
 
   /**
-   * If the user clears all what-if effects, ends the shown answer or curveball. If the user sets other effects, keeps
-   * the interview's effects too.
+   * Keeps the interview's simulated failures active if the user sets other what-if effects. If the user clears all
+   * effects, ends the shown answer or curveball instead.
    */
   function preserveEffects(): void {
     const state = session.store.getState();

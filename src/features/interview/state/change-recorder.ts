@@ -51,7 +51,7 @@ export function recordChanges(session: Session, log: InterviewLog) {
 
   return {
     flush,
-    /** Applies a disclosure to the design. The candidate can't undo it. */
+    /** Adds a requirement that the interviewer revealed to the design. The candidate can't undo it. */
     tell(disclosure: Disclosure): void {
       flush();
       isDisclosing = true;

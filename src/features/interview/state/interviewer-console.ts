@@ -43,7 +43,7 @@ export function startConsole(session: Session, log: InterviewLog, engine: Interv
   const { question } = state().recording;
   const spec = specOf(state().recording);
   const store = createStore<ConsoleState>(() => ({ prompts: null, analysis: null }));
-  /** Evaluate the starting design too, because the candidate gets no credit for conditions that it already meets. */
+  /** Evaluate the starting design too, because the candidate gets no credit for checks that it already passes. */
   const initialAnalysis = engine.call("study", { ...state().recording, events: [] });
 
   let designOverride: Design | null = null;

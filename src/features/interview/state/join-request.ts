@@ -7,11 +7,9 @@ export interface JoinRequestState {
   /** Null while the interviewer is disconnected. */
   readonly invitation: { readonly name: string; readonly minutes: number } | null;
   readonly isJoining: boolean;
-  /** The reason that the join request failed. */
   readonly error: "taken" | "unreadable" | null;
 }
 
-/** A request to join an interview from an invitation link. */
 export interface JoinRequest {
   readonly store: StoreApi<JoinRequestState>;
   join(name: string): void;

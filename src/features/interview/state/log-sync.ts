@@ -7,7 +7,7 @@ import type { InterviewLog } from "./interview-log.ts";
 
 type UpdateMessage = Extract<InterviewMessage, { type: "news" }>;
 
-/** A room member that has reported which events it has. */
+/** Another participant, with the interview events that it reported having. */
 export interface Peer {
   readonly id: string;
   /**

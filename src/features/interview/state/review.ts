@@ -29,7 +29,6 @@ export interface ReviewState {
   readonly isPlaying: boolean;
   readonly speed: (typeof playbackSpeeds)[number];
   readonly analysis: RecordingAnalysis | null;
-  /** The error message if the analysis failed. */
   readonly failure: string | null;
 }
 

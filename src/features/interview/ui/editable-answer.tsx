@@ -11,9 +11,8 @@ import styles from "./drill.module.css";
 interface EditableAnswerProps {
   readonly node: DesignNode;
   readonly question: FailureQuestion;
-  /** The answer's name for screen readers and the undo history, such as "Detect". */
+  /** The name of the drill step, such as "Detect", for screen readers and the undo history. */
   readonly label: string;
-  /** The question, rendered next to the answer. */
   readonly prompt: ReactNode;
   readonly computed: string;
   /** The user's answer, or null if there isn't one. */

@@ -7,7 +7,6 @@ import { UnsavedBanner } from "./unsaved-banner.tsx";
 
 interface InterviewHeaderProps {
   readonly log: InterviewLog;
-  /** Shown next to the question title. */
   readonly subtitle: string;
   readonly onHome: () => void;
   readonly children: ReactNode;

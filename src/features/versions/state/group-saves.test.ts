@@ -14,7 +14,7 @@ interface Save {
   readonly minutesAfter?: number;
 }
 
-/** Returns the revisions in each row. Saves are listed newest first. */
+/** Groups saves, given newest first, into history rows and returns each row's revisions. */
 function rows(saves: readonly Save[]): readonly (readonly number[])[] {
   let at = noon;
   const versions = saves.map(({ changeType = "changed", changeCount = 1, name, minutesAfter = 1 }, index): Version => {

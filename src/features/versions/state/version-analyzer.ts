@@ -22,7 +22,7 @@ export interface VersionAnalyzer {
   ): Promise<VersionAnalysis | null>;
 }
 
-/** @param engine A dedicated engine, because each request cancels the previous one. */
+/** @param engine An analysis engine that nothing else uses, because each request cancels the previous one. */
 export function createVersionAnalyzer(engine: AnalysisEngine): VersionAnalyzer {
   let requestCount = 0;
   let queue: Promise<unknown> = Promise.resolve();

@@ -26,7 +26,7 @@ class ManualEngine implements AnalysisEngine {
   }
 }
 
-/** Takes the stored designs, newest first. Null stands for an unreadable version. */
+/** Opens a version history of these designs, given newest first. Null stands for an unreadable version. */
 function open(stored: readonly (Design | null)[]) {
   const names = new Map<number, string>();
   const revisionOf = (index: number) => stored.length - index;

@@ -19,7 +19,6 @@ export interface Version extends SavedVersion {
   readonly changes: readonly ChangeLine[] | null;
   /** Null until the version is selected and analyzed. */
   readonly analysis: VersionAnalysis | null;
-  /** The error message if the version failed to load. */
   readonly problem: string | null;
 }
 
@@ -31,7 +30,6 @@ export interface VersionHistoryState {
   readonly versions: readonly Version[] | null;
   /** The combined changes of each group of minor saves, by `rowKey`. */
   readonly groupedChanges: ReadonlyMap<string, readonly ChangeLine[]>;
-  /** The error message if the list failed to load. */
   readonly problem: string | null;
   /** The revision of the selected earlier version. */
   readonly selectedRevision: number | null;

@@ -9,7 +9,6 @@ export interface VersionsContextValue {
   /** The editable session. */
   readonly live: Session;
   readonly storage: Pick<DesignStorage, "list" | "load">;
-  /** Returns to the editor. */
   readonly onClose: () => void;
 }
 

@@ -89,7 +89,7 @@ export function readArchitecture(text: string, at: TextRange): Chart {
 
 const opposite: Readonly<Record<Direction, Direction>> = { from: "to", to: "from", either: "either" };
 
-/** Finds a junction's union-find root. Connected junctions are merged. */
+/** Returns the ID that represents a set of connected Mermaid junctions (their union-find root). */
 function rootOf(hubs: ReadonlyMap<string, string>, id: string): string {
   let root = id;
   for (let next = hubs.get(root); next !== undefined && next !== root; next = hubs.get(root)) root = next;
@@ -101,7 +101,10 @@ function declareGroup(chart: Chart, id: string, at: number): string {
   return id;
 }
 
-/** Connects each caller to each callee. If an endpoint has no direction, `callRanks` decides which of the two it is. */
+/**
+ * Connects each caller to each callee. For an undirected edge, the components' roles decide which end is the caller
+ * (`callRanks`).
+ */
 function connectEndpoints(chart: Chart, at: TextRange, ends: readonly Endpoint[], label: string): void {
   const known = ends.filter(({ id }) => chart.nodes.has(id));
   const idsOf = (direction: Direction) => known.filter((end) => end.direction === direction).map(({ id }) => id);

@@ -67,7 +67,7 @@ export class Chart {
     this.#openGroups.pop();
   }
 
-  /** Adds a component to the open group. A group that was already declared isn't moved. */
+  /** Adds a component to the group that's being parsed. A group that was already declared isn't moved. */
   addToOpenGroup(component: ChartNode): void {
     if (!component.isGroup) this.setParent(component, this.#openGroups.at(-1));
   }

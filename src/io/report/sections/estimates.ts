@@ -5,8 +5,8 @@ import { type Blocks, heading, table } from "../document.ts";
 import type { ReportContext } from "../report-context.ts";
 
 /**
- * A specialized estimate is shown only if the design has the component type listed here. Null hides the estimate,
- * because no type implies it.
+ * The component type that a design must contain for each specialized estimate to appear. Null always hides the
+ * estimate, because no type implies it.
  */
 const requiredKindByEstimate: Readonly<Record<string, string | null>> = {
   "access-time": "cache",

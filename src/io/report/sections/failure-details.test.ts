@@ -26,7 +26,7 @@ test("the appendix lists the design's scenarios and whether each component can b
   const text = markdownOf(
     failureAppendix(contextWithOutages(await templateDesign("url-shortener"), { withSpared: true })),
   );
-  // The scenario multiplies 34,722 req/s by 10.
+  // The scenario multiplies the journey's 34,722 req/s by 10.
   expect(text).toContain("- **10× redirects (100:1):** Follow a link is down (347,000 req/s fail).");
   // Without the cache, the shards get all 38,194 req/s. Each gets 9,548.5 req/s and can serve 5,600.
   expect(text).toMatch(/\*\*Link cache:\*\* No: Links 1 of 4 \(171%\), .* would be overloaded\./);
@@ -35,7 +35,7 @@ test("the appendix lists the design's scenarios and whether each component can b
 
 test("the availability section shows the frequency, impact, duration, detection, and response for likely outages", async () => {
   const text = markdownOf(availabilitySection(contextWithOutages(await templateDesign("url-shortener"))));
-  // The region has one four-hour outage per 175,320 hours.
+  // The region has one 4-hour outage per 175,320 hours (20 years).
   expect(text).toMatch(
     /\| Region eu-west \| once every 20 years \| Follow a link is down .* \| 4 h \| It has no health check.* \| Route users to another zone or region/,
   );

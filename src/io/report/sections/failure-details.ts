@@ -14,7 +14,8 @@ import { type Blocks, heading, list, type Run, strong } from "../document.ts";
 import type { ReportContext } from "../report-context.ts";
 
 /**
- * The number of failures that get a full six-question failure drill, in addition to those with user-written answers.
+ * The number of failures that the report covers in detail, with six questions each. Failures with user-written answers
+ * are added to these.
  */
 const maxDrills = 3;
 

@@ -10,7 +10,7 @@ function describeKeyAssumptions({ design, catalog, keyAssumptions = [] }: Report
   return keyAssumptions.flatMap((found) => describeKeyAssumption(design, catalog, found) ?? []);
 }
 
-/** Lists the default values that affect the verdict most, on one line below the verdict. */
+/** Lists the default values that most affect the report's conclusion, on one line below it. */
 export function keyAssumptionLine(context: ReportContext): Blocks {
   const named = describeKeyAssumptions(context).map(({ title, value }) => `${title} (${value})`);
   return named.length === 0 ? [] : text(strong(`${keyAssumptionsTitle}:`), ` ${named.join(" · ")}.`);

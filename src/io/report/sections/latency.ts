@@ -61,7 +61,10 @@ function formatBottleneck({ design, report }: ReportContext, { bottleneck, break
 
 const maxSegments = 3;
 
-/** Splits a journey's mean latency by component group and network. Returns no bar if a queue grows without bound. */
+/**
+ * Builds a bar that splits a journey's mean latency into component time and network time. Returns no bar if a queue
+ * grows without bound.
+ */
 function latencyBar({ design }: ReportContext, { id, breakdown, latencyMs }: JourneyReport): readonly Bar[] {
   const nodeTimes = breakdown.map(({ node, serviceMs, waitMs }) => ({
     id: node,

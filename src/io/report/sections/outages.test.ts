@@ -10,8 +10,8 @@ async function textOf(template: string): Promise<string> {
 
 test("the outage appendix shows each cause of downtime and its duration", async () => {
   const text = await textOf("url-shortener");
-  // A region has one 4-hour outage per 175,320 hours of uptime, so yearly downtime is 525,960 min × 4 / 175,324 = 12
-  // min.
+  // A region is down for 4 of every 175,324 hours, and a year has 525,960 min, so yearly downtime is 525,960 × 4 /
+  // 175,324 = 12 min.
   expect(text).toContain("| Region eu-west | 16% | 12 min |");
   expect(text).toContain("| Region eu-west | from MTBF and MTTR | 16% |");
 });

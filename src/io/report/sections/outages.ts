@@ -25,7 +25,10 @@ const maxRows = 10;
 const minDowntimeFraction = 0.0001;
 const minutesPerYear = periodDays.year * 24 * 60;
 
-/** Shows downtime per journey, the minimal cut sets, component importance, and the most cost-effective improvements. */
+/**
+ * Shows downtime per journey, the combinations of failures that cause it (minimal cut sets), each component's
+ * contribution, and the most cost-effective improvements.
+ */
 export function outageAppendix({ design, report }: Pick<ReportContext, "design" | "report">): Blocks {
   const { downtimeMinutesPerYear, outagesPerYear, meanOutageMinutes } = outageMetrics;
   return [
@@ -45,7 +48,9 @@ export function outageAppendix({ design, report }: Pick<ReportContext, "design" 
   ];
 }
 
-/** Lists the minimal cut sets (components whose joint failure causes an outage), most probable first. */
+/**
+ * Lists the smallest combinations of component failures that cause an outage (minimal cut sets), most probable first.
+ */
 function cutSetTable(design: Design, { outages, nodes }: AnalysisReport): Blocks {
   const rows = outages.cutSets
     .filter(({ shareOfDowntime }) => shareOfDowntime >= minDowntimeFraction)

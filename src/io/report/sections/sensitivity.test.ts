@@ -30,8 +30,9 @@ test("the sensitivity section shows intervals, their input ranges, and the most 
   expect(text).toContain("## Sensitivity");
   expect(text).toMatch(/Results of 200 samples .*triangular.*seed 1/);
   expect(text).toMatch(/\| Max throughput \| 2× \| 1\.\d+× to 2\.\d+× \|/);
-  // Latency is unbounded if capacity is below 100 req/s. For a triangular distribution (80, 200, 240), that has
-  // probability 20² / (160 · 120) = 2.1%. With 200 samples, results come in steps of 0.5%.
+  // Latency grows without bound if the sampled capacity is below the 100 req/s load. Capacity ranges from 80 to 240 and
+  // peaks at 200 (triangular distribution), so the probability is 20² / (160 · 120) = 2.1%. With 200 samples, results
+  // come in steps of 0.5%.
   expect(text).toMatch(/\| Buy \\\| sell: p99 \|.*\| 2(?:\.5)?% \| Shop: capacity per instance \|/u);
   expect(text).toMatch(/\| Buy \\\| sell: availability \|.*Shop: mean time between failures/);
   expect(text).toMatch(/\| Shop: capacity per instance \| 200\/s \| 80\/s to 240\/s \|/);

@@ -22,7 +22,7 @@ export function sensitivitySection({ design, certainty }: Pick<ReportContext, "d
     const interval = formatSensitivityInterval(found);
     const [topInfluence] = found.influences;
     const factor = certainty.factors[topInfluence?.factor ?? -1];
-    // Skips metrics that no range affects.
+    // Skip metrics that don't vary with any input range.
     if (interval === null || topInfluence === undefined || factor === undefined) return [];
     const unbounded = found.interval?.unboundedShare ?? 0;
     return [

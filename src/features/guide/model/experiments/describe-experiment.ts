@@ -22,7 +22,7 @@ export function formatExperimentHeadline(design: Design, experiment: Optimizatio
   return `${formatExperimentName(design, experiment)} ${isStillOverloaded ? "helps but isn't enough" : verdictLabels[experiment.verdict]}`;
 }
 
-/** Returns a lowercase explanation that can follow a colon. */
+/** Explains an experiment's result, in lowercase so that it can follow a colon. */
 export function explainExperiment({
   optimization,
   verdict,

@@ -5,16 +5,14 @@ import { nextId } from "#src/core/design/ids.ts";
 import { uniqueNodeName } from "#src/core/design/names.ts";
 import type { ExperimentMetrics, OptimizationExperiment } from "#src/core/what-if/optimization-experiment.ts";
 
-/** A node that receives traffic, with the context that an optimization needs. */
+/** A node that an optimization can be tested on, with its connections and metrics. */
 export interface ExperimentTarget {
   readonly design: Design;
   readonly resolvedNode: ResolvedNode;
   readonly instances: number;
-  /** All edges in the design. */
   readonly edges: readonly ResolvedEdge[];
   /** The node's incoming synchronous edges. */
   readonly incomingCalls: readonly ResolvedEdge[];
-  /** The journeys that read from the node. */
   readonly readJourneys: readonly Journey[];
   readonly journey: OptimizationExperiment["journey"];
   readonly metrics: ExperimentMetrics;
@@ -31,7 +29,7 @@ export function withSettings<Item extends DesignNode | DesignEdge>(item: Item, s
 }
 
 export function updateTargetSettings({ design, resolvedNode }: ExperimentTarget, settings: Settings): GraphChanges {
-  // Start from the stored node, because the analyzed one can have an auto-sized instance count that must not be saved.
+  // Edit the stored node, not the analyzed copy, whose automatically chosen instance count must not be saved.
   const node = design.nodes.get(resolvedNode.node.id) ?? resolvedNode.node;
   return { nodes: [confirmGuesses(withSettings(node, settings), Object.keys(settings))], edges: [] };
 }

@@ -18,21 +18,19 @@ import {
 interface Optimization {
   /** A phrase that precedes the node's name, such as "adding a cache in front of". */
   readonly title: string;
-  /** A noun phrase for what the design must contain to run the experiment. */
+  /** The text that tells the user what a design needs for this experiment, as a noun phrase. */
   readonly prerequisite: string;
   readonly appliesTo: (target: ExperimentTarget) => boolean;
-  /**
-   * The sizes of the change to test, such as replica counts, in ascending order. The first equals the current design.
-   */
+  /** The values to test, such as replica counts, in ascending order. The first is the current design's value. */
   readonly amounts: (target: ExperimentTarget) => readonly [number, ...number[]];
   /**
-   * A fixed amount for values that users can't choose, such as a hit ratio. If omitted, the smallest amount that meets
-   * the utilization target is proposed.
+   * The value to assume for something that users can't choose, such as a hit ratio. If omitted, the smallest value that
+   * meets the utilization target is proposed.
    */
   readonly assumedAmount?: number;
   readonly formatAmount: (amount: number) => string;
   readonly mayBeStale?: true;
-  /** Set if lower latency alone justifies the change, even on a node with headroom. */
+  /** Set if the optimization is worth recommending for lower latency alone, even on a node with spare capacity. */
   readonly reducesLatency?: true;
   readonly buildChanges: (target: ExperimentTarget, amount: number) => GraphChanges;
 }
@@ -65,8 +63,8 @@ function callsOf(call: ResolvedEdge, journeys: readonly string[]): Settings {
 }
 
 /**
- * Adds a cache-aside cache. Uses read-through instead if a caller has custom call settings, or calls another store or
- * cache, because the analysis would assume that the new cache fronts that one too.
+ * Adds a cache in front of the node, using cache-aside. Uses read-through instead if a caller has custom call settings,
+ * or also calls another store or cache, which the analysis would wrongly treat as cached too.
  */
 function addCache(target: ExperimentTarget, hitRatio: number): GraphChanges {
   const allowsCacheAside = (call: ResolvedEdge) =>

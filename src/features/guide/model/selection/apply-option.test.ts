@@ -22,7 +22,7 @@ function expectOk<Value>(outcome: { readonly ok: true; readonly value: Value } |
   return outcome.value;
 }
 
-/** A caller with a journey, so that nodes added downstream of it receive requests. */
+/** A design with one service that sends traffic, so that nodes added downstream of it receive requests. */
 const start: Design = expectOk(
   addJourney(
     expectOk(addNode(emptyDesign(), { node: { id: "app", kind: "service", name: "App" }, kinds: kindDirectory })),
@@ -36,7 +36,10 @@ const everyOption = allSelections.flatMap((selection) =>
     .map((option) => [`${selection.id}: ${option.id}`, selection, option] as const),
 );
 
-/** Returns sets of answers that cover every answer: all at once if a question allows several, or else one at a time. */
+/**
+ * Returns test inputs that together select every questionnaire answer: all at once for a multi-select question, or else
+ * one at a time.
+ */
 function answerSets({ criteria }: Selection): readonly Answers[] {
   return criteria.flatMap((criterion) =>
     criterion.isMultiple

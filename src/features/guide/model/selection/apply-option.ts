@@ -18,7 +18,7 @@ export function getOptionBlueprint(selection: Selection, option: Option): Option
   return blueprint;
 }
 
-/** Builds the nodes and edges for an option, with automatic layout and settings that match the user's answers. */
+/** Builds and lays out the nodes and edges for a questionnaire option, with settings that match the user's answers. */
 export function buildOptionFragment(option: Option, blueprint: OptionBlueprint, answers: Answers): Fragment {
   const ids = blueprint.nodes.map(({ kind }, index) => `${kind}-${index + 1}`);
   const idAt = (index: number) => ids[index] ?? "";
@@ -63,7 +63,7 @@ function settingsForAnswers({ definingSettings, settingsByAnswer = {} }: OptionB
 /** The gap between the existing diagram and new nodes, in canvas units. */
 const gap = 72;
 
-/** Adds the fragment to the right of the diagram and connects `source` to its first node. */
+/** Adds the new nodes to the right of the diagram and connects `source` to the first one. */
 export const addOptionNodes: Command<{ readonly fragment: Fragment; readonly source: string | null }> = (
   design,
   { fragment, source },
@@ -83,7 +83,7 @@ export const addOptionNodes: Command<{ readonly fragment: Fragment; readonly sou
   return addEdge(placed.value, { edge: { id, source, target } });
 };
 
-/** Returns the existing nodes that can adopt the option through a settings change alone. */
+/** Returns the existing nodes that can switch to this technology option by changing only their settings. */
 export function findNodesForOption(
   design: Design,
   { nodes, definingSettings }: OptionBlueprint,
@@ -92,7 +92,7 @@ export function findNodesForOption(
   return definingSettings === undefined ? [] : [...design.nodes.values()].filter((node) => node.kind === kind);
 }
 
-/** Applies an option's settings to an existing node and preserves its other settings. */
+/** Applies a technology option's settings to an existing node and preserves its other settings. */
 export const applyOptionToNode: Command<{
   readonly id: string;
   readonly blueprint: OptionBlueprint;

@@ -1,7 +1,7 @@
 import { sources } from "../sources.ts";
 import { ruleOfThumb, type Selection, verdictsOf } from "./selection.ts";
 
-/** A lock for efficiency can favor speed, but a lock for correctness requires consensus. */
+/** A lock that only avoids duplicate work can favor speed, but one that prevents data corruption requires consensus. */
 export const lockSelection: Selection = {
   id: "lock",
   title: "Distributed locks",

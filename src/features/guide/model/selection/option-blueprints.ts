@@ -1,11 +1,11 @@
 import type { Settings } from "#src/core/design/document.ts";
 
-/** A node that an option adds to the design. */
+/** A node that's added to the design if the user applies a questionnaire option. */
 export interface BlueprintNode {
   readonly kind: string;
   /** Defaults to the preset's product name. */
   readonly name?: string;
-  /** The title of one of the kind's presets. */
+  /** The title of a product preset, such as "PostgreSQL, 8 vCPU". */
   readonly preset?: string;
   /** Overrides the preset's settings. */
   readonly settings?: Settings;
@@ -13,18 +13,18 @@ export interface BlueprintNode {
   readonly parentIndex?: number;
 }
 
-/** The nodes, edges, and settings that implement an option. */
+/** The nodes, edges, and settings that implement a questionnaire option. */
 export interface OptionBlueprint {
-  /** The first node is the entry point. Empty if the option adds nothing. */
+  /** The nodes to add. The first one receives the traffic. Empty if the option adds nothing. */
   readonly nodes: readonly BlueprintNode[];
   /** Edges, given as indexes into `nodes`. */
   readonly edges?: readonly (readonly [from: number, to: number, settings?: Settings])[];
   /**
-   * The first node's settings that make it this option. They can also be applied to an existing node of the same type.
-   * Omitted if the option requires new nodes.
+   * The settings that define this option, for its first node or for an existing node of the same type. Omitted if the
+   * option requires new nodes.
    */
   readonly definingSettings?: Settings;
-  /** Extra settings for the first node, keyed by answer, such as "loss.never". */
+  /** Extra settings for the first node, keyed by the questionnaire answer that adds them, such as "loss.never". */
   readonly settingsByAnswer?: Readonly<Record<string, Settings>>;
 }
 
@@ -273,7 +273,7 @@ const architectureBlueprints: Readonly<Record<string, OptionBlueprint>> = {
   },
 };
 
-/** Keyed by selection ID, then by option ID. */
+/** The nodes and settings for each option, by questionnaire ID and then option ID. */
 export const optionBlueprints: Readonly<Record<string, Readonly<Record<string, OptionBlueprint>>>> = {
   store: storeBlueprints,
   storage: storageBlueprints,

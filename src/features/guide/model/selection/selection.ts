@@ -13,7 +13,6 @@ export interface Selection {
 
 export interface Criterion {
   readonly id: string;
-  /** The question shown to the user. */
   readonly title: string;
   /** Whether the user can select multiple answers. */
   readonly isMultiple: boolean;
@@ -23,37 +22,40 @@ export interface Criterion {
 export interface Option {
   readonly id: string;
   readonly title: string;
-  /** Well-known products or settings. */
+  /** Example products or settings for this option. */
   readonly examples: string;
 }
 
-/** Ranges from −2 (strongly against) to 2 (strongly for). `excludes` disqualifies the option. */
+/**
+ * How much an answer favors an option, from −2 (strongly against) to 2 (strongly for). `excludes` disqualifies the
+ * option.
+ */
 export type Weight = -2 | -1 | 1 | 2 | "excludes";
 
-/** The effect of one answer on one option's score. */
+/** How one questionnaire answer raises or lowers the score of one technology option. */
 export interface Verdict {
   /** The criterion ID and answer ID, such as "consistency.transactions". */
   readonly when: string;
   readonly option: string;
   readonly weight: Weight;
-  /** A single sentence. */
+  /** Explains the weight in one sentence. */
   readonly reason: string;
-  /** A textbook, paper, vendor document, or `ruleOfThumb`. */
+  /** The source of the claim: a textbook, paper, vendor document, or `ruleOfThumb`. */
   readonly source: string;
 }
 
-/** The source for claims based only on judgment. */
+/** The citation for claims that are based only on judgment. */
 export const ruleOfThumb = "Plimsoll's rule of thumb";
 
-/** The selected answer IDs, keyed by criterion ID. Unanswered criteria don't affect the ranking. */
+/** The user's questionnaire answers: answer IDs by question ID. Unanswered questions don't affect the ranking. */
 export type Answers = Readonly<Record<string, readonly string[]>>;
 
 export interface RankedOption {
   readonly option: Option;
-  /** The sum of the matching verdicts' weights. */
+  /** The sum of the weights that the user's answers give this option. */
   readonly score: number;
   readonly isExcluded: boolean;
-  /** Both lists of reasons are sorted strongest first. */
+  /** The reasons for and against this option, each sorted strongest first. */
   readonly reasonsFor: readonly Verdict[];
   readonly reasonsAgainst: readonly Verdict[];
 }
@@ -83,7 +85,7 @@ export function rankOptions(selection: Selection, answers: Answers): readonly Ra
   return ranked.sort((a, b) => Number(a.isExcluded) - Number(b.isExcluded) || b.score - a.score);
 }
 
-/** Builds an option's verdicts from [when, weight, reason, source] tuples. */
+/** Builds one option's scoring rules from [answer, weight, reason, source] tuples. */
 export function verdictsOf(
   option: string,
   rows: readonly (readonly [when: string, weight: Weight, reason: string, source: string])[],

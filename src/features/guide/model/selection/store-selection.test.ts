@@ -183,7 +183,10 @@ const examples: readonly (readonly [useCase: string, expected: string, answers: 
   ],
 ];
 
-/** Each row has a need, the usual store if the data fits on one machine, and the usual store if it doesn't. */
+/**
+ * Each row has a requirement and the expected database type for data that fits on one machine, and for data that
+ * doesn't.
+ */
 const needs: readonly (readonly [need: string, one: string, many: string, answers: Answers])[] = [
   [
     "strong consistency",

@@ -19,7 +19,7 @@ const cstore = "Stonebraker et al. 2005, C-Store";
 const helland = "Helland 2007, Life beyond distributed transactions";
 const cassandra = "Lakshman and Malik 2010, Cassandra";
 
-/** The weights are judgment calls, based on the facts in the reason next to each one. */
+/** Each answer's effect on a score is a judgment call, based on the facts in the reason next to it. */
 export const storeSelection: Selection = {
   id: "store",
   title: "Choosing a database",

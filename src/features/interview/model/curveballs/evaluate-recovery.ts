@@ -8,13 +8,13 @@ import type { Curveball } from "../questions/question.ts";
 export interface ActiveCurveball {
   readonly curveball: Curveball;
   readonly effects: readonly ScenarioEffect[];
-  /** The question's required traffic and SLOs, including changes from this and earlier curveballs. */
+  /** The interview question's required traffic and SLOs, as changed by this and earlier curveballs. */
   readonly spec: Design;
 }
 
 /**
- * Checks whether a design meets the active curveball's expectations. Ignores effects on nodes that have since been
- * deleted.
+ * Checks whether a design survives the active curveball (a surprise failure or requirement). Ignores effects on nodes
+ * that have since been deleted.
  */
 export function evaluateRecovery(design: Design, { curveball, effects, spec }: ActiveCurveball): CheckResult {
   const remaining = effects.filter(({ target }) => target === undefined || design.nodes.has(target));

@@ -25,7 +25,9 @@ export function practiceQuestions(design: Design, whatIf: WhatIf): readonly Prac
   });
 }
 
-/** The user's progress. Questions are tracked by key so that answers survive design changes. */
+/**
+ * The user's progress in failure drill practice. Questions are tracked by key so that answers survive design changes.
+ */
 export interface Practice {
   /** The user's answers, keyed by question and step. */
   readonly typed: ReadonlyMap<string, string>;

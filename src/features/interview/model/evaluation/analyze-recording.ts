@@ -12,8 +12,8 @@ import { stableSnapshotTimes } from "./stable-snapshot-times.ts";
 
 export interface ConditionHistory extends EvaluatedCondition {
   /**
-   * The time since which the design has met this condition. Zero if the initial design met it, and null if the final
-   * design doesn't.
+   * The interview time since which the design has passed this check. Zero if the initial design passed, and null if the
+   * final design fails.
    */
   readonly sinceMs: number | null;
 }
@@ -21,18 +21,18 @@ export interface ConditionHistory extends EvaluatedCondition {
 /** The evaluation of an interview's final design and its history. */
 export interface RecordingAnalysis {
   /**
-   * The fraction of design snapshots evaluated so far. They're evaluated newest first, so each `sinceMs` can only
-   * decrease.
+   * The fraction of design snapshots evaluated so far. They're evaluated newest first, so the time since which a check
+   * has passed can only move earlier.
    */
   readonly progress: number;
   readonly headline: string;
-  /** True if the candidate made a functional change and at least one journey is connected. */
+  /** True if the candidate made an edit that affects the metrics and at least one journey is connected. */
   readonly isAttempted: boolean;
-  /** The pass/fail conditions for every seniority level. */
+  /** The pass/fail checks for every seniority level. */
   readonly conditions: readonly ConditionHistory[];
   /**
-   * The load limit over time, as a multiple of the required load. It's null while a journey isn't connected or there's
-   * no limit.
+   * The highest load that the design could handle at each time, as a multiple of the required load. It's null while a
+   * journey isn't connected or there's no limit.
    */
   readonly loadLimits: readonly { readonly atMs: number; readonly load: number | null }[];
 }

@@ -65,7 +65,9 @@ export function matchNodes(
   });
 }
 
-/** Converts an effect that selects nodes by pattern, such as `cache`, to effects on specific nodes in this design. */
+/**
+ * Expands a failure or other effect that selects nodes by pattern, such as `cache`, to one effect per matching node.
+ */
 export function resolveEffect(
   analyzed: AnalyzedDesign,
   { type, parts, amount, take = "all" }: Effect,

@@ -103,7 +103,7 @@ export interface EvaluatedCondition extends Condition {
 }
 
 /**
- * Evaluates the conditions up to the given seniority level: the question's own first, then those common to all
+ * Runs the pass/fail checks up to the given seniority level: the question's own first, then those common to all
  * questions.
  */
 export function evaluateConditions(
@@ -122,7 +122,10 @@ export function analyzeAgainstSpec(design: Design, spec: Design): AnalyzedDesign
   return analyzeForEvaluation(applySpec(design, spec), [...spec.journeys.keys()]);
 }
 
-/** Returns the conditions for every seniority level. Omits a common condition if the question has the same one. */
+/**
+ * Returns the pass/fail checks for every seniority level: the question's own, plus the standard ones that it doesn't
+ * repeat.
+ */
 export function conditionsOf({ expects }: Question, spec: Design): readonly Condition[] {
   const common = commonConditions(spec).filter(({ test }) => !expects.some((own) => sameJson(own.test, test)));
   return [...expects, ...common.map((condition) => ({ ...condition, id: `common ${condition.id}` }))];

@@ -11,18 +11,18 @@ export interface EvaluationRequest {
   readonly design: Design;
   readonly question: Question;
   readonly spec: Design;
-  /** Skips the conditions that are common to all questions. */
+  /** Skips the pass/fail checks that are common to all questions. */
   readonly skipsCommonConditions?: boolean;
-  /** The active curveball, with the requirements as it changed them. */
+  /** The active curveball, including its changes to the requirements. */
   readonly activeCurveball?: ActiveCurveball | undefined;
 }
 
 /** The evaluation of a design at the load that the question requires. */
 export interface Evaluation {
   readonly headline: string;
-  /** The pass/fail conditions for every seniority level. */
+  /** The pass/fail checks for every seniority level. */
   readonly conditions: readonly EvaluatedCondition[];
-  /** Whether the design meets the active curveball's expectations. */
+  /** Whether the design survives the active curveball. */
   readonly curveball?: CheckResult & { readonly id: string };
 }
 

@@ -17,7 +17,7 @@ import { findReachedNodes } from "./reached-nodes.ts";
 export interface CheckResult {
   /** Null if the condition can't be evaluated, for example because a journey is missing or not connected yet. */
   readonly holds: boolean | null;
-  /** IDs of the relevant nodes and journeys. */
+  /** IDs of the nodes and journeys that this result is about. */
   readonly at: readonly string[];
   /** A description of the result, without a trailing period. */
   readonly found: string;
@@ -54,8 +54,8 @@ export function evaluateTest(test: Test, analyzed: AnalyzedDesign): CheckResult 
 const inconclusive = (detail: string): CheckResult => ({ holds: null, at: [], found: detail });
 
 /**
- * Returns a message if a required journey is missing or not connected. This check keeps an incomplete design from
- * passing conditions by omission.
+ * Returns a message if a required journey is missing or not connected. Otherwise, an incomplete design could pass
+ * checks just because it gets no traffic.
  */
 export function findUnconnectedJourney({ design, report, requiredJourneys }: AnalyzedDesign): string | null {
   for (const id of requiredJourneys) {
@@ -151,7 +151,7 @@ function checkNodeCount(
     if (unconnected !== null) return inconclusive(unconnected);
   }
   if (matches.length === 0) {
-    // Point to the nodes on the journey's path to show where the component is missing.
+    // Highlight the nodes on the journey's path to show where the required component is missing.
     const at = journey === undefined ? [] : [...findReachedNodes(analyzed, journey, "waited-for")];
     const name = reachedIds === null ? "" : `"${journeyName(analyzed.design, journey ?? "")}"`;
     const none = `no ${parts.map(formatPattern).join(" or ")}`;

@@ -4,9 +4,9 @@ import type { JourneyReport, NodeReport } from "#src/core/results/analysis-repor
 import type { QuestionMetricName } from "../questions/question.ts";
 import { type AnalyzedDesign, matchNodes } from "./analyzed-design.ts";
 
-/** A metric value and the items that it was read from. */
+/** A metric value and the nodes and journeys that it comes from. */
 export interface MetricReading {
-  /** Null if the metric is unbounded or there's no steady state. */
+  /** Null if the metric grows without bound or never stabilizes. */
   readonly value: number | null;
   /** IDs of the nodes and journeys that the value comes from. Empty if the metric doesn't apply to this design. */
   readonly sourceIds: readonly string[];
@@ -14,7 +14,7 @@ export interface MetricReading {
 
 interface MetricReader {
   readonly unit: MetricUnit;
-  /** Describes the value. For journey metrics, the caller prefixes the journey name. */
+  /** Describes the metric's value in words. For a journey's metric, the caller prefixes the journey name. */
   readonly describe: (amount: string) => string;
   readonly read: (analyzed: AnalyzedDesign, journey: string | undefined, patterns: readonly string[]) => MetricReading;
 }

@@ -2,8 +2,8 @@ import { catalog } from "#library/catalog.ts";
 import type { AnalyzedDesign } from "./analyzed-design.ts";
 
 /**
- * Returns the nodes on a journey's sync path (`waited-for`) or async path (`later`). The async path consists of the
- * nodes that receive traffic downstream of an async call or a broker.
+ * Returns the nodes that a journey's requests wait for (`waited-for`), or the nodes that receive traffic downstream of
+ * an async call or a broker (`later`).
  */
 export function findReachedNodes(
   analyzed: AnalyzedDesign,

@@ -7,7 +7,7 @@ import { findOverloadedNode } from "../evaluation/overloaded-nodes.ts";
 import type { Dimension, Level, Phase } from "../questions/question.ts";
 import type { ExpectedAnswer, FollowUpQuestion } from "./follow-up-question.ts";
 
-/** A generated question. `of` is its subject, which distinguishes it from other questions of the same generator. */
+/** A generated follow-up question. `of` names what it's about, to distinguish questions from the same generator. */
 export type ProbeResult = Pick<FollowUpQuestion, "text" | "weight" | "answer" | "worked"> &
   Partial<Pick<FollowUpQuestion, "about" | "shows" | "supposed">> & {
     readonly of?: string;
@@ -19,7 +19,7 @@ export interface Probe {
   readonly id: string;
   readonly dimension: Dimension;
   readonly from: Level;
-  /** The earliest phase in which the probe runs. */
+  /** The earliest interview phase in which these questions are asked. */
   readonly phase: Phase;
   generate(analyzed: AnalyzedDesign): readonly ProbeResult[];
 }

@@ -5,7 +5,7 @@ const optionIndexes = { nothing: 0, waiting: 1, failures: 2, standstill: 3 } as 
 export type UserImpact = keyof typeof optionIndexes;
 
 /**
- * Builds the expected answer to "What do users see?" The first impact is the best answer, and the others are also
+ * Builds the expected answer to "What do users see?" The first argument is the best answer, and the others are also
  * accepted.
  */
 export const userImpactAnswer = (...right: readonly UserImpact[]): ExpectedAnswer => ({

@@ -6,7 +6,10 @@ import { loadInitialDesign, loadSpec } from "../questions/question-designs.ts";
 import { readQuestion } from "../questions/read-question.ts";
 import { type Goal, goalsToQuestion, readGoals, withGoal } from "./goals.ts";
 
-/** One server that costs $265 and responds within 71 ms. It saturates at 3.3× peak load, but its load limit is below 3×. */
+/**
+ * A design with one server that costs $265 and responds within 71 ms. It saturates at 3.3× peak load, but its highest
+ * safe load is below 3×.
+ */
 const design = await loadSpec(await questionOf("retry-storm"));
 const journey = "plain-order";
 

@@ -9,7 +9,7 @@ import type { NodeRecord, ReplicationRecord } from "#src/core/engine/simulation/
 import { InteractiveRun } from "#src/core/engine/simulation/results/interactive-run.ts";
 import { maxExerciseMs, type NodeSample, type Sample, tickMs } from "./on-call-types.ts";
 
-/** A simulation that advances one tick at a time and supports injecting and clearing faults. */
+/** A simulation that advances in fixed time steps (ticks) and supports injecting and clearing faults. */
 export class IncidentSimulation {
   private readonly compiled: CompiledDesign;
   private readonly watched: InteractiveRun;

@@ -37,7 +37,7 @@ export function anomalyThreshold(baseline: readonly Sample[], nodeId: string, me
   return metric === "use" ? Math.min(doubled, (1 + baselineMean) / 2) : doubled;
 }
 
-/** Compares a node's metric in the latest samples with its baseline. */
+/** Compares a node's recent value for a metric with its value before the incident. */
 export function readMetric(
   baseline: readonly Sample[],
   recent: readonly Sample[],

@@ -15,8 +15,8 @@ export const onCallMetrics = ["use", "errors", "waits", "queue"] as const;
 export type OnCallMetric = (typeof onCallMetrics)[number];
 
 /**
- * `waits` is the mean time that a request spends in the node itself, in ms. A value is null if no request arrived or
- * completed.
+ * One node's metrics for one sampling interval. `waits` is the mean time in ms that a request spends in the node
+ * itself. A value is null if no request arrived or completed.
  */
 export type NodeSample = Readonly<Record<OnCallMetric, number | null>> & {
   readonly perSecond: number;
@@ -32,7 +32,7 @@ export interface JourneySample {
   readonly p99Ms: number | null;
 }
 
-/** The measurements from one tick. */
+/** The measurements from one simulation time step. */
 export interface Sample {
   readonly journeys: ReadonlyMap<string, JourneySample>;
   readonly nodes: ReadonlyMap<string, NodeSample>;
@@ -73,7 +73,7 @@ export interface Postmortem {
   readonly fault: ScenarioEffect;
   /** IDs of the nodes where the fault was observable. */
   readonly nodeIds: readonly string[];
-  /** The headline has no trailing period. */
+  /** A summary of the incident, without a trailing period. */
   readonly headline: string;
   readonly sections: readonly { readonly title: string; readonly text: string }[];
 }

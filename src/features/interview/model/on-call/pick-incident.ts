@@ -42,7 +42,7 @@ export function pickIncident(design: Design, seed: number): Result<Incident, str
   const limits = new Map(
     baseline.journeys.map(({ id, errorRate, latencyMs: { p99 }, targets }): [string, JourneyLimits] => {
       const sloMs = targets.find(({ percentile }) => percentile === 99)?.ms;
-      // Measurements over a few seconds are noisy, so the limits include a margin.
+      // Measurements over a few seconds are noisy, so the health thresholds include a margin.
       const p99Ms = Math.max(sloMs ?? 3 * (p99 ?? 0), 1.5 * (p99 ?? 0), 1);
       return [id, { errorRate: 0.02 + 2 * (errorRate ?? 0), p99Ms }];
     }),

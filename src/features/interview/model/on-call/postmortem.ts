@@ -20,7 +20,7 @@ export interface IncidentHistory extends Pick<OnCallView, "readings" | "repairs"
   readonly design: Design;
   readonly fault: ScenarioEffect;
   readonly samples: readonly Sample[];
-  /** The number of ticks before the fault started. */
+  /** The number of samples taken before the fault started. */
   readonly baselineTicks: number;
   readonly repairedAtMs: number | null;
 }
@@ -34,7 +34,8 @@ function affectedNodeIds({ design, fault: { target } }: IncidentHistory): readon
 }
 
 /**
- * Finds the first metric on these nodes that was anomalous for two consecutive ticks. Ties go to the largest deviation.
+ * Finds the first metric on these nodes that was anomalous in two consecutive samples. Ties go to the largest
+ * deviation.
  */
 function findFirstSignal({ samples, baselineTicks }: IncidentHistory, nodeIds: readonly string[]) {
   const baseline = samples.slice(0, baselineTicks);

@@ -5,7 +5,10 @@ import { templates } from "#src/io/templates/templates.ts";
 import type { Question, TemplateSubset } from "./question.ts";
 import { byId, specToDesign } from "./spec-to-design.ts";
 
-/** Loads the question's spec: its clients and journeys with their actual rates and SLOs, or the design to repair. */
+/**
+ * Loads the design that defines a question: its clients and journeys with their actual rates and SLOs, or the design to
+ * repair.
+ */
 export async function loadSpec({ board, title }: Question): Promise<Design> {
   if ("template" in board) return { ...(await loadTemplateSubset(board)), name: title };
   return specToDesign(board, title);

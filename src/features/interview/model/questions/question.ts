@@ -70,7 +70,10 @@ export type QuestionMetricName = (typeof questionMetricNames)[number];
 /** A what-if effect that's applied during an evaluation. */
 export interface Effect {
   readonly type: ScenarioEffect["type"];
-  /** Node patterns: a kind, a role prefixed with `*`, or `any`. Omitted for traffic effects. */
+  /**
+   * Selects the affected nodes by component type (`cache`), by role (`*store`), or with `any`. Omitted for traffic
+   * effects.
+   */
   readonly parts?: readonly string[];
   readonly amount?: number;
   /** Selects all matching nodes (the default) or only the one with the highest utilization. */
@@ -78,8 +81,8 @@ export interface Effect {
 }
 
 /**
- * A check that a design must pass. Each `parts` pattern is a kind (`cache`), a role (`*store`), or `any`, which
- * excludes clients and groups.
+ * A check that a design must pass. `parts` selects nodes by component type (`cache`), by role (`*store`), or with
+ * `any`, which excludes clients and groups.
  */
 export type Test =
   | {
@@ -101,7 +104,10 @@ export type Test =
     }
   | {
       readonly type: "loss";
-      /** `one` fails the smallest unit of each node, such as one instance. `whole` fails the entire node. */
+      /**
+       * A check that simulates a failure. `one` fails the smallest unit of each node, such as one instance, and `whole`
+       * fails the entire node.
+       */
       readonly extent: "one" | "whole";
       readonly parts: readonly string[];
       readonly journey: string;
@@ -116,7 +122,7 @@ export type Test =
 export interface Condition {
   readonly id: string;
   readonly dimension: Dimension;
-  /** The lowest seniority level at which this condition is required. */
+  /** The lowest seniority level that must pass this check. */
   readonly from: Level;
   readonly says: string;
   readonly test: Test;
@@ -140,7 +146,7 @@ export interface QuestionSpec {
   readonly journeys: readonly Journey[];
 }
 
-/** A subset of a template's nodes, used unchanged. */
+/** Selects nodes from a template to use unchanged in an interview question. */
 export interface TemplateSubset {
   readonly template: string;
   readonly keep?: readonly string[];
@@ -168,7 +174,7 @@ export interface Question {
   readonly curveBalls: readonly Curveball[];
   readonly followUps: readonly { readonly asks: string; readonly listensFor: string }[];
   readonly traps: readonly string[];
-  /** The reference solution and the conditions that it fails. Every built-in question has one. */
+  /** The reference solution and the checks that it's known to fail. Every built-in question has one. */
   readonly reference?: TemplateSubset & {
     /** Maps the template's journey IDs to the question's journey IDs. */
     readonly rename?: Readonly<Record<string, string>>;

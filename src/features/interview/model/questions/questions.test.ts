@@ -6,7 +6,7 @@ import type { Question, Test } from "./question.ts";
 import { questionEntries } from "./question-catalog.ts";
 import { loadSpec } from "./question-designs.ts";
 
-/** Returns every test in a question, including nested ones. */
+/** Returns every design check in an interview question, including nested ones. */
 function testsIn({ expects, curveBalls }: Question): readonly Test[] {
   const flatten = (test: Test): readonly Test[] => [test, ...("of" in test ? test.of.flatMap(flatten) : [])];
   return [

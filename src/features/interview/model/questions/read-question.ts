@@ -20,7 +20,7 @@ export function readQuestion(text: string): Result<Question, readonly Problem[]>
 }
 
 /**
- * Returns the errors that would prevent the question's spec from opening as a design, such as unknown kinds or journeys
+ * Returns the errors that would prevent the question's design from opening, such as unknown component types or journeys
  * without a source.
  */
 export function validateQuestionSpec({ board }: Question): readonly ValidationError[] {

@@ -14,7 +14,10 @@ import { candidate, type Recording } from "./recording.ts";
 import { recordingSchema } from "./recording-schema.ts";
 
 const bounds = { textLength: limits.textLength, values: 2_000_000 } as const;
-/** Limits the total number of records across all design versions, because each version is validated. */
+/**
+ * The maximum number of nodes, edges, and other records across all design versions. It bounds the time to validate
+ * every version.
+ */
 const maxRecords = 2_000_000;
 
 /**

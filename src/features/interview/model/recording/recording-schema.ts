@@ -26,7 +26,7 @@ export const maxInterviewEvents = 20_000;
 
 const optional = v.exactOptional;
 const amount = v.pipe(v.number("a number"), v.finite("a number"));
-/** Allows up to a year, because the clock runs for as long as the window is open. */
+/** Elapsed interview time can be up to a year, because the clock runs for as long as the window is open. */
 export const elapsedMsSchema = numberIn({ least: 0, most: 32e9 });
 const effects = listOf(effectSchema, limits.nodes);
 const optionIndexes = listOf(integerIn({ least: 0 }), limits.journeys);

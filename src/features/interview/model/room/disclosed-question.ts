@@ -7,8 +7,8 @@ import { answerForTopic, withheldPlaceholder } from "../round/topics.ts";
 
 /**
  * Returns the subset of the question that a remote candidate may see: the prompt, clients, journeys, and facts
- * disclosed so far. The first curveball discloses all rates and SLOs, because recovery is evaluated on the candidate's
- * machine.
+ * disclosed so far. The first curveball discloses all rates and SLOs, because the candidate's machine needs them to
+ * check the design.
  */
 export function disclosedQuestion(recording: Recording, round: Round): Question {
   const { question } = recording;

@@ -10,7 +10,9 @@ import type { Round } from "./interview-round.ts";
 import { isBeforeDesignPhase } from "./phases.ts";
 import { answerForTopic, topicTitles, withheldPlaceholder } from "./topics.ts";
 
-/** A one-time edit that the interview makes to the design, such as adding a disclosed requirement. */
+/**
+ * A one-time edit that the interview makes to the design, such as adding a requirement that the interviewer revealed.
+ */
 export interface Disclosure {
   readonly cause: string;
   readonly label: string;
@@ -57,7 +59,7 @@ export function disclosedDesign(recording: Recording, round: Round): Design {
   return disclosed.reduce((design, fields) => withSpecFields(design, spec, fields), recording.start);
 }
 
-/** Returns the disclosures that haven't been applied to the design yet. */
+/** Returns the requirements that the interviewer revealed but that aren't in the design yet. */
 export function pendingDisclosures(recording: Recording, round: Round): readonly Disclosure[] {
   const spec = currentSpec(specOf(recording), round);
   const answered = [...round.topics.values()].filter(

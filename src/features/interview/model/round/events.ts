@@ -11,9 +11,12 @@ export type PromptEventData =
   | { readonly type: "revealed"; readonly asked: string }
   /** The candidate's question card was dismissed. An unanswered question can be asked again. */
   | { readonly type: "put-away"; readonly asked: string }
-  /** `effects` are the curveball's effects, resolved against the design at that time. */
+  /**
+   * The interviewer introduced a surprise failure or requirement (curveball). `effects` name the nodes that it hit at
+   * that time.
+   */
   | { readonly type: "curve-ball"; readonly ball: Curveball; readonly effects: readonly ScenarioEffect[] }
-  /** `sinceMs` is the time of the edit that made the design meet the curveball's expectations. */
+  /** The design survived the curveball. `sinceMs` is the time of the edit that achieved this. */
   | { readonly type: "recovered"; readonly ball: string; readonly sinceMs: number }
   | { readonly type: "over"; readonly ball: string };
 
@@ -24,7 +27,7 @@ export type InterviewEventData =
   | { readonly type: "pause" }
   | { readonly type: "resume" }
   | { readonly type: "end" }
-  /** A clarifying question. `taken` is the candidate's assumption if the interview question has no answer for it. */
+  /** The candidate asked a clarifying question. `taken` is their own assumption if no answer is defined for it. */
   | { readonly type: "topic"; readonly topic: Topic; readonly taken?: string }
   /** `value` is null if the candidate skipped the estimate. */
   | { readonly type: "number"; readonly number: string; readonly value: number | null }

@@ -8,7 +8,7 @@ export const minuteMs = 60_000;
 
 interface PhasePlan {
   readonly title: string;
-  /** A noun phrase that completes "The time for …". */
+  /** The phase's activity, as a noun phrase that completes the message "The time for …". */
   readonly activity: string;
   readonly minutes: Readonly<Record<InterviewLength, number>>;
 }

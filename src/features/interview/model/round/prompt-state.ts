@@ -14,12 +14,12 @@ export interface QuestionState {
   readonly dismissedAtMs: number | null;
 }
 
-/** A curveball that was thrown, with its outcome. */
+/** A surprise failure or requirement (curveball) that the candidate was given, with its outcome. */
 export interface ThrownCurveball {
   readonly curveball: Curveball;
   readonly effects: readonly ScenarioEffect[];
   readonly atMs: number;
-  /** When the design first met the curveball's expectations. Equals `atMs` if it needed no changes. */
+  /** The time when the design first survived the curveball. Equals `atMs` if it needed no changes. */
   readonly recoveredAtMs: number | null;
   readonly endedAtMs: number | null;
 }
@@ -37,7 +37,10 @@ export const emptyPromptState: PromptState = { questions: new Map(), openQuestio
 
 type PromptEvent = EventOf<PromptEventData["type"]>;
 
-/** Returns the state changes that an event causes. Ignores events that refer to an unknown question or curveball. */
+/**
+ * Returns the changes that an event makes to the interview's questions and curveballs. Ignores events with an unknown
+ * ID.
+ */
 export function reducePromptState(
   { questions, openQuestion, curveballs }: PromptState,
   event: PromptEvent,

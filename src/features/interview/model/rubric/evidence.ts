@@ -30,11 +30,11 @@ export interface Evidence {
   readonly supposed: readonly ScenarioEffect[];
   /** Groups failures that share a root cause. */
   readonly cause?: "overload";
-  /** True if the answer was shown before the condition first passed. */
+  /** True if the candidate saw the answer before the design first passed this check. */
   readonly isHelped: boolean;
   /**
-   * How the observation relates to the candidate's seniority level:
-   * - `given`: the initial design already passed.
+   * Whether the candidate's seniority level requires this check:
+   * - `given`: the initial design already passed it.
    * - `beyond`: required only at a higher level.
    * - `highest`: required, and already at the top level.
    */
@@ -152,8 +152,8 @@ function conditionEvidence(context: EvidenceContext, condition: ConditionHistory
 }
 
 /**
- * Returns true if the candidate got a hint before meeting a condition: either metrics were revealed, which also shows
- * the conditions, or a question was asked about the same nodes.
+ * Returns true if the candidate got a hint before passing a check: either metrics were revealed, which also shows the
+ * checks, or a question was asked about the same nodes.
  */
 function hadHint(
   { recording, round }: EvidenceContext,

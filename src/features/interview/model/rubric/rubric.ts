@@ -7,7 +7,7 @@ interface DimensionRubric {
   readonly title: string;
   /** The behavior that earns each score, from 1 to 4. */
   readonly descriptions: readonly [string, string, string, string];
-  /** A caveat about what automatic scoring can't assess. */
+  /** Describes what automatic scoring can't assess. */
   readonly caveat?: string;
 }
 

@@ -75,12 +75,12 @@ const subjectPrefixes = new Map([
   ["curve ball", "the curveball "],
 ]);
 
-/** The maximum number of unmet conditions to list, so that the feedback stays readable. */
+/** The maximum number of failed checks to list, so that the feedback stays readable. */
 const maxUnmetConditions = 5;
 
 /**
- * Returns the conditions for this level that the final design fails, with the question's conditions first and one per
- * root cause.
+ * Returns the checks that the final design fails at the candidate's seniority level, one per root cause. The interview
+ * question's own checks come first.
  */
 export function findUnmetConditions(evidence: readonly Evidence[]): readonly Evidence[] {
   const missed = evidence.filter((item) => item.kind === "condition" && isExpected(item) && item.holds === false);

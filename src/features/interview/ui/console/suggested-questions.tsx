@@ -34,7 +34,7 @@ export function SuggestedQuestions({
   const { question, level } = log.store.getState().recording;
   const open = findOpenQuestion(round);
   const sentQuestion = open === null || isPrediction(open.asked) ? null : open;
-  // Override the phase, because a human interviewer can also ask questions from later phases.
+  // Act as if the interview were in a later phase, because a human interviewer can ask those questions at any time.
   const next = nextQuestions(prompts ?? { questions: [] }, { ...round, phase: "break" }, level)
     .filter(({ id }) => !skippedIds.includes(id) && !round.questions.has(id))
     .filter((followUp, index, all) => all.findIndex((other) => probeIdOf(other) === probeIdOf(followUp)) === index)
@@ -113,7 +113,7 @@ function describeAnswerStatus({ asked: followUp, answered }: QuestionState): str
 
 interface QuestionItemProps {
   readonly followUp: FollowUpQuestion;
-  /** The answer status. Set only for the question that was sent. */
+  /** Text that shows whether the candidate has answered. Set only for the question that was sent to them. */
   readonly status?: string;
   readonly children: ReactNode;
 }

@@ -17,7 +17,6 @@ import { describeInterview } from "../describe-interview.ts";
 import { InterviewHeader } from "../interview-header.tsx";
 import { ExportDialog } from "./export-dialog.tsx";
 
-/** The navigation commands that the review offers. */
 export interface ReviewCommands {
   home(): void;
   openAsNew(design: Design): Promise<void>;

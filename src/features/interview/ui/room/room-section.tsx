@@ -27,7 +27,7 @@ const roomDescription = (
   </p>
 );
 
-/** The room section before an interview starts. The interviewer opens the room later, from the console. */
+/** The start dialog's section for remote interviews. The interviewer opens the room later, from the console. */
 export function StartRemoteSection({
   checkRelay,
   onStart,

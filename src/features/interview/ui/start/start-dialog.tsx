@@ -22,7 +22,7 @@ interface StartDialogProps {
   readonly initialQuestionId: string;
   /** An imported question, listed above the built-in ones. */
   readonly imported: Question | null;
-  /** The level and duration from an invitation link. */
+  /** The seniority level and interview length from an invitation link. */
   readonly linkSettings: Partial<Pick<InterviewSetup, "level" | "minutes">>;
   readonly onOpenFile: () => void;
   readonly storage: InterviewStorage;

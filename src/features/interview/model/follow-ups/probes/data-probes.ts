@@ -20,7 +20,8 @@ export const hitRatioProbe: Probe = {
           text: `${nodeName(design, cache)} has a hit ratio of ${formatPercent(now)}. How low can it drop before ${nodeName(design, origin)} saturates?`,
           about: [cache, origin],
           weight: 0.2 + (0.6 * below) / now,
-          // Accept answers only within 1.15×, because the default of 2× would accept almost any hit ratio.
+          // Accept an answer only within a factor of 1.15 of the true value. The default of 2 would accept almost any
+          // hit ratio.
           answer: { type: "number", value: 100 * below, unit: "percent", factor: 1.15 },
           worked: `Think in terms of the miss ratio, which can grow from ${formatPercent(1 - now)} to ${formatPercent(1 - below)}. A cache flush or a deployment that changes the keys exceeds that.`,
         },

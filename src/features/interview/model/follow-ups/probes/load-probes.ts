@@ -12,7 +12,7 @@ const nodesBySaturationLoad = (analyzed: AnalyzedDesign): readonly string[] => [
   ...loadedNodes(analyzed).map(({ id }) => id),
 ];
 
-/** Saturation loads within this factor of each other count as a tie. */
+/** Components that saturate at loads within this factor of each other tie as the bottleneck. */
 const tieFactor = 1.1;
 
 export const bottleneckProbe: Probe = {
