@@ -10,7 +10,7 @@ import type { Omission } from "./omission.ts";
 import type { PriorityReport, QuotaReport } from "./priority-quota-reports.ts";
 import type { LoadLimit, Verdict } from "./verdict-report.ts";
 
-/** Latencies in milliseconds. Null if there's no steady state. */
+/** Latencies in milliseconds. Null if latency never stabilizes. */
 export interface Percentiles {
   readonly mean: number | null;
   readonly p50: number | null;
@@ -25,10 +25,10 @@ export interface AnalysisReport {
   readonly format: "plimsoll-analysis";
   readonly version: 1;
   readonly load: number;
-  /** The analysis found no steady state at this load. Journeys have no metrics, and node metrics show offered load. */
+  /** True if the analysis found no stable result at this load. Journeys have no metrics, and nodes show demand. */
   readonly isUnsolved?: true;
   readonly verdict: Verdict;
-  /** The overall load limit. Null if nothing limits the load, or while `isMaxLoadWithinTargetsPending` is set. */
+  /** The load at which the design first fails, and why. Null if unlimited or still being computed. */
   readonly loadLimit: LoadLimit | null;
   /** Highest multiple of peak load at which every utilization is below 1. Null if unlimited. */
   readonly maxLoad: number | null;
@@ -38,11 +38,11 @@ export interface AnalysisReport {
   readonly isMaxLoadWithinTargetsPending?: true;
   /** Node IDs in the order in which they saturate as load grows. */
   readonly breaksFirst: readonly string[];
-  /** The nodes of `breaksFirst`, with the load at which each saturates. */
+  /** The load at which each node in `breaksFirst` saturates. */
   readonly breakingLoads: readonly SaturationPointReport[];
-  /** Highest load at which all nodes stay below capacity if every retry fires. Null without retries on timeout. */
+  /** Highest load that all nodes can handle even if every retry is sent. Null if no call retries on timeout. */
   readonly retrySafeUpToLoad: number | null;
-  /** Highest load at which most first attempts can succeed. Null without retries on timeout, or while pending. */
+  /** Highest load at which most first attempts can succeed. Null if no call retries on timeout, or if pending. */
   readonly retryStableUpToLoad: number | null;
   readonly outages: DesignOutageReport;
   readonly journeys: readonly JourneyReport[];
@@ -69,17 +69,17 @@ export interface SaturationPointReport {
 
 /** Outage statistics for one journey or the whole design, based on a 365.25-day year. */
 export interface OutageReport {
-  /** An upper bound if the design is too large to compute exactly. */
+  /** Expected downtime, or an upper bound on it if the design is too large to compute exactly. */
   readonly downtimeMinutesPerYear: number;
   /** Null if the design is too large to compute exactly. */
   readonly outagesPerYear: number | null;
-  /** Null if the journey never fails or always fails, or if the design is too large. */
+  /** Mean outage duration. Null if the journey never fails or always fails, or if the design is too large. */
   readonly meanOutageMinutes: number | null;
   /** Lower and upper bounds on downtime. Null if the downtime is exact. */
   readonly downtimeRangeMinutesPerYear: readonly [min: number, max: number] | null;
-  /** Number of minimal cut sets, or null if there are too many to count. */
+  /** Number of minimal node combinations whose failure causes an outage. Null if there are too many to count. */
   readonly cutSetCount: number | null;
-  /** The most probable cut sets. */
+  /** The most likely combinations of node failures that cause an outage. */
   readonly cutSets: readonly CutSetReport[];
   /** IDs of the nodes that are single points of failure. */
   readonly singlePoints: readonly string[];
@@ -90,13 +90,11 @@ export interface CutSetReport {
   readonly nodes: readonly string[];
   /** Nodes that are down only until failover to a separate replica node completes. */
   readonly awaitingCopy: readonly string[];
-  /** For replicas drawn as separate nodes: groups that fail from a common cause, and nodes that fail independently. */
+  /** Failure probabilities of replicas drawn as separate nodes, both individually and from a shared cause. */
   readonly copies?: readonly { readonly nodes: readonly string[]; readonly probability: number }[];
   /** Probability that all nodes in the set are down. */
   readonly probability: number;
-  /**
-   * `probability` divided by the outage probability. Cut sets can be down together, so these can sum to more than 1.
-   */
+  /** Fraction of downtime in which this set is down. Several sets can be down at once, so the sum can exceed 1. */
   readonly shareOfDowntime: number;
 }
 
@@ -112,7 +110,6 @@ export interface DesignOutageReport extends OutageReport {
 export interface ImprovementReport {
   readonly node: string;
   readonly setting: "instances" | "standbys";
-  /** The setting's value after the change. */
   readonly count: number;
   readonly downtimeSavedMinutesPerYear: number;
   /** Added monthly cost, or null if no price is known. */
@@ -122,37 +119,35 @@ export interface ImprovementReport {
 export interface JourneyReport extends OutageReport {
   readonly id: string;
   readonly offeredPerSecond: number;
-  /** This field and `errorRate` are null if `isUnsolved` is set. */
+  /** Throughput. This and `errorRate` are null if the analysis found no stable result (`isUnsolved`). */
   readonly completedPerSecond: number | null;
   readonly errorRate: number | null;
-  /** Latency of completed requests. Null without traffic or a steady state. */
+  /** Latency of completed requests. Null if there's no traffic or latency never stabilizes. */
   readonly latencyMs: Percentiles;
   readonly availability: number;
-  /** Results for a fixed user population. Null for a journey with an arrival rate. */
+  /** Results for a journey with a fixed number of users. Null if it has a request rate instead. */
   readonly closed: ClosedJourneyReport | null;
-  /**
-   * The journey's throughput at max load, or null if unlimited. With fixed users, it's the limit as their number grows.
-   */
+  /** Throughput at the load limit, or null if unlimited. With a user count, it's the limit as that count grows. */
   readonly maxPerSecond: number | null;
   readonly bottleneck: string | null;
   /** Maximum number of attempts that one downstream call can get if every attempt fails. 1 without retries. */
   readonly retryAmplification: number;
   /**
-   * Fraction of requests that succeed, which is compared with the availability SLO. Outages, rejections, timeouts, and
-   * unbounded waits count as failures. Intentional rejections are excluded. 0 without a steady state.
+   * Fraction of requests that succeed, for the availability SLO. Outages, rejections, timeouts, and endless waits count
+   * as failures. Intentional rejections are excluded. 0 if the analysis finds no stable result.
    */
   readonly answeredRatio: number;
   /** Null if no availability SLO is set. */
   readonly meetsAvailabilityTarget: boolean | null;
   /** Whether the journey meets its SLOs. True if it has none. */
   readonly meetsTargets: boolean;
-  /** The journey's portion of the total cost. Each node's cost is split by visit rate. Null if nothing has a price. */
+  /** The journey's share of the cost, with each node's cost split by request rate. Null if nothing has a price. */
   readonly monthlyCost: number | null;
   readonly costPerMillionRequests: number | null;
   readonly targets: readonly {
     readonly percentile: number;
     readonly ms: number;
-    /** Computed over all requests, with failures counted as infinitely slow. Null if unbounded or without traffic. */
+    /** Latency at this percentile, counting failures as infinitely slow. Null if unbounded or without traffic. */
     readonly actualMs: number | null;
     readonly met: boolean;
     readonly isNotEvaluated?: true;
@@ -161,7 +156,7 @@ export interface JourneyReport extends OutageReport {
   readonly paths: readonly {
     readonly nodes: readonly string[];
     readonly share: number;
-    /** Marks the last entry, which aggregates all unlisted paths. Its `nodes` are their common prefix. */
+    /** Marks a final entry that combines all unlisted paths. Its `nodes` are the start that those paths share. */
     readonly isRest?: true;
     readonly latencyMs: Percentiles;
   }[];
@@ -180,24 +175,24 @@ export interface JourneyReport extends OutageReport {
 /** Load per instance relative to the mean. */
 export interface InstanceImbalance {
   readonly busiestOverMean: number;
-  /** Expected `busiestOverMean` for a hash ring of this size. Null if there's no hash ring. */
+  /** Expected ratio of the busiest instance's load to the mean on this size of hash ring. Null without a ring. */
   readonly expectedOverMean: number | null;
-  /** The range that contains 99% of instance loads on random hash rings of this size. */
+  /** Range of load, relative to the mean, that covers 99% of instances on random hash rings of this size. */
   readonly range99OverMean: readonly [low: number, high: number] | null;
 }
 
 export interface NodeReport {
   readonly id: string;
   readonly arrivalsPerSecond: number;
-  /** Set only for a replica set, whose arrivals also count each write once per replica. */
+  /** Read rate, set only for a database's replicas. Their arrival rate also counts each write once per replica. */
   readonly readsPerSecond?: number;
   readonly utilization: number;
-  /** Arrivals / capacity, above 1 if overloaded. With uneven load, both utilizations use the busiest instance. */
+  /** Arrival rate / capacity, above 1 if overloaded. Like `utilization`, it uses the busiest instance. */
   readonly offeredUtilization: number;
-  /** Offered utilization if no upstream bottleneck limited the traffic. Used for sizing. */
+  /** Demand divided by capacity if upstream bottlenecks let all traffic through. Used to choose instance counts. */
   readonly unclippedUtilization: number;
   readonly capacityPerSecond: number | null;
-  /** Capacity divided by arrivals. */
+  /** Capacity divided by the incoming request rate. */
   readonly headroom: number | null;
   readonly queueLength: number | null;
   readonly waitMs: { readonly mean: number | null; readonly p99: number | null };
@@ -221,7 +216,7 @@ export interface NodeReport {
   /** Number of instances, including standbys. `unitsNeeded` of them must be up. */
   readonly units: number;
   readonly unitsNeeded: number;
-  /** Number of key ranges. Each has its own `units`, and all must be up. 1 if the node isn't partitioned. */
+  /** Number of partitions, or 1 if unpartitioned. Each has its own `units` instances, and all must be available. */
   readonly partitions: number;
   /** Whether losing the active instance causes downtime until failover completes. */
   readonly failsOver: boolean;
@@ -236,14 +231,13 @@ export interface NodeReport {
   /** The saturated resource, or null if there's none. */
   readonly saturatedBy: { readonly resource: LimitingResource; readonly edge: string | null } | null;
   /**
-   * Retry storm risk. `safe`: load stays below capacity even if all retries fire. `vulnerable`: a short stall can start
-   * a self-sustaining storm. `unstable`: there's no state in which most first attempts succeed. Null if no incoming
-   * call retries on timeout.
+   * Retry storm risk. `safe`: capacity covers all retries. `vulnerable`: a short stall can start a lasting storm.
+   * `unstable`: most first attempts fail even without a stall. Null if no incoming call retries on timeout.
    */
   readonly retryZone: "safe" | "vulnerable" | "unstable" | null;
   /** Load above which a short stall can start a retry storm. */
   readonly retrySafeUpToLoad: number | null;
-  /** Load above which a retry storm starts by itself. Null if retries overload another node first, or none at all. */
+  /** Load above which retries overload this node on their own. Null if they never do, or hit another node first. */
   readonly retryStableUpToLoad: number | null;
   readonly rateLimit: RateLimitReport | null;
   readonly priorities?: readonly PriorityReport[];
@@ -263,10 +257,10 @@ export interface CacheReport {
   readonly missPerSecond: number;
   /** The read rate used to compute the TTL's effect on the hit ratio. */
   readonly weighedReadsPerSecond: number | null;
-  /** Upstream caches whose misses reach this cache. `independentOf` lists those not known to share its keys. */
+  /** Upstream caches whose misses reach this cache. `independentOf` lists those that may store different keys. */
   readonly behind: readonly string[];
   readonly independentOf: readonly string[];
-  /** Time until an object is evicted. Also null if memory never forces an eviction. */
+  /** Time until a cached object is evicted. Null if it's unknown or memory never forces an eviction. */
   readonly characteristicTimeMs: number | null;
   /** Factor by which origin reads increase while the cache is cold. Null if nothing ever misses. */
   readonly coldMissFactor: number | null;
@@ -280,9 +274,9 @@ export interface CacheReport {
   readonly meanAgeMs: number | null;
   /** Maximum staleness. 0 if writes update the cache, and null if unbounded. */
   readonly maxAgeMs: number | null;
-  /** Origin reads caused by refresh-ahead. */
+  /** Rate of origin reads that refresh cache entries before they expire. */
   readonly refreshesPerSecond: number | null;
-  /** Origin calls caused by the expiry or eviction of the hottest key. */
+  /** Number of origin calls in the stampede after the hottest key expires or is evicted. */
   readonly stampedeCalls: number | null;
   /** Maximum delay until an acknowledged write reaches the origin. A crash loses `unstoredWrites` writes. */
   readonly storeLagMs: number | null;
@@ -296,11 +290,11 @@ export interface RateLimitReport {
   readonly ratePerSecond: number;
   readonly askedPerSecond: number;
   readonly rejectedPerSecond: number;
-  /** Offered rate divided by the allowed rate. */
+  /** Incoming request rate divided by the allowed rate. */
   readonly utilization: number;
-  /** Queueing delay in a leaky bucket. Other algorithms add no delay. */
+  /** Time that a leaky bucket rate limiter delays requests. Other algorithms add no delay. */
   readonly waitMs: { readonly mean: number | null; readonly p99: number | null };
-  /** Largest burst in any `windowMs` interval. A fixed window allows twice its limit across a boundary. */
+  /** Most requests allowed in any `windowMs` interval. A fixed window allows twice its limit across a boundary. */
   readonly mostAtOnce: { readonly windowMs: number; readonly requests: number };
   readonly exactness: Accuracy;
 }
@@ -320,35 +314,33 @@ export interface EdgeResourceReport {
 export interface EdgeReport {
   readonly id: string;
   readonly callsPerSecond: number;
-  /** Set only if the call rate is approximate. */
   readonly exactness?: Accuracy;
   readonly bytesPerSecond: number;
   /** Rate at which the caller continues without a response. Set only for optional calls. */
   readonly unansweredPerSecond?: number;
   /** Data transfer cost. 0 if free, and null if the payload size isn't set. */
   readonly monthlyCost: number | null;
-  /** `mode`, `condition`, and `networkMs` are the effective values for display, inferred if the file omits them. */
+  /** The effective call mode, inferred if the file omits it. The same goes for `condition` and `networkMs`. */
   readonly mode: "synchronous" | "asynchronous" | "replication";
   readonly condition: string;
-  /** Conditions by journey ID, for journeys whose condition differs from `condition`. */
+  /** Per-journey overrides of the call's `condition`, keyed by journey ID. */
   readonly conditionByJourney?: Readonly<Record<string, string>>;
-  /** Hit ratio of the cache that `condition` refers to, if any. */
+  /** If the call depends on a cache hit or miss, the hit ratio of that cache. */
   readonly hitRatio?: number;
   readonly networkMs: number;
-  /** Null without a pool. `size` counts the connections of all instances of the caller. */
+  /** Connection pool metrics, or null if there's no pool. `size` is the total across the caller's instances. */
   readonly connections: (EdgeResourceReport & { readonly size: number }) | null;
   readonly circuitBreaker: CircuitBreakerReport | null;
   /** Null if bandwidth is unlimited. `transmissionMs` is the link time per call. */
   readonly link: (EdgeResourceReport & { readonly transmissionMs: number }) | null;
 }
 
-/** An actual or potential problem in the design. */
 export interface Risk {
   readonly rule: string;
   /** IDs of the affected elements. With `rule`, they form a unique key that's stable when metrics change. */
   readonly at: readonly string[];
   readonly severity: Severity;
-  /** No metric proves the risk at this load, so it's listed for review but not marked on the canvas. */
+  /** True if no metric confirms the risk at this load. It's listed for review but not marked on the canvas. */
   readonly waitsForReview: boolean;
   /** The reason that the risk was accepted. Absent if it wasn't. */
   readonly acknowledged?: string;
@@ -392,5 +384,5 @@ export interface LoadCurvePoint {
   }[];
 }
 
-/** Above this utilization, queueing delay grows faster than load. */
+/** Target utilization. Above it, queueing delay grows faster than load. */
 export const utilizationTarget = 0.7;

@@ -10,7 +10,7 @@ export interface CostReport {
   readonly monthlyTotal: number | null;
   /** The usage-based portion: requests, data transfer, and function time. */
   readonly monthlyByUse: number;
-  /** Peak-to-mean ratio from the requirements. Uses a typical value if they set only users, and 1 otherwise. */
+  /** Peak-to-mean traffic ratio. If unset, it's a typical value if the requirements give a user count, or else 1. */
   readonly peakFactor: number;
   /** Cost at twice the load, with enough instances to meet the utilization target. */
   readonly doubledMonthlyTotal: number | null;
@@ -19,7 +19,6 @@ export interface CostReport {
 
 /** The cost of one resource for a node or edge, or a node's manually entered cost. */
 export interface CostLine {
-  /** ID of the node or edge. */
   readonly id: string;
   readonly of: "node" | "edge";
   /** Null for a manually entered monthly cost. */

@@ -45,7 +45,7 @@ export interface QuorumReport {
   readonly overlaps: boolean;
   /** Probability that a read quorum includes no replica that acknowledged the last write. */
   readonly missProbability: number;
-  /** Stale read probabilities over time. Null if the data store has no steady state. */
+  /** Probability of a stale read at several times after a write. Null if the data store's queues never stabilize. */
   readonly staleAfter: readonly StaleAfter[] | null;
   readonly exactness: Accuracy;
 }
@@ -59,7 +59,6 @@ export type Consistency = "strong" | "read-your-writes" | "eventual";
 /** The sources of stale data for a read journey. */
 export interface ReadReport {
   readonly id: string;
-  /** The consistency that the journey requires. */
   readonly consistency: Consistency;
   /** The strongest consistency that every node on the path guarantees. */
   readonly offered: Consistency;
@@ -82,11 +81,11 @@ export interface ReadReport {
     /** Whether this source guarantees read-your-writes consistency. */
     readonly ownWritesVisible: boolean;
   }[];
-  /** Whether `offered` is at least as strong as `consistency`. */
+  /** Whether the consistency that the design provides is at least as strong as the journey requires. */
   readonly keepsConsistency: boolean;
 }
 
-/** A consumer's backlog, both now and after a consumer outage. Uses the fluid approximation. */
+/** A consumer's backlog, now and after it has an outage. Treats messages as a steady flow (fluid approximation). */
 export interface BacklogReport {
   readonly brokers: readonly string[];
   readonly growthPerSecond: number;
@@ -106,7 +105,7 @@ export interface BacklogReport {
    */
   readonly losesAfterMs: number | null;
   readonly losesAfterOutageMs: number | null;
-  /** Instances with no assigned partition. */
+  /** Number of consumer instances that are idle because they have no partition. */
   readonly idleInstances: number;
 }
 
@@ -115,7 +114,6 @@ export interface AutoscalingReport {
   readonly minInstances: number;
   readonly maxInstances: number;
   readonly targetUtilization: number;
-  /** Instance count at this load. */
   readonly instances: number;
   /** Time from a load increase until new instances serve traffic. */
   readonly reactionMs: number;

@@ -1,4 +1,3 @@
-/** A data store's behavior under replica failures and network partitions. */
 export interface StoreReport {
   readonly node: string;
   /** False if no response depends on the data store, for example if it's written only through a queue. */
@@ -15,11 +14,10 @@ export interface StoreReport {
   readonly tolerates: { readonly writes: number; readonly reads: number };
   /** The effect of a primary failure. If there's no replica, the primary's disk is assumed to survive. */
   readonly oneLost: FailureOutcomeReport & {
-    /** Other replicas continue to serve, a replica is promoted, or the primary must restart. */
+    /** How service is restored: other replicas keep serving, a replica is promoted, or the primary restarts. */
     readonly remedy: "others-answer" | "failover" | "restart";
-    /** Number of acknowledged writes that are lost. */
     readonly lostWrites: number | null;
-    /** Time to full recovery, set only if draining the backlog exceeds the RTO. Null if it never drains. */
+    /** Time to full recovery, set only if the backlog makes it exceed the RTO. Null if the backlog never drains. */
     readonly recoveryMs?: number | null;
   };
   /**
@@ -84,18 +82,18 @@ export interface ShardingReport {
   /** Arrivals divided by capacity at this load. */
   readonly hottestUtilization: number;
   readonly meanUtilization: number;
-  /** Adding a shard moves nearly all keys with `modulo`, but only a fraction with `slots`. */
+  /** How keys map to shards. Adding a shard moves nearly all keys with `modulo`, but only a fraction with `slots`. */
   readonly placement: "modulo" | "slots" | "not-stated";
   /** Fraction of keys that move under each scheme when a shard is added. */
   readonly movedByModulo: number;
   readonly movedBySlots: number;
-  /** Scatter-gather reads, which have no shard key. Null if there are none. */
+  /** Reads that have no shard key and so query multiple shards (scatter-gather). Null if there are none. */
   readonly scattered: {
     readonly shareOfReads: number;
     readonly shardsAsked: number;
-    /** Extra shard queries compared with reads that have a shard key. */
+    /** Extra shard queries per second, compared with routing each read to one shard. */
     readonly extraPerSecond: number;
-    /** p99 latency of one shard and of the slowest queried shard. Null if there's no steady state. */
+    /** p99 latency of one shard and of the slowest queried shard. Null if latency never stabilizes. */
     readonly oneP99Ms: number | null;
     readonly slowestP99Ms: number | null;
   } | null;
@@ -103,7 +101,6 @@ export interface ShardingReport {
 
 export type RecoveryStrategy = "none" | "backup-and-restore" | "pilot-light" | "warm-standby" | "active-active";
 
-/** The effect of a region outage. */
 export interface RecoveryReport {
   /** Null if the design has no regions, in which case it's treated as one region. */
   readonly region: string | null;
@@ -116,7 +113,7 @@ export interface RecoveryReport {
    */
   readonly lossMs: { readonly least: number; readonly most: number } | null;
   readonly lossFrom: "copies" | "backups" | "usual" | null;
-  /** Relative cost: 0 is none, 1 is storage only, and 4 is full duplication. */
+  /** Cost tier of the recovery strategy: 0 is no cost, 1 is storage only, and 4 is full duplication. */
   readonly costClass: number;
   /** Whether the RTO and RPO are met. Null if the objective isn't set or the result is uncertain. */
   readonly meetsTime: boolean | null;
@@ -144,7 +141,7 @@ export interface StoreGrowthReport {
   readonly bytesPerDay: number | null;
   readonly storedBytes: number;
   readonly retentionDays: number | null;
-  /** Null if the record size is unknown or the value overflows. */
+  /** Projected data size at the planning horizon. Null if the record size is unknown or the value overflows. */
   readonly bytesAtHorizon: number | null;
   /** Null if the disk size isn't set or is unlimited. */
   readonly diskBytes: number | null;
@@ -154,9 +151,9 @@ export interface StoreGrowthReport {
 
 export interface GrowthLimitReport {
   readonly node: string;
-  /** `shard` is the maximum shard size in the requirements. `capacity` is server throughput. */
+  /** The resource that runs out. `shard` is the required maximum shard size, and `capacity` is server throughput. */
   readonly resource: "disk" | "memory" | "shard" | "capacity";
-  /** Fraction currently in use. */
+  /** Fraction of the resource that's currently in use. */
   readonly used: number;
   /** Days until usage reaches 80% and 100%. 0 if it already has. */
   readonly warnAfterDays: number;

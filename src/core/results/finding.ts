@@ -5,7 +5,6 @@ export type Severity = (typeof severities)[number];
 
 export const severities = ["critical", "high", "medium", "low"] as const;
 
-/** Sorts the most severe first. */
 export function bySeverity(a: { readonly severity: Severity }, b: { readonly severity: Severity }): number {
   return severities.indexOf(a.severity) - severities.indexOf(b.severity);
 }

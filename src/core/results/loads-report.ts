@@ -1,7 +1,7 @@
 import { replicaSetId } from "#src/core/design/replica-set-id.ts";
 import type { NodeReport } from "./analysis-report.ts";
 
-/** A node's offered load and utilization. */
+/** A node's incoming request rate and utilization. */
 export type NodeLoad = Pick<
   NodeReport,
   "id" | "arrivalsPerSecond" | "capacityPerSecond" | "offeredUtilization" | "saturated" | "readsPerSecond" | "autoSized"
@@ -10,7 +10,7 @@ export type NodeLoad = Pick<
   readonly instances?: number | null;
 };
 
-/** The first partial result of an analysis. Its values match the full report. */
+/** Per-node traffic and utilization, sent before the full report. The values match that report. */
 export interface LoadsReport {
   readonly load: number;
   readonly parts: readonly NodeLoad[];
@@ -23,8 +23,8 @@ export interface NodeCanvasMetrics extends NodeLoad {
 }
 
 /**
- * Merges each database's row with its replica set's, because the canvas shows them as one node. The row has their total
- * request rate, the higher utilization, and the rate at which the busier one saturates.
+ * Merges each database's metrics with its replicas', because the canvas shows them as one node. The result has their
+ * total request rate, the higher utilization, and the rate at which the busier one saturates.
  */
 export function withReplicaLoads<Row extends NodeLoad>(rows: readonly Row[]): readonly Row[] {
   const replicaSets = new Map(

@@ -4,7 +4,7 @@ import type { Measured } from "#src/core/engine/simulation/results/pooled-record
 
 export type { Measured };
 
-/** Half-widths of the 95% confidence intervals, by metric name. Null after a single run. */
+/** Margins of error (±) at 95% confidence, by metric name. Null after a single run. */
 export type HalfWidths<Name extends string> = Readonly<Record<Name, number | null>>;
 
 /** Latency of completed requests in milliseconds, measured from the scheduled arrival time. */
@@ -52,8 +52,8 @@ export interface WarmUpReport {
   /** Simulated time before measurement starts. */
   readonly seconds: number;
   /**
-   * How the warm-up ended. `found`: the MSER-5 test detected a steady state. `not-settled`: none was reached. `none`: a
-   * time-varying run is measured from the start.
+   * How the warm-up ended. `found`: metrics stabilized, according to the MSER-5 test. `not-settled`: they never did.
+   * `none`: conditions vary over time, so the run is measured from the start.
    */
   readonly how: "found" | "not-settled" | "stated" | "none";
   /** A one-sentence description of the warm-up. */
@@ -78,21 +78,20 @@ export interface SimulatedJourney {
     /** Whether the SLO is met. Null if its target is within the confidence interval, or if there's no interval. */
     readonly met: boolean | null;
   }[];
-  /** Number of latency samples across all runs. */
   readonly observations: number;
   readonly intervals: HalfWidths<"offeredPerSecond" | "completedPerSecond" | "errorRate">;
 }
 
 export interface SimulatedNode {
   readonly id: string;
-  /** Includes rejected arrivals. */
+  /** Incoming request rate, including requests that the node rejects. */
   readonly arrivalsPerSecond: number;
   readonly completedPerSecond: number;
-  /** Busy servers divided by active servers. 0 if the node serves no requests. */
+  /** Fraction of the node's concurrency that's in use. 0 if the node serves no requests. */
   readonly utilization: number;
   /** Time-averaged number of queued requests. */
   readonly queueLength: number;
-  /** Time-averaged number of active servers. Null if the node serves no requests. */
+  /** Time-averaged number of requests that the node can serve concurrently. Null if it serves no requests. */
   readonly servers: number | null;
   readonly waitMs: { readonly mean: Measured; readonly p99: Measured };
   readonly residenceMs: { readonly mean: Measured; readonly p99: Measured };
@@ -116,7 +115,7 @@ export interface SimulatedNode {
     /** Acknowledged writes lost in failovers, averaged across runs. */
     readonly lostWrites: number;
   } | null;
-  /** Set only for consumers and brokers. */
+  /** Message metrics, set only for consumers and brokers. */
   readonly messages: {
     readonly ageMs: { readonly mean: Measured; readonly p99: Measured };
     readonly redeliveredPerSecond: number;
@@ -150,7 +149,6 @@ export interface SimulatedEdge {
   readonly intervals: HalfWidths<"callsPerSecond">;
 }
 
-/** Metrics for an edge's connection pool or network link. */
 export interface SimulatedEdgeResource {
   readonly utilization: number;
   readonly queueLength: number;
@@ -177,7 +175,6 @@ export interface SeriesPoint {
     readonly id: string;
     readonly queueLength: number;
     readonly utilization: number;
-    /** Number of active servers. */
     readonly servers: number;
     /** Null if there were no cache lookups. */
     readonly hitRatio: number | null;
@@ -205,6 +202,6 @@ export interface SimulatedTrace {
 /** `parent` is the index of the enclosing span, or −1 for the root. */
 export interface SimulatedSpan extends Pick<TraceSpan, "parent" | "type" | "startMs" | "endMs" | "failed"> {
   readonly node: string;
-  /** Set only for call and attempt spans. */
+  /** The edge used, set only if the span is a call or one attempt of a call. */
   readonly edge: string | null;
 }

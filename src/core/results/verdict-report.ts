@@ -1,7 +1,6 @@
-/** One SLO and its result. */
 export type SloResult = { readonly target: number; readonly met: boolean } & (
   | {
-      /** Milliseconds. `actual` is null if latency is unbounded or the journey has no traffic. */
+      /** A latency SLO, in milliseconds. `actual` is null if latency is unbounded or the journey has no traffic. */
       readonly type: "latency";
       readonly journey: string;
       readonly percentile: number;
@@ -15,9 +14,8 @@ export type SloResult = { readonly target: number; readonly met: boolean } & (
   | { readonly type: "budget"; readonly actual: number }
 );
 
-/** The result of the SLO check at the report's load. */
 export interface Verdict {
-  /** Every SLO is met, the design isn't overloaded, and every loop ends. */
+  /** True if every SLO is met, the design isn't overloaded, and no calls loop forever. */
   readonly passed: boolean;
   /** A queue grows without bound or a journey completes no requests. This fails the check even without SLOs. */
   readonly overloaded: boolean;
@@ -28,13 +26,13 @@ export interface Verdict {
 
 /** The lowest load that causes saturation, a missed latency SLO, or a retry storm. */
 export interface LoadLimit {
-  /** Multiple of the peak load, just below the limit. 0 if a latency SLO is missed at any load. */
+  /** The highest safe load, as a multiple of peak load. 0 if a latency SLO is missed at any load. */
   readonly load: number;
   readonly cause: "saturation" | "latency" | "retry-storm";
   /** The component that saturates or is overloaded by retries. Null if the cause is latency or it's unknown. */
   readonly node: string | null;
   /** The journey that misses its latency SLO. Null for other causes. */
   readonly journey: string | null;
-  /** Set if a search was cut short to save time, so the real limit may be lower. */
+  /** Set if the search for the load limit stopped early to save time, so the real limit may be lower. */
   readonly isUpperBound?: true;
 }

@@ -3,6 +3,5 @@ export interface FieldDraft {
   readonly text: string;
   /** The field's saved text when editing began. The draft is stale if that text changes. */
   readonly over: string;
-  /** The validation error. */
   readonly reason: string;
 }

@@ -49,13 +49,16 @@ export function formatNumber(amount: Amount, { digits = 3 }: FormatOptions = {})
 }
 
 interface Scale {
-  /** The smallest magnitude that uses this scale, in the input's unit. */
+  /** The smallest input value that's displayed in this unit. */
   readonly from: number;
   readonly factor: number;
   readonly unit: string;
 }
 
-/** `scales` must be in descending order. Rounding happens before the scale is chosen, so 999.9 ms becomes 1 s. */
+/**
+ * Formats an amount in the largest unit that fits. `scales` must be in descending order. It rounds first, so 999.9 ms
+ * becomes 1 s.
+ */
 function formatScaled(amount: number, scales: readonly Scale[], digits: number): { text: string; unit: string } {
   const smallest = scales[scales.length - 1];
   if (smallest === undefined || amount === 0) return { text: "0", unit: "" };
@@ -72,7 +75,7 @@ export const RATE_SCALES: readonly Scale[] = [
   { from: 0, factor: 1 / 86_400, unit: "/day" },
 ];
 
-/** About once in three years. A lower rate is as likely to be rounding error as a real rate. */
+/** The lowest rate shown, about once in three years. Anything lower may be rounding error. */
 const MIN_RATE_PER_DAY = 0.001;
 
 /** Formats a per-second rate: `9,240/s`, `1.2M/s`, `36/h`, `< 0.001/day`. */
@@ -130,7 +133,7 @@ export function formatPercent(fraction: Amount, { digits = 3 }: FormatOptions = 
   if (!isNumber(fraction)) return NO_VALUE;
   const remainder = 1 - fraction;
   if (fraction > 0.9 && remainder > 0) {
-    // Two significant digits of the remainder distinguish three nines from four nines.
+    // Show two significant digits of the gap to 100%, to distinguish 99.9% from 99.99%.
     const decimals = Math.min(12, Math.max(0, 1 - Math.floor(Math.log10(remainder * 100))));
     const precision = Math.max(digits, Math.min(15, 2 + decimals));
     const text = formatDecimal(roundTo(fraction * 100, fraction * 100 < 99 ? digits : precision), precision);

@@ -8,10 +8,10 @@ export class GenerationalCache<Value, Key = string> {
   private older = new Map<Key, Value>();
   private weight = 0;
   private hasRounds = false;
-  /** True if a new generation has started since `beginRound`. At most one can start per round. */
+  /** True if the cache has rotated its generations since `beginRound`. It rotates at most once per batch of work. */
   private startedThisRound = false;
 
-  /** @param maxWeight the total weight (at least 1) at which a new generation starts */
+  /** @param maxWeight the total entry size (at least 1) at which the cache starts a new generation */
   constructor(maxWeight: number) {
     this.maxWeight = maxWeight;
   }
@@ -30,7 +30,7 @@ export class GenerationalCache<Value, Key = string> {
     return value;
   }
 
-  /** Stores a value in the newer generation. */
+  /** Caches a value. If the current generation of entries is full, starts a new one and evicts the oldest. */
   set(key: Key, value: Value, weight: number): void {
     if (this.newer.get(key) === value) return;
     if (this.weight >= this.maxWeight && !this.startedThisRound) {
@@ -52,7 +52,7 @@ export class GenerationalCache<Value, Key = string> {
     this.startedThisRound = false;
   }
 
-  /** Adds weight for entries that grew after they were cached. */
+  /** Increases the cache's tracked size, for entries that grew after they were cached. */
   addWeight(weight: number): void {
     this.weight += weight;
   }

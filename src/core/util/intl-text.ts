@@ -15,7 +15,6 @@ export function segmentWords(text: string): readonly string[] {
   return Array.from(wordSegmenter().segment(text), ({ segment }) => segment);
 }
 
-/** Joins items as "a, b, and c". */
 export function joinWithAnd(items: Iterable<string>): string {
   return listFormatter().format(items);
 }

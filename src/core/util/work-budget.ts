@@ -1,13 +1,13 @@
-/** The number of steps counted so far. One step is about one complex multiplication. */
+/** Total computation so far, in steps. One step costs about as much as multiplying two complex numbers. */
 let spent = 0;
-/** The step count at which the innermost `WorkBudget.run` aborts. */
+/** The total amount of work, in steps, at which the running task is aborted. */
 let deadline = Number.POSITIVE_INFINITY;
 
 class BudgetExceededError extends Error {}
 
 /**
- * Counts work that is about to start. Throws if the budget is exhausted, so don't call it in the middle of a cache
- * update.
+ * Charges upcoming work to the computation budget. Throws if the budget is exhausted, so don't call it in the middle of
+ * a cache update.
  */
 export function spend(steps: number): void {
   spent += steps;
@@ -26,8 +26,8 @@ export class WorkBudget {
   }
 
   /**
-   * Returns the task's result, or undefined if the task exceeds the budget. An enclosing budget is charged too, but it
-   * doesn't interrupt this task.
+   * Runs a task and returns its result, or undefined if it exceeds this computation budget. If budgets are nested, the
+   * outer one is also charged but can't abort the task.
    * @param ownSteps steps reserved for this task, so that a cheap task finishes even if the shared budget is exhausted
    */
   run<Value extends NonNullable<unknown> | null>(task: () => Value, ownSteps = 0): Value | undefined {

@@ -10,15 +10,14 @@ import { prunedStateWithEffects } from "./scenario-analysis.ts";
 import { settleCascade } from "./settle-cascade.ts";
 
 /**
- * A recovery delay below this duration, or below `minDelayFraction` of the outage, is reported only if it causes a
- * missed RTO.
+ * Ignore a recovery delay shorter than this, or than `minDelayFraction` of the outage, unless it causes the design to
+ * miss its recovery time objective (RTO).
  */
 const minDelayMs = 1000;
 const minDelayFraction = 0.05;
 
 const canDrain = ({ drainMs }: BacklogConsequence): boolean => drainMs !== null;
 
-/** Returns the result for an outage that has no impact. */
 export function noImpact(outage: Outage): Consequence {
   return {
     loss: outage,
@@ -130,9 +129,8 @@ function interruptionOf(
 }
 
 /**
- * Adds the verdict and the recovery time.
- *
- * @param awaitedMs time until the repair or failover that precedes the recovery delay
+ * Adds an outage's severity and recovery time to its result.
+ * @param awaitedMs time until the repair or failover, after which the recovery delay starts
  */
 function withVerdict(baseline: Baseline, found: Consequence, awaitedMs: number | null): Consequence {
   const { loss: outage, journeys, interruption, fallbacks, backlogs, dataLosses } = found;

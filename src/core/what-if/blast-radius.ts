@@ -17,7 +17,6 @@ export interface BlastRadius {
   /** Contains only the affected nodes, keyed by ID. */
   readonly nodes: ReadonlyMap<string, BlastMark>;
   readonly cutEdges: ReadonlySet<string>;
-  /** The effects that make up the outage. */
   readonly effects: readonly ScenarioEffect[];
 }
 

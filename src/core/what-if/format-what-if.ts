@@ -34,14 +34,13 @@ export function likelyOutages({ consequences }: WhatIf): readonly Consequence[] 
   return consequences.filter(({ loss }) => loss.isLeast);
 }
 
-/** Returns the results for the design's saved scenarios. */
 export function scenarioResults({ consequences }: WhatIf): readonly Consequence[] {
   return consequences.filter(({ loss }) => loss.scope === "scenario");
 }
 
 /**
- * Returns the removal results for nodes whose work other nodes can take over. For the rest, only the user knows whether
- * the work is needed.
+ * Returns the "can this node be removed?" results for nodes whose work can move elsewhere. For other nodes, only the
+ * user knows whether the work is needed.
  */
 export function conclusiveRemovals({ spared: removals }: WhatIf): readonly RemovalResult[] {
   return removals.filter(({ bypass }) => bypass !== null && bypass !== "goes-without");
@@ -74,7 +73,7 @@ export function isSinglePointOfFailure({ verdict, journeys }: Consequence): bool
   return verdict === "lost" || journeys.some((journey) => journey.failedPerSecond > 0.001 * journey.offeredPerSecond);
 }
 
-/** Formats a verdict for a table cell. If the baseline already fails, an outage with no added impact is "no worse." */
+/** Formats an outage's severity for a table cell. If the design already fails, no added impact is "no worse." */
 export function formatOutageVerdict({ lostBefore }: Pick<WhatIf, "lostBefore">, verdict: Verdict): string {
   return verdict === "fine" && lostBefore.length > 0 ? "no worse" : verdictLabels[verdict];
 }
@@ -253,7 +252,6 @@ export function formatRtoClause(design: Design, { meetsRecoveryTime }: Consequen
   return `, ${meetsRecoveryTime ? "within" : "exceeding"} the ${allowed} RTO`;
 }
 
-/** Describes what delays full recovery after the outage ends. */
 export function describeRecoveryDelay(design: Design, consequence: Consequence): readonly string[] {
   const { aftermath, recoveryMs } = consequence;
   if (aftermath === null) return [];
@@ -294,7 +292,6 @@ const removalExplanations: Readonly<Record<Bypass, string>> = {
   "goes-without": "Only if its work isn't needed, because no other component does it. No SLO would be missed",
 };
 
-/** Explains whether the component can be removed, with supporting metrics. */
 export function describeRemoval(design: Design, removal: RemovalResult): string {
   const { bypass, isSpared, overloaded, missedTargets, endedJourneys, slowest } = removal;
   if (bypass === null) return "No: it distributes requests across multiple components.";

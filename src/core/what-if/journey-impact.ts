@@ -21,8 +21,7 @@ export function computeJourneyImpacts(
     const earlier = baseline.journeys.get(id);
     const reported = baseline.report.journeys.find((journey) => journey.id === id);
     if (earlier === undefined || reported === undefined || earlier.offeredPerSecond === 0) continue;
-    // A fixed number of users sends fewer requests during an outage, so use the rate from before it. For other traffic,
-    // use the current rate.
+    // With a fixed number of users, traffic drops during an outage, so use the request rate from before it.
     const { offeredPerSecond } = reported.closed === null ? now : earlier;
     const failed = Math.max(0, earlier.successFraction - now.successFraction);
     const latency = isSameDistribution(now.distribution, earlier.distribution)
@@ -47,7 +46,7 @@ export function computeJourneyImpacts(
   return found;
 }
 
-/** Returns the IDs of the journeys that are already down in the baseline. */
+/** Returns the IDs of the journeys that are down even without an outage. */
 export function journeysDownAtBaseline({ journeys }: Baseline): readonly string[] {
   return [...journeys].flatMap(([id, { offeredPerSecond, successFraction }]) =>
     offeredPerSecond > 0 && successFraction < downThreshold ? [id] : [],

@@ -15,10 +15,9 @@ export interface ExperimentOptions {
 }
 
 export interface ExperimentMetrics {
-  /** The higher of the component's utilization and that of the replicas that share its load. */
+  /** Utilization of the component or of its replicas, whichever is higher. */
   readonly utilization: number;
   readonly maxLoad: number | null;
-  /** The p99 latency of the experiment's journey. */
   readonly p99Ms: number | null;
   readonly monthlyCost: number | null;
 }
@@ -30,15 +29,16 @@ export interface OptimizationExperiment {
   /** The journey that calls the component most often. Null if no journey calls it synchronously. */
   readonly journey: string | null;
   /**
-   * `early`: the component still has headroom. `stale`: a journey that needs the latest write would read stale data.
+   * Whether the optimization helps. `early`: it isn't needed yet, because the component has headroom. `stale`: a
+   * journey that needs the latest write would read stale data.
    */
   readonly verdict: "pays" | "early" | "useless" | "stale";
   readonly isWriteOnly: boolean;
-  /** The proposed size of the optimization. `additions` lists the components that it adds. */
+  /** How much of the optimization to apply. `additions` lists the components that it adds. */
   readonly amount: number;
   readonly additions: RecordBatch;
   readonly before: ExperimentMetrics;
   readonly after: ExperimentMetrics;
-  /** Utilization at each size, from the unchanged design to the largest size tried. */
+  /** Utilization for each amount of the optimization tried, from none to the largest. */
   readonly curve: readonly { readonly amount: number; readonly utilization: number }[];
 }

@@ -8,10 +8,10 @@ import type { Outage } from "./outage.ts";
 import type { Consequence, JourneyConsequence } from "./outage-impact-types.ts";
 import { journeyGroupsOf } from "./scenario-analysis.ts";
 
-/** A canonical form of a subgraph, without IDs or names. Subgraphs with equal `text` behave identically. */
+/** Describes part of a design without IDs or names, for use as a cache key. Equal `text` means identical behavior. */
 interface CanonicalForm {
   readonly text: string;
-  /** Node, edge, and journey IDs in canonical order. */
+  /** The node, edge, and journey IDs, in the order that `text` describes them. */
   readonly ids: readonly string[];
 }
 
@@ -29,7 +29,7 @@ export class OutageCache {
   }
 
   recall(outage: Outage, solve: () => Consequence | null): Consequence | null {
-    // Bypass the cache for scenarios, replica sets, and failed shards, because the cache key doesn't describe them.
+    // Skip the cache if there's a scenario, a replica set, or a failed shard, because the cache key omits those.
     const { resolved, state } = this.#baseline.analysis.compiled;
     const hasReplicaSets = isDerivedId(resolved.nodes.at(-1)?.node.id ?? "");
     if (outage.scope === "scenario" || hasReplicaSets || state.failedInstances !== undefined) {
@@ -87,7 +87,7 @@ function canonicalize(design: Design, { down, errorRatio, cutEdges }: ScenarioSt
   return { text, ids: [...design.nodes.keys(), ...design.edges.keys(), ...design.journeys.keys()] };
 }
 
-/** Replaces IDs with indexes in the edge settings that contain them: `of`, `calls`, and `work`. */
+/** Replaces the node and journey IDs in an edge's settings (`of`, `calls`, and `work`) with indexes. */
 function canonicalSettings(
   { settings = {} }: DesignEdge,
   nodes: ReadonlyMap<string, number>,

@@ -4,13 +4,12 @@ import { findReplicaFailover } from "#src/core/compile/results/replica-failovers
 import type { ScenarioState } from "#src/core/compile/scenario.ts";
 import type { Outage } from "./outage.ts";
 
-/** The result of failing over to replicas during an outage. */
 export interface OutageFailover {
   /** Time until the last replica is promoted. */
   readonly afterMs: number;
-  /** The nodes that stay down after failover. A promoted replica is modeled with its primary's capacity. */
+  /** The nodes that stay down after failover. The model gives a promoted replica the same capacity as its primary. */
   readonly down: ReadonlySet<string>;
-  /** True if failover fully restores the baseline. */
+  /** True if failover fully restores normal operation. */
   readonly isComplete: boolean;
 }
 
@@ -32,7 +31,7 @@ export function computeOutageFailover(
     const node = resolved.nodeById.get(target);
     if (node === undefined) return null;
     const { failover } = nodeFailures(node.kind, node.rawSettings);
-    // A replica is promoted only if no other instance can serve the keys.
+    // Promote a replica only if no other instance has the same data.
     const needsReplica = state.down.has(target) || node.kind.partitioning(node.rawSettings)?.replicationFactor === 1;
     const byReplica = needsReplica ? findReplicaFailover(resolved, node, state.down)?.afterMs : undefined;
     const afterMs = failover === null ? byReplica : failover.hours * millisecondsPerHour;

@@ -8,7 +8,7 @@ import type { Outage } from "./outage.ts";
  */
 export type Verdict = "lost" | "degraded" | "fine";
 
-/** The steady-state impact of an outage until its repair, relative to the baseline. */
+/** The lasting impact of an outage until its repair, compared with normal operation. */
 export interface Consequence {
   readonly loss: Outage;
   readonly verdict: Verdict;
@@ -53,7 +53,7 @@ export interface RecoveryDelay {
   readonly node: string;
   /** The cause, if it isn't a request backlog: an open circuit breaker or a message backlog. */
   readonly by?: "breaker" | "messages";
-  /** Null if retries keep the node saturated until an operator sheds load. */
+  /** Duration of the delay. Null if retries keep the node saturated until an operator sheds load. */
   readonly lastsMs: number | null;
 }
 
@@ -72,7 +72,7 @@ export interface JourneyConsequence {
   /** The p99 latency of successful requests. Null if none succeed or some are stuck in an unbounded queue. */
   readonly p99BeforeMs: number | null;
   readonly p99AfterMs: number | null;
-  /** Latency SLOs that the baseline meets and the outage violates. */
+  /** Latency SLOs that are met normally but missed during the outage. */
   readonly missedTargets: readonly {
     readonly percentile: number;
     readonly ms: number;
@@ -99,7 +99,6 @@ export interface LoadedNode {
 }
 
 export interface BacklogConsequence {
-  /** The ID of the consumer with the backlog. */
   readonly node: string;
   readonly growthPerSecond: number;
   /** Backlog size when the repair ends, or null if the repair time is unknown. */
@@ -119,6 +118,6 @@ export interface DataLoss {
   /** The time span of the lost writes, or null if it's unbounded. */
   readonly windowMs: number | null;
   readonly writes: number | null;
-  /** Whether the loss is within the RPO, or null if no RPO is set. */
+  /** Whether the data loss is within the recovery point objective (RPO), or null if none is set. */
   readonly meetsRecoveryPoint: boolean | null;
 }

@@ -13,7 +13,7 @@ export interface Outage {
   readonly scope: OutageScope;
   /** The ID of the node, container, edge, or scenario. */
   readonly target: string;
-  /** True for a component's smallest possible failure (one instance, if it has several) and for every zone. */
+  /** True if this is a zone outage, or a component's smallest possible failure (one instance, if it has several). */
   readonly isLeast: boolean;
   readonly effects: readonly ScenarioEffect[];
   /** Mean time to repair, or null if unknown. */
@@ -37,7 +37,7 @@ export function listOutages({ compiled }: PreparedAnalysis): readonly Outage[] {
   const zones = resolved.nodes.filter(
     ({ kind, node, rawSettings }) =>
       kind.isContainer &&
-      // Skip groups that have no failure model.
+      // Skip groups that can't fail (they have no repair time).
       kind.reliability(rawSettings).mttrMinutes > 0 &&
       components.some((component) => isTargetedBy(state.design, component.node, node.id)),
   );

@@ -14,7 +14,8 @@ import type { SettledCascade } from "./settle-cascade.ts";
 
 interface Flows {
   /**
-   * Outcome probabilities without async calls. They apply to fixed-rate traffic, which keeps arriving during an outage.
+   * Probabilities of call outcomes, ignoring async calls. Used for traffic with a fixed request rate, which keeps
+   * arriving during an outage.
    */
   readonly conditions: OutcomeProbabilities;
   readonly synchronous: Traffic;
@@ -33,7 +34,7 @@ export function computeRecoveryDelay(baseline: Baseline, during: SettledCascade,
   const { edges } = during.compiled.resolved;
   const messages = computeBacklogs(baseline, during, forMs).flatMap(({ node, drainMs }): readonly RecoveryDelay[] => {
     if (drainMs === null) return [];
-    // An open breaker extends the consumer's outage, so more messages accumulate.
+    // An open circuit breaker blocks the consumer even after the outage ends, so more messages accumulate.
     const cutOffMs = Math.max(
       0,
       ...open
@@ -75,7 +76,7 @@ function requestBacklogDelays(baseline: Baseline, during: SettledCascade, forMs:
     const station = compiled.stationOfNode[node.index] ?? -1;
     const normal = prepared.unthrottled.arrivals[station] ?? 0;
     const utilization = utilizationOf(node.index);
-    // Skip a node that has no backlog or was saturated before the outage, because it has nothing to recover from or to.
+    // Skip a node that has no backlog to drain, or that was already saturated before the outage.
     if (!((pendingArrivals[station] ?? 0) > 0 && utilization > 0 && utilization < 1)) return [];
     const msPerRequest = (1000 * utilization) / (normal * baseline.load);
     const edges = upstreamEdges(compiled.resolved.edges, node);
@@ -85,8 +86,7 @@ function requestBacklogDelays(baseline: Baseline, during: SettledCascade, forMs:
     );
     const lastsMs = backlogRecoveryMs({
       workMs,
-      // Requests queue at a downstream node only to the extent that it's slower than the upstream nodes that drain into
-      // it.
+      // A downstream node builds a queue only if it's slower than the upstream nodes that send it their backlog.
       waitMs: first.has(node.index) ? workMs : workMs * Math.max(0, 1 - upstreamUtilization / utilization),
       utilization,
       utilizationWithRetries: (utilization * (retried.arrivals[station] ?? 0)) / normal,
@@ -156,7 +156,7 @@ function accumulatesRetries(edge: ResolvedEdge): boolean {
   return retriesOf(edge) > 0 && edge.timeoutMs !== null && edge.circuitBreaker === null && !edge.cancelOnTimeout;
 }
 
-/** Returns the maximum queued work in ms, as bounded by queue length, load shedding, abandonment, and cancellation. */
+/** Returns the most work that can be queued at a node, in ms, given its queue limit, load shedding, and timeouts. */
 function maxQueuedWorkMs(
   baseline: Baseline,
   node: ResolvedNode,

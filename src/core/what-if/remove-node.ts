@@ -67,7 +67,7 @@ function bypassOf(
   const hasOthers = incoming.every((edge) => {
     const targets = outgoing[edge.source.index] ?? [];
     if (edge.source.kind.role !== "router" || targets.length < 2) return false;
-    // A router's other targets can't replace its fallback target.
+    // If the node is a router's fallback, the router's other targets can't replace it.
     if (edge.condition === "fallback") return false;
     return journeysWithoutAlternative(design, edge, targets, isRemoved).length === 0;
   });
@@ -125,8 +125,8 @@ function joinedEdges(
 }
 
 /**
- * Takes timeouts, retries, and breakers from the outgoing edge. Takes the condition, call count, and mode from the
- * incoming edge.
+ * Merges the settings of the two edges around a removed node. Timeouts, retries, and breakers come from the outgoing
+ * edge. The condition, call count, and mode come from the incoming edge.
  */
 function joinedSettings(
   { edge, mode }: ResolvedEdge,

@@ -9,7 +9,7 @@ import { fail, type Result } from "#src/core/util/result.ts";
 const groupsCache = new WeakMap<PreparedAnalysis, JourneyGroups>();
 const analysisCache = new WeakMap<PreparedAnalysis, Map<string, PreparedAnalysis | null>>();
 
-/** Returns the index that finds which journeys a change can affect. It's cached per analysis. */
+/** Returns a lookup of the journeys that a change to a node can affect. It's cached per analysis. */
 export function journeyGroupsOf(analysis: PreparedAnalysis): JourneyGroups {
   const groups = groupsCache.get(analysis) ?? new JourneyGroups(analysis);
   groupsCache.set(analysis, groups);

@@ -17,11 +17,13 @@ export interface SettledCascade {
 const minGrowthFraction = 1e-6;
 
 /**
- * Solves an outage repeatedly until no further nodes fail. Returns null if the design can't be analyzed.
+ * Models a cascading failure by reanalyzing an outage until no more nodes fail. Returns null if the design can't be
+ * analyzed.
  *
- * Each solution already models timeouts, retries, breakers, fallbacks, and blocked threads around an overloaded node.
- * Between solutions, each router drops its saturated targets, because their health checks queue behind requests. If all
- * of its targets are saturated, it keeps them. The loop ends because each round drops at least one edge.
+ * Each pass already models timeouts, retries, breakers, fallbacks, and blocked threads. Between passes, each router
+ * drops its saturated targets, because their health checks queue behind requests. If all of its targets are saturated,
+ * it keeps them. The loop ends because each pass drops at least one edge.
+ *
  * @param wasSaturated whether a node was already saturated before the outage
  */
 export function settleCascade(

@@ -9,8 +9,8 @@ import type { Consequence } from "./outage-impact-types.ts";
 import type { StressedState, WhatIf } from "./what-if.ts";
 
 /**
- * The report omits its diagrams of the design under stress above this size, because three large diagrams are too hard
- * to compare.
+ * With more nodes than this, the report omits its peak stress and outage diagrams, because three large diagrams are too
+ * hard to compare.
  */
 const maxNodes = 100;
 

@@ -17,7 +17,6 @@ import type { Consequence } from "./outage-impact-types.ts";
 export interface StressedState {
   readonly loss: Outage | null;
   readonly load: number;
-  /** The IDs of the nodes that are down. */
   readonly lost: readonly string[];
   readonly figures: Pick<AnalysisReport, "nodes" | "edges">;
 }
@@ -31,13 +30,13 @@ export interface WhatIf {
   readonly spared: readonly RemovalResult[];
   /** The IDs of the journeys that fail nearly all requests even without an outage. */
   readonly lostBefore: readonly string[];
-  /** Number of outages that were solved. The rest reuse an equivalent result or have no traffic. */
+  /** Number of outages that needed their own analysis. The rest reuse an equivalent result or have no traffic. */
   readonly solved: number;
   /** Number of low-traffic outages that were skipped because of the outage limit. */
   readonly leftOut: number;
   /** Number of outages that exceeded the work budget. Omitted if there are none. */
   readonly overBudget?: number;
-  /** States for the report's stress diagrams, if requested. */
+  /** Metrics for the report's diagrams of the design at its load limit and during an outage, if requested. */
   readonly stressed?: readonly StressedState[];
 }
 

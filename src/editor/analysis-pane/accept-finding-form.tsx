@@ -14,7 +14,6 @@ interface AcceptFindingFormProps {
   readonly onCancel: () => void;
 }
 
-/** Prompts for the reason to accept a risk, and saves it in the design. */
 export function AcceptFindingForm({ risk, onAccepted, onCancel }: AcceptFindingFormProps) {
   const session = useSessionCommands();
   const [reason, setReason] = useDraftText(`accept ${risk.rule} ${risk.at.join(" ")}`);

@@ -19,7 +19,6 @@ import styles from "./availability.module.css";
 import pane from "./pane.module.css";
 import { useHighlight } from "./use-highlight.ts";
 
-/** Shows each journey's availability, downtime, and outage frequency. */
 export function AvailabilityTable({
   design,
   rows,
@@ -88,7 +87,7 @@ const importanceCells = (design: Design) =>
     ({ id }) => nodeName(design, id),
   );
 
-/** Ranks components by criticality, with the other importance measures in a collapsed table. */
+/** Ranks components by how often they cause downtime (criticality). Other measures are in a collapsed table. */
 export function ImportanceBars({ design, report }: { readonly design: Design; readonly report: AnalysisReport }) {
   const highlight = useHighlight();
   const { cell } = importanceCells(design);

@@ -27,7 +27,6 @@ interface CostBarsProps {
   readonly count?: number;
 }
 
-/** Ranks components and connections by monthly cost. */
 export function CostBars({ design, items, count = defaultBarCount }: CostBarsProps) {
   const highlight = useHighlight();
   const maxCost = items[0]?.monthlyCost ?? 1;

@@ -18,7 +18,7 @@ interface CutSetListProps {
   readonly outages: Outages;
 }
 
-/** Lists minimal cut sets (components whose combined failure causes an outage), most probable first. */
+/** Lists the combinations of components whose failure causes an outage (minimal cut sets), most likely first. */
 export function CutSetList({ design, nodes, id, outages }: CutSetListProps) {
   const highlight = useHighlight();
   const { cutSets, cutSetCount, downtimeRangeMinutesPerYear: range } = outages;

@@ -53,7 +53,6 @@ export function DataTab() {
   );
 }
 
-/** Builds the sections on storage growth, consistency, failures, and sharding. */
 function storageSections(design: Design, report: AnalysisReport): readonly Section[] {
   const { data } = report;
   const unflushed = findUnflushedWrites(design, report);
@@ -86,7 +85,6 @@ function storageSections(design: Design, report: AnalysisReport): readonly Secti
   return sections.filter((section) => section !== null);
 }
 
-/** Builds the sections on replication, quorums, backlogs, autoscaling, and data volume. */
 function flowSections(design: Design, report: AnalysisReport): readonly Section[] {
   const { replicas, quorums, autoscaling, volume } = report.data;
   const backlogs = report.nodes.flatMap(({ id, arrivalsPerSecond, backlog }) =>

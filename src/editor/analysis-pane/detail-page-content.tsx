@@ -24,7 +24,6 @@ const builtInPages: Readonly<Record<Exclude<DetailPage, ExternalPage>, ReactNode
   "what-if": <WhatIfTab />,
 };
 
-/** Renders one of the analysis pane's built-in detail pages. */
 export function DetailPageContent({ page }: { readonly page: keyof typeof builtInPages }) {
   return builtInPages[page];
 }

@@ -1,10 +1,9 @@
 import type { LoadCurvePoint } from "#src/core/results/analysis-report.ts";
 
 /**
- * Returns the load that maximizes a journey's power (throughput / p99 latency). Beyond that load, latency grows faster
- * than throughput. Returns null if power is still rising at the end of the curve.
- * Source: L. Kleinrock, "Power and deterministic rules of thumb for probabilistic problems in computer communications",
- * 1979.
+ * Returns the load beyond which a journey's latency grows faster than its throughput (the knee). That's where
+ * throughput / p99 latency, called power, peaks. Returns null if it's still rising at the end of the curve. Source: L.
+ * Kleinrock, "Power and deterministic rules of thumb for probabilistic problems in computer communications", 1979.
  */
 export function findKneeLoad(curve: readonly LoadCurvePoint[], journeyId: string): number | null {
   let best: { load: number; power: number; isLast: boolean } | null = null;

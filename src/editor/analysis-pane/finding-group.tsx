@@ -18,7 +18,6 @@ interface FindingGroupProps {
   readonly onResolved: () => void;
 }
 
-/** The number of findings shown until the group is expanded. */
 const maxCollapsed = 6;
 
 /** Lists findings under a heading that names their shared cause. A single finding has no heading. */
@@ -60,7 +59,7 @@ export function FindingGroup({ title, cause, expandedKey, onToggle, onResolved }
   );
 }
 
-/** Returns a finding's short label. Findings of one rule show only their component names. */
+/** Returns a finding's label within a group. If the group shares one rule, the label is only the component names. */
 function shortLabelOf(design: Design, { common }: CauseGroup, { title, at, nodes }: Risk): string | null {
   if (common === null) return null;
   const isOnNodes = common.type === "rule" && at.length > 0 && at[0] === nodes[0];

@@ -10,7 +10,6 @@ import { useHasRanges, useSensitivity } from "./use-sensitivity.ts";
 
 interface HeadlineDetailProps {
   readonly detail: readonly DetailSegment[];
-  /** Appended to the detail paragraph. */
   readonly children?: ReactNode;
 }
 

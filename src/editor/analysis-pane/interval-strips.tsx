@@ -61,7 +61,7 @@ export function IntervalStrips({ design, sensitivity, selectedIndex, onSelect }:
   );
 }
 
-/** Intervals narrower than this fraction of the most likely value are hidden. */
+/** Hide a metric if its uncertainty range is narrower than this fraction of its most likely value. */
 const minSpread = 0.05;
 
 /** Returns the interval's width as a fraction of the most likely value. */

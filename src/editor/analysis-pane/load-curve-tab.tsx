@@ -15,7 +15,6 @@ import styles from "./pane.module.css";
 import { useLoadCurve } from "./use-load-curve.ts";
 import { findWorstSlo } from "./worst-slo.ts";
 
-/** Charts a journey's latency and throughput against load. */
 export function LoadCurveTab() {
   const design = useSession((state) => state.design);
   const report = useSession((state) => state.report);
@@ -157,7 +156,7 @@ function RetriesNote({ report }: { readonly report: AnalysisReport }) {
   );
 }
 
-/** Describes the knee of the curve and the saturation point. */
+/** Describes the load at which latency starts to outgrow throughput (the knee), and the saturation point. */
 function KneeNote({
   knee,
   bottleneck,

@@ -22,7 +22,6 @@ function staleColumns<Row extends { readonly node: string; readonly staleAfter: 
   );
 }
 
-/** Shows each replica's replication lag and stale read probability. */
 export function ReplicasTable({ design, rows }: { readonly design: Design; readonly rows: readonly ReplicaReport[] }) {
   const { cell } = createMetricCells(
     replicaMetrics,

@@ -61,7 +61,7 @@ describe("findKneeLoad", () => {
   });
 
   test("finds the knee of an M/M/1 queue at half capacity, where ρ (1 − ρ) peaks", () => {
-    // The p99 latency of an M/M/1 queue is ln 100 / (μ − λ). Here μ = 100.
+    // A single-server queue (M/M/1) has a p99 latency of ln 100 / (capacity − arrival rate). The capacity is 100.
     const curve = Array.from({ length: 99 }, (_, index) => {
       const rate = index + 1;
       return point(rate / 100, rate, Math.log(100) / (100 - rate));

@@ -7,13 +7,12 @@ import { SeverityIcon } from "./severity-icon.tsx";
 interface RiskSummaryProps {
   readonly risk: Risk;
   readonly onClick: () => void;
-  /** Set if the summary is a toggle for a details section. */
+  /** Whether the details are expanded. Set only if clicking the summary toggles them. */
   readonly isOpen?: boolean;
   /** A short label for a risk in a group: its title or its component names. */
   readonly shortLabel?: string | null;
 }
 
-/** Shows a risk's title and impact as a button. */
 export function RiskSummary({ risk, onClick, isOpen = false, shortLabel = null }: RiskSummaryProps) {
   const showsNodeNames = shortLabel !== null && shortLabel !== risk.title;
   return (

@@ -124,7 +124,6 @@ function Findings({ risks }: { readonly risks: readonly Risk[] }) {
 }
 
 interface FixEffectState {
-  /** Null until the analysis finishes. */
   readonly effect: FixEffect | null;
   readonly failure: string | null;
 }

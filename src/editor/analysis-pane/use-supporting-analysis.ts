@@ -7,8 +7,8 @@ import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session
 /** Debounces the analysis while the user types or drags the load slider. */
 const debounceMs = 400;
 /**
- * With more nodes than this, the analysis is slower than the main report, so a load change reruns it only if fixes are
- * needed.
+ * Above this many nodes, this analysis is slower than the main report. Changing the load then reruns it only if
+ * suggested fixes are needed.
  */
 const maxNodesForAutoRefresh = 50;
 
@@ -17,14 +17,14 @@ export interface SupportingAnalysisState {
   readonly analysis: SupportingAnalysis | null;
   readonly isCurrent: boolean;
   readonly hasFailed: boolean;
-  /** The load of the result, if it differs from the slider's and won't update until `refresh` is called. */
+  /** The load that an outdated result was computed for, if it won't update until `refresh` is called. */
   readonly staleLoad: number | null;
   refresh(): void;
 }
 
 /**
- * Computes the assumptions that decide the verdict and, optionally, suggested fixes. Runs while the calling component
- * is mounted, after the metrics and findings are ready.
+ * Finds the default values that most affect whether the design meets its SLOs, and optionally suggests fixes. Runs
+ * while the calling component is mounted, after the metrics and findings are ready.
  */
 export function useSupportingAnalysis(withFixes: boolean): SupportingAnalysisState {
   const session = useSessionCommands();

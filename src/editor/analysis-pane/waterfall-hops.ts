@@ -4,7 +4,6 @@ import { callsFrom } from "#src/core/design/queries.ts";
 import type { JourneyReport } from "#src/core/results/analysis-report.ts";
 
 export interface TimedHop {
-  /** The node ID. */
   readonly id: string;
   readonly visits: number;
   readonly startMs: number;

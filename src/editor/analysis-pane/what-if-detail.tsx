@@ -30,8 +30,8 @@ export function WhatIfDetail({ design, consequence, removal, onClose }: WhatIfDe
   const { loss: outage } = consequence;
   const name = formatOutageName(design, outage);
   const isScenario = outage.scope === "scenario";
-  // A replica set is generated from settings and isn't a node in the design, so scenarios and saved answers can't refer
-  // to it.
+  // Replicas defined in a database's settings have no node in the design, so scenarios and saved answers can't refer to
+  // them.
   const isReplicaSet = isDerivedId(outage.target);
   const isNodeOutage = !isScenario && outage.scope !== "connection";
   return (

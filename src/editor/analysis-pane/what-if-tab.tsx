@@ -175,7 +175,6 @@ function OutageResults({ design, whatIf, isCurrent, isComplete }: OutageResultsP
   );
 }
 
-/** The number of outages to name in the summary. */
 const maxNamed = 3;
 
 function summarizeOutages(design: Design, whatIf: WhatIf, fatal: readonly Consequence[]): string {

@@ -19,7 +19,7 @@ const states: Readonly<Record<Verdict, { readonly state: GaugeState; readonly ra
   fine: { state: "ok", rank: 0 },
 };
 
-/** Sorts by verdict, then by failed requests. A brief interruption counts for less than a sustained outage. */
+/** Sorts by severity, then by failed requests. A brief interruption counts for less than a sustained outage. */
 function impactScore({ verdict, failedPerSecond, interruption }: Consequence): number {
   const failed = failedPerSecond + (interruption?.failedPerSecond ?? 0) / 1000;
   return states[verdict].rank + failed / (1 + failed);

@@ -1,7 +1,6 @@
 import type { Position } from "#src/core/design/document.ts";
 import type { Box } from "#src/core/design/geometry/edge-routing.ts";
 
-/** A guide line that shows where two boxes are aligned. */
 export interface Guide {
   readonly axis: "x" | "y";
   readonly at: number;

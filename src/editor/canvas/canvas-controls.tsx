@@ -4,7 +4,6 @@ import { ActionButton } from "./action-button.tsx";
 import styles from "./canvas.module.css";
 import { useZoomPercent } from "./react-flow-viewport.ts";
 
-/** Toolbar with the zoom, zoom to fit, and auto layout buttons. */
 export function CanvasControls() {
   const percent = useZoomPercent();
   const resetZoom = useAction("zoom-natural");

@@ -70,10 +70,9 @@ const canvasActions = [
   "-",
   "arrange",
 ];
-/** Actions that are hidden, instead of disabled, when they're unavailable. */
+/** Menu actions that are hidden, instead of disabled, when they're unavailable. */
 const hiddenIfUnavailable = /^break-|^unwrap$|^suppose-nothing$|^show-findings$|^free-route$|^join-call$|^part-call$/;
 
-/** Renders the context menu and the pickers that open on the canvas. */
 export function CanvasMenus() {
   return (
     <>

@@ -14,7 +14,6 @@ export interface PendingConnection {
   readonly edge?: { readonly id: string; readonly end: "source" | "target" };
   /** Position of the unattached end, in canvas units. */
   readonly point: Position;
-  /** ID of the node under the pointer. */
   readonly hoveredNodeId: string | null;
   /** In "drag" mode, releasing the button ends the gesture. In "press" mode, used for touch, the next click ends it. */
   readonly mode: "drag" | "press";
@@ -58,7 +57,7 @@ export interface CanvasState {
   readonly dropTarget: string | null;
   /** ID of the edge that the dragged node would be inserted into. */
   readonly insertInto: string | null;
-  /** Edges that have keyboard focus or are about to get it. They're never bundled. */
+  /** Edges that have keyboard focus or are about to get it. They always keep their own DOM element. */
   readonly keyboardEdges: readonly string[];
   readonly guides: readonly Guide[];
   readonly connection: PendingConnection | null;

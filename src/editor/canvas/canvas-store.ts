@@ -39,7 +39,6 @@ import { applySelectionChanges } from "./selection-changes.ts";
 import { offsetMoves, snapMoves } from "./snap-moves.ts";
 
 export interface CanvasStore extends StoreApi<CanvasState> {
-  /** Subscribes to the session. Returns an unsubscribe function. */
   subscribeToSession(): () => void;
   /** Resets the canvas to the session's design and selection, discarding React Flow's changes. */
   sync(): void;

@@ -50,7 +50,6 @@ interface CanvasProps {
   readonly Overlay: ComponentType<{ readonly frame: HTMLElement | null }>;
 }
 
-/** The editing surface for the open design. */
 export function Canvas(props: CanvasProps) {
   return (
     <ReactFlowProvider>

@@ -1,12 +1,12 @@
 import type { NodeDetailLevel } from "#src/core/metrics/appearance/name-segments.ts";
 
-/** At "far" detail, nodes render as plain fills, because panning a large design would be slow otherwise. */
+/** When zoomed far out ("far"), nodes render as plain rectangles, so that panning a large design stays fast. */
 export type Detail = "full" | "far";
 
-/** The size class of a node on screen. */
+/** How large nodes appear at the current zoom, which determines how much detail they show. */
 export type ScreenSize = NodeDetailLevel | "far";
 
-/** Minimum zoom level for each size class, chosen so that names and metrics are at least 11 px. */
+/** Minimum zoom level for each level of node detail, chosen so that names and metrics are at least 11 px. */
 const sizeSteps: readonly (readonly [size: NodeDetailLevel, zoom: number])[] = [
   ["whole", 0.85],
   ["medium", 0.65],
@@ -14,10 +14,10 @@ const sizeSteps: readonly (readonly [size: NodeDetailLevel, zoom: number])[] = [
   ["least", 0.44],
 ];
 
-/** The same minimum zoom levels in ascending order. */
+/** The zoom levels at which nodes switch to a more detailed layout, in ascending order. */
 export const minZoomLevels = sizeSteps.map(([, zoom]) => zoom).reverse();
 
-/** Returns the minimum zoom level for a size class. */
+/** Returns the lowest zoom level at which nodes show this level of detail. */
 export function minZoomOf(size: NodeDetailLevel): number {
   return new Map(sizeSteps).get(size) ?? 1;
 }

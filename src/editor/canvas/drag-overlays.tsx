@@ -5,7 +5,6 @@ import { useCanvas } from "./canvas-context.ts";
 import type { PendingConnection } from "./canvas-state.ts";
 import { CanvasPortal } from "./portals.tsx";
 
-/** Renders alignment guides and the connection preview during a drag. */
 export function DragOverlays() {
   const guides = useCanvas((state) => state.guides);
   const connection = useCanvas((state) => state.connection);

@@ -4,7 +4,7 @@ import { minZoomLevels } from "./detail-levels.ts";
 /** Margin around a fitted diagram, in pixels. It can shrink to `minMargin` if space is tight. */
 const defaultMargin = 24;
 const minMargin = 4;
-/** Zoom to fit can zoom in by this extra fraction, using up the margins, if nodes then show more detail. */
+/** Zoom to fit can shrink its margins to zoom in by this extra fraction, if that makes nodes show more detail. */
 const maxZoomGrowth = 0.05;
 
 interface FitArea {

@@ -1,14 +1,14 @@
 import type { Box } from "#src/core/design/geometry/edge-routing.ts";
 
-/** Two boxes count as moved together if their offsets differ by at most this many canvas units. */
+/** Boxes count as having moved as a group if their movements differ by at most this many canvas units. */
 const tolerance = 1;
 
-/** Minimum fraction of boxes that must move. A few can keep their positions by chance. */
+/** The diagram counts as rearranged if at least this fraction of boxes moved. A few can stay put by chance. */
 const minMovedFraction = 0.75;
 
 /**
- * Returns true if nearly all of the same boxes moved, and not by one common offset, as after auto layout. The viewport
- * then no longer shows the same items.
+ * Returns true if the diagram was rearranged, as by auto layout: nearly all boxes moved, and by different offsets. The
+ * viewport then no longer shows the same items.
  */
 export function isRearranged(before: ReadonlyMap<string, Box>, after: ReadonlyMap<string, Box>): boolean {
   if (before.size < 2 || before.size !== after.size) return false;

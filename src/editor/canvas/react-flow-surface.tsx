@@ -56,7 +56,6 @@ const multiSelectKeys = ["Shift", "Meta", "Control"];
 const middleButton = [1];
 const bothButtons = [0, 1];
 
-/** Renders the design with React Flow and handles pointer events on it. */
 export function FlowSurface() {
   const [isAutoPanEnabled, setIsAutoPanEnabled] = useState(true);
   const handlers = useHandlers(setIsAutoPanEnabled);

@@ -8,13 +8,10 @@ import { findBestFitArea } from "./fit-area.ts";
 
 /** Viewport API for coordinate conversion, panning, and zooming. */
 export interface FlowView {
-  /** Converts client pixels to canvas units. */
   toCanvas(client: Position): Position;
-  /** Converts canvas units to client pixels. */
   toClient(position: Position): Position;
   /** Returns the visible area that no toolbar or overlay covers, in canvas units. */
   visibleArea(): Box;
-  /** Returns the center of the visible area, in canvas units. */
   center(): Position;
   /** Returns the bounds of the canvas element, in client pixels. */
   frame(): Box;
@@ -44,7 +41,6 @@ export interface FlowView {
 
 export interface FitOptions {
   readonly isInstant?: boolean;
-  /** Maximum zoom level. */
   readonly maxZoom?: number;
 }
 
@@ -82,8 +78,8 @@ function animationOptions(isInstant = false): { readonly duration: number } {
 }
 
 export function useFlowView(frame: () => DOMRect | null): FlowView {
-  // Keep the first instance. React Flow returns a new object with the same functions after it initializes, which would
-  // recreate everything that depends on the view.
+  // Keep React Flow's first API object. It returns an equivalent new one after it initializes, which would recreate
+  // everything that depends on the view.
   const [flow] = useState(useReactFlow());
   return useMemo(() => {
     const size = () => frame() ?? new DOMRect(0, 0, 1, 1);
@@ -196,7 +192,7 @@ export function useZoomPercent(): number {
 
 const stepsPerDoubling = 4;
 
-/** Returns the canvas units per screen pixel, with a minimum of 1, rounded up in steps of about 20%. */
+/** Returns the size of one screen pixel in canvas units, at least 1, rounded up in steps of about 20%. */
 export function unitsPerPixel(zoom: number): number {
   return Math.max(1, 2 ** (Math.ceil(-stepsPerDoubling * Math.log2(zoom) - 1e-9) / stepsPerDoubling));
 }
@@ -207,7 +203,6 @@ export function useUnitsPerPixel(): number {
   return useStore(unitsPerPixelOf);
 }
 
-/** Calls the listener on every pan or zoom. */
 export function useOnMove(listener: () => void): void {
   const store = useStoreApi();
   useLayoutEffect(

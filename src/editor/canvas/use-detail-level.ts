@@ -4,8 +4,8 @@ import { sizeAt } from "./detail-levels.ts";
 import { useOnZoom } from "./react-flow-viewport.ts";
 
 /**
- * Sets the canvas's `data-size` attribute from the zoom level. CSS adapts the nodes to it, so they rerender only when
- * switching to or from the lowest detail ("far").
+ * Sets the canvas's `data-size` attribute from the zoom level. CSS uses it to restyle nodes, so React rerenders them
+ * only when entering or leaving the most zoomed-out view ("far").
  */
 export function useDetailLevel(canvas: CanvasStore, frame: HTMLElement | null): void {
   const applyZoom = useCallback(

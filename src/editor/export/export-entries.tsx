@@ -24,7 +24,6 @@ const menuActionIds = [
   "-",
 ];
 
-/** The export menu: file exports, clipboard exports, and the image theme. */
 export function ExportEntries() {
   const actions = useActions();
   const state = useSession((current) => current);

@@ -64,7 +64,7 @@ export function isReportPending({
   );
 }
 
-/** A longer wait would make the download appear to have failed. */
+/** Maximum wait for report results. Any longer, and the download would appear to have failed. */
 const maxWaitMs = 8000;
 
 /** Resolves with the session state after all report results are ready, or with partial results after `maxWaitMs`. */
@@ -77,7 +77,6 @@ export async function waitForReport(session: Session): Promise<SessionState> {
   return session.store.getState();
 }
 
-/** Resolves with the first session state that satisfies the predicate. */
 export function waitForState({ store }: Session, predicate: (state: SessionState) => boolean): Promise<SessionState> {
   return new Promise((resolve) => {
     const check = (state: SessionState) => {

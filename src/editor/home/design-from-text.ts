@@ -6,7 +6,6 @@ import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import { parseTextSyntax } from "#src/io/text-syntax/parse-text-syntax.ts";
 import { planText } from "#src/io/text-syntax/plan-text.ts";
 
-/** Creates a design from quick add text. */
 export function designFromText(text: string): Design {
   const empty = emptyDesign();
   const { drawn } = planText(parseTextSyntax(text), { design: empty, selected: new Set() });

@@ -14,7 +14,6 @@ interface DesignListProps {
   readonly latest?: DesignSummary | null;
   /** Shown between the latest design and the others. */
   readonly heading?: ReactNode;
-  /** Filters the designs by name. */
   readonly query?: string;
   readonly storage: DesignStorage;
   readonly commands: DesignCommands;

@@ -7,7 +7,6 @@ import { type Template, templates } from "#src/io/templates/templates.ts";
 import styles from "./new-design-panel.module.css";
 
 interface FailureDrillSectionProps {
-  /** Opens a design in a failure drill. */
   readonly onStartDrill: (design: Design) => void;
   readonly onProblem: (message: string) => void;
 }

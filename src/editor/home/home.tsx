@@ -36,12 +36,9 @@ interface HomeProps {
   readonly storage: DesignStorage;
   readonly lock: WriterLock;
   readonly health: StoreApi<StorageHealth>;
-  /** Saves a new design and opens it. */
   readonly onAdd: (design: Design) => void;
-  /** Saves a new design and opens it in a failure drill. */
   readonly onStartDrill: (design: Design) => void;
   readonly onInterview: () => void;
-  /** The list of practiced and imported interviews. */
   readonly interviews: ReactNode;
   readonly onOpenFile: () => void;
   readonly onSaveBackup: () => void;

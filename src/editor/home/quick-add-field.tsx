@@ -3,7 +3,6 @@ import type { Design } from "#src/core/design/document.ts";
 import { isComposing } from "#src/editor/widgets/is-composing.ts";
 import styles from "./new-design-panel.module.css";
 
-/** Creates a new design from quick add text. */
 export function QuickAddField({ onAdd }: { readonly onAdd: (design: Design) => void }) {
   const [text, setText] = useState("");
   async function createDesign(): Promise<void> {

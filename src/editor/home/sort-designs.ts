@@ -1,11 +1,9 @@
 import type { DesignSummary } from "#src/editor/session/ports.ts";
 
-/** The sort order of designs on the home page. */
 export type DesignOrder = "changed" | "name";
 
 const key = "plimsoll.design-order";
 
-/** Returns the sort order last selected in this browser. */
 export function readSortOrder(): DesignOrder {
   try {
     return localStorage.getItem(key) === "name" ? "name" : "changed";

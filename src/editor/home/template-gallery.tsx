@@ -10,7 +10,6 @@ import { counted } from "./saved-time.ts";
 import { Thumbnail } from "./thumbnail.tsx";
 
 interface TemplateGalleryProps {
-  /** The key that focuses the search field. */
   readonly searchKey?: string;
   readonly onChoose: (design: Design) => void;
   readonly onProblem: (message: string) => void;

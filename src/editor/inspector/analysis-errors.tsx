@@ -5,7 +5,6 @@ import { Banner } from "#src/editor/widgets/banner.tsx";
 
 interface AnalysisErrorsProps {
   readonly design: Design;
-  /** The ID of the selected node or edge. */
   readonly id: string;
 }
 

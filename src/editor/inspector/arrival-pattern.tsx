@@ -7,7 +7,7 @@ import styles from "./inspector.module.css";
 type Pattern = Arrivals["pattern"];
 
 interface ArrivalPatternProps {
-  /** Undefined means Poisson arrivals. */
+  /** The arrival pattern. Undefined means that requests arrive at random, independently (Poisson). */
   readonly arrivals: Arrivals | undefined;
   /** Pass undefined to reset the pattern. */
   readonly onChange: (arrivals: Arrivals | undefined) => void;

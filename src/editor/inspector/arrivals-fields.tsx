@@ -18,14 +18,16 @@ interface ArrivalsFieldsProps {
   readonly onWrite: (field: string, patch: JourneyPatch) => string | null;
 }
 
-/** Initial values for a journey that switches to a closed workload. */
+/** Initial values when a journey switches from a request rate to a fixed number of users. */
 const initialUsers = 100;
 const initialThinkTimeMs = 5000;
 
-/** Edits a journey's workload: open (a fixed arrival rate) or closed (a number of users with think time). */
+/**
+ * Edits a journey's traffic: either a request rate (open workload) or a fixed number of users who pause between
+ * requests (closed workload).
+ */
 export function ArrivalsFields({ journey, derivedRate, onChange, onWrite }: ArrivalsFieldsProps) {
   const isClosed = journey.users !== undefined;
-  // With a recorded trace, the rate comes from the trace.
   const isRecorded = journey.arrivals?.pattern === "trace";
   return (
     <>

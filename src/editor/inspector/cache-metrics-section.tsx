@@ -4,7 +4,6 @@ import { MetricEntry } from "#src/editor/shared/metric-entry.tsx";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
 import styles from "./inspector.module.css";
 
-/** Shows a cache's effect on origin load and the staleness of its responses. */
 export function CacheMetricsSection({ node }: { readonly node: DesignNode }) {
   const { id, name = id } = node;
   const cache = useSession((state) => state.report?.nodes.find((report) => report.id === id)?.cache);

@@ -10,7 +10,6 @@ interface ContainerContentsProps {
   readonly node: DesignNode;
 }
 
-/** Lists the direct children of a group. */
 export function ContainerContents({ design, node }: ContainerContentsProps) {
   const session = useSessionCommands();
   const children = childrenOf(design, node.id);

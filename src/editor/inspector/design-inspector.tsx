@@ -5,7 +5,6 @@ import styles from "./inspector.module.css";
 import { JourneysForm } from "./journeys-form.tsx";
 import { RequirementsForm } from "./requirements-form.tsx";
 
-/** Edits the design's name, journeys, and requirements. */
 export function DesignInspector() {
   const design = useSession((state) => state.design);
   const { run } = useSessionCommands();

@@ -30,7 +30,6 @@ interface EdgeInspectorProps {
   readonly edge: DesignEdge;
 }
 
-/** Shows the settings and metrics of the selected connection. */
 export function EdgeInspector({ design, edge }: EdgeInspectorProps) {
   const { run } = useSessionCommands();
   const report = useSession((state) => state.report?.edges.find(({ id }) => id === edge.id));

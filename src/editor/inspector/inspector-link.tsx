@@ -13,7 +13,6 @@ interface InspectorLinkProps {
   readonly disabled?: boolean;
 }
 
-/** A link from the inspector's summary to more detail. */
 export function InspectorLink({ children, to, onClick, disabled = false }: InspectorLinkProps) {
   return (
     <button

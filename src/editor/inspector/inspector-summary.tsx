@@ -8,7 +8,6 @@ interface InspectorHeaderProps {
   readonly kind: string;
 }
 
-/** A sticky header that names the selected item. */
 export function InspectorHeader({ icon, name, kind }: InspectorHeaderProps) {
   return (
     <header className={styles["head"]} data-line="name">

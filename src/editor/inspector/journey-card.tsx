@@ -29,7 +29,6 @@ interface JourneyCardProps {
   readonly journey: Journey;
 }
 
-/** Edits a journey's source, traffic, and SLOs. */
 export function JourneyCard({ design, journey }: JourneyCardProps) {
   const session = useSessionCommands();
   const [isOpen, setOpen] = useState(design.journeys.size === 1);

@@ -9,7 +9,6 @@ import { Button } from "#src/editor/widgets/button.tsx";
 import styles from "./inspector.module.css";
 import { JourneyCard } from "./journey-card.tsx";
 
-/** Lists the design's journeys and lets the user add one. */
 export function JourneysForm({ design }: { readonly design: Design }) {
   const session = useSessionCommands();
   const source = findLikelySource(design, catalog);

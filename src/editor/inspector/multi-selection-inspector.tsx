@@ -12,7 +12,6 @@ import styles from "./inspector.module.css";
 import { MultiSelectionSummary } from "./multi-selection-summary.tsx";
 import { SettingsForm } from "./settings-form.tsx";
 
-/** The maximum number of components to list by name. */
 const maxListedNodes = 12;
 
 interface MultiSelectionInspectorProps {

@@ -4,7 +4,6 @@ import { formatMoney } from "#src/core/util/format.ts";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { NumberField } from "#src/editor/widgets/number-field.tsx";
 
-/** Lets the user override a component's estimated monthly cost. */
 export function NodeCost({ node }: { readonly node: DesignNode }) {
   const { run } = useSessionCommands();
   const computed = useSession((state) => state.report?.nodes.find(({ id }) => id === node.id)?.monthlyCost ?? null);

@@ -6,7 +6,6 @@ import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session
 import { Button } from "#src/editor/widgets/button.tsx";
 import styles from "./inspector.module.css";
 
-/** Lists the open risks that involve a component. */
 export function NodeFindings({ node }: { readonly node: DesignNode }) {
   const session = useSessionCommands();
   const report = useSession((state) => state.report);

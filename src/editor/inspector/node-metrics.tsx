@@ -94,7 +94,6 @@ function renderOptionalMetrics(report: NodeReport, name: string): readonly React
   ];
 }
 
-/** Shows a component's metrics at the current load. */
 export function NodeMetrics({ node, title }: { readonly node: DesignNode; readonly title?: string }) {
   const { id, name = id } = node;
   const report = useSession((state) => state.report?.nodes.find((each) => each.id === id));

@@ -11,7 +11,6 @@ interface FieldsProps {
   readonly design: Design;
   /** The heading of the requirement group to show. */
   readonly heading: string;
-  /** Hides the advanced fields. */
   readonly isShort?: boolean;
 }
 

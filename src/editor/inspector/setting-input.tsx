@@ -32,7 +32,6 @@ export interface SettingInputProps {
   readonly onChange: (value: JsonValue | undefined) => string | null;
 }
 
-/** Edits one setting, with its unit, default, source, and reset button. */
 export function SettingInput(props: SettingInputProps) {
   const { field, explicitValue, inferred, isMixed = false, isGuessed = false, rangeProps, onChange } = props;
   const { rejectedEdit, attempt, revert } = useRejectedEdit<JsonValue | undefined>(explicitValue);

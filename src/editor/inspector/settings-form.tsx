@@ -12,7 +12,6 @@ interface SettingsFormProps {
   readonly values: Settings;
   /** Marks the settings whose values were set by inference. */
   readonly guessed?: Guesses | undefined;
-  /** Inferred values for unset settings. */
   readonly inferred?: ReadonlyMap<string, string>;
   /** The names of settings that differ across the selected components. */
   readonly mixed?: ReadonlySet<string>;
@@ -23,7 +22,7 @@ interface SettingsFormProps {
 
 export interface FormRanges {
   readonly bySetting: Ranges | undefined;
-  /** Returns the effective value, null if there's no value, or undefined if the setting doesn't support a range. */
+  /** Returns a setting's effective value, null if it has none, or undefined if it can't have an uncertainty range. */
   readonly likelyOf: (field: SettingField) => number | null | undefined;
   readonly onChange: (field: SettingField, range: SettingRange | undefined) => string | null;
 }

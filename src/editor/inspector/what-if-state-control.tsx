@@ -16,7 +16,7 @@ const labels: Readonly<Record<Choice, string>> = {
 const amounts: Readonly<Partial<Record<Choice, number>>> = { slow: defaultEffectAmounts.slow, errors: 0.5 };
 
 interface WhatIfStateControlProps {
-  /** The IDs of the components or connection that the selected state applies to. */
+  /** IDs of the components or connection to simulate a failure on. */
   readonly targets: readonly string[];
   readonly choices: readonly Exclude<Choice, "fine">[];
 }

@@ -4,7 +4,6 @@ import { useComputing } from "#src/editor/shared/use-computing.ts";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { LoadSlider } from "#src/editor/widgets/load-slider.tsx";
 
-/** Shows the load slider while metrics are visible. */
 export function LoadSliderBar() {
   return useSession(shouldShowMetrics) ? <SessionLoadSlider /> : null;
 }

@@ -8,7 +8,6 @@ export interface PaletteGroup {
   readonly entries: readonly ComponentEntry[];
 }
 
-/** Groups the component types by category, in catalog order. */
 export function paletteGroups(kinds: Iterable<ComponentKind>): readonly PaletteGroup[] {
   const groups = new Map<Category, ComponentEntry[]>();
   for (const kind of kinds) groups.set(kind.category, [...(groups.get(kind.category) ?? []), kindEntry(kind, "")]);

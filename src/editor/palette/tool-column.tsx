@@ -44,7 +44,6 @@ const tools: readonly (readonly (readonly [id: string, icon: LucideIcon, toolNam
   [["toggle-parts", LayoutGrid]],
 ];
 
-/** The drawing toolbar, which shows each tool with its shortcut. */
 export function ToolColumn() {
   return (
     <Toolbar.Root className={styles["column"]} orientation="vertical" aria-label="Tools" data-over-drawing>

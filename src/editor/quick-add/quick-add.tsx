@@ -34,7 +34,7 @@ function QuickAddInput() {
   const panel = useRef<HTMLFieldSetElement>(null);
   const highlights = useRef<HTMLDivElement>(null);
   const [draft, persistDraft] = useDraftText("quick line");
-  /** Includes uncommitted IME text, which isn't saved or previewed. */
+  /** The field's text, including unfinished input method (IME) text, which isn't saved or previewed. */
   const [text, setText] = useState(draft);
   const [caret, setCaret] = useState(text.length);
   const [isOpen, setIsOpen] = useState(false);

@@ -6,7 +6,6 @@ import { parseTextSyntax } from "#src/io/text-syntax/parse-text-syntax.ts";
 import type { TextRange } from "#src/io/text-syntax/parsed-text.ts";
 import type { TextPlan } from "#src/io/text-syntax/plan-text.ts";
 
-/** The completions for the word at the caret. */
 export interface Suggestions {
   readonly at: TextRange;
   readonly choices: readonly (NodeSuggestion & { readonly insertText: string })[];
@@ -57,7 +56,7 @@ function withoutNode(design: Design, id: string): Design {
   return { ...design, nodes };
 }
 
-/** Returns text that the parser resolves unambiguously to this choice. */
+/** Returns the text to insert for a suggestion, quoted or qualified so that the parser can't misread it. */
 function insertTextFor({ title, selection }: NodeSuggestion): string {
   if ("existingId" in selection) return quotedIfNeeded(title);
   if (selection.name !== undefined) return `"${selection.name.replaceAll('"', "")}"`;

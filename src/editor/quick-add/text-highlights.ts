@@ -1,6 +1,5 @@
 import type { TextPlan } from "#src/io/text-syntax/plan-text.ts";
 
-/** A span of quick add text with a single style. */
 export interface HighlightSpan {
   readonly from: number;
   readonly text: string;

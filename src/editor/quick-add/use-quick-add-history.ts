@@ -1,7 +1,6 @@
 import { useRef } from "react";
 import { useDraftText } from "#src/editor/widgets/use-draft-text.ts";
 
-/** The number of entries that the Up and Down keys can recall. */
 const maxEntries = 20;
 
 export interface QuickAddHistory {
@@ -15,7 +14,7 @@ export interface QuickAddHistory {
 /** Returns the quick add history, which is saved per design. */
 export function useQuickAddHistory(): QuickAddHistory {
   const [savedJson, persist] = useDraftText("quick line history");
-  /** The position in the history, and the unsubmitted text to restore at position 0. */
+  /** How many entries back the user has browsed, and the unsubmitted text to restore when they return. */
   const cursor = useRef({ back: 0, own: "" });
   return {
     add(entry) {

@@ -2,10 +2,7 @@ import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
 import { type AnalysisEngine, type AnalysisResponse, type Clock, followUpResponseTypes } from "./ports.ts";
 
 const minRequestIntervalMs = 1000 / 60;
-/**
- * Designs with up to this many nodes get a load curve even if no view needs it. A curve solves the model about 20
- * times.
- */
+/** Designs with up to this many nodes always get a latency-versus-load curve. One curve costs about 20 analyses. */
 const maxNodesForEagerCurve = 50;
 
 export interface AnalysisScheduler {
@@ -30,7 +27,7 @@ export interface AnalysisSchedulerOptions {
   };
   /** Receives responses for the current revision only. */
   readonly onResponse: (response: AnalysisResponse) => void;
-  /** Called if the load curve is skipped for this revision, so the previous curve won't be replaced. */
+  /** Called if the latency-versus-load curve isn't recomputed for this revision, so the old curve is outdated. */
   readonly onCurveSkipped: () => void;
 }
 
@@ -48,7 +45,7 @@ export function createAnalysisScheduler({
   let inFlight = false;
   let requestedLoad = Number.NaN;
   let requestedPaths: readonly string[] = [];
-  /** Journey IDs, with one entry per subscriber. */
+  /** IDs of the journeys whose paths are requested, repeated once per subscriber. */
   let subscribedJourneys: readonly string[] = [];
   let curveSubscriberCount = 0;
   let withCurve = false;
@@ -72,7 +69,7 @@ export function createAnalysisScheduler({
     if (timer !== null || inFlight || isDesignInvalid) return;
     const { modelRevision: revision, load } = current();
     const needsCurve = curveSubscriberCount > 0 && !withCurve;
-    // Unsubscribing needs no new request, because extra paths in a report are harmless.
+    // Send no request if the last one covers the current load, the load curve, and every subscribed journey.
     if (
       load === requestedLoad &&
       !needsCurve &&

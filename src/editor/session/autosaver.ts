@@ -24,7 +24,6 @@ type LockHandle = NonNullable<Awaited<ReturnType<WriterLock["acquire"]>>>;
 
 export interface SaverOptions {
   readonly designId: string;
-  /** The revision of the loaded record. */
   readonly storedRevision: number;
   /** False if the design has no record in storage yet. */
   readonly isStored: boolean;
@@ -32,11 +31,9 @@ export interface SaverOptions {
   readonly storage: DesignStorage;
   readonly lock: WriterLock;
   readonly clock: Clock;
-  /** Returns the design to save and its session revision. */
   readonly current: () => { readonly design: Design; readonly revision: number };
-  /** Returns the additional data to save with the design. */
   readonly extras: () => SaveExtras;
-  /** Returns the ID of the field edit that the newest change belongs to, or null if that change is complete. */
+  /** Returns an ID for the user's ongoing edit of an input field, or null if the latest change isn't part of one. */
   readonly getFieldEdit: () => number | null;
   readonly onStateChange: (state: SaveState) => void;
   /** Called if the design was saved as a new record, because the original had a conflict or no longer existed. */
@@ -46,7 +43,6 @@ export interface SaverOptions {
 }
 
 export interface Saver {
-  /** Schedules a debounced save. */
   scheduleSave(): void;
   /** Saves immediately. Resolves when all edits so far are saved or the save fails. */
   flush(): Promise<void>;
@@ -88,7 +84,7 @@ export function createSaver(options: SaverOptions): Saver {
   let closed = false;
   /** The number of times that the browser has lost its stored data. */
   let storageLossCount = 0;
-  /** The ID of the field edit that the stored revision belongs to. */
+  /** Identifies the input field edit that was in progress at the last save, if any. */
   let savedFieldEdit: number | null = null;
 
   const isDirty = () => options.current().revision !== savedRevision;
@@ -290,7 +286,7 @@ export function createSaver(options: SaverOptions): Saver {
       const loaded = await storage.load(designId);
       if (!loaded.ok) {
         acquired.release();
-        // Don't offer to take the lock again, because loading would fail the same way. The user must reload the page.
+        // Don't offer another takeover, because loading would fail the same way. The user must reload the page.
         becomeReadOnly(loaded.problem.message, false);
         return;
       }

@@ -22,13 +22,13 @@ export interface BackgroundAnalysesOptions {
 }
 
 export interface BackgroundAnalyses {
-  /** Starts an analysis, unless an identical analysis is already running. */
+  /** Starts an analysis, unless an identical one is already running. */
   start(question: BackgroundAnalysisQuery): void;
   stop(type: BackgroundAnalysisQuery["type"]): void;
   stopAll(): void;
   /**
-   * Reuses results after an edit that changed only names or reasons. Results that refer to nodes by ID stay valid, and
-   * results that include node names become stale.
+   * Keeps analysis results after a text-only edit, such as a rename. Results that use node IDs stay valid, and those
+   * that contain node names become stale.
    */
   carryOverResults(revision: number): void;
 }
@@ -175,7 +175,7 @@ export function createBackgroundAnalyses({ engine, current, onChange }: Backgrou
   };
 }
 
-/** Moves the result to the new revision if it was computed for the previous revision. */
+/** Marks an up-to-date analysis result as also valid for the design's new revision. */
 function carryOver<Value>(
   analysis: BackgroundAnalysisState<Value>,
   before: number,
@@ -193,8 +193,8 @@ function completedState<Value>(
 }
 
 /**
- * Returns the analysis of deciding assumptions and fixes, or null if the design, load, or what-if has changed since it
- * ran.
+ * Returns the key assumptions and suggested fixes, or null if the design, load, or what-if has changed since they were
+ * computed.
  */
 export function currentSupportingAnalysis({
   backing: { result },

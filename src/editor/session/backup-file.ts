@@ -11,7 +11,6 @@ export type BackupFileState =
   | { readonly state: "held"; readonly name: string };
 
 export interface BackupFileControls {
-  /** Prompts for a file and writes a backup to it. */
   choose(): Promise<void>;
   /** Requests write permission again if needed, and writes a backup. */
   resume(): Promise<void>;

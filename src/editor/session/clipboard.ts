@@ -30,7 +30,6 @@ interface ClipboardOptions
     Pick<EditController, "runInOperation"> {
   readonly current: () => Pick<SessionState, "design" | "selectedNodes" | "selectedEdges">;
   readonly kinds: KindDirectory;
-  /** Positions the nodes that have no position. */
   readonly layOut: () => void;
   /** Computes an auto layout of the selection. Resolves to null if the layout shouldn't change. */
   readonly arrangeSelected: () => Promise<LayoutResult | null>;
@@ -61,7 +60,7 @@ export function createClipboard(options: ClipboardOptions): Clipboard {
     );
   }
 
-  /** Inserts a fragment and selects it. Without a target, the fragment is offset from its original position. */
+  /** Inserts and selects copied items. Without a target position, they're offset from the originals. */
   function insertFragment(
     label: string,
     fragment: Fragment,
@@ -239,7 +238,7 @@ function listOmittedContent({ requirements, prices, decisions }: Design): readon
   ];
 }
 
-/** Assigns a position to every node in the fragment, and returns the result with its center point. */
+/** Assigns a position to every copied node, and returns the result with its center point. */
 function positionFragment(
   { nodes, edges, annotations, ...rest }: Fragment,
   kinds: KindDirectory,

@@ -292,8 +292,7 @@ export function createSession(options: SessionOptions): Session {
     undo: edits.undo,
     redo() {
       edits.redo();
-      // Redone nodes can lack positions, because the initial auto layout isn't part of the undo step. Lay them out
-      // again.
+      // Redo can restore nodes without positions, because the undo history omits the initial auto layout.
       void layoutIfNeeded();
     },
     enterField: edits.enterField,

@@ -49,7 +49,7 @@ export function createEditController(options: EditControllerOptions): EditContro
   const history = createUndoHistory(options.steps);
   let collaborativeUndo: CollaborativeUndo | null = null;
   let fieldEditCount = 0;
-  /** The field being edited. If the user changed only names or reasons, the analysis text is refreshed on blur. */
+  /** The input field being edited. After a text-only edit, such as a rename, analysis text is refreshed on blur. */
   let fieldEdit: { readonly field: string; readonly number: number; hasTextChanges: boolean } | null = null;
 
   function selection(): Selection {

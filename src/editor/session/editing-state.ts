@@ -105,7 +105,7 @@ function parseStep(value: unknown): UndoStep {
   if (!isPlainRecord(change)) throw new TypeError("The undo step has no change");
   return {
     label: expectString(label),
-    // The change is validated when it's applied. See `UndoStep.isFromStorage`.
+    // This cast is unchecked. The resulting design is validated when the step is applied (`UndoStep.isFromStorage`).
     change: change as Change,
     mergeKey: null,
     atMs: 0,

@@ -1,6 +1,6 @@
 import type { SessionState } from "./session.ts";
 
-/** Returns true if a watch-mode simulation is running or paused, so that failures can be injected. */
+/** Returns true if a live simulation is running or paused, so that failures can be injected. */
 export function hasLiveSimulation({ simulation: { current } }: SessionState): boolean {
   return (
     current !== null &&

@@ -7,7 +7,7 @@ interface AnalyzedSnapshot {
   readonly state: EvaluatedState;
   /** The session's `modelRevision` at this snapshot. */
   readonly revision: number;
-  /** The ID of the field edit that produced this state, if any. */
+  /** Identifies the input field edit that was in progress at this snapshot, if any. */
   readonly fieldEdit: number | null;
 }
 

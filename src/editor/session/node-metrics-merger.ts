@@ -11,14 +11,12 @@ import type { AnalysisResponse } from "./ports.ts";
 /** Metrics keyed by node ID. Unchanged entries keep their object identity, so that only changed nodes rerender. */
 export type MetricsByNode = ReadonlyMap<string, NodeCanvasMetrics>;
 
-/**
- * Builds per-node canvas metrics from two worker responses: the load metrics, which arrive first, and the full report.
- */
+/** Builds per-node canvas metrics from two worker responses: early utilizations, and then the full report. */
 export function createNodeMetricsMerger() {
-  /** Load metrics that arrived before their full report. */
+  /** Utilizations that arrived before their full report. */
   let earlyLoads: { readonly revision: number; readonly loads: LoadsReport } | null = null;
   return {
-    /** Applies early load metrics. Availability and latency keep their old values until the report arrives. */
+    /** Applies the utilizations that arrive before the full report. Availability and latency keep their old values. */
     withLoads(
       before: MetricsByNode,
       { revision, loads }: AnalysisResponse & { readonly type: "loads" },

@@ -50,24 +50,20 @@ export type StorageError =
   /** Storage works, but it rejected the operation. The message gives the reason. */
   | { readonly code: "refused"; readonly message: string };
 
-/** Additional data that's saved in the same transaction as the design. */
 export interface SaveExtras {
   /**
    * The serialized undo history and field drafts, opaque to storage and valid only for this revision. It's dropped
    * first if storage is full, and omitted if it's longer than `maxEditingStateLength`.
    */
   readonly editing?: string;
-  /** The images that `editing` references, keyed by name, so that undo can restore a deleted image. */
+  /** Images used by the saved undo history, keyed by name, so that undo can restore a deleted image. */
   readonly images?: ImageDataByRef;
   /**
-   * Set if the user was editing the same field during the previous save. That save is then removed from the version
-   * history, unless it's named.
+   * Set if this save continues the same field edit as the previous save. It then replaces that save in the version
+   * history, unless that version is named.
    */
   readonly replacesPreviousVersion?: true;
-  /**
-   * The last revision confirmed as saved, for a save during page unload. Defaults to one less than the revision being
-   * saved.
-   */
+  /** For a save during page unload, the last revision known to be stored. Defaults to the previous revision. */
   readonly baseRevision?: number;
 }
 
@@ -82,7 +78,6 @@ export interface LoadedDesign {
 }
 
 export interface UnsavedEdits {
-  /** Why the save failed. */
   readonly message: string;
   /** The serialized undo steps and field drafts for the unsaved edits. */
   readonly editing: string | null;
@@ -93,7 +88,6 @@ export interface UnsavedEdits {
 /** The size limit of serialized editing state, in UTF-16 code units. */
 export const maxEditingStateLength = 2_000_000;
 
-/** An entry in a design's version history. */
 export interface SavedVersion {
   readonly revision: number;
   readonly savedAtMs: number;
@@ -148,7 +142,6 @@ export interface DesignStorage {
   importFromBackup(design: ReadableDesign): Promise<Result<boolean, StorageError>>;
   /** Permanently deletes a design. The design must be in the trash. */
   remove(id: string): Promise<Result<null, StorageError>>;
-  /** Lists the versions of a design, newest first. */
   snapshots(id: string): Promise<Result<readonly SavedVersion[], StorageError>>;
   /** Passing null removes the name, which makes the version eligible for pruning. */
   nameSnapshot(id: string, revision: number, name: string | null): Promise<Result<null, StorageError>>;
@@ -213,10 +206,10 @@ export type AnalysisResponse =
   | { readonly type: "problem"; readonly revision: number; readonly problems: readonly Problem[] }
   | { readonly type: "failure"; readonly revision: number; readonly message: string };
 
-/** Response types that follow up on an earlier report, and so don't complete the request in flight. */
+/** Response types that add to an earlier report. They don't mark the current request as finished. */
 export const followUpResponseTypes: ReadonlySet<AnalysisResponse["type"]> = new Set(["curve", "target-load", "risks"]);
 
-/** The parameters of a background analysis, which solves one design many times. */
+/** The parameters of a background analysis, which evaluates many variants of one design. */
 export type BackgroundAnalysisQuery =
   | {
       readonly type: "plan";
@@ -228,9 +221,8 @@ export type BackgroundAnalysisQuery =
   | { readonly type: "certainty"; readonly load: number }
   /** Fails each component in turn, in addition to the active what-if effects. */
   | { readonly type: "what-if"; readonly load: number; readonly supposed: readonly ScenarioEffect[] }
-  /** Finds the assumptions that determine the verdict and, if `withFixes` is set, the suggested fixes. */
+  /** Finds the default values that most affect the SLO results. With `withFixes`, also suggests fixes. */
   | ({ readonly type: "backing" } & SupportingAnalysisOptions)
-  /** Computes the effect of a proposed edit. */
   | ({ readonly type: "fix" } & FixOptions)
   /** Computes the traffic and utilization for each alternative to an inferred value. */
   | ({ readonly type: "guess" } & GuessTrialOptions)
@@ -271,7 +263,7 @@ export interface SimulationOptions {
   /** The measurement period of each run, in simulated seconds. */
   readonly seconds: number;
   readonly warmUpSeconds: number | "found";
-  /** The number of independent runs used for confidence intervals. Watch mode always uses one run. */
+  /** The number of independent runs used for confidence intervals. A live simulation always uses one. */
   readonly replications: number;
   /** The ID of one of the design's scenarios. */
   readonly scenario: string | null;
@@ -286,9 +278,9 @@ export interface SimulationRequest {
   readonly design: Design;
   readonly options: SimulationOptions;
   /**
-   * "measure" runs all replications at full speed across several workers, and gives metrics with confidence intervals.
-   * "watch" runs one replication at the given speed, streams its progress, and accepts injected failures. It measures
-   * from the start unless a warm-up is set.
+   * "measure" runs the simulation several times at full speed across workers, and gives confidence intervals. "watch"
+   * is a live simulation: one run at the given speed that streams its progress and accepts injected failures. It
+   * measures from the start unless a warm-up is set.
    */
   readonly mode: { readonly type: "measure" } | { readonly type: "watch"; readonly speed: SimulationSpeed };
 }
@@ -305,9 +297,9 @@ export interface SimulationProgress {
   readonly events: number;
   /** The recent event rate per wall-clock second. */
   readonly eventsPerSecond: number;
-  /** Time series points since the last update. In measure mode, they're averaged over a subset of the replications. */
+  /** New time series points. If the simulation runs several times, they're averaged over a subset of the runs. */
   readonly points: readonly SeriesPoint[];
-  /** The number of requests in flight. This field, the event log, and the traces are filled only in watch mode. */
+  /** The number of requests in flight. Only a live simulation sets this, the event log, and the traces. */
   readonly inFlight: number;
   readonly eventLog: readonly SimulationLogEntry[];
   /** The traced requests that completed since the last update. */
@@ -333,13 +325,13 @@ export type SimulationResponse =
 export interface RunningSimulation {
   pause(): void;
   resume(): void;
-  /** Applies only in watch mode. */
+  /** Applies only to a live simulation. */
   setSpeed(speed: SimulationSpeed): void;
-  /** Injects a failure. Applies only in watch mode. */
+  /** Injects a failure. Applies only to a live simulation. */
   injectFailure(failure: InjectedFailure): void;
-  /** Clears the failures of a node or edge, or all failures if the target is null. Applies only in watch mode. */
+  /** In a live simulation, clears the failures of a node or edge, or all failures if the target is null. */
   recover(target: string | null): void;
-  /** Ends the run early and reports the measurements so far. Applies only in watch mode. */
+  /** Ends a live simulation early and reports the measurements so far. */
   finish(): void;
   /** Cancels the run immediately. No further responses are sent. */
   stop(): void;

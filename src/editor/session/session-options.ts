@@ -47,7 +47,6 @@ interface BaseSessionOptions {
   readonly clock: Clock;
   /** The metrics visibility that the user last chose for this design. */
   readonly metricsVisibility?: MetricsVisibility;
-  /** Saves a design as a new design and opens it. */
   readonly openAsNew?: (design: Design) => void;
 }
 

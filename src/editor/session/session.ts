@@ -19,7 +19,6 @@ import type { MetricsByNode } from "./node-metrics-merger.ts";
 import type { BackgroundAnalysisQuery, InjectedFailure, SimulationSpeed } from "./ports.ts";
 import type { SimulationConfig, SimulationState } from "./simulation-controller.ts";
 
-/** The progress and latest result of a background analysis. */
 export interface BackgroundAnalysisState<Value> {
   /** The progress of the current run, or null if nothing is running. */
   readonly progress: Progress | null;
@@ -88,7 +87,6 @@ export type PanePage =
   | "numbers"
   | "certainty";
 
-/** An action button on a toast. */
 export interface NoticeAction {
   readonly label: string;
   readonly run: () => void;
@@ -118,7 +116,6 @@ export interface CollaborativeUndo {
 
 /** The editor's state. React components read it with selectors by ID. Unchanged records keep their object identity. */
 export interface SessionState {
-  /** The storage ID of the open design. */
   readonly designId: string;
   readonly design: Design;
   /** Increments on every change to saved data. */
@@ -149,7 +146,7 @@ export interface SessionState {
   readonly reportRevision: number;
   /** The number of rule checks that are still running for this report. */
   readonly pendingRiskChecks: number;
-  /** The latest fully analyzed state and the state before it. Null until two such states exist. */
+  /** The analysis results before and after the latest change. Null until both are complete. */
   readonly lastChange: { readonly before: EvaluatedState; readonly after: EvaluatedState } | null;
   readonly curve: readonly LoadCurvePoint[] | null;
   readonly analysisProblems: readonly Problem[];
@@ -168,7 +165,7 @@ export interface SessionState {
   readonly saveState: SaveState;
   /** The page last requested for the Analysis pane, as a new object per request. If null, the pane picks a default. */
   readonly requestedPage: { readonly page: PanePage } | null;
-  /** The user's choice. Use `shouldShowMetrics` for the effective value. */
+  /** Whether the user chose to show metrics. Use `shouldShowMetrics` for the effective value. */
   readonly metricsVisibility: MetricsVisibility;
   /**
    * While an interview hides the metrics, the IDs of the nodes that still show theirs (`report` is then null).
@@ -185,7 +182,6 @@ export interface SessionState {
   } | null;
 }
 
-/** The state and commands of an open design. */
 export interface Session {
   readonly store: StoreApi<SessionState>;
   /**
@@ -237,7 +233,6 @@ export interface Session {
   pauseSimulation(): void;
   resumeSimulation(): void;
   setSimulationSpeed(speed: SimulationSpeed): void;
-  /** Injects a failure into the live simulation. */
   injectFailure(failure: InjectedFailure): void;
   /** Clears the failures of a node or edge in the live simulation, or all failures if the target is null. */
   recoverSimulation(target: string | null): void;

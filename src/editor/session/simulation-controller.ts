@@ -18,21 +18,19 @@ import type {
 } from "./ports.ts";
 import type { SessionState } from "./session.ts";
 
-/** The options and mode for simulating the open design. */
 export interface SimulationConfig {
   readonly options: SimulationOptions;
   readonly mode: SimulationRequest["mode"];
 }
 
-/** The state and results of one simulation. */
 export interface SimulationRun {
   /** The run's sequence number within the session, starting at 1. */
   readonly number: number;
   readonly config: SimulationConfig;
-  /** The simulated model revision. The results are stale if the session has a different revision. */
+  /** The design revision that was simulated. The results are stale if it differs from the session's. */
   readonly revision: number;
   readonly state: "running" | "paused" | "done" | "stopped" | "failed";
-  /** Null unless the run is in watch mode. */
+  /** The playback speed, or null unless this is a live simulation. */
   readonly speed: SimulationSpeed | null;
   readonly progress: Omit<SimulationProgress, "points" | "eventLog" | "traces"> | null;
   /** The points streamed so far, replaced by the report's points when the run ends. */
@@ -42,7 +40,6 @@ export interface SimulationRun {
   readonly traces: readonly SimulatedTrace[];
   readonly report: SimulationReport | null;
   readonly comparison: SimulationComparison | null;
-  /** The error message if the run failed. */
   readonly failure: string | null;
 }
 
@@ -56,7 +53,7 @@ export interface SimulationState {
 
 export const initialSimulationState: SimulationState = { current: null, earlier: [], comparedWith: null };
 
-/** Returns true if the run simulated the what-if that is active now, or if neither has one. */
+/** Returns true if the simulation run used the same what-if effects that are active now, including none. */
 export function matchesWhatIf({ config }: SimulationRun, { whatIfEffects }: SessionState): boolean {
   return sameJson(config.options.whatIf ?? [], whatIfEffects);
 }
@@ -81,7 +78,7 @@ export interface SimulationController {
   finish(): void;
   stop(): void;
   compareWith(run: number | null): void;
-  /** Carries the current run over to a new model revision in which only names or reasons changed. */
+  /** Marks the current simulation results as still valid after a text-only edit, such as a rename. */
   carryOverResults(revision: number): void;
 }
 

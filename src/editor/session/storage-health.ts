@@ -11,7 +11,6 @@ export interface RecoveredEdits {
   readonly savedAs: string | null;
 }
 
-/** The overall status of browser storage, as shown in the UI. */
 export interface StorageHealth {
   readonly connection: "open" | "blocked" | "newer-version" | "unavailable";
   readonly message: string | null;

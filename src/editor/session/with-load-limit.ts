@@ -1,6 +1,6 @@
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 
-/** Completes a report that the worker sent before it finished the load limit search. */
+/** Adds the load limit to a report that the worker sent before computing that limit. */
 export function withLoadLimit(
   { isMaxLoadWithinTargetsPending: _, ...report }: AnalysisReport,
   { loadLimit, maxLoadWithinTargets }: Pick<AnalysisReport, "loadLimit" | "maxLoadWithinTargets">,

@@ -30,6 +30,5 @@ export function actionEntries(
       },
     ];
   });
-  // Collapse consecutive separators.
   return entries.filter(({ kind }, index) => kind !== "separator" || entries[index - 1]?.kind !== "separator");
 }

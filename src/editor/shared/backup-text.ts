@@ -19,7 +19,6 @@ interface BackupSummary {
   readonly skippedVersions: number;
 }
 
-/** Describes what a saved backup contains and omits. */
 export function describeBackup({ designs, interviews = 0, skippedNames, skippedVersions }: BackupSummary): string {
   const versions = skippedVersions === 0 ? "" : `, without ${formatQuantity(skippedVersions, "earlier version")}`;
   const missing = skippedNames.length === 0 ? "" : ` ${describeOmittedItems(skippedNames)}`;

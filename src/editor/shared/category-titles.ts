@@ -12,7 +12,6 @@ export const categoryTitles: Readonly<Record<Category, string>> = {
   zones: "Locations and boundaries",
 };
 
-/** Categories in component palette order. */
 export const categories: readonly Category[] = [
   "traffic",
   "compute",

@@ -106,7 +106,7 @@ function Choices({ design, guess, onClose }: ChoicesProps) {
   );
 }
 
-/** Returns the outcome of each alternative, or null while the worker computes them. */
+/** Returns the result of each alternative to an inferred value, or null while the worker computes them. */
 function useOutcomes({ type, record, alternatives }: Guess): readonly (GuessOutcome | null)[] | null {
   const session = useSessionCommands();
   const { result, failure } = useSession((state) => state.guess);
@@ -199,8 +199,8 @@ interface AmountFormProps {
 }
 
 /**
- * Applies the value only on submit. Applying each keystroke, as NumberField does, would resolve the guess and unmount
- * this form.
+ * A number form that applies its value only on submit. Applying each keystroke, as NumberField does, would replace the
+ * inferred value and unmount the form.
  */
 function AmountForm({ label, rule, onApply }: AmountFormProps) {
   const input = useRef<HTMLInputElement>(null);

@@ -7,7 +7,6 @@ const readmes = import.meta.glob<string>("../../../component-library/*/README.md
   import: "default",
 });
 
-/** Icon components, keyed by component type ID. */
 export const kindIcons: ReadonlyMap<string, ComponentType<{ readonly size?: number }>> = new Map(
   [...icons].map(([kindId, svg]) => [kindId, iconFromSvg(svg)]),
 );

@@ -1,4 +1,3 @@
-/** An inline span of text. */
 export type Inline =
   | { readonly type: "text" | "code" | "strong" | "emphasis"; readonly text: string }
   | { readonly type: "link"; readonly text: string; readonly href: string };

@@ -12,14 +12,12 @@ import { matchesAllTerms, normalizeForSearch } from "#src/core/util/search-match
 import { isCallable } from "./node-creation.ts";
 import { successorsByKind } from "./successors-by-kind.ts";
 
-/** A suggested component to add or connect to. */
 export interface NodeSuggestion {
   /** Unique within its list. */
   readonly key: string;
   readonly title: string;
   /** Explains why the suggestion matches, if the title doesn't make that clear. */
   readonly hint: string;
-  /** The ID of the component type whose icon is shown. */
   readonly kind: string;
   /** Either an existing node, or a component to create with an optional name. */
   readonly selection: { readonly existingId: string } | { readonly component: ComponentChoice; readonly name?: string };
@@ -27,7 +25,7 @@ export interface NodeSuggestion {
   readonly named?: ComponentEntry["named"];
 }
 
-/** Suggestions by role, for component types that call fewer than two other types in the templates. */
+/** Fallback next-component suggestions by role, for types that call fewer than two other types in the templates. */
 const successorsByRole: Readonly<Record<Role, readonly string[]>> = {
   source: ["load-balancer", "service", "cdn"],
   router: ["service"],

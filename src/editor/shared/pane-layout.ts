@@ -96,7 +96,6 @@ export function usePaneLayout(): PaneLayout {
   return useStore(layoutStore());
 }
 
-/** Expands the right pane, and restores the inspector if it's maximized. */
 export function revealAnalysisPane(): void {
   const { sheet } = layoutStore().getState();
   changePaneLayout({ isRightFolded: false, sheet: sheet === "whole" ? "open" : sheet });
@@ -122,7 +121,6 @@ export function collapseInspector(): void {
   changePaneLayout({ sheet: "line" });
 }
 
-/** Expands the right pane and maximizes the inspector. */
 export function maximizeInspector(): void {
   changePaneLayout({ isRightFolded: false, sheet: "whole" });
 }

@@ -16,8 +16,8 @@ export function SessionFieldProvider({ children }: { readonly children: ReactNod
       setDraft: session.setDraft,
       version() {
         const { design, canRedo, saveState } = session.store.getState();
-        // Return null while redo is available, so that fields don't reapply their drafts. That edit would discard the
-        // redo steps.
+        // Return null while redo is available. Otherwise, fields would reapply their unsaved text and clear the redo
+        // stack.
         return canRedo || saveState.state === "read-only" ? null : design;
       },
       subscribe: (listener) => session.store.subscribe(listener),

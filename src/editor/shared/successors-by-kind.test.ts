@@ -3,7 +3,7 @@ import { catalog } from "#library/catalog.ts";
 import { templates } from "#src/io/templates/templates.ts";
 import { isCallable } from "./node-creation.ts";
 
-/** Maximum successors per kind. The UI shows five, and sorts kinds that the node already calls last. */
+/** Maximum next-component suggestions stored per type. The UI shows five, with already called types last. */
 const maxSuccessors = 6;
 
 interface TemplateFile {

@@ -70,8 +70,8 @@ function searchGroups(sources: CommandSources, query: string): readonly PaletteG
     ["Commands", enabled(actions.exact)],
     ["Add component", added.exact],
     ["Go to component", exactNodes],
-    // If the query names a disabled command, rank component types with that keyword first: "group" adds a boundary if
-    // nothing is selected.
+    // If the query names a disabled command, rank matching component types first. For example, "group" adds a boundary
+    // if there's no selection to group.
     ["Add component", actions.exact.some((action) => !canRun(action)) ? added.byKeyword : []],
     // Include disabled commands, so that typing "undo" shows why it can't run instead of adding a box named "undo".
     ["Commands", [...actions.exact, ...actions.term]],
@@ -84,7 +84,7 @@ function searchGroups(sources: CommandSources, query: string): readonly PaletteG
     ["Commands", enabled([...actions.partial, ...(isName ? [] : actions.mention)])],
     ["Add component", added.partial],
     ["Guide", isName ? [] : findPagesForLastWord(sources, normalizedQuery)],
-    // Rank this above weak matches, because a query such as "Feed" is more likely the name of a new box.
+    // Rank "Add plain box" above weak matches, because a query such as "Feed" is probably a name for a new box.
     ["Add plain box", [sources.plain(query)]],
     ["More", [...added.weak, ...nodes, ...enabled([...actions.mention, ...substringMatches])]],
     ["Guide", pages],

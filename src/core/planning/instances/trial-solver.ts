@@ -7,7 +7,7 @@ import { solveModel } from "#src/core/engine/solve/solve-model.ts";
 import type { PlanViolation } from "./instance-plan.ts";
 import type { ScalableNode } from "./scalable-nodes.ts";
 
-/** Instance counts, in the same order as the scalable nodes. */
+/** An instance count for each node that can be scaled, in node order. */
 export type InstanceCounts = readonly number[];
 
 export interface PlanLatencyTarget {
@@ -16,9 +16,9 @@ export interface PlanLatencyTarget {
   readonly ms: number;
 }
 
-/** The result of solving a design with given instance counts. Infinity means that there is no steady state. */
+/** Analysis results for one set of instance counts. Infinity means that the value never stabilizes. */
 export interface Trial {
-  /** Offered load divided by capacity for each node's busiest instance, ignoring upstream throttling. */
+  /** Demand divided by capacity for each node's busiest instance, as if upstream nodes let all traffic through. */
   readonly utilization: readonly number[];
   /** Latency for each SLO, in the order of the targets. */
   readonly actualMs: readonly number[];
@@ -48,8 +48,8 @@ function runTrial(analysis: PreparedAnalysis, load: number, targets: readonly Pl
       const mean = Number.isNaN(stationResult.offeredUtilization)
         ? Number.POSITIVE_INFINITY
         : stationResult.offeredUtilization;
-      // With skewed load, use the busiest instance. Blocking nodes use the mean, because blocked time grows nonlinearly
-      // with load.
+      // With uneven load, use the busiest instance's utilization. If the node's threads block on downstream calls, use
+      // the mean instead, because blocked time doesn't scale linearly with load.
       const isBlocking = compiled.resolved.nodes[node]?.serving?.holdsWorkerWhileWaiting === true;
       const breaking = loadIndependent.saturationLoad[node] ?? Number.POSITIVE_INFINITY;
       return isBlocking ? mean : Math.max(mean, load / breaking);
@@ -69,7 +69,7 @@ function runTrial(analysis: PreparedAnalysis, load: number, targets: readonly Pl
   };
 }
 
-/** Solves a design for given instance counts and caches the results. */
+/** Analyzes a design with candidate instance counts and caches the results. */
 export class TrialSolver {
   readonly #cache = new Map<string, Trial>();
   readonly #design: Design;
@@ -147,12 +147,12 @@ export function findFirstViolation(trial: Trial, constraints: PlanConstraints): 
   return null;
 }
 
-/** Requires a small margin, because a percentile that passes only by a rounding error could fail when recomputed. */
+/** Checks a latency against its target with a small margin, so that rounding can't flip the result later. */
 export function isWithin(actualMs: number, targetMs: number): boolean {
   return actualMs <= targetMs * (1 - tolerance);
 }
 
-/** Measures how far the active SLOs are missed, as the sum of log(actual / target). */
+/** Scores how badly the plan misses its latency SLOs: the sum of log(actual / target) over the missed ones. */
 export function sloExcess(trial: Trial, constraints: PlanConstraints): number {
   return constraints.targets.reduce((sum, { ms }, index) => {
     const actual = trial.actualMs[index] ?? 0;

@@ -9,7 +9,7 @@ import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { type Search, searchProgress, trimInstances } from "./search-counts.ts";
 import { type InstanceCounts, type PlanConstraints, type TrialSolver, withCounts } from "./trial-solver.ts";
 
-/** Risk rules whose limits depend on an instance count but aren't among the report's metrics. */
+/** Risks that fewer instances can trigger, and that the report's metrics alone don't reveal. */
 const limitRules: ReadonlySet<string> = new Set([
   "cache.down",
   "cache.hot-key",
@@ -37,13 +37,13 @@ interface Reduction {
 
 interface LimitedCounts {
   readonly counts: InstanceCounts;
-  /** Maps a node index to the limit that one fewer instance would exceed. */
+  /** For each node index, the limit that would be exceeded if the node had one fewer instance. */
   readonly limits: ReadonlyMap<number, string>;
 }
 
 /**
- * Reverts planned reductions that would exceed a memory, storage, connection, or failover capacity limit. The main
- * search skips these limits because each check needs a full report.
+ * Adds back instances that the capacity plan removed, if removing them would exceed a memory, storage, connection, or
+ * failover capacity limit. The main search skips these checks because each needs a full report.
  */
 export function* trimWithinLimits(
   solver: TrialSolver,
@@ -58,7 +58,7 @@ export function* trimWithinLimits(
     if (restored.limits.size === 0) return { counts, limits };
     for (const [index, limit] of restored.limits) limits.set(index, limit);
     floor = floor.map((count, index) => (restored.limits.has(index) ? (restored.counts[index] ?? count) : count));
-    // The restored instances can make others unnecessary.
+    // Adding instances back to one component can make another's unnecessary, so trim again.
     counts = yield* trimInstances(solver, reduction.constraints, restored.counts, floor);
     if (counts.every((count, index) => count === restored.counts[index])) return { counts, limits };
   }
@@ -88,7 +88,7 @@ function* restoreInstances(solver: TrialSolver, reduction: Reduction, planned: I
     return limit ?? (added === undefined ? null : `the design would have a new risk: ${added.title}`);
   }
 
-  /** Tests a group of reductions together, because most are safe, and splits the group in half on failure. */
+  /** Tries several instance reductions at once, because most are safe. On failure, tries each half separately. */
   function* reduce(group: readonly number[]): Search<void> {
     const tried = counts.map((count, index) => (group.includes(index) ? (planned[index] ?? count) : count));
     const limit = limitExceededBy(tried);

@@ -117,14 +117,14 @@ const unitParsers: Readonly<Record<Measure, UnitParser>> = {
 
 export interface FieldUnit {
   readonly measure: Measure;
-  /** The size of the field's unit, in the measure's base unit. */
+  /** The field's unit expressed in base units, such as 1,000 (milliseconds) for seconds. */
   readonly size: number;
   readonly label: string;
 }
 
 const measures: readonly Measure[] = ["time", "rate", "bytes", "share", "factor", "money"];
 
-/** Infers a field's measure from its unit label. */
+/** Infers the type of quantity in a field, such as time or bytes, from its unit label. */
 export function fieldUnitOf(word = "", given?: Measure): FieldUnit {
   const measure =
     given ?? measures.find((candidate) => word !== "" && unitParsers[candidate](word) !== null) ?? "number";

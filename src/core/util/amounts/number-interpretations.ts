@@ -1,9 +1,7 @@
 /** One interpretation of a number's digits and separators. */
 export interface NumberInterpretation {
   readonly value: number;
-  /**
-   * True if the interpretation is valid but rare, such as "2,500" for 2.5. It's used only if no other one is allowed.
-   */
+  /** True for a valid but rare reading, such as "2,500" meaning 2.5. It's used only if no other reading is allowed. */
   readonly isUnlikely: boolean;
   /** True if the commas or periods are thousands separators. */
   readonly isGrouped: boolean;
@@ -42,8 +40,8 @@ export function interpretNumber(digits: string): readonly NumberInterpretation[]
   if (!isDecimalSeparator || separators.length > 1) return grouped(digitGroups);
   const [whole = "", fraction = ""] = digitGroups;
   const thousands = grouped(digitGroups);
-  // Trailing zeros after a comma suggest thousands: people don't type them in decimals, and programs that print them
-  // use a period.
+  // "1,500" probably isn't 1.5: people don't type trailing zeros in decimals, and programs that print them use a
+  // period.
   const isUnlikely = thousands.length > 0 && first === "," && fraction.endsWith("0");
   return [...thousands, { value: Number(`${whole}.${fraction}`), isUnlikely, isGrouped: false }];
 }

@@ -7,13 +7,13 @@ import { normalizeNumberText } from "./normalize-number-text.ts";
 export interface AmountField {
   /** The field's unit label, such as "ms", "/s", or "%". It determines which other units are accepted. */
   readonly unit?: string | undefined;
-  /** Required only if the unit doesn't imply the measure. */
+  /** The type of quantity, such as time or bytes. Required only if the unit doesn't imply it. */
   readonly measure?: Measure | undefined;
   /** Both bounds are inclusive. */
   readonly min?: number | undefined;
   readonly max?: number | undefined;
   readonly integer?: boolean | undefined;
-  /** The current value. Its displayed text always parses back to this number. */
+  /** The field's current value. If the user submits its displayed text unchanged, this exact number is kept. */
   readonly value?: number | null | undefined;
 }
 
@@ -22,7 +22,7 @@ export type ParsedAmount =
   | { readonly kind: "value"; readonly value: number; readonly isConverted: boolean }
   /** The text is ambiguous, so the user must choose one of these values. */
   | { readonly kind: "choice"; readonly values: readonly number[] }
-  /** The message explains what to enter instead. */
+  /** The text is invalid. The message explains what to enter instead. */
   | { readonly kind: "problem"; readonly message: string };
 
 /** Longer input is rejected without parsing. */

@@ -2,7 +2,8 @@ import type { ChecklistQuestion } from "#src/core/design/failure-answers.ts";
 import type { OutageFacts } from "./outage-facts.ts";
 
 /**
- * `known`: computed from the design. `assumed`: based on defaults. `open`: not specified. `own`: entered by the user.
+ * The source of a checklist answer. `known`: computed from the design. `assumed`: based on defaults. `open`: not
+ * specified. `own`: entered by the user.
  */
 export type AnswerState = "known" | "assumed" | "open" | "own";
 

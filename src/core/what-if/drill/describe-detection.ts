@@ -3,7 +3,6 @@ import { formatDurationMs, formatPercent, formatRateOf, formatUtilization } from
 import { formatShortList, joinWithAnd } from "../format-what-if.ts";
 import { callersOf, type OutageFacts, settingsOf } from "./outage-facts.ts";
 
-/** Describes how and when the outage is detected, and suggests an alert threshold. */
 export function describeDetection(facts: OutageFacts): string {
   return [
     describeDetector(facts),
@@ -58,7 +57,7 @@ function describeDetector(facts: OutageFacts): string {
     : `${unchecked}.`;
 }
 
-/** The suggested alert fires at this increase in error rate, or at half of the outage's increase if that's lower. */
+/** Error rate increase for the suggested alert. If half of the outage's increase is lower, that's used instead. */
 const defaultAlertRate = 0.01;
 /** Error rates below this value are too small to measure. */
 const minMeasurableRate = 1e-6;

@@ -5,7 +5,6 @@ import type { OutageFacts } from "./outage-facts.ts";
 
 const maxJourneyLines = 4;
 
-/** Describes the impact on users and the components that become overloaded. */
 export function describeImpact(facts: OutageFacts): string {
   const { design, consequence } = facts;
   const locked = describeBlockedTransactions(facts);

@@ -3,7 +3,6 @@ import { describeBacklogs, describeDataLoss, describeRecoveryDelay, formatRtoCla
 import type { Consequence } from "../outage-impact-types.ts";
 import type { OutageFacts } from "./outage-facts.ts";
 
-/** Describes the recovery time, failed requests, backlogs, and data loss. */
 export function describeRecovery(facts: OutageFacts): string {
   const { design, consequence } = facts;
   return [

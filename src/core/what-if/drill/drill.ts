@@ -13,7 +13,6 @@ import { type DrillContext, extentOf, outageFacts } from "./outage-facts.ts";
 
 /** A six-step incident walkthrough for one outage, computed from the design's metrics. */
 export interface Drill {
-  /** The ID of the failed component, zone, or region. */
   readonly node: string;
   readonly extent: FailureExtent;
   /** The name of what fails, such as "Orders" or "1 instance of Orders." */
@@ -33,7 +32,6 @@ export const stepTitles: Readonly<Record<FailureStep, { readonly title: string; 
   prevent: { title: "Prevent", question: "What would make it less likely or less severe?" },
 };
 
-/** Returns the user's answers for this outage, keyed by step. */
 export function userDrillAnswers(design: Design, { loss: outage }: Consequence): NonNullable<FailureAnswers["whole"]> {
   if (!isNodeOutage(outage)) return {};
   return design.nodes.get(outage.target)?.failureAnswers?.[extentOf(outage)] ?? {};

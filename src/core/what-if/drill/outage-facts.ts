@@ -32,7 +32,6 @@ export interface OutageFacts extends DrillContext {
   readonly calls: readonly Call[];
   /** Null if there's no replica to fail over to. */
   readonly failover: Failover | null;
-  /** The risks that describe this outage. */
   readonly risks: readonly Risk[];
 }
 
@@ -92,12 +91,11 @@ function nodeIdsInside(design: Design, container: string): readonly string[] {
   return [...design.nodes.values()].filter((member) => isTargetedBy(design, member, container)).map(({ id }) => id);
 }
 
-/** Report data indexed by node ID. */
 interface ReportIndex {
   readonly metrics: ReadonlyMap<string, NodeReport>;
   readonly calls: ReadonlyMap<string, readonly Call[]>;
   readonly replicaCount: ReadonlyMap<string, number>;
-  /** Each risk is indexed under its first node. */
+  /** Risks keyed by the first node that each one involves. */
   readonly risks: ReadonlyMap<string, readonly Risk[]>;
 }
 

@@ -32,7 +32,7 @@ export function rankOutages(design: Design, { consequences }: WhatIf): readonly 
     .map(({ row, alike }) => ({ consequence: row.consequence, alike }));
 }
 
-/** Returns the sort key: failed requests, verdict, queued messages, lost writes, and highest utilization. */
+/** Returns an outage's sort key: failed requests, severity, queued messages, lost writes, and highest utilization. */
 function impactKeyOf(consequence: Consequence): readonly number[] {
   const { verdict, backlogs, dataLosses, saturated, moreLoaded } = consequence;
   const { duringFailover, untilRepair } = countFailedRequests(consequence);

@@ -45,8 +45,7 @@ const pinCounts: Command<readonly InstanceCount[]> = (design, counts) =>
 export function AutoSizedList({ counts }: { readonly counts: readonly InstanceCount[] }) {
   const session = useSessionCommands();
   const heading = useRef<HTMLHeadingElement>(null);
-  // Typing a digit makes the count no longer auto-sized, so track the edited row to keep it listed until it loses
-  // focus.
+  // Typing a count turns off auto-sizing, which would remove the row. Keep it listed until it loses focus.
   const [editing, setEditing] = useState<string | null>(null);
   const auto = counts.filter(({ isAuto }) => isAuto);
   const { rows, more } = usePagedRows(counts.filter(({ node, isAuto }) => isAuto || node.id === editing));

@@ -12,11 +12,11 @@ import styles from "./tabs.module.css";
 
 const keyOf = ({ of, id, setting }: KeyAssumption): string => `${of} ${id} ${setting}`;
 
-/** Lists the default values that affect the verdict most. */
+/** Lists the default values that most affect whether the design meets its SLOs. */
 export function DefaultValues({ analysisState }: { readonly analysisState: SupportingAnalysisState }) {
   const design = useSession((state) => state.design);
   const { analysis, isCurrent, hasFailed, staleLoad, refresh } = analysisState;
-  // Typing a digit replaces the default, which would remove the row. Keep the row in place until it loses focus.
+  // Typing a value would remove the row from this list of defaults, so pin the row until it loses focus.
   const [pinned, setPinned] = useState<{ readonly assumption: KeyAssumption; readonly index: number } | null>(null);
   const newest = analysis?.deciding ?? [];
   const others = newest.filter((assumption) => pinned === null || keyOf(assumption) !== keyOf(pinned.assumption));

@@ -9,7 +9,6 @@ interface DetailFrameProps {
   readonly children: ReactNode;
 }
 
-/** Wraps a detail page with a back link to its tab's main page. */
 export function DetailFrame({ page, children }: DetailFrameProps) {
   const session = useSessionCommands();
   const { tab, title } = detailPages[page];

@@ -34,7 +34,6 @@ function RecentRiskChanges() {
   );
 }
 
-/** The Failures tab's main page. */
 export function FailuresOverview() {
   const design = useSession((state) => state.design);
   const report = useSession((state) => state.report);

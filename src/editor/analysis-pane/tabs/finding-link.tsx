@@ -4,7 +4,6 @@ import { isolateRtl } from "#src/editor/widgets/isolate-rtl.tsx";
 import { SeverityIcon } from "../severity-icon.tsx";
 import findings from "./findings.module.css";
 
-/** Shows a finding's title as a link to its details. */
 export function FindingLink({ risk, onClick }: { readonly risk: Risk; readonly onClick: () => void }) {
   return (
     <button type="button" className={findings["finding"]} onClick={onClick}>

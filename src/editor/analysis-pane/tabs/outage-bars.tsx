@@ -22,7 +22,6 @@ interface DowntimeCause {
   readonly fraction: number;
 }
 
-/** Shows each journey's yearly downtime, split by cause. */
 export function OutageBars({ design, report }: { readonly design: Design; readonly report: AnalysisReport }) {
   const highlight = useHighlight();
   const { cell } = createMetricCells(
@@ -77,7 +76,9 @@ function allowedDowntimeMinutes(design: Design, { id }: JourneyReport): number |
   return target === undefined ? null : (1 - target) * minutesPerYear;
 }
 
-/** Returns the most likely causes and merges the rest. If overlapping causes sum to more than 1, they're normalized. */
+/**
+ * Returns the top causes of downtime, plus one entry for the rest. If their fractions exceed 1, they're scaled down.
+ */
 function findDowntimeCauses(design: Design, { cutSets }: JourneyReport): readonly DowntimeCause[] {
   const sum = Math.max(
     1,

@@ -4,7 +4,6 @@ import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { pageTitle } from "./pages.ts";
 import styles from "./tabs.module.css";
 
-/** Links to a detail page or another tab. */
 export function PageLink({ to }: { readonly to: PanePage }) {
   const session = useSessionCommands();
   return (

@@ -2,7 +2,6 @@ import type { PanePage, TopLevelPage } from "#src/editor/session/session.ts";
 
 export type DetailPage = Exclude<PanePage, TopLevelPage>;
 
-/** The tabs in display order. */
 export const analysisTabs: readonly { readonly id: TopLevelPage; readonly label: string }[] = [
   { id: "summary", label: "Summary" },
   { id: "load", label: "Load" },

@@ -5,7 +5,6 @@ import styles from "./tabs.module.css";
 
 interface SectionBlockProps {
   readonly title: string;
-  /** The detail pages to link to. */
   readonly to: PanePage | readonly PanePage[];
   readonly children: ReactNode;
 }

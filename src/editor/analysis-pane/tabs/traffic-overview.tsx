@@ -14,7 +14,6 @@ import { SectionBlock } from "./section-block.tsx";
 import { DetailPageLinks, TabFrame } from "./tab-frame.tsx";
 import styles from "./tabs.module.css";
 
-/** The Traffic tab's main page. */
 export function TrafficOverview() {
   const design = useSession((state) => state.design);
   // Keep the field mounted while it has focus, because typing the first digit already sets a rate.

@@ -10,7 +10,7 @@ import { findFreePosition } from "../insert/free-position.ts";
 export interface RemovedItem {
   readonly id: string;
   readonly name: string;
-  /** Null for a note. */
+  /** The component type, or null if the item is a note. */
   readonly kind: string | null;
   readonly box: Box;
 }
@@ -71,7 +71,7 @@ function describeNode({ nodes }: Design, id: string): Omit<RemovedItem, "box"> {
   return { id, name: node?.name ?? id, kind: node?.kind ?? null };
 }
 
-/** Up to this many removed nodes are positioned individually among the current ones. */
+/** A version comparison always shows removed nodes among the current ones if there are at most this many. */
 const maxInlineRemovals = 3;
 const diagramGap = 90;
 

@@ -27,7 +27,7 @@ test("the box of an arrow annotation spans from the border of its attached node 
   const found = nodesOf(arrow).find(({ id }) => id === "arrow");
   if (found === undefined) throw new Error("The arrow node is missing");
   const { x, y } = found.position;
-  // The node ends at (194, 76), and its center is at (97, 38).
+  // The arrow starts at a node whose bottom-right corner is (194, 76) and whose center is (97, 38).
   expect(x).toBeGreaterThan(97);
   expect(y).toBeGreaterThan(76);
   expect([x + (found.width ?? 0), y + (found.height ?? 0)]).toEqual([350, 300]);

@@ -44,8 +44,8 @@ function isArrow({ data }: FlowNode): boolean {
 }
 
 /**
- * Returns the position to save after a node moves. An annotation arrow's saved position can differ from its node's, so
- * it's shifted by the distance moved.
+ * Returns the position to save after a move. For a drawn arrow, the saved and displayed positions can differ, so this
+ * adds the distance moved to the saved one.
  */
 export function storedPositionAfterMove({ data: { record } }: FlowNode, from: Position, to: Position): Position {
   if (!("type" in record) || record.type !== "arrow") return { x: to.x, y: to.y };

@@ -17,8 +17,8 @@ export interface EdgeBundle {
 }
 
 /**
- * Size of the grid cells that group edges, in canvas units. Moving a node redraws only the bundles of the affected
- * cells.
+ * Zoomed-out edges are merged into SVG paths by grid cell, so moving a node redraws only the affected cells. This is
+ * the cell size, in canvas units.
  */
 const cellSize = 1500;
 
@@ -53,7 +53,7 @@ export function linesPath(routes: readonly EdgeRoute[]): string {
   return routes.map(({ points }) => `M${points.map(({ x, y }) => formatPoint(x, y)).join("L")}`).join("");
 }
 
-/** Returns an SVG path with two strokes per arrowhead, for filled or open heads. */
+/** Returns one SVG path that draws all the edges' arrowheads. It can be filled or left open. */
 export function headsPath(routes: readonly EdgeRoute[], width: number, unitsPerPixel: number): string {
   const length = Math.ceil(headLength(width) + minScreenSize.head * (unitsPerPixel - 1));
   const heads = routes.map(({ points }) => {

@@ -20,7 +20,7 @@ interface EdgeChipProps {
 const stop = (event: SyntheticEvent): void => event.stopPropagation();
 const stopPropagationProps = { onClick: stop, onDoubleClick: stop };
 
-/** All props are primitive or stable, so moving the load slider doesn't rerender chips. */
+/** A chip that shows an edge's inferred values. Its props are stable, so the load slider doesn't rerender it. */
 export const EdgeChip = memo(function EdgeChip({ id, subject, label, text, x, y, scale, onOpenChange }: EdgeChipProps) {
   return (
     <EdgeLabelPortal>
@@ -30,7 +30,7 @@ export const EdgeChip = memo(function EdgeChip({ id, subject, label, text, x, y,
         data-chip-of={id}
         {...stopPropagationProps}
       >
-        {/* tab-order.ts moves the focus here from the selected connection. */}
+        {/* The chip isn't a normal tab stop. tab-order.ts focuses it when the user tabs from the selected connection. */}
         <GuessChip
           type="connection"
           record={id}

@@ -47,7 +47,6 @@ export function findFreeCenterInColumn(others: readonly Box[], center: Position,
   return below.y - center.y <= center.y - above.y ? below : above;
 }
 
-/** Vertical gap between nodes. */
 const rowGap = 38;
 
 function movePastOverlaps(

@@ -72,7 +72,6 @@ function isSameLine({ points, appearance }: EdgeLineProps, other: EdgeLineProps)
 
 interface ArrowHeadProps {
   readonly tip: ArrowTip;
-  /** ID of the `HeadMarker` to use. */
   readonly marker: string;
 }
 

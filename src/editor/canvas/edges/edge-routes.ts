@@ -45,7 +45,7 @@ export function routeMoved(
     ends.add(edge.source).add(edge.target);
   }
   if (touching.size > 0) {
-    // Edges that share a node side must be routed together to assign their ports.
+    // Edges on the same side of a node are routed together, because their attachment points depend on each other.
     const sharing = [...edges.values()].filter((edge) => ends.has(edge.source) || ends.has(edge.target));
     const routed = isZoomedOut
       ? routeEdges(nodeBoxes, sharing, [])

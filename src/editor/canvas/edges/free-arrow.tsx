@@ -37,7 +37,7 @@ export const FreeArrowNode = memo(function FreeArrowNode({ id, data, selected, d
   const segment = resolveArrowSegment(record, boxes);
   const ownBox = boxes.get(id);
   if (segment === null || ownBox === undefined) return null;
-  // During a drag, the node's box moves before the saved arrow does, so take the origin from the arrow's endpoints.
+  // During a drag, the arrow's box moves before its saved position does, so use its endpoints as the origin.
   const topLeft = dragging
     ? { x: Math.min(segment[0].x, segment[1].x), y: Math.min(segment[0].y, segment[1].y) }
     : ownBox;

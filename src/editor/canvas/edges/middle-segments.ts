@@ -1,7 +1,6 @@
 import type { Position } from "#src/core/design/document.ts";
 import type { Lane } from "#src/core/design/geometry/pinned-route.ts";
 
-/** A segment of an edge between two bends. */
 export interface MiddleSegment extends Lane {
   /** 1-based position of the segment, counted from the source. */
   readonly ordinal: number;

@@ -146,7 +146,7 @@ function shapesOf(text: string, scale: number): readonly ChipShape[] {
   return chipShapes(text.slice(0, end), text.slice(end + 1), scale);
 }
 
-/** Maps each edge to its chip text, a newline, and its label. A single string is cheap to compare and cache. */
+/** Maps each edge to its inferred values and its label, joined by a newline. A string is cheap to compare and cache. */
 function collectLabelTexts(session: Session): ReadonlyMap<string, string> {
   const state = session.store.getState();
   const { design, report } = state;

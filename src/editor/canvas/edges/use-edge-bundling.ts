@@ -11,14 +11,14 @@ import { findEdgeAt } from "./edge-insertion.ts";
 // zoomed out, only the edges that the user is interacting with stay separate. The rest are bundled.
 
 const maxUnbundledEdges = 200;
-/** Above this many selected edges, assume that a marquee selected them with their nodes, and keep them bundled. */
+/** Above this many selected edges, assume a box selection and keep drawing them as merged SVG paths. */
 const maxUnbundledSelectedEdges = 20;
 
 const isBundled = ({ detail, edges }: CanvasState) => detail === "far" && edges.length > maxUnbundledEdges;
 
 export function useEdgeBundling(): { readonly single: FlowEdge[]; readonly bundled: readonly FlowEdge[] } {
   const edges = useCanvas((state) => state.edges);
-  // The eraser hit-tests DOM elements, so it needs unbundled edges.
+  // The eraser hit-tests DOM elements, so each edge needs its own element.
   const isErasing = useSession(({ tool }) => inkToolOf(tool) === "eraser");
   const isOn = useCanvas(isBundled) && !isErasing;
   const focusEdges = useCanvas((state) => state.keyboardEdges);
@@ -32,13 +32,13 @@ export function useEdgeBundling(): { readonly single: FlowEdge[]; readonly bundl
   }, [edges, isOn, focusEdges, insertTarget]);
 }
 
-/** Returns the ID of the bundled edge under a point, or null if there's no such edge. */
+/** Returns the ID of the edge under a point, among edges merged into shared SVG paths. Null if there's none. */
 export function findBundledEdgeAt({ canvas }: CanvasTools, point: Position): string | null {
   const state = canvas.getState();
   return isBundled(state) ? findEdgeAt(state.routes, point) : null;
 }
 
-/** Adds the edges of marquee-selected nodes to the selection, because React Flow can't select bundled edges. */
+/** Adds the edges of box-selected nodes to the selection, because React Flow can't select merged edges. */
 export function selectBundledEdges({ canvas, session }: CanvasTools): void {
   const state = canvas.getState();
   if (!isBundled(state)) return;

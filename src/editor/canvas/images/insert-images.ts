@@ -22,7 +22,6 @@ export async function insertImages(
   }
 }
 
-/** Opens the file picker and adds the selected images. */
 export function chooseImages(tools: CanvasTools): void {
   const input = document.createElement("input");
   input.type = "file";

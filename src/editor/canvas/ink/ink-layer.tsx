@@ -14,7 +14,7 @@ import { captureGestures, type GestureHandler } from "./pointer-gesture.ts";
 
 interface InkLayerProps {
   readonly frame: HTMLElement;
-  /** If null, only a stylus on a touch screen draws, and other pointers behave normally. */
+  /** The active drawing tool. If null, only a stylus on a touch screen draws. */
   readonly tool: InkTool | null;
 }
 

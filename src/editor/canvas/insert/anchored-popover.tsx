@@ -12,7 +12,6 @@ interface AnchoredPopoverProps {
   readonly children: ReactNode;
 }
 
-/** A popover anchored to an item on the canvas. */
 export function AnchoredPopover({ label, box, onClose, children }: AnchoredPopoverProps) {
   const { view } = useCanvasTools();
   const { x, y } = view.toClient(box);

@@ -113,7 +113,7 @@ function pasteDiagram(tools: CanvasTools, text: string, pointer: Position | null
   const count = parsed === null ? null : session.addFromText(parsed, getPlacementArea(tools.view));
   if (parsed === null || count === null) return false;
   const { design, selectedNodes, undoLabel } = session.store.getState();
-  // Large diagrams get an auto layout first, which also moves the viewport.
+  // Don't scroll if an auto layout is pending, as for a large paste, because the layout moves the viewport itself.
   const addedBounds = needsLayout(design) ? null : boundsOfItems(tools, selectedNodes);
   if (addedBounds !== null) tools.view.revealOrFit(addedBounds);
   const keepAsText = () => {

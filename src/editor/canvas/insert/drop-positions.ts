@@ -21,7 +21,6 @@ export function dropLocationAt(
   return { center, container: containerAt(design, canvas.getState().boxes, isContainerKind, center) };
 }
 
-/** Number of columns and rows in the search grid. */
 const gridSize = 49;
 const gap = 12;
 

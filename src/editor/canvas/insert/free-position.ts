@@ -1,7 +1,7 @@
 import { type Box, overlaps } from "#src/core/design/geometry/box.ts";
 
 const gap = 30;
-/** Maximum number of rings to search around the box. Rings are one box plus one gap apart. */
+/** How far to search for free space, in steps of one box plus one gap. */
 const maxRings = 12;
 
 /** Moves a box to the nearest position that overlaps no other box. A box that overlaps nothing stays put. */
@@ -19,7 +19,7 @@ export function findFreePosition(box: Box, others: Iterable<Box>): Box {
   return box;
 }
 
-/** Returns the grid offsets that make up a ring. Ring 0 is the center. */
+/** Returns the offsets of the grid cells that form a square `ring` cells away from the center. */
 function ringOffsets(ring: number): readonly (readonly [across: number, down: number])[] {
   const steps = Array.from({ length: 2 * ring + 1 }, (_, index) => index - ring);
   return steps.flatMap((row) =>

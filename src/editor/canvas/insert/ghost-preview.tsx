@@ -34,7 +34,7 @@ export function GhostPreview() {
   useEffect(() => {
     const before = visibleGhosts.current;
     visibleGhosts.current = added === null ? [] : listGhostItems(added);
-    // Reveal items that were committed before the viewport had time to move.
+    // If the previewed items were added before the viewport scrolled to them, scroll to them now.
     const { nodes, annotations } = tools.session.store.getState().design;
     if (before.length > 0 && before.every(({ id }) => nodes.has(id) || annotations.has(id)))
       revealGhosts(tools, before);

@@ -8,15 +8,15 @@ import type { FlowView } from "../react-flow-viewport.ts";
 import { allItemIds, boundsOfItems } from "../reveal-items.ts";
 import { getObstacleBoxes } from "./drop-positions.ts";
 
-/** Returns the area where new nodes go. Only a portrait canvas constrains the layout to its shape. */
+/** Returns where to place new nodes. On a portrait canvas, it includes the visible size so that the layout fits it. */
 export function getPlacementArea(view: FlowView): PlacementArea {
   const screen = portraitSizeAt(portraitZoom, view);
   return { center: view.center(), ...(screen === null ? {} : { viewport: screen }) };
 }
 
 /**
- * The zoom assumed for layout on a portrait canvas. On a tablet, it displays diagrams typed line by line at the largest
- * size. See `typed-boards.test.ts`.
+ * The zoom level assumed when placing nodes on a portrait canvas. On a tablet, this value gives the largest final view
+ * of a diagram typed line by line. See `typed-boards.test.ts`.
  */
 const portraitZoom = 0.95;
 
@@ -41,7 +41,7 @@ export function chooseNextDirection(tools: CanvasTools, from: string): Direction
   const verticalOffset = (direction: Direction) =>
     Math.abs(findFreePositionNextTo(obstacles, caller, direction, nodeSize).y - caller.y);
   const isFreeBelow = findFreePositionNextTo(obstacles, caller, "down", nodeSize).x === caller.x;
-  // Prefer down if the free slot on the right is far above or below, because the edge would cross others.
+  // Place the node below if the nearest free space on the right is far up or down, where its edge would cross others.
   if (isFreeBelow && verticalOffset("right") > verticalOffset("down")) return "down";
   if (screen === null) return "right";
   const fits = (direction: Direction) => {

@@ -22,7 +22,7 @@ export function PlacementPreview() {
   return nodeSpec === null ? null : <PointerGhost nodeSpec={nodeSpec} isDragToSize={inkToolOf(tool) === "area"} />;
 }
 
-/** If `isDragToSize` is true, dragging sets the component's size. */
+/** Previews the new component under the pointer. If `isDragToSize` is true, dragging sets its size. */
 function PointerGhost({
   nodeSpec,
   isDragToSize,

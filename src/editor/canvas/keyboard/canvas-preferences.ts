@@ -6,7 +6,6 @@ export const singleLetterKeys = createPersistentToggle("plimsoll.single-letter-k
 /** Makes the mouse wheel zoom instead of pan. */
 export const wheelZooms = createPersistentToggle("plimsoll.wheel", false, "zooms");
 
-/** Shows the dot grid. */
 export const grid = createPersistentToggle("plimsoll.grid", true, "off");
 
 /** Snaps dragged items to their neighbors or to the grid. */

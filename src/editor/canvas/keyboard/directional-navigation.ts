@@ -18,7 +18,6 @@ const arrowKeys: ReadonlyMap<string, Direction> = new Map([
   ["ArrowDown", "down"],
 ]);
 
-/** Returns the direction of an arrow key, or null for any other key. */
 export function directionOf(key: string): Direction | null {
   return arrowKeys.get(key) ?? null;
 }
@@ -83,7 +82,7 @@ export function findFreePositionNextTo(
         position.y < box.y + box.height + 8 &&
         position.y + size.height + 8 > box.y,
     );
-  // Try alternating sides, which stays closer to the requested direction than moving farther ahead.
+  // Look for free space on alternating sides of the target position, instead of farther ahead.
   for (let attempt = 0; attempt < 40; attempt += 1) {
     const offset = Math.ceil(attempt / 2) * (attempt % 2 === 1 ? 1 : -1);
     const position = {

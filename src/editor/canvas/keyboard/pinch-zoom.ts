@@ -30,7 +30,7 @@ export function usePinchZoom({ canvas, view }: CanvasTools, frame: HTMLElement |
       event.stopPropagation();
       canvas.cancelDrag();
       canvas.setState({ connection: null });
-      // Cancel the touches for React Flow now, while their targets are still in the DOM.
+      // Send `touchcancel` to React Flow now, while the touched elements are still in the DOM.
       for (const touch of event.touches) {
         const cancel = new Event("touchcancel", { bubbles: true });
         touch.target.dispatchEvent(Object.assign(cancel, { touches: [], changedTouches: [touch] }));

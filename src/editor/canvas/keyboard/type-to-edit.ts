@@ -19,19 +19,19 @@ const typingIntervalMs = 500;
 interface FirstKeystroke {
   readonly char: string;
   /**
-   * Time of the keystroke, updated after its effect renders, so that a slow page doesn't split a word into two
-   * shortcuts.
+   * Time of the keystroke. It's reset after the shortcut's result renders, so that slow rendering doesn't make a typed
+   * word look like two separate shortcuts.
    */
   atMs: number;
   /** State to restore if the keystroke turns out to be text. */
   readonly before: Pick<SessionState, "tool" | "whatIfEffects">;
-  /** Set if the shortcut is deferred because its effect can't be undone. */
+  /** Timer that delays an irreversible shortcut, in case the keystroke starts a word. */
   deferredTimer?: ReturnType<typeof setTimeout>;
 }
 
 /** Treats two quick letters or digits as text. The text renames the selected item, or else goes to quick add. */
 export function useTypeToEdit(tools: CanvasTools, frame: HTMLElement | null): void {
-  // Read actions from the store, because the first letter can change them and must not restart this effect.
+  // Read actions on demand, because a keystroke can change them, and that must not restart this effect.
   const actionStore = useActionStore();
   useLayoutEffect(() => {
     if (frame === null) return;

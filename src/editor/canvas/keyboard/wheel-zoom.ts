@@ -25,7 +25,10 @@ export function useWheelZoom(frame: HTMLElement | null, view: FlowView): void {
 }
 
 type Wheel = Pick<WheelEvent, "ctrlKey" | "metaKey" | "shiftKey" | "deltaMode" | "deltaX" | "deltaY"> & {
-  /** Nonstandard but supported in all browsers, and unaffected by page zoom. It's 120 per notch, and up is positive. */
+  /**
+   * Wheel movement: 120 per notch, up is positive. It's nonstandard, but all browsers have it and zoom doesn't affect
+   * it.
+   */
   readonly wheelDeltaY?: number;
 };
 

@@ -26,7 +26,7 @@ const minFontSize = 11;
 const selectedNameFontSize = 13;
 const selectedNameOffset = 26;
 const hoverSettleMs = 120;
-/** Stands in for the utilization when checking whether a name fits. It's the widest value below saturation. */
+/** Sample utilization text for checking whether a node's name fits beside it. It's the widest value below 100%. */
 const typicalUtilizationText = "99%";
 
 /**

@@ -1,7 +1,6 @@
 import type { Box } from "#src/core/design/geometry/box.ts";
 import { textWidth } from "#src/core/design/geometry/text-width.ts";
 
-/** A request for a name label on a zoomed-out canvas. */
 export interface NameLabelRequest {
   readonly id: string;
   readonly name: string;

@@ -49,7 +49,7 @@ export const ComponentNode = memo(function ComponentNode({ data, selected, dragg
 interface NodeBodyProps extends Pick<NodeProps<DesignFlowNode>, "selected" | "dragging"> {
   readonly record: DesignNode;
   readonly hasMetrics: boolean;
-  /** Replaces the usual caption while a what-if changes the component. */
+  /** Replaces the node's usual caption while a what-if, such as a slowdown, applies to it. */
   readonly caption: string | null;
   readonly note: string | undefined;
   readonly risks: RiskSummary | undefined;
@@ -62,8 +62,8 @@ interface NodeBodyProps extends Pick<NodeProps<DesignFlowNode>, "selected" | "dr
 }
 
 /**
- * Rerenders on every step of the load slider, so it subscribes only to its own metrics. Subscriptions cost more than
- * rendering.
+ * Rerenders on every step of the load slider. Store subscriptions cost more than rendering, so it subscribes only to
+ * its own metrics.
  */
 function NodeBody(props: NodeBodyProps) {
   const {

@@ -19,7 +19,6 @@ import { RiskBadge } from "./risk-badge.tsx";
 
 const tints = { 1: styles["wash1"], 2: styles["wash2"], 3: undefined } as const;
 
-/** Renders a container as a tinted background with a title. */
 export const ContainerNode = memo(function ContainerNode({ data, selected, width, height }: NodeProps<DesignFlowNode>) {
   const { canvas, session } = useCanvasTools();
   const { record } = data;

@@ -48,7 +48,7 @@ export function hasFindings(report: AnalysisReport | null, id: string): boolean 
 
 const internedSummaries = new Map<string, RiskSummary>();
 
-/** Interns summaries, so that an unchanged badge doesn't rerender its node. */
+/** Returns one shared object per count and severity, so that an unchanged risk badge doesn't rerender its node. */
 function internSummary(count: number, severity: Risk["severity"]): RiskSummary {
   const key = `${count} ${severity}`;
   const summary = internedSummaries.get(key) ?? { count, severity };

@@ -123,7 +123,6 @@ export function SlideList({ slides, currentIndex, onShow, onMoved }: SlideListPr
   );
 }
 
-/** Returns a copy of a list with one item moved to another index. */
 function moveItem<Item>(items: readonly Item[], from: number, to: number): readonly Item[] {
   const rest = items.filter((_, slideIndex) => slideIndex !== from);
   return [...rest.slice(0, to), ...items.slice(from, from + 1), ...rest.slice(to)];

@@ -9,9 +9,7 @@ export interface Slide {
   readonly fitIds: readonly string[];
   /** IDs of the items that the slide covers, or null for all items. */
   readonly shown: ReadonlySet<string> | null;
-  /** ID of the journey that the slide shows. */
   readonly journey?: string;
-  /** ID of the frame that defines the slide. */
   readonly frame?: string;
 }
 

@@ -12,7 +12,6 @@ import {
   describeNodeForScreenReader,
 } from "../text/screen-reader-text.ts";
 
-/** A canvas item and its screen reader description. */
 export interface OutlineEntry {
   readonly id: string;
   readonly description: string;

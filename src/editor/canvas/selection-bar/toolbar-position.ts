@@ -42,7 +42,7 @@ export function findToolbarPosition(nodeBox: Box, bar: Size, others: readonly Bo
   return best === null || best.distance > maxDistance ? null : best.box;
 }
 
-/** Beyond this distance, it would be unclear which node the toolbar belongs to. */
+/** Maximum distance from a node to its toolbar, in pixels. Any farther, and the two look unrelated. */
 const maxDistance = 240;
 
 function distanceTo(paddedNodeBox: Box, box: Box, centeredX: number): number {

@@ -91,7 +91,7 @@ interface LeaderLineProps {
 }
 
 function LeaderLine({ note, node }: LeaderLineProps) {
-  // The selector returns a string, so the line doesn't rerender if the note and its node move together.
+  // Select the path as a string, so that the line doesn't rerender if the note and its node move together.
   const path = useCanvas(({ boxes }) => {
     const [noteBox, nodeBox] = [boxes.get(note), boxes.get(node)];
     const points = noteBox === undefined || nodeBox === undefined ? null : noteLeaderLine(noteBox, nodeBox);

@@ -36,15 +36,15 @@ export function applyKindFromName(session: Session, id: string, isNew: boolean):
   }
   if (implied === null) return;
   const settings = userSettings(node);
-  // Inference chose a different type than the name implies. If the settings allow the name's type, the connections
-  // caused that choice, so keep it.
+  // The inferred type differs from the one that the name suggests. If the settings fit the suggested type, the node's
+  // connections must have ruled it out, so keep the inferred type.
   if (isInferred && kindDirectory.checkSettings(implied.kind, settings).length === 0) return;
   const isUndecided = node.kind === plainKind;
   const kind = catalog.get(implied.kind);
   // A name such as "Web" can also mean a service, so only a plain box with no callers becomes a client.
   const isClient = kind?.role === "source";
   if (isClient && (!isUndecided || edgesTo(design, id).length > 0)) return;
-  // Label a container by its type, because its name is a location.
+  // For a container, show the type in the button label, because its name is only a location.
   const label = `Change to ${kind?.isContainer === true ? kind.title : implied.name}`;
   const change = () => void session.runOrNotify(label, changeKindAndName, { id, ...implied });
   const canChangeDirectly = isUndecided || (isNew && Object.keys(settings).length === 0);

@@ -8,7 +8,7 @@ import { type CanvasStore, isContainerKind } from "../canvas-store.ts";
 
 const settleMs = 200;
 
-/** Returns the boxes of container titles at the current size class, shifted to avoid crossing edges. */
+/** Returns the boxes of container titles at the current zoom, shifted to avoid crossing edges. */
 export function computeTitleBoxes(canvas: CanvasStore, { nodes }: Design): ReadonlyMap<string, Box> {
   const { routes, boxes, size } = canvas.getState();
   const polylines = [...routes.values()].map(({ points }) => points);

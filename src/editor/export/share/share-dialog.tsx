@@ -15,7 +15,6 @@ import { ToolsTab } from "./tools-tab.tsx";
 export interface ShareTab {
   readonly id: ShareTabId;
   readonly title: string;
-  /** Describes what the recipient gets. */
   readonly description: string;
   readonly Icon: LucideIcon;
   readonly Page: ComponentType;
