@@ -163,7 +163,7 @@ function momentOf(ascending: Float64Array, utilization: number, power: 0 | 1 | 2
 
 /**
  * Computes P(Q > n) for the queue length Q, which is a geometric variable plus a lighter-tailed one with generating
- * function exp(−Σ hₙ(1 − zⁿ)).
+ * function exp(−Σ hₙ(1 − zⁿ)), where hₙ = ascending[n] · utilization^n.
  */
 function tailOfQueue(ascending: Float64Array, utilization: number, decay: number): Float64Array {
   const length = ascending.length;
