@@ -4,7 +4,6 @@ import { autoscalingOf } from "./autoscaling.ts";
 import type { ServingSettings } from "./kind.ts";
 import { servingOf } from "./serving-settings.ts";
 
-/** Settings for a server that stores uploads on its local disk. */
 export const localFileSettings = v.object({
   localFileRatio: quantity({
     title: "Local file reads",

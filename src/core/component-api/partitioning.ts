@@ -57,8 +57,8 @@ const keylessPolicies: ReadonlySet<unknown> = new Set([
 ]);
 
 /**
- * Returns the partitioning that affects callers, or null if any instance can serve every request. If availability comes
- * from an SLA, a shard's instances count as interchangeable, because the SLA covers the whole shard.
+ * Returns how keys are divided among instances, or null if callers can use any instance for any request. If
+ * availability comes from an SLA, a shard's instances count as interchangeable, because the SLA covers the whole shard.
  */
 export function observablePartitioning(
   declared: Partitioning | null,
@@ -76,7 +76,9 @@ export function observablePartitioning(
 }
 
 /**
- * Splits a component into partitions that must all be up. A standby can replace any instance of its shard.
+ * Returns the reliability of a partitioned component, whose partitions must all be up. A standby can replace any
+ * instance of its shard.
+ *
  * @param shard The reliability of one shard if its instances were interchangeable.
  */
 export function partitionedReliability(shard: ReliabilitySpec, partitioning: Partitioning | null): ReliabilitySpec {

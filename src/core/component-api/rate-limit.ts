@@ -4,7 +4,6 @@ import type { RateLimit } from "./kind.ts";
 
 const group = "Rate limit";
 
-/** Rate limit settings. There's no limit by default. */
 export const rateLimitSettings = v.object({
   rateLimitPerSecond: optionalQuantity({
     title: "Rate limit",
@@ -54,7 +53,6 @@ export const rateLimitSettings = v.object({
   }),
 });
 
-/** Returns null if no rate limit is set. */
 export function rateLimitOf(settings: v.InferOutput<typeof rateLimitSettings>): RateLimit | null {
   const { rateLimitPerSecond, limiterPolicy, burst, windowMs } = settings;
   if (rateLimitPerSecond === null) return null;

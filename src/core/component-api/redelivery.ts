@@ -1,6 +1,5 @@
 import { optionalQuantity, published } from "#src/core/design/setting-builders.ts";
 
-/** Optional redelivery settings for unacknowledged messages. */
 export const redeliverySettings = {
   visibilityTimeoutMs: optionalQuantity({
     title: "Visibility timeout",

@@ -132,7 +132,9 @@ export function failoverOf(
   return replicaCount > 0 ? { detectionMs: failureDetectionMs, promotionMs } : null;
 }
 
-/** Reliability of parallel instances with standbys. One unit is enough, but a standby serves only after failover. */
+/**
+ * Reliability of parallel instances with standbys. One instance is enough, but a standby serves only after failover.
+ */
 export function standbyReliability(
   settings: {
     readonly instances: number;
@@ -210,7 +212,6 @@ export const quorumSettings = v.pipe(
   }),
 );
 
-/** Returns null if the replication factor isn't set. */
 export function quorumOf(settings: {
   readonly replicas: number | null;
   readonly writeQuorum: number;
@@ -220,7 +221,6 @@ export function quorumOf(settings: {
   return replicas === null ? null : { replicas, writeQuorum, readQuorum };
 }
 
-/** Returns majority quorums for both reads and writes. */
 export function majorityOf(members: number): QuorumSettings {
   const majority = Math.floor(members / 2) + 1;
   return { replicas: members, writeQuorum: majority, readQuorum: majority };

@@ -96,7 +96,6 @@ export const backupSettings = {
   }),
 };
 
-/** Lifecycle and deletion protection settings for files and objects. */
 export const dataLifecycleSettings = {
   oldData: choice({
     title: "Lifecycle policy",
@@ -126,7 +125,6 @@ export const dataLifecycleSettings = {
   }),
 };
 
-/** The persistence setting for data stores that can run in containers. */
 export const dataKeptOn = choice({
   title: "Storage persistence",
   default: "lasting-disk",

@@ -1,6 +1,5 @@
 import { estimate, quantity } from "#src/core/design/setting-builders.ts";
 
-/** The virtual node setting for routers that support consistent hashing. */
 export const virtualNodes = quantity({
   title: "Virtual nodes per target",
   unit: "count",

@@ -74,7 +74,6 @@ export function serveAndReplicate(context: VisitContext<unknown>, synchronous: b
   return context.serve(context.sequence(context.callsInOrder(), context.replicate(synchronous)), 1, writeWork);
 }
 
-/** The setting for a write's service time relative to a read's. */
 export function writeWorkSetting(defaultValue: number, source: SettingSource) {
   return quantity({
     title: "Write cost factor",

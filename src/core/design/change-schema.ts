@@ -29,7 +29,6 @@ const table = <Item extends v.GenericSchema>(item: Item, maxCount: number) =>
     }),
   );
 
-/** Validates a `Change` from an untrusted source. */
 export const changeSchema = recordOf({
   name: pair(label),
   about: pair(designMetadataSchema),

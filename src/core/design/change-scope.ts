@@ -12,7 +12,7 @@ const scopes = ["drawing", "words", "figures"] as const;
 interface TableScope {
   /** The effect of adding, removing, or reordering a record in this table. */
   readonly recordScope: ChangeScope;
-  /** Fields whose changes affect less than `recordScope`. */
+  /** Fields whose edits have a narrower effect than `recordScope`, such as changing only the diagram. */
   readonly fields: Readonly<Record<string, ChangeScope>>;
 }
 

@@ -79,12 +79,10 @@ export type BreakerSettings = Readonly<v.InferOutput<typeof schemaWithDefaults>>
 
 export const circuitBreakerDefaults: BreakerSettings = v.parse(schemaWithDefaults, {});
 
-/** Extracts the circuit breaker settings from a kind's settings. */
 export function breakerOf(settings: BreakerSettings): BreakerSettings {
   return v.parse(schemaWithDefaults, settings);
 }
 
-/** An edge's circuit breaker overrides. Omitted fields use their defaults. */
 export const circuitBreakerSchema = recordOf({
   failureRatio: v.exactOptional(ratio),
   minimumCalls: v.exactOptional(integerIn({ least: 1 })),

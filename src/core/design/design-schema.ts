@@ -190,7 +190,6 @@ export const imageSchema = recordOf({
   data: v.pipe(v.string("a base64-encoded image"), v.maxLength(limits.imageBytes * 1.5, "a smaller image")),
 }) satisfies v.GenericSchema<unknown, DesignImage>;
 
-/** Schemas of the tables, which the file stores as ordered arrays. */
 export const tableSchemas = {
   journeys: listOf(journeySchema, limits.journeys),
   nodes: listOf(nodeSchema, limits.nodes),

@@ -113,7 +113,10 @@ export interface Journey {
   readonly consistency?: "strong" | "read-your-writes" | "eventual";
   /** Priority in the queues of nodes that use priority scheduling. Defaults to "normal". */
   readonly priority?: Priority;
-  /** The first gateway or rate limiter on the path enforces the quota. Applies only to journeys with a rate. */
+  /**
+   * A per-user rate limit, enforced by the first gateway or rate limiter on the path. Applies only to journeys with a
+   * rate.
+   */
   readonly quota?: Quota;
   /** Uncertainty range of the request rate. Requires an explicit `ratePerSecond`. */
   readonly ranges?: { readonly ratePerSecond?: SettingRange };
@@ -300,7 +303,6 @@ export interface Problem {
     | "not-allowed"
     | "unbounded-call-loop";
   readonly path: string;
-  /** A one-sentence description of the error. */
   readonly message: string;
   /** A phrase that completes "Expected …". */
   readonly expected: string;
@@ -311,9 +313,7 @@ export interface Problem {
 
 /** A warning about nonstandard but unambiguous input that the parser corrected. */
 export interface ParseWarning {
-  /** JSON path of the corrected value. */
   readonly path: string;
-  /** A one-sentence description of the correction. */
   readonly message: string;
   /** One-based position in the source text, if known. */
   readonly line?: number;

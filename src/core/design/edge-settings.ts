@@ -56,7 +56,6 @@ const handshakes = [
   { value: "quic", title: "QUIC: 1 round trip" },
 ] as const;
 
-/** Edge settings, in form order. */
 const settings = {
   mode: sparseSetting(choice(modes.map(({ value }) => value)), {
     title: "Mode",
@@ -310,7 +309,6 @@ export const edgeSettingFields = fieldsOf(settings);
 /** Default edge settings. A value is null if there is no default or it depends on the connected nodes. */
 export const edgeDefaults = defaultsOf(settings);
 
-/** Edge settings with `edgeDefaults` applied. */
 export type EdgeSettingsWithDefaults = {
   readonly [Name in EdgeSettingName]:
     | Exclude<EdgeSettings[Name], undefined>

@@ -33,16 +33,17 @@ export interface Fragment {
   readonly nodes: readonly DesignNode[];
   readonly edges: readonly DesignEdge[];
   readonly annotations: readonly Annotation[];
-  /** Images that the annotations reference. */
   readonly images?: readonly DesignImage[];
-  /** Journeys that start at the fragment's nodes. */
   readonly journeys?: readonly Journey[];
   /**
-   * Edges that weren't copied but have settings for the copied journeys, reduced to those settings. Paste needs them
-   * because a cut deletes the settings along with the journeys.
+   * The copied journeys' settings on edges that weren't copied. Paste must restore them, because cutting a journey
+   * deletes its edge settings.
    */
   readonly journeyEdges?: readonly DesignEdge[];
-  /** Rates of the copied journeys that get their rate from the design's requirements, which aren't copied. */
+  /**
+   * Rates of copied journeys that derive them from the design's requirements. They're stored because the requirements
+   * aren't copied.
+   */
   readonly derivedRates?: readonly { readonly journey: string; readonly ratePerSecond: number }[];
   /** Scenarios that affect the fragment's nodes or edges, without their effects on other items. */
   readonly scenarios?: readonly Scenario[];

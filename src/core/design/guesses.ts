@@ -1,7 +1,7 @@
 import { sameJson } from "#src/core/util/same-json.ts";
 import type { Design, Guesses, JsonValue, Settings } from "./document.ts";
 
-/** A record that supports inference: a node, edge, or journey. */
+/** A node, edge, or journey whose unset values the editor can infer. */
 export interface Guessable {
   readonly settings?: Settings;
   readonly guessed?: Guesses;

@@ -3,7 +3,6 @@ import type { ValidationError } from "./file/validation-error.ts";
 import { nextId } from "./ids.ts";
 import { limits } from "./limits.ts";
 
-/** Returns an image's decoded size in bytes. */
 function imageBytes({ data }: Pick<DesignImage, "data">): number {
   return (data.length / 4) * 3 - (data.endsWith("==") ? 2 : data.endsWith("=") ? 1 : 0);
 }
@@ -62,7 +61,6 @@ export function mergeImages(
   return { ok: false, error: { code: "too-large", path: ["images"], message, expected: "fewer or smaller images" } };
 }
 
-/** Removes the images of deleted annotations, unless another annotation still uses them. */
 export function removeUnusedImages(
   images: Table<DesignImage>,
   removed: Iterable<Annotation>,

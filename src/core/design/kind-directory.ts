@@ -1,7 +1,6 @@
 /** A validation error in a kind's settings. `path` is relative to the settings object. */
 export interface SettingError {
   readonly path: readonly (string | number)[];
-  /** A one-sentence description of the error. */
   readonly message: string;
   /** A phrase that completes "Expected …". */
   readonly expected: string;
@@ -25,7 +24,6 @@ export interface KindDirectory {
    * setting doesn't exist.
    */
   numberOf(kind: string, settings: unknown, name: string): number | null | undefined;
-  /** Returns the names of a known kind's numeric settings. */
   numericSettings(kind: string): readonly string[];
   /** Returns all kinds in palette order. */
   allKinds(): readonly string[];

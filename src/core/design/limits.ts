@@ -36,7 +36,6 @@ export const limits = {
   imageBytes: 300_000,
   /** Maximum length of an image's longest side, in pixels. */
   imageSide: 1_600,
-  /** Maximum pinned segments per edge. */
   pinnedSegments: 50,
   /** Maximum distance from the canvas origin, in canvas units. */
   coordinate: 10_000_000,

@@ -23,7 +23,6 @@ interface Unplaced extends Pick<Box, "width" | "height"> {
 }
 
 interface Level {
-  /** Bounds of the existing items, by ID. */
   readonly boxes: ReadonlyMap<string, Box>;
   readonly newNodes: readonly Unplaced[];
   readonly links: readonly LevelLink[];

@@ -19,7 +19,6 @@ const rowGap = 38;
 const layerGap = { least: 100, most: 160 } as const;
 /** Total padding at both ends of an edge label, including the arrowhead. */
 const labelPadding = 28;
-/** Default size of a container. */
 export const emptyContainerSize = { width: 260, height: 140 } as const;
 
 /** The nodes directly inside each container. The key of the top level is null. */

@@ -6,7 +6,6 @@ import type { KindDirectory } from "./kind-directory.ts";
 /** Call order isn't a measured quantity, so it can't have an uncertainty range. */
 const structural: ReadonlySet<string> = new Set(["order"]);
 
-/** Names of the numeric edge settings that can have a range. */
 export const edgeNumberSettings: readonly string[] = edgeSettingFields
   .filter(({ input, name }) => (input === "number" || input === "integer") && !structural.has(name))
   .map(({ name }) => name);
@@ -48,7 +47,7 @@ function adjustRanges(
   );
 }
 
-/** Updates a node's ranges after its settings or kind change. */
+/** Updates a node's uncertainty ranges after its settings or kind change. */
 export function adjustNodeRanges(node: DesignNode, kinds: KindDirectory): DesignNode {
   const { ranges, ...rest } = node;
   if (ranges === undefined) return node;
@@ -60,7 +59,7 @@ export function adjustNodeRanges(node: DesignNode, kinds: KindDirectory): Design
   return Object.keys(adjusted).length === 0 ? rest : { ...rest, ranges: adjusted };
 }
 
-/** Updates an edge's ranges after its settings change. */
+/** Updates an edge's uncertainty ranges after its settings change. */
 export function adjustEdgeRanges(edge: DesignEdge): DesignEdge {
   const { ranges, ...rest } = edge;
   if (ranges === undefined) return edge;
@@ -68,7 +67,7 @@ export function adjustEdgeRanges(edge: DesignEdge): DesignEdge {
   return Object.keys(adjusted).length === 0 ? rest : { ...rest, ranges: adjusted };
 }
 
-/** Updates a journey's range after its rate changes. */
+/** Updates a journey's uncertainty range after its rate changes. */
 export function adjustJourneyRanges(journey: Journey): Journey {
   const { ranges, ...rest } = journey;
   const range = ranges?.ratePerSecond;
@@ -78,7 +77,7 @@ export function adjustJourneyRanges(journey: Journey): Journey {
 
 /**
  * Checks that a bound of an uncertainty range is a valid value for its setting. Ignores errors in other settings,
- * because sampling adjusts those too.
+ * because the uncertainty analysis varies those too.
  */
 export function checkRangeBound(
   { kind, settings }: { readonly kind: string; readonly settings?: unknown },

@@ -111,7 +111,6 @@ const requirements = {
   windowPassedRatio: requirement(ratio, "Percentage of window elapsed", "ratio", "Limits and timeouts", "advanced"),
 };
 
-/** All requirements are optional. */
 export const requirementsSchema = recordOf(requirements);
 
 const defaults: Readonly<Record<string, number>> = defaultRequirements;

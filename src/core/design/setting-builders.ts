@@ -1,6 +1,5 @@
 import * as v from "valibot";
 
-/** A field in the generated settings form. */
 export interface SettingField {
   readonly name: string;
   readonly title: string;
@@ -43,12 +42,10 @@ export interface SettingSource {
   readonly date?: string;
 }
 
-/** Metadata that all setting types share. */
 interface Description {
   readonly title: string;
   readonly help: string;
   readonly source: SettingSource;
-  /** The form section that contains the setting. */
   readonly group?: string;
   /** An advanced setting is collapsed unless its value has changed. */
   readonly advanced?: boolean;
@@ -64,7 +61,6 @@ interface QuantityDescription extends Description {
 
 type FieldDescription = Omit<SettingField, "name">;
 
-/** Combines a setting's metadata and input control into a form field. */
 function fieldOf<const Control extends Pick<FieldDescription, "unit" | "input" | "defaultValue" | "optional">>(
   { title, help, source, group = "Settings", advanced = false }: Description,
   control: Control,
@@ -82,7 +78,6 @@ export function estimate(text: string): SettingSource {
   return { text, confidence: "estimate", date: "2026-11" };
 }
 
-/** Creates a source for a value that is true by definition. */
 export function defined(text: string): SettingSource {
   return { text, confidence: "definition" };
 }
@@ -115,7 +110,6 @@ function quantityField(
   return fieldOf(description, { unit, input, defaultValue, optional, minimum, maximum });
 }
 
-/** Defines a numeric setting with a unit and a default. */
 export function quantity(description: QuantityDescription & { readonly default: number }) {
   return v.pipe(
     v.optional(numberWithin(description), description.default),
@@ -123,7 +117,6 @@ export function quantity(description: QuantityDescription & { readonly default: 
   );
 }
 
-/** Defines a nullable numeric setting that defaults to null. */
 export function optionalQuantity(description: QuantityDescription) {
   return v.pipe(
     v.optional(v.nullable(numberWithin(description)), null),
@@ -144,7 +137,7 @@ export function derivedQuantity(
   );
 }
 
-/** Defines a `derivedQuantity` that also accepts null. */
+/** Defines a nullable numeric setting whose default depends on other settings. */
 export function nullableDerivedQuantity(description: QuantityDescription & { readonly typicalValue: number }) {
   return v.pipe(
     v.optional(v.nullable(numberWithin(description))),
@@ -179,7 +172,6 @@ function textField(description: Description, defaultValue: string): FieldDescrip
   return fieldOf(description, { unit: "", input: "text", defaultValue, optional: false, maximum: maxTextLength });
 }
 
-/** Defines a short free-text setting. */
 export function text(description: Description & { readonly default: string }) {
   return v.pipe(
     v.optional(v.pipe(v.string(), v.maxLength(maxTextLength)), description.default),
@@ -283,7 +275,6 @@ export function fieldsOf<Name extends string>(
 /** Caches parsed fields, because dozens of kinds share settings and all of them load at startup. */
 const fieldCache = new WeakMap<v.GenericSchema, v.SafeParseResult<typeof fieldShape>>();
 
-/** Returns the defaults of settings that were defined with `sparseSetting`. */
 export function defaultsOf<Settings extends Readonly<Record<string, v.GenericSchema>>>(settings: Settings) {
   return Object.fromEntries(fieldsOf(settings).map(({ name, defaultValue }) => [name, defaultValue])) as {
     readonly [Name in keyof Settings]: Settings[Name] extends SparseSetting<infer Default> ? Default : never;

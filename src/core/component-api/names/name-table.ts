@@ -94,7 +94,7 @@ export function namesOfKind(kind: string): string[] {
     .flatMap(({ forms }) => forms.map((form) => form.toLowerCase()));
 }
 
-/** Returns the title of the type's fallback preset for managed products. */
+/** Returns the title of the preset to use for a generic managed product of this type, such as "managed Kafka". */
 export function managedPresetTitle(kind: string): string | null {
   const rows = Object.hasOwn(englishRows, kind) ? englishRows[kind] : undefined;
   return rows?.find(({ isManagedDefault }) => isManagedDefault)?.preset ?? null;

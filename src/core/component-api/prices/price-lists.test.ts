@@ -42,7 +42,8 @@ test("validation rejects a price whose confidence doesn't match its source or va
 
 test("the neutral list uses the median of the three providers", () => {
   const dollarsOf = (resource: (typeof pricedResources)[number]) => priceLists.neutral.prices[resource].value;
-  // The three providers' prices, in assertion order: $0.09, $0.12, $0.087; $0.0855, $0.0693, $0.0975; $0.02, $0.01, $0.
+  // Provider prices: internet traffic $0.09, $0.12, $0.087; database CPU $0.0855, $0.0693, $0.0975; zone traffic $0.02,
+  // $0.01, $0.
   expect(dollarsOf("internet-traffic")).toBe(0.09);
   expect(dollarsOf("database-cpu")).toBe(0.0855);
   expect(dollarsOf("zone-traffic")).toBe(0.01);

@@ -13,7 +13,6 @@ export interface ResourceClass {
 export const hoursPerMonth = 730;
 export const secondsPerMonth = hoursPerMonth * 3600;
 
-/** The resources that providers bill for. */
 export const resources: Readonly<Record<PricedResource, ResourceClass>> = {
   "machine-cpu": { title: "Virtual CPUs", unit: "vCPU-hour", group: "Machines" },
   "machine-memory": { title: "Machine memory", unit: "GB-hour", group: "Machines" },

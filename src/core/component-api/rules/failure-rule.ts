@@ -30,7 +30,6 @@ export interface FailureRule<KindSettings> {
 
 export interface RuleContext<KindSettings> {
   readonly node: NodeFacts;
-  /** The node's settings, typed by its component type. */
   readonly settings: KindSettings;
   readonly design: DesignFacts;
 }

@@ -38,14 +38,12 @@ export interface JourneyFacts extends Omit<JourneyReport, "completedPerSecond" |
 export interface NodeFacts {
   readonly id: string;
   readonly name: string;
-  /** The component type ID. */
   readonly kind: string;
   readonly role: Role;
   /** The node as defined in the file, without defaults. */
   readonly definition: DesignNode;
   /** Settings with defaults applied. */
   readonly settings: Readonly<Record<string, unknown>>;
-  /** Returns true if the file sets this setting explicitly. */
   isSet(setting: string): boolean;
   /** Whether a fix can raise the instance count. */
   readonly isScalable: boolean;
@@ -64,7 +62,7 @@ export interface NodeFacts {
   readonly growth: GrowthFacts | null;
   /** Traffic per journey at this load, ignoring upstream throttling. */
   readonly visits: readonly VisitFacts[];
-  /** Total read and write rates across `visits`. */
+  /** Total read and write rates over all journeys. */
   readonly readsPerSecond: number;
   readonly writesPerSecond: number;
   readonly callers: readonly CallFacts[];
@@ -80,7 +78,7 @@ export interface NodeFacts {
 
 export interface VisitFacts {
   readonly journey: JourneyFacts;
-  /** Visit rate, including async calls and retries. */
+  /** The journey's request rate at this node, including async calls and retries. */
   readonly perSecond: number;
   /** The write portion of `perSecond`. A journey can read one node and write another. */
   readonly writesPerSecond: number;

@@ -26,7 +26,7 @@ export const changeKind: Command<ChangeKindArgs> = (design, { id, kind, keep, ki
     const message = `${quote(id)} contains other items, so its type can't change to ${quote(kind)}.`;
     return reject({ code: "not-allowed", path: [...path, "kind"], message, expected: "a group type" });
   }
-  // Inferred settings apply only to the old kind.
+  // Discard the inferred settings, because they were inferred for the old kind.
   const withoutSettings = omit(node.guessed === undefined ? node : { ...node, guessed: {} }, "settings");
   const rest = kinds.isContainer(kind) ? withoutSettings : omit(withoutSettings, "size");
   const carriedOver = Object.entries(userSettings(node)).filter(([key]) => keep?.includes(key) ?? true);

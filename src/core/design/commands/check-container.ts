@@ -3,7 +3,6 @@ import { checkId } from "../file/check-id.ts";
 import { type Path, quote, type ValidationErrorList } from "../file/validation-error.ts";
 import type { KindDirectory } from "../kind-directory.ts";
 
-/** Checks that `parent`, if set, is the ID of a container in the design. */
 export function checkContainer(
   design: Design,
   parent: string | null | undefined,

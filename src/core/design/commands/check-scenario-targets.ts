@@ -2,7 +2,6 @@ import type { Design, Scenario } from "../document.ts";
 import { checkEffects } from "../file/check-references.ts";
 import type { Path, ValidationErrorList } from "../file/validation-error.ts";
 
-/** Checks that every scenario effect targets an existing node or edge. */
 export function checkScenarioTargets(
   design: Design,
   scenario: Scenario,

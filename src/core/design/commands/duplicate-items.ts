@@ -9,7 +9,7 @@ export interface DuplicateItemsArgs {
   /** IDs of nodes and annotations. Container contents and edges between the copied nodes are included. */
   readonly ids: readonly string[];
   readonly newId: IdGenerator;
-  /** Offset for the outermost duplicates, which stay in the same containers as their originals. */
+  /** Distance from each original to its duplicate, in the same container. Nested items move with their parent. */
   readonly offset: Position;
 }
 

@@ -7,7 +7,6 @@ import { rejectUnknownId } from "./command-result.ts";
 import { resizeContainer } from "./resize-container.ts";
 import { withContainerPadding } from "./update-containment.ts";
 
-/** Resizes a container to fit its contents. An empty container is unchanged. */
 export const fitContainer: Command<{ readonly id: string; readonly kinds: KindDirectory }> = (
   design,
   { id, kinds },

@@ -2,7 +2,6 @@ import { succeed } from "#src/core/util/result.ts";
 import type { Annotation, Command, DesignNode, Table } from "../document.ts";
 import { omit } from "./command-result.ts";
 
-/** Locks or unlocks the position of nodes and annotations. */
 export const lockItems: Command<{ readonly ids: readonly string[]; readonly isLocked: boolean }> = (
   design,
   { ids, isLocked },

@@ -49,7 +49,7 @@ function findDroppedSettings(design: Design, { id, target, settings = {} }: Desi
   if (dependsOnCache && !callsCache) names.push("condition", "of");
   // A fallback requires another call that can fail first.
   if (condition === "fallback" && siblings.length === 0) names.push("condition");
-  // `order` and `quorum` are relative to the old source's other calls.
+  // Drop `order` and `quorum`, because they refer to the old source's other calls.
   names.push("order", "quorum");
   return new Set(names.filter((name) => settings[name] !== undefined));
 }

@@ -16,7 +16,6 @@ export interface SetRangeArgs {
   readonly kinds: KindDirectory;
 }
 
-/** Sets or clears the uncertainty range of a numeric setting. */
 export const setRange: Command<SetRangeArgs> = (design, args) => {
   switch (args.of) {
     case "nodes":

@@ -32,8 +32,8 @@ export const setRate: Command<Rate> = (design, { source, ratePerSecond, operatio
 };
 
 /**
- * Sets a client's combined read and write rate, for inference to split again. Returns null if the client's rate wasn't
- * entered as a total.
+ * Sets a client's total request rate, which inference then splits into reads and writes. Returns null if the rate
+ * wasn't entered as a total.
  */
 export function withTotalRate(journeys: readonly Journey[], total: number): readonly [Journey, ...Journey[]] | null {
   const main = journeys.find(({ guessed }) => guessed?.["operation"] === singleRateRule);

@@ -73,7 +73,6 @@ export const resizeAndAdopt: Command<ResizeArgs & { readonly kinds: KindDirector
   return result.ok ? updateContainment(result.value, { ids: [args.id], kinds }) : result;
 };
 
-/** Returns the absolute bounding box of every node and annotation. */
 function boxesOf(design: Design, kinds: KindDirectory): ReadonlyMap<string, Box> {
   const { nodeBoxes, containers, annotations } = sceneOf(design, (kind) => kinds.isContainer(kind));
   return new Map([
@@ -139,7 +138,6 @@ function growToFitChildren(design: Design, id: string, kinds: KindDirectory): De
 /** Height of a container's title bar. It's less than the row gap, so a new container doesn't overlap the row above. */
 const titleHeight = 34;
 
-/** Expands a box by the container padding. */
 export function withContainerPadding({ x, y, width, height }: Box): Box {
   const { side, bottom } = containerPadding;
   const top = titleHeight;

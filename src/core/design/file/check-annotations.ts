@@ -2,7 +2,6 @@ import { isPlainRecord } from "../json-value.ts";
 import { checkId, type IdLookup } from "./check-id.ts";
 import type { RawRecord, ValidationErrorList } from "./validation-error.ts";
 
-/** Validates an annotation's references, such as the node it's pinned to and its arrow endpoints. */
 export function checkAnnotation(
   { path, fields }: RawRecord,
   nodes: IdLookup,

@@ -1,7 +1,6 @@
 import { findClosestMatch } from "#src/core/util/closest-match.ts";
 import { type Path, quote, type ValidationErrorList } from "./validation-error.ts";
 
-/** A collection of IDs, such as a Map or a Set. */
 export interface IdLookup {
   has(id: string): boolean;
   keys(): Iterable<string>;

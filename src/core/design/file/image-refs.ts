@@ -20,7 +20,6 @@ export const isImageRef = (data: string): boolean => data.startsWith(refPrefix);
 
 const refCache = new WeakMap<DesignImage, DesignImage>();
 
-/** Returns the image with its data replaced by a reference. */
 export function toImageRef(image: DesignImage): DesignImage {
   if (isImageRef(image.data)) return image;
   const cached = refCache.get(image) ?? { ...image, data: `${refPrefix}${checksum(image.data)}` };

@@ -41,7 +41,6 @@ export function normalizeImages(value: unknown, allowRefs: boolean, warnings: Wa
   return isSame ? value : normalized;
 }
 
-/** Adds a warning for each annotation that references a missing image. */
 export function warnAboutMissingImages(annotations: unknown, images: unknown, warnings: WarningList): void {
   if (!Array.isArray(annotations)) return;
   const idOf = (item: unknown): unknown => (isPlainRecord(item) ? item["id"] : undefined);

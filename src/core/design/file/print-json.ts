@@ -31,7 +31,6 @@ function printAt(value: JsonValue, level: number, expandedLevels: number, prefix
   return `${open}\n${lines.join(",\n")}\n${indent}${close}`;
 }
 
-/** Caches the formatted text of each table record. */
 const recordTextCache = new WeakMap<object, { readonly level: number; readonly text: string }>();
 
 function printRecord(value: JsonValue, level: number): string {

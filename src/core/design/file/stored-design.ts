@@ -5,7 +5,6 @@ export interface StoredDesign {
   readonly id: string;
   readonly name: string;
   readonly revision: number;
-  /** Null if the save time is unknown. */
   readonly savedAtMs: number | null;
   readonly createdAtMs: number | null;
   /** Null if the design isn't in the trash. */
@@ -13,7 +12,6 @@ export interface StoredDesign {
   /** The design file, with image names instead of image data. */
   readonly text: string;
   readonly versions: readonly StoredVersion[];
-  /** The images that the design and its versions reference. */
   readonly pictures: ImageDataByRef;
 }
 
@@ -25,7 +23,6 @@ export interface StoredVersion {
   readonly text: string;
 }
 
-/** A stored design that parsed successfully. */
 export interface ReadableDesign extends StoredDesign {
   readonly nodeCount: number;
   readonly edgeCount: number;

@@ -13,7 +13,6 @@ export const annotationPadding = {
   image: { top: 10, left: 12, right: 12 },
 } as const;
 
-/** Wraps an annotation's text to the given width. */
 export function wrapAnnotationText({ type, text = "" }: Annotation, width: number): readonly Paragraph[] {
   const { left, right } = annotationPadding[type];
   return text === "" ? [] : wrapText(text, annotationFont, Math.max(1, width - left - right));

@@ -41,7 +41,7 @@ interface Ranked {
   readonly sorted: Float64Array;
   /** Indexes of the values in ascending order. */
   readonly order: Uint32Array;
-  /** The rank of each value, by index. */
+  /** Each value's position in sorted order, by its original index. */
   readonly ranks: Uint32Array;
 }
 
@@ -59,11 +59,11 @@ function rankValues(values: readonly number[]): Ranked {
 }
 
 /**
- * A wavelet matrix that counts the pairs whose ranks are both below given limits, in one step per bit (Claude, Navarro,
- * and Ordóñez, "The wavelet matrix", Information Systems 47, 2015).
+ * Counts the box corners whose x and y ranks (positions in sorted order) are below given limits, in one step per bit
+ * (Claude, Navarro, and Ordóñez, "The wavelet matrix", Information Systems 47, 2015).
  */
 class WaveletMatrix {
-  /** Prefix counts of zero bits for each level, starting at the most significant bit. */
+  /** For each bit position, most significant first, element i counts how many of the first i values have a 0 there. */
   private readonly zeroCounts: readonly Uint32Array[];
   private readonly size: number;
 
@@ -87,7 +87,9 @@ class WaveletMatrix {
     });
   }
 
-  /** Counts the pairs whose first rank is below `first` and whose second rank is below `second`. */
+  /**
+   * Counts the box corners whose x rank (position in sorted order) is below `first` and whose y rank is below `second`.
+   */
   countBelow(first: number, second: number): number {
     let from = 0;
     let to = first;

@@ -21,7 +21,6 @@ export interface SideQuery {
   /** The search area, as intervals along and across the axis. */
   readonly along: Span;
   readonly across: Span;
-  /** Boxes to ignore. */
   readonly except: readonly Box[];
   /** Distance between each returned coordinate and its box. */
   readonly clearance: number;
@@ -115,7 +114,7 @@ function groupIntoBands(boxes: Iterable<Box>, axis: Axis, across: Axis): readonl
 }
 
 /**
- * Counts the boxes in a band that overlap a span: the number that start before its end, minus the number that end
+ * Counts the boxes in a row or column that overlap an interval: those that start before its end, minus those that end
  * before its start.
  */
 function countOverlapping({ lows, highs }: Band, { low, high }: Span): number {

@@ -2,7 +2,6 @@ import type { Position } from "../document.ts";
 import type { Box } from "./box.ts";
 import { textWidth } from "./text-width.ts";
 
-/** Offset from a container's border to its title. */
 export const titleInset = { x: 14, y: 8 } as const;
 /** Title font sizes by zoom level. These must match the container CSS. */
 export const titleSizes = { whole: 13, medium: 17, small: 22, least: 25 } as const;

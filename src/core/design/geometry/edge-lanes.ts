@@ -84,7 +84,7 @@ function bundlesOf(segments: readonly MovableSegment[]): readonly (readonly Mova
 function assignLanes(bundle: readonly MovableSegment[], axis: Axis, routes: ReadonlyMap<string, Position[]>): void {
   const ordered = orderByCrossings(bundle);
   const lanes: number[] = [];
-  /** Running maximum of the assigned lanes, which lets the backward search stop early. */
+  /** Highest lane (parallel track) assigned up to each segment, so that the backward search can stop early. */
   const furthest: number[] = [];
   for (const [index, segment] of ordered.entries()) {
     let lane = 0;
@@ -150,7 +150,10 @@ function orderByCrossings(bundle: readonly MovableSegment[]): readonly MovableSe
   return ordered;
 }
 
-/** Counts the crossings and overlaps that result if `first` has the smaller coordinate. */
+/**
+ * Counts the crossings and overlaps between two parallel segments' edges if `first` is placed left of or above
+ * `second`.
+ */
 function countCrossings(first: MovableSegment, second: MovableSegment): number {
   const within = (position: number, { low, high }: MovableSegment) =>
     position > low - overlapTolerance && position < high + overlapTolerance;

@@ -41,7 +41,7 @@ interface PortRequest {
 const gapForFacingSides = 28;
 const maxPortSpacing = 18;
 /**
- * Spacing of ports (edge attachment points) on the left and top sides. It's wider than on the facing sides by the gap
+ * Spacing of edge attachment points on a box's left and top sides. It exceeds the right and bottom spacing by the gap
  * between parallel edges, so edges that swap rows don't overlap.
  */
 const staggeredSpacing = 26;

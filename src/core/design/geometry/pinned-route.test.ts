@@ -25,7 +25,7 @@ describe("pinned segments", () => {
 
   test("are connected by the shortest free route", () => {
     const points = route(pair, [{ y: 100 }]) ?? [];
-    // The route exits the side, drops to the pinned lane, follows it, and drops again before the target.
+    // The edge leaves the source, drops to the pinned segment, follows it, and drops again before the target.
     expect(points.map(({ y }) => y)).toEqual([40, 40, 140, 140, 340, 340]);
     expect(points.at(-1)).toEqual({ x: 600, y: 340 });
   });
@@ -73,7 +73,7 @@ describe("pinned segments", () => {
         const free = route(boxes([0, 0], target, third), []) ?? [];
         expect([points[0], points.at(-1)]).toEqual([free[0], free.at(-1)]);
       }),
-      // In this case, two lanes share a corner.
+      // In this example, two segments of the route share a corner.
       {
         examples: [
           [

@@ -47,7 +47,7 @@ export function routeThroughLanes(
   const chosen = chooseLanes(lanes, exitAxis, ends, obstacles);
   const points = pointsOf(chosen, exitAxis, ends);
   if (countCrossings(points, ends, obstacles) === 0) return points;
-  // The segment for lane i starts at point i + 1.
+  // In `points`, the segment for `lanes[i]` starts at index i + 1.
   const validLanes = lanes.filter(
     (lane, index) => lane !== null && countCrossings(points.slice(index + 1, index + 3), ends, obstacles) === 0,
   );
@@ -87,11 +87,11 @@ function chooseLanes(
   const direction = from === "right" || from === "bottom" ? 1 : -1;
   const choicesAt = (index: number): readonly number[] => {
     const axis = axisAt(index, exitAxis);
-    // An unpinned lane's neighbors are either pinned lanes on the other axis or the endpoints.
+    // An unpinned segment lies between perpendicular pinned segments or the edge's endpoints.
     const low = lanes[index - 2]?.at ?? start[axis];
     const high = lanes[index + 2]?.at ?? end[axis];
     if (axis !== exitAxis) return [(low + high) / 2, low, high];
-    // Prefer lanes near the endpoints, so that the pinned segment between them has a nonzero length.
+    // Prefer turns near the edge's endpoints, so that the pinned segment between them has a nonzero length.
     const stubs = [start[axis] + direction * stub, end[axis] - direction * stub];
     return [...(index === 0 ? stubs : stubs.toReversed()), (low + high) / 2];
   };

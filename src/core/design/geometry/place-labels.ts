@@ -76,7 +76,8 @@ export function placeLabels<Shape extends LabelSize>(
       return best;
     };
     const bestOnEdge = findBestFree(candidatesOnEdge(points, shapes));
-    // Also accept a position that covers many edges, because a position next to the edge would cover just as many.
+    // If the label covers many edges even at its best position, accept it, because moving it beside its edge would
+    // cover as many.
     const isGoodEnough =
       bestOnEdge !== null && (bestOnEdge.cost < edgeOverlapPenalty || bestOnEdge.cost > 5 * edgeOverlapPenalty);
     const best =

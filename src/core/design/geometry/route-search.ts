@@ -44,7 +44,8 @@ function viewFrom(from: Side, { count, sides }: Obstacles, source: Box, target: 
   const flip = from === "top" || from === "bottom";
   const ends = [source, target];
   const transformSpan = ({ low, high }: Span): Span => (direction === 1 ? { low, high } : { low: -high, high: -low });
-  // Mirror, then transpose. Each operation is its own inverse.
+  // Converts an area between canvas and search coordinates: mirrors it, then swaps x and y. Each step is its own
+  // inverse.
   const transformArea = ({ left, right, top, bottom }: Area): Area => {
     const [first, second] = [transformSpan({ low: left, high: right }), transformSpan({ low: top, high: bottom })];
     const [across, down] = flip ? [second, first] : [first, second];

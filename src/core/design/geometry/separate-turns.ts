@@ -10,8 +10,8 @@ interface Arm {
 }
 
 /**
- * Two edges overlap between their turns if one enters along the line on which the other exits. Returns new positions
- * that move those turns past each other, if there is space.
+ * Separates edges that overlap because one turns onto a line before the other turns off it. Returns new positions for
+ * those turns, if there is space.
  */
 export function separateTurns(segments: readonly MovableSegment[]): ReadonlyMap<MovableSegment, number> {
   const strips = new Map<number, Arm[]>();
@@ -46,8 +46,8 @@ export function separateTurns(segments: readonly MovableSegment[]): ReadonlyMap<
 }
 
 /**
- * `outgoing` continues toward larger coordinates, and `incoming` arrives from smaller ones. They stop overlapping if
- * `outgoing` turns after `incoming`.
+ * Moves the turns of two overlapping edges so that `outgoing` turns after `incoming`. `outgoing` continues toward
+ * larger coordinates, and `incoming` arrives from smaller ones.
  */
 function swapTurns(outgoing: MovableSegment, incoming: MovableSegment, positions: Map<MovableSegment, number>): void {
   if (outgoing.at >= incoming.at) return;

@@ -76,7 +76,10 @@ export function computeCache(
   };
 }
 
-/** Returns the length in ms of the time unit that `demand` uses, at the given read rate. Infinity if the rate is 0. */
+/**
+ * The rates in `demand` use an arbitrary time unit. Returns its length in ms at the given read rate, or Infinity if
+ * that rate is 0.
+ */
 export function demandTimeUnitMs(demand: readonly DemandClass[], readsPerSecond: number): number {
   let total = 0;
   for (const { keys, rate } of demand) total += keys * rate;

@@ -39,9 +39,9 @@ function residenceOf(rate: number, characteristicTime: number, expiry: TimeToLiv
 }
 
 /**
- * Expected number of requests within `time` if the gap between them is a constant d plus an exponential: Σ P(Erlang(k)
- * ≤ time − k·d). Large counts use time/E + (c² − 1)/2, where E and c are the gap's mean and coefficient of variation
- * (Cox, "Renewal Theory", 1962).
+ * Expected number of requests within `time` if the gap between them is a constant d plus an exponentially distributed
+ * time. Sums over k the probability that the k-th request arrives in time, P(Erlang(k) ≤ time − k·d). Large counts use
+ * time/E + (c² − 1)/2, where E is the gap's mean and c its standard deviation / mean (Cox, "Renewal Theory", 1962).
  */
 function renewalFunction(time: number, minInterarrival: number, mean: number): number {
   if (time > maxExactRenewals * minInterarrival) {

@@ -27,8 +27,8 @@ export function poissonKeyState(hitRatio: number, minInterarrival: number): KeyS
 }
 
 /**
- * Models an eviction policy with one time to eviction for all keys (the characteristic time). Provides a key's
- * steady-state metrics and how long it stays cached after a miss.
+ * Models an eviction policy by assuming that all keys have the same time to eviction (the characteristic time).
+ * Provides a key's steady-state metrics and how long it stays cached after a miss.
  */
 export interface KeyModel {
   state(group: DemandClass, characteristicTime: number, expiry: TimeToLive | null): KeyState;

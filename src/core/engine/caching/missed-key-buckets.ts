@@ -6,7 +6,7 @@ export interface MissedKeyBucket {
   readonly probability: number;
 }
 
-/** Bucket width relative to its lower bound. Each count up to 7 gets its own bucket. */
+/** Width of a histogram bucket of miss counts, relative to its lower bound. Each count up to 7 gets its own bucket. */
 const relativeBucketWidth = 1 / 8;
 const negligible = 1e-12;
 

@@ -12,9 +12,10 @@ import {
 const steps = 400;
 
 /**
- * Solves the exact residence time distribution on a grid with the trapezoid rule. For t > gap, P(T > t) = 1 − q −
- * q·λ·∫₀^(t − gap) P(T > u) du with q = e^(−λ·gap), because an entry that's evicted at t was last requested at t − gap.
- * The results are the integrals of 1, a, and e^(−ωa) over the distribution.
+ * Computes a reference for the time T that an entry stays cached, with the trapezoid rule. At request rate λ and t >
+ * gap, P(T > t) = 1 − q − q·λ·∫₀^(t − gap) P(T > u) du with q = e^(−λ·gap), because an entry that's evicted at t was
+ * last requested at t − gap. The results are the integrals of 1, a, and e^(−ωa) over the distribution, for age a and
+ * write rate ω.
  */
 function exactResidence(rate: number, gap: number, age: number, writeRate: number) {
   const step = gap / steps;
@@ -26,7 +27,7 @@ function exactResidence(rate: number, gap: number, age: number, writeRate: numbe
   const count = Math.round(age / step);
   for (let k = 1; k <= count; k++) {
     const current = k <= steps ? 1 : 1 - missed * (1 + rate * (integrals[k - steps] ?? 0));
-    // The distribution jumps at t = gap, so the next trapezoid starts from the value after the jump.
+    // P(still cached) drops abruptly at t = gap, so the next integration step starts from the value after the drop.
     const left = k === steps + 1 ? 1 - missed : previous;
     const from = (k - 1) * step;
     integrals.push((integrals[k - 1] ?? 0) + (step * (left + current)) / 2);

@@ -11,14 +11,14 @@ export interface Residence {
 }
 
 /**
- * Residence time of an entry that's evicted at `maxAge`, or earlier after `idleLimit` without a request. Requests are
- * Poisson at `rate`. Either limit can be Infinity.
+ * Returns how long an entry stays cached if it's evicted at `maxAge`, or earlier after `idleLimit` without a request.
+ * Requests are Poisson at `rate` (λ). Either limit can be Infinity.
  *
  * The mean is exactly (e^(λ·idleLimit) − 1) / λ for an infinite `maxAge`, and `maxAge` if that's at most `idleLimit`.
  * Otherwise, the time beyond `idleLimit` is approximated by an exponential with the correct mean and probability. The
- * mean is then within 4% of the exact delay equation, and the hit ratio is within 1.2%.
+ * mean is then within 4% of the exact solution, and the hit ratio is within 1.2%.
  *
- * For Poisson requests and mean residence time E, both occupancy and hit ratio are λ·E / (1 + λ·E) (same argument as in
+ * For a mean time cached E, both the hit ratio and the fraction of time cached are λ·E / (1 + λ·E) (same argument as in
  * E. Gelenbe, IEEE Trans. Computers 22, 1973).
  */
 export function boundedResidence(rate: number, idleLimit: number, maxAge: number): Residence {
@@ -26,12 +26,13 @@ export function boundedResidence(rate: number, idleLimit: number, maxAge: number
     return { minimum: Math.min(maxAge, idleLimit), probability: 0, mean: 0, limit: maxAge };
   const x = rate * idleLimit;
   const probability = -Math.expm1(-x);
-  // The exponential's mean is (e^x − 1 − x) / λ / probability. A Taylor series preserves precision for small x.
+  // Mean time cached beyond `idleLimit`, given an earlier hit: (e^x − 1 − x) / rate / probability. A Taylor series
+  // preserves precision for small x.
   const excess = x < 1e-3 ? (x * x) / 2 + (x * x * x) / 6 : Math.expm1(x) - x;
   return { minimum: idleLimit, probability, mean: probability === 0 ? 0 : excess / rate / probability, limit: maxAge };
 }
 
-/** An exponential residence time, truncated at `limit`. */
+/** A time in the cache that's exponentially distributed and capped at `limit`. */
 export function exponentialResidence(mean: number, limit: number): Residence {
   return { minimum: 0, probability: 1, mean, limit };
 }
@@ -42,7 +43,7 @@ export function meanResidence({ minimum, probability, mean, limit }: Residence):
   return minimum + probability * mean * -Math.expm1(-(limit - minimum) / mean);
 }
 
-/** Returns P(residence time ≥ time), for times up to the limit. */
+/** Returns the probability that an entry stays cached for at least `time`, which must not exceed its `limit`. */
 export function residenceSurvival({ minimum, probability, mean }: Residence, time: number): number {
   if (time <= minimum) return 1;
   return mean === 0 ? 0 : probability * Math.exp(-(time - minimum) / mean);
@@ -54,7 +55,10 @@ export function hitRatioFromResidence(rate: number, residence: number): number {
   return requests === Number.POSITIVE_INFINITY ? 1 : requests / (1 + requests);
 }
 
-/** Mean entry age at a hit: ∫ a·P(R > a) da / E[R] for residence time R. Returns Infinity if R is unbounded. */
+/**
+ * Mean age of an entry at a hit: ∫ a·P(R > a) da / E[R], where R is the time that it stays cached. Returns Infinity if
+ * R is unbounded.
+ */
 export function meanAgeAtHit(residence: Residence): number {
   const meanTime = meanResidence(residence);
   if (meanTime === 0) return 0;
@@ -71,9 +75,10 @@ export function meanAgeAtHit(residence: Residence): number {
 }
 
 /**
- * Fraction of hits that return stale data under Poisson writes: 1 − ∫ e^(−ωa)·P(R > a) da / E[R] for residence time R.
- * For a constant R = D, this is 1 − (1 − e^(−ωD)) / (ωD).
- * @param writeRate ω, in the time unit of the residence time
+ * Fraction of hits that return stale data if writes arrive at random (Poisson): 1 − ∫ e^(−ωa)·P(R > a) da / E[R], where
+ * R is the time that an entry stays cached and a is its age. For a constant R = D, this is 1 − (1 − e^(−ωD)) / (ωD).
+ *
+ * @param writeRate ω, in the time unit of R
  */
 export function staleHitFraction(residence: Residence, writeRate: number): number {
   const meanTime = meanResidence(residence);

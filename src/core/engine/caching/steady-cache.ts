@@ -127,7 +127,7 @@ export function missDemand(demand: readonly DemandClass[], { states }: SteadyCac
   return demand.map((group, index) => {
     const { hitRatio, minInterarrival } = states[index] ?? absentKey;
     const rate = group.rate * (1 - hitRatio);
-    // Rounding must not push the minimum interarrival time above the mean.
+    // Rounding must not push the minimum time between requests above the mean.
     return { keys: group.keys, rate, minInterarrival: rate * minInterarrival < 1 ? minInterarrival : 0 };
   });
 }

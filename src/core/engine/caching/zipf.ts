@@ -25,7 +25,8 @@ export function zipfPopularity(keyCount: number, skew: number): readonly Popular
   for (let rank = 1; rank <= single; rank++) weighted.push({ keys: 1, weight: rank ** -skew });
   for (let first = single + 1; first <= keyCount; ) {
     const last = Math.min(keyCount, Math.max(first, Math.floor(first * classRatio)));
-    // Midpoint rule: the sum over ranks a to b is the integral from a − ½ to b + ½, with relative error O(1/a²).
+    // Approximate the total popularity of ranks a to b by the integral from a − ½ to b + ½ (midpoint rule), with
+    // relative error O(1/a²).
     weighted.push({ keys: last - first + 1, weight: integralOfPower(first - 0.5, last + 0.5, skew) });
     first = last + 1;
   }

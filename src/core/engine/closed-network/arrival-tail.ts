@@ -5,14 +5,14 @@ import { poissonProbability } from "../queueing/erlang-b.ts";
 import { fitWaitDistribution } from "../queueing/wait-distribution.ts";
 
 /**
- * The queue length that an arriving user sees. Element k, written T_k, is P(all servers are busy and at least k users
- * are queued). The values are nonincreasing.
+ * Distribution of the queue length that an arriving user finds. Element k is the probability that all servers are busy
+ * and at least k users are queued. The values never increase.
  */
 export type ArrivalTail = Float64Array;
 
 /**
- * Moments of the queueing delay. The time unit is service time / servers, the mean time between departures at
- * saturation.
+ * Probability, mean, and mean square of the queueing delay. The time unit is service time / servers, the mean time
+ * between completions if all servers are busy.
  */
 export interface ArrivalWaitMoments {
   readonly waitProbability: number;
@@ -21,8 +21,8 @@ export interface ArrivalWaitMoments {
 }
 
 /**
- * Computes the moments of the queueing delay. With exponential service, a user behind k others waits for k + 1
- * departures, so the moments are Σ tail[k] and Σ 2(k + 1)·tail[k].
+ * Computes the mean and mean square of the queueing delay, Σ tail[k] and Σ 2(k + 1)·tail[k]. With exponential service
+ * times, a user behind k others waits for k + 1 completions.
  */
 export function waitMomentsFromTail(tail: ArrivalTail): ArrivalWaitMoments {
   let mean = 0;
@@ -35,15 +35,15 @@ export function waitMomentsFromTail(tail: ArrivalTail): ArrivalWaitMoments {
   return { waitProbability: tail[0] ?? 0, mean, secondMoment };
 }
 
-/** Queueing below this threshold is treated as zero delay. */
+/** A queueing probability or mean delay below this counts as no queueing. */
 const MIN_WAIT = 1e-12;
 /** For longer queues, the exact delay distribution is too expensive, and fitting two moments is just as accurate. */
 const MAX_TAIL_LENGTH = 1024;
 
 /**
- * Returns the queueing delay distribution as a mixture of Erlang distributions, which is exact for exponential service.
- * `departureMs` is the mean time between departures. If `tail` has more than 1,024 elements, the result is fitted to
- * the queueing probability and two moments instead.
+ * Converts a queue length distribution (`tail`) to a queueing delay distribution. The result, a mixture of Erlang
+ * distributions, is exact for exponential service times. `departureMs` is the mean time between completions. If `tail`
+ * has more than 1,024 elements, the result matches only the queueing probability, mean, and variance.
  */
 export function waitDistributionFromTail(tail: ArrivalTail, departureMs: number): LatencyDistribution {
   const { waitProbability, mean, secondMoment } = waitMomentsFromTail(tail);
@@ -64,10 +64,10 @@ export function waitDistributionFromTail(tail: ArrivalTail, departureMs: number)
   });
 }
 
-/** Returns P(queueing delay > t) = Σ P(k departures by time t)·tail[k]. */
+/** Returns the probability of queueing for longer than t: Σ P(k requests complete by time t)·tail[k]. */
 function waitTailProbability(tail: ArrivalTail, tailLength: number, expected: number): number {
   if (expected <= 0) return tail[0] ?? 0;
-  // Terms near the Poisson mean dominate, so sum outward from the mode.
+  // Terms near the expected number of completions dominate, so sum outward from there.
   const mode = Math.min(tailLength - 1, Math.floor(expected));
   const modeProbability = poissonProbability(mode, expected);
   let sum = 0;
@@ -84,8 +84,8 @@ function waitTailProbability(tail: ArrivalTail, tailLength: number, expected: nu
 }
 
 /**
- * Laplace transform of the queueing delay, evaluated by Horner's method: (1 − T₀) + Σ(T_k − T_{k+1})z^{k+1}, where T is
- * `tail` and z = 1/(1 + s·departureMs).
+ * Laplace transform of the queueing delay, evaluated by Horner's method: (1 − T₀) + Σ(T_k − T_{k+1})z^{k+1}, where T_k
+ * is `tail[k]` and z = 1/(1 + s·departureMs).
  */
 function waitTransform(tail: ArrivalTail, tailLength: number, departureMs: number) {
   return (points: ComplexVector): ComplexVector => {

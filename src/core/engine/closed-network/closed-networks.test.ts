@@ -9,7 +9,9 @@ import { exactMeanValues, openResidence } from "./mean-value-analysis.ts";
 import { type ClosedStation, maxCyclesPerMs, solveClosedNetwork } from "./product-form.ts";
 import { computeClosedBounds } from "./throughput-bounds.ts";
 
-/** Returns the throughput, residence time, and mean queue length per station, in the units of the service times. */
+/**
+ * Returns each resource's throughput, queueing plus service time, and mean queue length. Times use the input's unit.
+ */
 function stationMetrics(users: number, delayMs: number, stations: readonly ClosedStation[]) {
   const { cyclesPerMs, arrivalTails } = solveClosedNetwork({ users, delayMs, stations });
   return stations.map(({ visits, serviceMs, servers }, index) => {
@@ -81,7 +83,7 @@ describe("single-class product-form network", () => {
   });
 
   it("matches the machine-repair model and scales to a million users", () => {
-    // Solve M/M/c//N as a birth-death chain.
+    // Compute the reference from the probability of each queue length, for N users and c servers (M/M/c//N).
     const users = 30;
     const [think, service, servers] = [300, 30, 3];
     const weights = [1];
@@ -159,7 +161,8 @@ describe("multiclass network", () => {
       busy,
     );
     expectClose(queue.flat(), [0.582, 0.418, 0.624, 0.376]);
-    // Convert to times per visit. The visit ratios are 1 and 0.5, and 1 and 0.4.
+    // Divide by the visit counts to get times per visit. The counts are 1 and 0.5 for the first class, and 1 and 0.4
+    // for the second.
     expectClose([residenceMs[0]?.[0] ?? 0, (residenceMs[0]?.[1] ?? 0) / 0.5], [4.829, 6.951]);
     expectClose([residenceMs[1]?.[0] ?? 0, (residenceMs[1]?.[1] ?? 0) / 0.4], [7.727, 11.636]);
     expectClose(cyclesPerMs, [0.12, 0.081]);
@@ -259,7 +262,8 @@ describe("queueing delay from the queue length at arrival", () => {
 
   it("is 0 if every user has a server, and matches M/M/c for an infinite population", () => {
     expect(meanWaitFromQueueLength(5, 4, 3, 1, 1, 1)).toBe(0);
-    // M/M/2 at ρ = 0.8: L = 2·0.8 + C·0.8/0.2 with C = 2ρ²/(1 + ρ).
+    // Expected number of requests in a two-server queue at utilization ρ = 0.8: 2·0.8 + C·0.8/0.2, where C = 2ρ²/(1 +
+    // ρ) is the probability of queueing.
     const delayed = (2 * 0.64) / 1.8;
     expect(meanWaitFromQueueLength(2, Number.POSITIVE_INFINITY, 1.6 + delayed * 4, 1, 1, 0.8)).toBeCloseTo(
       delayed / 0.4,

@@ -8,11 +8,11 @@ interface ContendedQueue {
   readonly servers: number;
   readonly instances: number;
   readonly users: number;
-  /** Mean time between a user's departure and next arrival. */
+  /** Mean time between a user's response and their next request. */
   readonly thinkTime: number;
-  /** Arrival rate of open traffic, which doesn't come from the fixed users. */
+  /** Rate of the traffic that arrives independently of the fixed users (open traffic). */
   readonly openLoad: number;
-  /** Fraction of all arrivals that come from the users. */
+  /** Fraction of requests that come from the fixed users rather than from fixed-rate traffic. */
   readonly closedFraction: number;
 }
 
@@ -21,14 +21,14 @@ const MIN_THINK_TIME = 1e-12;
 const NEGLIGIBLE = 1e-16;
 
 /**
- * Returns the mean factor by which contention lengthens service: E[busy servers] / E[C(busy servers)], where C is the
- * Universal Scalability Law. The means come from a birth–death queue with a fixed number of users and a load-dependent
- * service rate.
+ * Returns the mean factor by which contention lengthens service: mean busy servers / their mean effective capacity
+ * under the Universal Scalability Law. The means come from a queue with a fixed number of users and a load-dependent
+ * service rate (a birth–death model).
  */
 export function contentionSlowdown(queue: ContendedQueue): number {
   const { scalability, servers, instances, users, openLoad, closedFraction } = queue;
   const thinkTime = Math.max(queue.thinkTime, MIN_THINK_TIME);
-  // `weight` is the relative probability of n requests at the station. It's rescaled with the sums to avoid overflow.
+  // `weight` is the relative probability that n requests are present. It's rescaled with the sums to avoid overflow.
   let weight = 1;
   let busySum = 0;
   let rateSum = 0;
@@ -37,7 +37,8 @@ export function contentionSlowdown(queue: ContendedQueue): number {
     const rate = instances * relativeCapacity(scalability, busy / instances);
     const thinking = Math.max(0, users - (n - 1) * closedFraction);
     const ratio = (openLoad + thinking / thinkTime) / rate;
-    // Once all users are at the station, only open traffic arrives, so the remaining weights form a geometric series.
+    // Once every user is queued or in service, only fixed-rate traffic arrives, so the remaining probabilities form a
+    // geometric series.
     const isTail = thinking === 0 && n >= servers;
     if (isTail && ratio >= 1) return busy / rate;
     weight *= isTail ? ratio / (1 - ratio) : ratio;
@@ -45,7 +46,8 @@ export function contentionSlowdown(queue: ContendedQueue): number {
     rateSum += weight * rate;
     const slowdown = rateSum > 0 ? busySum / rateSum : 1;
     const isSaturated = n >= servers && Math.abs(slowdown * (rate / busy) - 1) < 1e-14;
-    // Don't stop on a small weight until all servers are busy, because a falling service rate can raise it again.
+    // A queue length's probability can grow again if the service rate falls, so don't stop on a small one until all
+    // servers are busy.
     const isExhausted = weight === 0 || (n >= servers && weight < NEGLIGIBLE * rateSum);
     if (isTail || isSaturated || isExhausted) return slowdown;
     if (weight > 1) {

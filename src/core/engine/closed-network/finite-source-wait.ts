@@ -2,21 +2,23 @@ import { spend } from "#src/core/util/work-budget.ts";
 import { erlangC } from "../queueing/erlang-c.ts";
 import { type ArrivalTail, waitMomentsFromTail } from "./arrival-tail.ts";
 
-/** Above this many users, the mean delay is approximated by an open queue with the same mean length. */
+/** Above this many users, the mean delay is approximated by a queue with unlimited users and the same mean length. */
 const MAX_SOURCES = 5000;
-/** Above this many users, the whole queue length distribution is approximated by an open queue. */
+/** Above this many users, the whole queue length distribution is computed as if users were unlimited. */
 const MAX_SOURCES_FOR_DISTRIBUTION = 1_000_000;
 const MAX_ITERATIONS = 100;
 /** Cost of computing one probability, charged to the solver's computation budget. */
 const STEPS_PER_WEIGHT = 5;
 
 /**
- * Returns the queue length distribution that an arrival sees at c exponential servers, given its mean. Uses the
- * machine-repair model M/M/c//n (Kleinrock 1975, section 3.8), or M/M/c for infinitely many users. It's exact for one
- * station plus a delay. For one server, the mean delay in service times equals `mean`, as in mean value analysis.
+ * Returns the distribution of the queue length that an arriving request finds at a server pool, given its mean. Assumes
+ * exponential service times and a fixed number of users (the machine-repair model M/M/c//n, Kleinrock 1975, section
+ * 3.8), or M/M/c for infinitely many. It's exact for one pool plus a delay. For one server, the mean delay in service
+ * times equals `mean`, as in mean value analysis.
+ *
  * @param servers c, a positive integer
- * @param sources number of other users; at least 0, can be fractional, and infinite for an open queue
- * @param mean mean number of users at the station; at least 0 and less than `sources`
+ * @param sources number of other users; at least 0, can be fractional, and infinite for fixed-rate traffic
+ * @param mean mean number of users at the pool; at least 0 and less than `sources`
  */
 export function tailFromQueueLength(servers: number, sources: number, mean: number): ArrivalTail {
   if (mean <= 0 || sources <= 0) return new Float64Array(0);
@@ -25,8 +27,8 @@ export function tailFromQueueLength(servers: number, sources: number, mean: numb
 }
 
 /**
- * Finds the queue length distribution with the given mean, by Newton's method on the log of the offered load. The
- * derivative of the mean is the variance.
+ * Finds the queue length distribution with the given mean, by adjusting the log of the load with Newton's method. The
+ * mean's derivative is the variance.
  */
 function fitWeights(servers: number, sources: number, mean: number): Weights {
   const maxCount = Math.ceil(sources);
@@ -61,20 +63,24 @@ function fitWeights(servers: number, sources: number, mean: number): Weights {
 /** Queue lengths are ignored if their probability is below this fraction of the highest. */
 const NEGLIGIBLE = 1e-22;
 
-/** Relative probabilities of `first`, `first` + 1, ... requests at the station. All other counts are negligible. */
+/**
+ * Relative probabilities that `first`, `first` + 1, ... requests are queued or in service. All other counts are
+ * negligible.
+ */
 interface Weights {
   readonly first: number;
   readonly values: readonly number[];
 }
 
 /**
- * Returns the relative probability of each queue length, ∏ x(n − i + 1)/min(i, c), for offered load x, n users, and c
+ * Returns the relative probability of each queue length, ∏ x(n − i + 1)/min(i, c), for load per user x, n users, and c
  * servers. Works outward from the most likely length, so the cost depends on the spread and not on n.
  */
 function sourceWeights(servers: number, sources: number, maxCount: number, logOffered: number): Weights {
   const offered = Math.exp(logOffered);
   const factorAt = (n: number): number => (offered * (sources - n + 1)) / Math.min(n, servers);
-  // `factorAt` decreases with n, so the most likely length is the last n at which it's at least 1.
+  // `factorAt(n)` is P(length n) / P(length n − 1). It decreases, so the most likely length is the last n at which it's
+  // at least 1.
   let mode = 0;
   for (let high = maxCount; mode < high; ) {
     const middle = Math.ceil((mode + high) / 2);
@@ -109,7 +115,10 @@ function tailOf({ first, values }: Weights, servers: number): ArrivalTail {
   return tail;
 }
 
-/** Returns the queue length distribution of an M/M/c queue with `mean` requests in the system: tail[k] = ErlangC·ρᵏ. */
+/**
+ * Returns the queue length distribution for unlimited users (M/M/c) and `mean` requests present: tail[k] = C·ρᵏ, where
+ * C is the probability of queueing (Erlang C) and ρ is the utilization.
+ */
 function openTail(servers: number, mean: number): ArrivalTail {
   const load = openLoad(servers, mean);
   const ratio = load / servers;
@@ -118,7 +127,10 @@ function openTail(servers: number, mean: number): ArrivalTail {
   return Float64Array.from({ length: Math.max(1, tailLength) }, (_, k) => waitProbability * ratio ** k);
 }
 
-/** Returns the offered load at which an M/M/c queue has `mean` requests in the system. */
+/**
+ * Returns the load (arrival rate × service time) at which a server pool holds `mean` requests, queued or in service
+ * (M/M/c model).
+ */
 function openLoad(servers: number, mean: number): number {
   if (servers === 1) return mean / (1 + mean);
   let low = 0;
@@ -135,9 +147,9 @@ function openLoad(servers: number, mean: number): number {
 const WAIT_TOLERANCE = 1e-4;
 
 /**
- * Like `tailFromQueueLength`, but matches the mean queueing delay to a relative error of 1e-4.
+ * Returns the queue length distribution that has the given mean queueing delay, to a relative error of 1e-4.
  *
- * @param departures mean number of departures that an arrival waits for, at least 0
+ * @param departures mean number of completions that an arriving request waits for, at least 0
  */
 export function tailFromMeanWait(servers: number, sources: number, departures: number): ArrivalTail {
   if (departures <= 0 || sources <= servers - 1) return new Float64Array(0);
@@ -151,7 +163,8 @@ export function tailFromMeanWait(servers: number, sources: number, departures: n
     if (Math.abs(gap) <= WAIT_TOLERANCE * departures) break;
     if (gap > 0) high = guess;
     else low = guess;
-    // In a long queue, each extra user adds one departure to the delay. In a short queue, it adds less.
+    // Estimate a slope of 1: in a long queue, each extra user means waiting for one more completion. In a short queue,
+    // it's less.
     const newtonStep = guess - gap;
     guess = step % 3 < 2 && newtonStep > low && newtonStep < high ? newtonStep : (low + high) / 2;
     tail = tailFromQueueLength(servers, sources, guess);
@@ -160,11 +173,12 @@ export function tailFromMeanWait(servers: number, sources: number, departures: n
 }
 
 /**
- * Returns the mean queueing delay, in service times, of an arrival that sees `mean` users on average.
+ * Returns the mean queueing delay, in service times, of a request that finds `mean` users present on average.
  *
- * A request in service at a random instant has (1 + serviceScv)/2 service times left (Reiser 1979, "A queueing network
- * analysis of computer communication networks"). This correction fades as utilization rises, because at saturation
- * users return just as a service starts and wait for all of it.
+ * The request in service has (1 + serviceScv)/2 service times left, where `serviceScv` is variance / mean² (Reiser
+ * 1979, "A queueing network analysis of computer communication networks"). This correction fades as utilization rises,
+ * because at saturation users return just as a service starts and wait for all of it.
+ *
  * @param busy mean number in service at arrival, at least 0
  * @param utilization total server utilization, at least 0; clamped to 1
  */
@@ -179,7 +193,8 @@ export function meanWaitFromQueueLength(
   if (mean <= 0) return 0;
   const residualCorrection =
     serviceScv === 1 ? 0 : ((serviceScv - 1) / 2) * (1 - Math.min(1, utilization) ** RESIDUAL_FADE_EXPONENT);
-  // For one server, the delay depends only on the mean number seen, of which `busy` are in service.
+  // For one server, the delay depends only on the mean number of requests that an arrival finds, of which `busy` are in
+  // service.
   if (servers === 1) return Math.max(0, mean + Math.min(1, busy, mean) * residualCorrection);
   if (sources <= servers - 1) return 0;
   const moments =

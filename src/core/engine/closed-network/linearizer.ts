@@ -8,14 +8,15 @@ const MAX_ITERATIONS = 2000;
 const CORRECTION_ROUNDS = 3;
 
 /**
- * Approximate multiclass mean value analysis (MVA) with Linearizer (Chandy and Neuse 1982, Comm. ACM 25(2)), starting
- * from Schweitzer–Bard (1979). An arrival sees the network with one user of its class removed, and the fraction of each
- * class at each station is assumed to be linear in the population. Open traffic inflates service times (Reiser and
- * Kobayashi 1975; Bolch et al. 2006, section 8.3). `meanWaitFromQueueLength` handles multiple servers and
- * non-exponential service.
+ * Estimates throughput and queueing delay for several classes of users, each of fixed size. Uses Linearizer (Chandy and
+ * Neuse 1982, Comm. ACM 25(2)), an approximate mean value analysis (MVA) that starts from Schweitzer–Bard (1979).
  *
- * On networks with two classes and three stations, the maximum throughput error against exact MVA is 0.5%
- * (Schweitzer–Bard: 6%). Multiserver stations and stations with `maxUsers` use Schweitzer–Bard.
+ * An arrival sees the network with one user of its class removed, and the fraction of each class at each resource is
+ * assumed to be linear in the user count. Fixed-rate traffic inflates service times (Reiser and Kobayashi 1975; Bolch
+ * et al. 2006, section 8.3). `meanWaitFromQueueLength` handles multiple servers and non-exponential service.
+ *
+ * With two classes and three resources, the maximum throughput error against exact MVA is 0.5% (Schweitzer–Bard: 6%).
+ * Resources with several servers or with `maxUsers` use Schweitzer–Bard.
  */
 export function solveLinearizer(network: MulticlassNetwork, corrections = CORRECTION_ROUNDS): MulticlassSolution {
   const { classes, stations } = network;
@@ -60,14 +61,14 @@ interface CoreSolution {
   readonly cyclesPerMs: number[];
   readonly waitMs: number[][];
   readonly openWaitMs: number[];
-  /** Mean number of users, including those in service, indexed by class and station. */
+  /** Mean number of users queued or in service, indexed by user class and resource. */
   readonly queue: number[][];
   readonly converged: boolean;
 }
 
 /**
- * Linearizer's Core algorithm: iterates throughputs and delays to a fixed point. `deviations` gives the change in each
- * class's fraction at each station if one user is removed.
+ * Recomputes throughputs and delays from each other until they converge (Linearizer's Core algorithm). `deviations`
+ * gives the change in each user class's fraction at each resource if one user is removed.
  */
 function solveCore(
   network: MulticlassNetwork,
@@ -91,7 +92,9 @@ function solveCore(
   }
 }
 
-/** After this many iterations, updates are damped, because multiserver and saturated stations can oscillate. */
+/**
+ * After this many iterations, updates are damped, because results for saturated or multiserver resources can oscillate.
+ */
 const UNDAMPED_ITERATIONS = 40;
 
 /** Sets each class's throughput to users / cycle time, and returns the largest relative change. */
@@ -137,7 +140,10 @@ function updateWaits(
     const utilization =
       classes.reduce((sum, _, classIndex) => sum + rate(classIndex) * serviceMs, station.openPerMs * serviceMs) /
       station.servers;
-    /** Returns the queueing delay with one user of `removedClass` removed. Pass −1 for an open arrival. */
+    /**
+     * Returns the queueing delay for a user of `removedClass`, who doesn't queue behind itself. Pass −1 for a
+     * fixed-rate request.
+     */
     const waitOf = (removedClass: number, previousMs: number): number => {
       let seenUsers = 0;
       let busy = station.openPerMs * serviceMs;
@@ -198,11 +204,11 @@ function computeStationWait(
   const open = openPerMs * serviceMs;
   if (open === 0) return serviceMs * meanWaitFromQueueLength(servers, others, seenUsers, serviceScv, busy, utilization);
   if (servers === 1) {
-    // An arrival sees `seenUsers` plus λ(W + S) open requests, for open arrival rate λ, queueing delay W, and service
-    // time S. Solve for W.
+    // Solve for the queueing delay W. An arrival finds `seenUsers` plus λ(W + S) fixed-rate requests, where λ is their
+    // rate and S is the service time.
     const used = Math.min(1, utilization);
     const fullServiceWeight = used > 0 ? Math.max(0, 1 - open / used) * used ** RESIDUAL_FADE_EXPONENT : 0;
-    // The number in service can't exceed the number at the station.
+    // The number of requests in service can't exceed the number present.
     const extra = (Math.min(1, busy, seenUsers + open) * (1 - fullServiceWeight) * (serviceScv - 1)) / 2;
     return (serviceMs * (seenUsers + open + extra)) / Math.max(1e-9, 1 - open);
   }
@@ -216,11 +222,13 @@ function computeStationWait(
     busy,
     open / servers,
   );
-  // Blend the delays for finitely and infinitely many users, weighted by the open traffic's fraction of the queue.
+  // Blend the delays for a fixed and an unlimited number of users, weighted by the fixed-rate traffic's fraction of the
+  // queue.
   const fraction = openInSystem / Math.max(seenUsers + openInSystem, Number.MIN_VALUE);
   const nextMs =
     serviceMs * Math.max(finiteSourceWait, fraction * infiniteSourceWait + (1 - fraction) * finiteSourceWait);
-  // A longer delay leaves more open requests in the queue, which lengthens it further. Enlarge the step to match.
+  // A longer delay leaves more fixed-rate requests queued, which lengthens it further. Enlarge this iteration's update
+  // to match.
   const slope = Math.min(1, (nextMs * servers) / (serviceMs * Math.max(seenUsers + openInSystem, Number.MIN_VALUE)));
   return Math.max(0, previousMs + (nextMs - previousMs) / Math.max(1e-3, 1 - (open / servers) * slope * fraction));
 }

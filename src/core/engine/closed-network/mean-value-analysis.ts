@@ -1,18 +1,18 @@
 export interface UserClass {
   /** A nonnegative integer. */
   readonly users: number;
-  /** Mean time per cycle outside all stations. At least 0. */
+  /** Mean time per user request that's spent outside all resources. At least 0. */
   readonly thinkTimeMs: number;
-  /** Service demand per station (visits × service time). At least 0. */
+  /** Total service time that one user request needs at each resource (visits × service time). At least 0. */
   readonly demandMs: readonly number[];
 }
 
 export interface MeanValues {
-  /** Throughput per class. */
+  /** Throughput per user class. */
   readonly cyclesPerMs: readonly number[];
-  /** Residence time per cycle (queueing plus service), indexed by class and station. */
+  /** Queueing plus service time per user request, indexed by user class and resource. */
   readonly residenceMs: readonly (readonly number[])[];
-  /** Mean number of users, indexed by class and station. */
+  /** Mean number of users present, indexed by user class and resource. */
   readonly queue: readonly (readonly number[])[];
 }
 
@@ -22,13 +22,14 @@ export function countPopulations(classes: readonly UserClass[]): number {
 }
 
 /**
- * Exact mean value analysis of a multiclass closed network (Reiser and Lavenberg 1980, J. ACM 27(2)). Supports delay
- * stations and product-form single servers (processor sharing, or FCFS with the same exponential service for all
- * classes). It recurses over all smaller populations: an arrival sees the network with one user of its class removed.
+ * Computes exact throughput, latency, and queue lengths for several classes of users, each of fixed size (mean value
+ * analysis, Reiser and Lavenberg 1980, J. ACM 27(2)). Supports pure delays and single servers that either time-share or
+ * serve in FIFO order with the same exponential service time for all classes. It recurses over all smaller user counts:
+ * an arrival sees the network with one user of its class removed.
  *
- * `openUtilization` is the utilization of each station by open classes and must be below 1. It inflates every demand by
- * 1/(1 − ρ) (mixed networks: Reiser and Kobayashi 1975; Bolch et al. 2006, section 8.3). Use `openResidence` for the
- * residence time of open classes.
+ * `openUtilization` (ρ) is each resource's utilization by fixed-rate traffic and must be below 1. It inflates every
+ * service time by 1/(1 − ρ) (mixed networks: Reiser and Kobayashi 1975; Bolch et al. 2006, section 8.3). Use
+ * `openResidence` for that traffic's latency.
  */
 export function exactMeanValues(classes: readonly UserClass[], openUtilization: readonly number[] = []): MeanValues {
   const stations = classes[0]?.demandMs.length ?? 0;
@@ -41,7 +42,7 @@ export function exactMeanValues(classes: readonly UserClass[], openUtilization: 
     strides.push(count);
     count *= users + 1;
   }
-  // Mean queue length over all classes, indexed by population and station.
+  // Mean queue length at each resource, for each combination of per-class user counts.
   const queueLengths = new Float64Array(count * stations);
   const cyclesPerMs = classes.map(() => 0);
   const residenceMs = classes.map(() => new Array<number>(stations).fill(0));
@@ -77,8 +78,9 @@ export function exactMeanValues(classes: readonly UserClass[], openUtilization: 
 }
 
 /**
- * Residence time of an open request at a product-form single server in a mixed network: D(1 + Q)/(1 − ρ), where Q is
- * the mean number of closed users at the station and ρ is the utilization by all open classes.
+ * Queueing plus service time of a fixed-rate request at a server that's shared with a fixed number of users (a mixed
+ * product-form network): D(1 + Q)/(1 − ρ). D is the service time, Q the mean number of users there, and ρ the
+ * utilization by all fixed-rate traffic.
  */
 export function openResidence(demandMs: number, closedQueue: number, openUtilization: number): number {
   return (demandMs * (1 + closedQueue)) / (1 - openUtilization);

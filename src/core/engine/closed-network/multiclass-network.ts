@@ -1,40 +1,44 @@
-/** A closed queueing network with multiple user classes. */
+/**
+ * Resources shared by several classes of users, each with a fixed user count (a multiclass closed queueing network).
+ */
 export interface MulticlassNetwork {
   readonly classes: readonly ClosedClass[];
-  /** `ClosedClass.visits` lists the visits per cycle in this order. */
+  /** The resources, in the same order as `ClosedClass.visits`. */
   readonly stations: readonly SharedStation[];
 }
 
 export interface ClosedClass {
   /** Number of users, at least 0. A fractional count interpolates between the two nearest integers. */
   readonly users: number;
-  /** Mean non-queueing time per cycle (think time, service, and delays). At least 0. */
+  /** Mean time per user request, excluding queueing (think time, service, and delays). At least 0. */
   readonly delayMs: number;
   readonly visits: readonly number[];
 }
 
 export interface SharedStation {
-  /** Mean service time per visit for all classes, excluding queueing at the stations in `nestedVisits`. */
+  /**
+   * Mean service time per call for all user classes, excluding queueing at the downstream resources in `nestedVisits`.
+   */
   readonly serviceMs: number;
-  /** Visits to other stations while a server here is blocked, by station index. Omitted if there are none. */
+  /** Calls to each other resource while a server here stays blocked, by resource index. Omitted if there are none. */
   readonly nestedVisits?: readonly number[];
   readonly servers: number;
-  /** Squared coefficient of variation of the service time. A product-form (exact) solution requires 1. */
+  /** Variability of the service time (variance / mean²). An exact solution requires 1. */
   readonly serviceScv: number;
-  /** Arrival rate of open traffic: messages and journeys with a fixed request rate. */
+  /** Request rate of fixed-rate (open) traffic: messages and journeys without a user count. */
   readonly openPerMs: number;
-  /** Maximum number of users at this station if an upstream pool limits concurrency, or null. */
+  /** Maximum concurrent users at this resource if an upstream pool limits them, or null. */
   readonly maxUsers: number | null;
-  /** Number of identical, equally visited stations. Defaults to 1. */
+  /** Number of identical resources that get equal traffic. Defaults to 1. */
   readonly count?: number;
 }
 
 export interface MulticlassSolution {
-  /** Throughput per class. */
+  /** Throughput per user class. */
   readonly cyclesPerMs: readonly number[];
-  /** Mean queueing delay per visit, indexed by class and station. */
+  /** Mean queueing delay per call, indexed by user class and resource. */
   readonly waitMs: readonly (readonly number[])[];
-  /** Mean queueing delay of open traffic per station. */
+  /** Mean queueing delay of fixed-rate traffic at each resource. */
   readonly openWaitMs: readonly number[];
   readonly converged: boolean;
 }

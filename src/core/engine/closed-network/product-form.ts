@@ -1,19 +1,22 @@
-/** A station in a single-class closed network. */
+/** A server pool that a fixed number of identical users share (a station in a closed queueing network). */
 export interface ClosedStation {
-  /** Visits per user cycle. At least 0. */
+  /** Mean number of times that one user request uses this resource. At least 0. */
   readonly visits: number;
   /** Mean of the exponential service time. Greater than 0. */
   readonly serviceMs: number;
   /** Number of servers that share one queue. A positive integer. */
   readonly servers: number;
-  /** Number of identical, equally visited stations. Defaults to 1. */
+  /** Number of identical resources that get equal traffic. Defaults to 1. */
   readonly count?: number;
 }
 
 export interface ClosedNetwork {
   /** A nonnegative integer. */
   readonly users: number;
-  /** Mean time per cycle outside all stations (think time, delays, and network latency). At least 0. */
+  /**
+   * Mean time per user request that's spent outside all resources (think time, delays, and network latency). At least
+   * 0.
+   */
   readonly delayMs: number;
   readonly stations: readonly ClosedStation[];
 }
@@ -21,9 +24,9 @@ export interface ClosedNetwork {
 export interface ClosedNetworkSolution {
   readonly cyclesPerMs: number;
   /**
-   * The queue length that an arrival sees at each station: element k is P(at least servers + k users are present). By
-   * the arrival theorem, it equals the steady state with one user removed (Sevcik and Mitrani 1981; Lavenberg and
-   * Reiser 1980).
+   * The queue length that an arriving request finds at each resource: element k is P(at least servers + k users are
+   * present). It equals the steady state with one user removed (the arrival theorem: Sevcik and Mitrani 1981; Lavenberg
+   * and Reiser 1980).
    */
   readonly arrivalTails: readonly Float64Array[];
 }
@@ -39,15 +42,16 @@ export function isSolvable({ users, stations }: ClosedNetwork): boolean {
 }
 
 /**
- * Solves a single-class closed product-form network exactly (Gordon and Newell 1967). The result equals exact mean
- * value analysis (Reiser and Lavenberg 1980), but it uses the convolution algorithm (Buzen 1973; multiserver: Reiser
- * and Kobayashi 1975), which adds only positive terms. Stations are FCFS with c exponential servers. A station with
- * demand D and n users has weight Dⁿ/∏min(i, c).
+ * Computes exact throughput and queue lengths for a fixed number of identical users (a closed product-form network,
+ * Gordon and Newell 1967). The result equals exact mean value analysis (Reiser and Lavenberg 1980), but it uses the
+ * convolution algorithm (Buzen 1973; multiserver: Reiser and Kobayashi 1975), which adds only positive terms.
+ *
+ * Each resource is a FIFO queue with c servers and exponential service times. If a request needs time D there, n users
+ * there have the relative probability (weight) Dⁿ/∏min(i, c). To avoid overflow and underflow, all weights are scaled
+ * by powers of the throughput's upper bound.
  *
  * Blocking networks (Akyildiz 1988) aren't supported because full queues in Plimsoll reject requests instead of
  * blocking. The outer fixed-point iteration handles rejected users.
- *
- * To avoid overflow and underflow, all weights are scaled by powers of the asymptotic throughput bound.
  */
 export function solveClosedNetwork({ users, delayMs, stations }: ClosedNetwork): ClosedNetworkSolution {
   const demands = stations.map(({ visits, serviceMs }) => visits * serviceMs);
@@ -65,7 +69,8 @@ export function solveClosedNetwork({ users, delayMs, stations }: ClosedNetwork):
     }
   });
   baseWeights = rescale(baseWeights);
-  // For each multiserver station, convolve all other stations using prefix and suffix products.
+  // For each multiserver resource, combine (convolve) the probabilities of all the others, using prefix and suffix
+  // products.
   const complements: Float64Array[] = [];
   let left = baseWeights;
   multiserverStations.forEach(({ weights }, position) => {
@@ -99,8 +104,8 @@ export function solveClosedNetwork({ users, delayMs, stations }: ClosedNetwork):
 }
 
 /**
- * Asymptotic upper bound on throughput: min(N/(Z + ΣD), min c/D), for N users, delay Z, and stations with demand D and
- * c servers (Muntz and Wong 1974; Denning and Buzen 1978).
+ * Upper bound on throughput for N users: min(N/(Z + ΣD), min c/D). Z is `delayMs`, D is a resource's total service time
+ * per request, and c is its server count (Muntz and Wong 1974; Denning and Buzen 1978).
  */
 export function maxCyclesPerMs(users: number, delayMs: number, stations: readonly ClosedStation[]): number {
   const busyMs = stations.reduce((sum, { visits, serviceMs, count = 1 }) => sum + visits * serviceMs * count, 0);
@@ -108,7 +113,10 @@ export function maxCyclesPerMs(users: number, delayMs: number, stations: readonl
   return Math.min(users / (delayMs + busyMs), ...limits);
 }
 
-/** Returns the relative probability of n users in the delay, meanⁿ/n!, scaled so that the largest is 1. */
+/**
+ * Returns the relative probability that n users are outside all resources (such as in think time), meanⁿ/n!, scaled so
+ * that the largest is 1.
+ */
 function delayWeights(mean: number, users: number): Float64Array {
   const logs = new Float64Array(users + 1).fill(Number.NEGATIVE_INFINITY);
   logs[0] = 0;
@@ -117,7 +125,7 @@ function delayWeights(mean: number, users: number): Float64Array {
 }
 
 /**
- * Returns the relative probability of n users at a station, demandⁿ/∏min(i, servers), scaled so that the largest is 1.
+ * Returns the relative probability of n users at a resource, demandⁿ/∏min(i, servers), scaled so that the largest is 1.
  */
 function serverWeights(demand: number, servers: number, users: number): Float64Array {
   const logs = new Float64Array(users + 1);
@@ -131,7 +139,9 @@ function fromLogs(logs: Float64Array): Float64Array {
   return logs.map((log) => Math.exp(log - max));
 }
 
-/** Adds a single-server station by convolving the weights with demandⁿ in place. */
+/**
+ * Adds a single-server resource to the relative probabilities of each user count, in place (convolution with demandⁿ).
+ */
 function convolveSingleServer(weights: Float64Array, demand: number): void {
   for (let n = 1; n < weights.length; n++) weights[n] = (weights[n] ?? 0) + demand * (weights[n - 1] ?? 0);
 }
@@ -153,8 +163,8 @@ function rescale(weights: Float64Array): Float64Array {
 }
 
 /**
- * Returns P(more than k users at the station) = Dᵏ⁺¹·G(users − k − 1)/G(users) for each k, where D is the demand and G
- * is the normalizing constant.
+ * Returns, for each k, the probability of more than k users at a single server: Dᵏ⁺¹·G(users − k − 1)/G(users). D is
+ * `demand`, and G(n) is the sum of all states' relative probabilities with n users.
  */
 function singleServerTail(normalizingConstants: Float64Array, demand: number, users: number): Float64Array {
   const tail = new Float64Array(users);

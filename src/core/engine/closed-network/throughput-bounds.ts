@@ -1,12 +1,15 @@
 /** Bounds on the throughput (per second) and response time (ms) for a fixed number of users. */
 export interface ClosedBounds {
   /**
-   * The user count that would saturate the bottleneck without queueing: cycle time / bottleneck demand. Null if there
-   * is no bottleneck.
+   * Number of users that would saturate the bottleneck if none queued: time per request cycle / bottleneck time per
+   * request. Null if there is no bottleneck.
    */
   readonly saturationUsers: number | null;
   readonly asymptotic: MetricBounds;
-  /** Tighter bounds for exponential single servers. Null with multiserver stations or parallel branches. */
+  /**
+   * Tighter bounds that assume exponential service times. Null if there are parallel calls or a resource has several
+   * servers.
+   */
   readonly balancedJob: MetricBounds | null;
 }
 
@@ -15,27 +18,28 @@ export interface MetricBounds {
   readonly responseMs: { readonly least: number; readonly most: number };
 }
 
-/** Service demand at a station per cycle: visits × service time. */
+/** Total service time that one user request needs at a resource: visits × service time. */
 export interface ServiceDemand {
   readonly demandMs: number;
   readonly servers: number;
   /**
-   * True if the demand includes time blocked on other stations. It then limits throughput but is excluded from total
-   * demand.
+   * True if `demandMs` includes time blocked on other resources. It then limits throughput but isn't added to the total
+   * service time.
    */
   readonly isHeld: boolean;
 }
 
 /**
- * Computes two kinds of bounds for a fixed number of users:
- * - Asymptotic bounds, valid for any service distribution (Muntz and Wong 1974; Denning and Buzen 1978).
- * - Balanced-job bounds, valid for product-form networks of single servers (Zahorjan, Sevcik, Eager, and Galler 1982;
- * Lazowska et al. 1984, table 5.2).
+ * Computes throughput and response time bounds for a fixed number of users:
+ * - Asymptotic bounds, valid for any service time distribution (Muntz and Wong 1974; Denning and Buzen 1978).
+ * - Tighter balanced-job bounds, valid for single servers in an exactly solvable (product-form) network (Zahorjan,
+ * Sevcik, Eager, and Galler 1982; Lazowska et al. 1984, table 5.2).
  *
- * If other traffic shares the stations, only the upper throughput bounds are guaranteed.
+ * If other traffic shares the resources, only the upper throughput bounds are guaranteed.
+ *
  * @param users greater than 0
- * @param thinkTimeMs time per cycle outside the response time, at least 0
- * @param cycleMs cycle time without queueing, including think time; greater than 0
+ * @param thinkTimeMs time between a response and the next request, at least 0
+ * @param cycleMs response time without queueing, plus think time; greater than 0
  */
 export function computeClosedBounds(
   users: number,

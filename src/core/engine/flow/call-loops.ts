@@ -4,22 +4,24 @@ import { staticOutcomes } from "./load-independent-outcomes.ts";
 import { buildRoutineGraph } from "./routine-graph.ts";
 import { callMultiplicities, isLoopGainBelowOne, type Multiplicity } from "./visit-ratios.ts";
 
-/** A call cycle in which each visit causes at least one more, so load is unbounded at any arrival rate. */
+/**
+ * A call cycle in which each request causes at least one more trip around it, so load is unbounded at any request rate.
+ */
 export interface UnboundedCallLoop {
   readonly code: "unbounded-call-loop";
   /** Node IDs in call order. The last node calls the first. */
   readonly nodeIds: readonly string[];
 }
 
-/** A call cycle that converges because each visit causes fewer than one more. */
+/** A call cycle with finite load: on average, each request causes fewer than one more trip around it. */
 export interface CallLoop {
   readonly nodeIds: readonly string[];
 }
 
 /**
- * Finds the model's call cycles. Let M be the matrix of mean calls between request handlers, and e the external
- * arrivals. A cycle is valid if the spectral radius of M is below 1, so the visit counts e(I − M)⁻¹ are finite (Jackson
- * 1957; Bolch et al. 2006, §7). Otherwise, returns an error that lists the cycle's most frequent calls.
+ * Finds the model's call cycles. If one generates unbounded load, returns an error that lists its most frequent calls.
+ * With M the matrix of mean calls between handlers and e the external rates, the request rates e(I − M)⁻¹ are finite if
+ * the spectral radius of M is below 1 (Jackson 1957; Bolch et al. 2006, §7).
  */
 export function findCallLoops(model: AnalysisModel): Result<readonly CallLoop[], UnboundedCallLoop> {
   const graph = buildRoutineGraph(model);

@@ -1,7 +1,7 @@
 import type { Station } from "../model/analysis-model.ts";
 import type { Inflow, StreamOrigins } from "./stream-origins.ts";
 
-/** The station metrics that `FlowVariability` needs, at a given arrival rate. */
+/** A resource's metrics at a given request rate, used to estimate how bursty its traffic is. */
 export interface FlowStation {
   readonly station: Station;
   /** Fraction of servers that are busy, capped at 1. */
@@ -12,8 +12,8 @@ export interface FlowStation {
 }
 
 /**
- * Traffic from a round-robin router to one station. `fraction` is relative to the router's requests, and
- * `arrivalFraction` to the station's arrivals. `inflows` is the traffic into the router.
+ * Traffic from a round-robin router to one resource, as a fraction of the router's requests (`fraction`) and of the
+ * resource's (`arrivalFraction`). `inflows` is the traffic into the router.
  */
 export interface RoundRobinFlow {
   readonly fraction: number;
@@ -22,47 +22,51 @@ export interface RoundRobinFlow {
 }
 
 /**
- * Lower bound on the squared coefficient of variation of service time in the departure equation (Whitt 1983, equation
- * 38).
+ * Minimum service time variability (variance / mean²) used to estimate how bursty outgoing traffic is (Whitt 1983,
+ * equation 38).
  */
 const MIN_SERVICE_SCV = 0.2;
 /**
- * Arrivals count as Poisson if their squared coefficient of variation is within the first value of 1. Beyond the second
- * value, it's used unchanged.
+ * Arrivals count as Poisson if their variability (variance / mean² of the gaps) is within `POISSON_TOLERANCE` of 1.
+ * Beyond `NON_POISSON_THRESHOLD`, it isn't rounded.
  */
 const POISSON_TOLERANCE = 0.01;
 const NON_POISSON_THRESHOLD = 0.03;
 
 /**
- * Solves the traffic variability equations of the Queueing Network Analyzer (Whitt 1983, Bell Syst. Tech. J. 62(9),
- * section IV). c² is the squared coefficient of variation of interarrival times. It's stored as c² − 1 so that Poisson
- * flows stay exactly Poisson.
+ * Estimates how bursty the traffic into each resource is (Queueing Network Analyzer, Whitt 1983, Bell Syst. Tech. J.
+ * 62(9), section IV). Burstiness c² is variance / mean² of the time between requests. It's stored as c² − 1 so that
+ * Poisson flows stay exactly Poisson. Below, ρ is utilization, λ is a request rate, and the subscripts a, s, and d mean
+ * arrivals, service, and departures.
  *
  * - Departures from m servers: c_d² = 1 + (1 − ρ²)(c_a² − 1) + ρ²(max(c_s², 0.2) − 1)/√m.
  * - Random split with probability p, including rejections by a full queue or a limiter: p·c² + 1 − p.
- * - Superposition: w·Σ(λᵢ/λ)cᵢ² + 1 − w, where w = 1/(1 + 4(1 − ρ)²(ν − 1)) and ν = 1/Σ(λᵢ/λ)².
+ * - Merged streams: w·Σ(λᵢ/λ)cᵢ² + 1 − w, where w = 1/(1 + 4(1 − ρ)²(ν − 1)) and ν = 1/Σ(λᵢ/λ)².
  * - Random and hash dispatch emit one independent stream per queue. Round-robin queues act as a single queue.
  * - Delays and servers that block on calls leave c² unchanged.
  *
- * External arrivals and feedback are treated as Poisson. With feedback, the 1983 equations are less accurate than
- * Poisson flows (see `tests/models/networks-of-general-service.test.ts`). Without it, one topological pass solves them.
- * Batch arrivals from parallel calls and correlation between streams are ignored.
+ * External traffic and call cycles are treated as Poisson. With cycles, the 1983 equations are less accurate than
+ * Poisson flows (see `tests/models/networks-of-general-service.test.ts`). Without them, one topological pass solves the
+ * equations. Batch arrivals from parallel calls and correlation between streams are ignored.
  *
  * Error in mean response time against simulation, for 4, 8, and 2 servers in series at ρ = 0.6 / 0.8 / 0.9:
  * - Exponential service: none.
- * - H₂ (c² = 4): +1 / +2 / +1% (assuming Poisson flows: −2 / −7 / −11%).
+ * - Hyperexponential (c² = 4): +1 / +2 / +1% (assuming Poisson flows: −2 / −7 / −11%).
  * - Erlang-4: 0 / +3 / +5% (Poisson: +1 / +7 / +14%).
  * - Constant: +3 / +12 / +29% (Poisson: +4 / +18 / +43%), because the real downstream queueing delay is 0.
  *
  * Individual queueing delays can be off by up to 35%.
  */
 export class FlowVariability {
-  /** Per station, the squared coefficient of variation of interarrival times minus 1, assuming random routing. */
+  /**
+   * Burstiness of each resource's traffic, assuming random routing: variance / mean² of the time between requests,
+   * minus 1.
+   */
   private readonly excess: Float64Array;
   private readonly stations: readonly (FlowStation | null)[];
   private readonly origins: StreamOrigins;
 
-  /** `stations` contains null for stations whose servers block on calls. */
+  /** A `stations` entry is null if that resource's servers block on downstream calls. */
   constructor(stations: readonly (FlowStation | null)[], origins: StreamOrigins) {
     this.stations = stations;
     this.origins = origins;
@@ -74,8 +78,8 @@ export class FlowVariability {
   }
 
   /**
-   * Returns c², the squared coefficient of variation of a station's interarrival times. A round-robin router that sends
-   * every k-th request divides c² by k. Values very close to 1 are rounded to 1.
+   * Returns how bursty a resource's traffic is: variance / mean² of the time between requests (c²). A round-robin
+   * router that sends every k-th request divides c² by k. Values very close to 1 are rounded to 1.
    */
   arrivalScv(index: number, utilization: number, roundRobinFlows: readonly RoundRobinFlow[]): number {
     const inflows = this.inflows(index);
@@ -103,7 +107,10 @@ export class FlowVariability {
     return 1 + superpositionWeight(squares, utilization) * excess;
   }
 
-  /** Whether a station's arrivals are really non-Poisson, even if the model treats them as Poisson. */
+  /**
+   * Whether a resource's real traffic is burstier or smoother than random (Poisson) arrivals, even if the model ignores
+   * that.
+   */
   isNonPoisson(index: number): boolean {
     if (this.inflows(index).some(({ origin }) => this.departureExcess(origin) !== 0)) return true;
     const loop = this.origins.loopOf[index] ?? -1;
@@ -114,7 +121,10 @@ export class FlowVariability {
     return this.origins.into[index] ?? [];
   }
 
-  /** Returns the squared coefficient of variation of the merged arrivals, minus 1. External arrivals are Poisson. */
+  /**
+   * Returns how bursty the merged incoming traffic is: variance / mean² of the time between requests, minus 1. External
+   * traffic is Poisson, which gives 0.
+   */
   private superposed(inflows: readonly Inflow[], utilization: number): number {
     let excess = 0;
     let squares = 0;
@@ -129,13 +139,16 @@ export class FlowVariability {
     return superpositionWeight(squares, utilization) * excess;
   }
 
-  /** Returns the number of queues at a station whose departures are independent of each other. */
+  /** Returns how many independent request streams leave a resource's queues. */
   private departureStreamCount(index: number): number {
     const found = this.stations[index];
     return found === undefined || found === null ? 1 : independentQueueCount(found.station);
   }
 
-  /** Returns the squared coefficient of variation of one queue's interdeparture times, minus 1. */
+  /**
+   * Returns how bursty the requests leaving one queue are: variance / mean² of the time between them, minus 1 (0 for
+   * Poisson traffic).
+   */
   private departureExcess(index: number): number {
     const found = this.stations[index] ?? null;
     if (found === null) return 0;
@@ -155,8 +168,8 @@ function independentQueueCount({ queues, dispatch }: Station): number {
 }
 
 /**
- * Returns how much non-Poisson variability survives when arrival streams merge. `squares` is the sum of their squared
- * traffic fractions (Whitt 1983, equations 29 and 30).
+ * Returns the fraction of their burstiness that request streams keep when they merge. `squares` is the sum of their
+ * squared traffic fractions (Whitt 1983, equations 29 and 30).
  */
 function superpositionWeight(squares: number, utilization: number): number {
   const slack = 1 - Math.min(1, utilization);
@@ -164,8 +177,8 @@ function superpositionWeight(squares: number, utilization: number): number {
 }
 
 /**
- * Rounds a squared coefficient of variation near 1 to exactly 1. The mapping is continuous, so metrics don't jump as
- * load changes.
+ * Rounds arrival variability (variance / mean²) near 1 to exactly 1, the value for Poisson traffic. The mapping is
+ * continuous, so metrics don't jump as load changes.
  */
 function snapToPoisson(scv: number): number {
   const deviation = Math.abs(scv - 1);

@@ -2,19 +2,22 @@ import type { AnalysisModel } from "../model/analysis-model.ts";
 import { countStationsAndLanes } from "../model/priority-lanes.ts";
 
 /**
- * Request outcome probabilities for each station, rate limiter, and call. They depend on the request rates, which in
- * turn depend on them. If every first attempt succeeds, all values are 1 or 0.
+ * Probabilities that requests succeed or fail at each resource, rate limiter, and call. They depend on the request
+ * rates, which in turn depend on them. If every first attempt succeeds, all values are 1 or 0.
  */
 export interface OutcomeProbabilities {
-  /** Fraction of arrivals that complete, per station or per-priority subqueue. */
+  /** Fraction of requests that complete, per resource or per priority level of its queue. */
   readonly completed: Float64Array;
-  /** Fraction of arrivals that are rejected, per station. */
+  /** Fraction of requests that are rejected, per resource. */
   readonly rejected: Float64Array;
   /** Fraction of requests that are allowed, per rate limiter. */
   readonly passed: Float64Array;
-  /** Fraction of invocations that succeed, including retries, per call. */
+  /** For each call, the fraction that succeeds, possibly after retries. */
   readonly succeeded: Float64Array;
-  /** Fraction of invocations that fail permanently. The rest hang in a backlog with no timeout. */
+  /**
+   * Fraction of calls that fail after all retries. Calls that neither succeed nor fail hang in a backlog with no
+   * timeout.
+   */
   readonly failed: Float64Array;
   /** Mean attempts per invocation, including the first. */
   readonly attempts: Float64Array;
@@ -22,7 +25,7 @@ export interface OutcomeProbabilities {
   readonly admitted: Float64Array;
 }
 
-/** Returns the outcomes with no rejections, timeouts, or late responses. */
+/** Returns outcome probabilities for the ideal case: no rejections, timeouts, or late responses. */
 export function idealOutcomes(model: AnalysisModel): OutcomeProbabilities {
   const slotCount = countStationsAndLanes(model.stations);
   return {
@@ -61,7 +64,10 @@ export function areOutcomesEqual(one: OutcomeProbabilities, other: OutcomeProbab
   );
 }
 
-/** Moves `current` toward `next` by the fraction `weight`. Returns the largest difference before the move. */
+/**
+ * Moves each probability toward its value in `next` by the fraction `weight` of the gap. Returns the largest gap before
+ * the move.
+ */
 export function relaxToward(current: OutcomeProbabilities, next: OutcomeProbabilities, weight: number): number {
   let largest = 0;
   const move = (from: Float64Array, to: Float64Array): void => {
@@ -81,7 +87,7 @@ export function relaxToward(current: OutcomeProbabilities, next: OutcomeProbabil
   return largest;
 }
 
-/** Concatenates all arrays that depend on the request rates into one vector. */
+/** Concatenates the load-dependent outcome arrays into one vector. */
 export function flattenOutcomes(conditions: OutcomeProbabilities): Float64Array {
   const { completed, rejected, passed, succeeded, failed, attempts } = conditions;
   const rows = [completed, rejected, passed, succeeded, failed, attempts];

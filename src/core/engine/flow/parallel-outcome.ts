@@ -27,8 +27,8 @@ export function parallelOutcome(branches: readonly BranchOutcome[], needed: numb
     }
     return { succeeded, failed: 1 - noFailure };
   }
-  // Probability of each combination of branch counts, flattened from [ran][succeeded][failed]. Branches are independent
-  // and are added one at a time.
+  // Probability of each combination of how many branches ran, succeeded, and failed, as a flattened 3D array. Branches
+  // are independent and are added one at a time.
   const size = branches.length + 1;
   let probabilities = new Float64Array(size ** 3);
   probabilities[0] = 1;

@@ -3,10 +3,12 @@ import type { Program } from "../model/analysis-model.ts";
 import type { OutcomeProbabilities } from "./outcome-probabilities.ts";
 import { type BranchOutcome, parallelOutcome } from "./parallel-outcome.ts";
 
-/** Receives the traffic that a request handler generates. Rates are per second, or per visit if it runs at rate 1. */
+/**
+ * Receives the traffic that a request handler generates. Rates are per second, or per request if the input rate is 1.
+ */
 export interface FlowSink {
   call(call: number, attemptsPerSecond: number): void;
-  /** Records the arrivals that one step of the handler sends to a station. */
+  /** Records the requests that one handler step sends to a resource. */
   arrive(step: Program & { readonly op: "work" | "hold" }, ratePerSecond: number): void;
   checkLimiter?(limiter: number, ratePerSecond: number): void;
 }

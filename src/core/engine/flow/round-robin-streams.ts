@@ -1,20 +1,20 @@
 import type { AnalysisModel, Program } from "../model/analysis-model.ts";
 import { callsOf, childSteps, forEachStep } from "./program-walk.ts";
 
-/** The requests that a round-robin router sends to one station: every k-th request, not a random sample. */
+/** The requests that a round-robin router sends to one resource: every k-th request, not a random sample. */
 export interface RoundRobinStream {
   readonly calls: readonly number[];
   /**
-   * Fraction of the router's requests that this station gets. It's also the squared coefficient of variation of their
-   * interarrival times.
+   * Fraction of the router's requests that this resource gets. It also equals variance / mean² of the time between
+   * them.
    */
   readonly fraction: number;
 }
 
 /**
- * Finds the round-robin traffic into each station, with one entry per router, because all journeys share a router's
- * rotation. Every k-th request of a Poisson process has Erlang-k interarrival times, with a squared coefficient of
- * variation of 1/k. With unequal weights, the station's traffic fraction replaces 1/k.
+ * Finds the round-robin traffic into each resource, with one entry per router, because all journeys share a router's
+ * rotation. Taking every k-th Poisson request evens out the gaps: their variance / mean² is 1/k (Erlang-k). With
+ * unequal weights, the resource's traffic fraction replaces 1/k.
  */
 export function roundRobinStreams(model: AnalysisModel): ReadonlyMap<number, readonly RoundRobinStream[]> {
   const byStation = new Map<number, Map<number, { calls: Set<number>; share: number }>>();
@@ -50,7 +50,7 @@ function onlyCall(option: Program): number | null {
   return callsOf(step)[0]?.call ?? null;
 }
 
-/** Returns the station that a request handler visits first, or null if it can start with another kind of step. */
+/** Returns the resource that a request handler uses first, or null if it can start with another kind of step. */
 function firstStation(program: Program): number | null {
   if (program.op === "work" || program.op === "hold") return program.station;
   if (program.op !== "sequence") return null;

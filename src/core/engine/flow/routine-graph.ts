@@ -8,7 +8,7 @@ export interface RoutineGraph {
   readonly callees: readonly (readonly number[])[];
   /** Distinct sync callees of each request handler. */
   readonly syncCallees: readonly (readonly number[])[];
-  /** Strongly connected components of `callees`, with callers before callees. */
+  /** Request handlers grouped by call cycle (strongly connected components), with callers before callees. */
   readonly components: readonly (readonly number[])[];
 }
 

@@ -11,30 +11,33 @@ interface BranchChoice {
   readonly probability: number;
 }
 
-/** Requests sent to a station at one instant, provided that all of `branchChoices` are taken. */
+/** Requests sent to a resource at one instant, if all the random outcomes in `branchChoices` occur. */
 interface Arrival {
   readonly station: number;
   /** Network delay between sending and arrival. */
   readonly afterMs: number;
   readonly mean: number;
-  /** Mean number of ordered pairs among these N requests, E[N(N − 1)]. Each request has a different key. */
+  /**
+   * Mean of N(N − 1), where N is the number of requests sent together. It's used to compute the batch size. Each
+   * request has a different key.
+   */
   readonly pairs: number;
   readonly branchChoices: readonly BranchChoice[];
 }
 
 type Burst = readonly Arrival[];
 
-/** The station arrivals that a request handler generates, grouped by the instant at which it sends them. */
+/** The requests that a handler sends to resources, grouped by when it sends them. */
 interface ArrivalTimeline {
   readonly start: Burst;
   readonly between: readonly { readonly weight: number; readonly burst: Burst }[];
-  /** Requests sent as the handler ends. Null if it takes no time, in which case all are in `start`. */
+  /** Requests sent as the handler finishes. Null if the handler takes no time, in which case all are in `start`. */
   readonly end: Burst | null;
 }
 
 /**
- * The batches that one request handler sends to a station. `others` is the mean number of other requests that arrive
- * together with each request.
+ * Groups of simultaneous requests that one handler sends to a resource. `others` is the mean number of other requests
+ * that arrive with each one.
  */
 interface BatchSource {
   readonly routine: number;
@@ -50,10 +53,10 @@ const MAX_ARRIVALS = 64;
 const MIN_OTHERS = 1e-3;
 
 /**
- * Finds batch arrivals: requests that one visit sends to a station simultaneously, such as messages, parallel calls, or
- * a call right after a message. Two requests with different network delays form a batch with the probability that the
- * first is still in service when the second arrives. Ignores sequential calls, and retries that overlap an abandoned
- * attempt.
+ * Finds requests that a handler sends to one resource simultaneously (batch arrivals), such as messages, parallel
+ * calls, or a call right after a message. Two requests with different network delays form a batch with the probability
+ * that the first is still in service when the second arrives. Ignores sequential calls, and retries that overlap an
+ * abandoned attempt.
  */
 export class SimultaneousArrivals {
   private readonly sources: readonly (readonly BatchSource[])[];
@@ -78,9 +81,10 @@ export class SimultaneousArrivals {
   }
 
   /**
-   * Returns the batch size distribution at a station (per queue for hash dispatch), or null if almost all requests
-   * arrive singly.
-   * @param visits visit rate of each request handler
+   * Returns the distribution of how many requests reach a resource at once (per queue for hash dispatch), or null if
+   * almost all arrive singly.
+   *
+   * @param visits request rate of each handler
    */
   batchSizesAt(station: number, visits: Float64Array): readonly BatchSizeFraction[] | null {
     const stationSources = this.sources[station] ?? [];
@@ -105,8 +109,8 @@ export class SimultaneousArrivals {
 }
 
 /**
- * For requests sent at one instant, returns per station their mean count and the mean number of others that arrive with
- * each.
+ * Given requests sent at one instant, returns for each resource how many it gets and how many others arrive with each,
+ * on average.
  */
 function batchStats(burst: Burst, stations: readonly Station[]) {
   const found = new Map<number, { mean: number; others: number }>();
@@ -138,7 +142,7 @@ function sameQueueProbability({ queues, queueFractions }: Station): number {
   return queueFractions.reduce((total, fraction) => total + (fraction / sum) * (fraction / sum), 0);
 }
 
-/** Joint probability of both lists of branch choices. */
+/** Probability that all the random outcomes in both lists occur. */
 function jointProbability(first: readonly BranchChoice[], second: readonly BranchChoice[]): number {
   let probability = first.reduce((product, choice) => product * choice.probability, 1);
   for (const choice of second) {
@@ -149,7 +153,7 @@ function jointProbability(first: readonly BranchChoice[], second: readonly Branc
   return probability;
 }
 
-/** Builds the arrival timeline of every request handler, callees first. */
+/** Computes when each request handler sends its requests to resources, callees first. */
 class TimelineBuilder {
   readonly timelines: ArrivalTimeline[];
   private readonly model: AnalysisModel;

@@ -7,33 +7,33 @@ import type { RoutineGraph } from "./routine-graph.ts";
 import { stronglyConnectedComponents } from "./strongly-connected-components.ts";
 import type { Traffic } from "./traffic-equations.ts";
 
-/** The arrivals at a station that come from one upstream station. */
+/** The requests that a resource gets from one upstream resource. */
 export interface Inflow {
-  /** Index of the station that these requests visited last. */
+  /** Index of the resource that these requests just left. */
   readonly origin: number;
-  /** Fraction of this station's arrivals. */
+  /** Fraction of the receiving resource's requests that come from `origin`. */
   readonly fraction: number;
-  /** Fraction of the origin's departures, from 0 to 1. */
+  /** Fraction of the requests leaving `origin` that come here, from 0 to 1. */
   readonly departureFraction: number;
 }
 
 /**
- * The origins of each station's arrivals. If the fractions sum to less than 1, the rest is external traffic or
- * feedback. Stations in the same feedback loop don't count as origins of each other.
+ * Where each resource's requests come from. If the fractions sum to less than 1, the rest is external or comes around a
+ * call cycle. Resources in the same cycle don't count as origins of each other.
  */
 export interface StreamOrigins {
-  /** Inflows per station. */
+  /** For each resource, the traffic that it gets from each upstream resource. */
   readonly into: readonly (readonly Inflow[])[];
-  /** Stations in topological order. */
+  /** Resource indexes, upstream first. */
   readonly order: readonly number[];
-  /** Feedback loop index per station, or −1 if the station isn't in a loop. */
+  /** Index of the call cycle that each resource is in, or −1 if none. */
   readonly loopOf: readonly number[];
-  /** For each round-robin call, the stations that its requests visited last, as fractions of the call's traffic. */
+  /** For each round-robin call, the fraction of its requests that comes from each upstream resource. */
   readonly routerInflows: ReadonlyMap<number, readonly Inflow[]>;
 }
 
 /**
- * Fraction of the traffic that comes from each origin (a station index, `EXTERNAL`, or `ENTRY`). The fractions sum to
+ * Fraction of the traffic that comes from each origin (a resource index, `EXTERNAL`, or `ENTRY`). The fractions sum to
  * 1.
  */
 type OriginMix = ReadonlyMap<number, number>;
@@ -49,9 +49,9 @@ const TOLERANCE = 1e-10;
 const MAX_SWEEPS = 200;
 
 /**
- * Computes the fraction of each station's arrivals that comes directly from each other station. Delays, rate limiters,
- * and servers that block on calls don't count as origins. After parallel calls, the origins of all branches get equal
- * weight.
+ * Computes the fraction of each resource's requests that comes directly from each other resource. Delays, rate
+ * limiters, and servers that block on calls don't count as origins. After parallel calls, the origins of all branches
+ * get equal weight.
  */
 export function traceStreamOrigins(
   model: AnalysisModel,
@@ -255,7 +255,10 @@ class OriginWalk {
     return { mix: substituteEntry(exit, mix), rate: rate * (this.outcomes.succeeded[call] ?? 1) };
   }
 
-  /** The first repeated call has the origins of the incoming traffic. Each later one comes from the previous call. */
+  /**
+   * The first repetition's requests come from wherever the incoming traffic does. Later ones come from the previous
+   * repetition.
+   */
   private runRepeat(meanCalls: number, step: Program, mix: OriginMix, rate: number): Stream {
     const { whole, extra } = splitCalls(meanCalls);
     if (whole === 0) return mergeStreams([{ mix, rate: rate * (1 - extra) }, this.run(step, mix, rate * extra)]);
@@ -321,7 +324,10 @@ function difference(before: OriginMix, after: OriginMix): number {
   return largest;
 }
 
-/** Caches the first and the latest `StreamOrigins`. They change with load only if the outcome probabilities do. */
+/**
+ * Caches the first and latest results of tracing where requests come from. They change with load only if the outcome
+ * probabilities do.
+ */
 export class StreamOriginsCache {
   private readonly cached: { readonly outcomes: OutcomeProbabilities; readonly origins: StreamOrigins }[] = [];
   private readonly compute: (outcomes: OutcomeProbabilities, traffic: Traffic) => StreamOrigins;

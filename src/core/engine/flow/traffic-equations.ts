@@ -6,21 +6,20 @@ import { callMultiplicities, solveLoop } from "./visit-ratios.ts";
 
 /** A model's request rates per second at one load. */
 export interface Traffic {
-  /** Visit rate per request handler. */
+  /** Request rate into each request handler. */
   readonly visits: Float64Array;
   /** Attempt rate per call. */
   readonly attempts: Float64Array;
-  /** Arrival rate per station, including rejected requests. */
+  /** Request rate per resource, including rejected requests. */
   readonly arrivals: Float64Array;
-  /** Request rate per limiter. */
   readonly limiterArrivals: Float64Array;
-  /** Arrival rate per handler step that visits a station. A step object that's reused gets the sum of all its uses. */
+  /** Request rate of each handler step that uses a resource. A reused step object gets the sum of all its uses. */
   readonly arrivalsByStep: ReadonlyMap<Program, number>;
 }
 
 /**
- * Solves the traffic equations (Jackson 1957) for the given outcome probabilities. Request handlers are processed in
- * one pass, callers first. Call cycles are solved by Gaussian elimination.
+ * Computes the request rates throughout the model for the given outcome probabilities (the traffic equations, Jackson
+ * 1957). Handlers are processed in one pass, callers first. Call cycles are solved by Gaussian elimination.
  */
 export function solveTraffic(
   model: AnalysisModel,

@@ -3,14 +3,14 @@ import type { AnalysisModel } from "../model/analysis-model.ts";
 import type { OutcomeProbabilities } from "./outcome-probabilities.ts";
 import { ProgramFlow } from "./program-flow.ts";
 
-/** Mean number of direct calls to the request handler `to` per visit to the handler `from`. */
+/** Mean number of direct calls to the handler `to` for each request that the handler `from` serves. */
 export interface Multiplicity {
   readonly from: number;
   readonly to: number;
   readonly mean: number;
 }
 
-/** Returns the mean call counts between the request handlers of one strongly connected component. */
+/** Returns the mean call counts between the request handlers of one call cycle. */
 export function callMultiplicities(
   model: AnalysisModel,
   members: readonly number[],
@@ -34,15 +34,16 @@ export function callMultiplicities(
   return found;
 }
 
-/** A pivot this small means that the visit counts diverge in double precision. */
+/** In Gaussian elimination, a pivot this small means that the call cycle's load is effectively infinite. */
 const MIN_PIVOT = 1e-10;
 
 /**
- * Solves v = e + vM for the visit rates v in a call cycle, where e is the inflow and M contains the mean call counts.
- * Uses Gaussian elimination without pivoting.
+ * Computes the request rates v in a call cycle by solving v = e + vM, where e is the inflow and M contains the mean
+ * call counts. Uses Gaussian elimination without pivoting.
  *
- * All pivots of I − M are positive if and only if the spectral radius of the non-negative matrix M is below 1 (Berman
- * and Plemmons 1979, ch. 6, on M-matrices). Non-positive pivots are clamped, so check `isLoopGainBelowOne` first.
+ * All pivots of I − M are positive if and only if the load is finite, that is, the non-negative matrix M has a spectral
+ * radius below 1 (Berman and Plemmons 1979, ch. 6, on M-matrices). Non-positive pivots are clamped, so check
+ * `isLoopGainBelowOne` first.
  */
 export function solveLoop(
   members: readonly number[],

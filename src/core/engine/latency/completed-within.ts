@@ -37,7 +37,7 @@ export function completedWithin(distribution: LatencyDistribution, timeoutMs: nu
   };
 }
 
-/** Conditions the distribution on latency ≤ timeout. `onTime` is the probability of that event. */
+/** Returns the latency distribution of only the requests that finish within the timeout. `onTime` is their fraction. */
 function truncateAtTimeout(distribution: LatencyDistribution, timeoutMs: number, onTime: number): LatencyDistribution {
   const sampler = samplerOf(distribution);
   const late = tailProbability(distribution, timeoutMs);

@@ -69,7 +69,7 @@ const anyDistribution: fc.Arbitrary<LatencyDistribution> = fc.letrec<{ tree: Lat
 })).tree;
 
 const RUNS = { numRuns: 60, seed: 20261121 };
-/** Allowed absolute error in a probability from numerical inversion and interpolation, away from kinks. */
+/** Allowed absolute error in a numerically computed probability, except near sharp bends in the distribution. */
 const TOLERANCE = 2e-7;
 
 function sampleTimes(distribution: LatencyDistribution): number[] {
@@ -193,7 +193,7 @@ describe("a random composition of distributions", () => {
   });
 });
 
-/** Distributions with no kink after their start, for which inversion is most accurate. */
+/** Distributions with no sharp bend after their start, for which numerical results are most accurate. */
 const smoothLeaf = fc
   .tuple(meanMs, fc.constantFrom(0.1, 0.5, 1, 1.5, 4))
   .map(([mean, v]) => serviceTimeDistribution(mean, v));

@@ -16,7 +16,6 @@ const cache = new SolverCache<LazyDistribution>(MIN_CACHED_PIECES);
 const ids = new WeakMap<LatencyDistribution, number>();
 let lastId = 0;
 
-/** Returns a unique ID for a distribution, for use in cache keys. */
 function idOf(distribution: LatencyDistribution): number {
   if (distribution instanceof LazyDistribution) return distribution.id;
   const id = ids.get(distribution) ?? ++lastId;
@@ -44,8 +43,9 @@ export function cachedDistribution(
 }
 
 /**
- * Returns a lazy distribution that combines the operands. A recent call with the same arguments returns the same
- * object, so its computed transforms, tails, and quantiles are reused across solver runs.
+ * Returns a lazily computed distribution derived from others, such as their sum. A recent call with the same arguments
+ * returns the same object, so solver runs reuse its computed values.
+ *
  * @param operator a name that, with `operands` and `parameters`, uniquely identifies the result
  */
 export function composeDistribution(
@@ -69,7 +69,9 @@ export interface Composition {
   readonly parameters: readonly number[];
 }
 
-/** Returns null for a distribution that `composeDistribution` didn't create. */
+/**
+ * Returns the operator and inputs that `composeDistribution` built a distribution from, or null if it didn't build it.
+ */
 export function compositionOf(distribution: LatencyDistribution): Composition | null {
   return distribution instanceof LazyDistribution ? distribution : null;
 }

@@ -4,32 +4,35 @@ import { appendPanels, integralsOfTail, type Panel, tailOnPanels } from "./tail-
 import { panelsTransform } from "./tail-grid-transform.ts";
 import type { LimitSide } from "./tail-sampler.ts";
 
-/** Jumps and intervals with less probability than this are rounding error. */
+/** Parts of the distribution with less probability than this are treated as rounding error. */
 const MIN_PROBABILITY = 1e-13;
-/** Relative tolerance for merging breakpoints. */
+/** Jumps or bends in the distribution count as one if their times are within this relative tolerance. */
 const BREAKPOINT_TOLERANCE = 1e-12;
-/** Lower bound on `sharpness`, because a kink in the density makes the result harder to invert than its inputs. */
+/**
+ * Minimum `sharpness`, which sets how many terms numerical inversion uses. The result's density has sharp bends, so it
+ * needs more terms than its inputs.
+ */
 const MIN_SHARPNESS = 4;
 
 export interface TailDescription {
-  /** Times at which the tail can jump or have a kink, in any order. */
+  /** Times at which P(latency > t) can jump or bend sharply, in any order. */
   readonly breaksMs: readonly number[];
-  /** Time after which the tail is 0 or negligible. */
+  /** Time after which P(latency > t) is 0 or negligible. */
   readonly endMs: number;
   /** Whether `endMs` is a hard upper bound. */
   readonly isBounded?: boolean;
-  /** Expected `DistributionPiece.sharpness` of the continuous component. */
+  /** Expected mean / standard deviation of the latency's random part (see `DistributionPiece.sharpness`). */
   readonly sharpness: number;
-  /** P(T > ms), or P(T ≥ ms) with side "before". */
+  /** Returns P(latency > ms), or P(latency ≥ ms) if `side` is "before". */
   readonly sample: (ms: number, side: LimitSide) => number;
 }
 
 /**
- * Builds a distribution from its tail function, P(latency > t). Jumps become point masses. The rest is interpolated on
- * an adaptive grid, which gives a closed-form tail and an exact Laplace transform.
+ * Builds a distribution from its tail function, P(latency > t). Each jump becomes a constant latency. The rest is
+ * interpolated on an adaptive grid, which gives formulas for the tail and its exact Laplace transform.
  *
- * A kink, such as a branch that starts later, is exact in this distribution's tail. In a sum with other latencies, it's
- * blurred by about 1e-3 of the jump in density.
+ * A sharp bend, such as from a branch that starts later, is exact in this distribution. In a sum with other latencies,
+ * it's blurred by about 1e-3 of the jump in density.
  */
 export function distributionFromTail(description: TailDescription): LatencyDistribution {
   const { endMs, sample } = description;

@@ -65,7 +65,7 @@ describe("constant delays", () => {
       twoPointMixture(0.5, 0.3, 0.2),
       constantDistribution(1),
     ]);
-    // 1.3 occurs once, 1.4 twice (0.1 + 0.3 and 0.2 + 0.2), and 1.5 once.
+    // One combination totals 1.3 ms, two total 1.4 ms (0.1 + 0.3 and 0.2 + 0.2), and one totals 1.5 ms.
     expect(distribution.pieces.map(({ shiftMs }) => Number(shiftMs.toFixed(9)))).toEqual([1.3, 1.4, 1.5]);
     expect(distribution.pieces.map(({ atom }) => atom)).toEqual([0.25, 0.5, 0.25]);
     expect(tailProbability(distribution, 1.45)).toBe(0.25);

@@ -2,14 +2,14 @@ import { spend } from "#src/core/util/work-budget.ts";
 import type { DistributionPiece, LatencyDistribution } from "../model/latency-distribution.ts";
 import { mixtureTransform, toMemoized } from "./laplace-transform.ts";
 
-/** Maximum number of mixture terms (pieces) in a distribution. Each has its own constant delay, or shift. */
+/** Maximum number of pieces in a latency distribution. Each piece is one weighted case with its own constant delay. */
 export const MAX_PIECES = 32;
 
 /** Relative tolerance for treating two constant delays as equal, because summation order changes the rounding. */
 const SHIFT_TOLERANCE = 1e-12;
 /**
- * Cost multiplier for merging a point mass into an earlier piece. That creates a jump, which numerical inversion blurs.
- * Merging a continuous component creates only a kink.
+ * Penalty factor for merging a constant latency into an earlier piece of the distribution. That creates a jump, which
+ * numerical inversion blurs. Merging a random latency creates only a bend.
  */
 const ATOM_FOLDING_COST = 1000;
 
@@ -25,12 +25,14 @@ export function massOf(piece: DistributionPiece): number {
   return piece.atom + piece.smoothMass;
 }
 
-/** Upper bound of the continuous component, measured from `shiftMs`. Infinity if no bound is known. */
+/**
+ * Returns the most time that a piece's random part can add to its constant delay (`shiftMs`), or Infinity if unknown.
+ */
 export function endOfSmooth(piece: DistributionPiece): number {
   return piece.smooth === null ? 0 : (piece.smoothEndMs ?? Number.POSITIVE_INFINITY);
 }
 
-/** A point mass at `shiftMs`. */
+/** Returns a distribution piece whose latency is exactly `shiftMs`. */
 export function atomPiece(shiftMs: number, probability: number): DistributionPiece {
   return {
     shiftMs,
@@ -56,7 +58,7 @@ export function shiftPiece(
   return { shiftMs, atom, smoothMass, smooth, smoothMeanMs, smoothVarianceMs2, sharpness, smoothEndMs, smoothTail };
 }
 
-/** Gives the piece a memoized transform so that it can be used outside a mixture. */
+/** Adds caching to the piece's Laplace transform, which it needs for use outside its distribution. */
 function toStandalonePiece(piece: DistributionPiece): DistributionPiece {
   return piece.smooth === null ? piece : shiftPiece(piece, piece.shiftMs, toMemoized(piece.smooth));
 }

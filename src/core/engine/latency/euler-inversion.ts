@@ -1,16 +1,20 @@
 import type { ComplexVector } from "../model/latency-distribution.ts";
 import { enableWeightCache } from "./tail-grid-transform.ts";
 
-/** The discretization error is e^(−2·DAMPING). The rounding error is e^DAMPING times the machine epsilon. */
+/**
+ * Balances two errors in inverting a Laplace transform: discretization, e^(−2·DAMPING), and rounding, e^DAMPING times
+ * the machine epsilon.
+ */
 const DAMPING = 5 * Math.LN10;
-/** Number of forward differences used to estimate the rest of the series, after the terms that are summed directly. */
+/** Number of final terms whose successive differences estimate the rest of the infinite series (Euler summation). */
 const DIFFERENCES = 15;
 const FIRST_DIRECT_TERMS = 16;
 const MAX_DIRECT_TERMS = 1024;
 
 /**
- * Number of series terms to sum directly: 14 + 2.2 · sharpness (see `DistributionPiece`), rounded up to one of a few
- * sizes. This inverts Erlang distributions with 1 to 10⁴ phases to within 1e-9.
+ * Number of series terms to sum when inverting a Laplace transform: 14 + 2.2 · sharpness (see `DistributionPiece`),
+ * rounded up to one of a few sizes. The error is within 1e-9 for sums of 1 to 10⁴ exponential delays (Erlang
+ * distributions).
  */
 export function directTermsFor(sharpness: number): number {
   const wanted = Math.min(MAX_DIRECT_TERMS, 14 + 2.2 * sharpness);
@@ -23,8 +27,8 @@ const pointsCache = new Map<number, ComplexVector>();
 const MAX_CACHED_POINTS = 256;
 
 /**
- * Returns the points (DAMPING + iπk)/T needed to invert a transform on (T/2, T], where T = 2^octave ms. The vector is
- * memoized so that callers can use it as a cache key.
+ * Returns the points at which to evaluate a Laplace transform to recover times in (T/2, T], where T = 2^octave ms:
+ * (DAMPING + iπk)/T. The vector is memoized so that callers can use it as a cache key.
  */
 export function octavePoints(octave: number, terms: number): ComplexVector {
   const key = octave * 2 * MAX_DIRECT_TERMS + terms;
@@ -41,20 +45,21 @@ export function octavePoints(octave: number, terms: number): ComplexVector {
 }
 
 /**
- * Coefficients of Σ cₖzᵏ: the direct terms, then the forward differences of every order at the next term. Real and
- * imaginary parts are interleaved. Most series are short-lived, and plain arrays are much cheaper to allocate and
- * collect than typed arrays.
+ * Coefficients cₖ of the series Σ cₖzᵏ that inverts a Laplace transform: the terms to sum directly, then the next
+ * term's forward differences of every order. Real and imaginary parts are interleaved. Most series are short-lived, and
+ * plain arrays are much cheaper to allocate and collect than typed arrays.
  */
 export type Series = readonly number[];
 
 /**
- * Builds the series for P(latency > t) from the transform's values at `octavePoints`. `mass` is the total probability.
+ * Builds the Fourier series for P(latency > t) from the Laplace transform's values at `octavePoints`. `mass` is the
+ * total probability.
  */
 export function tailSeries({ re, im }: ComplexVector, mass: number): Series {
   const series = allocateDoubles(2 * re.length);
   for (let k = 0; k < re.length; k++) {
-    // The transform of the tail, divided by T: (mass − φ(s))/(sT), where φ is the input transform and sT = DAMPING +
-    // iπk.
+    // Laplace transform of P(latency > t), divided by the time range T: (mass − φ(s))/(sT), where φ is the latency's
+    // transform and sT = DAMPING + iπk.
     const x = mass - (re[k] ?? 0);
     const y = im[k] ?? 0;
     const q = Math.PI * k;
@@ -65,7 +70,10 @@ export function tailSeries({ re, im }: ComplexVector, mass: number): Series {
   return withDifferences(series);
 }
 
-/** Builds the series for the density from the transform's values at `octavePoints`, for times up to `longestMs`. */
+/**
+ * Builds the Fourier series for the latency's probability density, up to `longestMs`, from the Laplace transform's
+ * values at `octavePoints`.
+ */
 export function densitySeries({ re, im }: ComplexVector, longestMs: number): Series {
   const series = allocateDoubles(2 * re.length);
   for (let k = 0; k < re.length; k++) {
@@ -83,7 +91,10 @@ function allocateDoubles(length: number): number[] {
   return doublesTemplate.slice(0, length);
 }
 
-/** Halves the first term and replaces the last terms with their forward differences. */
+/**
+ * Prepares a Fourier series for `sumSeries`: halves the first term and replaces the last terms with their forward
+ * differences.
+ */
 function withDifferences(series: number[]): Series {
   series[0] = (series[0] ?? 0) / 2;
   series[1] = (series[1] ?? 0) / 2;
@@ -95,12 +106,12 @@ function withDifferences(series: number[]): Series {
 }
 
 /**
- * Evaluates the inverse transform, times T, at t = `fraction` · T for ½ < fraction ≤ 1.
+ * Recovers a function's value from its Laplace transform. Returns T·f(t) at t = `fraction` · T, for ½ < fraction ≤ 1.
  *
  * Uses the Fourier series of Dubner and Abate (J. ACM 15, 1968) with period 2T: f(t) = e^(at)/T · Re[c₀/2 + Σ cₖzᵏ],
  * where cₖ is the transform at a + iπk/T and z = e^(iπt/T). The remainder is summed with Euler's transformation, Σ
  * cₖ₊ₙzᵏ = (1 + w) Σⱼ wʲ Δʲcₙ, where w = z/(1 − z) and |w| ≤ 0.71. At t = T, this is the Euler method of Abate and
- * Whitt (INFORMS J. Computing 18, 2006), but here one set of transform values covers the whole octave.
+ * Whitt (INFORMS J. Computing 18, 2006), but here one set of transform values covers all of (T/2, T].
  */
 export function sumSeries(series: Series, fraction: number): number {
   const direct = series.length - 2 * (DIFFERENCES + 1);

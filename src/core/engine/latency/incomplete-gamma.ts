@@ -1,4 +1,7 @@
-/** Lanczos coefficients for g = 7, nine terms (Godfrey 2001): relative error about 1e-15. */
+/**
+ * Coefficients for approximating the gamma function (Lanczos, g = 7, nine terms; Godfrey 2001). Relative error is about
+ * 1e-15.
+ */
 const LANCZOS_G = 7;
 const LANCZOS = [
   0.99999999999980993, 676.5203681218851, -1259.1392167224028, 771.32342877765313, -176.61502916214059,

@@ -2,11 +2,11 @@ import type { LatencyDistribution } from "../model/latency-distribution.ts";
 import { distributionFromTail } from "./distribution-from-tail.ts";
 import { type LimitSide, samplerOf } from "./tail-sampler.ts";
 
-/** The result is computed up to the time at which its tail probability drops below this. */
+/** The distribution is computed up to the time at which P(latency > t) drops below this. */
 const TAIL_CUTOFF = 1e-9;
 /**
- * The distribution of the k-th fastest branch is steeper than the branches' own, so their `sharpness` is multiplied by
- * this.
+ * The k-th fastest branch has a narrower latency distribution than a single branch, so its `sharpness` (mean / standard
+ * deviation) is multiplied by this.
  */
 const SHARPNESS_FACTOR = 2;
 

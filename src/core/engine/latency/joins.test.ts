@@ -19,7 +19,7 @@ function harmonic(n: number): number {
   return sum;
 }
 
-/** Removes the closed-form tails, which forces tail probabilities to use transform inversion. */
+/** Removes the exact formulas for P(latency > t), so that it's computed numerically from the Laplace transform. */
 function withoutClosedFormTail(result: LatencyDistribution): LatencyDistribution {
   return {
     ...result,
@@ -50,8 +50,8 @@ describe("slowestOf", () => {
     const inverted = withoutClosedFormTail(joined);
     for (const ms of [0.01, 0.3, 1, 3, 8, 15])
       expect(tailProbability(inverted, ms)).toBeCloseTo(tailProbability(joined, ms), 7);
-    // The maximum of exponentials with rates 1 and 1/2 has three exponential terms. Convolve each term with an
-    // exponential of mean 5.
+    // Exact reference: P(latency > t) of the slower branch (rates 1 and 1/2) has three exponential terms. Add the call
+    // with mean 5 to each (convolution).
     const sum = sequence([
       slowestOf([exponentialDistribution(1), exponentialDistribution(2)]),
       exponentialDistribution(5),
@@ -127,7 +127,7 @@ describe("kthFastest", () => {
   });
 
   test("waits for all selected branches if fewer than k are selected", () => {
-    // Two of three are required. The second branch is never selected, and the third is selected half the time.
+    // Wait for two of three branches. The second never runs, and the third runs half the time.
     const result = kthFastest(
       2,
       [exponentialDistribution(1), exponentialDistribution(1), exponentialDistribution(1)],
@@ -208,7 +208,7 @@ describe("completedWithin", () => {
         distribution: sequence([constantDistribution(4 * i), attempt.distribution]),
       })),
     );
-    // Tail probability at time x after the start of the second attempt.
+    // Probability that the second attempt is still running x ms after it starts.
     const late = (x: number): number => (Math.exp(-(x - 1) / 2) - Math.exp(-1.5)) / attempt.probability;
     expect(tailProbability(result, 4 + 2.5)).toBeCloseTo(
       ((weights[1] ?? 0) * late(2.5) + (weights[2] ?? 0)) / total,
@@ -224,7 +224,8 @@ describe("repeat", () => {
     const exact = (t: number): number => Math.exp(-t) * (1 + t + (0.25 * t * t) / 2);
     for (const p of PERCENTILES) expect(exact(quantile(result, p)) / (1 - p)).toBeCloseTo(1, 6);
     expect(result.meanMs).toBeCloseTo(2.25, 14);
-    // One more call of mean 1 with probability ¼ adds ¼·2 − 1/16 to the variance.
+    // The extra call (mean 1 ms, probability ¼) adds its mean square minus its squared mean to the variance: ¼·2 −
+    // 1/16.
     expect(result.varianceMs2).toBeCloseTo(2 + 0.5 - 1 / 16, 12);
   });
 

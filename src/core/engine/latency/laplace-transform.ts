@@ -7,13 +7,13 @@ import {
   type TransformEvaluator,
 } from "./transform-cache.ts";
 
-/** A distribution with a point mass `atom` at 0 and a continuous component whose Laplace transform is `smooth`. */
+/** A latency that's 0 with probability `atom`. `smooth` is the Laplace transform of the remaining, random part. */
 export interface AtomAndSmooth {
   readonly atom: number;
   readonly smooth: Transform | null;
 }
 
-/** A weighted mixture term, shifted by `delayMs`. */
+/** One case in a weighted choice among latencies, plus a constant delay of `delayMs`. */
 export interface WeightedTerm {
   readonly piece: AtomAndSmooth;
   readonly weight: number;
@@ -36,14 +36,13 @@ interface Nesting {
   readonly checkpoints: readonly Transform[];
 }
 
-/** A transform created by this module, with its nesting metadata. */
 interface NestedTransform extends Transform {
   nesting?: Nesting;
   /** Set only on uncached transforms, whose result is valid until the next evaluation of any transform. */
   evaluate?: TransformEvaluator;
 }
 
-/** Shared `Nesting` objects by depth, for the common case with no checkpoints. */
+/** Reusable `Nesting` objects by depth, for the common case in which no nested transform needs precomputing. */
 const plainNestings = Array.from({ length: MAX_NESTING + 1 }, (_, depth): Nesting => ({ depth, checkpoints: [] }));
 
 function nestingOf(inner: readonly (NestedTransform | null)[]): Nesting {
@@ -52,7 +51,7 @@ function nestingOf(inner: readonly (NestedTransform | null)[]): Nesting {
   for (const transform of inner) {
     const nesting = transform?.nesting;
     if (transform === null || nesting === undefined) continue;
-    // An uncached transform adds no depth and can't be a checkpoint.
+    // Uncached transforms don't count toward the recursion depth and can't be precomputed.
     const isUncached = transform.evaluate !== undefined;
     const isCheckpoint = !isUncached && nesting.depth >= MAX_NESTING;
     if (!isCheckpoint) depth = Math.max(depth, nesting.depth + (isUncached ? 0 : 1));
@@ -63,7 +62,7 @@ function nestingOf(inner: readonly (NestedTransform | null)[]): Nesting {
   return (checkpoints === null ? plainNestings[depth] : undefined) ?? { depth, checkpoints: [...(checkpoints ?? [])] };
 }
 
-/** Lists all checkpoints below a transform, deepest first. */
+/** Lists the nested transforms to precompute (checkpoints), deepest first. */
 function collectCheckpoints(nesting: Nesting): readonly Transform[] {
   const ordered: Transform[] = [];
   const seen = new Set<Transform>();
@@ -96,12 +95,12 @@ function evaluateCheckpoints(nesting: Nesting, points: ComplexVector): void {
   }
 }
 
-/** Number of input vectors whose results each transform caches. Inversion alternates between a few time ranges. */
+/** Number of results that each Laplace transform caches. Computing percentiles alternates between a few time ranges. */
 const MAX_CACHED_VECTORS = 4;
 
 /**
- * Memoizes a transform per `points` object, subject to cache eviction. The result is valid until the next top-level
- * evaluation. `inner` lists the transforms that `evaluate` calls.
+ * Caches a Laplace transform's results by `points` object. A result is valid until the next top-level evaluation, which
+ * can evict it. `inner` lists the transforms that `evaluate` calls.
  */
 export function memoizeTransform(evaluate: TransformEvaluator, inner: readonly (Transform | null)[] = []): Transform {
   return memoizeNested(nestingOf(inner), evaluate);
@@ -123,7 +122,7 @@ function memoizeNested(nesting: Nesting, baseEvaluator: TransformEvaluator): Tra
   return transform;
 }
 
-/** Evaluates the checkpoints first, unless an outer transform is already doing so. */
+/** Wraps `evaluate` to precompute deeply nested transforms first, unless an outer transform is already doing so. */
 function withCheckpoints(nesting: Nesting, evaluate: TransformEvaluator): TransformEvaluator {
   return (points, output) => {
     if (!isEvaluatingCheckpoints) evaluateCheckpoints(nesting, points);
@@ -135,16 +134,15 @@ export function isMemoized({ nesting, evaluate }: NestedTransform): boolean {
   return nesting !== undefined && evaluate === undefined;
 }
 
-/** Returns a memoized version of an `uncachedProduct`. Returns any other transform unchanged. */
 export function toMemoized(transform: NestedTransform): Transform {
   const { nesting, evaluate } = transform;
   return nesting === undefined || evaluate === undefined ? transform : memoizeNested(nesting, evaluate);
 }
 
 /**
- * Laplace transform of the continuous component of a sum of independent latencies: Π(aᵢ + φᵢ(s)) − Πaᵢ, where a is
- * `atom` and φ is `smooth`. Use it only as a term of one mixture. It's uncached because a convolution can have hundreds
- * of these terms, and only the mixture is reused.
+ * Laplace transform of a sum of independent latencies, excluding the case that all are 0: Π(aᵢ + φᵢ(s)) − Πaᵢ, where a
+ * is `atom` and φ is `smooth`. Use it only as a term of one `mixtureTransform`. It's uncached because there can be
+ * hundreds of these terms, and only their mixture is reused.
  */
 export function uncachedProduct(factors: readonly AtomAndSmooth[]): Transform {
   const evaluate: TransformEvaluator = (points, output) => fillProduct(factors, points, output);
@@ -187,7 +185,10 @@ function fillWith(real: number, re: Float64Array, im: Float64Array): void {
   }
 }
 
-/** Laplace transform of the continuous component of a sum of n i.i.d. latencies: (atom + smooth(s))ⁿ − atomⁿ. */
+/**
+ * Laplace transform of the sum of n independent, identically distributed latencies, excluding the case that all are 0:
+ * (atom + smooth(s))ⁿ − atomⁿ.
+ */
 export function powerTransform(base: AtomAndSmooth, count: number): Transform {
   const { atom, smooth } = base;
   if (smooth === null) throw new RangeError("powerTransform: the distribution has no continuous component");
@@ -219,8 +220,8 @@ export function powerTransform(base: AtomAndSmooth, count: number): Transform {
 }
 
 /**
- * Laplace transform of the continuous component of a mixture: Σ weight·(atom + smooth(s))·e^(−s·delayMs). A term's
- * point mass (`atom`) is included only if the term is delayed. Otherwise it remains a point mass at 0.
+ * Laplace transform of a weighted choice among latencies: Σ weight·(atom + smooth(s))·e^(−s·delayMs). It excludes the
+ * probability of zero latency, so a term's constant part (`atom`) counts only if the term is delayed.
  */
 export function mixtureTransform(terms: readonly WeightedTerm[]): Transform {
   const inner = terms.map(({ piece }) => piece.smooth);

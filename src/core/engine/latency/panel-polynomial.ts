@@ -1,13 +1,13 @@
 /**
- * Degree of the Lagrange interpolant through nine equally spaced nodes on y ∈ [−1, 1]. This module provides the basis
- * polynomials and their integrals against 1, y, and e^(−py).
+ * Degree of the polynomial that interpolates nine equally spaced samples on y ∈ [−1, 1]. This module provides its
+ * Lagrange basis polynomials and their integrals against 1, y, and e^(−py).
  */
 export const DEGREE = 8;
 
-/** Coefficient of yⁿ in the j-th basis polynomial, at j · 9 + n. */
+/** Coefficients of the nine interpolation polynomials. Index j · 9 + n is the coefficient of yⁿ in polynomial j. */
 const coefficients = basisCoefficients();
 
-/** ∫ ℓⱼ(y) dy and ∫ y ℓⱼ(y) dy over [−1, 1], for each Lagrange basis polynomial ℓⱼ. */
+/** Sample weights for integrating over [−1, 1]: ∫ ℓⱼ(y) dy and ∫ y ℓⱼ(y) dy for each interpolation polynomial ℓⱼ. */
 export const integralWeights = weightsOf((n) => (n % 2 === 0 ? 2 / (n + 1) : 0));
 export const firstMomentWeights = weightsOf((n) => (n % 2 === 1 ? 2 / (n + 2) : 0));
 
@@ -42,8 +42,8 @@ function coefficient(j: number, n: number): number {
 const binomials = [1, -8, 28, -56, 70, -56, 28, -8, 1];
 
 /**
- * Evaluates the interpolant `position` steps after the first node with the barycentric formula (Berrut and Trefethen
- * 2004, equation 5.1).
+ * Interpolates nine equally spaced `values` at the fractional index `position` (barycentric formula, Berrut and
+ * Trefethen 2004, equation 5.1).
  */
 export function interpolatePanel(values: Float64Array, position: number): number {
   let numerator = 0;
@@ -58,11 +58,10 @@ export function interpolatePanel(values: Float64Array, position: number): number
   return numerator / denominator;
 }
 
-/** Number of values that `fillTransformWeights` writes. */
 export const TRANSFORM_WEIGHTS = 2 + 2 * (DEGREE + 1);
 /**
- * For |p| up to this limit, the eighth moment comes from a series and the others from a downward recurrence. Above it,
- * the recurrence runs upward from the zeroth moment.
+ * Selects how to compute the integrals of yⁿ e^(−py). For |p| up to this limit, n = 8 comes from a series and the rest
+ * from a downward recurrence. Above it, the recurrence runs upward from n = 0.
  */
 const SERIES_UP_TO = 4;
 const SERIES_TERMS = 16;
@@ -71,8 +70,9 @@ const momentsRe = new Float64Array(DEGREE + 1);
 const momentsIm = new Float64Array(DEGREE + 1);
 
 /**
- * Writes e^(−2p) and the nine values e^(−p) ∫ ℓⱼ(y) e^(−py) dy as (real, imaginary) pairs. Uses the moments Nₙ = e^(−p)
- * ∫ yⁿ e^(−py) dy over [−1, 1], which satisfy p Nₙ = n Nₙ₋₁ + (−1)ⁿ − e^(−2p). Requires Re p ≥ 0.
+ * Writes the weights that turn nine samples into their Laplace transform at p, as (real, imaginary) pairs: e^(−2p),
+ * then e^(−p) ∫ ℓⱼ(y) e^(−py) dy for each interpolation polynomial ℓⱼ. Uses the moments Nₙ = e^(−p) ∫ yⁿ e^(−py) dy
+ * over [−1, 1], which satisfy p Nₙ = n Nₙ₋₁ + (−1)ⁿ − e^(−2p). Requires Re p ≥ 0.
  */
 export function fillTransformWeights(into: Float64Array, offset: number, pRe: number, pIm: number): void {
   const normSquared = pRe * pRe + pIm * pIm;
@@ -83,7 +83,7 @@ export function fillTransformWeights(into: Float64Array, offset: number, pRe: nu
   else fillMomentsUpwards(pRe / normSquared, -pIm / normSquared, endRe, endIm);
   into[offset] = endRe;
   into[offset + 1] = endIm;
-  // Basis polynomials j and 8 − j are mirror images, so both use the same sums of even and odd powers.
+  // Interpolation polynomials j and 8 − j are mirror images, so compute both from the same sums of even and odd powers.
   for (let j = 0; j <= DEGREE / 2; j++) {
     let evenRe = 0;
     let evenIm = 0;

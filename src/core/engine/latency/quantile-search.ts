@@ -9,39 +9,38 @@ interface Sample {
 }
 
 /**
- * If a sample's log tail probability is this close to the target, one more Newton step is enough, because it squares
- * the error. Closed-form tails are cheap to evaluate, so they use a tighter tolerance.
+ * If log P(latency > t) is this close to the target, one more Newton step is enough, because it squares the error.
+ * Distributions with an exact formula are cheap to evaluate, so they use a tighter tolerance.
  */
 const TOLERANCE = 3e-5;
 const CLOSED_FORM_TOLERANCE = 1e-7;
 const MAX_STEPS = 100;
-/** Relative bracket width at which the search stops. */
+/** The search stops when its interval is this narrow, relative to the upper bound. */
 const MIN_BRACKET_WIDTH = 1e-14;
 const WIDEN = 2;
 
-/** An interval between two point masses, on which the tail probability is continuous. */
+/** A latency range in which P(latency > t) has no jumps. */
 interface Limits {
   readonly from: number;
   readonly to: number;
 }
 
 /**
- * Finds the latency at a given tail probability, and reuses evaluations across queries. Runs Newton's method on the log
- * of the tail, starting within bounds from Cantelli's (one-sided Chebyshev) inequality.
+ * Finds the latency that a given fraction of requests exceed, and reuses evaluations across queries. Runs Newton's
+ * method on log P(latency > t), starting within bounds from the mean and variance (Cantelli's inequality).
  */
 export class QuantileSearch {
   private readonly distribution: LatencyDistribution;
   private readonly sampler: TailSampler;
   private readonly startMs: number;
   private readonly tolerance: number;
-  /** The distribution's point masses. The tail probability after each is computed lazily. */
+  /** The exact latencies that have a nonzero probability. P(latency > ms) for each is computed lazily. */
   private readonly atoms: { readonly ms: number; readonly atom: number; tail: number | null }[];
   private readonly samples: Sample[] = [];
 
   constructor(distribution: LatencyDistribution) {
     this.distribution = distribution;
-    // Use an uncached sampler that's freed with the search, because it needs 100 times the memory of the cached
-    // quantiles.
+    // Don't cache the sampler beyond this search, because it needs 100 times the memory of the cached quantiles.
     this.sampler = new TailSampler(distribution);
     this.startMs = distribution.pieces[0]?.shiftMs ?? 0;
     this.atoms = distribution.pieces
@@ -53,7 +52,7 @@ export class QuantileSearch {
     this.tolerance = hasClosedForm ? CLOSED_FORM_TOLERANCE : TOLERANCE;
   }
 
-  /** Returns the smallest time at which the tail is at most `targetTail`. */
+  /** Returns the smallest latency that at most the fraction `targetTail` of requests exceed. */
   at(targetTail: number): number {
     if (targetTail >= 1) return this.startMs;
     const { meanMs, varianceMs2 } = this.distribution;
@@ -70,8 +69,8 @@ export class QuantileSearch {
   }
 
   /**
-   * Returns the index of the first point mass after which the tail is at most `targetTail`, or their count if there's
-   * none.
+   * Returns the index of the first jump in P(latency > t) that takes it to `targetTail` or below, or the number of
+   * jumps if none does.
    */
   private firstAtomWithin(targetTail: number): number {
     let low = 0;
@@ -152,7 +151,7 @@ export class QuantileSearch {
     return this.startMs + meanMs * root ** 3;
   }
 
-  /** Returns the bracket's midpoint, on a log scale if the bounds differ in magnitude. */
+  /** Returns the search interval's midpoint, on a log scale if the bounds differ in magnitude. */
   private middle(low: number, high: number): number {
     const a = low - this.startMs;
     const b = high - this.startMs;
@@ -175,7 +174,10 @@ function closest(target: number, left: Sample | undefined, right: Sample | undef
   return Math.abs(left.logTail - target) < Math.abs(right.logTail - target) ? left : right;
 }
 
-/** Interpolates time as a cubic Hermite polynomial in the log tail. */
+/**
+ * Estimates the latency at which log P(latency > t) equals `target`, by cubic Hermite interpolation between two
+ * samples.
+ */
 function inverseHermite(target: number, left: Sample, right: Sample): number {
   const width = right.logTail - left.logTail;
   const x = (target - left.logTail) / width;
@@ -187,7 +189,10 @@ function inverseHermite(target: number, left: Sample, right: Sample): number {
   );
 }
 
-/** Upper-tail quantile of the standard normal distribution, with error below 4.5e-4 (Abramowitz and Stegun 26.2.23). */
+/**
+ * Returns the z-score that a standard normal value exceeds with probability `tail`, to within 4.5e-4 (Abramowitz and
+ * Stegun 26.2.23).
+ */
 function normalQuantile(tail: number): number {
   const small = Math.min(tail, 1 - tail);
   const t = Math.sqrt(-2 * Math.log(small));

@@ -12,7 +12,7 @@ import { tailProbability } from "./tail-probability.ts";
 
 const PERCENTILES = [0.5, 0.9, 0.95, 0.99, 0.999];
 
-/** Returns the largest relative error of the computed percentiles, compared with the exact tail. */
+/** Returns the largest relative error of the computed percentiles. `exactTail` gives the true P(latency > ms). */
 function maxQuantileError(distribution: Parameters<typeof quantiles>[0], exactTail: (ms: number) => number): number {
   let worst = 0;
   for (const [i, ms] of quantiles(distribution, PERCENTILES).entries()) {
@@ -34,8 +34,8 @@ function bisect(exactTail: (ms: number) => number, target: number, guess: number
 }
 
 /**
- * Builds the textbook M/M/c sojourn time distribution for a mean service time of 1 ms. The closed-form tail is
- * optional.
+ * Builds the textbook response time distribution of a server pool (M/M/c) with a mean service time of 1 ms, optionally
+ * with its exact formula for P(latency > t).
  */
 function sojournMMc(servers: number, rho: number, withClosedFormTail: boolean) {
   const offered = servers * rho;
@@ -47,7 +47,8 @@ function sojournMMc(servers: number, rho: number, withClosedFormTail: boolean) {
     for (let k = 0; k < result.re.length; k++) {
       const x = points.re[k] ?? 0;
       const y = points.im[k] ?? 0;
-      // The Laplace transform is [(1 − C) + C d/(d + s)] / (1 + s), where C is the probability of queueing.
+      // Laplace transform of the response time: [(1 − C) + C d/(d + s)] / (1 + s), where C is the probability of
+      // queueing and d is the spare capacity.
       const w = (waitProbability * d) / ((d + x) ** 2 + y * y);
       const aRe = 1 - waitProbability + w * (d + x);
       const aIm = -w * y;
@@ -154,15 +155,16 @@ describe("quantiles of a sum", () => {
 
   test("match the closed form for Erlang-3 with mean 3 plus an exponential with mean 2", () => {
     const distribution = sequence([gammaDistribution(3, 1 / 3), exponentialDistribution(2)]);
-    // Partial fractions of 1/((1 + s)³(1 + 2s)) give the tail 8 e^(−t/2) − e^(−t)(7 + 3t + t²/2).
+    // Exact P(latency > t), from partial fractions of the Laplace transform 1/((1 + s)³(1 + 2s)): 8 e^(−t/2) − e^(−t)(7
+    // + 3t + t²/2).
     const exact = (t: number): number => 8 * Math.exp(-t / 2) - Math.exp(-t) * (7 + 3 * t + (t * t) / 2);
     expect(exact(0)).toBeCloseTo(1, 12);
     expect(maxQuantileError(distribution, exact)).toBeLessThan(1e-6);
   });
 
   test("match reference values for M/M/4, M/M/8, and M/M/2 in tandem at ρ = 0.8", () => {
-    // With λ = 0.8 per ms and ρ = λS/c = 0.8, the mean service time is c ms. The expected values were computed
-    // independently. Simulation gives 20.74, 45.48, 59.79, and 79.09.
+    // At 0.8 requests per ms and 80% utilization, a pool of c servers has a mean service time of c ms. The expected
+    // percentiles were computed independently. Simulation gives 20.74, 45.48, 59.79, and 79.09.
     const distribution = sequence(
       [4, 8, 2].map((servers) => scaleDistribution(sojournMMc(servers, 0.8, false).law, servers)),
     );
@@ -230,7 +232,7 @@ describe("quantiles of a mixture", () => {
   });
 
   test("stay exact if branches with different constant delays precede more hops", () => {
-    // A network delay of 5 or 50 ms plus two exponentials gives a mixture of shifted Erlang-2 tails.
+    // The latency is 5 or 50 ms plus the sum of two exponential delays (Erlang-2), so it has an exact formula.
     const distribution = sequence([
       mixture([
         { probability: 0.8, distribution: constantDistribution(5) },

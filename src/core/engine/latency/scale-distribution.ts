@@ -30,7 +30,9 @@ function scaledPiece(piece: DistributionPiece, factor: number): DistributionPiec
   };
 }
 
-/** Returns the Laplace transform s → smooth(factor·s), memoized for the most recent input. */
+/**
+ * Returns the Laplace transform of a latency multiplied by `factor`: s → smooth(factor·s). Caches the latest result.
+ */
 function scaledTransform(smooth: Transform, factor: number): Transform {
   let lastPoints: ComplexVector | null = null;
   let values: ComplexVector | null = null;

@@ -4,7 +4,10 @@ import { composeDistribution } from "./distribution-cache.ts";
 import { atomPiece, distributionFromPieces, massOf, shiftPiece, type WeightedPiece } from "./distribution-pieces.ts";
 import { uncachedProduct } from "./laplace-transform.ts";
 
-/** Maximum pairs of mixture terms in a convolution. If there would be more, some terms are merged first. */
+/**
+ * Adding two latency distributions combines every pair of their pieces. Above this many pairs, some pieces are merged
+ * first.
+ */
 const MAX_PAIRS = 256;
 
 /** Returns the sum of independent latencies, or 0 for an empty list. Constant delays remain exact. */
@@ -47,7 +50,10 @@ function compact(distribution: LatencyDistribution, maxPieces: number): LatencyD
   );
 }
 
-/** Adds independent mixture terms. Their total probabilities multiply, and so do their point masses. */
+/**
+ * Returns the sum of independent latency pieces. Their probabilities multiply, as do their probabilities of adding no
+ * random delay (`atom`).
+ */
 function convolvePieces(pieces: readonly DistributionPiece[]): DistributionPiece {
   const continuous = pieces.filter((piece) => piece.smooth !== null);
   const shiftMs = pieces.reduce((sum, piece) => sum + piece.shiftMs, 0);
@@ -63,7 +69,7 @@ function convolvePieces(pieces: readonly DistributionPiece[]): DistributionPiece
   let sharpness = 0;
   for (const piece of continuous) {
     const mass = smoothMass * massOf(piece) + atom * piece.smoothMass;
-    // The sum is continuous in three cases: both terms are, only the first is, or only the second is.
+    // The sum is random (not constant) if both latencies are, only the first is, or only the second is.
     const both = mass === 0 ? 0 : (smoothMass * piece.smoothMass) / mass;
     const firstOnly = mass === 0 ? 0 : (smoothMass * piece.atom) / mass;
     const secondOnly = mass === 0 ? 0 : (atom * piece.smoothMass) / mass;

@@ -6,10 +6,11 @@ import { gammaDistribution } from "./gamma-distribution.ts";
 import { hyperexponentialDistribution } from "./hyperexponential-distribution.ts";
 
 /**
- * Returns a station's service time distribution: deterministic for v = 0, gamma with shape 1/v² for v < 1, exponential
- * for v = 1, and two-phase hyperexponential with balanced means for v > 1.
+ * Returns a service time distribution with the given mean and variability v: constant for v = 0, gamma with shape 1/v²
+ * for v < 1, exponential for v = 1, and a mix of two exponentials (hyperexponential with balanced means) for v > 1.
+ *
  * @param meanMs 0 or more
- * @param variability coefficient of variation v, 0 or more
+ * @param variability standard deviation / mean, 0 or more
  */
 export function serviceTimeDistribution(meanMs: number, variability: number): LatencyDistribution {
   if (!(variability >= 0))

@@ -2,7 +2,6 @@ import type { Finding } from "../failure-rule.ts";
 import { setInstancesFix } from "../fixes.ts";
 import type { CallFacts, NodeFacts } from "../rule-facts.ts";
 
-/** The queue, stream, and topic settings that broker rules read. */
 export interface BrokerRuleSettings {
   readonly deliveryGuarantee: "at-most-once" | "at-least-once" | "exactly-once";
   readonly lostRatio: number;

@@ -56,7 +56,7 @@ function findMissBottleneck(
   let first: MissBottleneck | null = null;
   const reached = new Set(node.callers.flatMap(({ from }) => [...downstreamNodes(from)]));
   for (const downstream of reached) {
-    // Both utilizations ignore throttling by an overloaded upstream node, so they're comparable.
+    // Compare utilization with a warm and an empty cache. Both ignore throttling by an overloaded upstream node.
     const warmUtilization = load / downstream.saturationLoad;
     const coldUtilization = load / cold.saturationLoadOf(downstream.id);
     if (warmUtilization >= 1 || coldUtilization <= 1) continue;

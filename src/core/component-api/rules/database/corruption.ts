@@ -14,7 +14,7 @@ const defaultArchiveMinutes = 5;
 const yearsBetweenCorruptions = 10;
 const minutesToRebuild = 1440;
 
-/** The last minute of archived log is also corrupt, so a restore loses at least this much data. */
+/** Assumes that the last minute of archived log is also corrupt, so a restore loses at least that much. */
 const minDataLossMs = 60_000;
 
 /** The conventional limit on acceptable data loss if the design sets no RPO. */

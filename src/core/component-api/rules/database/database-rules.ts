@@ -17,7 +17,6 @@ export const databaseRules = [
   corruptionRule,
 ] as const;
 
-/** Rules for leaderless databases. */
 export const leaderlessRules = [
   diskFullRule,
   poolExhaustedRule,

@@ -21,8 +21,8 @@ export const thirdPartyDownRule: FailureRule<object> = {
     const [first] = unprotectedPaths;
     const { availability } = node.metrics;
     if (first === undefined || worst === undefined || availability === 1) return null;
-    // The journey requires this service, so dividing by the service's availability gives the journey's availability
-    // without it.
+    // Availabilities multiply, so divide out this service's to get the journey's availability if the service never
+    // failed.
     const availabilityWithout = worst.availability / availability;
     const minutesPerYear = (1 - availability) * minutesPerAverageYear;
     return {

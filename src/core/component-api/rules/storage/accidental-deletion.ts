@@ -1,7 +1,6 @@
 import { formatBytes, formatCount } from "#src/core/util/format.ts";
 import type { FailureRule } from "../failure-rule.ts";
 
-/** The lifecycle, deletion, and backup settings of a storage component. */
 export interface DataLifecycleSettings {
   readonly oldData: "not-stated" | "moved-or-deleted" | "kept";
   readonly deletedData: "not-stated" | "recoverable" | "gone";
