@@ -10,7 +10,7 @@ test("a cache failure shows its impact in the table and on the canvas, and can b
   await expect(page.getByRole("heading", { name: "1 single point of failure" })).toBeVisible({
     timeout: 30_000,
   });
-  await page.getByRole("radio", { name: "Whole components" }).check({ force: true });
+  await page.getByRole("radio", { name: "All instances" }).check({ force: true });
   const row = page.getByRole("row", { name: /^Link cache/ });
   await row.press("Enter");
   await expect(page.getByRole("region", { name: "If Link cache fails" })).toContainText("Follow a link is down");

@@ -27,7 +27,7 @@ import { outageKey, whatIfColumns } from "./what-if-table.tsx";
 
 const scopes = [
   { value: "least", label: "Single failures" },
-  { value: "part", label: "Whole components" },
+  { value: "part", label: "All instances" },
   { value: "connection", label: "Connections" },
   { value: "scenario", label: "Scenarios" },
 ] as const;
