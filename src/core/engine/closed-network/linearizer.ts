@@ -4,7 +4,7 @@ import type { MulticlassNetwork, MulticlassSolution, SharedStation } from "./mul
 /** The iteration has converged when the relative change in throughput is at most this value. */
 const TOLERANCE = 1e-10;
 const MAX_ITERATIONS = 2000;
-/** Linearizer's authors use two correction rounds. Further rounds change only the third digit of the results. */
+/** One more than Linearizer's authors use. Rounds after the second change only the third digit of the results. */
 const CORRECTION_ROUNDS = 3;
 
 /**
