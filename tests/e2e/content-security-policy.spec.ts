@@ -8,7 +8,7 @@ test("a design and its workers load under the policy without contacting another 
 }) => {
   const origins = new Set<string>();
   page.on("request", (request) => origins.add(new URL(request.url()).origin));
-  const workers = ["analysis", "copy"].map((name) =>
+  const workers = ["analysis", "local-backup"].map((name) =>
     page.waitForEvent("worker", (worker) => worker.url().includes(`/assets/${name}.worker-`)),
   );
   await page.goto("/");

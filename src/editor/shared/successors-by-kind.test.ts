@@ -39,7 +39,7 @@ test("the successor table matches the templates (update it with `npx vitest run 
     ` * Maps each node kind to the kinds that it most often calls, most frequent first. Generated from ${edgeCount} template edges`,
     " * by `src/editor/shared/successors-by-kind.test.ts`.",
     " */",
-    "export const usualFollowers: Readonly<Record<string, string>> = {",
+    "export const successorsByKind: Readonly<Record<string, string>> = {",
     ...lines,
     "};",
     "",

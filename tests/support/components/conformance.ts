@@ -163,7 +163,7 @@ export const conformanceRules: readonly ConformanceRule[] = [
       .map((heading) => `Add the heading "${heading}" to README.md.`),
   ),
 
-  rule("documents each risk rule and tests it with proveRules", ({ name, kind, test }) => [
+  rule("documents each risk rule and tests it with testRules", ({ name, kind, test }) => [
     ...kind.rules.flatMap(({ id, title, firesWhen, source }) => [
       ...(/^[a-z]+(-[a-z]+)*\.[a-z]+(-[a-z]+)*$/.test(id)
         ? []
@@ -175,11 +175,11 @@ export const conformanceRules: readonly ConformanceRule[] = [
     ...(new Set(kind.rules.map(({ id }) => id)).size === kind.rules.length
       ? []
       : ["definition.ts lists two rules with the same ID. Rename or remove one."]),
-    // It's enough to find the call, because proveRules fails unless each rule has a triggering and a non-triggering
+    // It's enough to find the call, because testRules fails unless each rule has a triggering and a non-triggering
     // design.
-    ...(kind.rules.length === 0 || new RegExp(`^proveRules\\(\\s*"${name}",`, "m").test(test)
+    ...(kind.rules.length === 0 || new RegExp(`^testRules\\(\\s*"${name}",`, "m").test(test)
       ? []
-      : [`Add a top-level proveRules("${name}", …) call to ${name}.test.ts.`]),
+      : [`Add a top-level testRules("${name}", …) call to ${name}.test.ts.`]),
   ]),
 
   rule("has a plain SVG icon that the editor renders completely", ({ icon, renderedIcon }) =>
