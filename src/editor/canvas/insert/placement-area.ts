@@ -16,7 +16,7 @@ export function getPlacementArea(view: FlowView): PlacementArea {
 
 /**
  * The zoom level assumed when placing nodes on a portrait canvas. On a tablet, this value gives the largest final view
- * of a diagram typed line by line. See `typed-boards.test.ts`.
+ * of a diagram typed line by line. See `incremental-layout.test.ts`.
  */
 const portraitZoom = 0.95;
 

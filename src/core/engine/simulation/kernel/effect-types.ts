@@ -1,4 +1,4 @@
-// Codes for the faults and load changes that can be injected into a run. Each is an index into `effectTypes`.
+// Codes for the faults and load changes that can be injected into a run.
 
 export const down = 0;
 export const slow = 1;

@@ -9,7 +9,7 @@ import { QuantileSketch } from "./quantile-sketch.ts";
 import type { Tape } from "./tape.ts";
 import type { Doubles } from "./typed-arrays.ts";
 
-/** Serializes a replication's measurements so far, in the order that `read-record.ts` expects. */
+/** Serializes a replication's measurements so far, in the order that `read-replication-record.ts` expects. */
 export function writeRecord(machine: Machine, tape: Tape): void {
   writeTimeSeries(machine, tape);
   tape.put(machine.events);
