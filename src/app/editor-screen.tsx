@@ -1,6 +1,6 @@
 import { useEffect, useMemo, useState } from "react";
 import type { Design } from "#src/core/design/document.ts";
-import { planCapacityAction } from "#src/editor/analysis-pane/plan-capacity-action.ts";
+import { planCapacityAction } from "#src/editor/analysis-pane/performance/plan-capacity-action.ts";
 import { exportActions } from "#src/editor/export/export-actions.ts";
 import { ExportEntries } from "#src/editor/export/export-entries.tsx";
 import { DesignLoadError } from "#src/editor/home/design-load-error.tsx";

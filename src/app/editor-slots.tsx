@@ -1,6 +1,6 @@
 import { type ComponentProps, Suspense } from "react";
 import { AnalysisPane } from "#src/editor/analysis-pane/analysis-pane.tsx";
-import { MobileTabBar } from "#src/editor/analysis-pane/tabs/mobile-tab-bar.tsx";
+import { MobileTabBar } from "#src/editor/analysis-pane/mobile-tab-bar.tsx";
 import { Canvas } from "#src/editor/canvas/canvas.tsx";
 import { DesignInspector } from "#src/editor/inspector/design-inspector.tsx";
 import { InspectorPane } from "#src/editor/inspector/inspector-pane.tsx";

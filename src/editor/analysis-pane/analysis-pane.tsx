@@ -10,11 +10,11 @@ import { ProgressBar } from "#src/editor/widgets/progress-bar.tsx";
 import { Tabs } from "#src/editor/widgets/tabs.tsx";
 import { AnalysisProblems } from "./analysis-problems.tsx";
 import styles from "./pane.module.css";
-import { DetailFrame } from "./tabs/detail-frame.tsx";
-import { FailuresBadge } from "./tabs/failures-badge.tsx";
-import { analysisTabs, type ExternalPage, isDetailPage, isExternalPage, tabOfPage } from "./tabs/pages.ts";
-import { fetchAssumptions, tabPages } from "./tabs/tab-pages.tsx";
-import { usePageFocus } from "./tabs/use-page-focus.ts";
+import { DetailFrame } from "./detail-frame.tsx";
+import { FailuresBadge } from "./risks/failures-badge.tsx";
+import { analysisTabs, type ExternalPage, isDetailPage, isExternalPage, tabOfPage } from "./pages.ts";
+import { fetchAssumptions, tabPages } from "./tab-pages.tsx";
+import { usePageFocus } from "./use-page-focus.ts";
 
 interface AnalysisPaneProps {
   readonly externalPages: Readonly<Record<ExternalPage, ReactNode>>;

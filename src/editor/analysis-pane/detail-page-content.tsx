@@ -1,15 +1,15 @@
 import type { ReactNode } from "react";
-import { AvailabilityTab } from "./availability-tab.tsx";
-import { CapacityTab } from "./capacity-tab.tsx";
-import { CostTab } from "./cost-tab.tsx";
-import { DataTab } from "./data-tab.tsx";
-import { FindingsTab } from "./findings-tab.tsx";
-import { LoadCurveTab } from "./load-curve-tab.tsx";
-import { OverviewTab } from "./overview-tab.tsx";
-import { PathsTab } from "./paths-tab.tsx";
-import { SensitivityTab } from "./sensitivity-tab.tsx";
-import type { DetailPage, ExternalPage } from "./tabs/pages.ts";
-import { WhatIfTab } from "./what-if-tab.tsx";
+import { AvailabilityTab } from "./risks/availability-tab.tsx";
+import { CapacityTab } from "./performance/capacity-tab.tsx";
+import { CostTab } from "./cost/cost-tab.tsx";
+import { DataTab } from "./risks/data-tab.tsx";
+import { FindingsTab } from "./risks/findings-tab.tsx";
+import { LoadCurveTab } from "./performance/load-curve-tab.tsx";
+import { OverviewTab } from "./overview/overview-tab.tsx";
+import { PathsTab } from "./performance/paths-tab.tsx";
+import { SensitivityTab } from "./assumptions/sensitivity-tab.tsx";
+import type { DetailPage, ExternalPage } from "./pages.ts";
+import { WhatIfTab } from "./risks/what-if-tab.tsx";
 
 const builtInPages: Readonly<Record<Exclude<DetailPage, ExternalPage>, ReactNode>> = {
   overview: <OverviewTab />,

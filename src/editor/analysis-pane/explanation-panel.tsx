@@ -11,7 +11,7 @@ import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session
 import { Badge } from "#src/editor/widgets/badge.tsx";
 import { IconButton } from "#src/editor/widgets/icon-button.tsx";
 import styles from "./explanation-panel.module.css";
-import { KeyInputs } from "./most-influential-inputs.tsx";
+import { KeyInputs } from "./assumptions/most-influential-inputs.tsx";
 
 /** Shows how a metric is computed, and updates as the load changes. Escape closes the panel. */
 export function ExplanationPanel() {

@@ -1,0 +1,208 @@
+import { useState } from "react";
+import { setRequirements } from "#src/core/design/commands/set-requirements.ts";
+import type { Design } from "#src/core/design/document.ts";
+import { nodeName } from "#src/core/design/names.ts";
+import { type StorageGrowth, storedAfter } from "#src/core/engine/sizing/storage-growth.ts";
+import { growthLimitTitles, missingSettingTitles } from "#src/core/metrics/data-text.ts";
+import { growthLimitMetrics, growthMetrics } from "#src/core/metrics/definitions/growth-metrics.ts";
+import { formatMetricCompact } from "#src/core/metrics/definitions/metric-definition.ts";
+import { groupSimilarRows, summarizeNames } from "#src/core/metrics/group-similar-rows.ts";
+import type { GrowthLimitReport, GrowthReport, StoreGrowthReport } from "#src/core/results/data-store-report.ts";
+import { formatBytes, formatDays, formatNumber } from "#src/core/util/format.ts";
+import { createMetricCells } from "#src/editor/shared/metric-cells.tsx";
+import { showSettings } from "#src/editor/shared/show-settings.ts";
+import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { LineChart } from "#src/editor/widgets/line-chart.tsx";
+import { SegmentedControl } from "#src/editor/widgets/segmented-control.tsx";
+import { SelectField } from "#src/editor/widgets/select-field.tsx";
+import { type Column, Table } from "#src/editor/widgets/table.tsx";
+import { NodeNamesButton } from "../node-names-button.tsx";
+import styles from "../pane.module.css";
+
+const daysPerYear = 365;
+const defaultHorizonYears = [1, 3, 5, 10];
+const chartSteps = 60;
+
+interface GrowthProps {
+  readonly design: Design;
+  readonly growth: GrowthReport;
+}
+
+/** Forecasts when disk, memory, and capacity run out, and charts one data store's growth against its disk size. */
+export function GrowthSection({ design, growth }: GrowthProps) {
+  return (
+    <>
+      <HorizonPicker design={design} growth={growth} />
+      <DataSizeChart design={design} growth={growth} />
+      {growth.limits.length > 0 ? <LimitsTable design={design} growth={growth} /> : null}
+      <MissingForecastInputs design={design} growth={growth} />
+    </>
+  );
+}
+
+/** Edits the planning horizon, which is saved in the requirements. */
+function HorizonPicker({ design, growth }: GrowthProps) {
+  const { run } = useSessionCommands();
+  const years = growth.horizonDays / daysPerYear;
+  const choices = [...new Set([...defaultHorizonYears, years])].sort((first, second) => first - second);
+  return (
+    <div className={styles["row"]}>
+      <SegmentedControl
+        label="Planning horizon"
+        value={String(years)}
+        options={choices.map((choice) => ({
+          value: String(choice),
+          label: formatYears(choice * daysPerYear),
+        }))}
+        onChange={(selected) => {
+          const requirements = { ...design.requirements, planningYears: Number(selected) };
+          run("Set planning horizon", setRequirements, { requirements }, "requirements planningYears");
+        }}
+      />
+    </div>
+  );
+}
+
+function formatYears(days: number): string {
+  const years = days / daysPerYear;
+  return years === 1 ? "1 year" : `${formatNumber(years)} years`;
+}
+
+function growthOf(store: StoreGrowthReport, growthPerYear: number): StorageGrowth | null {
+  const { storedBytes, bytesPerDay, retentionDays } = store;
+  return bytesPerDay === null ? null : { storedBytes, bytesPerDay, growthPerYear, retentionDays };
+}
+
+function DataSizeChart({ design, growth }: GrowthProps) {
+  const [selected, setSelected] = useState<string | null>(null);
+  const groups = groupSimilarRows(
+    growth.stores.filter(({ bytesPerDay }) => bytesPerDay !== null),
+    ["node"],
+  );
+  const firstExhaustedId = growth.limits.find(({ resource }) => resource === "disk")?.node;
+  const shown =
+    groups.find(({ row }) => row.node === selected) ??
+    groups.find(({ all }) => all.some(({ node }) => node === firstExhaustedId)) ??
+    groups[0];
+  const storageGrowth = shown === undefined ? null : growthOf(shown.row, growth.growthPerYear);
+  if (shown === undefined || storageGrowth === null || growth.horizonDays === 0) return null;
+  const { row } = shown;
+  const name = nodeName(design, row.node);
+  const { cell } = createMetricCells(
+    growthMetrics,
+    ({ node }: StoreGrowthReport, metric) => ({ of: "growth", id: node, figure: metric }),
+    () => name,
+  );
+  const days = Array.from({ length: chartSteps + 1 }, (_, index) => (growth.horizonDays * index) / chartSteps);
+  // Use months for horizons of up to two years, so that axis ticks are round numbers.
+  const [unitDays, unit] = growth.horizonDays <= 2 * daysPerYear ? [daysPerYear / 12, "month"] : [daysPerYear, "year"];
+  const limit = growth.limits.find(({ node, resource }) => node === row.node && resource === "disk");
+  const thresholds = [
+    { day: limit?.warnAfterDays ?? null, label: "80%", tone: "near" as const },
+    { day: limit?.fullAfterDays ?? null, label: "disk full", tone: "over" as const },
+  ];
+  return (
+    <>
+      {groups.length > 1 ? (
+        <SelectField
+          label="Data store"
+          value={row.node}
+          options={groups.map(({ row: { node }, all }) => ({
+            value: node,
+            label: summarizeNames(all.map((store) => nodeName(design, store.node))),
+          }))}
+          onChange={setSelected}
+        />
+      ) : null}
+      <LineChart
+        label={`Data size of ${name} over time`}
+        height={190}
+        x={days.map((day) => day / unitDays)}
+        series={[{ label: "data size", tone: "load", values: days.map((day) => storedAfter(storageGrowth, day)) }]}
+        xAxis={{
+          label: "time from now",
+          format: (time) => (time === 0 ? "now" : `${formatNumber(time)} ${unit}${time === 1 ? "" : "s"}`),
+        }}
+        yAxis={{ label: "data size", format: (bytes) => formatBytes(bytes, { digits: 2 }) }}
+        target={
+          row.diskBytes === null ? undefined : { value: row.diskBytes, label: `disk ${formatBytes(row.diskBytes)}` }
+        }
+        markers={thresholds.flatMap(({ day, label, tone }) =>
+          day === null || day > growth.horizonDays ? [] : [{ x: day / unitDays, label, tone }],
+        )}
+      />
+      <p className={styles["note"]}>
+        {name} ingests {cell(row, "bytesPerDay")} per day and stores {cell(row, "bytesAtHorizon")} after{" "}
+        {formatYears(growth.horizonDays)},{" "}
+        {row.retentionDays === null
+          ? "with no retention limit"
+          : `with a retention of ${formatDays(row.retentionDays)}`}
+        .
+      </p>
+    </>
+  );
+}
+
+function LimitsTable({ design, growth }: GrowthProps) {
+  const { cell, column } = createMetricCells(
+    growthLimitMetrics,
+    ({ node, resource }: GrowthLimitReport, metric) => ({ of: "limit", id: node, resource, figure: metric }),
+    ({ node }) => nodeName(design, node),
+  );
+  const rows = groupSimilarRows(growth.limits, ["node"]).map(({ row, all }) => ({ ...row, all }));
+  const columns: readonly Column<(typeof rows)[number]>[] = [
+    {
+      id: "name",
+      header: "Resource",
+      cell: ({ resource, all }) => (
+        <span className={styles["part"]}>
+          <NodeNamesButton design={design} nodes={all.map(({ node }) => node)} />
+          <span className={styles["aside"]}>{growthLimitTitles[resource]}</span>
+        </span>
+      ),
+    },
+    column("used"),
+    column("warnAfterDays"),
+    column("fullAfterDays", {
+      cell: (row) => {
+        const isSoon = row.fullAfterDays !== null && row.fullAfterDays <= growth.horizonDays;
+        const text = formatMetricCompact(growthLimitMetrics.fullAfterDays, row);
+        return cell(row, "fullAfterDays", isSoon ? <span className={styles["unbounded"]}>{text}</span> : text);
+      },
+    }),
+  ];
+  return (
+    <Table
+      caption="Resource limits, earliest first"
+      columns={columns}
+      rows={rows}
+      rowKey={({ node, resource }) => `${node} ${resource}`}
+    />
+  );
+}
+
+/** Lists the settings that a disk forecast still requires. Each name opens that data store's settings. */
+function MissingForecastInputs({ design, growth }: GrowthProps) {
+  const session = useSessionCommands();
+  const groups = groupSimilarRows(
+    growth.stores.filter(({ missing }) => missing.length > 0).map(({ node, missing }) => ({ node, missing })),
+    ["node"],
+  );
+  if (groups.length === 0) return null;
+  return (
+    <p className={styles["note"]}>
+      Disk forecasts require more settings:{" "}
+      {groups.map(({ row, all }, index) => (
+        <span key={row.node}>
+          {index > 0 ? "; " : null}
+          <button type="button" className={styles["inline"]} onClick={() => showSettings(session, "nodes", row.node)}>
+            {summarizeNames(all.map(({ node }) => nodeName(design, node)))}
+          </button>{" "}
+          {all.length === 1 ? "needs" : "need"} the{" "}
+          {row.missing.map((name) => missingSettingTitles[name]).join(" and the ")}
+        </span>
+      ))}
+      .
+    </p>
+  );
+}

@@ -1,0 +1,19 @@
+import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { FailuresBadge } from "./risks/failures-badge.tsx";
+import styles from "./mobile-tab-bar.module.css";
+import { analysisTabs } from "./pages.ts";
+
+/** Shows the analysis tabs below the canvas on small touch screens. Tapping a tab opens it over the canvas. */
+export function MobileTabBar() {
+  const session = useSessionCommands();
+  return (
+    <nav className={styles["row"]} aria-label="Analysis tabs">
+      {analysisTabs.map(({ id, label }) => (
+        <button key={id} type="button" onClick={() => session.showPage(id)}>
+          {label}
+          {id === "failures" ? <FailuresBadge /> : null}
+        </button>
+      ))}
+    </nav>
+  );
+}

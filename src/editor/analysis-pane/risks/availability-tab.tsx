@@ -1,0 +1,152 @@
+import { useState } from "react";
+import type { Design } from "#src/core/design/document.ts";
+import { journeyName } from "#src/core/design/names.ts";
+import {
+  availabilityCaveat,
+  formatLoadCaveat,
+  sortByCostEffectiveness,
+  worthwhileImprovements,
+} from "#src/core/metrics/availability-text.ts";
+import { formatMetric } from "#src/core/metrics/definitions/metric-definition.ts";
+import { outageMetrics, requestAvailabilityMetric } from "#src/core/metrics/definitions/outage-metrics.ts";
+import type { AnalysisReport, ImprovementReport } from "#src/core/results/analysis-report.ts";
+import { createMetricCells } from "#src/editor/shared/metric-cells.tsx";
+import { useSession } from "#src/editor/ui-store/use-session.ts";
+import { EmptyState } from "#src/editor/widgets/empty-state.tsx";
+import { SegmentedControl } from "#src/editor/widgets/segmented-control.tsx";
+import { SelectField } from "#src/editor/widgets/select-field.tsx";
+import { AvailabilityTable, ImportanceBars, ImprovementList } from "./availability-tables.tsx";
+import { CutSetList } from "./cut-set-list.tsx";
+import styles from "../pane.module.css";
+
+/** Shows downtime per journey, its causes, and the best improvements. Downtime doesn't depend on the load. */
+export function AvailabilityTab() {
+  const design = useSession((state) => state.design);
+  const report = useSession((state) => state.report);
+  if (report === null || report.journeys.length === 0) {
+    return (
+      <EmptyState title={report === null ? "No results yet" : "No journeys yet"}>
+        Add a journey from a client to see its downtime and the causes.
+      </EmptyState>
+    );
+  }
+  const improvements = worthwhileImprovements(report);
+  return (
+    <div className={styles["page"]}>
+      <Headline design={design} report={report} />
+      <section className={styles["section"]}>
+        <h3>
+          Journeys
+          <span>1 year = 365.25 days</span>
+        </h3>
+        <AvailabilityTable design={design} rows={report.journeys} />
+      </section>
+      <CutSets design={design} report={report} />
+      {report.outages.downtimeMinutesPerYear > 0 ? (
+        <section className={styles["section"]}>
+          <h3>
+            Critical components
+            <span>percentage of downtime</span>
+          </h3>
+          <ImportanceBars design={design} report={report} />
+        </section>
+      ) : null}
+      {improvements.length > 0 ? <Improvements design={design} improvements={improvements} /> : null}
+    </div>
+  );
+}
+
+type Order = "gain" | "dollar";
+
+/** Ranks added instances and replicas by downtime saved, in total or per dollar. */
+function Improvements({
+  design,
+  improvements,
+}: {
+  readonly design: Design;
+  readonly improvements: readonly ImprovementReport[];
+}) {
+  const [order, setOrder] = useState<Order>("dollar");
+  const rows = order === "gain" ? improvements : sortByCostEffectiveness(improvements);
+  return (
+    <section className={styles["section"]}>
+      <h3>
+        {order === "gain" ? "Improvements by downtime saved" : "Improvements by downtime saved per dollar"}
+        <span>saved/year, cost/month</span>
+      </h3>
+      <div>
+        <SegmentedControl<Order>
+          label="Sort improvements"
+          value={order}
+          options={[
+            { value: "dollar", label: "Per dollar" },
+            { value: "gain", label: "Total saved" },
+          ]}
+          onChange={setOrder}
+        />
+      </div>
+      <ImprovementList design={design} rows={rows} />
+    </section>
+  );
+}
+
+function Headline({ design, report }: { readonly design: Design; readonly report: AnalysisReport }) {
+  const { outages, journeys } = report;
+  const missed = journeys.filter(({ meetsAvailabilityTarget }) => meetsAvailabilityTarget === false);
+  const downtime = formatMetric(outageMetrics.downtimeMinutesPerYear, outages);
+  const { cell } = createMetricCells(
+    { ...outageMetrics, requestAvailability: requestAvailabilityMetric },
+    (_outages: typeof outages, metric) => ({ of: "outages", id: null, figure: metric }),
+    () => null,
+  );
+  const isUpperBound = outages.downtimeRangeMinutesPerYear !== null;
+  return (
+    <header className={styles["headline"]} data-warning={missed.length > 0}>
+      <h2>
+        {outages.downtimeMinutesPerYear === 0
+          ? "No expected downtime"
+          : `Downtime: ${isUpperBound ? "at most " : ""}${downtime}/year`}
+      </h2>
+      <p>
+        All journeys are available {cell(outages, "availability")} of the time. Request-weighted availability:{" "}
+        {cell(outages, "requestAvailability")}.
+        {outages.outagesPerYear === null || outages.meanOutageMinutes === null ? null : (
+          <>
+            {" "}
+            {cell(outages, "outagesPerYear")} outages/year, averaging {cell(outages, "meanOutageMinutes")} each.
+          </>
+        )}
+        {missed.length > 0
+          ? ` Availability SLO missed: ${missed.map(({ id }) => journeyName(design, id)).join(", ")}.`
+          : null}
+      </p>
+      <p>
+        {formatLoadCaveat(design, report)} {availabilityCaveat}
+      </p>
+    </header>
+  );
+}
+
+const allJourneys = "";
+
+function CutSets({ design, report }: { readonly design: Design; readonly report: AnalysisReport }) {
+  const [selectedId, setSelectedId] = useState(allJourneys);
+  const journey = report.journeys.find(({ id }) => id === selectedId) ?? null;
+  const selectedOutages = journey ?? report.outages;
+  const options = [
+    { value: allJourneys, label: "All journeys" },
+    ...report.journeys.map(({ id }) => ({ value: id, label: journeyName(design, id) })),
+  ];
+  return (
+    <section className={styles["section"]}>
+      <h3>
+        Causes of downtime
+        <span>percentage of downtime</span>
+      </h3>
+      {report.journeys.length > 1 ? (
+        <SelectField label="Journey" value={journey?.id ?? allJourneys} options={options} onChange={setSelectedId} />
+      ) : null}
+      <CutSetList design={design} nodes={report.nodes} id={journey?.id ?? null} outages={selectedOutages} />
+    </section>
+  );
+}

@@ -1,0 +1,173 @@
+import type { Design } from "#src/core/design/document.ts";
+import { journeyName, nodeName } from "#src/core/design/names.ts";
+import { availabilityTargetOf } from "#src/core/design/slo-targets.ts";
+import {
+  availabilitySourceLabels,
+  formatImprovementUnits,
+  type NodeCriticality,
+  rankByCriticality,
+} from "#src/core/metrics/availability-text.ts";
+import { importanceMetrics, improvementMetrics } from "#src/core/metrics/definitions/importance-metrics.ts";
+import { journeyMetrics } from "#src/core/metrics/definitions/journey-metrics.ts";
+import { outageMetrics } from "#src/core/metrics/definitions/outage-metrics.ts";
+import type { AnalysisReport, ImprovementReport, JourneyReport } from "#src/core/results/analysis-report.ts";
+import { formatPercent } from "#src/core/util/format.ts";
+import { createMetricCells } from "#src/editor/shared/metric-cells.tsx";
+import { Chip } from "#src/editor/widgets/chip.tsx";
+import { type Column, Table } from "#src/editor/widgets/table.tsx";
+import styles from "./availability.module.css";
+import pane from "../pane.module.css";
+import { useHighlight } from "../use-highlight.ts";
+
+export function AvailabilityTable({
+  design,
+  rows,
+}: {
+  readonly design: Design;
+  readonly rows: readonly JourneyReport[];
+}) {
+  const nameOfRow = ({ id }: JourneyReport) => journeyName(design, id);
+  const journey = createMetricCells(
+    journeyMetrics,
+    ({ id }: JourneyReport, metric) => ({ of: "journey", id, figure: metric }),
+    nameOfRow,
+  );
+  const outages = createMetricCells(
+    outageMetrics,
+    ({ id }: JourneyReport, metric) => ({ of: "outages", id, figure: metric }),
+    nameOfRow,
+  );
+  const columns: readonly Column<JourneyReport>[] = [
+    {
+      id: "name",
+      header: "Journey",
+      cell: (row) => (
+        <span className={pane["part"]}>
+          {journeyName(design, row.id)}
+          <AvailabilitySlo design={design} row={row} />
+        </span>
+      ),
+    },
+    journey.column("availability"),
+    outages.column("downtimeMinutesPerYear"),
+    {
+      id: "outages",
+      header: "Outages, MTTR",
+      align: "end",
+      cell: (row) => (
+        <span className={pane["pair"]}>
+          {outages.cell(row, "outagesPerYear")}
+          {outages.cell(row, "meanOutageMinutes")}
+        </span>
+      ),
+    },
+  ];
+  return <Table caption="Availability by journey" columns={columns} rows={rows} rowKey={(row) => row.id} />;
+}
+
+function AvailabilitySlo({ design, row }: { readonly design: Design; readonly row: JourneyReport }) {
+  const target = availabilityTargetOf(design, design.journeys.get(row.id));
+  if (target === undefined) return null;
+  return (
+    <span className={pane["aside"]}>
+      <Chip state={row.meetsAvailabilityTarget === false ? "over" : "ok"}>{formatPercent(target)}</Chip>
+      {row.meetsAvailabilityTarget === false && row.availability >= target
+        ? ` ${formatPercent(row.answeredRatio)} at this load`
+        : null}
+    </span>
+  );
+}
+
+const maxBars = 8;
+
+const importanceCells = (design: Design) =>
+  createMetricCells(
+    importanceMetrics,
+    ({ id }: NodeCriticality, metric) => ({ of: "importance", id, figure: metric }),
+    ({ id }) => nodeName(design, id),
+  );
+
+/** Ranks components by how often they cause downtime (criticality). Other measures are in a collapsed table. */
+export function ImportanceBars({ design, report }: { readonly design: Design; readonly report: AnalysisReport }) {
+  const highlight = useHighlight();
+  const { cell } = importanceCells(design);
+  const ranked = rankByCriticality(report.nodes);
+  if (ranked.length === 0) return <p className={pane["note"]}>No component has a measurable effect on downtime.</p>;
+  return (
+    <>
+      <ol className={styles["bars"]} aria-label="Components by percentage of downtime">
+        {ranked.slice(0, maxBars).map((node) => (
+          <li key={node.id}>
+            <button type="button" className={styles["pick"]} onClick={() => highlight([node.id])}>
+              {nodeName(design, node.id)}
+            </button>
+            <span className={styles["bar"]} aria-hidden="true">
+              <span style={{ width: `${node.criticality * 100}%` }} />
+            </span>
+            <span className={styles["value"]}>{cell(node, "criticality", undefined, true)}</span>
+          </li>
+        ))}
+      </ol>
+      <details className={pane["details"]}>
+        <summary>All importance measures</summary>
+        <ImportanceTable design={design} rows={ranked} />
+      </details>
+    </>
+  );
+}
+
+function ImportanceTable({ design, rows }: { readonly design: Design; readonly rows: readonly NodeCriticality[] }) {
+  const { column } = importanceCells(design);
+  const columns: readonly Column<NodeCriticality>[] = [
+    {
+      id: "name",
+      header: "Component",
+      cell: (row) => (
+        <span className={pane["part"]}>
+          {nodeName(design, row.id)}
+          <span className={pane["aside"]}>{availabilitySourceLabels[row.availabilityFrom]}</span>
+        </span>
+      ),
+    },
+    column("birnbaum"),
+    column("riskAchievementWorth"),
+    column("riskReductionWorth"),
+  ];
+  return <Table caption="Importance by component" columns={columns} rows={rows} rowKey={(row) => row.id} />;
+}
+
+/** Shows the downtime saved by one more instance or replica, and its cost. Rows keep their input order. */
+export function ImprovementList({
+  design,
+  rows,
+}: {
+  readonly design: Design;
+  readonly rows: readonly ImprovementReport[];
+}) {
+  const highlight = useHighlight();
+  const { cell } = createMetricCells(
+    improvementMetrics,
+    ({ node }: ImprovementReport, metric) => ({ of: "improvement", id: node, figure: metric }),
+    ({ node }) => nodeName(design, node),
+  );
+  const maxSavedMinutes = Math.max(...rows.map(({ downtimeSavedMinutesPerYear }) => downtimeSavedMinutesPerYear));
+  return (
+    <ol className={styles["bars"]} aria-label="Yearly downtime saved and monthly cost of one more instance or replica">
+      {rows.slice(0, maxBars).map((row) => (
+        <li key={row.node}>
+          <button type="button" className={styles["pick"]} onClick={() => highlight([row.node])}>
+            {nodeName(design, row.node)}
+            <span className={pane["aside"]}>{formatImprovementUnits(row)}</span>
+          </button>
+          <span className={styles["bar"]} aria-hidden="true">
+            <span style={{ width: `${(row.downtimeSavedMinutesPerYear / maxSavedMinutes) * 100}%` }} />
+          </span>
+          <span className={styles["value"]}>
+            {cell(row, "downtimeSavedMinutesPerYear", undefined, true)}
+            {cell(row, "monthlyCost")}
+          </span>
+        </li>
+      ))}
+    </ol>
+  );
+}

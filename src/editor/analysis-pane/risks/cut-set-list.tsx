@@ -1,0 +1,81 @@
+import type { Design } from "#src/core/design/document.ts";
+import { describeCutSet } from "#src/core/metrics/availability-text.ts";
+import { cutSetMetrics, type Outages, outageMetrics } from "#src/core/metrics/definitions/outage-metrics.ts";
+import type { NodeReport } from "#src/core/results/analysis-report.ts";
+import { formatCount } from "#src/core/util/format.ts";
+import { formatCompactDuration, formatCompactPercent } from "#src/core/util/format-compact.ts";
+import { createMetricCells } from "#src/editor/shared/metric-cells.tsx";
+import { MetricLink } from "#src/editor/shared/metric-link.tsx";
+import styles from "./availability.module.css";
+import pane from "../pane.module.css";
+import { useHighlight } from "../use-highlight.ts";
+
+interface CutSetListProps {
+  readonly design: Design;
+  readonly nodes: readonly NodeReport[];
+  /** The journey ID, or null for all journeys. */
+  readonly id: string | null;
+  readonly outages: Outages;
+}
+
+/** Lists the combinations of components whose failure causes an outage (minimal cut sets), most likely first. */
+export function CutSetList({ design, nodes, id, outages }: CutSetListProps) {
+  const highlight = useHighlight();
+  const { cutSets, cutSetCount, downtimeRangeMinutesPerYear: range } = outages;
+  const { cell } = createMetricCells(
+    outageMetrics,
+    (_outages: Outages, metric) => ({ of: "outages", id, figure: metric }),
+    () => null,
+  );
+  if (range !== null) {
+    return (
+      <p className={pane["note"]}>
+        The design is too large for an exact result. Yearly downtime is between {cell(outages, "downtimeRange.least")}{" "}
+        and {cell(outages, "downtimeRange.most")}.
+      </p>
+    );
+  }
+  if (cutSetCount === null) return <p className={pane["note"]}>There are too many failure combinations to list.</p>;
+  if (cutSets.length === 0) return <p className={pane["note"]}>No component on the request path can fail.</p>;
+  return (
+    <>
+      <ol className={styles["bars"]} aria-label="Failures that cause an outage, most probable first">
+        {cutSets.map((cutSet, index) => {
+          const title = describeCutSet(design, nodes, cutSet);
+          return (
+            <li key={`${cutSet.nodes.join(" ")} ${title}`}>
+              <button type="button" className={styles["pick"]} onClick={() => highlight(cutSet.nodes)}>
+                {title === "" ? "Down even with no failures" : title}
+              </button>
+              <span className={styles["bar"]} aria-hidden="true">
+                <span style={{ width: `${Math.min(1, cutSet.shareOfDowntime) * 100}%` }} />
+              </span>
+              <span className={styles["value"]}>
+                <MetricLink
+                  metric={{ of: "cut-set", id, cutSet: index, figure: "shareOfDowntime" }}
+                  label={`${cutSetMetrics.shareOfDowntime.title} with ${title} down`}
+                  strong
+                >
+                  {formatCompactPercent(cutSet.shareOfDowntime, { digits: 2 })}
+                </MetricLink>
+                <MetricLink
+                  metric={{ of: "cut-set", id, cutSet: index, figure: "probability" }}
+                  label={`${cutSetMetrics.probability.title} with ${title} down`}
+                >
+                  {formatCompactDuration(cutSet.probability * yearMs, { digits: 2 })}
+                </MetricLink>
+              </span>
+            </li>
+          );
+        })}
+      </ol>
+      <p className={pane["note"]}>
+        {cell(outages, "cutSetCount")} {cutSetCount === 1 ? "failure combination causes" : "failure combinations cause"}{" "}
+        an outage. Single points of failure: {formatCount(outages.singlePoints.length)}. The second value in each row is
+        the combination's yearly downtime.
+      </p>
+    </>
+  );
+}
+
+const yearMs = 365.25 * 86_400_000;

@@ -1,0 +1,117 @@
+import type { ReactNode } from "react";
+import type { Design } from "#src/core/design/document.ts";
+import { dataHeadline } from "#src/core/metrics/data-headline.ts";
+import { findUnflushedWrites } from "#src/core/metrics/unflushed-writes.ts";
+import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
+import { formatMultiple } from "#src/core/util/format.ts";
+import { useSession } from "#src/editor/ui-store/use-session.ts";
+import { EmptyState } from "#src/editor/widgets/empty-state.tsx";
+import { AutoscalingTable, BacklogsTable, VolumeTable } from "./backlog-and-scaling-tables.tsx";
+import { ConsistencyTable } from "./consistency-table.tsx";
+import { GrowthSection } from "../assumptions/growth-section.tsx";
+import styles from "../pane.module.css";
+import { RecoveryTable } from "./recovery-table.tsx";
+import { QuorumsTable, ReplicasTable } from "./replication-tables.tsx";
+import { ShardingTable } from "./sharding-table.tsx";
+import { StoreFailureTable } from "./store-failure-table.tsx";
+import { UnflushedWritesTable } from "./unflushed-writes-table.tsx";
+
+type Section = readonly [title: string, aside: string, content: ReactNode];
+
+/** Shows read consistency, data loss on failure, storage growth, and consumer backlogs. */
+export function DataTab() {
+  const design = useSession((state) => state.design);
+  const report = useSession((state) => state.report);
+  const sections = report === null ? [] : [...storageSections(design, report), ...flowSections(design, report)];
+  if (report === null || sections.length === 0) {
+    return (
+      <EmptyState title={report === null ? "No results yet" : "No data yet"}>
+        Add a database, a queue or stream with consumers, or an autoscaled service. Or set records per day in the
+        requirements.
+      </EmptyState>
+    );
+  }
+  const { summary, details, isWarning } = dataHeadline(design, report.data);
+  return (
+    <div className={styles["page"]}>
+      {report.data.stores.length > 0 ? (
+        <header className={styles["headline"]} data-warning={isWarning}>
+          <h2>{summary}</h2>
+          <p>{[...details, `Metrics are at ${formatMultiple(report.load)} peak load.`].join(" ")}</p>
+        </header>
+      ) : null}
+      {sections.map(([title, subtitle, content]) => (
+        <section key={title} className={styles["section"]} aria-label={title}>
+          <h3>
+            {title}
+            <span>{subtitle}</span>
+          </h3>
+          {content}
+        </section>
+      ))}
+    </div>
+  );
+}
+
+function storageSections(design: Design, report: AnalysisReport): readonly Section[] {
+  const { data } = report;
+  const unflushed = findUnflushedWrites(design, report);
+  const { growth, journeys, stores, sharding, recovery } = data;
+  const reads = journeys.filter(({ sources, consistency }) => sources.length > 0 || consistency !== "eventual");
+  const sections: readonly (Section | null)[] = [
+    growth.stores.length + growth.limits.length > 0
+      ? [
+          "Capacity forecast",
+          "at the current traffic trend",
+          <GrowthSection key="growth" design={design} growth={growth} />,
+        ]
+      : null,
+    reads.length > 0
+      ? ["Read consistency", "required and actual", <ConsistencyTable key="reads" design={design} rows={reads} />]
+      : null,
+    stores.length > 0
+      ? ["Replica failures", "downtime and data loss", <StoreFailureTable key="stores" design={design} rows={stores} />]
+      : null,
+    unflushed.length > 0
+      ? ["Cache crashes", "unflushed writes", <UnflushedWritesTable key="unstored" design={design} rows={unflushed} />]
+      : null,
+    recovery.length > 0
+      ? ["Region outages", "disaster recovery", <RecoveryTable key="recovery" design={design} rows={recovery} />]
+      : null,
+    sharding.length > 0
+      ? ["Shards", "load balance and resharding", <ShardingTable key="shards" design={design} rows={sharding} />]
+      : null,
+  ];
+  return sections.filter((section) => section !== null);
+}
+
+function flowSections(design: Design, report: AnalysisReport): readonly Section[] {
+  const { replicas, quorums, autoscaling, volume } = report.data;
+  const backlogs = report.nodes.flatMap(({ id, arrivalsPerSecond, backlog }) =>
+    backlog === null ? [] : [{ id, arrivalsPerSecond, ...backlog }],
+  );
+  const sections: readonly (Section | null)[] = [
+    replicas.length > 0
+      ? ["Replicas", "replication lag", <ReplicasTable key="replicas" design={design} rows={replicas} />]
+      : null,
+    quorums.length > 0
+      ? ["Quorums", "stale reads", <QuorumsTable key="quorums" design={design} rows={quorums} />]
+      : null,
+    backlogs.length > 0
+      ? [
+          "Backlogs",
+          "now and after a 1 min consumer outage",
+          <BacklogsTable key="backlogs" design={design} rows={backlogs} />,
+        ]
+      : null,
+    autoscaling.length > 0
+      ? [
+          "Autoscaling",
+          "backlog if load doubles",
+          <AutoscalingTable key="scaling" design={design} rows={autoscaling} />,
+        ]
+      : null,
+    volume !== null ? ["Data volume", "from the requirements", <VolumeTable key="volume" volume={volume} />] : null,
+  ];
+  return sections.filter((section) => section !== null);
+}

@@ -1,0 +1,90 @@
+import type { Design } from "#src/core/design/document.ts";
+import { nodeName } from "#src/core/design/names.ts";
+import { capitalize, formatDurationMs, formatRate, formatUtilization } from "#src/core/util/format.ts";
+import { formatOutageName, formatOutageVerdict, formatSlowestP99 } from "#src/core/what-if/format-what-if.ts";
+import type { Consequence, Verdict } from "#src/core/what-if/outage-impact-types.ts";
+import type { WhatIf } from "#src/core/what-if/what-if.ts";
+import { Chip } from "#src/editor/widgets/chip.tsx";
+import type { GaugeState } from "#src/editor/widgets/gauge-state.ts";
+import type { Column } from "#src/editor/widgets/table.tsx";
+import pane from "../pane.module.css";
+
+export function outageKey({ loss: outage }: Consequence): string {
+  return `${outage.scope} ${outage.target}`;
+}
+
+const states: Readonly<Record<Verdict, { readonly state: GaugeState; readonly rank: number }>> = {
+  lost: { state: "over", rank: 2 },
+  degraded: { state: "near", rank: 1 },
+  fine: { state: "ok", rank: 0 },
+};
+
+/** Sorts by severity, then by failed requests. A brief interruption counts for less than a sustained outage. */
+function impactScore({ verdict, failedPerSecond, interruption }: Consequence): number {
+  const failed = failedPerSecond + (interruption?.failedPerSecond ?? 0) / 1000;
+  return states[verdict].rank + failed / (1 + failed);
+}
+
+export function whatIfColumns(design: Design, whatIf: WhatIf): readonly Column<Consequence>[] {
+  return [
+    {
+      id: "loss",
+      header: "Failure",
+      sortValue: impactScore,
+      cell: (row) => <span className={pane["part"]}>{formatOutageName(design, row.loss)}</span>,
+    },
+    {
+      id: "verdict",
+      header: "Impact",
+      sortValue: ({ verdict }) => states[verdict].rank,
+      cell: ({ verdict }) => (
+        <Chip state={states[verdict].state}>{capitalize(formatOutageVerdict(whatIf, verdict))}</Chip>
+      ),
+    },
+    {
+      id: "failing",
+      header: "Errors",
+      align: "end",
+      sortValue: ({ failedPerSecond, interruption }) => failedPerSecond + (interruption?.failedPerSecond ?? 0),
+      cell: ({ failedPerSecond, interruption }) =>
+        failedPerSecond > 0 ? (
+          formatRate(failedPerSecond)
+        ) : interruption === null ? null : (
+          <span className={pane["pair"]}>
+            <span>{formatRate(interruption.failedPerSecond)}</span>
+            <span>for {formatDurationMs(interruption.lastsMs)}</span>
+          </span>
+        ),
+    },
+    {
+      id: "next",
+      header: "Bottleneck",
+      align: "end",
+      sortValue: (row) => findBottleneck(row)?.utilization ?? 0,
+      cell: (row) => {
+        const next = findBottleneck(row);
+        return next === null ? null : (
+          <span className={pane["pair"]}>
+            <span>{formatUtilization(next.utilization)}</span>
+            <span>{nodeName(design, next.node)}</span>
+          </span>
+        );
+      },
+    },
+    {
+      id: "p99",
+      header: "p99",
+      align: "end",
+      hideIfNarrow: true,
+      sortValue: ({ slowest }) => slowest?.afterMs ?? 0,
+      cell: (row) => formatSlowestP99(row),
+    },
+  ];
+}
+
+function findBottleneck({
+  saturated,
+  fullestNext,
+}: Consequence): { readonly node: string; readonly utilization: number } | null {
+  return saturated[0] ?? fullestNext;
+}
