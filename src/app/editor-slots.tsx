@@ -1,8 +1,8 @@
-import { type ComponentProps, Suspense } from "react";
+import type { ComponentProps } from "react";
 import { AnalysisPane } from "#src/editor/analysis-pane/analysis-pane.tsx";
 import { MobileTabBar } from "#src/editor/analysis-pane/mobile-tab-bar.tsx";
+import type { PaneSlots } from "#src/editor/analysis-pane/pane-slots.ts";
 import { Canvas } from "#src/editor/canvas/canvas.tsx";
-import { DesignInspector } from "#src/editor/inspector/design-inspector.tsx";
 import { InspectorPane } from "#src/editor/inspector/inspector-pane.tsx";
 import { LoadSliderBar } from "#src/editor/load-slider/load-slider-bar.tsx";
 import { ComponentPalette } from "#src/editor/palette/palette.tsx";
@@ -24,17 +24,11 @@ const LazyRequirementsSheet = lazyComponent(
   async () => (await import("#src/editor/inspector/estimates-page.tsx")).EstimatesPage,
 );
 
-export const simulationPage = (
-  <Suspense>
-    <LazySimulationPane />
-  </Suspense>
-);
-
-export const estimatesPage = (
-  <Suspense>
-    <LazyRequirementsSheet />
-  </Suspense>
-);
+export const paneSlots: PaneSlots = {
+  traces: <LazySimulationPane />,
+  scenarios: null,
+  capacityEstimate: <LazyRequirementsSheet />,
+};
 
 /** The panes and other elements that plug into the editor's layout. */
 export type EditorSlots = Pick<
@@ -62,15 +56,5 @@ export const editorSlots = {
       <LoadSliderBar />
     </SimulationStage>
   ),
-  pane: (
-    <AnalysisPane
-      externalPages={{
-        simulation: simulationPage,
-        journeys: <DesignInspector />,
-        numbers: estimatesPage,
-      }}
-      inspector={<InspectorPane />}
-      aboveSummary={<GoalsHost />}
-    />
-  ),
+  pane: <AnalysisPane slots={{ ...paneSlots, aboveOverview: <GoalsHost /> }} inspector={<InspectorPane />} />,
 };

@@ -5,7 +5,6 @@ import { withEscapeFallback } from "#src/editor/session/escape-fallback.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { whatIfActions } from "#src/editor/session/what-if-actions.ts";
 import type { OpenEditor } from "#src/editor/ui-store/use-session.ts";
-import { EmptyState } from "#src/editor/widgets/empty-state.tsx";
 import { createAnalysisEngine } from "#src/editor/workers/analysis-engine.ts";
 import { createVersionHistory } from "#src/features/versions/state/version-history.ts";
 import { VersionBar } from "#src/features/versions/ui/version-bar.tsx";
@@ -25,14 +24,7 @@ export interface VersionHistorySession {
 
 const clock = { nowMs: () => Date.now() };
 
-const analysis = (
-  <ReadOnlyPane
-    when="after you restore this version or return to the editor"
-    simulation={
-      <EmptyState title="Earlier versions can't be simulated">Restore this version to simulate it.</EmptyState>
-    }
-  />
-);
+const analysis = <ReadOnlyPane when="after you restore this version or return to the editor" />;
 
 /** Shows earlier versions of the design on the canvas in read-only mode. */
 export function openVersionHistory(live: Session, onClose: () => void): VersionHistorySession {

@@ -12,7 +12,7 @@ import { EmptyState } from "#src/editor/widgets/empty-state.tsx";
 import { unpackDesign } from "#src/io/share-link/link.ts";
 import styles from "./application.module.css";
 import { Editor } from "./editor-screen.tsx";
-import { type EditorSlots, editorSlots, simulationPage } from "./editor-slots.tsx";
+import { type EditorSlots, editorSlots } from "./editor-slots.tsx";
 import { ReadOnlyPane } from "./read-only-pane.tsx";
 import { navigate } from "./route.ts";
 import { openAsNew } from "./services.ts";
@@ -23,7 +23,7 @@ const slots: EditorSlots = {
   palette: null,
   tools: null,
   quickAdd: null,
-  pane: <ReadOnlyPane when="after you save a copy" simulation={simulationPage} />,
+  pane: <ReadOnlyPane when="after you save a copy" />,
   bar: <SaveCopyBanner />,
 };
 

@@ -9,7 +9,7 @@ import type { GuestRoom } from "#src/features/collaboration/model/stored-rooms.t
 import { JoinPrompt } from "#src/features/collaboration/ui/join-prompt.tsx";
 import styles from "../application.module.css";
 import { Editor } from "../editor-screen.tsx";
-import { type EditorSlots, editorSlots, simulationPage } from "../editor-slots.tsx";
+import { type EditorSlots, editorSlots } from "../editor-slots.tsx";
 import { ReadOnlyPane } from "../read-only-pane.tsx";
 import { navigate, replaceRoute } from "../route.ts";
 import { type GuestSession, parseInvitation, startGuestSession } from "./guest-session.ts";
@@ -113,7 +113,7 @@ const readOnlySlots: EditorSlots = {
   palette: null,
   tools: null,
   quickAdd: null,
-  pane: <ReadOnlyPane when="after you get edit access or save a copy" simulation={simulationPage} />,
+  pane: <ReadOnlyPane when="after you get edit access or save a copy" />,
 };
 
 function GuestEditor(props: GuestProps) {

@@ -18,7 +18,7 @@ export function exerciseActions(session: Session): readonly Action[] {
       disabledReason: requireAnalysis,
       run() {
         setAddingGoal(state().designId, true);
-        session.showPage("summary");
+        session.showPage("overview");
       },
     },
     {

@@ -10,7 +10,6 @@ import { ReviewBar, type ReviewCommands } from "#src/features/interview/ui/revie
 import { ReviewPane } from "#src/features/interview/ui/review/review-pane.tsx";
 import { Timeline } from "#src/features/interview/ui/review/timeline.tsx";
 import { RoomBanner } from "#src/features/interview/ui/room/room-banner.tsx";
-import { simulationPage } from "../editor-slots.tsx";
 import { ReadOnlyPane } from "../read-only-pane.tsx";
 import { navigate } from "../route.ts";
 import { openAsNew } from "../services.ts";
@@ -19,7 +18,7 @@ import { beginInterview } from "./interviews.ts";
 
 const analysis = (
   <GuideHost inspector={<InspectorPane />} onAdd={(design) => void openAsNew(design)}>
-    <ReadOnlyPane when="after you open this snapshot as a new design" simulation={simulationPage} />
+    <ReadOnlyPane when="after you open this snapshot as a new design" />
   </GuideHost>
 );
 

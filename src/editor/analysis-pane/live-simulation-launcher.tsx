@@ -5,8 +5,8 @@ import type { InjectedFailure } from "#src/editor/session/ports.ts";
 import { useSimulationSetup } from "#src/editor/ui-store/simulation-setup.ts";
 import { useAction, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { SelectField } from "#src/editor/widgets/select-field.tsx";
-import charts from "./performance/charts.module.css";
 import { PageLink } from "./page-link.tsx";
+import charts from "./performance/charts.module.css";
 
 const noFailure = "as it is";
 
@@ -62,7 +62,7 @@ export function LiveSimulationLauncher() {
         <h3>Live simulation</h3>
         <p>Watch requests flow through the diagram.</p>
       </div>
-      <PageLink to="simulation" />
+      <PageLink to="traces" />
       <SelectField
         label="Scenario"
         hideLabel

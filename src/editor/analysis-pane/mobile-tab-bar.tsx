@@ -1,7 +1,7 @@
+import { analysisTabs } from "#src/editor/session/pane-pages.ts";
 import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
-import { FailuresBadge } from "./risks/failures-badge.tsx";
 import styles from "./mobile-tab-bar.module.css";
-import { analysisTabs } from "./pages.ts";
+import { RiskCountBadge } from "./risks/risk-count-badge.tsx";
 
 /** Shows the analysis tabs below the canvas on small touch screens. Tapping a tab opens it over the canvas. */
 export function MobileTabBar() {
@@ -11,7 +11,7 @@ export function MobileTabBar() {
       {analysisTabs.map(({ id, label }) => (
         <button key={id} type="button" onClick={() => session.showPage(id)}>
           {label}
-          {id === "failures" ? <FailuresBadge /> : null}
+          {id === "risks" ? <RiskCountBadge /> : null}
         </button>
       ))}
     </nav>

@@ -1,7 +1,7 @@
 import { ChevronRight } from "lucide-react";
-import type { PanePage } from "#src/editor/session/session.ts";
+import type { PanePage } from "#src/editor/session/pane-pages.ts";
+import { pageTitle } from "#src/editor/session/pane-pages.ts";
 import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
-import { pageTitle } from "./pages.ts";
 import styles from "./tabs.module.css";
 
 export function PageLink({ to }: { readonly to: PanePage }) {

@@ -1,5 +1,5 @@
 import { type ReactNode, useId } from "react";
-import type { PanePage } from "#src/editor/session/session.ts";
+import type { PanePage } from "#src/editor/session/pane-pages.ts";
 import { PageLink } from "./page-link.tsx";
 import styles from "./tabs.module.css";
 

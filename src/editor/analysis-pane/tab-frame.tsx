@@ -1,8 +1,5 @@
 import type { ReactNode } from "react";
-import type { TopLevelPage } from "#src/editor/session/session.ts";
 import { isolateRtl } from "#src/editor/widgets/isolate-rtl.tsx";
-import { PageLink } from "./page-link.tsx";
-import { detailPagesOf } from "./pages.ts";
 import styles from "./tabs.module.css";
 
 interface TabFrameProps {
@@ -23,18 +20,5 @@ export function TabFrame({ title, detail, isWarning = false, children }: TabFram
       </header>
       {children}
     </div>
-  );
-}
-
-/** Links to all of a tab's detail pages. Used when there are no results, so no section links to them. */
-export function DetailPageLinks({ tab }: { readonly tab: TopLevelPage }) {
-  return (
-    <ul className={styles["pages"]} aria-label="Pages">
-      {detailPagesOf(tab).map((page) => (
-        <li key={page}>
-          <PageLink to={page} />
-        </li>
-      ))}
-    </ul>
   );
 }

@@ -14,7 +14,7 @@ export function SourceRate({ design, node }: { readonly design: Design; readonly
       ? "Set rate"
       : `${formatRate(rate)} in ${journeys.length === 1 ? "1 journey" : `${journeys.length} journeys`}`;
   return (
-    <button type="button" className={styles["way"]} onClick={() => session.showPage("traffic")}>
+    <button type="button" className={styles["way"]} onClick={() => session.showPage("journeys")}>
       {label}
     </button>
   );

@@ -2,8 +2,9 @@ import { createStore, type StoreApi } from "zustand/vanilla";
 import { allowGuesses, hasOptedOutRecords } from "#src/core/design/commands/allow-guesses.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { roundDown } from "#src/core/util/format-limit.ts";
+import { type PanePage, pageTitle } from "./pane-pages.ts";
 import { metricsHiddenMessage } from "./redact-metrics.ts";
-import type { PanePage, Session, SessionState } from "./session.ts";
+import type { Session, SessionState } from "./session.ts";
 
 export type ActionGroup = "design" | "edit" | "view" | "arrange" | "tools" | "panes" | "help";
 
@@ -222,10 +223,10 @@ export function sessionActions(session: Session): readonly Action[] {
         if (limit != null) session.setLoad(roundDown(limit.load));
       },
     },
-    ...pageNames.map(
-      ([page, name]): Action => ({
-        id: `pane-${page}`,
-        name: `Show ${name}`,
+    ...paneCommands.map(
+      ([id, page]): Action => ({
+        id: `pane-${id}`,
+        name: `Show ${pageTitle(page).toLowerCase()}`,
         group: "panes",
         shortcuts: [],
         disabledReason: alwaysEnabled,
@@ -235,27 +236,30 @@ export function sessionActions(session: Session): readonly Action[] {
   ];
 }
 
-const pageNames = [
-  ["summary", "summary"],
-  ["load", "load"],
-  ["failures", "failures"],
-  ["costs", "cost"],
-  ["traffic", "traffic"],
-  ["assumptions", "assumptions"],
-  ["overview", "overview"],
+/** The ID suffix of each command that opens the analysis pane, and the tab or section that it shows. */
+const paneCommands: readonly (readonly [string, PanePage])[] = [
+  ["summary", "overview"],
+  ["overview", "bottlenecks"],
+  ["traffic", "journeys"],
+  ["load", "performance"],
+  ["load-curve", "load-curve"],
+  ["capacity", "utilization"],
+  ["percentiles", "percentiles"],
   ["paths", "paths"],
-  ["capacity", "capacity"],
-  ["load-curve", "load curve"],
-  ["data", "data"],
-  ["certainty", "sensitivity"],
+  ["traces", "traces"],
   ["findings", "risks"],
-  ["what-if", "what-if"],
+  ["failures", "spofs"],
   ["availability", "availability"],
-  ["simulation", "simulation"],
-  ["cost", "cost by component"],
-  ["journeys", "journeys"],
-  ["numbers", "estimates"],
-] as const satisfies readonly (readonly [PanePage, string])[];
+  ["what-if", "blast-radius"],
+  ["data", "durability"],
+  ["costs", "cost"],
+  ["cost", "component-cost"],
+  ["prices", "prices"],
+  ["assumptions", "assumptions"],
+  ["guesses", "guesses"],
+  ["numbers", "capacity-estimate"],
+  ["certainty", "sensitivity"],
+];
 
 function loadLimitDisabledReason(report: AnalysisReport | null): string | null {
   if (report?.isMaxLoadWithinTargetsPending === true) return "The load limit is still being computed.";

@@ -16,6 +16,7 @@ import type { WhatIf } from "#src/core/what-if/what-if.ts";
 import type { ParsedText } from "#src/io/text-syntax/parsed-text.ts";
 import type { MetricsVisibility } from "./metrics-visibility.ts";
 import type { MetricsByNode } from "./node-metrics-merger.ts";
+import type { PanePage } from "./pane-pages.ts";
 import type { BackgroundAnalysisQuery, InjectedFailure, SimulationSpeed } from "./ports.ts";
 import type { SimulationConfig, SimulationState } from "./simulation-controller.ts";
 
@@ -66,26 +67,6 @@ export type Tool =
   | "line"
   | { readonly place: string; readonly preset?: string }
   | { readonly write: "text" | "note" | "frame" };
-
-/** The top-level pages of the Analysis pane. Each starts with a one-sentence summary. */
-export type TopLevelPage = "summary" | "load" | "failures" | "costs" | "traffic" | "assumptions";
-
-/** A top-level page or a detail page of the Analysis pane. */
-export type PanePage =
-  | TopLevelPage
-  | "overview"
-  | "paths"
-  | "capacity"
-  | "load-curve"
-  | "simulation"
-  | "findings"
-  | "what-if"
-  | "availability"
-  | "data"
-  | "cost"
-  | "journeys"
-  | "numbers"
-  | "certainty";
 
 export interface NoticeAction {
   readonly label: string;

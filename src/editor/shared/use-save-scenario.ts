@@ -23,7 +23,7 @@ export function useSaveScenario(): (effects: readonly ScenarioEffect[]) => void 
       return;
     }
     change({ scenario: id });
-    session.showPage("simulation");
+    session.showPage("traces");
     session.notify("info", `Saved scenario "${name}".`);
   };
 }

@@ -16,7 +16,7 @@ export function useSimulationActions(): void {
   }, [start]);
   const actions = useMemo((): readonly Action[] => {
     const begin = (mode: "measure" | "watch") => () => {
-      session.showPage("simulation");
+      session.showPage("traces");
       latest.current(mode);
     };
     const common = { group: "design", shortcuts: [], disabledReason: noTrafficReason } as const;

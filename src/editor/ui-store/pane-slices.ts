@@ -11,7 +11,7 @@ export const findingsNodeSlice = defineSlice<{ readonly id: string } | null>(() 
 /** Opens the risk list, filtered to one component. Passing null clears the filter without opening the list. */
 export function showFindingsOf(session: Session, nodeId: string | null): void {
   uiStore(session).set(findingsNodeSlice, nodeId === null ? null : { id: nodeId });
-  if (nodeId !== null) session.showPage("findings");
+  if (nodeId !== null) session.showPage("risks");
 }
 
 /** The key of the risk that is expanded in every risk list. */

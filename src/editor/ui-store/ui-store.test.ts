@@ -66,7 +66,7 @@ test("showFindingsOf opens the risk list on each request for a component, but no
   showFindingsOf(session, "a");
   const firstRequest = uiStore(session).get(findingsNodeSlice);
   expect(firstRequest).toEqual({ id: "a" });
-  expect(session.store.getState().requestedPage).toEqual({ page: "findings" });
+  expect(session.store.getState().requestedPage).toEqual({ page: "risks" });
   showFindingsOf(session, "a");
   expect(uiStore(session).get(findingsNodeSlice)).not.toBe(firstRequest);
 });

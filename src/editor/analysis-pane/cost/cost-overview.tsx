@@ -10,10 +10,10 @@ import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { formatMoney } from "#src/core/util/format.ts";
 import { createMetricCells } from "#src/editor/shared/metric-cells.tsx";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
-import { CostBars } from "./cost-tables.tsx";
 import { SectionBlock } from "../section-block.tsx";
-import { DetailPageLinks, TabFrame } from "../tab-frame.tsx";
+import { TabFrame } from "../tab-frame.tsx";
 import styles from "../tabs.module.css";
+import { CostBars } from "./cost-tables.tsx";
 
 const maxItems = 3;
 
@@ -27,7 +27,7 @@ export function CostOverview() {
         title={report === null ? "No results yet" : "No component has a price yet"}
         detail={<p>Add a service, database, or load balancer to see its monthly cost.</p>}
       >
-        <DetailPageLinks tab="costs" />
+        null
       </TabFrame>
     );
   }

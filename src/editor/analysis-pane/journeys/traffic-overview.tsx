@@ -9,10 +9,10 @@ import { formatCount, formatNumber, formatRateOf } from "#src/core/util/format.t
 import { useSession } from "#src/editor/ui-store/use-session.ts";
 import { useCachedSensitivity, useHasRanges } from "../assumptions/use-sensitivity.ts";
 import { InitialRateField } from "../overview/initial-rate-field.tsx";
-import { JourneyRates } from "./journey-rates.tsx";
 import { SectionBlock } from "../section-block.tsx";
-import { DetailPageLinks, TabFrame } from "../tab-frame.tsx";
+import { TabFrame } from "../tab-frame.tsx";
 import styles from "../tabs.module.css";
+import { JourneyRates } from "./journey-rates.tsx";
 
 export function TrafficOverview() {
   const design = useSession((state) => state.design);
@@ -25,7 +25,7 @@ export function TrafficOverview() {
         detail={<p>Enter a request rate to see each component's load and the bottleneck.</p>}
       >
         <InitialRateField design={design} onEditingChange={setEditing} />
-        <DetailPageLinks tab="traffic" />
+        null
       </TabFrame>
     );
   }
@@ -34,10 +34,10 @@ export function TrafficOverview() {
       <SectionBlock title="Request rates and SLOs" to="journeys">
         <JourneyRates design={design} />
       </SectionBlock>
-      <SectionBlock title="Traffic estimate" to="numbers">
+      <SectionBlock title="Traffic estimate" to="capacity-estimate">
         <p className={styles["quiet"]}>{describeTrafficEstimate(design)}</p>
       </SectionBlock>
-      <SectionBlock title="Uncertainty" to="certainty">
+      <SectionBlock title="Uncertainty" to="sensitivity">
         <UncertaintySummary />
       </SectionBlock>
     </TabFrame>

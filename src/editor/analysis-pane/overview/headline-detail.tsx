@@ -4,9 +4,9 @@ import { MetricLink } from "#src/editor/shared/metric-link.tsx";
 import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { isolateRtl } from "#src/editor/widgets/isolate-rtl.tsx";
-import type { DetailSegment } from "./headline.ts";
-import styles from "../pane.module.css";
 import { useHasRanges, useSensitivity } from "../assumptions/use-sensitivity.ts";
+import styles from "../pane.module.css";
+import type { DetailSegment } from "./headline.ts";
 
 interface HeadlineDetailProps {
   readonly detail: readonly DetailSegment[];
@@ -49,7 +49,7 @@ function SaturationInterval() {
   return (
     <p>
       Given your input ranges, max throughput (90% interval) is{" "}
-      <button type="button" className={styles["inline"]} onClick={() => session.showPage("certainty")}>
+      <button type="button" className={styles["inline"]} onClick={() => session.showPage("sensitivity")}>
         {interval}
       </button>
       .
@@ -61,7 +61,7 @@ export function SetTrafficButton() {
   const session = useSessionCommands();
   return (
     <div>
-      <Button onClick={() => session.showPage("traffic")}>Set traffic</Button>
+      <Button onClick={() => session.showPage("journeys")}>Set traffic</Button>
     </div>
   );
 }

@@ -1,7 +1,7 @@
 import { nodeName } from "#src/core/design/names.ts";
 import { formatPercent } from "#src/core/util/format.ts";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
-import { DetailPageLinks, TabFrame } from "../tab-frame.tsx";
+import { TabFrame } from "../tab-frame.tsx";
 
 /** Shows the highest utilization while a large design's first full report is still being computed. */
 export function PreliminarySummary() {
@@ -15,7 +15,7 @@ export function PreliminarySummary() {
       isWarning={busiest.saturated}
       detail="Computing latency, limits, cost, and risks."
     >
-      <DetailPageLinks tab="summary" />
+      null
     </TabFrame>
   );
 }

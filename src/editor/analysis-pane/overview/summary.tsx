@@ -11,20 +11,20 @@ import { formatLimit } from "#src/core/util/format-limit.ts";
 import { useComputing } from "#src/editor/shared/use-computing.ts";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { HorizontalBars } from "#src/editor/widgets/horizontal-bars.tsx";
-import { buildAnalysisHeadline } from "./headline.ts";
-import { HeadlineDetail, SetTrafficButton } from "./headline-detail.tsx";
 import { JourneysTable } from "../journeys/journeys-table.tsx";
-import pane from "../pane.module.css";
-import { useHighlight } from "../use-highlight.ts";
 import { findJourneysNearestSlo } from "../journeys/worst-slo.ts";
+import pane from "../pane.module.css";
 import { FindingLink } from "../risks/finding-link.tsx";
 import findings from "../risks/findings.module.css";
-import { hasVerdict } from "./has-verdict.ts";
-import { PreliminarySummary } from "./preliminary-summary.tsx";
-import { SectionBlock } from "../section-block.tsx";
-import { DetailPageLinks, TabFrame } from "../tab-frame.tsx";
-import styles from "../tabs.module.css";
 import { useExpandedFinding } from "../risks/use-expanded-finding.ts";
+import { SectionBlock } from "../section-block.tsx";
+import { TabFrame } from "../tab-frame.tsx";
+import styles from "../tabs.module.css";
+import { useHighlight } from "../use-highlight.ts";
+import { hasVerdict } from "./has-verdict.ts";
+import { buildAnalysisHeadline } from "./headline.ts";
+import { HeadlineDetail, SetTrafficButton } from "./headline-detail.tsx";
+import { PreliminarySummary } from "./preliminary-summary.tsx";
 
 const maxBottlenecks = 3;
 const maxFindings = 2;
@@ -51,11 +51,7 @@ export function Summary() {
       }
     >
       {headline.needsTraffic === true ? <SetTrafficButton /> : null}
-      {report === null || report.journeys.length === 0 ? (
-        <DetailPageLinks tab="summary" />
-      ) : (
-        <Results design={design} report={report} />
-      )}
+      {report === null || report.journeys.length === 0 ? null : <Results design={design} report={report} />}
     </TabFrame>
   );
 }
@@ -76,7 +72,7 @@ function Results({ design, report }: { readonly design: Design; readonly report:
   const highlight = useHighlight();
   return (
     <>
-      <SectionBlock title="Bottlenecks (load at saturation)" to="load">
+      <SectionBlock title="Bottlenecks (load at saturation)" to="performance">
         {report.breakingLoads.length === 0 ? (
           <p className={styles["quiet"]}>No component on a request path has a capacity limit.</p>
         ) : (
@@ -111,7 +107,7 @@ function Results({ design, report }: { readonly design: Design; readonly report:
         ) : null}
       </SectionBlock>
       <TopRisks report={report} />
-      <SectionBlock title="Cost" to="costs">
+      <SectionBlock title="Cost" to="cost">
         <CostSummary design={design} report={report} />
       </SectionBlock>
     </>
@@ -123,7 +119,7 @@ function TopRisks({ report }: { readonly report: AnalysisReport }) {
   const { open } = useExpandedFinding();
   const risks = topFindings(report.risks).slice(0, maxFindings);
   return (
-    <SectionBlock title="Top risks" to="failures">
+    <SectionBlock title="Top risks" to="risks">
       {risks.length === 0 ? (
         <p className={styles["quiet"]}>No significant risks at this load.</p>
       ) : (
@@ -134,7 +130,7 @@ function TopRisks({ report }: { readonly report: AnalysisReport }) {
                 risk={risk}
                 onClick={() => {
                   open(risk);
-                  session.showPage("failures");
+                  session.showPage("risks");
                 }}
               />
             </li>

@@ -15,7 +15,7 @@ export function planCapacityAction(session: Session): Action {
         ? null
         : "No components handle requests yet."),
     run: () => {
-      session.showPage("capacity");
+      session.showPage("utilization");
       uiStore(session).set(isPlannerOpenSlice, true);
     },
   };

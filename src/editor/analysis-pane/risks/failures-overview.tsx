@@ -11,13 +11,13 @@ import { formatMultiple } from "#src/core/util/format.ts";
 import { FindingDiffList, hasFindingChanges } from "#src/editor/shared/finding-diff-list.tsx";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
 import { buildAnalysisHeadline } from "../overview/headline.ts";
-import { useStableRisks } from "./use-stable-risks.ts";
+import { SectionBlock } from "../section-block.tsx";
+import { TabFrame } from "../tab-frame.tsx";
+import styles from "../tabs.module.css";
 import { FindingItem } from "./finding-item.tsx";
 import findings from "./findings.module.css";
 import { OutageBars } from "./outage-bars.tsx";
-import { SectionBlock } from "../section-block.tsx";
-import { DetailPageLinks, TabFrame } from "../tab-frame.tsx";
-import styles from "../tabs.module.css";
+import { useStableRisks } from "./use-stable-risks.ts";
 
 const maxPerGroup = 3;
 
@@ -43,7 +43,7 @@ export function FailuresOverview() {
         title={buildAnalysisHeadline(design, report).title}
         detail={<p>Add traffic to see risks and failure impact.</p>}
       >
-        <DetailPageLinks tab="failures" />
+        null
       </TabFrame>
     );
   }
@@ -80,13 +80,13 @@ function TopRisks({ topRisks, hiddenCount }: { readonly topRisks: readonly Risk[
   return (
     <>
       {confirmed.length === 0 && potential.length > 0 ? null : (
-        <SectionBlock title="Top risks and error budget use" to="findings">
+        <SectionBlock title="Top risks and error budget use" to="risks">
           {confirmed.length === 0 ? <p className={styles["quiet"]}>No confirmed risks at this load.</p> : null}
           <RiskList risks={confirmed} headlineRisk={topRisks[0]} />
         </SectionBlock>
       )}
       {potential.length === 0 ? null : (
-        <SectionBlock title={potentialRisksTitle} to={confirmed.length === 0 ? "findings" : []}>
+        <SectionBlock title={potentialRisksTitle} to={confirmed.length === 0 ? "other-risks" : []}>
           <RiskList risks={potential} headlineRisk={topRisks[0]} />
         </SectionBlock>
       )}
@@ -125,10 +125,10 @@ function FailureDetails({ design, report, rest }: FailureDetailsProps) {
   return (
     <>
       <RecentRiskChanges />
-      <SectionBlock title="Downtime (min/year)" to={["what-if", "availability"]}>
+      <SectionBlock title="Downtime (min/year)" to={["blast-radius", "availability"]}>
         <OutageBars design={design} report={report} />
       </SectionBlock>
-      <SectionBlock title="Data durability" to="data">
+      <SectionBlock title="Data durability" to="durability">
         <p className={styles["quiet"]}>
           {report.data.stores.length === 0
             ? "The design has no data stores."

@@ -5,12 +5,12 @@ import { formatMultiple, formatPercent } from "#src/core/util/format.ts";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { isolateRtl } from "#src/editor/widgets/isolate-rtl.tsx";
+import { useSupportingAnalysis } from "../use-supporting-analysis.ts";
 import { AcceptFindingForm } from "./accept-finding-form.tsx";
+import findings from "./findings.module.css";
 import { MissingSettings } from "./missing-settings.tsx";
 import { SeverityIcon } from "./severity-icon.tsx";
 import { SuggestedFix } from "./suggested-fix.tsx";
-import { useSupportingAnalysis } from "../use-supporting-analysis.ts";
-import findings from "./findings.module.css";
 import { useExpandedFinding } from "./use-expanded-finding.ts";
 
 interface FindingItemProps {
@@ -78,7 +78,7 @@ function FindingActions({ risk, isInHeadline }: Required<FindingItemProps>) {
               {isDown ? "Clear what-if" : "What if this fails"}
             </Button>
           )}
-          <Button variant="quiet" size="small" onClick={() => session.showPage("findings")}>
+          <Button variant="quiet" size="small" onClick={() => session.showPage("risks")}>
             Details
           </Button>
           <Button variant="quiet" size="small" onClick={() => setAccepting(true)}>

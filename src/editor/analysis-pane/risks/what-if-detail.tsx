@@ -78,7 +78,7 @@ export function WhatIfDetail({ design, consequence, removal, onClose }: WhatIfDe
                 return;
               }
               updateSetup({ scenario: outage.target });
-              session.showPage("simulation");
+              session.showPage("traces");
             }}
           >
             {isScenario ? "Simulate" : "Save as scenario"}

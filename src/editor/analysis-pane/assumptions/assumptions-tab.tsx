@@ -5,15 +5,15 @@ import { allowGuesses, hasOptedOutRecords } from "#src/core/design/commands/allo
 import { allowsGuesses } from "#src/core/design/guesses.ts";
 import { useIsReadOnly, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
+import { hasVerdict } from "../overview/has-verdict.ts";
 import { useSupportingAnalysis } from "../use-supporting-analysis.ts";
 import styles from "./assumptions.module.css";
 import { AutoSizedList, instanceCounts } from "./auto-sized-list.tsx";
 import { DefaultValues } from "./default-values.tsx";
 import { GuessList } from "./guess-list.tsx";
-import { hasVerdict } from "../overview/has-verdict.ts";
 
 /** Lists the values that the results depend on but the user didn't set. */
-export function Assumptions() {
+export function AssumptionsTab() {
   const design = useSession((state) => state.design);
   const report = useSession((state) => state.report);
   const analysisState = useSupportingAnalysis(false);
