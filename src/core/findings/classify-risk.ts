@@ -53,11 +53,14 @@ export function isCauseOf(cause: Risk, effect: Risk): boolean {
   return cause.nodes.some((node) => effect.nodes.slice(1).includes(node));
 }
 
-const sketchRules: ReadonlySet<string> = new Set([
-  missingSettingsRuleId,
-  "structure.unjustified-component",
-  "structure.no-rate-limit",
-]);
+const hintRules: ReadonlySet<string> = new Set([missingSettingsRuleId, "structure.unjustified-component"]);
+
+/** Whether the finding is a note about the design's documentation or missing settings. Hints aren't risks. */
+export function isHint({ rule }: Pick<Risk, "rule">): boolean {
+  return hintRules.has(rule);
+}
+
+const sketchRules: ReadonlySet<string> = new Set([...hintRules, "structure.no-rate-limit"]);
 
 /** Whether the finding only reflects details missing from the design, so it may not apply to the real system. */
 export function isDesignGap({ rule, evidence, missing }: Risk): boolean {

@@ -3,18 +3,12 @@ import { defaultAvailabilityTarget } from "#src/core/component-api/rules/failure
 import type { Design } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import type { Risk } from "#src/core/results/analysis-report.ts";
-import type { Severity } from "#src/core/results/finding.ts";
 import { formatCount, formatMultiple, formatPercent } from "#src/core/util/format.ts";
 import type { CauseGroup } from "./group-by-cause.ts";
 import { commonNodeRules } from "./rules/common-node-rules.ts";
 import { structuralRules } from "./rules/structural-rules.ts";
 
-export const severityTitles: Readonly<Record<Severity, string>> = {
-  critical: "Critical",
-  high: "High",
-  medium: "Medium",
-  low: "Low",
-};
+export { severityTitles } from "#src/core/results/finding.ts";
 
 /** Summarizes the severe risks, such as "2 critical and 1 high risk." */
 export function formatRisksHeadline(open: readonly Risk[]): string {

@@ -1,6 +1,73 @@
 import type { Risk } from "#src/core/results/analysis-report.ts";
+import { bySeverity } from "#src/core/results/finding.ts";
+import { formatCount } from "#src/core/util/format.ts";
+import { isDesignGap, isHint, isMinorRisk, unboundedLoopRuleId } from "./classify-risk.ts";
 
-/** Returns the risks that the user hasn't accepted. */
-export function openRisks(risks: readonly Risk[]): readonly Risk[] {
-  return risks.filter(({ acknowledged }) => acknowledged === undefined);
+const noRisks: readonly Risk[] = [];
+const openRisksCache = new WeakMap<readonly Risk[], readonly Risk[]>();
+const byNodeCache = new WeakMap<readonly Risk[], ReadonlyMap<string, readonly Risk[]>>();
+
+/**
+ * Returns a report's risks, most severe first, without accepted risks and hints. Every list and count of risks starts
+ * here. The same input returns the same array, so store selectors can call it.
+ */
+export function openRisks(findings: readonly Risk[] = noRisks): readonly Risk[] {
+  const risks =
+    openRisksCache.get(findings) ??
+    findings.filter((finding) => finding.acknowledged === undefined && !isHint(finding)).sort(byPriority);
+  openRisksCache.set(findings, risks);
+  return risks;
+}
+
+/** Returns a component's open risks. A risk belongs to the component that causes it, not to those that it affects. */
+export function openRisksOf(findings: readonly Risk[] | undefined, nodeId: string): readonly Risk[] {
+  const risks = openRisks(findings);
+  const byNode = byNodeCache.get(risks) ?? groupByNode(risks);
+  byNodeCache.set(risks, byNode);
+  return byNode.get(nodeId) ?? noRisks;
+}
+
+/** Returns the notes about documentation and missing settings, except those that the user accepted. */
+export function openHints(findings: readonly Risk[]): readonly Risk[] {
+  return findings.filter((finding) => finding.acknowledged === undefined && isHint(finding));
+}
+
+export function formatRiskCount(count: number): string {
+  return `${formatCount(count)} ${count === 1 ? "risk" : "risks"}`;
+}
+
+function groupByNode(risks: readonly Risk[]): ReadonlyMap<string, readonly Risk[]> {
+  const byNode = new Map<string, Risk[]>();
+  for (const risk of risks) {
+    const [id] = risk.nodes;
+    if (id === undefined) continue;
+    const group = byNode.get(id) ?? [];
+    group.push(risk);
+    byNode.set(id, group);
+  }
+  return byNode;
+}
+
+function byPriority(first: Risk, second: Risk): number {
+  return (
+    // An unbounded loop comes first, because all other findings count only one iteration of it.
+    Number(second.rule === unboundedLoopRuleId) - Number(first.rule === unboundedLoopRuleId) ||
+    bySeverity(first, second) ||
+    rankWithinSeverity(first) - rankWithinSeverity(second) ||
+    overloadOf(second) - overloadOf(first) ||
+    second.budgetShare - first.budgetShare
+  );
+}
+
+/** Ranks causes above the missed SLOs that they lead to, and both above risks that need a trigger. */
+function rankWithinSeverity(risk: Risk): number {
+  if (risk.waitsForReview && isDesignGap(risk)) return 4;
+  if (isMinorRisk(risk)) return 3;
+  if (risk.waitsForReview) return 2;
+  return risk.rule.startsWith("target.") ? 1 : 0;
+}
+
+/** Returns demand divided by capacity, or 0. It breaks ties between overloads, which all use the whole error budget. */
+function overloadOf({ evidence }: Risk): number {
+  return Number(evidence["overloadFactor"] ?? 0);
 }

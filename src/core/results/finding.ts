@@ -5,6 +5,13 @@ export type Severity = (typeof severities)[number];
 
 export const severities = ["critical", "high", "medium", "low"] as const;
 
+export const severityTitles: Readonly<Record<Severity, string>> = {
+  critical: "Critical",
+  high: "High",
+  medium: "Medium",
+  low: "Low",
+};
+
 export function bySeverity(a: { readonly severity: Severity }, b: { readonly severity: Severity }): number {
   return severities.indexOf(a.severity) - severities.indexOf(b.severity);
 }

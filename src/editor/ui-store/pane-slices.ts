@@ -17,7 +17,7 @@ export function showFindingsOf(session: Session, nodeId: string | null): void {
 /** The key of the risk that is expanded in every risk list. */
 export const openedFindingSlice = defineSlice<string | null>(() => null);
 
-/** The journey ID that all analysis tabs show. Null means the first journey. */
+/** The ID of the journey that the canvas highlights and the analysis tabs show. Null if none is selected. */
 export const selectedJourneySlice = defineSlice<string | null>(() => null);
 
 /** True while the capacity page shows its planner dialog. */

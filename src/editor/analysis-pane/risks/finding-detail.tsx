@@ -7,7 +7,7 @@ import { AcceptFindingForm } from "./accept-finding-form.tsx";
 import { formatEvidenceLabel, formatEvidenceValue } from "./format-evidence.ts";
 import { MissingSettings } from "./missing-settings.tsx";
 import risks from "./risks.module.css";
-import { SuggestedFix } from "./suggested-fix.tsx";
+import { SuggestedFix } from "#src/editor/shared/risk-fix.tsx";
 
 interface FindingDetailProps {
   readonly risk: Risk;

@@ -10,7 +10,7 @@ import { AcceptFindingForm } from "./accept-finding-form.tsx";
 import findings from "./findings.module.css";
 import { MissingSettings } from "./missing-settings.tsx";
 import { SeverityIcon } from "./severity-icon.tsx";
-import { SuggestedFix } from "./suggested-fix.tsx";
+import { SuggestedFix } from "#src/editor/shared/risk-fix.tsx";
 import { useExpandedFinding } from "./use-expanded-finding.ts";
 
 interface FindingItemProps {

@@ -14,7 +14,7 @@ import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session
 import { Button } from "#src/editor/widgets/button.tsx";
 import { ProgressBar } from "#src/editor/widgets/progress-bar.tsx";
 import { useToast } from "#src/editor/widgets/toast.tsx";
-import styles from "./suggested-fix.module.css";
+import styles from "./risk-fix.module.css";
 
 interface SuggestedFixProps {
   readonly risk: Risk;

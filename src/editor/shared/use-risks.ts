@@ -1,0 +1,55 @@
+import { findingKey } from "#src/core/design/accepted-findings.ts";
+import { openRisks, openRisksOf } from "#src/core/findings/open-risks.ts";
+import type { Risk } from "#src/core/results/analysis-report.ts";
+import type { SessionState } from "#src/editor/session/session.ts";
+import { defineSlice, uiStore, useUi } from "#src/editor/ui-store/ui-store.ts";
+
+/** The longest time to show an outdated list. */
+const maxStaleMs = 800;
+const noFindings: readonly Risk[] = [];
+
+const findingsOf = ({ report }: SessionState): readonly Risk[] => report?.risks ?? noFindings;
+
+/**
+ * The findings that the editor shows. Some rules must solve a modified design, so their findings arrive late. To
+ * prevent rows and counts from flickering on every edit, this holds the previous list until all checks finish.
+ */
+export const findingsSlice = defineSlice<readonly Risk[]>((session) => {
+  let timer: ReturnType<typeof setTimeout> | null = null;
+  const show = (findings: readonly Risk[]): void => uiStore(session).set(findingsSlice, findings);
+  function showPartialList(): void {
+    timer = null;
+    const state = session.store.getState();
+    const found = new Set(findingsOf(state).map(findingKey));
+    const unchecked = uiStore(session)
+      .get(findingsSlice)
+      .filter((risk) => !found.has(findingKey(risk)) && risk.nodes.every((id) => state.design.nodes.has(id)));
+    show([...findingsOf(state), ...unchecked]);
+  }
+  session.store.subscribe((state, previous) => {
+    if (findingsOf(state) === findingsOf(previous) && state.pendingRiskChecks === previous.pendingRiskChecks) return;
+    if (state.pendingRiskChecks > 0 && state.report !== null) {
+      timer ??= setTimeout(showPartialList, maxStaleMs);
+      return;
+    }
+    if (timer !== null) clearTimeout(timer);
+    timer = null;
+    show(findingsOf(state));
+  });
+  return findingsOf(session.store.getState());
+});
+
+/** Returns the design's open risks, most severe first. */
+export function useOpenRisks(): readonly Risk[] {
+  return useUi(findingsSlice, openRisks);
+}
+
+/** Returns a component's open risks, most severe first. */
+export function useNodeRisks(nodeId: string): readonly Risk[] {
+  return useUi(findingsSlice, (findings) => openRisksOf(findings, nodeId));
+}
+
+/** Returns the severity of a component's worst open risk. The caller renders again only if that changes. */
+export function useWorstSeverity(nodeId: string): Risk["severity"] | null {
+  return useUi(findingsSlice, (findings) => openRisksOf(findings, nodeId)[0]?.severity ?? null);
+}
