@@ -1,0 +1,36 @@
+import { ownerId } from "#src/core/design/replica-set-id.ts";
+import type { AnalysisReport, JourneyReport } from "#src/core/results/analysis-report.ts";
+
+/**
+ * Returns max throughput as a multiple of peak load: the highest load without saturation, a missed latency SLO, or a
+ * retry storm. Returns 0 if no load meets an SLO, and null if the load is unlimited or still being computed.
+ */
+export function maxLoadOf({ loadLimit, maxLoad }: AnalysisReport): number | null {
+  if (loadLimit === null) return null;
+  // A saturation limit is set just below capacity, which would round 2,000 req/s down to 1,990.
+  return loadLimit.cause === "saturation" ? (maxLoad ?? loadLimit.load) : loadLimit.load;
+}
+
+/** Returns `maxLoadOf` in req/s. Also returns null if there's no traffic. */
+export function maxThroughputOf(report: AnalysisReport): number | null {
+  const load = maxLoadOf(report);
+  const peakRate = peakRateOf(report);
+  return load === null || peakRate === 0 ? null : load * peakRate;
+}
+
+/** Returns the ID of the first component to saturate. If that's a database's replicas, it's the database's ID. */
+export function bottleneckOf({ breaksFirst: [first] }: AnalysisReport): string | null {
+  return first === undefined ? null : ownerId(first);
+}
+
+/** Returns the request rate of all journeys at 1× load, in req/s. */
+export function peakRateOf(report: AnalysisReport): number {
+  return report.journeys.reduce((total, journey) => total + journeyPeakRateOf(report, journey), 0);
+}
+
+function journeyPeakRateOf({ load, breakingLoads }: AnalysisReport, journey: JourneyReport): number {
+  if (journey.closed === null || journey.maxPerSecond === null) return journey.offeredPerSecond / load;
+  // Users slow down as queues grow, so use their rate without queueing, which the saturation loads also assume.
+  const saturationLoad = breakingLoads.find(({ node }) => node === journey.bottleneck)?.load;
+  return saturationLoad === undefined ? journey.offeredPerSecond / load : journey.maxPerSecond / saturationLoad;
+}
