@@ -6,9 +6,9 @@ import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session
 import { preloadableComponent, useWhenIdle } from "#src/editor/widgets/preloadable-component.tsx";
 import { ProgressBar } from "#src/editor/widgets/progress-bar.tsx";
 import { Tabs } from "#src/editor/widgets/tabs.tsx";
+import styles from "./analysis-pane.module.css";
 import { AnalysisProblems } from "./analysis-problems.tsx";
 import { OverviewTab } from "./overview/overview-tab.tsx";
-import styles from "./pane.module.css";
 import { type PaneSlots, PaneSlotsContext } from "./pane-slots.ts";
 import { RiskCountBadge } from "./risks/risk-count-badge.tsx";
 
@@ -51,7 +51,7 @@ export function AnalysisPane({ slots, inspector }: AnalysisPaneProps) {
   return (
     <PaneSlotsContext value={slots}>
       <div className={styles["frame"]}>
-        <div className={styles["places"]}>
+        <div className={styles["tabs"]} data-tab={activeTab}>
           <Tabs
             label="Analysis"
             value={activeTab}

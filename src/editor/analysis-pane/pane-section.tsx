@@ -8,7 +8,9 @@ import styles from "./pane-section.module.css";
 interface PaneSectionProps {
   readonly id: AnalysisSection;
   readonly count?: number;
-  /** Content after the heading, such as column titles, a link, or a short summary. */
+  /** A link directly after the heading, such as "+ Add". */
+  readonly action?: ReactNode;
+  /** Column titles, a link, or a short summary. It's right-aligned, or follows the heading if that's collapsible. */
   readonly aside?: ReactNode;
   /** A collapsible section starts collapsed, and mounts its content only while it's expanded. */
   readonly isCollapsible?: boolean;
@@ -17,27 +19,41 @@ interface PaneSectionProps {
 
 const expandedSlice = defineSlice<Partial<Record<AnalysisSection, boolean>>>(() => ({}));
 
+/** Requests that a section has responded to, so that it doesn't take focus again if it remounts. */
+const handledRequests = new WeakSet<object>();
+
 /** A section of an analysis tab. `session.showPage(id)` expands it, scrolls to it, and focuses its heading. */
-export function PaneSection({ id, count, aside, isCollapsible = false, children }: PaneSectionProps) {
+export function PaneSection({ id, count, action, aside, isCollapsible = false, children }: PaneSectionProps) {
   const session = useSessionCommands();
   const headingId = useId();
-  const heading = useRef<HTMLHeadingElement>(null);
+  const section = useRef<HTMLElement>(null);
   const isExpanded = useUi(expandedSlice, (expanded) => expanded[id] === true) || !isCollapsible;
   const request = useSession(({ requestedPage }) => (requestedPage?.page === id ? requestedPage : null));
   useEffect(() => {
-    if (request === null) return;
+    if (request === null || handledRequests.has(request)) return;
     uiStore(session).set(expandedSlice, { ...uiStore(session).get(expandedSlice), [id]: true });
-    heading.current?.focus({ preventScroll: true });
-    // Wait for the expanded content, which determines how far the tab can scroll.
-    const frame = requestAnimationFrame(() => heading.current?.scrollIntoView({ block: "start" }));
+    // Wait for the expanded content, which determines how far the tab can scroll, and for a closing dialog to restore
+    // focus.
+    const frame = requestAnimationFrame(() => {
+      handledRequests.add(request);
+      if (!section.current?.contains(document.activeElement)) {
+        section.current?.querySelector("h3")?.focus({ preventScroll: true });
+      }
+      section.current?.scrollIntoView({ block: "start" });
+    });
     return () => cancelAnimationFrame(frame);
   }, [session, id, request]);
   const toggle = () =>
     uiStore(session).set(expandedSlice, { ...uiStore(session).get(expandedSlice), [id]: !isExpanded });
   return (
-    <section className={styles["section"]} aria-labelledby={headingId} data-collapsible={isCollapsible || undefined}>
+    <section
+      ref={section}
+      className={styles["section"]}
+      aria-labelledby={headingId}
+      data-expanded={isCollapsible ? isExpanded : undefined}
+    >
       <header>
-        <h3 id={headingId} ref={heading} tabIndex={-1}>
+        <h3 id={headingId} tabIndex={-1}>
           {isCollapsible ? (
             <button type="button" aria-expanded={isExpanded} onClick={toggle}>
               {pageTitle(id)}
@@ -47,8 +63,9 @@ export function PaneSection({ id, count, aside, isCollapsible = false, children 
           )}
         </h3>
         {count === undefined ? null : <span className={styles["count"]}>{count}</span>}
-        <div className={styles["aside"]}>{aside}</div>
-        {isCollapsible ? <ChevronDown size={16} aria-hidden="true" data-expanded={isExpanded} /> : null}
+        {action}
+        <div className={styles["aside"]}>{typeof aside === "string" ? <span>{aside}</span> : aside}</div>
+        {isCollapsible ? <ChevronDown size={14} aria-hidden="true" /> : null}
       </header>
       {isExpanded ? <Suspense>{children}</Suspense> : null}
     </section>

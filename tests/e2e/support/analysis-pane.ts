@@ -1,44 +1,80 @@
 import type { Locator, Page } from "@playwright/test";
 import { expect } from "./test.ts";
 
-export const pagesByTab = {
-  Summary: ["Overview"],
-  Load: ["Load curve", "Capacity", "Paths", "Simulation"],
-  Failures: ["Risks", "What-if", "Availability", "Data"],
-  Cost: ["Cost by component"],
-  Traffic: ["Journeys", "Estimates", "Sensitivity"],
-  Assumptions: [],
+/** Section headings in display order. Some sections, such as "Accepted risks", appear only if they have content. */
+export const sectionsByTab = {
+  Overview: ["Bottlenecks", "Journeys", "Top risks", "Assumptions"],
+  Performance: ["Latency vs. load", "Utilization by component", "Latency percentiles", "Request paths", "Traces"],
+  Risks: [
+    "Overloaded components",
+    "Single points of failure",
+    "Other risks",
+    "Availability",
+    "Blast radius",
+    "Durability and consistency",
+    "Accepted risks",
+  ],
+  Cost: ["Cost by component", "Cost by journey", "Cost by resource", "Prices"],
+  Assumptions: ["Guessed traffic", "Default values", "Auto-sized components", "Capacity estimate", "Sensitivity"],
 } as const;
 
-export type TabName = keyof typeof pagesByTab;
-export type PageName = (typeof pagesByTab)[TabName][number];
+export type TabName = keyof typeof sectionsByTab;
+export type SectionName = (typeof sectionsByTab)[TabName][number];
+type TileName = "Max throughput" | "p99 latency" | "Availability" | "Monthly cost";
 
-export const tabNames = Object.keys(pagesByTab) as TabName[];
-export const pageNames: readonly PageName[] = tabNames.flatMap((tab): readonly PageName[] => pagesByTab[tab]);
+export const tabNames = Object.keys(sectionsByTab) as TabName[];
+
+export function analysisTab(page: Page, tab: TabName): Locator {
+  return page.getByRole("tablist", { name: "Analysis" }).getByRole("tab", { name: tab });
+}
 
 export async function openTab(page: Page, tab: TabName): Promise<Locator> {
   await analysisTab(page, tab).click();
   return page.getByRole("tabpanel", { name: tab });
 }
 
-export function analysisTab(page: Page, tab: TabName): Locator {
-  return page.getByRole("tablist", { name: "Analysis" }).getByRole("tab", { name: tab });
+export function paneSection(page: Page, heading: SectionName): Locator {
+  return page.getByRole("tabpanel").getByRole("region", { name: heading, exact: true }).first();
 }
 
-export async function openPage(page: Page, name: PageName): Promise<Locator> {
-  const tab = tabNames.find((each) => (pagesByTab[each] as readonly string[]).includes(name));
-  if (tab === undefined) throw new Error(`No tab has the page "${name}"`);
-  const panel = await openTab(page, tab);
-  await panel.getByRole("button", { name, exact: true }).click();
-  const opened = detailPage(page, name);
-  await expect(opened).toBeVisible();
-  return opened;
+/** Opens the section's tab, and expands the section if it's collapsed. */
+export async function openSection(page: Page, heading: SectionName): Promise<Locator> {
+  const tab = tabNames.find((each) => (sectionsByTab[each] as readonly string[]).includes(heading));
+  if (tab === undefined) throw new Error(`No tab has the section "${heading}"`);
+  await openTab(page, tab);
+  const section = paneSection(page, heading);
+  await expect(section).toBeVisible();
+  const toggle = section.getByRole("heading", { level: 3 }).first().getByRole("button", { expanded: false });
+  if ((await toggle.count()) > 0) await toggle.click();
+  return section;
 }
 
-export function detailPage(page: Page, name: PageName): Locator {
-  return page.getByRole("tabpanel").getByRole("region", { name, exact: true }).first();
+/** Returns one of the four tiles on the Overview tab. Its text is the label, the value, and the status line. */
+export function metricTile(page: Page, name: TileName): Locator {
+  return page.getByRole("list", { name: "Key metrics" }).getByRole("button", { name: new RegExp(`^${name}`) });
 }
 
 export function inspectorPane(page: Page): Locator {
   return page.getByRole("complementary", { name: "Inspector" });
 }
+
+// The old page names remain until every spec uses `openSection`.
+const sectionOfPage = {
+  Overview: "Bottlenecks",
+  "Load curve": "Latency vs. load",
+  Capacity: "Utilization by component",
+  Paths: "Request paths",
+  Simulation: "Traces",
+  Risks: "Other risks",
+  "What-if": "Blast radius",
+  Availability: "Availability",
+  Data: "Durability and consistency",
+  "Cost by component": "Cost by component",
+  Journeys: "Journeys",
+  Estimates: "Capacity estimate",
+  Sensitivity: "Sensitivity",
+} as const;
+export type PageName = keyof typeof sectionOfPage;
+export const pageNames = Object.keys(sectionOfPage) as PageName[];
+export const openPage = (page: Page, name: PageName): Promise<Locator> => openSection(page, sectionOfPage[name]);
+export const detailPage = (page: Page, name: PageName): Locator => paneSection(page, sectionOfPage[name]);
