@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { findBestFitArea } from "./fit-area.ts";
+import { findBestFitArea, isUncovered, withCardOverhang } from "./fit-area.ts";
 
 const frame = { width: 1440, height: 852 };
 const tools = { x: 12, y: 200, width: 50, height: 450 };
@@ -10,7 +10,7 @@ test("findBestFitArea uses the area that the toolbars don't cover", () => {
   expect(findBestFitArea(frame, [], diagram, 2).box).toEqual({ x: 0, y: 0, ...frame });
   const { box, zoom } = findBestFitArea(frame, [tools, dock], diagram, 2);
   expect(box).toEqual({ x: 62, y: 0, width: 1378, height: 740 });
-  expect(zoom).toBeCloseTo((1378 - 48) / 1076, 6);
+  expect(zoom).toBeCloseTo((1378 - 32) / 1076, 6);
 });
 
 test("findBestFitArea caps the zoom and picks the widest area for a small diagram", () => {
@@ -21,13 +21,21 @@ test("findBestFitArea caps the zoom and picks the widest area for a small diagra
 });
 
 test("findBestFitArea zooms slightly into the margins to reach the next detail level", () => {
-  const wide = { width: 1392 / 0.84, height: 100 };
+  const wide = { width: 1408 / 0.84, height: 100 };
   expect(findBestFitArea(frame, [], wide, 2).zoom).toBe(0.85);
-  expect(findBestFitArea(frame, [], { width: 1392 / 0.8, height: 100 }, 2).zoom).toBeCloseTo(0.8, 6);
+  expect(findBestFitArea(frame, [], { width: 1408 / 0.8, height: 100 }, 2).zoom).toBeCloseTo(0.8, 6);
 });
 
 test("findBestFitArea fits a wide diagram next to the component palette instead of below it", () => {
   const palette = { x: 0, y: 0, width: 290, height: 620 };
   const { box } = findBestFitArea({ width: 1920, height: 940 }, [palette], { width: 2000, height: 200 }, 1);
   expect(box).toEqual({ x: 290, y: 0, width: 1630, height: 940 });
+});
+
+test("isUncovered rejects a card that is under an overlay, or whose tags are outside the canvas", () => {
+  const cardAt = (x: number, y: number) => withCardOverhang({ x, y, width: 194, height: 76 });
+  expect(isUncovered(cardAt(400, 300), frame, [tools, dock])).toBe(true);
+  expect(isUncovered(cardAt(400, 680), frame, [tools, dock])).toBe(false);
+  expect(isUncovered(cardAt(400, 10), frame, [])).toBe(false);
+  expect(isUncovered(cardAt(1244, 300), frame, [])).toBe(false);
 });

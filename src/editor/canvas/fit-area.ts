@@ -2,7 +2,7 @@ import { type Box, overlaps } from "#src/core/design/geometry/box.ts";
 import { minZoomLevels } from "./detail-levels.ts";
 
 /** Margin around a fitted diagram, in pixels. It can shrink to `minMargin` if space is tight. */
-const defaultMargin = 24;
+const defaultMargin = 16;
 const minMargin = 4;
 /** Zoom to fit can shrink its margins to zoom in by this extra fraction, if that makes nodes show more detail. */
 const maxZoomGrowth = 0.05;
@@ -46,6 +46,19 @@ export function findBestFitArea(
     if (isLarger) best = { box, zoom };
   }
   return { box: best.box, zoom: roundUpToDetailLevel(best, diagram) };
+}
+
+/** How far a card's tags and stacked instances extend beyond its box, in canvas units. */
+const cardOverhang = { top: 18, right: 8 };
+
+export function withCardOverhang({ x, y, width, height }: Box): Box {
+  return { x, y: y - cardOverhang.top, width: width + cardOverhang.right, height: height + cardOverhang.top };
+}
+
+/** Returns true if a box is inside the canvas and no overlay covers any of it. */
+export function isUncovered(box: Box, frame: Pick<Box, "width" | "height">, covered: readonly Box[]): boolean {
+  const isInside = box.x >= 0 && box.y >= 0 && box.x + box.width <= frame.width && box.y + box.height <= frame.height;
+  return isInside && !covered.some((overlay) => overlaps(box, overlay));
 }
 
 function roundUpToDetailLevel({ box, zoom }: FitArea, diagram: Pick<Box, "width" | "height">): number {

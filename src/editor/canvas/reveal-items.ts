@@ -1,6 +1,7 @@
 import type { Box } from "#src/core/design/geometry/box.ts";
 import { boundingBoxOf } from "#src/core/design/geometry/scene.ts";
 import type { CanvasTools } from "./canvas-context.ts";
+import { withCardOverhang } from "./fit-area.ts";
 import type { FitOptions } from "./react-flow-viewport.ts";
 
 /** Returns the bounding box of the items, or null if none of them is on the canvas. */
@@ -23,5 +24,5 @@ export function revealWithDiagram(tools: CanvasTools, box: Box, isInstant?: bool
 
 export function fitToItems(tools: CanvasTools, ids: Iterable<string>, options?: FitOptions): void {
   const box = boundsOfItems(tools, ids);
-  if (box !== null) tools.view.fit(box, options);
+  if (box !== null) tools.view.fit(withCardOverhang(box), options);
 }

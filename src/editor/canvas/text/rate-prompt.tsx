@@ -1,17 +1,20 @@
 import { NodeToolbar, Position } from "@xyflow/react";
-import { useEffect, useRef, useState } from "react";
+import { useCallback, useEffect, useRef, useState } from "react";
 import { catalog } from "#library/catalog.ts";
 import { journeyHasTraffic } from "#src/core/compile/has-traffic.ts";
 import { setRate } from "#src/core/design/commands/set-rate.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
 import { parseAmount } from "#src/core/util/amounts/parse-amount.ts";
 import type { SessionState } from "#src/editor/session/session.ts";
+import { promptForRateSlice } from "#src/editor/shared/request-traffic.ts";
+import { usePublish } from "#src/editor/ui-store/ui-store.ts";
 import { useIsReadOnly, useSession } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { isComposing } from "#src/editor/widgets/is-composing.ts";
 import { useCanvas, useCanvasTools } from "../canvas-context.ts";
 import { nameOf } from "../canvas-store.ts";
 import { focusItem } from "../focus.ts";
+import { promptForRate } from "../insert/prompt-for-rate.ts";
 import { isCanvasKeyTarget } from "../keyboard/canvas-keys.ts";
 import styles from "./rate-prompt.module.css";
 
@@ -40,6 +43,11 @@ export function findSelectedIdleClient({ design, selectedNodes }: SessionState):
 
 /** Prompts for the selected client's request rate, which all metrics are computed from. */
 export function RatePrompt() {
+  const tools = useCanvasTools();
+  usePublish(
+    promptForRateSlice,
+    useCallback(() => promptForRate(tools), [tools]),
+  );
   const source = useSession(findSelectedIdleClient);
   const isReadOnly = useIsReadOnly();
   const isBusy = useCanvas((state) => state.renaming !== null || state.connection !== null);

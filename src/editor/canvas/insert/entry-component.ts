@@ -1,0 +1,26 @@
+import type { Design } from "#src/core/design/document.ts";
+import { isCallable } from "#src/editor/shared/node-creation.ts";
+
+/**
+ * Returns the component that a new client should call: among those that nothing calls, the one that reaches the most
+ * others. Returns null if the design has nothing to call.
+ */
+export function findEntryComponent({ nodes, edges }: Design): string | null {
+  const callees = new Map<string, string[]>();
+  const called = new Set<string>();
+  for (const { source, target, drawnOnly } of edges.values()) {
+    if (drawnOnly === true) continue;
+    callees.set(source, [...(callees.get(source) ?? []), target]);
+    called.add(target);
+  }
+  const callable = [...nodes.values()].filter(({ kind }) => isCallable(kind)).map(({ id }) => id);
+  // In a call cycle, every component has a caller.
+  const candidates = callable.some((id) => !called.has(id)) ? callable.filter((id) => !called.has(id)) : callable;
+  let best: { readonly id: string; readonly reach: number } | null = null;
+  for (const id of candidates) {
+    const reached = new Set([id]);
+    for (const caller of reached) for (const callee of callees.get(caller) ?? []) reached.add(callee);
+    if (best === null || reached.size > best.reach) best = { id, reach: reached.size };
+  }
+  return best?.id ?? null;
+}

@@ -1,0 +1,59 @@
+import { kindDirectory } from "#library/catalog.ts";
+import { addNode } from "#src/core/design/commands/add-node.ts";
+import { connectNodes } from "#src/core/design/commands/connect-nodes.ts";
+import type { Command, DesignNode, Position } from "#src/core/design/document.ts";
+import { ancestorsOf } from "#src/core/design/queries.ts";
+import { nodeSize } from "#src/core/design/quick-layout.ts";
+import { createNode, newEdge } from "#src/editor/shared/node-creation.ts";
+import { findClient } from "#src/editor/shared/request-traffic.ts";
+import type { CanvasTools } from "../canvas-context.ts";
+import { findFreePositionNextTo } from "../keyboard/directional-navigation.ts";
+import { boundsOfItems, revealWithDiagram } from "../reveal-items.ts";
+import { findFreeCenter } from "./drop-positions.ts";
+import { findEntryComponent } from "./entry-component.ts";
+
+/** The space that the rate prompt needs below its client, in canvas units. */
+const promptHeight = 90;
+
+/** Focuses the request rate prompt of the design's client. Adds a client first if there is none. */
+export function promptForRate(tools: CanvasTools): void {
+  const { canvas, session } = tools;
+  const client = findClient(session.store.getState().design) ?? addClient(tools);
+  if (client === null) return;
+  session.setMetricsVisibility("auto");
+  session.select([client], []);
+  canvas.setState({ ratePromptId: client });
+  const box = boundsOfItems(tools, [client]);
+  if (box !== null) revealWithDiagram(tools, { ...box, height: box.height + promptHeight }, true);
+}
+
+/** Adds a client in front of the entry component. Returns its ID, or null if the edit is rejected. */
+function addClient(tools: CanvasTools): string | null {
+  const { design } = tools.session.store.getState();
+  const entry = findEntryComponent(design);
+  const client = createNode(design, { kind: "client" }, findClientPosition(tools, entry), null);
+  return tools.session.runOrNotify(`Add ${client.name}`, addCaller, { client, entry }) ? client.id : null;
+}
+
+/** Returns a free position to the left of the entry component, outside any group that contains it. */
+function findClientPosition(tools: CanvasTools, entry: string | null): Position {
+  const { boxes } = tools.canvas.getState();
+  const entryBox = boxes.get(entry ?? "");
+  if (entry === null || entryBox === undefined) {
+    const { x, y } = findFreeCenter(tools, nodeSize);
+    return { x: x - nodeSize.width / 2, y: y - nodeSize.height / 2 };
+  }
+  const { x } = boundsOfItems(tools, ancestorsOf(tools.session.store.getState().design, entry)) ?? entryBox;
+  const { annotations } = tools.session.store.getState().design;
+  const obstacles = [...boxes].flatMap(([id, box]) => (annotations.get(id)?.type === "frame" ? [] : [box]));
+  return findFreePositionNextTo(obstacles, { ...entryBox, x }, "left", nodeSize);
+}
+
+const addCaller: Command<{ readonly client: DesignNode; readonly entry: string | null }> = (
+  design,
+  { client, entry },
+) => {
+  const added = addNode(design, { node: client, kinds: kindDirectory });
+  if (!added.ok || entry === null) return added;
+  return connectNodes(added.value, { edge: newEdge(added.value, client.id, entry), kinds: kindDirectory });
+};

@@ -1,0 +1,112 @@
+import { useLayoutEffect } from "react";
+import { type Box, overlaps } from "#src/core/design/geometry/box.ts";
+import { needsLayout } from "#src/core/design/queries.ts";
+import { refitRequestsSlice } from "#src/editor/shared/refit-diagram.ts";
+import { presentationSlice } from "#src/editor/ui-store/canvas-slices.ts";
+import { selectedJourneySlice } from "#src/editor/ui-store/pane-slices.ts";
+import { defineSlice, uiStore } from "#src/editor/ui-store/ui-store.ts";
+import type { CanvasTools } from "./canvas-context.ts";
+import type { CanvasState } from "./canvas-state.ts";
+import { sizeAt } from "./detail-levels.ts";
+import { findBestFitArea, isUncovered, withCardOverhang } from "./fit-area.ts";
+import { isRearranged } from "./is-rearranged.ts";
+import type { FlowView } from "./react-flow-viewport.ts";
+import { allItemIds, boundsOfItems, fitToItems } from "./reveal-items.ts";
+
+type Viewport = ReturnType<FlowView["viewport"]>;
+
+/** Stores a session's viewport while the canvas shows another session. */
+const lastViewportSlice = defineSlice<Viewport | null>(() => null);
+
+/** Above this zoom level, the cards of a small design look oversized next to the rest of the UI. */
+const maxAutoZoom = 1.25;
+
+/**
+ * Zooms to fit when a design opens, when the initial auto layout finishes, when the diagram is rearranged, and when a
+ * pane or bar starts to hide part of it.
+ */
+export function useAutoFit(tools: CanvasTools, frame: HTMLElement | null): void {
+  useLayoutEffect(() => {
+    if (frame === null) return;
+    const ui = uiStore(tools.session);
+    const fitAll = (isInstant = false) => fitToItems(tools, allItemIds(tools), { isInstant, maxZoom: maxAutoZoom });
+    const before = ui.get(lastViewportSlice);
+    // Set the viewport before the first paint to avoid a flash of the wrong view.
+    if (before === null) fitAll(true);
+    else tools.view.setViewport(before);
+    const isLayoutPending = () => needsLayout(tools.session.store.getState().design);
+    let wasLayoutPending = isLayoutPending();
+    let animationFrame = 0;
+    const scheduleRefit = () => {
+      cancelAnimationFrame(animationFrame);
+      // Wait two frames, so that whatever prompted the request is on screen and can be measured.
+      animationFrame = requestAnimationFrame(() => {
+        animationFrame = requestAnimationFrame(() => refit(tools));
+      });
+    };
+    const subscriptions = [
+      tools.session.onChange((_change, source) => {
+        const isLayoutDone = wasLayoutPending && !isLayoutPending();
+        wasLayoutPending = isLayoutPending();
+        // Skip the animation, because the old positions are unrelated to the new ones.
+        if (isLayoutDone || (source === "load" && isOutOfView(tools))) fitAll(true);
+      }),
+      tools.canvas.subscribe((state, previous) => {
+        if (
+          state.boxes !== previous.boxes &&
+          !tools.canvas.isDragging() &&
+          isRearranged(componentBoxes(previous), componentBoxes(state))
+        )
+          requestAnimationFrame(() => fitAll());
+      }),
+      ui.subscribe(refitRequestsSlice, scheduleRefit),
+      // Selecting a journey shows the journey bar.
+      ui.subscribe(selectedJourneySlice, (id, previous) => id !== null && previous === null && scheduleRefit()),
+    ];
+    return () => {
+      ui.set(lastViewportSlice, tools.view.viewport());
+      cancelAnimationFrame(animationFrame);
+      for (const unsubscribe of subscriptions) unsubscribe();
+    };
+  }, [tools, frame]);
+}
+
+/** Brings hidden items into the free area without zooming in. The view stays still if nothing is hidden. */
+function refit(tools: CanvasTools): void {
+  const { canvas, session, view } = tools;
+  const bounds = boundsOfItems(tools, allItemIds(tools));
+  if (bounds === null || canvas.isDragging() || uiStore(session).get(presentationSlice) !== null) return;
+  const { frame, covered } = view.measureOverlays();
+  const viewport = view.viewport();
+  const isVisible = (box: Box) => isUncovered(toScreen(withCardOverhang(box), viewport), frame, covered);
+  if ([...canvas.getState().boxes.values()].every(isVisible)) return;
+  const fitZoom = findBestFitArea(frame, covered, withCardOverhang(bounds), viewport.zoom).zoom;
+  // A user who has zoomed far into a large design would lose their place, so keep only the selection in view.
+  const isZoomedIn = sizeAt(fitZoom) === "far" && viewport.zoom > 2 * fitZoom;
+  if (!isZoomedIn) {
+    fitToItems(tools, allItemIds(tools), { maxZoom: viewport.zoom });
+    return;
+  }
+  const selection = boundsOfItems(tools, session.store.getState().selectedNodes);
+  if (selection !== null) view.revealOrFit(withCardOverhang(selection));
+}
+
+function toScreen(box: Box, { x, y, zoom }: Viewport): Box {
+  return { x: box.x * zoom + x, y: box.y * zoom + y, width: box.width * zoom, height: box.height * zoom };
+}
+
+function componentBoxes({ nodes, boxes }: CanvasState): ReadonlyMap<string, Box> {
+  const result = new Map<string, Box>();
+  for (const { id, type } of nodes) {
+    const box = boxes.get(id);
+    if (type === "component" && box !== undefined) result.set(id, box);
+  }
+  return result;
+}
+
+/** Returns true if the diagram has items but all of them are outside the viewport. */
+function isOutOfView({ canvas, view }: CanvasTools): boolean {
+  const boxes = [...canvas.getState().boxes.values()];
+  const visibleArea = view.visibleArea();
+  return boxes.length > 0 && !boxes.some((box) => overlaps(box, visibleArea));
+}

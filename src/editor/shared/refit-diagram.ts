@@ -1,0 +1,14 @@
+import type { Session } from "#src/editor/session/session.ts";
+import { defineSlice, type Slice, uiStore } from "#src/editor/ui-store/ui-store.ts";
+
+/** Counts refit requests. The canvas handles each one after the next render. */
+export const refitRequestsSlice: Slice<number> = defineSlice(() => 0);
+
+/**
+ * Moves the diagram into the free area of the canvas, if anything hides part of it. Call this after you cover part of
+ * the canvas or enlarge the diagram.
+ */
+export function refitDiagram(session: Session): void {
+  const ui = uiStore(session);
+  ui.set(refitRequestsSlice, ui.get(refitRequestsSlice) + 1);
+}
