@@ -173,12 +173,22 @@ export interface SeriesPoint {
   /** In the same order as the report's `nodes`. */
   readonly nodes: readonly {
     readonly id: string;
+    readonly arrivalsPerSecond: number;
+    /** Failed requests divided by finished requests, including errors from downstream calls. */
+    readonly errorRate: number;
     readonly queueLength: number;
+    /** Busy servers divided by active servers. */
     readonly utilization: number;
+    /** Demand divided by capacity at the busiest instance, above 1 if overloaded. Null without active servers. */
+    readonly offeredUtilization: number | null;
     readonly servers: number;
+    readonly instancesUp: number;
+    readonly instancesDown: number;
     /** Null if there were no cache lookups. */
     readonly hitRatio: number | null;
   }[];
+  /** In the same order as the report's `edges`. Counts all attempts. */
+  readonly edges: readonly { readonly id: string; readonly callsPerSecond: number }[];
 }
 
 export interface SimulationLogEntry {

@@ -8,6 +8,7 @@ import {
 } from "#src/core/engine/simulation/replication-record.ts";
 import type { ByCause, SeriesPoint, SimulatedTrace, SimulationLogEntry } from "#src/core/results/simulation-report.ts";
 import type { CompiledDesign } from "../compile-design.ts";
+import { busiestOverMean } from "./instance-imbalance.ts";
 
 /** Returns the nonzero values by failure cause. `valueAt` takes an index into `failureCauses`. */
 export function byCause(valueAt: (cause: number) => number): ByCause {
@@ -45,8 +46,13 @@ export function seriesPoints(
       isWarmUp: startMs < firstRecord.warmUpMs,
       journeys: compiled.model.journeyIds.map((id, index) => journeyPoint(all, id, index, intervalIndex, widthMs)),
       nodes: compiled.resolved.nodes.map(({ node, index }) =>
-        nodePoint(nodeStations[index], all, node.id, index, intervalIndex),
+        nodePoint(nodeStations[index], all, node.id, index, intervalIndex, widthMs),
       ),
+      edges: compiled.model.edgeIds.map((id, index) => ({
+        id,
+        callsPerSecond:
+          (meanOf(all.map(({ edgeAttempts }) => edgeAttempts[index]?.[intervalIndex] ?? 0)) * 1000) / widthMs,
+      })),
     });
   }
   return points;
@@ -84,6 +90,8 @@ interface NodeStations {
   readonly servers: number | null;
   /** Indices of the resources where the node's requests can queue, including its rate limit. */
   readonly queues: readonly number[];
+  /** The busiest instance's configured traffic relative to the mean, such as for a hot shard. */
+  readonly imbalance: number;
 }
 
 function stationsByNode({ model, resolved, stationOfNode }: CompiledDesign): readonly NodeStations[] {
@@ -91,8 +99,16 @@ function stationsByNode({ model, resolved, stationOfNode }: CompiledDesign): rea
   model.stations.forEach(({ node, edge }, station) => {
     if (edge === null) queues[node]?.push(station);
   });
-  return queues.map((stations, node) => ({ servers: stationOfNode[node] ?? null, queues: stations }));
+  return queues.map((stations, node) => {
+    const servers = stationOfNode[node] ?? null;
+    const station = model.stations[servers ?? -1];
+    const imbalance = station === undefined || station.autoscaling !== undefined ? 1 : busiestOverMean(station);
+    return { servers, queues: stations, imbalance };
+  });
 }
+
+/** From this utilization, servers that have no queue reject a notable fraction of their requests. */
+const minLimitedUtilization = 0.9;
 
 function nodePoint(
   nodeStations: NodeStations | undefined,
@@ -100,17 +116,33 @@ function nodePoint(
   id: string,
   index: number,
   intervalIndex: number,
+  widthMs: number,
 ): SeriesPoint["nodes"][number] {
-  const serverStation = nodeStations?.servers ?? null;
-  const mean = (station: number, metric: "waiting" | "busy" | "servers"): number =>
+  const atStation = (station: number, metric: keyof SeriesRecord["stations"][number]): number =>
     meanOf(all.map(({ stations }) => stations[station]?.[metric][intervalIndex] ?? 0));
-  const servers = serverStation === null ? 0 : mean(serverStation, "servers");
-  const busy = serverStation === null ? 0 : mean(serverStation, "busy");
+  const atServers = (metric: keyof SeriesRecord["stations"][number]): number =>
+    atStation(nodeStations?.servers ?? -1, metric);
+  const atNode = (metric: keyof SeriesRecord["nodes"][number]): number =>
+    meanOf(all.map(({ nodes }) => nodes[index]?.[metric][intervalIndex] ?? 0));
+  const servers = atServers("servers");
+  const utilization = servers > 0 ? atServers("busy") / servers : 0;
+  const [arrivals, departures] = [atServers("arrivals"), atServers("departures")];
+  // Busy servers can't show an overload, so scale them by the requests that arrive for each one that's served.
+  const isLimited = atServers("waiting") >= 1 || utilization >= minLimitedUtilization;
+  const excess = isLimited && departures > 0 ? Math.max(1, arrivals / departures) : 1;
+  // The measured imbalance includes sampling noise, and the configured one ignores that a hot shard can be down.
+  const imbalance = Math.max(1, Math.min(nodeStations?.imbalance ?? 1, atServers("imbalance")));
+  const [completed, failed] = [atNode("completed"), atNode("failed")];
   return {
     id,
-    queueLength: (nodeStations?.queues ?? []).reduce((sum, station) => sum + mean(station, "waiting"), 0),
-    utilization: servers > 0 ? busy / servers : 0,
+    arrivalsPerSecond: (atNode("arrivals") * 1000) / widthMs,
+    errorRate: failed === 0 ? 0 : failed / (completed + failed),
+    queueLength: (nodeStations?.queues ?? []).reduce((sum, station) => sum + atStation(station, "waiting"), 0),
+    utilization,
+    offeredUtilization: servers > 0 ? utilization * excess * imbalance : null,
     servers,
+    instancesUp: atNode("instancesUp"),
+    instancesDown: atNode("instancesDown"),
     hitRatio: meanOfFinite(all.map(({ hitRatios }) => hitRatios[index]?.[intervalIndex] ?? Number.NaN)),
   };
 }

@@ -63,7 +63,18 @@ function readSeries(tape: TapeReader, { intervalMs, model }: SimulationPlan): Se
       waiting: tape.list(),
       busy: tape.list(),
       servers: tape.list(),
+      arrivals: tape.list(),
+      imbalance: tape.list(),
+      departures: tape.list(),
     })),
+    nodes: tape.each(model.nodeIds.length, () => ({
+      arrivals: tape.list(),
+      completed: tape.list(),
+      failed: tape.list(),
+      instancesUp: tape.list(),
+      instancesDown: tape.list(),
+    })),
+    edgeAttempts: tape.each(model.edgeIds.length, () => tape.list()),
     hitRatios: tape.each(model.nodeIds.length, () => (tape.next() === 1 ? tape.list() : null)),
   };
 }

@@ -144,7 +144,22 @@ export interface SeriesRecord {
     readonly waiting: Float64Array<ArrayBuffer>;
     readonly busy: Float64Array<ArrayBuffer>;
     readonly servers: Float64Array<ArrayBuffer>;
+    /** Requests routed to an instance, including those that its full queue rejects. */
+    readonly arrivals: Float64Array<ArrayBuffer>;
+    /** The busiest instance's arrivals divided by the mean of the healthy instances. */
+    readonly imbalance: Float64Array<ArrayBuffer>;
+    readonly departures: Float64Array<ArrayBuffer>;
   }[];
+  readonly nodes: readonly {
+    readonly arrivals: Float64Array<ArrayBuffer>;
+    readonly completed: Float64Array<ArrayBuffer>;
+    /** Includes errors from downstream calls. */
+    readonly failed: Float64Array<ArrayBuffer>;
+    /** The instance counts at the end of each interval. */
+    readonly instancesUp: Float64Array<ArrayBuffer>;
+    readonly instancesDown: Float64Array<ArrayBuffer>;
+  }[];
+  readonly edgeAttempts: readonly Float64Array<ArrayBuffer>[];
   /** The hit ratio per interval for each node. Null for nodes that aren't caches. */
   readonly hitRatios: readonly (Float64Array<ArrayBuffer> | null)[];
 }

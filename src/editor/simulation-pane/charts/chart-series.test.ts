@@ -1,5 +1,6 @@
 import { describe, expect, test } from "vitest";
 import type { SeriesPoint } from "#src/core/results/simulation-report.ts";
+import { nodePoint } from "#tests/support/series-points.ts";
 import { errorSeries, latencySeries, nodeSeries, TimeGrid, throughputSeries, truncateName } from "./chart-series.ts";
 
 function point(second: number, overrides: Partial<SeriesPoint["journeys"][number]> = {}, queueLength = 0): SeriesPoint {
@@ -18,10 +19,11 @@ function point(second: number, overrides: Partial<SeriesPoint["journeys"][number
       },
     ],
     nodes: [
-      { id: "a", queueLength, utilization: 0.5, servers: 4, hitRatio: null },
-      { id: "cache", queueLength: 0, utilization: 0.1, servers: 2, hitRatio: 0.8 },
-      { id: "client", queueLength: 0, utilization: 0, servers: 0, hitRatio: null },
+      nodePoint("a", { queueLength, utilization: 0.5, servers: 4 }),
+      nodePoint("cache", { utilization: 0.1, servers: 2, hitRatio: 0.8 }),
+      nodePoint("client", { servers: 0 }),
     ],
+    edges: [],
   };
 }
 

@@ -6,7 +6,13 @@ import { journeyRows } from "./journey-rows.ts";
 function point(second: number, completed: number, failed: number, p99: number | null, offered = 1000): SeriesPoint {
   const latencyMs = { mean: p99, p50: p99, p99 };
   const one = { id: "order", offeredPerSecond: offered, completedPerSecond: completed, failedPerSecond: failed };
-  return { second, isWarmUp: false, journeys: [{ ...one, failedPerSecondByCause: {}, latencyMs }], nodes: [] };
+  return {
+    second,
+    isWarmUp: false,
+    journeys: [{ ...one, failedPerSecondByCause: {}, latencyMs }],
+    nodes: [],
+    edges: [],
+  };
 }
 
 function running(...points: readonly SeriesPoint[]): SimulationRun {

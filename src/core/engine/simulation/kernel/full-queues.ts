@@ -11,6 +11,7 @@ export function recordQueueRejection(call: CallState): void {
   edge.meter.calls++;
   edge.meter.attempts++;
   edge.target.meter.arrivals++;
+  edge.target.meter.failed++;
   edge.target.meter.failedByCause[cause.queueFull - 1]! += 1;
 }
 

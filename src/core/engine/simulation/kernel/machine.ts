@@ -157,13 +157,14 @@ export class Machine {
     this.journeys = journeys;
     this.journeyCount = journeys.length;
     this.traces = new TraceRecorder(journeys.length, tracedRequests);
-    this.series = new SeriesRecorder(intervalMs, journeys, stations, nodes);
+    this.series = new SeriesRecorder(intervalMs, journeys, stations, nodes, edges);
   }
 
   /** Resets all statistics at the end of the warm-up period. */
   startMeasuring(): void {
     const nowMs = this.nowMs;
     this.measuredFromMs = nowMs;
+    this.series.beforeCountersRestart();
     for (let journey = 0; journey < this.journeyCount; journey++) {
       this.journeys[journey]!.meter.restart();
       this.journeys[journey]!.series.startMeasuring();

@@ -31,6 +31,8 @@ export class JourneyMeter extends JourneyCounts {
 export class NodeMeter {
   arrivals: number = 0;
   completed: number = 0;
+  /** Requests that ended with an error, including errors from downstream calls. */
+  failed: number = 0;
   readonly failedByCause: Doubles = new Doubles(cause.COUNT);
   readonly residenceMs: QuantileSketch = new QuantileSketch();
   readonly waitMs: QuantileSketch = new QuantileSketch();
@@ -60,6 +62,7 @@ export class NodeMeter {
   restart(): void {
     this.arrivals = 0;
     this.completed = 0;
+    this.failed = 0;
     this.failedByCause.fill(0);
     this.residenceMs.clear();
     this.waitMs.clear();

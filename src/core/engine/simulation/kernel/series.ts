@@ -1,3 +1,4 @@
+import type { EdgeState } from "./edge-state.ts";
 import * as cause from "./failure-causes.ts";
 import type { JourneyState } from "./journey-state.ts";
 import { JourneyCounts } from "./meters.ts";
@@ -80,10 +81,63 @@ export class JourneySeries {
   }
 }
 
+/** Turns a cumulative counter into one count per interval. */
+class CounterSeries {
+  readonly counts: Tape = new Tape();
+  private previousTotal: number = 0;
+
+  close(total: number): void {
+    this.counts.put(total - this.previousTotal);
+    this.previousTotal = total;
+  }
+
+  /** Preserves the current interval's count if the counter is about to restart from `total` to 0. */
+  beforeRestart(total: number): void {
+    this.previousTotal -= total;
+  }
+}
+
 class StationSeries {
   readonly waiting: Tape = new Tape();
   readonly busy: Tape = new Tape();
   readonly servers: Tape = new Tape();
+  readonly arrivals: Tape = new Tape();
+  readonly imbalance: Tape = new Tape();
+  readonly departures: CounterSeries = new CounterSeries();
+
+  closeArrivals(station: StationState): void {
+    let total: number = 0;
+    let busiest: number = 0;
+    let instances: number = 0;
+    for (let index = 0; index < station.groupCount; index++) {
+      const group = station.groups[index]!;
+      total += group.intervalArrivals;
+      busiest = Math.max(busiest, group.intervalArrivals);
+      if (group.isUp && group.receivesTraffic) instances += 1;
+      group.intervalArrivals = 0;
+    }
+    this.arrivals.put(total);
+    this.imbalance.put(total > 0 ? (busiest * instances) / total : 1);
+  }
+}
+
+class NodeSeries {
+  readonly arrivals: CounterSeries = new CounterSeries();
+  readonly completed: CounterSeries = new CounterSeries();
+  readonly failed: CounterSeries = new CounterSeries();
+  readonly instancesUp: Tape = new Tape();
+  readonly instancesDown: Tape = new Tape();
+
+  close(node: NodeState): void {
+    this.arrivals.close(node.meter.arrivals);
+    this.completed.close(node.meter.completed);
+    this.failed.close(node.meter.failed);
+    const station = node.mainStation;
+    const instances: number = station === null ? node.instances : station.serving;
+    const down = Math.min(instances, node.failedInstances);
+    this.instancesUp.put(instances - down);
+    this.instancesDown.put(down);
+  }
 }
 
 /** Records one data point per interval from the start of the run. */
@@ -93,12 +147,21 @@ export class SeriesRecorder {
   private readonly stations: List<StationState>;
   private readonly stationSeries: List<StationSeries>;
   private readonly nodes: List<NodeState>;
+  private readonly nodeSeries: List<NodeSeries>;
+  private readonly edges: List<EdgeState>;
+  private readonly edgeAttempts: List<CounterSeries>;
   private readonly hits: Doubles;
   private readonly lookups: Doubles;
   private readonly hitRatios: List<Tape>;
   private intervals: i32 = 0;
 
-  constructor(intervalMs: number, journeys: List<JourneyState>, stations: List<StationState>, nodes: List<NodeState>) {
+  constructor(
+    intervalMs: number,
+    journeys: List<JourneyState>,
+    stations: List<StationState>,
+    nodes: List<NodeState>,
+    edges: List<EdgeState>,
+  ) {
     this.intervalMs = intervalMs;
     this.journeys = journeys;
     this.stations = stations;
@@ -106,6 +169,13 @@ export class SeriesRecorder {
     const stationSeries = new List<StationSeries>(stations.length);
     for (let station = 0; station < stations.length; station++) stationSeries[station] = new StationSeries();
     this.stationSeries = stationSeries;
+    const nodeSeries = new List<NodeSeries>(nodes.length);
+    for (let node = 0; node < nodes.length; node++) nodeSeries[node] = new NodeSeries();
+    this.nodeSeries = nodeSeries;
+    this.edges = edges;
+    const edgeAttempts = new List<CounterSeries>(edges.length);
+    for (let edge = 0; edge < edges.length; edge++) edgeAttempts[edge] = new CounterSeries();
+    this.edgeAttempts = edgeAttempts;
     this.hits = new Doubles(nodes.length);
     this.lookups = new Doubles(nodes.length);
     const hitRatios = new List<Tape>(nodes.length);
@@ -116,6 +186,21 @@ export class SeriesRecorder {
   recordLookup(node: i32, isHit: boolean): void {
     this.lookups[node]! += 1;
     if (isHit) this.hits[node]! += 1;
+  }
+
+  /** Call before the warm-up's counters are cleared, because the time series continues across that reset. */
+  beforeCountersRestart(): void {
+    for (let node = 0; node < this.nodes.length; node++) {
+      const series = this.nodeSeries[node]!;
+      const meter = this.nodes[node]!.meter;
+      series.arrivals.beforeRestart(meter.arrivals);
+      series.completed.beforeRestart(meter.completed);
+      series.failed.beforeRestart(meter.failed);
+    }
+    for (let station = 0; station < this.stations.length; station++)
+      this.stationSeries[station]!.departures.beforeRestart(this.stations[station]!.departures);
+    for (let edge = 0; edge < this.edges.length; edge++)
+      this.edgeAttempts[edge]!.beforeRestart(this.edges[edge]!.meter.attempts);
   }
 
   /** Appends the data points for the interval that just ended. */
@@ -132,11 +217,16 @@ export class SeriesRecorder {
       series.waiting.put(stationState.intervalWaitingMs / this.intervalMs);
       series.busy.put(stationState.intervalBusyMs / this.intervalMs);
       series.servers.put(stationState.intervalServersMs / this.intervalMs);
+      series.closeArrivals(stationState);
+      series.departures.close(stationState.departures);
       stationState.intervalWaitingMs = 0;
       stationState.intervalBusyMs = 0;
       stationState.intervalServersMs = 0;
     }
+    for (let edge = 0; edge < this.edges.length; edge++)
+      this.edgeAttempts[edge]!.close(this.edges[edge]!.meter.attempts);
     for (let node = 0; node < this.nodes.length; node++) {
+      this.nodeSeries[node]!.close(this.nodes[node]!);
       if (!this.nodes[node]!.servesLookups) continue;
       this.hitRatios[node]!.put(this.hits[node]! / this.lookups[node]!);
       this.hits[node] = 0;
@@ -152,7 +242,19 @@ export class SeriesRecorder {
       tape.putTape(series.waiting);
       tape.putTape(series.busy);
       tape.putTape(series.servers);
+      tape.putTape(series.arrivals);
+      tape.putTape(series.imbalance);
+      tape.putTape(series.departures.counts);
     }
+    for (let node = 0; node < this.nodes.length; node++) {
+      const series = this.nodeSeries[node]!;
+      tape.putTape(series.arrivals.counts);
+      tape.putTape(series.completed.counts);
+      tape.putTape(series.failed.counts);
+      tape.putTape(series.instancesUp);
+      tape.putTape(series.instancesDown);
+    }
+    for (let edge = 0; edge < this.edges.length; edge++) tape.putTape(this.edgeAttempts[edge]!.counts);
     for (let node = 0; node < this.nodes.length; node++) {
       tape.putFlag(this.nodes[node]!.servesLookups);
       if (this.nodes[node]!.servesLookups) tape.putTape(this.hitRatios[node]!);

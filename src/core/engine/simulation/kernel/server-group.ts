@@ -6,6 +6,8 @@ export class ServerGroup {
   readonly index: i32;
   servers: i32;
   busy: i32 = 0;
+  /** The requests routed to this instance in the current time series interval. */
+  intervalArrivals: number = 0;
   /** The instance's actual health, the time when it last changed, and the health that callers have detected. */
   isUp: boolean = true;
   changedMs: number = Number.NEGATIVE_INFINITY;

@@ -56,6 +56,7 @@ export function arrive(machine: Machine, frame: Frame, station: StationState, di
     if (group === null) group = selectAnyGroup(station);
   }
   frame.group = group;
+  group.intervalArrivals++;
   if (station.isProcessorSharing && canShare(station, group)) {
     arriveShared(machine, station, group, frame);
     return null;

@@ -54,6 +54,7 @@ export function visitEnded(machine: Machine, frame: Frame): void {
   const hasSucceeded = frame.cause === 0;
   const meter = frame.node!.meter;
   if (hasSucceeded) meter.completed++;
+  else meter.failed++;
   // Record the time of accepted requests. A node with no server pool never sets `accepted`, so also count any success.
   if (hasSucceeded || (flags & frameFlag.accepted) !== 0) meter.residenceMs.add(frame.ownMs);
   if ((flags & frameFlag.apply) !== 0 && hasSucceeded) {

@@ -34,6 +34,11 @@ export class InteractiveRun {
     return this.engine.timeMs >= this.endMs;
   }
 
+  /** True if so many calls are queued that the run can't continue. Its results so far are valid. */
+  get isOutOfMemory(): boolean {
+    return this.engine.visits > MAX_VISITS;
+  }
+
   get progress(): RunProgress {
     const { events, timeMs } = this.engine;
     return {
@@ -49,7 +54,7 @@ export class InteractiveRun {
    * Runs until `untilMs` or the end of the run, for at most `maxEvents` events. Returns true if it reached that time.
    */
   advance(untilMs: number, maxEvents: number): boolean {
-    if (this.engine.visits > MAX_VISITS) throw new TooManyVisits();
+    if (this.isOutOfMemory) throw new TooManyVisits();
     const target = Math.min(untilMs, this.endMs);
     const stop = this.isMeasuring ? target : Math.min(target, this.measureFromMs);
     if (!this.engine.advance(stop, maxEvents)) return false;

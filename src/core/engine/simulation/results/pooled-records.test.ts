@@ -40,7 +40,7 @@ function replication(times: readonly number[], failed = 0): ReplicationRecord {
     edges: [],
     limiters: [],
     breakers: [],
-    series: { intervalMs: 1000, intervals: 0, journeys: [], stations: [], hitRatios: [] },
+    series: { intervalMs: 1000, intervals: 0, journeys: [], stations: [], nodes: [], edgeAttempts: [], hitRatios: [] },
     traces: [],
     eventLog: [],
   };
