@@ -269,6 +269,8 @@ export interface SimulationOptions {
   readonly scenario: string | null;
   /** The what-if that was active when the run started. The session sets it. */
   readonly whatIf?: readonly ScenarioEffect[];
+  /** The time series resolution. Defaults to one second for most runs. */
+  readonly intervalMs?: number;
 }
 
 /** Simulated seconds per wall-clock second. "max" runs as fast as possible. */
@@ -280,9 +282,11 @@ export interface SimulationRequest {
   /**
    * "measure" runs the simulation several times at full speed across workers, and gives confidence intervals. "watch"
    * is a live simulation: one run at the given speed that streams its progress and accepts injected failures. It
-   * measures from the start unless a warm-up is set.
+   * measures from the start unless a warm-up is set, and runs its first `skipSeconds` at full speed.
    */
-  readonly mode: { readonly type: "measure" } | { readonly type: "watch"; readonly speed: SimulationSpeed };
+  readonly mode:
+    | { readonly type: "measure" }
+    | { readonly type: "watch"; readonly speed: SimulationSpeed; readonly skipSeconds?: number };
 }
 
 /** A failure to inject immediately. It lasts for `forMs` of simulated time, or indefinitely if `forMs` is omitted. */

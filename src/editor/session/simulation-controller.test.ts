@@ -66,7 +66,7 @@ test("a live run accumulates points and keeps the latest 500 traces", () => {
   session.simulate(watch);
   expect(state().simulation.current?.speed).toBe(2);
   const trace = { journey: "j", arrivedMs: 1, endedMs: 2, outcome: "completed", spans: [] } as const;
-  const point = { second: 0, isWarmUp: false, journeys: [], nodes: [] };
+  const point = { second: 0, isWarmUp: false, journeys: [], nodes: [], edges: [] };
   simulator.listener({ type: "progress", progress: { ...baseProgress, points: [point], traces: [trace] } });
   simulator.listener({ type: "progress", progress: { ...baseProgress, points: [{ ...point, second: 1 }] } });
   const traces = Array.from({ length: 500 }, (_, index) => ({ ...trace, arrivedMs: index + 10 }));

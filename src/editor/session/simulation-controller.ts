@@ -1,3 +1,5 @@
+import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
+import { endEffectsAt } from "#src/core/metrics/simulation/playback-schedule.ts";
 import type { SimulationComparison } from "#src/core/metrics/simulation/simulation-comparison.ts";
 import type {
   SeriesPoint,
@@ -21,12 +23,19 @@ import type { SessionState } from "./session.ts";
 export interface SimulationConfig {
   readonly options: SimulationOptions;
   readonly mode: SimulationRequest["mode"];
+  /** Timed effects that replace the saved scenario in `options`. */
+  readonly effects?: readonly ScenarioEffect[];
+  /** A copy of the design with a fix applied, to simulate in place of the design. */
+  readonly fixedDesign?: Design;
+  readonly title?: string;
 }
 
 export interface SimulationRun {
   /** The run's sequence number within the session, starting at 1. */
   readonly number: number;
   readonly config: SimulationConfig;
+  /** The timed effects, including injected failures and recoveries. Their times can be early by one progress update. */
+  readonly effects: readonly ScenarioEffect[];
   /** The design revision that was simulated. The results are stale if it differs from the session's. */
   readonly revision: number;
   readonly state: "running" | "paused" | "done" | "stopped" | "failed";
@@ -56,6 +65,21 @@ export const initialSimulationState: SimulationState = { current: null, earlier:
 /** Returns true if the simulation run used the same what-if effects that are active now, including none. */
 export function matchesWhatIf({ config }: SimulationRun, { whatIfEffects }: SessionState): boolean {
   return sameJson(config.options.whatIf ?? [], whatIfEffects);
+}
+
+/** Adds unsaved effects to the simulator's copy of the design as a scenario. */
+function buildRequest(
+  current: Design,
+  { options, mode, effects = [], fixedDesign }: SimulationConfig,
+): SimulationRequest {
+  const design = fixedDesign ?? current;
+  if (effects.length === 0) return { design, options, mode };
+  const id = "unsaved";
+  return {
+    design: { ...design, scenarios: new Map([[id, { id, effects }]]) },
+    options: { ...options, scenario: id },
+    mode,
+  };
 }
 
 const maxEarlierRuns = 4;
@@ -97,6 +121,14 @@ export function createSimulationController({
     if (simulation.current !== null) onChange({ ...simulation, current: { ...simulation.current, ...update } });
   }
 
+  function updateEffects(
+    change: (effects: readonly ScenarioEffect[], atMs: number) => readonly ScenarioEffect[],
+  ): void {
+    const run = current().simulation.current;
+    if (running === null || run === null) return;
+    updateRun({ effects: change(run.effects, Math.round((run.progress?.seconds ?? 0) * 1000)) });
+  }
+
   function endRun(update: Partial<SimulationRun>): void {
     running = null;
     updateRun(update);
@@ -119,11 +151,12 @@ export function createSimulationController({
     const earlier = last?.report == null ? simulation.earlier : [last, ...simulation.earlier].slice(0, maxEarlierRuns);
     count += 1;
     const number = count;
-    const { mode, options } = config;
+    const { mode, options, effects = design.scenarios.get(options.scenario ?? "")?.effects ?? [] } = config;
     onChange({
       current: {
         number,
         config,
+        effects,
         revision,
         state: "running",
         speed: mode.type === "watch" ? mode.speed : null,
@@ -140,7 +173,7 @@ export function createSimulationController({
     });
     // The run can end synchronously, before `start` returns. In that case, don't store it as running.
     let hasEnded = false;
-    const started = engine.start({ design, options, mode }, (response) => {
+    const started = engine.start(buildRequest(design, config), (response) => {
       if (hasEnded || count !== number) return;
       hasEnded = handleResponse(response);
     });
@@ -198,8 +231,14 @@ export function createSimulationController({
       running.setSpeed(speed);
       updateRun({ speed });
     },
-    injectFailure: (failure) => running?.injectFailure(failure),
-    recover: (target) => running?.recover(target),
+    injectFailure(failure) {
+      running?.injectFailure(failure);
+      updateEffects((effects, atMs) => [...effects, { ...failure, atMs }]);
+    },
+    recover(target) {
+      running?.recover(target);
+      updateEffects((effects, atMs) => endEffectsAt(effects, target, atMs));
+    },
     finish: () => running?.finish(),
     compareWith(run) {
       const { simulation } = current();

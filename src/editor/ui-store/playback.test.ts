@@ -3,14 +3,11 @@ import { emptyDesign } from "#src/core/design/empty-design.ts";
 import type { SeriesPoint } from "#src/core/results/simulation-report.ts";
 import type { SimulationProgress } from "#src/editor/session/ports.ts";
 import { openSession } from "#tests/support/editor/session.ts";
+import { nodePoint, seriesPoint } from "#tests/support/series-points.ts";
 import { availableUntilMs, playbackCommands } from "./playback.ts";
 
-const point = (second: number): SeriesPoint => ({
-  second,
-  isWarmUp: false,
-  journeys: [],
-  nodes: [{ id: "a", utilization: second / 10, queueLength: 0, servers: 1, hitRatio: null }],
-});
+const point = (second: number): SeriesPoint =>
+  seriesPoint(second, { nodes: [nodePoint("a", { utilization: second / 10 })] });
 
 function progress(seconds: number, points: readonly SeriesPoint[]): SimulationProgress {
   const measured = { phase: "measuring", done: 0, events: 0, eventsPerSecond: 0, inFlight: 0 } as const;
@@ -43,24 +40,23 @@ describe("simulation playback", () => {
     playback.advance(16);
     // Playback skips ahead to stay within the maximum lag.
     expect(playback.getState().atMs).toBe(4400);
-    expect(playback.getState().live?.nodes.get("a")?.utilization).toBe(0.4);
+    expect(playback.getState().live?.nodes.get("a")?.utilization).toBe(0.3);
   });
 
-  test("can seek back during a live run and return to live", () => {
-    const { playback, emitProgress, session } = startLiveRun(1);
+  test("pauses a live run on seeking, and continues it after the replay catches up", () => {
+    const { playback, emitProgress, session, simulator } = startLiveRun(1);
     emitProgress(5, [0, 1, 2, 3, 4].map(point));
     playback.seek(2500);
     playback.advance(1000);
     expect(playback.getState()).toMatchObject({ atMs: 2500, isLive: false, isPlaying: false });
-    expect(playback.getState().live?.nodes.get("a")?.utilization).toBe(0.2);
+    expect(playback.getState().live?.nodes.get("a")?.utilization).toBe(0.1);
     playback.setPlaying(true);
     playback.setSpeed(2);
     playback.advance(500);
     expect(playback.getState().atMs).toBe(3500);
     playback.advance(5000);
-    expect(playback.getState()).toMatchObject({ atMs: 5000, isPlaying: false });
-    playback.follow();
-    expect(playback.getState()).toMatchObject({ atMs: 5000, isLive: true });
+    expect(playback.getState()).toMatchObject({ atMs: 5000, isPlaying: false, isLive: true });
+    expect([simulator.commands[0], simulator.commands.at(-1)]).toEqual(["pause", "resume"]);
     session.stopSimulation();
     playback.advance(16);
     expect(playback.getState()).toMatchObject({ atMs: 5000, isLive: false });
@@ -71,13 +67,15 @@ describe("simulation playback", () => {
   });
 
   test("ends the live simulation if the player closes", () => {
-    const { playback, simulator } = startLiveRun(1);
+    const { playback, simulator, emitProgress } = startLiveRun(1);
+    emitProgress(1, [point(0)]);
     playback.close();
     expect(simulator.commands).toEqual(["finish"]);
   });
 
   test("closes and ends the live simulation if the what-if changes", () => {
-    const { playback, simulator, session, run } = startLiveRun(1);
+    const { playback, simulator, session, run, emitProgress } = startLiveRun(1);
+    emitProgress(1, [point(0)]);
     session.setWhatIfEffects([]);
     expect(playback.getState().run).toBe(1);
     session.setWhatIfEffects([{ type: "traffic", amount: 2 }]);

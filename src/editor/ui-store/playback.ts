@@ -1,6 +1,8 @@
 import { useMemo } from "react";
-import { type LiveState, liveStateAt } from "#src/core/metrics/simulation/live-state.ts";
+import { bottleneckOf } from "#src/core/metrics/headline-metrics.ts";
+import { type LiveState, liveStateAt, secondsPerPoint } from "#src/core/metrics/simulation/live-state.ts";
 import { hasLiveSimulation } from "#src/editor/session/has-live-simulation.ts";
+import type { SimulationSpeed } from "#src/editor/session/ports.ts";
 import type { Session, SessionState } from "#src/editor/session/session.ts";
 import { matchesWhatIf, type SimulationRun } from "#src/editor/session/simulation-controller.ts";
 import { defineSlice, uiStore } from "./ui-store.ts";
@@ -16,8 +18,10 @@ interface PlaybackState {
   readonly isLive: boolean;
   /** True while a replay is playing. A live run uses the simulation's own state instead. */
   readonly isPlaying: boolean;
-  /** Simulated ms per wall-clock ms. */
+  readonly selectedSpeed: SimulationSpeed;
+  /** Simulated ms per wall-clock ms. It's nominal at the maximum speed. */
   readonly speed: number;
+  /** The moment at the playhead, which every view shows. Null until the run has metrics. */
   readonly live: LiveState | null;
 }
 
@@ -28,16 +32,30 @@ interface Playback {
   show(run: SimulationRun): void;
   /** Ends the live simulation, if any, and shows the analysis again. */
   close(): void;
+  /** Moves the playhead and pauses. */
   seek(atMs: number): void;
-  /** Jumps to the latest time of the run in progress and follows it. */
-  follow(): void;
+  /** Pauses, or plays from the playhead. A replay that catches up with a run in progress continues that run. */
   setPlaying(isPlaying: boolean): void;
-  setSpeed(speed: number): void;
+  setSpeed(speed: SimulationSpeed): void;
   /** Advances playback by the elapsed wall-clock time. */
   advance(clockMs: number): void;
 }
 
-const closedState: PlaybackState = { run: null, atMs: 0, isLive: false, isPlaying: false, speed: 1, live: null };
+const closedState: PlaybackState = {
+  run: null,
+  atMs: 0,
+  isLive: false,
+  isPlaying: false,
+  selectedSpeed: 1,
+  speed: 1,
+  live: null,
+};
+
+const maxReplaySpeed = 30;
+
+function speedState(selectedSpeed: SimulationSpeed): Pick<PlaybackState, "selectedSpeed" | "speed"> {
+  return { selectedSpeed, speed: selectedSpeed === "max" ? maxReplaySpeed : selectedSpeed };
+}
 
 /**
  * How far live playback may trail the simulation, in wall-clock time. Trailing keeps the animation smooth between
@@ -46,13 +64,12 @@ const closedState: PlaybackState = { run: null, atMs: 0, isLive: false, isPlayin
 const maxLiveLagMs = 600;
 
 export const playbackSlice = defineSlice<PlaybackState>((session) => {
-  // Close playback if the what-if effects change, so that the canvas never shows a run that contradicts the what-if
-  // banner.
+  // Close playback if an interview changes the what-if effects or hides the metrics.
   session.store.subscribe((state, before) => {
-    if (state.whatIfEffects === before.whatIfEffects) return;
+    if (state.whatIfEffects === before.whatIfEffects && state.redaction === before.redaction) return;
     const playback = playbackCommands(session);
     const run = findRun(state, playback.getState().run);
-    if (run !== null && !matchesWhatIf(run, state)) playback.close();
+    if (run !== null && (state.redaction !== null || !matchesWhatIf(run, state))) playback.close();
   });
   return closedState;
 });
@@ -64,14 +81,15 @@ export function findRun({ simulation }: SessionState, number: number | null): Si
   return simulation.earlier.find((run) => run.number === number) ?? null;
 }
 
+export function isInProgress({ state }: SimulationRun): boolean {
+  return state === "running" || state === "paused";
+}
+
 /** Returns the end of a run's available data, in ms from its start. */
 export function availableUntilMs(run: SimulationRun): number {
+  if (isInProgress(run)) return (run.progress?.seconds ?? 0) * 1000;
   const last = run.points.at(-1);
-  const before = run.points.at(-2);
-  const width = last !== undefined && before !== undefined ? last.second - before.second : 1;
-  const recordedMs = last === undefined ? 0 : (last.second + width) * 1000;
-  const isInProgress = run.state === "running" || run.state === "paused";
-  return isInProgress ? (run.progress?.seconds ?? 0) * 1000 : recordedMs;
+  return last === undefined ? 0 : Math.round((last.second + secondsPerPoint(run.points)) * 1000);
 }
 
 export function playbackCommands(session: Session): Playback {
@@ -86,8 +104,34 @@ export function playbackCommands(session: Session): Playback {
   function moveTo(atMs: number, changes: Partial<PlaybackState> = {}): void {
     const run = displayedRun();
     if (run === null) return;
-    const { live } = getState();
-    setState({ ...changes, atMs, live: liveStateAt(run.points, run.eventLog, atMs, live ?? undefined) });
+    const { design, report } = session.store.getState();
+    const context = { edges: design.edges, analyzedBottleneck: report === null ? null : bottleneckOf(report) };
+    const previous = getState().live ?? undefined;
+    const live = run.points.length === 0 ? null : liveStateAt(run.points, run.eventLog, atMs, previous, context);
+    setState({ ...changes, atMs, live });
+  }
+
+  function followRun(run: SimulationRun, clockMs: number): void {
+    const { atMs } = getState();
+    const untilMs = availableUntilMs(run);
+    if (!isInProgress(run)) moveTo(untilMs, { isLive: false });
+    if (run.state !== "running") return;
+    const pacedMs =
+      typeof run.speed === "number"
+        ? Math.max(atMs + clockMs * run.speed, untilMs - maxLiveLagMs * run.speed)
+        : untilMs;
+    if (Math.min(untilMs, pacedMs) !== atMs) moveTo(Math.min(untilMs, pacedMs));
+  }
+
+  function replayRun(run: SimulationRun, clockMs: number): void {
+    const { atMs, speed } = getState();
+    const untilMs = availableUntilMs(run);
+    if (atMs + clockMs * speed < untilMs) {
+      moveTo(atMs + clockMs * speed);
+      return;
+    }
+    moveTo(untilMs, { isPlaying: false, isLive: isInProgress(run) });
+    if (isInProgress(run)) session.resumeSimulation();
   }
 
   return {
@@ -95,49 +139,44 @@ export function playbackCommands(session: Session): Playback {
     subscribe: (listener) => ui.subscribe(playbackSlice, listener),
     show(run) {
       if (!matchesWhatIf(run, session.store.getState())) return;
-      const isInProgress = run.state === "running" || run.state === "paused";
-      const speed = typeof run.speed === "number" ? run.speed : 1;
-      setState({ ...closedState, run: run.number, isLive: isInProgress, isPlaying: !isInProgress, speed });
-      moveTo(isInProgress ? availableUntilMs(run) : 0);
+      const isLive = isInProgress(run);
+      const speed = speedState(isLive ? (run.speed ?? 1) : 1);
+      setState({ ...closedState, ...speed, run: run.number, isLive, isPlaying: !isLive });
+      moveTo(isLive ? availableUntilMs(run) : 0);
     },
     close() {
       setState(closedState);
-      if (hasLiveSimulation(session.store.getState())) session.finishSimulation();
+      const state = session.store.getState();
+      if (!hasLiveSimulation(state)) return;
+      // Finishing keeps the run's measurements and traces, if it has any.
+      if (state.simulation.current?.points.length === 0) session.stopSimulation();
+      else session.finishSimulation();
     },
     seek(atMs) {
       const run = displayedRun();
-      if (run !== null) moveTo(Math.min(Math.max(0, atMs), availableUntilMs(run)), { isLive: false, isPlaying: false });
-    },
-    follow() {
-      const run = displayedRun();
-      if (run !== null) moveTo(availableUntilMs(run), { isLive: true, isPlaying: false });
+      if (run === null) return;
+      if (isInProgress(run)) session.pauseSimulation();
+      moveTo(Math.min(Math.max(0, atMs), availableUntilMs(run)), { isLive: false, isPlaying: false });
     },
     setPlaying(isPlaying) {
       const run = displayedRun();
       if (run === null) return;
-      // Restart if playback is at the end.
-      if (isPlaying && getState().atMs >= availableUntilMs(run)) moveTo(0, { isPlaying });
-      else setState({ isPlaying });
+      const { isLive, atMs } = getState();
+      const isAtEnd = !isInProgress(run) && atMs >= availableUntilMs(run);
+      if (!isLive) moveTo(isPlaying && isAtEnd ? 0 : atMs, { isPlaying });
+      else if (isPlaying) session.resumeSimulation();
+      else session.pauseSimulation();
     },
-    setSpeed: (speed) => setState({ speed }),
+    setSpeed(speed) {
+      setState(speedState(speed));
+      session.setSimulationSpeed(speed);
+    },
     advance(clockMs) {
       const run = displayedRun();
-      if (run === null) {
-        if (getState().run !== null) setState(closedState);
-        return;
-      }
-      const { atMs, isLive, isPlaying, speed } = getState();
-      const untilMs = availableUntilMs(run);
-      if (isLive && run.state !== "running" && run.state !== "paused") {
-        moveTo(untilMs, { isLive: false, isPlaying: false });
-      } else if (isLive && run.state === "running") {
-        const pace = typeof run.speed === "number" ? run.speed : Number.POSITIVE_INFINITY;
-        const targetMs = Math.min(untilMs, Math.max(atMs + clockMs * pace, untilMs - maxLiveLagMs * pace));
-        if (targetMs !== atMs) moveTo(Number.isNaN(targetMs) ? untilMs : targetMs);
-      } else if (!isLive && isPlaying) {
-        const next = atMs + clockMs * speed;
-        moveTo(Math.min(next, untilMs), next >= untilMs ? { isPlaying: false } : {});
-      }
+      const { isLive, isPlaying } = getState();
+      if (run === null) setState(closedState);
+      else if (isLive) followRun(run, clockMs);
+      else if (isPlaying) replayRun(run, clockMs);
     },
   };
 }

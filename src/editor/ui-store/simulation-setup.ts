@@ -42,7 +42,7 @@ function hasTimedEffects({ effects = [] }: Scenario): boolean {
   return effects.some(({ atMs = 0 }) => atMs > 0);
 }
 
-const setupSlice = defineSlice<SimulationSetup>((session) => {
+export const simulationSetupSlice = defineSlice<SimulationSetup>((session) => {
   const { scenarios } = session.store.getState().design;
   return { ...defaultSetup, scenario: [...scenarios.values()].find(hasTimedEffects)?.id ?? null };
 });
@@ -52,9 +52,9 @@ export function useSimulationSetup(): readonly [SimulationSetup, (changes: Parti
   const update = useCallback(
     (changes: Partial<SimulationSetup>) => {
       const ui = uiStore(session);
-      ui.set(setupSlice, { ...ui.get(setupSlice), ...changes });
+      ui.set(simulationSetupSlice, { ...ui.get(simulationSetupSlice), ...changes });
     },
     [session],
   );
-  return [useUi(setupSlice), update];
+  return [useUi(simulationSetupSlice), update];
 }

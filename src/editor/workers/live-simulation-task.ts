@@ -24,6 +24,8 @@ const tracedRequests = 300;
 const nodeEffects = ["down", "slow", "errors", "partition"] as const;
 const edgeEffects = ["partition"] as const;
 
+type WatchMessage = Extract<SimulationMessage, { type: "watch" }>;
+
 /** Runs a single simulation at the speed that the user selects. */
 export class LiveSimulationTask implements SimulationTask {
   private readonly run: DesignRun;
@@ -32,6 +34,8 @@ export class LiveSimulationTask implements SimulationTask {
   private readonly nowMs: () => number;
   private readonly slice = new SliceSize();
   private readonly rate: EventRate;
+  /** The run ignores the speed until this simulated time. */
+  private readonly skipUntilMs: number;
   private speed: SimulationSpeed;
   /**
    * A wall-clock time and the simulated time at that moment. The target simulated time is extrapolated from this pair.
@@ -47,13 +51,14 @@ export class LiveSimulationTask implements SimulationTask {
 
   private constructor(
     run: DesignRun,
-    speed: SimulationSpeed,
+    { speed, skipSeconds = 0 }: WatchMessage,
     post: (message: SimulationWorkerMessage) => void,
     nowMs: () => number,
   ) {
     this.run = run;
     this.liveRun = new InteractiveRun(run.plan);
     this.speed = speed;
+    this.skipUntilMs = skipSeconds * 1000;
     this.post = post;
     this.nowMs = nowMs;
     this.rate = new EventRate(nowMs());
@@ -61,17 +66,22 @@ export class LiveSimulationTask implements SimulationTask {
   }
 
   static plan(
-    { design, options, speed }: Extract<SimulationMessage, { type: "watch" }>,
+    message: WatchMessage,
     catalog: Catalog,
     post: (message: SimulationWorkerMessage) => void,
     nowMs: () => number,
   ): Result<LiveSimulationTask, readonly Problem[]> {
+    const { design, options } = message;
     const planned = planDesignRun(design, catalog, { ...options, tracedRequests, mayEmptyCaches: true });
-    return planned.ok ? succeed(new LiveSimulationTask(planned.value, speed, post, nowMs)) : planned;
+    return planned.ok ? succeed(new LiveSimulationTask(planned.value, message, post, nowMs)) : planned;
   }
 
   step(): number | null {
     if (this.isPaused || this.isDone) return null;
+    if (this.liveRun.isOutOfMemory) {
+      this.sendReport();
+      return null;
+    }
     const startMs = this.nowMs();
     const hasCaughtUp = this.liveRun.advance(this.targetTimeMs(startMs), this.slice.events);
     const now = this.nowMs();
@@ -87,6 +97,10 @@ export class LiveSimulationTask implements SimulationTask {
   /** Returns the simulated time that the run should have reached by now. */
   private targetTimeMs(nowMs: number): number {
     if (this.speed === "max") return Number.POSITIVE_INFINITY;
+    if (this.liveRun.timeMs < this.skipUntilMs) {
+      this.anchor = { clockMs: nowMs, timeMs: this.skipUntilMs };
+      return this.skipUntilMs;
+    }
     const targetMs = this.anchor.timeMs + (nowMs - this.anchor.clockMs) * this.speed;
     if (targetMs - this.liveRun.timeMs > maxLagMs * this.speed) this.setAnchor(nowMs);
     return targetMs;

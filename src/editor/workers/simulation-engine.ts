@@ -110,9 +110,7 @@ class SimulationCoordinator implements RunningSimulation {
       };
       worker.onmessageerror = () => this.handleCrash("the worker's response couldn't be read");
       worker.postMessage(
-        mode.type === "watch"
-          ? { type: "watch", design, options, speed: mode.speed }
-          : { type: "measure", design, options, replications },
+        mode.type === "watch" ? { ...mode, design, options } : { type: "measure", design, options, replications },
       );
     }
   }

@@ -31,6 +31,7 @@ export type SimulationMessage =
       readonly design: Design;
       readonly options: SimulationOptions;
       readonly speed: SimulationSpeed;
+      readonly skipSeconds?: number;
     }
   | { readonly type: "pause" }
   | { readonly type: "resume" }
@@ -75,6 +76,7 @@ const options = v.object({
   replications: v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(1000)),
   scenario: v.nullable(v.string()),
   whatIf: v.exactOptional(whatIfEffectsSchema),
+  intervalMs: v.exactOptional(positive),
 });
 
 const speed = v.union([v.literal("max"), positive]);
@@ -107,7 +109,13 @@ const messageSchema = v.variant("type", [
     result: v.custom<RunResult>((value) => typeof value === "object" && value !== null && "records" in value),
     eventsPerSecond: nonNegative,
   }),
-  v.object({ type: v.literal("watch"), design: shallowDesignSchema, options, speed }),
+  v.object({
+    type: v.literal("watch"),
+    design: shallowDesignSchema,
+    options,
+    speed,
+    skipSeconds: v.exactOptional(nonNegative),
+  }),
   v.object({ type: v.literal("pause") }),
   v.object({ type: v.literal("resume") }),
   v.object({ type: v.literal("speed"), speed }),

@@ -45,8 +45,9 @@ export const statusLabels = { failing: "Failing", "falling-behind": "Falling beh
 const toleratedShortfall = 0.01;
 /** A Poisson count n has a standard deviation of √n, so a backlog below this multiple of √n can be noise. */
 const noiseDeviations = 3;
+export const maxRecentPoints = 10;
 /** During a run, the averaging window grows from `minPoints` to `maxPoints` samples until it has enough requests. */
-const liveWindow = { minPoints: 2, maxPoints: 10, requests: 1000 };
+const liveWindow = { minPoints: 2, maxPoints: maxRecentPoints, requests: 1000 };
 const maxNamedJourneys = 3;
 
 export function reportCompletion({ journeys, seconds, replications, warmUp }: SimulationReport): RunCompletion {

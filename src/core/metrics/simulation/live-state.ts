@@ -1,88 +1,174 @@
+import { isDerivedId, replicaSetId, replicationEdgeId } from "#src/core/design/replica-set-id.ts";
 import type { SeriesPoint, SimulationLogEntry } from "#src/core/results/simulation-report.ts";
+import { shareStructure } from "#src/core/util/structural-sharing.ts";
+import { type BottleneckContext, findLiveBottleneck } from "./live-bottleneck.ts";
+import { type LiveJourney, type LiveTraffic, trafficAt } from "./live-traffic.ts";
 
-export interface LiveNode {
-  /** Busy servers divided by active servers. */
-  readonly utilization: number;
-  readonly queueLength: number;
-  /** The number of active servers, or 0 if the node has none. */
-  readonly servers: number;
-  /** Null unless the node is a cache that received reads. */
-  readonly hitRatio: number | null;
+/** A component at one point in time. A database includes its replicas. */
+export interface LiveNode extends Omit<SeriesPoint["nodes"][number], "id"> {
   readonly isDown: boolean;
+  /** Whole seconds since the component failed, or null if it's up. */
+  readonly downForSeconds: number | null;
 }
 
 /** The state of a simulation at one point in time, keyed by design IDs. */
 export interface LiveState {
+  /** The index of the time series point that the metrics come from, or −1 if there's none yet. */
+  readonly pointIndex: number;
+  /** The number of log entries so far. */
+  readonly eventCount: number;
   readonly nodes: ReadonlyMap<string, LiveNode>;
+  /** Calls per second, including retries. */
+  readonly edgeRates: ReadonlyMap<string, number>;
   readonly cutEdges: ReadonlySet<string>;
+  readonly journeys: ReadonlyMap<string, LiveJourney>;
+  readonly total: LiveTraffic;
+  readonly bottleneck: string | null;
 }
 
-const emptyState: LiveState = { nodes: new Map(), cutEdges: new Set() };
+const emptyState: LiveState = {
+  pointIndex: -1,
+  eventCount: 0,
+  nodes: new Map(),
+  edgeRates: new Map(),
+  cutEdges: new Set(),
+  journeys: new Map(),
+  total: trafficAt([], -1).total,
+  bottleneck: null,
+};
 
 /**
- * Returns the last complete second's metrics and the current failures, `atMs` into the run. Unchanged nodes reuse their
- * objects from `previous`, so they don't re-render.
+ * Returns the last complete interval's metrics and the current failures, `atMs` into the run. Unchanged entries reuse
+ * their objects from `previous`, which must be from the same run, so they don't re-render.
  */
 export function liveStateAt(
   points: readonly SeriesPoint[],
   events: readonly SimulationLogEntry[],
   atMs: number,
   previous: LiveState = emptyState,
+  context: BottleneckContext = { edges: new Map(), analyzedBottleneck: null },
 ): LiveState {
-  const point = pointAt(points, atMs);
-  if (point === null) return emptyState;
-  const { down, cut } = failuresAt(events, atMs);
+  const pointIndex = pointIndexAt(points, atMs);
+  const point = points[pointIndex];
+  if (point === undefined) return emptyState;
+  const eventCount = countWhile(events, ({ atSeconds }) => atSeconds * 1000 <= atMs);
+  if (pointIndex === previous.pointIndex && eventCount === previous.eventCount) return previous;
+  const { downSince, cut } = activeFailures(events.slice(0, eventCount));
   const nodes = new Map<string, LiveNode>();
-  let isSame = previous.nodes.size === point.nodes.length;
-  for (const { id, utilization, queueLength, servers, hitRatio } of point.nodes) {
-    const current: LiveNode = { utilization, queueLength, servers, hitRatio, isDown: down.has(id) };
-    const previousNode = previous.nodes.get(id);
-    const isUnchanged = previousNode !== undefined && sameNode(previousNode, current);
-    if (!isUnchanged) isSame = false;
-    nodes.set(id, isUnchanged ? previousNode : current);
+  for (const [id, node] of nodesAt(points, pointIndex, downSince)) {
+    nodes.set(id, shareStructure(previous.nodes.get(id), node));
   }
-  const cutEdges = sameMembers(previous.cutEdges, cut) ? previous.cutEdges : cut;
-  return isSame && cutEdges === previous.cutEdges ? previous : { nodes, cutEdges };
+  return {
+    pointIndex,
+    eventCount,
+    nodes,
+    edgeRates: new Map(point.edges.map(({ id, callsPerSecond }) => [id, callsPerSecond])),
+    cutEdges: sameMembers(previous.cutEdges, cut) ? previous.cutEdges : cut,
+    ...trafficAt(points, pointIndex),
+    bottleneck: findLiveBottleneck(nodes, context),
+  };
 }
 
-/** Returns the last complete time series sample at `atMs`, or the first if none is complete yet. */
+/** Returns the length of each point's interval. It's a guess until there are two points. */
+export function secondsPerPoint([first, second]: readonly SeriesPoint[]): number {
+  return first === undefined || second === undefined ? 1 : second.second - first.second;
+}
+
+/** Returns the last time series point that's complete at `atMs`, or the first if none is complete yet. */
 export function pointAt(points: readonly SeriesPoint[], atMs: number): SeriesPoint | null {
+  return points[pointIndexAt(points, atMs)] ?? null;
+}
+
+function pointIndexAt(points: readonly SeriesPoint[], atMs: number): number {
+  const width = secondsPerPoint(points);
+  return Math.max(0, countWhile(points, ({ second }) => (second + width) * 1000 <= atMs + 1e-6) - 1);
+}
+
+/** Returns the length of the prefix that satisfies the predicate, by binary search. */
+function countWhile<Item>(sorted: readonly Item[], isIncluded: (item: Item) => boolean): number {
   let low = 0;
-  let high = points.length;
+  let high = sorted.length;
   while (low < high) {
     const middle = (low + high) >> 1;
-    if ((points[middle]?.second ?? Number.POSITIVE_INFINITY) * 1000 <= atMs) low = middle + 1;
+    if (isIncluded(sorted[middle] as Item)) low = middle + 1;
     else high = middle;
   }
-  return points[Math.max(0, low - 1)] ?? null;
+  return low;
 }
 
-function failuresAt(events: readonly SimulationLogEntry[], atMs: number) {
-  const down = new Set<string>();
+/** Returns the components at a point. `downSince` has the failure time in seconds of each node that's down. */
+export function nodesAt(
+  points: readonly SeriesPoint[],
+  pointIndex: number,
+  downSince: ReadonlyMap<string, number> = new Map(),
+): ReadonlyMap<string, LiveNode> {
+  const nodes = new Map<string, LiveNode>();
+  const point = points[pointIndex];
+  if (point === undefined) return nodes;
+  const endSeconds = point.second + secondsPerPoint(points);
+  point.nodes.forEach(({ id, ...metrics }, index) => {
+    const since = downSince.get(id);
+    const isCache = (metrics.hitRatio ?? points[0]?.nodes[index]?.hitRatio ?? null) !== null;
+    // The interval can predate the failure, so don't report its work.
+    const failure = since !== undefined && {
+      isDown: true,
+      downForSeconds: Math.max(0, Math.floor(endSeconds - since)),
+      utilization: 0,
+      offeredUtilization: null,
+      hitRatio: isCache ? 0 : null,
+      instancesUp: 0,
+      instancesDown: metrics.instancesUp + metrics.instancesDown,
+    };
+    nodes.set(id, { ...metrics, isDown: false, downForSeconds: null, ...failure });
+  });
+  for (const [id, primary] of nodes) {
+    const replicas = nodes.get(replicaSetId(id));
+    if (replicas === undefined || isDerivedId(id)) continue;
+    const writes = point.edges.find((edge) => edge.id === replicationEdgeId(id))?.callsPerSecond ?? 0;
+    nodes.set(id, withReplicas(primary, replicas, Math.max(0, replicas.arrivalsPerSecond - writes)));
+  }
+  return nodes;
+}
+
+/** Like the analysis, reports the total request rate and the higher utilization. */
+function withReplicas(primary: LiveNode, replicas: LiveNode, readsPerSecond: number): LiveNode {
+  const busier = (replicas.offeredUtilization ?? 0) > (primary.offeredUtilization ?? -1) ? replicas : primary;
+  const arrivalsPerSecond = primary.arrivalsPerSecond + readsPerSecond;
+  const failedPerSecond = primary.errorRate * primary.arrivalsPerSecond + replicas.errorRate * readsPerSecond;
+  const isDown = primary.isDown && replicas.isDown;
+  return {
+    ...busier,
+    arrivalsPerSecond,
+    errorRate: arrivalsPerSecond > 0 ? failedPerSecond / arrivalsPerSecond : 0,
+    instancesUp: primary.instancesUp + replicas.instancesUp,
+    instancesDown: primary.instancesDown + replicas.instancesDown,
+    isDown,
+    downForSeconds: isDown ? primary.downForSeconds : null,
+  };
+}
+
+function activeFailures(events: readonly SimulationLogEntry[]): {
+  readonly downSince: ReadonlyMap<string, number>;
+  readonly cut: ReadonlySet<string>;
+} {
+  const downSince = new Map<string, number>();
   const cut = new Set<string>();
   for (const { atSeconds, type, node, edge, amount } of events) {
-    if (atSeconds * 1000 > atMs) break;
     // A nonzero `amount` is a number of failed instances, and the node itself stays up.
-    if (type === "down" && node !== null && amount === 0) down.add(node);
-    if ((type === "up" || type === "took-over") && node !== null) down.delete(node);
+    if (type === "down" && node !== null && amount === 0) downSince.set(node, atSeconds);
+    if ((type === "up" || type === "took-over") && node !== null) downSince.delete(node);
     if (type === "partition" && edge !== null) cut.add(edge);
     if (type === "ended" && edge !== null) cut.delete(edge);
   }
-  return { down, cut };
-}
-
-function sameNode(a: LiveNode, b: LiveNode): boolean {
-  return (
-    a.utilization === b.utilization &&
-    a.queueLength === b.queueLength &&
-    a.servers === b.servers &&
-    a.hitRatio === b.hitRatio &&
-    a.isDown === b.isDown
-  );
+  return { downSince, cut };
 }
 
 function sameMembers(a: ReadonlySet<string>, b: ReadonlySet<string>): boolean {
   if (a.size !== b.size) return false;
   for (const member of a) if (!b.has(member)) return false;
   return true;
+}
+
+export function isLiveOverloaded({ offeredUtilization }: Pick<LiveNode, "offeredUtilization">): boolean {
+  return offeredUtilization !== null && offeredUtilization >= 1;
 }

@@ -30,6 +30,8 @@ export interface DesignRunOptions {
   readonly scenario: string | null;
   /** Effects that apply from the start of the run, in addition to the scenario. */
   readonly whatIf?: readonly ScenarioEffect[];
+  /** The time series resolution. Defaults to one second for most runs. */
+  readonly intervalMs?: number;
   readonly tracedRequests?: number;
   /** Allows the user to flush caches during the run. */
   readonly mayEmptyCaches?: boolean;
@@ -68,7 +70,7 @@ export function planDesignRun(
     warmUpMs: warmUpSeconds === "found" ? "found" : warmUpSeconds * 1000,
     scenario,
     whatIf,
-    intervalMs: intervalMsFor(maxSeconds),
+    intervalMs: Math.max(options.intervalMs ?? intervalMsFor(maxSeconds), (maxSeconds * 1000) / MAX_POINTS),
     ...(tracedRequests !== undefined && { tracedRequests }),
     ...(mayEmptyCaches !== undefined && { mayEmptyCaches }),
   });

@@ -80,7 +80,7 @@ function Bar({ run }: { readonly run: SimulationRun }) {
           size="small"
           icon={<Radio size={13} />}
           pressed={isLive}
-          onClick={() => (isLive ? playback.seek(atMs) : playback.follow())}
+          onClick={() => (isLive ? playback.seek(atMs) : playback.setPlaying(true))}
         >
           Live
         </Button>

@@ -1,0 +1,145 @@
+import { hasTraffic } from "#src/core/compile/has-traffic.ts";
+import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
+import { endEffectsAt, schedulePlayback } from "#src/core/metrics/simulation/playback-schedule.ts";
+import { totalArrivalRate } from "#src/core/metrics/simulation/total-arrival-rate.ts";
+import { hasLiveSimulation } from "../session/has-live-simulation.ts";
+import type { InjectedFailure } from "../session/ports.ts";
+import type { Session } from "../session/session.ts";
+import type { SimulationConfig, SimulationRun } from "../session/simulation-controller.ts";
+import { findRun, playbackCommands, playbackSlice } from "../ui-store/playback.ts";
+import { simulationSetupSlice } from "../ui-store/simulation-setup.ts";
+import { uiStore, useUi } from "../ui-store/ui-store.ts";
+import { useSession } from "../ui-store/use-session.ts";
+import { requestTraffic } from "./request-traffic.ts";
+
+export interface SimulateOptions {
+  /** A copy of the design with a fix applied. It runs in place of the design, which doesn't change. */
+  readonly fixedDesign?: Design;
+  /** Replaces the player's title, which otherwise describes the effects. */
+  readonly title?: string;
+  /** The expected time from the failure to recovery. The run is extended to show it, up to 5 minutes. */
+  readonly recoveryMs?: number;
+}
+
+const maxRecoverySeconds = 300;
+
+/**
+ * Plays a simulation on the canvas, replacing any other. Effects without a start time begin after 10 healthy seconds.
+ */
+export function simulate(
+  session: Session,
+  effects: readonly ScenarioEffect[] = [],
+  { recoveryMs = 0, ...labels }: SimulateOptions = {},
+): void {
+  const { design, report, load } = session.store.getState();
+  if (!hasTraffic(design)) {
+    requestTraffic(session);
+    return;
+  }
+  const schedule = schedulePlayback(effects, totalArrivalRate(design, report));
+  const recoverySeconds = recoveryMs / 1000 > maxRecoverySeconds ? 0 : Math.ceil(recoveryMs / 10_000) * 10 + 30;
+  const seconds = Math.max(schedule.seconds, recoveryMs === 0 ? 0 : recoverySeconds);
+  const { seed } = uiStore(session).get(simulationSetupSlice);
+  const { intervalMs } = schedule;
+  play(session, {
+    ...labels,
+    effects: schedule.effects,
+    options: { load, seed, seconds, intervalMs, warmUpSeconds: 0, replications: 1, scenario: null },
+    mode: { type: "watch", speed: 1 },
+  });
+}
+
+/** Fails a whole component: now if a simulation is running, or else after 10 healthy seconds of a new one. */
+export function simulateOutage(session: Session, nodeId: string): void {
+  simulateFailure(session, { type: "down", target: nodeId });
+}
+
+/** Injects the failure into the running simulation, or starts a simulation of it. */
+export function simulateFailure(session: Session, failure: InjectedFailure): void {
+  if (shownRun(session) !== null && hasLiveSimulation(session.store.getState())) injectFailure(session, failure);
+  else simulate(session, [failure]);
+}
+
+/** Plays a saved scenario, in which an effect without a start time begins with the run. */
+export function simulateScenario(session: Session, id: string): void {
+  const scenario = session.store.getState().design.scenarios.get(id);
+  const effects = (scenario?.effects ?? []).map((effect) => ({ atMs: 0, ...effect }));
+  if (scenario !== undefined) simulate(session, effects, { title: scenario.name ?? id });
+}
+
+/** Adds a failure at the playhead. */
+export function injectFailure(session: Session, failure: InjectedFailure): void {
+  changeAtPlayhead(
+    session,
+    () => session.injectFailure(failure),
+    (effects, atMs) => [...effects, { ...failure, atMs }],
+  );
+}
+
+/** Ends the failures of a component or connection at the playhead, or all failures if the target is null. */
+export function recover(session: Session, target: string | null): void {
+  changeAtPlayhead(
+    session,
+    () => session.recoverSimulation(target),
+    (effects, atMs) => endEffectsAt(effects, target, atMs),
+  );
+}
+
+/** The time series points that must follow a change to show its effect, and the points that a longer run adds. */
+const minPointsAfterChange = 10;
+const addedPoints = 30;
+
+/**
+ * Changes the running simulation if the playhead follows it. Otherwise runs it again with the changed effects, and
+ * skips to the playhead. The seed is the same, so everything before the playhead repeats.
+ */
+function changeAtPlayhead(
+  session: Session,
+  changeLive: () => void,
+  changeEffects: (effects: readonly ScenarioEffect[], atMs: number) => readonly ScenarioEffect[],
+): void {
+  const run = shownRun(session);
+  if (run === null) return;
+  const { atMs, isLive, selectedSpeed } = uiStore(session).get(playbackSlice);
+  const { options } = run.config;
+  const pointSeconds = (options.intervalMs ?? 1000) / 1000;
+  const atSeconds = Math.ceil(atMs / 1000 / pointSeconds) * pointSeconds;
+  if (isLive && options.seconds - atSeconds >= minPointsAfterChange * pointSeconds) {
+    changeLive();
+    session.resumeSimulation();
+    return;
+  }
+  const seconds = Math.max(options.seconds, atSeconds + addedPoints * pointSeconds);
+  play(session, {
+    ...run.config,
+    effects: changeEffects(run.effects, atSeconds * 1000),
+    options: { ...options, seconds, warmUpSeconds: 0, replications: 1, scenario: null },
+    mode: { type: "watch", speed: selectedSpeed, skipSeconds: atSeconds },
+  });
+}
+
+function play(session: Session, config: SimulationConfig): void {
+  const before = session.store.getState().simulation.current;
+  session.simulate(config);
+  const run = session.store.getState().simulation.current;
+  if (run !== null && run !== before) playbackCommands(session).show(run);
+}
+
+/** Returns the run that the canvas shows, or null if it shows the analysis. */
+export function shownRun(session: Session): SimulationRun | null {
+  return findRun(session.store.getState(), uiStore(session).get(playbackSlice).run);
+}
+
+/** Selects a value from the run that the canvas shows. Returns null if it shows the analysis. */
+export function useShownRun<Selected>(selector: (run: SimulationRun) => Selected): Selected | null {
+  const number = useUi(playbackSlice, (state) => state.run);
+  return useSession((state) => {
+    const run = findRun(state, number);
+    return run === null ? null : selector(run);
+  });
+}
+
+/** Returns the shown simulation's timed effects, including injected ones. Returns null if none is shown. */
+export function useSimulatedEffects(): readonly ScenarioEffect[] | null {
+  return useShownRun((run) => run.effects);
+}
