@@ -25,7 +25,7 @@ export function designName(page: Page): Locator {
 
 /** Locates the indicator that appears when all edits are saved. */
 export function savedIndicator(page: Page): Locator {
-  return page.getByText(/^Saved \d/);
+  return page.getByText(/^Saved (locally|\d)/);
 }
 
 /**
