@@ -17,6 +17,17 @@ export function serializeDragData(component: ComponentChoice): string {
   return JSON.stringify(component);
 }
 
+/** Browsers reveal only the MIME types before the drop, so a second type names the dragged component type. */
+export function setDragData(transfer: DataTransfer, component: ComponentChoice): void {
+  transfer.setData(componentDragType, serializeDragData(component));
+  transfer.setData(`${componentDragType}+${component.kind}`, component.kind);
+}
+
+export function draggedKindOf({ types }: DataTransfer): string | undefined {
+  const prefix = `${componentDragType}+`;
+  return types.find((type) => type.startsWith(prefix))?.slice(prefix.length);
+}
+
 /** Parses drag data, which is untrusted. Returns null unless it names a component type in the catalog. */
 export function parseDragData(text: string): ComponentChoice | null {
   try {

@@ -1,0 +1,49 @@
+import { catalog, kindDirectory } from "#library/catalog.ts";
+import { setSettings } from "#src/core/design/commands/set-settings.ts";
+import type { DesignNode, Settings } from "#src/core/design/document.ts";
+import type { Session } from "#src/editor/session/session.ts";
+
+/** The component types that become a setting of the database that they're added to. */
+const additions: ReadonlyMap<string, { readonly setting: string; readonly noun: string }> = new Map([
+  ["shard", { setting: "shards", noun: "shard" }],
+  ["read-replica", { setting: "replicasPerShard", noun: "replica" }],
+]);
+
+export interface DatabaseAddition {
+  /** The undo label and drop hint: "Add a shard to Orders". */
+  readonly label: string;
+  readonly settings: Settings;
+}
+
+/** Returns the result of adding a Shard or Read replica to a database. Null for any other pair of types. */
+export function databaseAddition(node: DesignNode | undefined, kind: string | undefined): DatabaseAddition | null {
+  const addition = additions.get(kind ?? "");
+  const field = catalog.get(node?.kind ?? "")?.form.find(({ name }) => name === addition?.setting);
+  if (node === undefined || addition === undefined || field === undefined) return null;
+  const { settings = {} } = node;
+  const isReplica = addition.noun === "replica";
+  const target = isReplica && Number(settings["shards"]) > 1 ? "each shard of " : "";
+  return {
+    label: `Add a ${addition.noun} to ${target}${node.name ?? node.id}`,
+    settings: {
+      // Like a drawn replica, the first one serves reads unless the user has routed them.
+      ...(isReplica && !settings[field.name] && { readFrom: "replicas" }),
+      ...settings,
+      [field.name]: Number(settings[field.name] ?? field.defaultValue) + 1,
+    },
+  };
+}
+
+/** Adds a shard or replica to a database and selects it. Returns false if the types don't combine. */
+export function addToDatabase(session: Session, id: string, kind: string): boolean {
+  const addition = databaseAddition(session.store.getState().design.nodes.get(id), kind);
+  if (addition === null) return false;
+  if (session.runOrNotify(addition.label, setSettings, { id, settings: addition.settings, kinds: kindDirectory }))
+    session.select([id], []);
+  return true;
+}
+
+export function addToSelectedDatabase(session: Session, kind: string): boolean {
+  const [id, ...others] = session.store.getState().selectedNodes;
+  return id !== undefined && others.length === 0 && addToDatabase(session, id, kind);
+}
