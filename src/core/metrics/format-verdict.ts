@@ -66,12 +66,16 @@ function findOverloadedNode(
   return overloads.find(({ isAssumed }) => !isAssumed) ?? overloads[0] ?? null;
 }
 
+/** Whether the design is overloaded only at components whose capacity is a default or a guess. */
+export function isOverloadAssumed(design: Design, report: AnalysisReport): boolean {
+  return report.verdict.overloaded && findOverloadedNode(design, report)?.isAssumed === true;
+}
+
 /** Examples: "Meets all 4 SLOs", "Misses 1 of 2 SLOs", "Overloaded", "May be overloaded". */
 export function formatVerdict(design: Design, report: AnalysisReport): string {
   const { verdict } = report;
   if (verdict.unboundedLoopEdge !== undefined) return "Unbounded loop";
-  if (verdict.overloaded)
-    return findOverloadedNode(design, report)?.isAssumed === true ? "May be overloaded" : "Overloaded";
+  if (verdict.overloaded) return isOverloadAssumed(design, report) ? "May be overloaded" : "Overloaded";
   const count = verdict.slos.length;
   if (count === 0) return "No SLOs are set";
   const skipped = verdict.slos.filter((slo) => !isEvaluated(slo)).length;

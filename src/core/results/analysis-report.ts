@@ -65,6 +65,8 @@ export interface SaturationPointReport {
   readonly resource: LimitingResource;
   /** The edge whose connection pool or bandwidth saturates. */
   readonly edge: string | null;
+  /** Set if this node saturates only because it blocks on a downstream node. It's that node's ID. */
+  readonly waitsFor?: string;
 }
 
 /** Outage statistics for one journey or the whole design, based on a 365.25-day year. */

@@ -52,12 +52,17 @@ export function saturationOrderOf(
   saturationLoads: readonly SaturationLoad[],
 ): readonly SaturationPointReport[] {
   const { nodeIds, edgeIds } = compiled.model;
-  return sortByRootCause(saturationLoads).map(({ node, load, edge, station }) => ({
-    node: nodeIds[node] ?? "",
-    load,
-    resource: resourceOf(compiled, station),
-    edge: edge === null ? null : (edgeIds[edge] ?? null),
-  }));
+  const causes = blockingCausesOf(saturationLoads);
+  return sortByRootCause(saturationLoads).map(({ node, load, edge, station }) => {
+    const cause = causes.get(node)?.node ?? node;
+    return {
+      node: nodeIds[node] ?? "",
+      load,
+      resource: resourceOf(compiled, station),
+      edge: edge === null ? null : (edgeIds[edge] ?? null),
+      ...(cause !== node && { waitsFor: nodeIds[cause] ?? "" }),
+    };
+  });
 }
 
 /**

@@ -1,9 +1,10 @@
 import { journeyName, nodeName } from "#src/core/design/names.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { formatDurationMs, formatMultiple, formatNumber, formatPercent, formatRate } from "#src/core/util/format.ts";
-import { formatLimit } from "#src/core/util/format-limit.ts";
+import { formatLimit, formatMaxRate, roundDown } from "#src/core/util/format-limit.ts";
 import { formatLimitingResource } from "../format-limiting-resource.ts";
-import { formatLoadLimit } from "../format-verdict.ts";
+import { formatLimitCause, formatLoadLimit } from "../format-verdict.ts";
+import { maxLoadOf, maxThroughputOf, peakRateOf } from "../headline-metrics.ts";
 import { findReportedNode, nodeAssumptions } from "./element-lookup.ts";
 import { utilizationLaw } from "./exactness.ts";
 import type { Explanation, ExplanationContext } from "./explanation.ts";
@@ -19,7 +20,27 @@ const saturationSymbols = ({ breakingLoads }: AnalysisReport, context: Explanati
     value: formatLimit(load),
   }));
 
+const loadLimitExactness = ({ loadLimit, journeys }: AnalysisReport): Explanation["exactness"] => {
+  if (loadLimit?.cause === "retry-storm") return retryMetrics.stableUpToLoad.exactness;
+  return journeys.find(({ id }) => id === loadLimit?.journey)?.exactness ?? utilizationLaw;
+};
+
 export const designMetrics = {
+  maxThroughput: {
+    title: "max throughput",
+    unit: "maxRate",
+    read: maxThroughputOf,
+    formula:
+      "The peak request rate × the highest load without saturation, a missed latency SLO, or a retry storm, rounded down",
+    substituted: (report, { design }) => {
+      const { loadLimit } = report;
+      if (loadLimit === null || loadLimit.load === 0) return formatLoadLimit(design, report);
+      const product = `${formatRate(peakRateOf(report))} × ${formatNumber(roundDown(maxLoadOf(report) ?? 0))}`;
+      return `${formatMaxRate(maxThroughputOf(report))} = ${product}, set by ${formatLimitCause(design, report, loadLimit)}`;
+    },
+    values: saturationSymbols,
+    exactness: loadLimitExactness,
+  },
   loadLimit: {
     title: "load limit",
     unit: "limit",
@@ -28,10 +49,7 @@ export const designMetrics = {
       "The highest multiple of peak load before saturation, a missed latency SLO, or a retry storm, rounded down",
     substituted: (report, { design }) => formatLoadLimit(design, report),
     values: saturationSymbols,
-    exactness: ({ loadLimit, journeys }) => {
-      if (loadLimit?.cause === "retry-storm") return retryMetrics.stableUpToLoad.exactness;
-      return journeys.find(({ id }) => id === loadLimit?.journey)?.exactness ?? utilizationLaw;
-    },
+    exactness: loadLimitExactness,
   },
   maxLoad: {
     title: "max throughput",

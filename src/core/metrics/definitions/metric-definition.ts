@@ -56,6 +56,8 @@ const compactFormatters: Partial<Readonly<Record<keyof typeof formatters, Format
   minutes: (minutes, options) => formatCompactDuration(minutesToMs(minutes), options),
   share: formatCompactPercent,
   utilization: formatUtilization,
+  // A mean this small, such as an idle component's queue length, is only noise.
+  number: (amount, options) => formatNumber(Math.abs(amount ?? 1) < 1e-4 ? 0 : amount, options),
   availability: formatCompactAvailability,
 };
 

@@ -91,10 +91,10 @@ export const outageMetrics = {
     read: ({ cutSetCount }) => cutSetCount,
     formula:
       "The minimal sets of components whose combined failure causes an outage, from the decision diagram of minimal solutions",
-    substituted: ({ cutSetCount, singlePoints }) =>
+    substituted: ({ cutSetCount }) =>
       cutSetCount === null
         ? "The design is too large to count its cut sets."
-        : `Cut sets: ${formatCount(cutSetCount)}. Single points of failure: ${formatCount(singlePoints.length)}.`,
+        : `Cut sets: ${formatCount(cutSetCount)}.`,
   },
 } as const satisfies Readonly<Record<string, MetricDefinition<Outages>>>;
 

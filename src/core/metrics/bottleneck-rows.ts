@@ -1,0 +1,83 @@
+import type { Design } from "#src/core/design/document.ts";
+import { nodeName } from "#src/core/design/names.ts";
+import { isDerivedId, ownerId } from "#src/core/design/replica-set-id.ts";
+import type { AnalysisReport, SaturationPointReport } from "#src/core/results/analysis-report.ts";
+import { formatLimitingResource } from "./format-limiting-resource.ts";
+import { formatLimitCause } from "./format-verdict.ts";
+import { peakRateOf } from "./headline-metrics.ts";
+
+export interface BottleneckRow {
+  /** The ID in the report, which can belong to a database's replicas. */
+  readonly id: string;
+  /** The component's name, followed by the limiting resource if that isn't its servers. */
+  readonly name: string;
+  readonly utilization: number;
+  /** The total request rate at which the component saturates. Null if it's unknown. */
+  readonly saturatesAtPerSecond: number | null;
+}
+
+/** Returns the first components to saturate as load grows. The first row is that of `bottleneckOf`. */
+export function bottleneckRows(design: Design, report: AnalysisReport, count: number): readonly BottleneckRow[] {
+  const peakRate = peakRateOf(report);
+  return firstToSaturate(report, count).map((point) => {
+    const resource = formatLimitingResource(design, point);
+    const name = nodeName(design, point.node);
+    return {
+      id: point.node,
+      name: resource === null ? name : `${name}: ${resource}`,
+      utilization: utilizationOf(report, point),
+      saturatesAtPerSecond: point.load * peakRate,
+    };
+  });
+}
+
+/** Returns one saturation point per component, so that a database and its replicas don't take two rows. */
+function firstToSaturate({ breakingLoads }: AnalysisReport, count: number): readonly SaturationPointReport[] {
+  const points = new Map<string, SaturationPointReport>();
+  for (const point of breakingLoads) {
+    if (points.size === count) break;
+    if (!points.has(ownerId(point.node))) points.set(ownerId(point.node), point);
+  }
+  return [...points.values()];
+}
+
+function utilizationOf({ nodes, edges, load }: AnalysisReport, point: SaturationPointReport): number {
+  const node = nodes.find(({ id }) => id === point.node);
+  if (point.resource === "servers") return node?.offeredUtilization ?? 0;
+  // A pool's or link's reported utilization stops at 100%, so derive an overload from the saturation load.
+  if (load >= point.load) return load / point.load;
+  if (point.resource === "rate-limit") return node?.rateLimit?.utilization ?? 0;
+  return edges.find(({ id }) => id === point.edge)?.[point.resource]?.utilization ?? 0;
+}
+
+/** Explains why max throughput differs from the first row, or why two rows saturate at the same rate. */
+export function describeBottlenecks(design: Design, report: AnalysisReport, count: number): readonly string[] {
+  const { loadLimit } = report;
+  const sentences = [];
+  if (loadLimit !== null && loadLimit.cause !== "saturation") {
+    sentences.push(`Max throughput is limited by ${formatLimitCause(design, report, loadLimit)}.`);
+  }
+  const blocked = firstToSaturate(report, count).find(({ waitsFor }) => waitsFor !== undefined);
+  if (blocked?.waitsFor !== undefined) {
+    sentences.push(`${nodeName(design, blocked.node)} saturates by waiting for ${nodeName(design, blocked.waitsFor)}.`);
+  }
+  return sentences;
+}
+
+/**
+ * Returns the components with the highest utilization, for when no saturation order applies: during a simulation, or
+ * before the first report. The component `firstId` comes first.
+ */
+export function busiestRows(
+  design: Design,
+  loads: ReadonlyMap<string, { readonly offeredUtilization: number | null }>,
+  count: number,
+  firstId: string | null = null,
+): readonly BottleneckRow[] {
+  return [...loads]
+    .filter(([id, { offeredUtilization }]) => !isDerivedId(id) && ((offeredUtilization ?? 0) > 0 || id === firstId))
+    .map(([id, { offeredUtilization }]) => ({ id, utilization: offeredUtilization ?? 0 }))
+    .sort((a, b) => Number(b.id === firstId) - Number(a.id === firstId) || b.utilization - a.utilization)
+    .slice(0, count)
+    .map((row) => ({ ...row, name: nodeName(design, row.id), saturatesAtPerSecond: null }));
+}

@@ -1,0 +1,39 @@
+import { formatOmissions } from "#src/core/compile/results/omissions.ts";
+import type { Design } from "#src/core/design/document.ts";
+import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
+import { capitalize } from "#src/core/util/format.ts";
+import { describeUnsolved } from "./describe-unsolved.ts";
+import { formatFailure, formatSlo, isOverloadAssumed, missedSlos } from "./format-verdict.ts";
+import { selectedOrWorstJourney } from "./worst-journey.ts";
+
+export interface HeadlineNotice {
+  readonly tone: "near" | "over";
+  readonly text: string;
+  /** The component's capacity is a default, which the user should check. */
+  readonly isAssumed?: true;
+}
+
+/** Returns a problem that the four tiles don't explain, or null if there is none. */
+export function headlineNotice(
+  design: Design,
+  report: AnalysisReport,
+  selectedJourneyId: string | null,
+): HeadlineNotice | null {
+  const unsolved = describeUnsolved(design, report);
+  if (unsolved !== null) return { tone: "near", text: `${unsolved.summary}. ${unsolved.cause}.` };
+  const { verdict, omitted } = report;
+  if (verdict.overloaded || verdict.unboundedLoopEdge !== undefined) {
+    const text = `${formatFailure(design, report)}.`;
+    const isAssumed = verdict.unboundedLoopEdge === undefined && isOverloadAssumed(design, report);
+    return isAssumed ? { tone: "near", text, isAssumed } : { tone: "over", text };
+  }
+  // The tiles show one journey, so a selected journey could hide another one's missed SLO.
+  const hidden = missedSlos(verdict).find(
+    (slo) => slo.type !== "budget" && slo.journey !== selectedOrWorstJourney(report, selectedJourneyId, slo.type)?.id,
+  );
+  if (hidden !== undefined) {
+    const text = `${formatSlo(design, hidden)}.`;
+    return { tone: "over", text: hidden.type === "latency" ? text : capitalize(text) };
+  }
+  return omitted === undefined ? null : { tone: "near", text: formatOmissions(design, omitted) };
+}

@@ -1,0 +1,186 @@
+import { describe, expect, test } from "vitest";
+import { analyzeFile, clientApiStore } from "#tests/support/editor/report.ts";
+import { bottleneckRows, busiestRows, describeBottlenecks } from "./bottleneck-rows.ts";
+import { bottleneckOf, maxThroughputOf } from "./headline-metrics.ts";
+import { headlineNotice } from "./headline-notice.ts";
+import { headlineTiles } from "./headline-tiles.ts";
+import { liveTiles } from "./live-tiles.ts";
+import type { MetricTile, TileId } from "./metric-tile.ts";
+import type { LiveJourney } from "./simulation/live-traffic.ts";
+
+type File = Readonly<Record<string, unknown>>;
+
+function format({ value, unit, status, subject = "", detail }: MetricTile): string {
+  return `${`${value} ${unit}`.trimEnd()} | ${status} | ${subject}${detail}`.replaceAll("\u00a0", " ");
+}
+
+function tileOf(id: TileId, file: File, load = 1, journeyId: string | null = null): string {
+  const { design, report } = analyzeFile(file, load);
+  return format(headlineTiles(design, report, journeyId)[id]);
+}
+
+/** A client and one service, whose capacity is therefore exactly the design's. */
+function singleService(capacityPerSecond: number, journeys: readonly File[], service: File = {}): File {
+  const settings = { instances: 1, concurrency: 4, capacityPerSecond, latencyMs: 4000 / capacityPerSecond };
+  return {
+    nodes: [
+      { id: "users", kind: "client" },
+      { id: "api", kind: "service", name: "API", settings, ...service },
+    ],
+    edges: [{ id: "users-api", source: "users", target: "api" }],
+    journeys: journeys.map((journey) => ({ id: "order", source: "users", ...journey })),
+  };
+}
+
+const withRate = (capacity: number, ratePerSecond: number): File => singleService(capacity, [{ ratePerSecond }]);
+const p99 = (ms: number): File => ({ latencyTargets: [{ percentile: 99, ms }] });
+const twoJourneys = singleService(400, [
+  { id: "browse", ratePerSecond: 90, ...p99(500) },
+  { id: "buy", ratePerSecond: 10, ...p99(5) },
+]);
+
+describe("max throughput", () => {
+  test.each([
+    [145, 1, "145 req/s | met | 45% headroom at peak"],
+    [105, 1, "105 req/s | near | 5% headroom at peak"],
+    [80, 1, "80 req/s | missed | Overloaded at peak"],
+    [400, 2, "400 req/s | met | 100% headroom at 2×"],
+    [400, 5, "400 req/s | missed | Overloaded at 5×"],
+    [2500, 1, "2,500 req/s | met | 25× the peak load"],
+  ])("is the capacity of %d req/s, compared with %d× of a 100 req/s peak", (capacity, load, expected) => {
+    expect(tileOf("throughput", withRate(capacity, 100), load)).toBe(expected);
+  });
+
+  test("is the highest load that meets the latency SLO", () => {
+    const file = singleService(400, [{ ratePerSecond: 100, ...p99(60) }]);
+    const maxLoad = (maxThroughputOf(analyzeFile(file).report) ?? 0) / 100;
+    expect(maxLoad).toBeLessThan(3.9);
+    expect(analyzeFile(file, maxLoad).report.verdict.passed).toBe(true);
+    expect(analyzeFile(file, maxLoad * 1.02).report.verdict.passed).toBe(false);
+    expect(tileOf("throughput", file, 3.95)).toMatch(/missed \| \d+% below 3\.95× load$/);
+  });
+
+  test("is 0 if no load meets an SLO, and unlimited if nothing has a capacity", () => {
+    expect(tileOf("throughput", twoJourneys)).toBe("0 req/s | missed | No load meets the SLO");
+    expect(tileOf("throughput", { ...withRate(400, 100), edges: [] })).toBe("Unlimited | info | No capacity limits");
+  });
+
+  test("doesn't depend on the load for a fixed number of users", () => {
+    const file = singleService(400, [{ users: 100, thinkTimeMs: 1000 }]);
+    for (const load of [1, 10]) expect(maxThroughputOf(analyzeFile(file, load).report)).toBeCloseTo(400, 3);
+  });
+
+  test("has no value while the load limit is being computed, or without traffic", () => {
+    const { design, report } = analyzeFile(withRate(400, 100));
+    const pending = { ...report, loadLimit: null, isMaxLoadWithinTargetsPending: true } as const;
+    expect(format(headlineTiles(design, pending, null).throughput)).toBe("– | info | Computing");
+    expect(tileOf("throughput", clientApiStore(400, undefined))).toBe("– | info | No traffic yet");
+  });
+});
+
+describe("p99 latency", () => {
+  test("follows the selected journey, or else the one that does worst against its SLO", () => {
+    expect(tileOf("latency", twoJourneys)).toMatch(/ ms \| missed \| buy, SLO 5 ms$/);
+    expect(tileOf("latency", twoJourneys, 1, "browse")).toMatch(/ ms \| met \| browse, SLO 500 ms$/);
+    expect(tileOf("latency", twoJourneys, 1, "deleted")).toMatch(/buy, SLO 5 ms$/);
+  });
+
+  test("names the percentile of an SLO that isn't for p99", () => {
+    const file = singleService(400, [{ ratePerSecond: 100, latencyTargets: [{ percentile: 50, ms: 100 }] }]);
+    expect(tileOf("latency", file)).toMatch(/met \| order, p50 SLO 100 ms$/);
+  });
+
+  test("has no status without an SLO, and is unbounded in an overload", () => {
+    expect(tileOf("latency", withRate(400, 100))).toMatch(/ ms \| info \| order, no SLO$/);
+    expect(tileOf("latency", withRate(80, 100))).toBe("Unbounded | missed | order, overloaded");
+  });
+});
+
+test.each([
+  [0.9, /% \| met \| Meets the 90% SLO$/],
+  [0.999999, /% \| missed \| Misses the 99\.9999% SLO$/],
+  [undefined, /% \| info \| Down [\d.]+ \w+\/year$/],
+])("compares availability with an SLO of %s", (availabilityTarget, expected) => {
+  const requirements = availabilityTarget === undefined ? {} : { availabilityTarget };
+  expect(tileOf("availability", { ...withRate(400, 100), requirements })).toMatch(expected);
+});
+
+test("compares the cost with the budget, or else names the largest cost", () => {
+  const file = withRate(400, 100);
+  expect(tileOf("cost", { ...file, requirements: { monthlyBudget: 1 } })).toMatch(/missed \| Over \$1 budget$/);
+  expect(tileOf("cost", { ...file, requirements: { monthlyBudget: 9000 } })).toMatch(/met \| Within \$9,000 budget$/);
+  expect(tileOf("cost", file)).toMatch(/^\$[\d.,]+ \| info \| API is 100%$/);
+  const { design, report } = analyzeFile(file);
+  const unpriced = { ...report, cost: { ...report.cost, monthlyTotal: null } };
+  expect(format(headlineTiles(design, unpriced, null).cost)).toBe("– | info | No prices yet");
+});
+
+test("only warns about an overload that depends on a default capacity", () => {
+  const file = singleService(1, [{ ratePerSecond: 1e6 }], { settings: { instances: 1 }, guessed: {} });
+  expect(tileOf("throughput", file)).toMatch(/near \| May be overloaded$/);
+  const { design, report } = analyzeFile(file);
+  expect(headlineNotice(design, report, null)).toMatchObject({ tone: "near", isAssumed: true });
+});
+
+test("shows no latency or availability for an unsolved design, and gives the reason", () => {
+  const { design, report } = analyzeFile(withRate(400, 100));
+  const unsolved = { ...report, isUnsolved: true } as const;
+  expect(format(headlineTiles(design, unsolved, null).availability)).toBe("– | info | Not computed");
+  expect(headlineNotice(design, unsolved, null)?.text).toMatch(/^No reliable result at this load\./);
+});
+
+test("reports a missed SLO only if the selected journey hides it", () => {
+  const { design, report } = analyzeFile(twoJourneys);
+  expect(headlineNotice(design, report, null)).toBeNull();
+  expect(headlineNotice(design, report, "browse")?.text).toMatch(/^p99 latency of buy is/);
+});
+
+test("shows a simulation's backlog as a failure, even without errors", () => {
+  const { design, report } = analyzeFile(singleService(400, [{ ratePerSecond: 100, ...p99(200) }]));
+  const total: LiveJourney = {
+    offeredPerSecond: 100,
+    successfulPerSecond: 27,
+    errorRate: 0,
+    successRate: 0.27,
+    status: "falling-behind",
+    p99Ms: 2000,
+  };
+  const tiles = liveTiles(design, report, null, { total, journeys: new Map([["order", total]]) });
+  expect(Object.values(tiles).map(format)).toEqual([
+    "27 req/s | missed | 100 req/s offered",
+    "2 s | missed | order, SLO 200 ms",
+    "27% | missed | Requests are queueing",
+  ]);
+});
+
+describe("bottlenecks", () => {
+  test("start with the bottleneck, and explain a lower max throughput", () => {
+    const { design, report } = analyzeFile(singleService(400, [{ ratePerSecond: 100, ...p99(60) }]), 2);
+    const [first] = bottleneckRows(design, report, 3);
+    expect(first).toMatchObject({ id: bottleneckOf(report), name: "API", utilization: expect.closeTo(0.5) });
+    expect(first?.saturatesAtPerSecond).toBeCloseTo(400);
+    expect(describeBottlenecks(design, report, 3)).toEqual(["Max throughput is limited by the latency SLO of order."]);
+  });
+
+  test("explain a caller that saturates by blocking on the bottleneck", () => {
+    const { design, report } = analyzeFile({
+      ...clientApiStore(400, 100, null),
+      nodes: [
+        { id: "users", kind: "client" },
+        { id: "api", kind: "service", settings: { concurrency: 200, latencyMs: 1, holdsWorkerWhileWaiting: true } },
+        { id: "db", kind: "service", settings: { concurrency: 1, latencyMs: 5, capacityPerSecond: 200 } },
+      ],
+    });
+    expect(describeBottlenecks(design, report, 3)).toEqual(["api saturates by waiting for db."]);
+  });
+
+  test("put a simulation's bottleneck before busier components, and skip those that are down", () => {
+    const { design } = analyzeFile(clientApiStore(400, 100));
+    const loads = new Map([
+      ["users", { offeredUtilization: null }],
+      ["api", { offeredUtilization: 3 }],
+      ["db", { offeredUtilization: 2 }],
+    ]);
+    expect(busiestRows(design, loads, 3, "db").map(({ id }) => id)).toEqual(["db", "api"]);
+  });
+});

@@ -1,0 +1,205 @@
+import type { Design } from "#src/core/design/document.ts";
+import { journeyName, nodeName } from "#src/core/design/names.ts";
+import { type AnalysisReport, type JourneyReport, utilizationTarget } from "#src/core/results/analysis-report.ts";
+import type { SloResult } from "#src/core/results/verdict-report.ts";
+import {
+  capitalize,
+  formatDurationMs,
+  formatMoney,
+  formatMultiple,
+  formatNumber,
+  formatPercent,
+  formatRateOf,
+  UNIT_SPACE,
+} from "#src/core/util/format.ts";
+import { formatCompactAvailability } from "#src/core/util/format-compact.ts";
+import { formatLimit, roundDown } from "#src/core/util/format-limit.ts";
+import { costHeadline, costsByElement, formatBudgetStatus } from "./cost-text.ts";
+import {
+  formatLimitCause,
+  formatLoadLimit,
+  formatSlo,
+  formatSloValues,
+  isOverloadAssumed,
+  sortWorstFirst,
+} from "./format-verdict.ts";
+import { maxLoadOf, maxThroughputOf, peakRateOf } from "./headline-metrics.ts";
+import { emptyTile, type MetricTile, type MetricTiles, splitUnit } from "./metric-tile.ts";
+import { selectedOrWorstJourney } from "./worst-journey.ts";
+
+const labels = {
+  throughput: "Max throughput",
+  latency: "p99 latency",
+  availability: "Availability",
+  cost: "Monthly cost",
+} as const;
+
+/** Returns the four tiles without values. `reason` is their status line. */
+export function emptyTiles(reason: string): MetricTiles {
+  return {
+    throughput: emptyTile(labels.throughput, reason),
+    latency: emptyTile(labels.latency, reason),
+    availability: emptyTile(labels.availability, reason),
+    cost: emptyTile(labels.cost, reason),
+  };
+}
+
+/** Returns the four key metrics. Latency and availability are those of the selected journey, or else the worst one. */
+export function headlineTiles(design: Design, report: AnalysisReport, selectedJourneyId: string | null): MetricTiles {
+  const slowest = selectedOrWorstJourney(report, selectedJourneyId, "latency");
+  const leastAvailable = selectedOrWorstJourney(report, selectedJourneyId, "availability");
+  const cost = costTile(design, report);
+  if (slowest === null || leastAvailable === null || peakRateOf(report) === 0) {
+    return { ...emptyTiles("No traffic yet"), cost };
+  }
+  // An overload at an assumed capacity is a reason to check that capacity, not a known failure.
+  const overloadStatus = isOverloadAssumed(design, report) ? "near" : "missed";
+  const throughput = throughputTile(design, report, overloadStatus);
+  if (report.isUnsolved === true) return { ...emptyTiles("Not computed"), throughput, cost };
+  return {
+    throughput,
+    latency: latencyTile(design, report, slowest, overloadStatus),
+    availability: availabilityTile(design, report, leastAvailable, overloadStatus),
+    cost,
+  };
+}
+
+type OverloadStatus = "near" | "missed";
+const overloadLabels = { near: "May be overloaded", missed: "Overloaded" } as const;
+
+function throughputTile(design: Design, report: AnalysisReport, overloadStatus: OverloadStatus): MetricTile {
+  if (report.isMaxLoadWithinTargetsPending === true) return emptyTile(labels.throughput, "Computing");
+  const { load, loadLimit } = report;
+  const base = { label: labels.throughput, metric: { of: "design", figure: "maxThroughput" } } as const;
+  const maxLoad = maxLoadOf(report);
+  if (loadLimit === null || maxLoad === null) {
+    const description = formatLoadLimit(design, report);
+    return { ...base, value: "Unlimited", unit: "", status: "info", detail: "No capacity limits", description };
+  }
+  const { value, unit } = splitUnit(formatRateOf(roundDown(maxThroughputOf(report) ?? 0)));
+  const amount = { ...base, value: loadLimit.isUpperBound === true ? `≤${UNIT_SPACE}${value}` : value, unit };
+  if (maxLoad === 0) {
+    const description = formatLoadLimit(design, report);
+    return { ...amount, status: "missed", detail: "No load meets the SLO", description };
+  }
+  const description = `${formatLimit(maxLoad)} peak load, set by ${formatLimitCause(design, report, loadLimit)}.`;
+  const tile = { ...amount, description };
+  const atLoad = load === 1 ? "peak" : formatMultiple(load);
+  if (report.verdict.overloaded) {
+    const detail = overloadStatus === "near" ? overloadLabels.near : `${overloadLabels.missed} at ${atLoad}`;
+    return { ...tile, status: overloadStatus, detail };
+  }
+  const ratio = maxLoad / load;
+  if (ratio < 1) {
+    return { ...tile, status: "missed", detail: `${Math.ceil((1 - ratio) * 100)}% below ${atLoad} load` };
+  }
+  // The epsilon keeps floating-point error from rounding 45% down to 44%.
+  const detail =
+    ratio < 10
+      ? `${Math.floor((ratio - 1) * 100 + 1e-6)}% headroom at ${atLoad}`
+      : `${formatLimit(ratio, { digits: 2 })} the ${load === 1 ? "peak" : "current"} load`;
+  return { ...tile, status: ratio * utilizationTarget < 1 ? "near" : "met", detail };
+}
+
+function latencyTile(
+  design: Design,
+  report: AnalysisReport,
+  journey: JourneyReport,
+  overloadStatus: OverloadStatus,
+): MetricTile {
+  const subject = journeyName(design, journey.id);
+  const { p99 } = journey.latencyMs;
+  const base = { label: labels.latency, subject, metric: { of: "journey", id: journey.id, figure: "p99" } } as const;
+  if (p99 === null && journey.saturated) {
+    const description = "A component on this journey is overloaded, so its queue grows without bound.";
+    return { ...base, value: "Unbounded", unit: "", status: overloadStatus, detail: ", overloaded", description };
+  }
+  if (p99 === null) {
+    return { ...emptyTile(labels.latency, journey.offeredPerSecond > 0 ? ", not computed" : ", no traffic"), subject };
+  }
+  const tile = { ...base, ...splitUnit(formatDurationMs(p99)) };
+  const slo = displayedLatencySlo(report, journey.id);
+  if (slo === undefined) return { ...tile, status: "info", detail: ", no SLO" };
+  const description = `${formatSlo(design, slo)}.`;
+  if (slo.isNotEvaluated === true) return { ...tile, status: "info", detail: ", SLO not checked", description };
+  if (!slo.met && slo.percentile === 99 && p99 <= slo.target) {
+    const reason = "Failed requests count against the SLO, but the p99 latency covers only successful ones.";
+    return { ...tile, status: "missed", detail: ", errors miss SLO", description: `${description} ${reason}` };
+  }
+  const percentile = slo.percentile === 99 ? "" : `p${formatNumber(slo.percentile, { digits: 6 })} `;
+  const detail = `, ${percentile}SLO ${formatSloValues(slo).target}`;
+  return { ...tile, status: slo.met ? "met" : "missed", detail, description };
+}
+
+type LatencySlo = Extract<SloResult, { readonly type: "latency" }>;
+
+/** Returns the journey's worst SLO if it's missed. Otherwise, prefers the p99 SLO, which matches the tile's value. */
+function displayedLatencySlo({ verdict }: AnalysisReport, journeyId: string): LatencySlo | undefined {
+  const slos = sortWorstFirst(verdict.slos).filter(
+    (slo): slo is LatencySlo => slo.type === "latency" && slo.journey === journeyId,
+  );
+  return slos.find(({ met }) => !met) ?? slos.find(({ percentile }) => percentile === 99) ?? slos[0];
+}
+
+function availabilityTile(
+  design: Design,
+  { verdict }: AnalysisReport,
+  journey: JourneyReport,
+  overloadStatus: OverloadStatus,
+): MetricTile {
+  const { id, answeredRatio, availability, errorRate, saturated } = journey;
+  const slo = verdict.slos.find((each) => each.type === "availability" && each.journey === id);
+  const text = slo === undefined ? formatCompactAvailability(answeredRatio) : formatSloValues(slo).actual;
+  const tile = {
+    label: labels.availability,
+    value: text.replace("over ", `>${UNIT_SPACE}`),
+    unit: "",
+    metric: { of: "journey", id, figure: "answeredRatio" },
+  } as const;
+  const name = journeyName(design, id);
+  if (saturated) {
+    const description = `Without the overload, the availability of ${name} is ${formatCompactAvailability(availability)}.`;
+    return { ...tile, status: overloadStatus, detail: overloadLabels[overloadStatus], description };
+  }
+  if (slo !== undefined) {
+    const detail = `${slo.met ? "Meets" : "Misses"} the ${formatSloValues(slo).target} SLO`;
+    return {
+      ...tile,
+      status: slo.met ? "met" : "missed",
+      detail,
+      description: `${capitalize(formatSlo(design, slo))}.`,
+    };
+  }
+  const description = `${name} has no availability SLO.`;
+  // Show whichever cause of failed requests is larger.
+  if (errorRate !== null && errorRate > 1 - availability && answeredRatio < availability) {
+    return { ...tile, status: "info", detail: `Error rate ${formatPercent(errorRate, { digits: 2 })}`, description };
+  }
+  const downtime = formatDurationMs(journey.downtimeMinutesPerYear * 60_000, { digits: 2 });
+  return { ...tile, status: "info", detail: availability === 1 ? "No downtime" : `Down ${downtime}/year`, description };
+}
+
+function costTile(design: Design, report: AnalysisReport): MetricTile {
+  const { monthlyTotal } = report.cost;
+  if (monthlyTotal === null) return emptyTile(labels.cost, "No prices yet");
+  const tile = {
+    label: labels.cost,
+    value: formatMoney(monthlyTotal),
+    unit: "",
+    description: `${costHeadline(design, report)}. ${formatBudgetStatus(design, report) ?? ""}`.trimEnd(),
+  };
+  const budget = report.verdict.slos.find(({ type }) => type === "budget");
+  if (budget !== undefined) {
+    const detail = `${budget.met ? "Within" : "Over"} ${formatSloValues(budget).target} budget`;
+    return { ...tile, status: budget.met ? "met" : "missed", detail };
+  }
+  const [unpriced, ...others] = report.nodes.filter(({ monthlyCost }) => monthlyCost === null);
+  if (unpriced !== undefined) {
+    const excluded = others.length === 0 ? nodeName(design, unpriced.id) : `${others.length + 1} components`;
+    return { ...tile, status: "info", subject: `Excludes ${excluded}`, detail: "" };
+  }
+  const [largest] = costsByElement(design, report);
+  if (largest === undefined) return { ...tile, status: "info", detail: "Nothing is billed" };
+  const detail = ` is ${formatPercent(largest.monthlyCost / monthlyTotal, { digits: 2 })}`;
+  return { ...tile, status: "info", subject: largest.name, detail };
+}

@@ -1,0 +1,58 @@
+import type { Design } from "#src/core/design/document.ts";
+import { journeyName } from "#src/core/design/names.ts";
+import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
+import { formatDurationMs, formatPercent, formatRateOf, NO_VALUE } from "#src/core/util/format.ts";
+import { emptyTile, type MetricTile, type MetricTiles, splitUnit } from "./metric-tile.ts";
+import type { LiveState } from "./simulation/live-state.ts";
+import type { LiveTraffic } from "./simulation/live-traffic.ts";
+import { selectedOrWorstJourney } from "./worst-journey.ts";
+
+/** Returns the tiles that change during a simulation, for the moment at the playhead. */
+export function liveTiles(
+  design: Design,
+  report: AnalysisReport,
+  selectedJourneyId: string | null,
+  live: Pick<LiveState, "total" | "journeys">,
+): Omit<MetricTiles, "cost"> {
+  const { total, journeys } = live;
+  return {
+    throughput: {
+      label: "Throughput",
+      ...splitUnit(formatRateOf(total.successfulPerSecond)),
+      status: total.status === "ok" ? "met" : "missed",
+      detail: `${formatRateOf(total.offeredPerSecond)} offered`,
+    },
+    latency: latencyTile(design, selectedOrWorstJourney(report, selectedJourneyId, "latency")?.id ?? "", live),
+    availability: successTile(journeys.get(selectedJourneyId ?? "") ?? total),
+  };
+}
+
+function latencyTile(design: Design, id: string, { journeys }: Pick<LiveState, "journeys">): MetricTile {
+  const label = "p99 latency";
+  const subject = journeyName(design, id);
+  const journey = journeys.get(id);
+  if (journey === undefined) return emptyTile(label, "Starting");
+  if (journey.p99Ms === null) {
+    const status = journey.status === "ok" ? "info" : "missed";
+    return { ...emptyTile(label, ", no responses"), status, subject };
+  }
+  const tile = { label, subject, ...splitUnit(formatDurationMs(journey.p99Ms)) };
+  const sloMs = design.journeys.get(id)?.latencyTargets?.find(({ percentile }) => percentile === 99)?.ms;
+  if (sloMs === undefined) return { ...tile, status: "info", detail: ", no SLO" };
+  // Failed requests count against the SLO, so more than 1% of them misses it however fast the rest are.
+  if (journey.p99Ms <= sloMs && journey.errorRate > 0.01) {
+    return { ...tile, status: "missed", detail: ", errors miss SLO" };
+  }
+  return { ...tile, status: journey.p99Ms <= sloMs ? "met" : "missed", detail: `, SLO ${formatDurationMs(sloMs)}` };
+}
+
+function successTile({ successRate, errorRate, status }: LiveTraffic): MetricTile {
+  const errors = errorRate === 0 ? "No errors" : `${formatPercent(errorRate, { digits: 2 })} errors`;
+  return {
+    label: "Success rate",
+    value: successRate === null ? NO_VALUE : formatPercent(successRate),
+    unit: "",
+    status: status === "ok" ? "met" : "missed",
+    detail: status === "falling-behind" ? "Requests are queueing" : errors,
+  };
+}

@@ -1,0 +1,33 @@
+import { NO_VALUE } from "#src/core/util/format.ts";
+import type { MetricReference } from "./definitions/explain-metric.ts";
+
+/** One of the four key metrics at the top of the analysis pane. */
+export interface MetricTile {
+  readonly label: string;
+  readonly value: string;
+  /** Empty if the value needs no separate unit. */
+  readonly unit: string;
+  /** "info" means that there's no target to compare the value with. */
+  readonly status: "met" | "near" | "missed" | "info";
+  /** The start of the status line. It contains a user's name for something, so it may need truncating. */
+  readonly subject?: string;
+  /** The status line, or the rest of it after `subject`. */
+  readonly detail: string;
+  /** The status as full sentences. */
+  readonly description?: string;
+  /** The metric whose formula explains the value. */
+  readonly metric?: MetricReference;
+}
+
+export type TileId = "throughput" | "latency" | "availability" | "cost";
+export type MetricTiles = Readonly<Record<TileId, MetricTile>>;
+
+export function emptyTile(label: string, detail: string): MetricTile {
+  return { label, value: NO_VALUE, unit: "", status: "info", detail };
+}
+
+/** Splits a formatted amount, such as "620 ms", into its number and its unit. */
+export function splitUnit(text: string): Pick<MetricTile, "value" | "unit"> {
+  const [, value = text, unit = ""] = /^(.*\d[MG]?)\s(\D+)$/u.exec(text) ?? [];
+  return { value, unit };
+}

@@ -1,0 +1,26 @@
+import type { AnalysisReport, JourneyReport } from "#src/core/results/analysis-report.ts";
+import { sortWorstFirst } from "./format-verdict.ts";
+
+/**
+ * Returns the selected journey, or else the one that does worst against its SLO. Without SLOs, that's the slowest or
+ * least available journey. Prefers journeys with traffic, and returns null if the report has no journeys.
+ */
+export function selectedOrWorstJourney(
+  { journeys, verdict }: AnalysisReport,
+  selectedId: string | null,
+  metric: "latency" | "availability",
+): JourneyReport | null {
+  const selected = journeys.find(({ id }) => id === selectedId);
+  if (selected !== undefined) return selected;
+  const active = new Map(journeys.filter(({ offeredPerSecond }) => offeredPerSecond > 0).map((row) => [row.id, row]));
+  const [slo] = sortWorstFirst(verdict.slos.filter((each) => each.type === metric && active.has(each.journey)));
+  const badness = (journey: JourneyReport): number => {
+    if (metric === "availability") return 1 - journey.answeredRatio;
+    return journey.saturated ? Number.MAX_VALUE : (journey.latencyMs.p99 ?? 0);
+  };
+  const worst =
+    slo === undefined || slo.type === "budget"
+      ? [...active.values()].toSorted((a, b) => badness(b) - badness(a))[0]
+      : active.get(slo.journey);
+  return worst ?? journeys[0] ?? null;
+}
