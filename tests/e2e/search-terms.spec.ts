@@ -41,7 +41,7 @@ test("the command palette ranks the expected result first for standard terms and
   await input.fill("celebrity");
   await expect(page.getByRole("option", { name: /^Fan-out on write/ })).toBeVisible();
   await input.fill("SPOF");
-  await expect(page.getByRole("option", { name: "Show failures" })).toBeVisible();
+  await expect(page.getByRole("option", { name: "Show single points of failure" })).toBeVisible();
 
   await test.step("standard terms", async () => {
     const cases = searchTerms.flatMap(({ label, synonyms }) => synonyms.split(", ").map((term) => ({ term, label })));

@@ -213,7 +213,7 @@ export function sessionActions(session: Session): readonly Action[] {
     },
     {
       id: "load-limit",
-      name: "Set load to the load limit",
+      name: "Set load to max throughput",
       group: "design",
       shortcuts: [],
       keywords: ["maximum", "limit", "dial", "slider", "breaks"],
@@ -257,6 +257,8 @@ const paneCommands: readonly (readonly [string, PanePage])[] = [
   ["prices", "prices"],
   ["assumptions", "assumptions"],
   ["guesses", "guesses"],
+  ["defaults", "defaults"],
+  ["auto-sized", "auto-sized"],
   ["numbers", "capacity-estimate"],
   ["certainty", "sensitivity"],
 ];

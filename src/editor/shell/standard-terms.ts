@@ -7,18 +7,28 @@ export const standardTerms: readonly { readonly id: string; readonly synonyms: s
   {
     id: "pane-summary",
     synonyms:
-      "bottleneck, throughput, max throughput, maximum throughput, max load, max RPS, max QPS, breaking point, performance, analysis, analyze, results, dashboard, choke point, limiting factor, constraint, ceiling, limits, what breaks first, goodput, KPI",
+      "throughput, max throughput, maximum throughput, max load, max RPS, max QPS, load limit, analysis, analyze, results, dashboard, ceiling, limits, goodput, KPI",
+  },
+  {
+    id: "pane-overview",
+    synonyms: "bottleneck, breaking point, choke point, limiting factor, constraint, what breaks first",
   },
   {
     id: "pane-load",
     synonyms:
-      "latency, p99, p99 latency, tail latency, response time, slow, slowest, delay, speed, fast, faster, slower, lag, sluggish, responsiveness, wait time, TTFB, time to first byte",
+      "performance, latency, p99, p99 latency, tail latency, response time, slow, slowest, delay, speed, fast, faster, slower, lag, sluggish, responsiveness, wait time, TTFB, time to first byte",
+  },
+  {
+    id: "pane-percentiles",
+    synonyms:
+      "p50, p75, p90, p95, p999, p99.9, percentile, quantile, median, mean latency, average latency, retry amplification, Little's law, latency distribution, histogram",
   },
   {
     id: "pane-paths",
     synonyms:
-      "p50, p90, p95, p999, p99.9, percentile, median, mean latency, average latency, latency breakdown, latency budget, critical path, hot path, waterfall, hops, round trips, retry amplification, Little's law, p75, quantile, RTT, round-trip time, latency distribution, histogram, flame graph, call graph",
+      "latency breakdown, latency budget, critical path, hot path, waterfall, hops, round trips, RTT, round-trip time, flame graph, call graph, request path, call chain",
   },
+  { id: "pane-traces", synonyms: "traces, request traces, spans, distributed tracing" },
   {
     id: "pane-capacity",
     synonyms:
@@ -65,24 +75,26 @@ export const standardTerms: readonly { readonly id: string; readonly synonyms: s
   },
   {
     id: "pane-cost",
-    synonyms: "cost breakdown, cost per request, cost by journey, cost by resource, unit cost, price list, egress cost",
+    synonyms: "cost breakdown, cost per request, cost by journey, cost by resource, unit cost, egress cost",
   },
+  { id: "pane-prices", synonyms: "price list, custom prices" },
   {
     id: "pane-traffic",
     synonyms:
-      "RPS, QPS, TPS, RPM, requests per second, queries per second, transactions per second, req/s, request rate, arrival rate, workload, demand, peak load, peak traffic, SLO, SLI, service level objective, targets, latency target, service level indicator, traffic volume, concurrent users, active users, events per second, messages per second, reads per second, writes per second, requests per minute, NFR, non-functional requirements",
+      "RPS, QPS, TPS, RPM, requests per second, queries per second, transactions per second, req/s, request rate, arrival rate, workload, demand, peak load, peak traffic, SLO, SLI, service level objective, targets, latency target, service level indicator, traffic volume, concurrent users, active users, events per second, messages per second, reads per second, writes per second, requests per minute, request flow, flow, user flow, call flow, data flow, user journey, use case, user story, call sequence, sequence diagram, traffic mix, call order, happy path",
   },
   {
     id: "pane-journeys",
-    synonyms:
-      "request flow, flow, user flow, call flow, data flow, user journey, use case, user story, call sequence, sequence diagram, traffic mix, requirements, request path, call chain, call order, happy path, functional requirements",
+    synonyms: "requirements, functional requirements, non-functional requirements, NFR",
   },
   {
     id: "pane-numbers",
     synonyms:
       "estimation, back of the envelope, napkin math, calculator, DAU, MAU, daily active users, monthly active users, read/write ratio, capacity estimation, storage estimate, bandwidth, BOTE, ballpark, rough numbers, peak-to-average ratio",
   },
-  { id: "pane-assumptions", synonyms: "defaults, default values, guesses, inputs, parameters" },
+  { id: "pane-assumptions", synonyms: "inputs, parameters" },
+  { id: "pane-guesses", synonyms: "guesses, inferred traffic" },
+  { id: "pane-defaults", synonyms: "defaults, default values" },
   {
     id: "pane-certainty",
     synonyms:
@@ -91,7 +103,7 @@ export const standardTerms: readonly { readonly id: string; readonly synonyms: s
   {
     id: "pane-simulation",
     synonyms:
-      "chaos, chaos engineering, chaos test, chaos monkey, fault injection, failure injection, inject failure, scenario, failure scenario, traffic spike, spike test, request traces, error rate, black Friday, surge, Litmus, Toxiproxy, resilience test, failover test",
+      "chaos, chaos engineering, chaos test, chaos monkey, fault injection, failure injection, inject failure, scenario, failure scenario, traffic spike, spike test, error rate, black Friday, surge, Litmus, Toxiproxy, resilience test, failover test",
   },
   {
     id: "simulate",

@@ -10,42 +10,44 @@ interface SearchTerms {
  * selected.
  */
 export const searchTerms: readonly SearchTerms[] = [
+  { label: "Show overview", synonyms: "throughput, max throughput, summary" },
+  { label: "Show bottlenecks", synonyms: "bottleneck, bottlenecks, choke point, where is the bottleneck" },
   {
-    label: "Show summary",
-    synonyms: "bottleneck, bottlenecks, throughput, max throughput, choke point, where is the bottleneck",
-  },
-  {
-    label: "Show load",
+    label: "Show performance",
     synonyms: "latency, p99, tail latency, response time, p99 latency, end-to-end latency, how fast is it",
   },
-  { label: "Show paths", synonyms: "p50, p95, percentiles, latency breakdown, critical path, 95th percentile" },
+  { label: "Show latency percentiles", synonyms: "p50, p95, percentiles, 95th percentile" },
+  { label: "Show request paths", synonyms: "latency breakdown, critical path, waterfall" },
+  { label: "Show traces", synonyms: "traces, spans" },
   {
-    label: "Show capacity",
+    label: "Show utilization by component",
     synonyms: "capacity, utilization, utilisation, headroom, saturation, CPU, memory usage, over capacity",
   },
   { label: "Plan capacity", synonyms: "capacity planning, right-sizing" },
-  { label: "Show load curve", synonyms: "load curve, scalability" },
+  { label: "Show latency vs. load", synonyms: "load curve, scalability" },
   {
-    label: "Show failures",
+    label: "Show single points of failure",
     synonyms:
       "failures, SPOF, SPOFs, single point of failure, reliability, resilience, single points of failure, weakest link",
   },
   { label: "Show risks", synonyms: "risks, risk, warnings, problems, risk assessment" },
-  { label: "Show what-if", synonyms: "what if, outage, failover, blast radius, database outage" },
+  { label: "Show blast radius", synonyms: "what if, outage, failover, blast radius, database outage" },
   {
     label: "Show availability",
     synonyms: "availability, uptime, downtime, nines, SLA, error budget, MTTR, 99.95%, mean time to recovery",
   },
-  { label: "Show data", synonyms: "durability, data loss, replication lag, RPO, storage growth" },
+  { label: "Show durability and consistency", synonyms: "durability, data loss, replication lag, RPO, storage growth" },
   { label: "Show cost", synonyms: "cost, costs, pricing, monthly bill, TCO, AWS bill, cheaper" },
   { label: "Show cost by component", synonyms: "cost breakdown" },
   {
-    label: "Show traffic",
-    synonyms: "traffic, RPS, QPS, requests per second, req/s, SLO, SLOs, workload, reqs/sec, concurrent users",
+    label: "Show journeys",
+    synonyms:
+      "traffic, RPS, QPS, requests per second, req/s, SLO, SLOs, workload, reqs/sec, concurrent users, request flow, user journey, use cases",
   },
-  { label: "Show journeys", synonyms: "request flow, user journey, use cases" },
-  { label: "Show estimates", synonyms: "back of the envelope, DAU, estimation" },
-  { label: "Show assumptions", synonyms: "assumptions, defaults" },
+  { label: "Show design settings", synonyms: "requirements, NFR" },
+  { label: "Show capacity estimate", synonyms: "back of the envelope, DAU, estimation" },
+  { label: "Show assumptions", synonyms: "assumptions" },
+  { label: "Show default values", synonyms: "defaults" },
   { label: "Show sensitivity", synonyms: "sensitivity analysis, uncertainty, Monte Carlo" },
   {
     label: "Run simulation",
