@@ -50,7 +50,7 @@ export function AnalysisPane({ slots, inspector }: AnalysisPaneProps) {
   const Tab = activeTab === "overview" ? OverviewTab : lazyViews[activeTab].Component;
   return (
     <PaneSlotsContext value={slots}>
-      <div className={styles["frame"]}>
+      <div className={styles["frame"]} data-explaining={isExplaining}>
         <div className={styles["tabs"]} data-tab={activeTab}>
           <Tabs
             label="Analysis"

@@ -5,7 +5,8 @@ import { showSettings } from "#src/editor/shared/show-settings.ts";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Banner } from "#src/editor/widgets/banner.tsx";
 import { Button } from "#src/editor/widgets/button.tsx";
-import styles from "./pane.module.css";
+import styles from "./analysis-pane.module.css";
+import { PaneNote } from "./pane-text.tsx";
 
 const maxProblems = 5;
 
@@ -20,7 +21,7 @@ export function AnalysisProblems() {
         <ProblemBanner key={`${problem.path} ${problem.message}`} design={design} problem={problem} />
       ))}
       {problems.length > maxProblems ? (
-        <p className={styles["note"]}>More errors not shown: {problems.length - maxProblems}</p>
+        <PaneNote>More errors not shown: {problems.length - maxProblems}</PaneNote>
       ) : null}
     </div>
   );

@@ -5,11 +5,11 @@ export interface PaneSlots {
   readonly traces: ReactNode;
   /** Saved what-if scenarios. */
   readonly scenarios: ReactNode;
-  readonly capacityEstimate: ReactNode;
+  readonly capacityEstimate?: ReactNode;
   readonly aboveOverview?: ReactNode;
 }
 
-export const PaneSlotsContext = createContext<PaneSlots>({ traces: null, scenarios: null, capacityEstimate: null });
+export const PaneSlotsContext = createContext<PaneSlots>({ traces: null, scenarios: null });
 
 export function usePaneSlots(): PaneSlots {
   return useContext(PaneSlotsContext);

@@ -1,4 +1,5 @@
-import type { ComponentProps, ReactNode } from "react";
+import { ChevronRight } from "lucide-react";
+import { type ComponentProps, type ReactNode, useState } from "react";
 import styles from "./pane-text.module.css";
 
 /** A button that looks like a link, such as "All 5 risks". */
@@ -9,4 +10,18 @@ export function PaneLink(props: Omit<ComponentProps<"button">, "className" | "ty
 /** Secondary text, such as a hint or the reason that a section is empty. */
 export function PaneNote({ children }: { readonly children: ReactNode }) {
   return <p className={styles["note"]}>{children}</p>;
+}
+
+/** Rarely needed content, which mounts only while it's expanded. */
+export function PaneDetails({ summary, children }: { readonly summary: string; readonly children: ReactNode }) {
+  const [isOpen, setOpen] = useState(false);
+  return (
+    <details className={styles["details"]} onToggle={(event) => setOpen(event.currentTarget.open)}>
+      <summary>
+        <ChevronRight size={13} aria-hidden="true" />
+        {summary}
+      </summary>
+      {isOpen ? <div>{children}</div> : null}
+    </details>
+  );
 }

@@ -26,7 +26,7 @@ const TOKENS = [
   "--line-soft",
   "--panel",
 ] as const;
-const TEXT_TOKENS = ["--load-text", "--near-text", "--over-text", "--mark"] as const;
+const TEXT_TOKENS = ["--load-text", "--near-text", "--over-text"] as const;
 
 type ChartColors = Readonly<Record<(typeof TOKENS)[number] | (typeof TEXT_TOKENS)[number], string>>;
 
@@ -105,27 +105,26 @@ function drawBand(plot: uPlot, spec: LineChartSpec, colors: ChartColors): void {
   ctx.globalAlpha = 1;
 }
 
-/** Draws the target as a thin horizontal line with the Plimsoll logo at its left end. */
+/** Draws the target as a dashed horizontal line with its label. */
 function drawTarget(plot: uPlot, spec: LineChartSpec, colors: ChartColors, pixelRatio: number): void {
   if (spec.target === undefined) return;
   const { ctx, bbox } = plot;
   const y = Math.round(plot.valToPos(spec.target.value, "y", true));
   if (!(y >= bbox.top - 1 && y <= bbox.top + bbox.height + 1)) return;
-  ctx.strokeStyle = colors["--mark"];
-  ctx.lineWidth = 1.25 * pixelRatio;
+  ctx.strokeStyle = colors["--muted"];
+  ctx.lineWidth = pixelRatio;
+  ctx.setLineDash([4 * pixelRatio, 3 * pixelRatio]);
   ctx.beginPath();
   ctx.moveTo(bbox.left, y);
   ctx.lineTo(bbox.left + bbox.width, y);
   ctx.stroke();
-  ctx.beginPath();
-  ctx.arc(bbox.left + 12 * pixelRatio, y, 4.5 * pixelRatio, 0, 2 * Math.PI);
-  ctx.stroke();
-  ctx.fillStyle = colors["--ink"];
+  ctx.setLineDash([]);
+  ctx.fillStyle = colors["--muted"];
   ctx.textAlign = "left";
   ctx.textBaseline = "bottom";
   const markers = (spec.markers ?? []).map((marker) => plot.valToPos(marker.x, "x", true));
   const width = ctx.measureText(spec.target.label).width;
-  const start = findLabelStart(bbox.left + 22 * pixelRatio, width, markers, 5 * pixelRatio, bbox.left + bbox.width);
+  const start = findLabelStart(bbox.left + 4 * pixelRatio, width, markers, 5 * pixelRatio, bbox.left + bbox.width);
   drawOutlinedText(plot, spec.target.label, start, y - 3 * pixelRatio, colors, pixelRatio);
 }
 

@@ -25,6 +25,8 @@ interface TableProps<Row> {
   readonly rows: readonly Row[];
   readonly rowKey: (row: Row) => string;
   readonly initialSort?: Sort;
+  /** Shows only this many rows, after sorting. */
+  readonly maxRows?: number;
   readonly selectedKey?: string | null;
   readonly onSelect?: (key: string) => void;
 }
@@ -69,14 +71,16 @@ export function Table<Row>({
   rows,
   rowKey,
   initialSort,
+  maxRows,
   selectedKey = null,
   onSelect,
 }: TableProps<Row>) {
   const [sort, setSort] = useState<Sort | null>(initialSort ?? null);
   const sorted = useMemo(() => {
     const sortValue = columns.find((column) => column.id === sort?.columnId)?.sortValue;
-    return sort === null || sortValue === undefined ? rows : sortRows(rows, sortValue, sort.direction);
-  }, [rows, columns, sort]);
+    const all = sort === null || sortValue === undefined ? rows : sortRows(rows, sortValue, sort.direction);
+    return all.slice(0, maxRows);
+  }, [rows, columns, sort, maxRows]);
   const keys = sorted.map(rowKey);
   const tabStop = selectedKey !== null && keys.includes(selectedKey) ? selectedKey : keys[0];
 

@@ -20,7 +20,7 @@ export const sectionsByTab = {
 
 export type TabName = keyof typeof sectionsByTab;
 export type SectionName = (typeof sectionsByTab)[TabName][number];
-type TileName = "Max throughput" | "p99 latency" | "Availability" | "Monthly cost";
+type TileName = "Max throughput" | "p99 latency" | "Availability" | "Monthly cost" | "Throughput" | "Success rate";
 
 export const tabNames = Object.keys(sectionsByTab) as TabName[];
 

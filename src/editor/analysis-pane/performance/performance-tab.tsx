@@ -1,25 +1,77 @@
+import { hasTraffic } from "#src/core/compile/has-traffic.ts";
+import { journeyName } from "#src/core/design/names.ts";
+import { selectedOrWorstJourney } from "#src/core/metrics/worst-journey.ts";
+import { formatCompactDuration } from "#src/core/util/format-compact.ts";
+import { AddTrafficButton } from "#src/editor/shared/add-traffic-button.tsx";
+import { selectedJourneySlice } from "#src/editor/ui-store/pane-slices.ts";
+import { uiStore, useUi } from "#src/editor/ui-store/ui-store.ts";
+import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { EmptyState } from "#src/editor/widgets/empty-state.tsx";
+import { SelectField } from "#src/editor/widgets/select-field.tsx";
 import { PaneSection, TabBody } from "../pane-section.tsx";
 import { usePaneSlots } from "../pane-slots.ts";
-import { CapacityTab } from "./capacity-tab.tsx";
-import { LoadCurveTab } from "./load-curve-tab.tsx";
-import { PathsTab } from "./paths-tab.tsx";
+import { PaneNote } from "../pane-text.tsx";
+import type { JourneyViewProps } from "./journey-view.ts";
+import { LatencyPercentiles } from "./latency-percentiles.tsx";
+import { LoadCurveSection } from "./load-curve-section.tsx";
+import styles from "./performance.module.css";
+import { RequestPaths } from "./request-paths.tsx";
+import { UtilizationSection } from "./utilization-section.tsx";
 
 export function PerformanceTab() {
   const { traces } = usePaneSlots();
+  const design = useSession((state) => state.design);
+  const report = useSession((state) => state.report);
+  const hasProblems = useSession((state) => state.analysisProblems.length > 0);
+  const selectedId = useUi(selectedJourneySlice);
+  if (!hasTraffic(design)) {
+    return (
+      <EmptyState title="No traffic yet" actions={<AddTrafficButton />}>
+        Set a request rate to see latency and utilization.
+      </EmptyState>
+    );
+  }
+  const journey = report === null ? null : selectedOrWorstJourney(report, selectedId, "latency");
+  if (report === null || journey === null) {
+    return (
+      <TabBody>
+        <PaneNote>{hasProblems ? "Fix the errors above to see the results." : "Analyzing the design."}</PaneNote>
+      </TabBody>
+    );
+  }
+  const view = { design, report, journey };
+  const { p50, p99 } = journey.latencyMs;
+  const summary = p99 === null ? "" : `p50 ${formatCompactDuration(p50)}, p99 ${formatCompactDuration(p99)}`;
   return (
     <TabBody>
-      <PaneSection id="load-curve">
-        <LoadCurveTab />
+      {report.journeys.length > 1 ? <JourneySelect {...view} /> : null}
+      <LoadCurveSection {...view} />
+      <UtilizationSection design={design} report={report} />
+      <PaneSection id="percentiles" aside={summary} isCollapsible>
+        <LatencyPercentiles {...view} />
       </PaneSection>
-      <PaneSection id="utilization">
-        <CapacityTab />
+      <PaneSection id="paths" aside={journeyName(design, journey.id)} isCollapsible>
+        <RequestPaths {...view} />
       </PaneSection>
-      <PaneSection id="paths" isCollapsible>
-        <PathsTab />
-      </PaneSection>
-      <PaneSection id="traces" isCollapsible>
+      <PaneSection id="traces" aside="Simulated requests" isCollapsible>
         {traces}
       </PaneSection>
     </TabBody>
+  );
+}
+
+function JourneySelect({ design, report, journey }: JourneyViewProps) {
+  const session = useSessionCommands();
+  return (
+    <div className={styles["journey"]}>
+      <span aria-hidden="true">Journey</span>
+      <SelectField
+        label="Journey"
+        hideLabel
+        value={journey.id}
+        options={report.journeys.map(({ id }) => ({ value: id, label: journeyName(design, id) }))}
+        onChange={(id) => uiStore(session).set(selectedJourneySlice, id)}
+      />
+    </div>
   );
 }

@@ -1,13 +1,10 @@
 import { describe, expect, test } from "vitest";
 import type { AnalysisReport, JourneyReport, LoadCurvePoint } from "#src/core/results/analysis-report.ts";
-import { locateProblem } from "#src/editor/shared/problem-location.ts";
 import { analyzeFile, clientApiStore } from "#tests/support/editor/report.ts";
 import { describeAccuracy } from "./describe-accuracy.ts";
-import { findKneeLoad } from "../performance/find-knee-load.ts";
-import { formatEvidenceLabel, formatEvidenceValue } from "../risks/format-evidence.ts";
-import { findPathEdges } from "../performance/path-edges.ts";
-import { waterfallHops } from "../performance/waterfall-hops.ts";
-import { findWorstSlo } from "../journeys/worst-slo.ts";
+import { findKneeLoad } from "./find-knee-load.ts";
+import { loadThresholds } from "./load-thresholds.ts";
+import { waterfallHops } from "./waterfall-hops.ts";
 
 const { design, report } = analyzeFile(clientApiStore(400, 100));
 
@@ -76,48 +73,19 @@ describe("findKneeLoad", () => {
   });
 });
 
-test("findWorstSlo returns the SLO with the worst latency ratio, and ranks a saturated one first", () => {
-  const journey = journeyOf(report);
-  const target = (ms: number, actualMs: number | null) => ({ percentile: 99, ms, actualMs, met: false });
-  expect(findWorstSlo({ ...journey, targets: [] })).toBeNull();
-  expect(findWorstSlo({ ...journey, targets: [target(100, 50), target(10, 9)] })?.ms).toBe(10);
-  expect(findWorstSlo({ ...journey, targets: [target(10, 90), target(100, null)] })?.ms).toBe(100);
-});
-
-test("locateProblem resolves a JSON path by index, and returns null if no record matches", () => {
-  expect(locateProblem(design, "$.nodes[1].settings.instances")).toEqual({ table: "nodes", id: "api" });
-  expect(locateProblem(design, "$.edges[0]")).toEqual({ table: "edges", id: "users-api" });
-  expect(locateProblem(design, "$.journeys[0].source")).toEqual({ table: "journeys", id: "order" });
-  expect(locateProblem(design, "$.nodes[9]")).toBeNull();
-  expect(locateProblem(design, "$.requirements")).toBeNull();
-});
-
-test("findPathEdges returns the edges between a path's nodes, in the path's direction only", () => {
-  expect(findPathEdges(design, ["users", "api"])).toEqual(["users-api"]);
-  expect(findPathEdges(design, ["users", "api", "db"])).toEqual(["users-api", "api-db"]);
-  expect(findPathEdges(design, ["db", "api"])).toEqual([]);
-});
-
-test.each([
-  ["arrivalsPerSecond", 1200, "Arrivals", "1,200/s"],
-  ["waitMsP99", 12, "Wait p99", "12 ms"],
-  ["utilization", 0.78, "Utilization", "78%"],
-  ["availability", 0.9995, "Availability", "99.95%"],
-  ["headroom", 1.28, "Headroom", "1.28×"],
-  ["journeysLost", 2, "Journeys lost", "2"],
-  ["policy", "hash", "Policy", "hash"],
-  ["capacityPerSecond", null, "Capacity", "–"],
-  ["capacityLost", 0.125, "Capacity lost", "12.5%"],
-  ["memoryNeededBytes", 120_000, "Memory needed", "120 kB"],
-  ["monthlyCost", 1480, "Monthly cost", "$1,480"],
-])("formats the evidence %s = %s as %s %s", (name, value, label, text) => {
-  expect(formatEvidenceLabel(name)).toBe(label);
-  expect(formatEvidenceValue(name, value).replaceAll(/[\u00a0\u202f]/g, " ")).toBe(text);
-});
-
 test("describeAccuracy mentions each latency model once", () => {
   const text = describeAccuracy(report);
   expect(text).toContain(journeyOf(report).exactness.model);
   expect(describeAccuracy({ ...report, journeys: [journeyOf(report), journeyOf(report)] })).toBe(text);
   expect(describeAccuracy({ ...report, journeys: [] })).toBe("");
+});
+
+test("loadThresholds lists the knee, the latency SLO's limit, and saturation in order of load", () => {
+  const thresholds = loadThresholds(design, report, 2);
+  expect(thresholds.map(({ label, detail }) => `${label}: ${detail}`)).toEqual([
+    "Knee: latency starts to outgrow throughput",
+    "Max throughput: latency SLO of order",
+    "Saturation: Orders API",
+  ]);
+  expect(thresholds.at(-1)?.load).toBeCloseTo(4, 2);
 });

@@ -1,0 +1,106 @@
+import { formatSensitivityInterval } from "#src/core/assumptions/sensitivity/format-sensitivity.ts";
+import { ownerId } from "#src/core/design/replica-set-id.ts";
+import {
+  type BottleneckRow,
+  bottleneckRows,
+  busiestRows,
+  describeBottlenecks,
+} from "#src/core/metrics/bottleneck-rows.ts";
+import { formatCount, formatRateOf, formatUtilization, NO_VALUE } from "#src/core/util/format.ts";
+import { roundDown } from "#src/core/util/format-limit.ts";
+import { MetricLink } from "#src/editor/shared/metric-link.tsx";
+import { playbackSlice } from "#src/editor/ui-store/playback.ts";
+import { useUi } from "#src/editor/ui-store/ui-store.ts";
+import { useSession } from "#src/editor/ui-store/use-session.ts";
+import { Gauge } from "#src/editor/widgets/gauge.tsx";
+import { gaugeState } from "#src/editor/widgets/gauge-state.ts";
+import { VisuallyHidden } from "#src/editor/widgets/visually-hidden.tsx";
+import { useHasRanges, useSensitivity } from "../assumptions/use-sensitivity.ts";
+import { ComponentLabel } from "../component-label.tsx";
+import { PaneSection } from "../pane-section.tsx";
+import { PaneNote } from "../pane-text.tsx";
+import { useHighlight } from "../use-highlight.ts";
+import styles from "./bottlenecks.module.css";
+
+const maxRows = 3;
+
+/** Lists the first components to saturate. During a simulation, lists the busiest ones at the playhead. */
+export function Bottlenecks() {
+  const design = useSession((state) => state.design);
+  const report = useSession((state) => state.report);
+  // A large design's utilization arrives well before its first report.
+  const earlyLoads = useSession((state) => (state.report === null ? state.nodeMetrics : null));
+  const live = useUi(playbackSlice, (state) => state.live);
+  const analysis = live === null ? report : null;
+  const rows =
+    analysis === null
+      ? busiestRows(design, live?.nodes ?? earlyLoads ?? new Map(), maxRows, live?.bottleneck)
+      : bottleneckRows(design, analysis, maxRows);
+  if (report === null && rows.length === 0) return null;
+  const notes = analysis === null ? [] : describeBottlenecks(design, analysis, maxRows);
+  const columnTitles = (
+    <span className={styles["titles"]} aria-hidden="true">
+      Utilization<span>{live === null ? "Saturates at" : "Queued"}</span>
+    </span>
+  );
+  return (
+    <PaneSection id="bottlenecks" aside={rows.length === 0 ? undefined : columnTitles}>
+      {analysis !== null && rows.length === 0 ? (
+        <PaneNote>No journey reaches a component with limited capacity.</PaneNote>
+      ) : (
+        <ol className={styles["rows"]}>
+          {rows.map((row) => (
+            <Row key={row.id} row={row} queueLength={live?.nodes.get(ownerId(row.id))?.queueLength} />
+          ))}
+        </ol>
+      )}
+      {notes.length === 0 ? null : <PaneNote>{notes.join(" ")}</PaneNote>}
+      {analysis === null ? null : <SaturationInterval />}
+    </PaneSection>
+  );
+}
+
+function Row({ row, queueLength }: { readonly row: BottleneckRow; readonly queueLength: number | undefined }) {
+  const highlight = useHighlight();
+  const { id, name, utilization, saturatesAtPerSecond } = row;
+  return (
+    <li>
+      <button type="button" className={styles["component"]} onClick={() => highlight([id])}>
+        <ComponentLabel id={id} name={name} />
+      </button>
+      <Gauge utilization={utilization} />
+      <b className={styles["utilization"]} data-state={gaugeState(utilization)}>
+        <VisuallyHidden> utilization </VisuallyHidden>
+        {formatUtilization(utilization)}{" "}
+      </b>
+      <span className={styles["limit"]}>
+        {saturatesAtPerSecond !== null ? (
+          <MetricLink metric={{ of: "breaking-load", id, figure: "load" }} label={`saturation point of ${name}`}>
+            {formatRateOf(roundDown(saturatesAtPerSecond))}
+          </MetricLink>
+        ) : queueLength === undefined ? (
+          NO_VALUE
+        ) : (
+          <>
+            {formatCount(Math.round(queueLength))}
+            <VisuallyHidden> queued</VisuallyHidden>
+          </>
+        )}
+      </span>
+    </li>
+  );
+}
+
+/** If any input is a range, shows the 90% interval of the load at which the design saturates. */
+function SaturationInterval() {
+  const hasRanges = useHasRanges();
+  const { sensitivity, isCurrent } = useSensitivity(hasRanges);
+  const load = sensitivity?.metrics[0];
+  const interval = load === undefined || !isCurrent ? null : formatSensitivityInterval(load);
+  if (!hasRanges || interval === null) return null;
+  return (
+    <PaneNote>
+      Given your input ranges, the design saturates at <b>{interval}</b> peak load (90% interval).
+    </PaneNote>
+  );
+}

@@ -1,0 +1,49 @@
+import { type Ref, useMemo, useState } from "react";
+import { hasTraffic } from "#src/core/compile/has-traffic.ts";
+import { emptyTiles, headlineTiles } from "#src/core/metrics/headline-tiles.ts";
+import { liveTiles } from "#src/core/metrics/live-tiles.ts";
+import type { MetricTile, MetricTiles as Tiles } from "#src/core/metrics/metric-tile.ts";
+import type { SessionState } from "#src/editor/session/session.ts";
+import { selectedJourneySlice } from "#src/editor/ui-store/pane-slices.ts";
+import { playbackSlice } from "#src/editor/ui-store/playback.ts";
+import { useUi } from "#src/editor/ui-store/ui-store.ts";
+import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { Tile, TileGrid } from "../tile.tsx";
+
+/** Max throughput, p99 latency, availability, and cost. Each tile opens its formula or its section. */
+export function MetricTiles({ ref }: { readonly ref: Ref<HTMLUListElement> }) {
+  const session = useSessionCommands();
+  const { throughput, latency, availability, cost } = useTiles();
+  const explain = ({ metric }: MetricTile) => (metric === undefined ? undefined : () => session.explain(metric));
+  return (
+    <TileGrid ref={ref} aria-label="Key metrics">
+      <Tile tile={throughput} onOpen={explain(throughput) ?? (() => session.showPage("load-curve"))} />
+      <Tile tile={latency} onOpen={explain(latency) ?? (() => session.showPage("percentiles"))} />
+      <Tile tile={availability} onOpen={explain(availability) ?? (() => session.showPage("availability"))} />
+      <Tile tile={cost} onOpen={() => session.showPage("cost")} />
+    </TileGrid>
+  );
+}
+
+function describeMissingReport({ design, analysisProblems, analysisFailure }: SessionState): string {
+  if (!hasTraffic(design)) return "No traffic yet";
+  return analysisProblems.length > 0 || analysisFailure !== null ? "Not computed" : "Computing";
+}
+
+function useTiles(): Tiles {
+  const design = useSession((state) => state.design);
+  const report = useSession((state) => state.report);
+  const reason = useSession(describeMissingReport);
+  const journeyId = useUi(selectedJourneySlice);
+  const live = useUi(playbackSlice, (state) => state.live);
+  const tiles = useMemo(
+    () => (report === null ? emptyTiles(reason) : headlineTiles(design, report, journeyId)),
+    [design, report, journeyId, reason],
+  );
+  // Max throughput arrives shortly after the rest of the report. Keep its last value, so that edits don't blank it.
+  const [throughput, setThroughput] = useState(tiles.throughput);
+  const isStale = report?.isMaxLoadWithinTargetsPending === true && throughput.metric !== undefined;
+  if (!isStale && throughput !== tiles.throughput) setThroughput(tiles.throughput);
+  if (report !== null && live !== null) return { ...tiles, ...liveTiles(design, report, journeyId, live) };
+  return isStale ? { ...tiles, throughput } : tiles;
+}

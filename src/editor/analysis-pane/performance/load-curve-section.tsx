@@ -1,0 +1,125 @@
+import { useEffect, useState } from "react";
+import { journeyName } from "#src/core/design/names.ts";
+import { peakRateOf } from "#src/core/metrics/headline-metrics.ts";
+import type { LoadCurvePoint } from "#src/core/results/analysis-report.ts";
+import { formatDurationMs, formatNumber, formatRate, formatRateOf } from "#src/core/util/format.ts";
+import { roundDown } from "#src/core/util/format-limit.ts";
+import { MetricLink } from "#src/editor/shared/metric-link.tsx";
+import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { LineChart } from "#src/editor/widgets/line-chart.tsx";
+import { SegmentedControl } from "#src/editor/widgets/segmented-control.tsx";
+import { PaneSection } from "../pane-section.tsx";
+import { PaneNote } from "../pane-text.tsx";
+import { Fact, FactList } from "./fact-list.tsx";
+import { findKneeLoad } from "./find-knee-load.ts";
+import type { JourneyViewProps } from "./journey-view.ts";
+import { type LoadThreshold, loadThresholds } from "./load-thresholds.ts";
+import styles from "./performance.module.css";
+
+const views = [
+  { value: "latency", label: "Latency" },
+  { value: "throughput", label: "Throughput" },
+] as const;
+
+type View = (typeof views)[number]["value"];
+
+/** Charts a journey's latency or throughput as all traffic grows, and lists the loads at which behavior changes. */
+export function LoadCurveSection(props: JourneyViewProps) {
+  const { design, report, journey } = props;
+  const session = useSessionCommands();
+  const [view, setView] = useState<View>("latency");
+  useEffect(() => session.subscribeToCurve(), [session]);
+  const curve = useSession((state) => state.curve);
+  const thresholds = loadThresholds(design, report, curve === null ? null : findKneeLoad(curve, journey.id));
+  const peakRate = peakRateOf(report);
+  return (
+    <PaneSection
+      id="load-curve"
+      aside={<SegmentedControl label="Chart" value={view} options={views} onChange={setView} />}
+    >
+      <div className={styles["chart"]}>
+        {curve === null ? (
+          <PaneNote>Computing the curve.</PaneNote>
+        ) : (
+          <Chart {...props} view={view} curve={curve} thresholds={thresholds} />
+        )}
+      </div>
+      <FactList>
+        {thresholds.map(({ label, detail, load, metric }) => {
+          const rate = formatRateOf(roundDown(load * peakRate));
+          return (
+            <Fact key={label} label={label} detail={detail}>
+              {metric === undefined ? (
+                rate
+              ) : (
+                <MetricLink metric={metric} label={label.toLowerCase()}>
+                  {rate}
+                </MetricLink>
+              )}
+            </Fact>
+          );
+        })}
+      </FactList>
+      {report.maxLoad === null ? <PaneNote>No component saturates at any load.</PaneNote> : null}
+    </PaneSection>
+  );
+}
+
+interface ChartProps extends JourneyViewProps {
+  readonly view: View;
+  readonly curve: readonly LoadCurvePoint[];
+  readonly thresholds: readonly LoadThreshold[];
+}
+
+function Chart({ design, report, journey, view, curve, thresholds }: ChartProps) {
+  const name = journeyName(design, journey.id);
+  const peakRate = peakRateOf(report);
+  const points = curve.map((point) => point.journeys.find(({ id }) => id === journey.id));
+  const shared = {
+    height: 168,
+    x: curve.map(({ load }) => load * peakRate),
+    markers: [
+      { x: report.load * peakRate, label: "Now", tone: "ink" as const },
+      ...thresholds.flatMap(({ load, marker }) => (marker === undefined ? [] : [{ ...marker, x: load * peakRate }])),
+    ],
+  };
+  const xAxis = { label: "total traffic", format: (rate: number) => formatRate(rate), min: 0 };
+  if (view === "throughput") {
+    const offered = curve.map(({ load }) => (load * journey.offeredPerSecond) / report.load);
+    return (
+      <LineChart
+        {...shared}
+        label={`Offered load and throughput of ${name} by total traffic`}
+        series={[
+          { label: "Completed", tone: "load", values: points.map((point) => point?.completedPerSecond ?? null) },
+          // A fixed number of users slows down under load, so its offered rate equals its throughput.
+          ...(journey.closed === null
+            ? [{ label: "Offered", tone: "muted" as const, dash: true, values: offered }]
+            : []),
+        ]}
+        xAxis={xAxis}
+        yAxis={{ label: `Throughput of ${name}`, format: (rate) => formatRate(rate) }}
+      />
+    );
+  }
+  const slo = journey.targets.find(({ percentile }) => percentile === 99) ?? journey.targets[0];
+  // Latency is unbounded above saturation, so end the axis just after it, unless a rate limit keeps the curve going.
+  const isCutOff = report.maxLoad !== null && (points.at(-1)?.p99 ?? null) === null;
+  return (
+    <LineChart
+      {...shared}
+      label={`Latency of ${name} by total traffic`}
+      series={[
+        { label: "p99", tone: "load", values: points.map((point) => point?.p99 ?? null) },
+        { label: "p50", tone: "muted", values: points.map((point) => point?.p50 ?? null) },
+      ]}
+      xAxis={isCutOff ? { ...xAxis, max: (report.maxLoad ?? 1) * peakRate * 1.02 } : xAxis}
+      yAxis={{ label: `Latency of ${name}`, scale: "log", format: (ms) => formatDurationMs(ms, { digits: 2 }) }}
+      target={
+        slo === undefined
+          ? undefined
+          : { value: slo.ms, label: `p${formatNumber(slo.percentile, { digits: 6 })} SLO ${formatDurationMs(slo.ms)}` }
+      }
+    />
+  );
+}

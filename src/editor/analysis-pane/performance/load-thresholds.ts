@@ -1,0 +1,61 @@
+import type { Design } from "#src/core/design/document.ts";
+import { nodeName } from "#src/core/design/names.ts";
+import type { MetricReference } from "#src/core/metrics/definitions/explain-metric.ts";
+import { formatLimitCause } from "#src/core/metrics/format-verdict.ts";
+import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
+
+/** A load at which the design's behavior changes. */
+export interface LoadThreshold {
+  readonly label: string;
+  readonly detail: string;
+  /** A multiple of peak load. */
+  readonly load: number;
+  readonly metric?: MetricReference;
+  readonly marker?: { readonly label: string; readonly tone: "near" | "over" };
+}
+
+/** Returns the thresholds in order of load. `knee` is the result of `findKneeLoad`. */
+export function loadThresholds(design: Design, report: AnalysisReport, knee: number | null): readonly LoadThreshold[] {
+  const { loadLimit, retrySafeUpToLoad: safe, retryStableUpToLoad: stable } = report;
+  const [bottleneck] = report.breakingLoads;
+  const isBeforeSaturation = (load: number): boolean => bottleneck === undefined || load < bottleneck.load * 0.999;
+  const thresholds: LoadThreshold[] = [];
+  if (knee !== null) thresholds.push({ label: "Knee", detail: "latency starts to outgrow throughput", load: knee });
+  if (loadLimit?.cause === "latency" && loadLimit.load > 0) {
+    thresholds.push({
+      label: "Max throughput",
+      detail: formatLimitCause(design, report, loadLimit).replace(/^the /, ""),
+      load: loadLimit.load,
+      metric: { of: "design", figure: "maxThroughput" },
+      marker: { label: "Max", tone: "near" },
+    });
+  }
+  if (safe !== null && isBeforeSaturation(safe)) {
+    thresholds.push({
+      label: "Retry storm risk",
+      detail: "a brief stall can start one",
+      load: safe,
+      metric: { of: "retries", id: null, figure: "safeUpToLoad" },
+      marker: { label: "Retry risk", tone: "near" },
+    });
+  }
+  if (stable !== null && isBeforeSaturation(stable)) {
+    thresholds.push({
+      label: "Retry storm",
+      detail: "starts without a stall",
+      load: stable,
+      metric: { of: "retries", id: null, figure: "stableUpToLoad" },
+      marker: { label: "Storm", tone: "over" },
+    });
+  }
+  if (bottleneck !== undefined) {
+    thresholds.push({
+      label: "Saturation",
+      detail: nodeName(design, bottleneck.node),
+      load: bottleneck.load,
+      metric: { of: "design", figure: "maxLoad" },
+      marker: { label: "Saturated", tone: "over" },
+    });
+  }
+  return thresholds.sort((a, b) => a.load - b.load);
+}

@@ -1,0 +1,125 @@
+import { useState } from "react";
+import type { Design } from "#src/core/design/document.ts";
+import { nodeName } from "#src/core/design/names.ts";
+import { loadStateOf } from "#src/core/metrics/appearance/node-appearance.ts";
+import { nodeMetrics } from "#src/core/metrics/definitions/node-metrics.ts";
+import type { AnalysisReport, NodeReport } from "#src/core/results/analysis-report.ts";
+import { createMetricCells } from "#src/editor/shared/metric-cells.tsx";
+import { isPlannerOpenSlice } from "#src/editor/ui-store/pane-slices.ts";
+import { uiStore, useUi } from "#src/editor/ui-store/ui-store.ts";
+import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { Gauge } from "#src/editor/widgets/gauge.tsx";
+import { SegmentedControl } from "#src/editor/widgets/segmented-control.tsx";
+import { type Column, Table } from "#src/editor/widgets/table.tsx";
+import { ComponentLabel } from "../component-label.tsx";
+import { PaneSection } from "../pane-section.tsx";
+import { PaneLink, PaneNote } from "../pane-text.tsx";
+import { useHighlight } from "../use-highlight.ts";
+import { InstanceCount } from "./instance-count.tsx";
+import styles from "./performance.module.css";
+import { PlannerDialog } from "./planner-dialog.tsx";
+
+const initialRows = 5;
+const rowsPerPage = 50;
+
+const columnSets = [
+  { value: "capacity", label: "Capacity" },
+  { value: "queueing", label: "Queueing" },
+] as const;
+
+type ColumnSet = (typeof columnSets)[number]["value"];
+
+/** Lists each component's utilization with its capacity or its queueing delay, busiest first. */
+export function UtilizationSection({ design, report }: { readonly design: Design; readonly report: AnalysisReport }) {
+  const session = useSessionCommands();
+  const highlight = useHighlight();
+  const selectedId = useSession(({ selectedNodes }) => (selectedNodes.size === 1 ? [...selectedNodes][0] : null));
+  const isPlanning = useUi(isPlannerOpenSlice);
+  const [maxRows, setMaxRows] = useState(initialRows);
+  const [columnSet, setColumnSet] = useState<ColumnSet>("capacity");
+  const setPlanning = (isOpen: boolean) => uiStore(session).set(isPlannerOpenSlice, isOpen);
+  const rows = report.nodes.filter((node) => node.capacityPerSecond !== null);
+  if (rows.length === 0) {
+    return (
+      <PaneSection id="utilization">
+        <PaneNote>No component handles requests yet. Connect a client to a service, database, or queue.</PaneNote>
+      </PaneSection>
+    );
+  }
+  const hiddenCount = rows.length - maxRows;
+  return (
+    <PaneSection id="utilization" aside={<PaneLink onClick={() => setPlanning(true)}>Plan capacity</PaneLink>}>
+      <div className={styles["utilization"]}>
+        <Table
+          caption="Utilization by component"
+          columns={columnsFor(design, columnSet)}
+          rows={rows}
+          maxRows={maxRows}
+          rowKey={(row) => row.id}
+          initialSort={{ columnId: "utilization", direction: "descending" }}
+          selectedKey={selectedId ?? null}
+          onSelect={(id) => highlight([id])}
+        />
+      </div>
+      <div className={styles["footer"]}>
+        {rows.length > initialRows ? (
+          <PaneLink onClick={() => setMaxRows(hiddenCount > 0 ? maxRows + rowsPerPage : initialRows)}>
+            {hiddenCount > 0 ? `Show ${Math.min(hiddenCount, rowsPerPage)} more` : "Show fewer"}
+          </PaneLink>
+        ) : null}
+        <SegmentedControl label="Columns" value={columnSet} options={columnSets} onChange={setColumnSet} />
+      </div>
+      <PlannerDialog open={isPlanning} onClose={() => setPlanning(false)} />
+    </PaneSection>
+  );
+}
+
+function columnsFor(design: Design, columnSet: ColumnSet): readonly Column<NodeReport>[] {
+  const { cell, column } = createMetricCells(
+    nodeMetrics,
+    ({ id }: NodeReport, figure) => ({ of: "node", id, figure }),
+    ({ id }) => nodeName(design, id),
+  );
+  const delayColumn = (id: "waitMs.mean" | "waitMs.p99", header: string): Column<NodeReport> =>
+    column(id, {
+      header,
+      sortValue: (row) => nodeMetrics[id].read(row) ?? Number.POSITIVE_INFINITY,
+      cell: (row) => cell(row, id, row.saturated && row.waitMs.mean === null ? "Unbounded" : undefined),
+    });
+  const details =
+    columnSet === "capacity"
+      ? [
+          column("arrivalsPerSecond", { header: "Rate", sortValue: (row) => row.arrivalsPerSecond }),
+          column("capacityPerSecond", { sortValue: (row) => row.capacityPerSecond }),
+          column("headroom", { hideIfNarrow: true, sortValue: (row) => row.headroom }),
+        ]
+      : [
+          delayColumn("waitMs.mean", "Mean"),
+          delayColumn("waitMs.p99", "p99"),
+          column("queueLength", { hideIfNarrow: true, sortValue: (row) => row.queueLength }),
+        ];
+  return [
+    {
+      id: "name",
+      header: "Component",
+      sortValue: (row) => nodeName(design, row.id),
+      cell: (row) => (
+        <ComponentLabel
+          id={row.id}
+          name={nodeName(design, row.id)}
+          caption={<InstanceCount design={design} row={row} />}
+        />
+      ),
+    },
+    column("utilization", {
+      sortValue: (row) => row.offeredUtilization,
+      cell: (row) => (
+        <span className={styles["gauge"]} data-state={loadStateOf(row)}>
+          <Gauge utilization={row.offeredUtilization} state={loadStateOf(row)} />
+          {cell(row, "utilization", undefined, true)}
+        </span>
+      ),
+    }),
+    ...details,
+  ];
+}

@@ -1,0 +1,42 @@
+import { Check, TriangleAlert, X } from "lucide-react";
+import type { ComponentProps } from "react";
+import type { MetricTile } from "#src/core/metrics/metric-tile.ts";
+import { Tooltip } from "#src/editor/widgets/tooltip.tsx";
+import { VisuallyHidden } from "#src/editor/widgets/visually-hidden.tsx";
+import styles from "./tile.module.css";
+
+/** Lays out `Tile`s in two columns. */
+export function TileGrid(props: Omit<ComponentProps<"ul">, "className">) {
+  return <ul className={styles["tiles"]} {...props} />;
+}
+
+const statusIcons = {
+  met: { Icon: Check, label: "OK" },
+  near: { Icon: TriangleAlert, label: "Warning" },
+  missed: { Icon: X, label: "Failing" },
+} as const;
+
+/** A labeled metric with its status line. `onOpen` should show its formula or its details. */
+export function Tile({ tile, onOpen }: { readonly tile: MetricTile; readonly onOpen: () => void }) {
+  const { label, value, unit, status, subject = "", detail, description } = tile;
+  const icon = status === "info" ? null : statusIcons[status];
+  return (
+    <li>
+      <Tooltip content={description ?? `${subject}${detail}`}>
+        <button type="button" className={styles["tile"]} data-status={status} onClick={onOpen}>
+          {label}{" "}
+          <span className={styles["value"]} translate="no">
+            {value}
+            {unit === "" ? null : <small> {unit}</small>}
+          </span>{" "}
+          <span className={styles["status"]}>
+            {icon === null ? null : <icon.Icon size={13} aria-hidden="true" />}
+            {icon === null ? null : <VisuallyHidden>{icon.label}: </VisuallyHidden>}
+            {subject === "" ? null : <bdi className={styles["subject"]}>{subject}</bdi>}
+            <span>{detail}</span>
+          </span>
+        </button>
+      </Tooltip>
+    </li>
+  );
+}
