@@ -114,11 +114,8 @@ export function Home(props: HomeProps) {
       <main className={styles["content"]}>
         {isFirstRun && shownView === "designs" && (
           <section className={styles["welcome"]}>
-            <h1>Draw a system and see how it scales</h1>
-            <p>
-              Start from a template or a blank design. Plimsoll computes throughput, latency, and bottlenecks as you
-              draw. Your data stays in this browser.
-            </p>
+            <h1>Design a system. See throughput, latency and failure risks.</h1>
+            <p>Drag components, type them, or open a template. Your designs stay in this browser.</p>
             <QuickAddField onAdd={onAdd} />
           </section>
         )}

@@ -16,7 +16,7 @@ export function QuickAddField({ onAdd }: { readonly onAdd: (design: Design) => v
         <span aria-hidden="true">/</span>
         <input
           aria-label="Type components to start a new design"
-          placeholder="fans 1k/s -> api -> redis"
+          placeholder="users 1k/s -> api -> redis"
           autoComplete="off"
           spellCheck={false}
           value={text}

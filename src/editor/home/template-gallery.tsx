@@ -1,9 +1,13 @@
 import { type KeyboardEvent, memo, useRef, useState } from "react";
 import type { Design } from "#src/core/design/document.ts";
+import { emptyDesign } from "#src/core/design/empty-design.ts";
+import { formatRateOf } from "#src/core/util/format.ts";
 import { loadTemplateDesign, startFromTemplate } from "#src/editor/shared/template-design.ts";
 import { EmptyState } from "#src/editor/widgets/empty-state.tsx";
 import { SearchField } from "#src/editor/widgets/search-field.tsx";
+import { maxThroughputByTemplate } from "#src/io/templates/max-throughput.ts";
 import { searchTemplates, type Template, templates } from "#src/io/templates/templates.ts";
+import { BlankCanvasThumbnail } from "./blank-canvas-thumbnail.tsx";
 import styles from "./designs.module.css";
 import gallery from "./gallery.module.css";
 import { counted } from "./saved-time.ts";
@@ -17,7 +21,9 @@ interface TemplateGalleryProps {
 
 const groups = [...new Set(templates.map(({ group }) => group))];
 
-/** Lists templates and lessons by group or search query. Clicking one opens it as a new design. */
+const blankCardId = "blank canvas";
+
+/** Lists a blank canvas, and templates and lessons by group or search query. Clicking one opens it as a new design. */
 export const TemplateGallery = memo(Gallery);
 
 function Gallery({ searchKey, onChoose, onProblem }: TemplateGalleryProps) {
@@ -30,7 +36,9 @@ function Gallery({ searchKey, onChoose, onProblem }: TemplateGalleryProps) {
   const shown = searchTemplates(query).filter(
     ({ group }) => isSearching || selectedGroup === null || group === selectedGroup,
   );
-  const tabStop = shown.some(({ id }) => id === focused) ? focused : shown[0]?.id;
+  const hasBlankCard = !isSearching && selectedGroup === null;
+  const cardIds = [...(hasBlankCard ? [blankCardId] : []), ...shown.map(({ id }) => id)];
+  const tabStop = cardIds.find((id) => id === focused) ?? cardIds[0];
 
   function moveFocus(event: KeyboardEvent): void {
     const next = cards.current === null ? null : findCardForKey(cards.current, event.target, event.key);
@@ -39,22 +47,38 @@ function Gallery({ searchKey, onChoose, onProblem }: TemplateGalleryProps) {
     next.focus();
   }
 
+  const cardButtonProps = (id: string) => ({
+    className: styles["open"],
+    "data-card": true,
+    tabIndex: id === tabStop ? 0 : -1,
+    onFocus: () => setFocused(id),
+  });
+
   const renderCards = (items: readonly Template[]) => (
     <ul className={styles["grid"]}>
+      {hasBlankCard && items[0] === shown[0] ? (
+        <li className={styles["card"]}>
+          <button type="button" {...cardButtonProps(blankCardId)} onClick={() => onChoose(emptyDesign())}>
+            <BlankCanvasThumbnail />
+            <span className={styles["template"]}>
+              <strong>Blank canvas</strong>
+              <span>Drag in components, connect them, and set a request rate.</span>
+            </span>
+          </button>
+        </li>
+      ) : null}
       {items.map((template) => (
         <li key={template.id} className={styles["card"]}>
           <button
             type="button"
-            className={styles["open"]}
-            data-card
-            tabIndex={template.id === tabStop ? 0 : -1}
-            onFocus={() => setFocused(template.id)}
+            {...cardButtonProps(template.id)}
             onClick={() => void startFromTemplate(template, onChoose, onProblem)}
           >
             <Thumbnail version={`template ${template.id}`} load={() => loadTemplateDesign(template)} />
             <span className={styles["template"]}>
               <strong>{template.title}</strong>
               <span>{template.summary}</span>
+              <MaxThroughput ratePerSecond={maxThroughputByTemplate[template.id]} />
             </span>
           </button>
           <p className={gallery["tags"]}>
@@ -127,6 +151,14 @@ function Gallery({ searchKey, onChoose, onProblem }: TemplateGalleryProps) {
         )}
       </div>
     </>
+  );
+}
+
+function MaxThroughput({ ratePerSecond }: { readonly ratePerSecond: number | undefined }) {
+  return ratePerSecond === undefined ? null : (
+    <span className={styles["throughput"]}>
+      Max throughput <b>{formatRateOf(ratePerSecond)}</b>
+    </span>
   );
 }
 

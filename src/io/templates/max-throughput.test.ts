@@ -1,0 +1,29 @@
+import { expect, test } from "vitest";
+import { catalog } from "#library/catalog.ts";
+import { prepareAnalysis, reportAt } from "#src/core/compile/analyze.ts";
+import { maxThroughputOf } from "#src/core/metrics/headline-metrics.ts";
+import { roundDown } from "#src/core/util/format-limit.ts";
+import { templateDesign } from "#tests/support/io/sample-designs.ts";
+import { templates } from "./templates.ts";
+
+test("the stored max throughput of each template matches the analysis", { timeout: 300_000 }, async () => {
+  const lines: string[] = [];
+  for (const { id } of templates) {
+    const analysis = prepareAnalysis(await templateDesign(id), catalog);
+    if (!analysis.ok) throw new Error(`Can't analyze ${id}: ${JSON.stringify(analysis.problem)}`);
+    const rate = maxThroughputOf(reportAt(analysis.value, 1, { pathsOf: [], isBrief: true }));
+    // A template that misses an SLO at any load has no max throughput to show.
+    if (rate !== null && rate > 0) lines.push(`  ${/^\w+$/.test(id) ? id : `"${id}"`}: ${roundDown(rate)},`);
+  }
+  const source = [
+    "/**",
+    " * Max throughput in req/s by template ID, stored so that the home page doesn't have to analyze the templates. To",
+    " * regenerate it, run `npx vitest run src/io/templates/max-throughput.test.ts -u`.",
+    " */",
+    "export const maxThroughputByTemplate: Readonly<Record<string, number>> = {",
+    ...lines,
+    "};",
+    "",
+  ].join("\n");
+  await expect(source).toMatchFileSnapshot("./max-throughput.ts");
+});
