@@ -15,9 +15,8 @@ import { withEscapeFallback } from "#src/editor/session/escape-fallback.ts";
 import { highlightActions } from "#src/editor/session/highlight-actions.ts";
 import type { StorageError } from "#src/editor/session/ports.ts";
 import type { Session } from "#src/editor/session/session.ts";
-import { whatIfActions } from "#src/editor/session/what-if-actions.ts";
-import { collapseInspector } from "#src/editor/shared/pane-layout.ts";
 import { SessionFieldProvider } from "#src/editor/shared/session-field-provider.tsx";
+import { closeSettings } from "#src/editor/shared/show-settings.ts";
 import { StorageNotices } from "#src/editor/shared/storage-notices.tsx";
 import { Shell } from "#src/editor/shell/shell.tsx";
 import { showDrill } from "#src/editor/ui-store/pane-slices.ts";
@@ -79,9 +78,8 @@ export function EditorScreen({ id, overlay, onAdd, onOpenFile, onSaveBackup }: E
       const actions = createActionRegistry();
       actions.register([
         ...sessionActions(session).map((action) =>
-          action.id === "select-none" ? withEscapeFallback(action, session, collapseInspector) : action,
+          action.id === "select-none" ? withEscapeFallback(action, session, () => closeSettings(session)) : action,
         ),
-        ...whatIfActions(session),
         ...highlightActions(session),
         ...drillActions(session),
         ...exerciseActions(session),

@@ -4,6 +4,7 @@ import { snoozeMs } from "#src/editor/session/backup-reminder.ts";
 import type { DesignStorage } from "#src/editor/session/ports.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { createStorageHealth } from "#src/editor/session/storage-health.ts";
+import { isTemplateDesign } from "#src/editor/shared/template-design.ts";
 import { openBrowserStorage } from "#src/editor/storage/browser-storage.ts";
 import { createWriterLock } from "#src/editor/storage/writer-lock.ts";
 import { persistBackupReminder } from "#src/features/backup/storage/backup-reminder-storage.ts";
@@ -27,6 +28,8 @@ export const openDesigns = {
   closing: Promise.resolve(),
   /** Designs that haven't been saved yet, by the temporary ID in their URL. */
   unstored: new Map<string, Design>(),
+  /** IDs of the designs that were just created from a template and haven't opened yet. */
+  fromTemplate: new Set<string>(),
   /**
    * Sessions that the user left with unsaved edits. They retry saving, and reopening the design resumes the session.
    */
@@ -76,7 +79,9 @@ export const analyze = createBackgroundAnalyzer(clock);
 
 /** Saves a new design and opens it. */
 export async function openAsNew(design: Design, overlay?: DesignOverlay): Promise<void> {
-  navigate({ screen: "design", id: await addDesign(design), ...(overlay === undefined ? {} : { overlay }) });
+  const id = await addDesign(design);
+  if (overlay === undefined && isTemplateDesign(design)) openDesigns.fromTemplate.add(id);
+  navigate({ screen: "design", id, ...(overlay === undefined ? {} : { overlay }) });
 }
 
 export interface OpenDesign {

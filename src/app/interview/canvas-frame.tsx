@@ -29,7 +29,7 @@ interface CanvasFrameProps {
 export function CanvasFrame({ title, top, overlay, below, side, sideName, isSideWide = false }: CanvasFrameProps) {
   const [dialog, showDialog] = useState<ShellDialog | null>(null);
   const close = () => showDialog(null);
-  useShellActions({ showDialog, showPalette: null, isPaletteShown: false, showPane: null, isPaneShown: true });
+  useShellActions({ showDialog, showPane: null, isPaneShown: true });
   useShortcuts();
   useNotices();
   useEffect(() => {

@@ -1,4 +1,4 @@
-import { ToolColumn } from "#src/editor/palette/tool-column.tsx";
+import { DrawingTools } from "#src/editor/palette/drawing-tools.tsx";
 import { QuickAdd } from "#src/editor/quick-add/quick-add.tsx";
 import { useIsReadOnly } from "#src/editor/ui-store/use-session.ts";
 import { ParticipantsBarHost } from "#src/features/collaboration/ui/participants-bar-host.tsx";
@@ -14,8 +14,8 @@ export function ConsoleOverlay() {
       </div>
       {!isReadOnly && (
         <>
-          <div className={styles["tools"]}>
-            <ToolColumn />
+          <div className={styles["tools"]} data-over-drawing>
+            <DrawingTools />
           </div>
           <div className={styles["line"]} data-over-drawing>
             <QuickAdd />

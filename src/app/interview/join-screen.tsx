@@ -1,6 +1,6 @@
 import { type ReactNode, useEffect, useState } from "react";
 import type { RoomCredentials } from "#src/editor/session/encrypted-room.ts";
-import { changePaneLayout } from "#src/editor/shared/pane-layout.ts";
+import { setPaneClosedIn } from "#src/editor/shared/closed-panes.ts";
 import { newId } from "#src/editor/storage/browser-storage.ts";
 import { joinRoom } from "#src/features/collaboration/transport/relay-room.ts";
 import { parseTicket } from "#src/features/collaboration/transport/room-ticket.ts";
@@ -122,6 +122,6 @@ async function storeJoinedInterview(recording: Recording, seat: RoomMembership):
   }
   roomMemberships.set(recording.id, seat);
   await persistInterview(interview);
-  if (isCandidate) changePaneLayout({ isRightFolded: true });
+  if (isCandidate && interview.boardId !== null) setPaneClosedIn(interview.boardId, true);
   return interview;
 }

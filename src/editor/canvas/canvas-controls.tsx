@@ -1,14 +1,14 @@
-import { Maximize, Minus, Network, Plus } from "lucide-react";
+import { Maximize, Minus, Plus } from "lucide-react";
 import { useAction } from "#src/editor/ui-store/use-session.ts";
 import { ActionButton } from "./action-button.tsx";
-import styles from "./canvas.module.css";
+import styles from "./canvas-controls.module.css";
 import { useZoomPercent } from "./react-flow-viewport.ts";
 
 export function CanvasControls() {
   const percent = useZoomPercent();
   const resetZoom = useAction("zoom-natural");
   return (
-    <div className={styles["controls"]} role="toolbar" aria-label="View" data-over-drawing data-yields="line">
+    <div className={styles["controls"]} role="toolbar" aria-label="View" data-over-drawing data-yields="player">
       <ActionButton id="zoom-out" icon={<Minus />} />
       <button
         type="button"
@@ -19,8 +19,7 @@ export function CanvasControls() {
         {percent}%
       </button>
       <ActionButton id="zoom-in" icon={<Plus />} />
-      <ActionButton id="fit" icon={<Maximize />} className={styles["kept"]} />
-      <ActionButton id="arrange" icon={<Network />} />
+      <ActionButton id="fit" icon={<Maximize />} className={styles["fit"]} />
     </div>
   );
 }

@@ -11,12 +11,15 @@ import { sizeAt } from "./detail-levels.ts";
 import { findBestFitArea, isUncovered, withCardOverhang } from "./fit-area.ts";
 import { isRearranged } from "./is-rearranged.ts";
 import type { FlowView } from "./react-flow-viewport.ts";
-import { allItemIds, boundsOfItems, fitToItems } from "./reveal-items.ts";
+import { allItemIds, boundsOfItems } from "./reveal-items.ts";
 
 type Viewport = ReturnType<FlowView["viewport"]>;
 
 /** Stores a session's viewport while the canvas shows another session. */
 const lastViewportSlice = defineSlice<Viewport | null>(() => null);
+
+/** The result of the last automatic fit, and the zoom limit that it had. */
+const lastFitSlice = defineSlice<{ readonly viewport: Viewport; readonly maxZoom: number } | null>(() => null);
 
 /** Above this zoom level, the cards of a small design look oversized next to the rest of the UI. */
 const maxAutoZoom = 1.25;
@@ -29,7 +32,7 @@ export function useAutoFit(tools: CanvasTools, frame: HTMLElement | null): void 
   useLayoutEffect(() => {
     if (frame === null) return;
     const ui = uiStore(tools.session);
-    const fitAll = (isInstant = false) => fitToItems(tools, allItemIds(tools), { isInstant, maxZoom: maxAutoZoom });
+    const fitAll = (isInstant = false) => fitDiagram(tools, maxAutoZoom, isInstant);
     const before = ui.get(lastViewportSlice);
     // Set the viewport before the first paint to avoid a flash of the wrong view.
     if (before === null) fitAll(true);
@@ -71,24 +74,52 @@ export function useAutoFit(tools: CanvasTools, frame: HTMLElement | null): void 
   }, [tools, frame]);
 }
 
-/** Brings hidden items into the free area without zooming in. The view stays still if nothing is hidden. */
+function fitDiagram(tools: CanvasTools, maxZoom: number, isInstant = false): void {
+  const bounds = boundsOfItems(tools, allItemIds(tools));
+  if (bounds === null) return;
+  const box = withCardOverhang(bounds);
+  const { frame, covered } = tools.view.measureOverlays();
+  const { box: area, zoom } = findBestFitArea(frame, covered, box, maxZoom);
+  const viewport = {
+    x: area.x + (area.width - box.width * zoom) / 2 - box.x * zoom,
+    y: area.y + (area.height - box.height * zoom) / 2 - box.y * zoom,
+    zoom,
+  };
+  uiStore(tools.session).set(lastFitSlice, { viewport, maxZoom });
+  tools.view.fit(box, { isInstant, maxZoom });
+}
+
+/**
+ * Fits the diagram to the free area again. If the user has panned or zoomed since the last fit, the view changes only
+ * if something is hidden, and it never zooms in.
+ */
 function refit(tools: CanvasTools): void {
   const { canvas, session, view } = tools;
+  const ui = uiStore(session);
   const bounds = boundsOfItems(tools, allItemIds(tools));
-  if (bounds === null || canvas.isDragging() || uiStore(session).get(presentationSlice) !== null) return;
-  const { frame, covered } = view.measureOverlays();
+  if (bounds === null || canvas.isDragging() || ui.get(presentationSlice) !== null) return;
   const viewport = view.viewport();
+  const lastFit = ui.get(lastFitSlice);
+  if (lastFit !== null && isSameViewport(lastFit.viewport, viewport)) {
+    fitDiagram(tools, lastFit.maxZoom);
+    return;
+  }
+  const { frame, covered } = view.measureOverlays();
   const isVisible = (box: Box) => isUncovered(toScreen(withCardOverhang(box), viewport), frame, covered);
   if ([...canvas.getState().boxes.values()].every(isVisible)) return;
   const fitZoom = findBestFitArea(frame, covered, withCardOverhang(bounds), viewport.zoom).zoom;
   // A user who has zoomed far into a large design would lose their place, so keep only the selection in view.
   const isZoomedIn = sizeAt(fitZoom) === "far" && viewport.zoom > 2 * fitZoom;
   if (!isZoomedIn) {
-    fitToItems(tools, allItemIds(tools), { maxZoom: viewport.zoom });
+    fitDiagram(tools, viewport.zoom);
     return;
   }
   const selection = boundsOfItems(tools, session.store.getState().selectedNodes);
   if (selection !== null) view.revealOrFit(withCardOverhang(selection));
+}
+
+function isSameViewport(first: Viewport, second: Viewport): boolean {
+  return Math.hypot(first.x - second.x, first.y - second.y) < 1 && Math.abs(first.zoom - second.zoom) < 0.001;
 }
 
 function toScreen(box: Box, { x, y, zoom }: Viewport): Box {

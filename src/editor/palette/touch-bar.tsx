@@ -38,11 +38,11 @@ export function TouchBar() {
           }}
         />
       ))}
-      <button type="button" className={styles["part"]} data-wide="" onClick={pen?.action.run}>
+      <button type="button" className={styles["button"]} data-wide="" onClick={pen?.action.run}>
         <Pencil />
         Draw
       </button>
-      <button type="button" className={styles["part"]} data-narrow="" onClick={paletteAction?.action.run}>
+      <button type="button" className={styles["button"]} onClick={paletteAction?.action.run}>
         <LayoutGrid />
         More
       </button>

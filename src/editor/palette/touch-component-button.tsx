@@ -1,7 +1,7 @@
 import { type PointerEvent, useEffect, useRef, useState } from "react";
 import { createPortal } from "react-dom";
 import type { Position } from "#src/core/design/document.ts";
-import { kindIcons } from "#src/editor/shared/kind-assets.ts";
+import { ComponentTile } from "#src/editor/shared/component-tile.tsx";
 import { touchDropSlice } from "#src/editor/ui-store/handler-slices.ts";
 import { uiStore } from "#src/editor/ui-store/ui-store.ts";
 import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
@@ -35,7 +35,6 @@ export function TouchComponentButton({ kind, label, isWideOnly, onTap }: TouchCo
     element?.addEventListener("touchmove", preventFling, { passive: false });
     return () => element?.removeEventListener("touchmove", preventFling);
   }, []);
-  const Icon = kindIcons.get(kind);
   const positionOf = ({ clientX: x, clientY: y }: PointerEvent) => ({ x, y });
   const end = () => {
     dragStart.current = null;
@@ -45,7 +44,7 @@ export function TouchComponentButton({ kind, label, isWideOnly, onTap }: TouchCo
     <button
       ref={button}
       type="button"
-      className={styles["part"]}
+      className={styles["button"]}
       data-wide={isWideOnly ? "" : undefined}
       onClick={() => {
         if (isTap.current) onTap();
@@ -74,7 +73,7 @@ export function TouchComponentButton({ kind, label, isWideOnly, onTap }: TouchCo
       }}
       onPointerCancel={end}
     >
-      {Icon === undefined ? null : <Icon size={20} />}
+      <ComponentTile kind={kind} size={24} variant="soft" />
       {label}
       {dragged === null
         ? null
@@ -84,7 +83,7 @@ export function TouchComponentButton({ kind, label, isWideOnly, onTap }: TouchCo
               style={{ translate: `${dragged.x}px ${dragged.y}px` }}
               aria-hidden="true"
             >
-              {Icon === undefined ? null : <Icon size={20} />}
+              <ComponentTile kind={kind} size={24} variant="soft" />
               {label}
             </span>,
             document.body,

@@ -187,8 +187,10 @@ function QuickAddInput() {
             </div>
             {text === "" ? (
               <span className={styles["placeholder"]} aria-hidden="true">
-                <span className={styles["long"]}>Quick add: fans 1k/s -&gt; lb -&gt; api x4 -&gt; redis, postgres</span>
-                <span className={styles["short"]}>Quick add</span>
+                <span className={styles["long"]}>
+                  Type to add: users 1k/s -&gt; lb -&gt; api x4 -&gt; redis, postgres
+                </span>
+                <span className={styles["short"]}>Type to add</span>
               </span>
             ) : null}
             <textarea

@@ -16,10 +16,10 @@ export function CommandPaletteButton({ onClick, className }: CommandPaletteButto
       className={classNames(styles["find"], className)}
       icon={<Search />}
       onClick={onClick}
-      aria-label="Command palette"
+      aria-label="Search commands"
       aria-keyshortcuts="Control+K"
     >
-      <span>Command palette</span> <Kbd keys="Ctrl+K" />
+      <span>Search commands</span> <Kbd keys="Ctrl+K" />
     </Button>
   );
 }

@@ -12,6 +12,7 @@ export interface PaneLayout {
   /** The height of the right pane when it's docked below the canvas. */
   readonly low: number;
   readonly isLeftFolded: boolean;
+  /** The stored value is the user's last choice, which applies only to designs without traffic. */
   readonly isRightFolded: boolean;
   readonly sheet: InspectorSize;
   readonly sheetHeight: number;
@@ -26,12 +27,11 @@ export const rightPaneBounds: Bounds = { min: 320, max: 720 };
 export const bottomPaneBounds: Bounds = { min: 280, max: 1200 };
 export const inspectorHeightBounds: Bounds = { min: 120, max: 1200 };
 
-/** In a narrower window, side panes overlay the canvas and start closed. */
-export const minSideBySideWidth = 1200;
-export const sideBySideQuery = `(min-width: ${minSideBySideWidth}px)`;
+/** In a narrower window, the analysis pane overlays the canvas and starts closed. */
+export const sideBySideQuery = "(min-width: 1200px), (min-width: 1000px) and (not (pointer: coarse))";
 
 /** Matches small touch screens, where the toolbar is at the bottom and the right pane slides up from there. */
-export const smallTouchScreenQuery = `(pointer: coarse) and (max-width: ${minSideBySideWidth - 1}px)`;
+export const smallTouchScreenQuery = "(pointer: coarse) and (max-width: 1199px)";
 
 const key = "plimsoll.panes";
 /** From this window width, the right pane starts wide enough for most table columns. */
@@ -50,7 +50,8 @@ function defaultLayout(): PaneLayout {
   };
 }
 
-function loadLayout(): PaneLayout {
+/** Returns the stored layout, in which the analysis pane is as the user last left it by choice. */
+export function loadLayout(): PaneLayout {
   const defaults = defaultLayout();
   try {
     const stored: unknown = JSON.parse(localStorage.getItem(key) ?? "null");
@@ -64,7 +65,7 @@ function loadLayout(): PaneLayout {
       right: size("right", rightPaneBounds, defaults.right),
       low: size("low", bottomPaneBounds, defaults.low),
       isLeftFolded: fields.get("isLeftFolded") === true,
-      isRightFolded: !matchMedia(sideBySideQuery).matches || fields.get("isRightFolded") !== false,
+      isRightFolded: fields.get("isRightFolded") !== false,
       sheet: fields.get("sheet") === "line" ? "line" : "open",
       sheetHeight: size("sheetHeight", inspectorHeightBounds, defaults.sheetHeight),
     };
@@ -77,18 +78,35 @@ let store: StoreApi<PaneLayout> | null = null;
 
 /** Created lazily, because the initial state needs `window`. */
 function layoutStore(): StoreApi<PaneLayout> {
-  store ??= createStore(loadLayout);
+  store ??= createStore<PaneLayout>(() => ({ ...loadLayout(), isRightFolded: true }));
   return store;
 }
 
+/** Changes and stores the layout. Opening or closing the analysis pane this way isn't stored as the user's choice. */
 export function changePaneLayout(changes: Partial<PaneLayout>): void {
-  const layout = layoutStore();
-  layout.setState(changes);
+  layoutStore().setState(changes);
+  saveLayout(loadLayout().isRightFolded);
+}
+
+/** Opens or closes the analysis pane, and stores that as the user's choice. */
+export function choosePaneOpen(isOpen: boolean): void {
+  layoutStore().setState({ isRightFolded: !isOpen });
+  saveLayout(!isOpen);
+}
+
+function saveLayout(isRightFolded: boolean): void {
   try {
-    localStorage.setItem(key, JSON.stringify(layout.getState()));
+    localStorage.setItem(key, JSON.stringify({ ...layoutStore().getState(), isRightFolded }));
   } catch {
     // If storage is unavailable, the layout lasts until the page reloads.
   }
+}
+
+/** Calls the listener whenever the analysis pane opens or closes. Returns an unsubscribe function. */
+export function onPaneToggle(listener: (isOpen: boolean) => void): () => void {
+  return layoutStore().subscribe(({ isRightFolded }, before) => {
+    if (isRightFolded !== before.isRightFolded) listener(!isRightFolded);
+  });
 }
 
 /** Returns the pane layout, which is persisted on this device. */

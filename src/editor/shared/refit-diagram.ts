@@ -5,8 +5,8 @@ import { defineSlice, type Slice, uiStore } from "#src/editor/ui-store/ui-store.
 export const refitRequestsSlice: Slice<number> = defineSlice(() => 0);
 
 /**
- * Moves the diagram into the free area of the canvas, if anything hides part of it. Call this after you cover part of
- * the canvas or enlarge the diagram.
+ * Fits the diagram into the free area of the canvas. Call this after you cover or uncover part of the canvas, or
+ * enlarge the diagram.
  */
 export function refitDiagram(session: Session): void {
   const ui = uiStore(session);

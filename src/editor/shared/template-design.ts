@@ -8,6 +8,13 @@ export async function loadTemplateDesign(template: Template): Promise<Design | n
   return read.ok ? read.value : null;
 }
 
+const templateDesigns = new WeakSet<Design>();
+
+/** Returns true if `startFromTemplate` loaded this design object. */
+export function isTemplateDesign(design: Design): boolean {
+  return templateDesigns.has(design);
+}
+
 /** Loads a template as a new design, or reports an error. */
 export async function startFromTemplate(
   template: Template,
@@ -15,6 +22,10 @@ export async function startFromTemplate(
   onError: (message: string) => void,
 ): Promise<void> {
   const design = await loadTemplateDesign(template).catch(() => null);
-  if (design === null) onError(`Couldn't load the "${template.title}" template. Reload the page and try again.`);
-  else onChoose(design);
+  if (design === null) {
+    onError(`Couldn't load the "${template.title}" template. Reload the page and try again.`);
+    return;
+  }
+  templateDesigns.add(design);
+  onChoose(design);
 }

@@ -9,6 +9,7 @@ const focusSelectors = [
   "input:checked",
   "input",
   ".react-flow__node-component",
+  'button[tabindex="0"]',
   "button",
 ] as const;
 

@@ -7,7 +7,7 @@ import { IconButton } from "#src/editor/widgets/icon-button.tsx";
 import { Menu, MenuEntries, type MenuEntry } from "#src/editor/widgets/menu.tsx";
 import { useMedia } from "#src/editor/widgets/use-media.ts";
 
-const designActionIds = ["versions", "back-to-editing", "open-file", "save-backup", "home", "-"];
+const designActionIds = ["pane-journeys", "versions", "back-to-editing", "open-file", "save-backup", "home", "-"];
 const toolActionIds = [
   "simulate",
   "practise-failures",
@@ -17,6 +17,7 @@ const toolActionIds = [
   "toggle-parts",
   "fit",
   "arrange",
+  "logos",
   "wheel",
   "single-letter-keys",
   "-",

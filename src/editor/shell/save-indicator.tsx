@@ -8,13 +8,16 @@ import styles from "./top-bar.module.css";
 const timeOfDay = new Intl.DateTimeFormat(undefined, { hour: "2-digit", minute: "2-digit", second: "2-digit" });
 const dayAndTime = new Intl.DateTimeFormat(undefined, { dateStyle: "medium", timeStyle: "short" });
 
+function formatSaveTime(atMs: number): string {
+  const savedAt = new Date(atMs);
+  const isToday = savedAt.toDateString() === new Date().toDateString();
+  return `Saved in this browser ${isToday ? `at ${timeOfDay.format(savedAt)}` : `on ${dayAndTime.format(savedAt)}`}`;
+}
+
 function formatSaveState(saveState: SaveState): string {
   switch (saveState.state) {
-    case "saved": {
-      const savedAt = new Date(saveState.atMs);
-      const isToday = savedAt.toDateString() === new Date().toDateString();
-      return `Saved ${(isToday ? timeOfDay : dayAndTime).format(savedAt)}`;
-    }
+    case "saved":
+      return "Saved locally";
     case "unsaved":
     case "saving":
       return "Saving…";
@@ -30,7 +33,7 @@ function formatSaveState(saveState: SaveState): string {
 }
 
 /**
- * Shows "Saved" only if storage matches the design on screen. Clicking it opens version history. Screen readers
+ * Shows "Saved locally" only if storage matches the design on screen. Clicking it opens version history. Screen readers
  * announce only save problems, because every edit is saved and Ctrl+S shows its own toast.
  */
 export function SaveIndicator() {
@@ -57,7 +60,10 @@ function SaveStatus({ saveState }: { readonly saveState: SaveState }) {
   if (versions === null) return label;
   const { name, shortcuts, run } = versions.action;
   return (
-    <Tooltip content={name} shortcut={shortcuts[0]}>
+    <Tooltip
+      content={saveState.state === "saved" ? `${formatSaveTime(saveState.atMs)}. ${name}` : name}
+      shortcut={shortcuts[0]}
+    >
       <button type="button" className={styles["savedButton"]} data-opens-versions onClick={run}>
         {label}
         <VisuallyHidden>. {name}</VisuallyHidden>

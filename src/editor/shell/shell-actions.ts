@@ -1,29 +1,23 @@
 import { useMemo } from "react";
 import { type Action, alwaysEnabled } from "#src/editor/session/actions.ts";
+import { paneToggleAction } from "#src/editor/shared/pane-toggle-action.ts";
+import { showDesignSettings } from "#src/editor/shared/show-settings.ts";
 import { chooseTheme } from "#src/editor/shared/theme-choice.ts";
-import { useRegisteredActions } from "#src/editor/ui-store/use-session.ts";
+import { useRegisteredActions, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { focusNextRegion } from "./focus-regions.ts";
 
 export type ShellDialog = "search" | "find" | "help";
 
 interface ShellControls {
   readonly showDialog: (dialog: ShellDialog) => void;
-  /** Null if the screen has no component palette. */
-  readonly showPalette: ((isShown: boolean) => void) | null;
-  readonly isPaletteShown: boolean;
   /** Null if the side pane is always visible. */
   readonly showPane: ((isShown: boolean) => void) | null;
   readonly isPaneShown: boolean;
 }
 
 /** Registers the shell's actions for shortcuts, the main menu, and the command palette. */
-export function useShellActions({
-  showDialog,
-  showPalette,
-  isPaletteShown,
-  showPane,
-  isPaneShown,
-}: ShellControls): void {
+export function useShellActions({ showDialog, showPane, isPaneShown }: ShellControls): void {
+  const session = useSessionCommands();
   const actions = useMemo(
     (): readonly Action[] => [
       {
@@ -53,8 +47,15 @@ export function useShellActions({
         disabledReason: alwaysEnabled,
         run: () => showDialog("help"),
       },
-      ...toggleAction("toggle-parts", "Component palette", isPaletteShown, showPalette),
-      ...toggleAction("toggle-pane", "Analysis pane", isPaneShown, showPane),
+      ...(showPane === null ? [] : [paneToggleAction("toggle-pane", "Analysis pane", isPaneShown, showPane)]),
+      {
+        id: "pane-journeys",
+        name: "Show design settings",
+        group: "panes",
+        shortcuts: [],
+        disabledReason: alwaysEnabled,
+        run: () => showDesignSettings(session),
+      },
       {
         id: "next-region",
         name: "Focus next pane",
@@ -86,28 +87,7 @@ export function useShellActions({
         },
       },
     ],
-    [showDialog, showPalette, isPaletteShown, showPane, isPaneShown],
+    [session, showDialog, showPane, isPaneShown],
   );
   useRegisteredActions(actions);
-}
-
-function toggleAction(
-  id: string,
-  name: string,
-  isOn: boolean,
-  setShown: ((isShown: boolean) => void) | null,
-): readonly Action[] {
-  if (setShown === null) return [];
-  return [
-    {
-      id,
-      name,
-      group: "panes",
-      shortcuts: [],
-      keywords: ["show", "hide", "fold", "sidebar"],
-      disabledReason: alwaysEnabled,
-      isOn: () => isOn,
-      run: () => setShown(!isOn),
-    },
-  ];
 }

@@ -3,11 +3,13 @@ import { type ReactElement, type ReactNode, useCallback, useLayoutEffect, useSta
 import {
   bottomPaneBounds,
   changePaneLayout,
+  choosePaneOpen,
   rightPaneBounds,
   smallTouchScreenQuery,
   usePaneLayout,
   useRevealRequestedPage,
 } from "#src/editor/shared/pane-layout.ts";
+import { refitDiagram } from "#src/editor/shared/refit-diagram.ts";
 import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { ErrorBoundary } from "#src/editor/widgets/error-boundary.tsx";
 import { IconButton } from "#src/editor/widgets/icon-button.tsx";
@@ -21,14 +23,16 @@ import styles from "./shell.module.css";
 import { type ShellDialog, useShellActions } from "./shell-actions.ts";
 import { ShortcutsDialog } from "./shortcuts-dialog.tsx";
 import { TopBar } from "./top-bar.tsx";
+import { useAutoOpenPane } from "./use-auto-open-pane.ts";
 import { useNotices } from "./use-notices.ts";
-import { usePaletteState } from "./use-palette-state.ts";
 import { usePaneOverlay } from "./use-pane-overlay.ts";
+import { useRefitForPlayer } from "./use-refit-for-player.ts";
 import { useShortcuts } from "./use-shortcuts.ts";
 
 interface ShellProps {
-  /** The component palette. Null in read-only views, which also hides the toolbar. */
+  /** The component palette. Null in read-only views. */
   readonly palette: ReactNode;
+  /** The drawing tools in the top bar. */
   readonly tools: ReactNode;
   /** A row below the top bar. */
   readonly bar?: ReactNode;
@@ -49,24 +53,22 @@ interface ShellProps {
   readonly onHome: () => void;
 }
 
-const showPane = (isShown: boolean) => changePaneLayout({ isRightFolded: !isShown });
-
 /** Lays out the editor's top bar, panes, and dialogs, and handles shortcuts. The caller supplies the content. */
 export function Shell(props: ShellProps) {
   const { palette, tools, touchBar, canvas, quickAdd, loadSlider, pane, paneName, notices, shareEntries, onHome } =
     props;
+  const session = useSessionCommands();
   const layout = usePaneLayout();
   const isTouchScreen = useMedia("(pointer: coarse)");
   const [dialog, setDialog] = useState<ShellDialog | null>(null);
   const canCollapsePane = paneName === undefined;
   const isRightShown = !layout.isRightFolded || !canCollapsePane;
-  const paletteState = usePaletteState(isRightShown ? layout.right : 0);
   const retryOnChange = useRetryOnChange();
+  const playerSlot = useRefitForPlayer();
+  useAutoOpenPane(canCollapsePane);
   useShellActions({
     showDialog: setDialog,
-    showPalette: palette === null ? null : paletteState.show,
-    isPaletteShown: paletteState.isShown,
-    showPane: canCollapsePane ? showPane : null,
+    showPane: canCollapsePane ? choosePaneOpen : null,
     isPaneShown: isRightShown,
   });
   const isPaneOverlay = usePaneOverlay(isRightShown && canCollapsePane);
@@ -80,33 +82,25 @@ export function Shell(props: ShellProps) {
   }, []);
   return (
     <div className={styles["shell"]}>
-      <TopBar onHome={onHome} onSearch={() => setDialog("search")} people={props.people} shareEntries={shareEntries} />
+      <TopBar
+        onHome={onHome}
+        onSearch={() => setDialog("search")}
+        tools={
+          <ErrorBoundary subscribeToRetry={retryOnChange} areaName="The toolbar">
+            {tools}
+          </ErrorBoundary>
+        }
+        people={props.people}
+        shareEntries={shareEntries}
+      />
       {props.bar}
       <div className={styles["body"]}>
-        <main
-          className={styles["stage"]}
-          data-tools={palette === null ? undefined : ""}
-          data-parts={palette === null || !paletteState.isShown ? undefined : paletteState.isRail ? "rail" : "list"}
-        >
-          {palette === null ? null : (
-            <div className={styles["left"]} data-region="palette">
-              <ErrorBoundary subscribeToRetry={retryOnChange} areaName="The toolbar">
-                {tools}
-              </ErrorBoundary>
-              {paletteState.isShown ? (
-                <aside
-                  className={styles["parts"]}
-                  aria-label="Component palette"
-                  data-over-drawing={paletteState.isOverlay ? undefined : ""}
-                  data-rail={paletteState.isRail ? "" : undefined}
-                >
-                  <ErrorBoundary subscribeToRetry={retryOnChange} areaName="The component palette">
-                    {palette}
-                  </ErrorBoundary>
-                </aside>
-              ) : null}
-            </div>
-          )}
+        <main className={styles["stage"]} data-palette={palette === null || layout.isLeftFolded ? undefined : ""}>
+          <div className={styles["palette"]} data-region="palette">
+            <ErrorBoundary subscribeToRetry={retryOnChange} areaName="The component palette">
+              {palette}
+            </ErrorBoundary>
+          </div>
           <div className={styles["banners"]} data-banners="lines">
             {notices}
             <SessionBanners />
@@ -118,10 +112,12 @@ export function Shell(props: ShellProps) {
           </div>
           <Dock>
             <div className={styles["selection"]} data-slot="selection" />
-            <ErrorBoundary subscribeToRetry={retryOnChange} areaName="Quick add">
-              {quickAdd}
-            </ErrorBoundary>
-            <div className={styles["dial"]} data-region="dial">
+            <div className={styles["quickAdd"]}>
+              <ErrorBoundary subscribeToRetry={retryOnChange} areaName="Quick add">
+                {quickAdd}
+              </ErrorBoundary>
+            </div>
+            <div ref={playerSlot} className={styles["loadSlider"]} data-region="dial">
               <ErrorBoundary subscribeToRetry={retryOnChange} areaName="The load slider">
                 {loadSlider}
               </ErrorBoundary>
@@ -135,17 +131,18 @@ export function Shell(props: ShellProps) {
             ? { side: "bottom", size: layout.low, ...bottomPaneBounds }
             : { side: "right", size: layout.right, ...rightPaneBounds })}
           collapsed={!isRightShown}
-          onSizeCommit={(size) => changePaneLayout(isBottomSheet ? { low: size } : { right: size })}
-          {...(paneName === undefined && {
-            onCollapsedChange: (isRightFolded: boolean) => changePaneLayout({ isRightFolded }),
-          })}
+          onSizeCommit={(size) => {
+            changePaneLayout(isBottomSheet ? { low: size } : { right: size });
+            if (!isPaneOverlay) refitDiagram(session);
+          }}
+          {...(canCollapsePane && { onCollapsedChange: (isCollapsed: boolean) => choosePaneOpen(!isCollapsed) })}
         >
           {isPaneOverlay && canCollapsePane ? (
             <IconButton
               className={styles["close"]}
               label="Close analysis pane"
               icon={<X size={16} />}
-              onClick={() => showPane(false)}
+              onClick={() => choosePaneOpen(false)}
             />
           ) : null}
           <div className={styles["region"]} data-region="pane">

@@ -4,9 +4,9 @@ import { CommandPaletteButton } from "#src/editor/shared/command-palette-button.
 import { useAction, useSession } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { IconButton } from "#src/editor/widgets/icon-button.tsx";
-import { Kbd } from "#src/editor/widgets/kbd.tsx";
 import { Menu } from "#src/editor/widgets/menu.tsx";
 import { PlimsollMark } from "#src/editor/widgets/plimsoll-mark.tsx";
+import { Tooltip } from "#src/editor/widgets/tooltip.tsx";
 import { DesignName } from "./design-name.tsx";
 import { MainMenu } from "./main-menu.tsx";
 import { SaveIndicator } from "./save-indicator.tsx";
@@ -15,31 +15,30 @@ import styles from "./top-bar.module.css";
 interface TopBarProps {
   readonly onHome: () => void;
   readonly onSearch: () => void;
+  readonly tools: ReactNode;
   readonly people: ReactNode;
   readonly shareEntries: ReactElement;
 }
 
-export function TopBar({ onHome, onSearch, people, shareEntries }: TopBarProps) {
+export function TopBar({ onHome, onSearch, tools, people, shareEntries }: TopBarProps) {
   return (
     <header className={styles["bar"]}>
       <button type="button" className={styles["home"]} onClick={onHome} aria-label="All designs">
-        <PlimsollMark size={22} />
+        <PlimsollMark size={24} />
       </button>
       <h1 className={styles["title"]}>
         <DesignName />
       </h1>
       <SaveIndicator />
       <UndoRedoButtons />
-      <span className={styles["gap"]} />
-      {people}
+      <div className={styles["tools"]}>{tools}</div>
+      <div className={styles["people"]}>{people}</div>
       <CommandPaletteButton className={styles["search"]} onClick={onSearch} />
       <MetricsToggle />
       <PresentButton />
+      <AnalysisButton />
       <ShareButtons entries={shareEntries} />
-      <span className={styles["tools"]}>
-        <PaneButton />
-        <MainMenu shareEntries={shareEntries} />
-      </span>
+      <MainMenu shareEntries={shareEntries} />
     </header>
   );
 }
@@ -81,18 +80,19 @@ function PresentButton() {
   );
 }
 
-function PaneButton() {
+function AnalysisButton() {
   const toggle = useToggleAction("toggle-pane");
   if (toggle === null) return null;
-  const { name, isOn, run } = toggle;
   return (
-    <IconButton
-      className={styles["paneButton"]}
-      label={name}
-      icon={<PanelRight size={16} />}
-      pressed={isOn}
-      onClick={run}
-    />
+    <Button
+      className={styles["analysis"]}
+      icon={<PanelRight />}
+      aria-label="Analysis"
+      pressed={toggle.isOn}
+      onClick={toggle.run}
+    >
+      <span>Analysis</span>
+    </Button>
   );
 }
 
@@ -100,21 +100,23 @@ function PaneButton() {
 function MetricsToggle() {
   const defaultToggle = useToggleAction("figures");
   // Interviews replace the default toggle with their own.
-  const toggle = useToggleAction("reveal") ?? defaultToggle;
+  const interviewToggle = useToggleAction("reveal");
+  const toggle = interviewToggle ?? defaultToggle;
   if (toggle === null) return null;
   const { name, isOn, run, shortcuts } = toggle;
   return (
-    <Button
-      role="switch"
-      className={styles["numbers"]}
-      aria-checked={isOn}
-      aria-keyshortcuts={shortcuts[0]}
-      onClick={run}
-    >
-      {name}
-      <span className={styles["switch"]} aria-hidden="true" />
-      {shortcuts[0] === undefined ? null : <Kbd keys={shortcuts[0]} />}
-    </Button>
+    <Tooltip content={name} shortcut={shortcuts[0]}>
+      <Button
+        role="switch"
+        className={styles["metrics"]}
+        aria-checked={isOn}
+        aria-keyshortcuts={shortcuts[0]}
+        onClick={run}
+      >
+        {interviewToggle === null ? "Metrics" : name}
+        <span className={styles["switch"]} aria-hidden="true" />
+      </Button>
+    </Tooltip>
   );
 }
 
@@ -131,7 +133,7 @@ function UndoRedoButtons() {
   const undo = useAction("undo");
   const redo = useAction("redo");
   return (
-    <span className={styles["tools"]}>
+    <span className={styles["history"]}>
       <IconButton
         label={undoLabel === null ? "Undo" : `Undo: ${undoLabel}`}
         shortcut="Ctrl+Z"

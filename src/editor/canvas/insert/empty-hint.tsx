@@ -1,17 +1,19 @@
-import { type ReactNode, useEffect, useState } from "react";
+import { type ReactNode, type RefObject, useEffect, useRef, useState } from "react";
 import { kindDirectory } from "#library/catalog.ts";
 import { upsertRecords } from "#src/core/design/commands/upsert-records.ts";
-import { kindIcons } from "#src/editor/shared/kind-assets.ts";
+import { ComponentTile } from "#src/editor/shared/component-tile.tsx";
+import { DraggedTile } from "#src/editor/shared/dragged-tile.tsx";
 import { previewSlice } from "#src/editor/ui-store/canvas-slices.ts";
-import { useUi } from "#src/editor/ui-store/ui-store.ts";
+import { openQuickAddSlice } from "#src/editor/ui-store/handler-slices.ts";
+import { uiStore, useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useAction, useIsReadOnly, useSession } from "#src/editor/ui-store/use-session.ts";
 import { classNames } from "#src/editor/widgets/class-names.ts";
+import { useMedia } from "#src/editor/widgets/use-media.ts";
 import { parseTextSyntax } from "#src/io/text-syntax/parse-text-syntax.ts";
 import { planText } from "#src/io/text-syntax/plan-text.ts";
 import { type CanvasTools, useCanvasTools } from "../canvas-context.ts";
-import { startEditing } from "../text/start-editing.ts";
 import styles from "./empty-hint.module.css";
-import { addAnnotationInView } from "./place-node.ts";
+import { placeNodeInView } from "./place-node.ts";
 import { getPlacementArea } from "./placement-area.ts";
 
 /** Delay before the hint reappears on an emptied canvas, so that undoing the first edit doesn't bring it back. */
@@ -34,65 +36,83 @@ export function EmptyHint() {
   return isEmpty && !hasPreview && !isReadOnly && !isSuppressed ? <StarterExamples /> : null;
 }
 
+const typedExample = "users 1k/s -> api -> redis";
+
 function StarterExamples() {
   const tools = useCanvasTools();
   const isSelecting = useSession(({ tool }) => tool === "select");
+  const isTouchScreen = useMedia("(pointer: coarse)");
+  const dropTarget = useDragFromPalette();
   return (
-    <div className={classNames(styles["hint"], !isSelecting && styles["passed"])}>
+    <div className={classNames(styles["hint"], !isSelecting && styles["passThrough"])}>
       <h2>Draw a system</h2>
-      <div className={styles["gestures"]}>
+      <div className={styles["examples"]}>
         <StarterExample
-          title="Type to add"
-          description="fans -> api -> redis"
-          onShow={() => addExample(tools, "fans -> api -> redis")}
+          title="Drag a component here"
+          description="Start with a client or a service"
+          onShow={() => placeNodeInView(tools, { kind: "service" })}
         >
-          <ExampleNode kind="client">Fans</ExampleNode>
-          <Arrow />
-          <ExampleNode kind="service">API</ExampleNode>
-          <Arrow />
-          <ExampleNode kind="cache">Redis</ExampleNode>
+          <span ref={dropTarget}>
+            <DraggedTile />
+          </span>
         </StarterExample>
         <StarterExample
-          title="Drag to connect"
-          description="Release to add the next component"
-          onShow={() => {
-            const last = addExample(tools, 'api -> "Next"');
-            if (last !== null) startEditing(tools, last);
-          }}
+          title="Drag from its edge to connect"
+          description="Requests follow the arrow"
+          onShow={() => addExample(tools, "api -> db")}
         >
-          <ExampleNode kind="service">API</ExampleNode>
-          <span className={styles["dot"]} />
-          <Arrow />
-          <ExampleNode kind="undecided" isGhost>
-            ?
-          </ExampleNode>
+          <ExampleCard kind="service">API</ExampleCard>
+          <svg className={styles["arrow"]} viewBox="0 0 44 12" aria-hidden="true">
+            <path d="M0 6H36" />
+            <path d="M43 6L35 2V10Z" />
+            <circle cx={0} cy={6} r={4} />
+          </svg>
+          <ExampleCard kind="relational-database">DB</ExampleCard>
         </StarterExample>
         <StarterExample
-          title="Double-click to add text"
-          description="Also works on components and connections"
-          onShow={() => addAnnotationInView(tools, "text")}
+          title={isTouchScreen ? "Or type" : "Or press / and type"}
+          description="Add a rate to get metrics"
+          onShow={() => uiStore(tools.session).get(openQuickAddSlice)?.(typedExample)}
         >
-          <span className={styles["written"]}>No seat is sold twice</span>
+          <span className={styles["field"]}>
+            <kbd>/</kbd>
+            {typedExample}
+          </span>
         </StarterExample>
       </div>
       <p>
-        Or <ActionLink id="home">start from a template</ActionLink>, <ActionLink id="open-file">open a file</ActionLink>
-        , or paste Mermaid, a list, or an image
+        You can also <ActionLink id="home">start from a template</ActionLink>,{" "}
+        <ActionLink id="open-file">import a file</ActionLink>, or paste Mermaid. Double-click to add text.
       </p>
     </div>
   );
 }
 
-/**
- * Adds a line of text syntax at the viewport center. Returns the ID of its last node, or null if the edit is rejected.
- */
-function addExample({ session, view }: CanvasTools, source: string): string | null {
+/** Returns a ref for the drop target, and makes its animation start at the palette's Service tile if that's visible. */
+function useDragFromPalette(): RefObject<HTMLSpanElement | null> {
+  const target = useRef<HTMLSpanElement>(null);
+  useEffect(() => {
+    const element = target.current;
+    const canvas = element?.closest("section");
+    if (element == null || canvas == null) return;
+    const observer = new ResizeObserver(() => {
+      const from = document.querySelector("[data-palette-kind=service] svg")?.getBoundingClientRect();
+      if (from === undefined) return;
+      const to = element.getBoundingClientRect();
+      element.style.setProperty("--drag-from-x", `${from.x + from.width / 2 - to.x - to.width / 2}px`);
+      element.style.setProperty("--drag-from-y", `${from.y + from.height / 2 - to.y - to.height / 2}px`);
+    });
+    observer.observe(canvas);
+    return () => observer.disconnect();
+  }, []);
+  return target;
+}
+
+/** Adds a line of text syntax at the viewport center. */
+function addExample({ session, view }: CanvasTools, source: string): void {
   const { design } = session.store.getState();
-  const { drawn, undoLabel, mentions } = planText(parseTextSyntax(source), { ...getPlacementArea(view), design });
-  if (!session.runOrNotify(undoLabel, upsertRecords, { records: drawn, kinds: kindDirectory })) return null;
-  const last = mentions.at(-1)?.node ?? null;
-  session.select(last === null ? [] : [last], []);
-  return last;
+  const { drawn, undoLabel } = planText(parseTextSyntax(source), { ...getPlacementArea(view), design });
+  session.runOrNotify(undoLabel, upsertRecords, { records: drawn, kinds: kindDirectory });
 }
 
 interface StarterExampleProps {
@@ -104,38 +124,22 @@ interface StarterExampleProps {
 
 function StarterExample({ title, description, onShow, children }: StarterExampleProps) {
   return (
-    <button type="button" className={styles["gesture"]} onClick={onShow}>
-      <span className={styles["drawing"]} aria-hidden="true" translate="no">
+    <button type="button" className={styles["example"]} onClick={onShow}>
+      <span className={styles["illustration"]} aria-hidden="true" translate="no">
         {children}
       </span>
       <strong>{title}</strong>
-      <span className={styles["words"]}>{description}</span>
+      <span className={styles["description"]}>{description}</span>
     </button>
   );
 }
 
-interface ExampleNodeProps {
-  readonly kind: string;
-  readonly isGhost?: boolean;
-  readonly children: string;
-}
-
-function ExampleNode({ kind, isGhost = false, children }: ExampleNodeProps) {
-  const Icon = kindIcons.get(kind);
+function ExampleCard({ kind, children }: { readonly kind: string; readonly children: string }) {
   return (
-    <span className={classNames(styles["part"], isGhost && styles["ghost"])}>
-      {Icon === undefined ? null : <Icon size={16} />}
+    <span className={styles["card"]}>
+      <ComponentTile kind={kind} size={24} />
       {children}
     </span>
-  );
-}
-
-function Arrow() {
-  return (
-    <svg className={styles["arrow"]} viewBox="0 0 28 10" width={28} height={10} aria-hidden="true">
-      <path d="M0 5H20" />
-      <path d="M28 5L19 0.700V9.300Z" />
-    </svg>
   );
 }
 

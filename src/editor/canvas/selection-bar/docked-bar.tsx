@@ -5,8 +5,8 @@ import type { DesignNode } from "#src/core/design/document.ts";
 import { kindIcons } from "#src/editor/shared/kind-assets.ts";
 import { NodeMetricValue, nodeSummaryMetrics } from "#src/editor/shared/node-metric-value.tsx";
 import { likelySuccessorKinds } from "#src/editor/shared/node-suggestions.ts";
-import { maximizeInspector } from "#src/editor/shared/pane-layout.ts";
-import { useSession } from "#src/editor/ui-store/use-session.ts";
+import { showSettings } from "#src/editor/shared/show-settings.ts";
+import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { useCanvasTools } from "../canvas-context.ts";
 import { isContainerKind } from "../canvas-store.ts";
@@ -26,6 +26,8 @@ const swipeThreshold = 24;
  */
 export function DockedBar({ node }: { readonly node: DesignNode }) {
   const nodeMetrics = useSession((state) => state.report?.nodes.find(({ id }) => id === node.id));
+  const session = useSessionCommands();
+  const openSettings = () => showSettings(session, "nodes", node.id);
   const startY = useRef(0);
   const slot = document.querySelector("[data-slot=selection]");
   if (slot === null) return null;
@@ -37,12 +39,12 @@ export function DockedBar({ node }: { readonly node: DesignNode }) {
         type="button"
         className={styles["name"]}
         aria-label={`Settings for ${name}`}
-        onClick={maximizeInspector}
+        onClick={openSettings}
         onPointerDown={({ clientY }) => {
           startY.current = clientY;
         }}
         onPointerUp={({ clientY }) => {
-          if (startY.current - clientY > swipeThreshold) maximizeInspector();
+          if (startY.current - clientY > swipeThreshold) openSettings();
         }}
       >
         {Icon === undefined ? null : <Icon size={20} />}
@@ -51,7 +53,7 @@ export function DockedBar({ node }: { readonly node: DesignNode }) {
           <small>{catalog.get(node.kind)?.title}</small>
         </span>
       </button>
-      <dl className={styles["figures"]}>
+      <dl className={styles["metrics"]}>
         {nodeSummaryMetrics.map(([metric, label]) => (
           <div key={label}>
             <dt>{label}</dt>
@@ -79,7 +81,7 @@ function NextNodeSuggestions({ node }: { readonly node: DesignNode }) {
       return (
         <Button
           key={kind}
-          className={styles["offer"]}
+          className={styles["suggestion"]}
           aria-label={`Add ${title} next`}
           icon={Icon && <Icon size={16} />}
           onClick={() => placeConnectedNode(tools, node.id, { kind }, chooseNextDirection(tools, node.id))}

@@ -1,4 +1,4 @@
-import { ArrowRight, ChevronDown, Ellipsis } from "lucide-react";
+import { ChevronDown, Ellipsis, Plus } from "lucide-react";
 import { catalog } from "#library/catalog.ts";
 import { setHighlight } from "#src/core/design/commands/set-highlight.ts";
 import type { Color, DesignNode } from "#src/core/design/document.ts";
@@ -32,10 +32,11 @@ export function NodeToolbarContents({ node }: { readonly node: DesignNode }) {
         <Button
           size="small"
           variant="quiet"
+          icon={<Plus />}
           aria-keyshortcuts="Control+ArrowRight"
           onClick={() => canvas.setState({ next: { from: node.id, placement: chooseNextDirection(tools, node.id) } })}
         >
-          Next <ArrowRight />
+          Add next
         </Button>
       )}
       <IconButton
@@ -71,7 +72,10 @@ function KindButton({ node }: { readonly node: DesignNode }) {
 function Instances({ node }: { readonly node: DesignNode }) {
   const instances = useInstances(node);
   return instances === null ? null : (
-    <Stepper itemName="instance" ownerName={node.name ?? node.id} value={instances.count} onChange={instances.set} />
+    <span className={styles["instances"]}>
+      Instances
+      <Stepper itemName="instance" ownerName={node.name ?? node.id} value={instances.count} onChange={instances.set} />
+    </span>
   );
 }
 
@@ -87,11 +91,13 @@ function ColorButton({ node }: { readonly node: DesignNode }) {
     <Popover
       label="Color"
       trigger={
-        <IconButton
-          label="Color"
+        <Button
           size="small"
-          icon={<span className={styles["colour"]} data-colour={color ?? undefined} />}
-        />
+          variant="quiet"
+          icon={<span className={styles["swatch"]} data-colour={color ?? undefined} />}
+        >
+          Color
+        </Button>
       }
     >
       <ColorPicker label="Highlight" value={color} onChange={applyHighlight} />

@@ -1,7 +1,12 @@
+import { SlidersHorizontal } from "lucide-react";
 import { type ReactNode, type RefObject, useCallback, useEffect, useRef, useState } from "react";
 import type { Box } from "#src/core/design/geometry/box.ts";
 import { smallTouchScreenQuery, usePaneLayout } from "#src/editor/shared/pane-layout.ts";
-import { useIsReadOnly, useSession } from "#src/editor/ui-store/use-session.ts";
+import { expandedNodeSlice } from "#src/editor/shared/shard-view.ts";
+import { showSettings } from "#src/editor/shared/show-settings.ts";
+import { useUi } from "#src/editor/ui-store/ui-store.ts";
+import { useIsReadOnly, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { Button } from "#src/editor/widgets/button.tsx";
 import { useMedia } from "#src/editor/widgets/use-media.ts";
 import { type CanvasTools, useCanvas, useCanvasTools } from "../canvas-context.ts";
 import type { CanvasState } from "../canvas-state.ts";
@@ -29,12 +34,14 @@ const isBusy = (state: CanvasState) =>
  * same controls.
  */
 export function SelectionBar() {
+  const session = useSessionCommands();
   const isReadOnly = useIsReadOnly();
   const { isRightFolded } = usePaneLayout();
   const node = useSession(({ selectedNodes, selectedEdges, design }) => {
     const [only, ...others] = selectedNodes;
     return others.length + selectedEdges.size > 0 ? undefined : design.nodes.get(only ?? "");
   });
+  const expandedId = useUi(expandedNodeSlice);
   const busy = useCanvas(isBusy);
   const isDocked = useMedia(smallTouchScreenQuery);
   const selected = useSession((state) => state.selectedNodes);
@@ -45,12 +52,20 @@ export function SelectionBar() {
       </FloatingToolbar>
     );
   }
-  if (node === undefined || isReadOnly || !isRightFolded) return null;
+  if (node === undefined || !isRightFolded) return null;
   // Small touch screens have no space for a floating toolbar.
-  if (isDocked) return <DockedBar node={node} />;
-  return busy ? null : (
+  if (isDocked && !isReadOnly) return <DockedBar node={node} />;
+  return busy || node.id === expandedId ? null : (
     <FloatingToolbar key={node.id} ids={selected} label={`Actions for ${node.name ?? node.id}`}>
-      <NodeToolbarContents node={node} />
+      <Button
+        size="small"
+        variant="quiet"
+        icon={<SlidersHorizontal />}
+        onClick={() => showSettings(session, "nodes", node.id)}
+      >
+        Settings
+      </Button>
+      {isReadOnly ? null : <NodeToolbarContents node={node} />}
     </FloatingToolbar>
   );
 }

@@ -8,7 +8,7 @@ import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { isComposing } from "#src/editor/widgets/is-composing.ts";
 import { useTextEditing } from "#src/editor/widgets/use-text-editing.ts";
 import { planName } from "#src/io/text-syntax/plan-name.ts";
-import { useCanvasTools } from "../canvas-context.ts";
+import { useCanvas, useCanvasTools } from "../canvas-context.ts";
 import { focusItem } from "../focus.ts";
 import { directionOf } from "../keyboard/directional-navigation.ts";
 import { applyKindFromName } from "./apply-kind-from-name.ts";
@@ -58,6 +58,11 @@ export function NameEditor({ id, name, className }: NameEditorProps) {
     input.current?.focus();
     input.current?.select();
   }, []);
+  // Dragging from a connection handle doesn't move focus, so the field would stay open.
+  const isConnecting = useCanvas((state) => state.connection !== null);
+  useEffect(() => {
+    if (isConnecting) input.current?.blur();
+  }, [isConnecting]);
   return (
     <input
       {...field.handlers}

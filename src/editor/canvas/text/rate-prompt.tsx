@@ -1,9 +1,10 @@
 import { NodeToolbar, Position } from "@xyflow/react";
 import { useCallback, useEffect, useRef, useState } from "react";
 import { catalog } from "#library/catalog.ts";
-import { journeyHasTraffic } from "#src/core/compile/has-traffic.ts";
+import { hasTraffic, journeyHasTraffic } from "#src/core/compile/has-traffic.ts";
 import { setRate } from "#src/core/design/commands/set-rate.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
+import { callsFrom } from "#src/core/design/queries.ts";
 import { parseAmount } from "#src/core/util/amounts/parse-amount.ts";
 import type { SessionState } from "#src/editor/session/session.ts";
 import { promptForRateSlice } from "#src/editor/shared/request-traffic.ts";
@@ -80,7 +81,11 @@ function RateField({ source }: { readonly source: string }) {
 
   function applyRate(ratePerSecond: number): boolean {
     const { design } = session.store.getState();
-    return session.runOrNotify(`Set request rate of ${nameOf(design, source)}`, setRate, { source, ratePerSecond });
+    const label = `Set request rate of ${nameOf(design, source)}`;
+    if (!session.runOrNotify(label, setRate, { source, ratePerSecond })) return false;
+    // The first rate brings the first results, which the client's inspector would cover.
+    if (!hasTraffic(design) && callsFrom(design, source).length > 0) session.select([], []);
+    return true;
   }
 
   return (

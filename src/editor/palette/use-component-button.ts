@@ -1,0 +1,57 @@
+import { type ComponentProps, useCallback } from "react";
+import type { ComponentChoice } from "#src/core/component-api/component-search.ts";
+import type { Tool } from "#src/editor/session/session.ts";
+import { addToSelectedDatabase } from "#src/editor/shared/add-to-database.ts";
+import { pendingComponent, setDragData } from "#src/editor/shared/node-creation.ts";
+import { useActionStore, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+
+type ButtonProps = Pick<
+  ComponentProps<"button">,
+  "aria-pressed" | "draggable" | "onClick" | "onDragStart" | "onDragEnd"
+>;
+
+/** Returns the props of a button that adds a component: by a drag, by a click and then a canvas click, or by Enter. */
+export function useComponentButton(choice: ComponentChoice): ButtonProps {
+  const session = useSessionCommands();
+  const addAtCenter = useAddAtCenter();
+  const isPending = useSession(({ tool }) => {
+    const pending = pendingComponent(tool);
+    return pending?.kind === choice.kind && pending.preset === choice.preset;
+  });
+  return {
+    "aria-pressed": isPending,
+    draggable: true,
+    onDragStart({ dataTransfer }) {
+      setDragData(dataTransfer, choice);
+      dataTransfer.effectAllowed = "copy";
+      document.documentElement.setAttribute("data-dragging-component", "");
+    },
+    onDragEnd: () => document.documentElement.removeAttribute("data-dragging-component"),
+    onClick({ detail }) {
+      if (addToSelectedDatabase(session, choice.kind)) return;
+      // `detail` is 0 if the click came from a keyboard or a screen reader, which has no pointer position.
+      if (detail === 0) addAtCenter(choice);
+      else session.setTool(isPending ? "select" : placementTool(choice));
+    },
+  };
+}
+
+/** Returns a function that adds a component at the center of the viewport. */
+export function useAddAtCenter(): (choice: ComponentChoice) => void {
+  const session = useSessionCommands();
+  const actions = useActionStore();
+  return useCallback(
+    (choice) => {
+      session.setTool(placementTool(choice));
+      actions
+        .getState()
+        .actions.find(({ id }) => id === "place-armed")
+        ?.run();
+    },
+    [session, actions],
+  );
+}
+
+function placementTool({ kind, preset }: ComponentChoice): Tool {
+  return preset === undefined ? { place: kind } : { place: kind, preset };
+}
