@@ -9,8 +9,8 @@ import { selectedOrWorstJourney } from "./worst-journey.ts";
 export interface HeadlineNotice {
   readonly tone: "near" | "over";
   readonly text: string;
-  /** The component's capacity is a default, which the user should check. */
-  readonly isAssumed?: true;
+  /** Set for an overload. "assumed" means that the component's capacity is a default, which the user should check. */
+  readonly overload?: "assumed" | "confirmed";
 }
 
 /** Returns a problem that the four tiles don't explain, or null if there is none. */
@@ -24,8 +24,10 @@ export function headlineNotice(
   const { verdict, omitted } = report;
   if (verdict.overloaded || verdict.unboundedLoopEdge !== undefined) {
     const text = `${formatFailure(design, report)}.`;
-    const isAssumed = verdict.unboundedLoopEdge === undefined && isOverloadAssumed(design, report);
-    return isAssumed ? { tone: "near", text, isAssumed } : { tone: "over", text };
+    if (verdict.unboundedLoopEdge !== undefined) return { tone: "over", text };
+    return isOverloadAssumed(design, report)
+      ? { tone: "near", text, overload: "assumed" }
+      : { tone: "over", text, overload: "confirmed" };
   }
   // The tiles show one journey, so a selected journey could hide another one's missed SLO.
   const hidden = missedSlos(verdict).find(

@@ -119,7 +119,7 @@ test("only warns about an overload that depends on a default capacity", () => {
   const file = singleService(1, [{ ratePerSecond: 1e6 }], { settings: { instances: 1 }, guessed: {} });
   expect(tileOf("throughput", file)).toMatch(/near \| May be overloaded$/);
   const { design, report } = analyzeFile(file);
-  expect(headlineNotice(design, report, null)).toMatchObject({ tone: "near", isAssumed: true });
+  expect(headlineNotice(design, report, null)).toMatchObject({ tone: "near", overload: "assumed" });
 });
 
 test("shows no latency or availability for an unsolved design, and gives the reason", () => {

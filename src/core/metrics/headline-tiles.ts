@@ -158,7 +158,7 @@ function availabilityTile(
   } as const;
   const name = journeyName(design, id);
   if (saturated) {
-    const description = `Without the overload, the availability of ${name} is ${formatCompactAvailability(availability)}.`;
+    const description = `Requests of ${name} queue until they time out. Without the overload, its availability is ${formatCompactAvailability(availability)}.`;
     return { ...tile, status: overloadStatus, detail: overloadLabels[overloadStatus], description };
   }
   if (slo !== undefined) {

@@ -77,13 +77,15 @@ function OpenPanel({ metric, explanation, onClose }: OpenPanelProps) {
   );
 }
 
+const maxValues = 50;
+
 function Values({ values }: Pick<Explanation, "values">) {
   if (values.length === 0) return null;
   return (
     <table className={styles["table"]}>
-      <caption>Inputs</caption>
+      <caption>{values.length > maxValues ? `Inputs (first ${maxValues} of ${values.length})` : "Inputs"}</caption>
       <tbody>
-        {values.map(({ symbol, meaning, value }) => (
+        {values.slice(0, maxValues).map(({ symbol, meaning, value }) => (
           <tr key={`${symbol} ${meaning}`}>
             <th scope="row">{symbol}</th>
             <td>{meaning}</td>

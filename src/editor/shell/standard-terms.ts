@@ -108,9 +108,9 @@ export const standardTerms: readonly { readonly id: string; readonly synonyms: s
   {
     id: "simulate",
     synonyms:
-      "simulate, simulating, sim, run, load test, stress test, soak test, performance test, perf test, benchmark, discrete event simulation, k6, JMeter, Gatling, Locust, wrk, Vegeta, load generator, capacity test, endurance test",
+      "load test, stress test, soak test, performance test, perf test, benchmark, discrete event simulation, k6, JMeter, Gatling, Locust, wrk, Vegeta, load generator, capacity test, endurance test",
   },
-  { id: "watch-simulation", synonyms: "live simulation, animate, play, playback" },
+  { id: "watch-simulation", synonyms: "simulate, simulating, sim, run, live simulation, animate, play, playback" },
   { id: "suppose-down", synonyms: "kill, crash, take down, simulate outage, simulate failure" },
   { id: "suppose-slow", synonyms: "slowdown, brownout, inject latency, add latency" },
   { id: "load-limit", synonyms: "max out" },

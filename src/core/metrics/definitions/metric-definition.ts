@@ -56,8 +56,11 @@ const compactFormatters: Partial<Readonly<Record<keyof typeof formatters, Format
   minutes: (minutes, options) => formatCompactDuration(minutesToMs(minutes), options),
   share: formatCompactPercent,
   utilization: formatUtilization,
-  // A mean this small, such as an idle component's queue length, is only noise.
-  number: (amount, options) => formatNumber(Math.abs(amount ?? 1) < 1e-4 ? 0 : amount, options),
+  number: (amount, options) => {
+    if (amount === null || amount <= 0 || amount >= 0.001) return formatNumber(amount, options);
+    // An idle component's queue length is around 1e-14, which is only rounding error.
+    return amount < 1e-9 ? "0" : `<${UNIT_SPACE}0.001`;
+  },
   availability: formatCompactAvailability,
 };
 

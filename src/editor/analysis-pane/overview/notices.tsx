@@ -6,6 +6,11 @@ import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session
 import { PaneDetails, PaneLink, PaneNote } from "../pane-text.tsx";
 import styles from "./notices.module.css";
 
+const overloadLinks = {
+  assumed: { label: "Check defaults", page: "defaults" },
+  confirmed: { label: "Show risks", page: "risks" },
+} as const;
+
 /** Names a problem that the tiles don't explain, such as the overloaded component. */
 export function VerdictNotice() {
   const session = useSessionCommands();
@@ -15,12 +20,11 @@ export function VerdictNotice() {
   const isSimulating = useUi(playbackSlice, ({ live }) => live !== null);
   const notice = report === null || isSimulating ? null : headlineNotice(design, report, journeyId);
   if (notice === null) return null;
+  const link = notice.overload === undefined ? null : overloadLinks[notice.overload];
   return (
     <div className={styles["notice"]} data-tone={notice.tone}>
       <p>{notice.text}</p>
-      {notice.isAssumed === true ? (
-        <PaneLink onClick={() => session.showPage("defaults")}>Check defaults</PaneLink>
-      ) : null}
+      {link === null ? null : <PaneLink onClick={() => session.showPage(link.page)}>{link.label}</PaneLink>}
     </div>
   );
 }

@@ -16,7 +16,7 @@ interface FactProps {
 export function Fact({ label, detail, children }: FactProps) {
   return (
     <div>
-      <dt title={detail}>
+      <dt>
         {label} {detail === undefined ? null : <bdi>{detail}</bdi>}
       </dt>
       <dd>{children}</dd>

@@ -20,14 +20,17 @@ export function loadThresholds(design: Design, report: AnalysisReport, knee: num
   const [bottleneck] = report.breakingLoads;
   const isBeforeSaturation = (load: number): boolean => bottleneck === undefined || load < bottleneck.load * 0.999;
   const thresholds: LoadThreshold[] = [];
-  if (knee !== null) thresholds.push({ label: "Knee", detail: "latency starts to outgrow throughput", load: knee });
+  if (knee !== null && isBeforeSaturation(knee)) {
+    thresholds.push({ label: "Knee", detail: "latency starts to outgrow throughput", load: knee });
+  }
   if (loadLimit?.cause === "latency" && loadLimit.load > 0) {
     thresholds.push({
       label: "Max throughput",
       detail: formatLimitCause(design, report, loadLimit).replace(/^the /, ""),
       load: loadLimit.load,
       metric: { of: "design", figure: "maxThroughput" },
-      marker: { label: "Max", tone: "near" },
+      // Two markers this close would be drawn on top of each other.
+      ...(isBeforeSaturation(loadLimit.load * 1.02) && { marker: { label: "Max", tone: "near" } }),
     });
   }
   if (safe !== null && isBeforeSaturation(safe)) {

@@ -1,4 +1,4 @@
-import { Fragment } from "react";
+import { Fragment, useState } from "react";
 import type { Design } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { metricHeading } from "#src/core/metrics/definitions/metric-definition.ts";
@@ -10,7 +10,7 @@ import { MetricLink } from "#src/editor/shared/metric-link.tsx";
 import { usePaths } from "#src/editor/shared/use-paths.ts";
 import { Table } from "#src/editor/widgets/table.tsx";
 import { Waterfall } from "#src/editor/widgets/waterfall.tsx";
-import { PaneDetails, PaneNote } from "../pane-text.tsx";
+import { PaneDetails, PaneLink, PaneNote } from "../pane-text.tsx";
 import { useHighlight } from "../use-highlight.ts";
 import type { JourneyViewProps } from "./journey-view.ts";
 import { chainCalls, findPathCalls, type PathCall, splitSharedCalls } from "./path-calls.ts";
@@ -19,6 +19,7 @@ import { waterfallHops } from "./waterfall-hops.ts";
 
 type Props = Omit<JourneyViewProps, "report">;
 
+const initialPaths = 5;
 const maxChains = 8;
 const pathColumns = ["share", "p50", "p99"] as const;
 
@@ -55,6 +56,8 @@ export function RequestPaths({ design, journey }: Props) {
 
 function PathTable({ design, journey }: Props) {
   const highlight = useHighlight();
+  const [isExpanded, setExpanded] = useState(false);
+  const hiddenCount = journey.paths.length - initialPaths;
   const calls = findPathCalls(
     design,
     journey.paths.map(({ nodes }) => nodes),
@@ -80,7 +83,7 @@ function PathTable({ design, journey }: Props) {
           </tr>
         </thead>
         <tbody>
-          {journey.paths.map((path, index) => (
+          {journey.paths.slice(0, isExpanded ? undefined : initialPaths).map((path, index) => (
             // biome-ignore lint/suspicious/noArrayIndexKey: a path's index is its ID in the report.
             <tr key={index}>
               <td>
@@ -105,6 +108,11 @@ function PathTable({ design, journey }: Props) {
           ))}
         </tbody>
       </table>
+      {hiddenCount > 0 ? (
+        <PaneLink onClick={() => setExpanded(!isExpanded)}>
+          {isExpanded ? "Show fewer" : `Show ${hiddenCount} more`}
+        </PaneLink>
+      ) : null}
     </>
   );
 }
