@@ -14,12 +14,14 @@ const reportWith = (maxLoad: number | null, passed = true) =>
     loadLimit: maxLoad === null ? null : { load: 0.99 * maxLoad },
     verdict: { passed, slos: [{ met: passed }] },
     nodes: [],
+    load: 1,
+    journeys: [{ offeredPerSecond: 100, closed: null }],
   }) as unknown as AnalysisReport;
 
 test.each([
-  [1.843, true, "Load limit: 1.82× peak", "plain"],
-  [1.16, true, "Load limit: 1.14× peak", "near"],
-  [0.93, true, "Load limit: 0.92× peak", "over"],
+  [1.843, true, "Max throughput: 182\u00a0req/s", "plain"],
+  [1.16, true, "Max throughput: 114\u00a0req/s", "near"],
+  [0.93, true, "Max throughput: 92\u00a0req/s", "over"],
   [3, false, "Misses its SLO", "over"],
   [null, true, "No load limit", "plain"],
 ])("summarizes a design that saturates at %s with passed=%s", (maxLoad, passed, text, tone) => {

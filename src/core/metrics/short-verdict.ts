@@ -1,8 +1,11 @@
 import { hasTraffic } from "#src/core/compile/has-traffic.ts";
 import type { Design } from "#src/core/design/document.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
+import { formatRateOf } from "#src/core/util/format.ts";
+import { roundDown } from "#src/core/util/format-limit.ts";
 import { describeUnsolved } from "./describe-unsolved.ts";
-import { formatLimitValue, formatVerdict } from "./format-verdict.ts";
+import { formatVerdict } from "./format-verdict.ts";
+import { maxThroughputOf } from "./headline-metrics.ts";
 
 export interface ShortVerdict {
   readonly text: string;
@@ -23,7 +26,9 @@ export function shortVerdict(design: Design, report: AnalysisReport | null): Sho
   const { verdict, loadLimit, maxLoad } = report;
   if (!verdict.passed) return { text: formatVerdict(design, report), tone: "over" };
   if (report.isMaxLoadWithinTargetsPending === true) return null;
-  if (loadLimit === null) return { text: "No load limit", tone: "plain" };
+  const maxThroughput = maxThroughputOf(report);
+  if (loadLimit === null || maxThroughput === null) return { text: "No load limit", tone: "plain" };
   const tone = loadLimit.load < 1 ? "over" : (maxLoad ?? safeMultiple) < safeMultiple ? "near" : "plain";
-  return { text: `Load limit: ${formatLimitValue(loadLimit)} peak`, tone };
+  const bound = loadLimit.isUpperBound === true ? "at most " : "";
+  return { text: `Max throughput: ${bound}${formatRateOf(roundDown(maxThroughput))}`, tone };
 }

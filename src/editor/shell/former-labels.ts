@@ -77,7 +77,7 @@ export const formerLabels: readonly { readonly id: string; readonly synonyms: re
   { id: "pane-findings", synonyms: ["Show the findings", "Findings"] },
   { id: "pane-what-if", synonyms: ["Show what happens without each part", "What if", "Show what-if"] },
   { id: "pane-availability", synonyms: ["Show the availability"] },
-  { id: "pane-simulation", synonyms: ["Show the simulation"] },
+  { id: "pane-simulation", synonyms: ["Show the simulation", "Show simulation"] },
   { id: "pane-cost", synonyms: ["Show the cost of each part", "Cost of each part"] },
   { id: "pane-journeys", synonyms: ["Show the journeys and requirements"] },
   { id: "pane-numbers", synonyms: ["Show the requirements and their numbers", "Numbers", "Show estimates"] },

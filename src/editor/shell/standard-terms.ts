@@ -110,7 +110,7 @@ export const standardTerms: readonly { readonly id: string; readonly synonyms: s
     synonyms:
       "load test, stress test, soak test, performance test, perf test, benchmark, discrete event simulation, k6, JMeter, Gatling, Locust, wrk, Vegeta, load generator, capacity test, endurance test",
   },
-  { id: "watch-simulation", synonyms: "simulate, simulating, sim, run, live simulation, animate, play, playback" },
+  { id: "watch-simulation", synonyms: "simulate, simulating, simulation, sim, run, live simulation, animate, play, playback" },
   { id: "suppose-down", synonyms: "kill, crash, take down, simulate outage, simulate failure" },
   { id: "suppose-slow", synonyms: "slowdown, brownout, inject latency, add latency" },
   { id: "load-limit", synonyms: "max out" },
