@@ -1,4 +1,4 @@
-import { kindIcons } from "#src/editor/shared/kind-assets.ts";
+import { ComponentTile } from "#src/editor/shared/component-tile.tsx";
 import { isolateRtl } from "#src/editor/widgets/isolate-rtl.tsx";
 import { Kbd } from "#src/editor/widgets/kbd.tsx";
 import styles from "./quick-add.module.css";
@@ -16,25 +16,22 @@ interface SuggestionListProps {
 export function SuggestionList({ choices, onSelect }: SuggestionListProps) {
   return (
     <ul className={styles["suggestions"]} aria-label="Suggestions">
-      {choices.map((choice, index) => {
-        const Icon = kindIcons.get(choice.kind);
-        return (
-          <li key={choice.key}>
-            <button
-              type="button"
-              className={styles["suggestion"]}
-              tabIndex={-1}
-              onPointerDown={(event) => event.preventDefault()}
-              onClick={() => onSelect(choice)}
-            >
-              <span className={styles["icon"]}>{Icon === undefined ? null : <Icon size={16} />}</span>
-              <span className={styles["title"]}>{isolateRtl(choice.title)}</span>
-              <span className={styles["hint"]}>{isolateRtl(choice.hint)}</span>
-              {index === 0 ? <Kbd keys="Tab" /> : null}
-            </button>
-          </li>
-        );
-      })}
+      {choices.map((choice, index) => (
+        <li key={choice.key}>
+          <button
+            type="button"
+            className={styles["suggestion"]}
+            tabIndex={-1}
+            onPointerDown={(event) => event.preventDefault()}
+            onClick={() => onSelect(choice)}
+          >
+            <ComponentTile kind={choice.kind} size={20} variant="soft" />
+            <span className={styles["title"]}>{isolateRtl(choice.title)}</span>
+            <span className={styles["hint"]}>{isolateRtl(choice.hint)}</span>
+            {index === 0 ? <Kbd keys="Tab" /> : null}
+          </button>
+        </li>
+      ))}
     </ul>
   );
 }

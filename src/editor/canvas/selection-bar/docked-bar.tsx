@@ -2,7 +2,7 @@ import { useRef } from "react";
 import { createPortal } from "react-dom";
 import { catalog } from "#library/catalog.ts";
 import type { DesignNode } from "#src/core/design/document.ts";
-import { kindIcons } from "#src/editor/shared/kind-assets.ts";
+import { ComponentTile } from "#src/editor/shared/component-tile.tsx";
 import { NodeMetricValue, nodeSummaryMetrics } from "#src/editor/shared/node-metric-value.tsx";
 import { likelySuccessorKinds } from "#src/editor/shared/node-suggestions.ts";
 import { showSettings } from "#src/editor/shared/show-settings.ts";
@@ -32,7 +32,6 @@ export function DockedBar({ node }: { readonly node: DesignNode }) {
   const slot = document.querySelector("[data-slot=selection]");
   if (slot === null) return null;
   const name = node.name ?? node.id;
-  const Icon = kindIcons.get(node.kind);
   return createPortal(
     <div role="toolbar" aria-label={`Actions for ${name}`} className={styles["docked"]}>
       <button
@@ -47,7 +46,7 @@ export function DockedBar({ node }: { readonly node: DesignNode }) {
           if (startY.current - clientY > swipeThreshold) openSettings();
         }}
       >
-        {Icon === undefined ? null : <Icon size={20} />}
+        <ComponentTile kind={node.kind} node={node} size={32} />
         <span>
           <strong>{name}</strong>
           <small>{catalog.get(node.kind)?.title}</small>
@@ -77,13 +76,12 @@ function NextNodeSuggestions({ node }: { readonly node: DesignNode }) {
     .slice(0, maxSuggestions)
     .map((kind) => {
       const title = catalog.get(kind)?.title ?? kind;
-      const Icon = kindIcons.get(kind);
       return (
         <Button
           key={kind}
           className={styles["suggestion"]}
           aria-label={`Add ${title} next`}
-          icon={Icon && <Icon size={16} />}
+          icon={<ComponentTile kind={kind} size={16} variant="soft" />}
           onClick={() => placeConnectedNode(tools, node.id, { kind }, chooseNextDirection(tools, node.id))}
         >
           {title}

@@ -1,5 +1,5 @@
 import { NodeToolbar, Position } from "@xyflow/react";
-import { useCallback, useEffect, useRef, useState } from "react";
+import { useCallback, useEffect, useState } from "react";
 import { catalog } from "#library/catalog.ts";
 import { hasTraffic, journeyHasTraffic } from "#src/core/compile/has-traffic.ts";
 import { setRate } from "#src/core/design/commands/set-rate.ts";
@@ -59,13 +59,14 @@ function RateField({ source }: { readonly source: string }) {
   const { canvas, session } = useCanvasTools();
   const [text, setText] = useState("");
   const [error, setError] = useState<string | null>(null);
-  const input = useRef<HTMLInputElement>(null);
+  // The field of a client that was just added mounts later than this component.
+  const [input, setInput] = useState<HTMLInputElement | null>(null);
   const isOpened = useCanvas((state) => state.ratePromptId === source);
   useEffect(() => {
-    if (!isOpened) return;
-    input.current?.focus();
+    if (!isOpened || input === null) return;
+    input.focus();
     canvas.setState({ ratePromptId: null });
-  }, [canvas, isOpened]);
+  }, [canvas, isOpened, input]);
   useFocusOnDigit(input);
 
   /** Applies the typed rate. If it's invalid, keeps the text, shows an error, and returns false. */
@@ -92,7 +93,7 @@ function RateField({ source }: { readonly source: string }) {
     <NodeToolbar nodeId={source} isVisible position={Position.Bottom} offset={promptOffset}>
       <div className={`nodrag nopan ${styles["question"]}`}>
         <input
-          ref={input}
+          ref={setInput}
           className={styles["field"]}
           aria-label={ratePromptLabel}
           placeholder={ratePromptLabel}
@@ -132,15 +133,15 @@ function RateField({ source }: { readonly source: string }) {
 }
 
 /** Focuses the rate field if the user types a digit while the client is selected. */
-function useFocusOnDigit(input: React.RefObject<HTMLInputElement | null>): void {
+function useFocusOnDigit(input: HTMLInputElement | null): void {
   useEffect(() => {
     function onKeyDown(event: KeyboardEvent): void {
       const isUnmodified = !event.ctrlKey && !event.metaKey && !event.altKey && !event.shiftKey;
       if (!/^\d$/.test(event.key) || !isUnmodified || event.defaultPrevented) return;
-      const frame = input.current?.closest("section");
+      const frame = input?.closest("section");
       if (frame == null || !isCanvasKeyTarget(event.target, frame)) return;
       event.stopPropagation();
-      input.current?.focus();
+      input?.focus();
     }
     document.addEventListener("keydown", onKeyDown, true);
     return () => document.removeEventListener("keydown", onKeyDown, true);
