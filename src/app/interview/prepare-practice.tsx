@@ -1,4 +1,4 @@
-import { DesignInspector } from "#src/editor/inspector/design-inspector.tsx";
+import { JourneysSection } from "#src/editor/analysis-pane/journeys/journeys-section.tsx";
 import { InspectorPane } from "#src/editor/inspector/inspector-pane.tsx";
 import type { Session } from "#src/editor/session/session.ts";
 import { candidate } from "#src/features/interview/model/recording/recording.ts";
@@ -51,7 +51,7 @@ export async function preparePractice(id: string): Promise<((session: Session) =
           </>
         ),
         pane: (
-          <HiddenMetricsPane journeys={<DesignInspector />} inspector={<InspectorPane />}>
+          <HiddenMetricsPane journeys={<JourneysSection />} inspector={<InspectorPane />}>
             {editorSlots.pane}
           </HiddenMetricsPane>
         ),

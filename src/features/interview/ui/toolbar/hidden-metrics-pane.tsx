@@ -11,13 +11,12 @@ interface HiddenMetricsPaneProps {
 /** While metrics are hidden, the right pane shows only settings and no analysis. */
 export function HiddenMetricsPane({ journeys, inspector, children }: HiddenMetricsPaneProps) {
   const areMetricsHidden = useSession(({ redaction }) => redaction !== null);
-  const page = useSession(({ requestedPage }) => requestedPage?.page);
   if (!areMetricsHidden) return children;
   return (
     <div className={styles["veiled"]}>
       <div>
         <p className={styles["line"]}>Metrics are hidden during the interview.</p>
-        {page === "journeys" && journeys}
+        <div className={styles["journeyList"]}>{journeys}</div>
       </div>
       {inspector}
     </div>
