@@ -6,6 +6,7 @@ import type { Detail, ScreenSize } from "./detail-levels.ts";
 import type { ChipShape } from "./edges/chip-shapes.ts";
 import type { Routes } from "./edges/edge-routes.ts";
 import type { FlowEdge, FlowNode } from "./react-flow-nodes.ts";
+import type { Expansion } from "./shards/expand-nodes.ts";
 
 /** An edge that the user is creating or reconnecting. */
 export interface PendingConnection {
@@ -40,6 +41,8 @@ export interface CanvasState {
   readonly boxes: ReadonlyMap<string, Box>;
   /** Absolute boxes of the removed items that a version comparison shows. */
   readonly removedBoxes: ReadonlyMap<string, Box>;
+  /** While a database is expanded, `nodes` and `boxes` differ from the stored positions. */
+  readonly expansion: Expansion | null;
   readonly routes: Routes;
   /** Edge label positions, computed by `syncEdgeLabels`. */
   readonly labels: ReadonlyMap<string, LabelPlacement<ChipShape>>;
@@ -57,6 +60,8 @@ export interface CanvasState {
   readonly dropTarget: string | null;
   /** ID of the edge that the dragged node would be inserted into. */
   readonly insertInto: string | null;
+  /** The database that the component being placed would become part of, with a description of the result. */
+  readonly databaseDrop: { readonly id: string; readonly label: string } | null;
   /** Edges that have keyboard focus or are about to get it. They always keep their own DOM element. */
   readonly keyboardEdges: readonly string[];
   readonly guides: readonly Guide[];
@@ -81,6 +86,7 @@ export const emptyCanvas: CanvasState = {
   edges: [],
   boxes: new Map(),
   removedBoxes: new Map(),
+  expansion: null,
   routes: new Map(),
   labels: new Map(),
   titleShifts: new Map(),
@@ -92,6 +98,7 @@ export const emptyCanvas: CanvasState = {
   isSpaceHeld: false,
   dropTarget: null,
   insertInto: null,
+  databaseDrop: null,
   keyboardEdges: [],
   guides: [],
   connection: null,

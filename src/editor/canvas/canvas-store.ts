@@ -7,8 +7,11 @@ import type { Design, Position } from "#src/core/design/document.ts";
 import type { Box } from "#src/core/design/geometry/edge-routing.ts";
 import { isObstacle, sceneOf } from "#src/core/design/geometry/scene.ts";
 import { needsLayout } from "#src/core/design/queries.ts";
+import { layoutShardDiagram } from "#src/core/metrics/shard-diagram-layout.ts";
 import { describeItems } from "#src/editor/session/describe-items.ts";
 import type { Session } from "#src/editor/session/session.ts";
+import { expandedNodeSlice, topologyIn } from "#src/editor/shared/shard-view.ts";
+import { uiStore } from "#src/editor/ui-store/ui-store.ts";
 import { type CanvasState, emptyCanvas } from "./canvas-state.ts";
 import { containerAt, outermost, withDescendants } from "./containers.ts";
 import { storedPositionAfterMove, withArrowBoxes } from "./edges/arrow-nodes.ts";
@@ -36,6 +39,7 @@ import {
   withDragPosition,
 } from "./react-flow-nodes.ts";
 import { applySelectionChanges } from "./selection-changes.ts";
+import { expandNodes, planExpansion, storedMove } from "./shards/expand-nodes.ts";
 import { offsetMoves, snapMoves } from "./snap-moves.ts";
 
 export interface CanvasStore extends StoreApi<CanvasState> {
@@ -71,6 +75,8 @@ export const isContainerKind = (kind: string): boolean => kindDirectory.isContai
 export function createCanvasStore(session: Session): CanvasStore {
   const store = createStore<CanvasState>(() => emptyCanvas);
   const { getState, setState } = store;
+  /** The nodes at their stored positions, and as displayed. They differ while a database is expanded. */
+  let stored = new Map<string, FlowNode>();
   let derived = new Map<string, FlowNode>();
   let derivedEdges = new Map<string, FlowEdge>();
   let syncedDesign: Design | null = null;
@@ -106,7 +112,13 @@ export function createCanvasStore(session: Session): CanvasStore {
   function sync(): void {
     const { design, selectedNodes, selectedEdges } = session.store.getState();
     const positioned = needsLayout(design) ? sceneOf(design, isContainerKind).design : design;
-    const latestNodes = withArrowBoxes(flowNodesOf(positioned, isContainerKind, selectedNodes, derived), derived);
+    const storedNodes = flowNodesOf(positioned, isContainerKind, selectedNodes, stored);
+    stored = new Map(storedNodes.map((node) => [node.id, node]));
+    const expandedId = uiStore(session).get(expandedNodeSlice) ?? "";
+    const topology = topologyIn(design, expandedId);
+    const expansion =
+      topology && planExpansion(storedNodes, expandedId, layoutShardDiagram(topology), getState().expansion);
+    const latestNodes = withArrowBoxes(expansion ? expandNodes(storedNodes, expansion, derived) : storedNodes, derived);
     derived = new Map(latestNodes.map((node) => [node.id, node]));
     const edges = flowEdgesOf(positioned, selectedEdges, derivedEdges);
     derivedEdges = new Map(edges.map((edge) => [edge.id, edge]));
@@ -119,6 +131,7 @@ export function createCanvasStore(session: Session): CanvasStore {
         : [...originals(), ...latestNodes.map((node) => withDragPosition(node, draggedNodes.get(node.id)))];
     const isGeometryUnchanged =
       syncedDesign !== null &&
+      expansion === getState().expansion &&
       syncedDesign.annotations === positioned.annotations &&
       sameGeometry(syncedDesign, positioned);
     if (isGeometryUnchanged && dragged.size === 0) {
@@ -129,6 +142,7 @@ export function createCanvasStore(session: Session): CanvasStore {
         nodes,
         edges,
         boxes,
+        expansion,
         routes: routeAll(positioned.edges.values(), getObstacles(boxes), getState().routes),
       });
     }
@@ -232,7 +246,8 @@ export function createCanvasStore(session: Session): CanvasStore {
     ...store,
     subscribeToSession() {
       sync();
-      return session.store.subscribe((state, before) => {
+      const stopExpanding = uiStore(session).subscribe(expandedNodeSlice, sync);
+      const stopSyncing = session.store.subscribe((state, before) => {
         if (
           state.design !== before.design ||
           state.selectedNodes !== before.selectedNodes ||
@@ -240,6 +255,10 @@ export function createCanvasStore(session: Session): CanvasStore {
         )
           sync();
       });
+      return () => {
+        stopExpanding();
+        stopSyncing();
+      };
     },
     sync,
     changeNodes,
@@ -275,21 +294,24 @@ export function createCanvasStore(session: Session): CanvasStore {
     endDrag(point, primary, asCopy) {
       if (frame !== 0) flushMoves();
       const { design } = session.store.getState();
-      const { nodes, boxes } = getState();
+      const { nodes, boxes, expansion, dropTarget: parent } = getState();
       const positions = new Map<string, Position>();
       for (const node of nodes) {
         const { id, position } = node;
         const before = derived.get(id)?.position;
         if (!dragged.has(id) || before === undefined) continue;
-        if (before.x !== position.x || before.y !== position.y)
-          positions.set(id, storedPositionAfterMove(node, before, position));
+        if (before.x === position.x && before.y === position.y) continue;
+        const box = boxes.get(id);
+        const delta = { x: position.x - before.x, y: position.y - before.y };
+        const move = expansion && box && storedMove(expansion, id, box, delta, boxes.get(parent ?? ""));
+        const target = move ? { x: before.x + move.x, y: before.y + move.y } : position;
+        positions.set(id, storedPositionAfterMove(node, before, target));
       }
       const ids = outermost(design, dragged);
       // Exclude items that only moved with a frame.
       const directlyDragged = ids.filter((id) => !frameContents.includes(id));
-      const parent = getState().dropTarget;
       const into = asCopy ? null : getState().insertInto;
-      const from = derived.get(primary)?.position;
+      const from = stored.get(primary)?.position;
       const to = positions.get(primary);
       resetDrag();
       if (positions.size > 0) {

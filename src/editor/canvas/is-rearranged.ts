@@ -17,7 +17,8 @@ export function isRearranged(before: ReadonlyMap<string, Box>, after: ReadonlyMa
   let moved = 0;
   for (const [id, box] of after) {
     const previous = before.get(id);
-    if (previous === undefined) return false;
+    // A card changes its size only when it expands or collapses, which moves the others aside.
+    if (previous === undefined || previous.width !== box.width || previous.height !== box.height) return false;
     const offset = { x: box.x - previous.x, y: box.y - previous.y };
     if (offset.x === 0 && offset.y === 0) continue;
     moved += 1;

@@ -12,7 +12,7 @@ import { fitContainer } from "#src/core/design/commands/fit-container.ts";
 import type { Position } from "#src/core/design/document.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
 import { nodeName } from "#src/core/design/names.ts";
-import { componentDragType, parseDragData, pendingComponent } from "#src/editor/shared/node-creation.ts";
+import { componentDragType, draggedKindOf, parseDragData, pendingComponent } from "#src/editor/shared/node-creation.ts";
 import { useIsReadOnly, useSession } from "#src/editor/ui-store/use-session.ts";
 import { classNames } from "#src/editor/widgets/class-names.ts";
 import { useToggleValue } from "#src/editor/widgets/persistent-toggle.ts";
@@ -31,8 +31,8 @@ import { EdgeHeads } from "./edges/edge-line.tsx";
 import { FreeArrowNode } from "./edges/free-arrow.tsx";
 import { findBundledEdgeAt, selectBundledEdges, useEdgeBundling } from "./edges/use-edge-bundling.ts";
 import { focusItem } from "./focus.ts";
+import { clearDropPreview, dropComponent, dropOnDatabase, previewDrop } from "./insert/drop-component.ts";
 import { GhostPreview } from "./insert/ghost-preview.tsx";
-import { insertNewNode } from "./insert/insert-node.ts";
 import { addAnnotationAt, placeNode } from "./insert/place-node.ts";
 import { grid } from "./keyboard/canvas-preferences.ts";
 import { FloatingNames } from "./node-views/floating-names.tsx";
@@ -42,6 +42,8 @@ import { ContainerNode } from "./nodes/container-node.tsx";
 import { PixelScaleSync } from "./pixel-scale-sync.tsx";
 import type { FlowEdge, FlowNode } from "./react-flow-nodes.ts";
 import { zoomBounds } from "./react-flow-viewport.ts";
+import shardStyles from "./shards/shard-overlays.module.css";
+import { ShardOverlays } from "./shards/shard-overlays.tsx";
 import { AnnotationNode } from "./text/annotation-node.tsx";
 import { RatePrompt } from "./text/rate-prompt.tsx";
 
@@ -71,6 +73,7 @@ export function FlowSurface() {
   const isTouch = useIsTouch();
   const isPlacing = typeof tool !== "string";
   const isSpaceHeld = useCanvas((state) => state.isSpaceHeld);
+  const isExpanded = useCanvas((state) => state.expansion !== null);
   const isPanning = tool === "pan" || isSpaceHeld;
   return (
     <ReactFlow<FlowNode, FlowEdge>
@@ -80,6 +83,7 @@ export function FlowSurface() {
         isPlacing && styles["placing"],
         isConnecting && styles["connecting"],
         isSpaceHeld && styles["panning"],
+        isExpanded && shardStyles["stretched"],
       )}
       nodes={nodes}
       edges={single}
@@ -129,6 +133,7 @@ const layers = (
     <FloatingNames />
     <RatePrompt />
     <GhostPreview />
+    <ShardOverlays />
     <ComparisonLayer />
   </>
 );
@@ -257,16 +262,15 @@ function useHandlers(setIsAutoPanEnabled: (isAutoPanEnabled: boolean) => void) {
         if (!event.dataTransfer.types.includes(componentDragType)) return;
         event.preventDefault();
         event.dataTransfer.dropEffect = "copy";
-        canvas.dragOver(view.toCanvas(clientPoint(event)));
+        previewDrop(tools, draggedKindOf(event.dataTransfer), view.toCanvas(clientPoint(event)));
       },
-      onDragLeave: () => canvas.setState({ dropTarget: null, insertInto: null }),
+      onDragLeave: () => clearDropPreview(tools),
       onDrop: (event: DragEvent) => {
-        canvas.setState({ dropTarget: null, insertInto: null });
+        clearDropPreview(tools);
         const nodeSpec = parseDragData(event.dataTransfer.getData(componentDragType));
         if (nodeSpec === null || !catalog.has(nodeSpec.kind)) return;
         event.preventDefault();
-        const point = view.toCanvas(clientPoint(event));
-        if (!insertNewNode(tools, nodeSpec, point)) placeNode(tools, nodeSpec, point);
+        dropComponent(tools, nodeSpec, view.toCanvas(clientPoint(event)));
       },
     };
   }, [tools, setIsAutoPanEnabled]);
@@ -281,7 +285,7 @@ function applyToolAt(tools: CanvasTools, point: Position, keepTool: boolean): bo
   const { tool } = session.store.getState();
   const nodeSpec = pendingComponent(tool);
   if (nodeSpec !== null) {
-    placeNode(tools, nodeSpec, point);
+    if (!dropOnDatabase(tools, nodeSpec.kind, point)) placeNode(tools, nodeSpec, point);
     if (!keepTool) return true;
     // Skip renaming while the user places several nodes in a row.
     canvas.setState({ renaming: null });

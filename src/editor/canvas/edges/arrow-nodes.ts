@@ -44,11 +44,10 @@ function isArrow({ data }: FlowNode): boolean {
 }
 
 /**
- * Returns the position to save after a move. For a drawn arrow, the saved and displayed positions can differ, so this
- * adds the distance moved to the saved one.
+ * Returns the position to save after a move. The saved and displayed positions differ for a drawn arrow, and while a
+ * database is expanded, so this keeps their offset.
  */
 export function storedPositionAfterMove({ data: { record } }: FlowNode, from: Position, to: Position): Position {
-  if (!("type" in record) || record.type !== "arrow") return { x: to.x, y: to.y };
   const { x, y } = record.position ?? { x: 0, y: 0 };
-  return { x: x + to.x - from.x, y: y + to.y - from.y };
+  return { x: to.x + (x - from.x), y: to.y + (y - from.y) };
 }

@@ -6,19 +6,24 @@ import type { CanvasTools } from "../canvas-context.ts";
 import { isContainerKind } from "../canvas-store.ts";
 import { containerAt } from "../containers.ts";
 import { findFreePositionNextTo } from "../keyboard/directional-navigation.ts";
+import { toStored } from "../shards/canvas-stretch.ts";
 
 interface Size {
   readonly width: number;
   readonly height: number;
 }
 
-/** Returns a point together with the container at that point. */
+/** Returns the stored position of a displayed point, and the container at that point. */
 export function dropLocationAt(
   { canvas, session }: Pick<CanvasTools, "canvas" | "session">,
   center: Position,
 ): InsertionPoint {
   const { design } = session.store.getState();
-  return { center, container: containerAt(design, canvas.getState().boxes, isContainerKind, center) };
+  const { boxes, expansion } = canvas.getState();
+  return {
+    center: toStored(expansion?.stretch, center),
+    container: containerAt(design, boxes, isContainerKind, center),
+  };
 }
 
 const gridSize = 49;

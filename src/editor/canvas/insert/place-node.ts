@@ -14,6 +14,7 @@ import { nameOf } from "../canvas-store.ts";
 import { focusItem } from "../focus.ts";
 import { type Direction, findFreePositionNextTo } from "../keyboard/directional-navigation.ts";
 import { boundsOfItems, revealWithDiagram } from "../reveal-items.ts";
+import { boxAround, centerOf, toStored } from "../shards/canvas-stretch.ts";
 import { startEditing } from "../text/start-editing.ts";
 import { dropLocationAt, findFreeCenter, findSpaceForText, getObstacleBoxes } from "./drop-positions.ts";
 
@@ -37,7 +38,7 @@ export function placeContainer(tools: CanvasTools, nodeSpec: ComponentChoice, bo
 function createNodeAt(tools: CanvasTools, nodeSpec: ComponentChoice, { x, y, width, height }: Box): DesignNode {
   const { design } = tools.session.store.getState();
   const parent = dropLocationAt(tools, { x: x + width / 2, y: y + height / 2 }).container;
-  return createNode(design, nodeSpec, relativeTo(tools.canvas, parent, { x, y }), parent);
+  return createNode(design, nodeSpec, storedPosition(tools.canvas, parent, { x, y, width, height }), parent);
 }
 
 function addAndRename(tools: CanvasTools, label: string, node: DesignNode): void {
@@ -78,7 +79,7 @@ export function createConnectedNode(
     x: topLeft.x + size.width / 2,
     y: topLeft.y + size.height / 2,
   });
-  const node = createNode(design, nodeSpec, relativeTo(canvas, parent, topLeft), parent);
+  const node = createNode(design, nodeSpec, storedPosition(canvas, parent, { ...topLeft, ...size }), parent);
   return name === undefined ? node : { ...node, name };
 }
 
@@ -160,7 +161,7 @@ export function positionAnnotation(
     // The ID prefix for images is hard-coded instead of following the UI label, because IDs are stored in files.
     id: nextId(session.store.getState().design, type === "image" ? "picture" : annotationLabels[type]),
     size,
-    position: relativeTo(canvas, container, topLeft),
+    position: storedPosition(canvas, container, { ...topLeft, ...size }),
     ...(container === null ? {} : { parent: container }),
   };
 }
@@ -188,9 +189,13 @@ function revealAndFocus({ canvas, view }: CanvasTools, id: string): void {
   focusItem(id);
 }
 
-function relativeTo(canvas: CanvasTools["canvas"], parent: string | null, position: Position): Position {
-  const box = parent === null ? undefined : canvas.getState().boxes.get(parent);
-  return box === undefined ? position : { x: position.x - box.x, y: position.y - box.y };
+/** Returns the position to store, relative to its container, for an item that's displayed in `box`. */
+function storedPosition(canvas: CanvasTools["canvas"], parent: string | null, box: Box): Position {
+  const { boxes, expansion } = canvas.getState();
+  const container = boxes.get(parent ?? "");
+  const origin = container === undefined ? { x: 0, y: 0 } : toStored(expansion?.stretch, container);
+  const { x, y } = expansion ? snapToGrid(boxAround(toStored(expansion.stretch, centerOf(box)), box)) : box;
+  return { x: x - origin.x, y: y - origin.y };
 }
 
 function snapToGrid({ x, y }: Position): Position {

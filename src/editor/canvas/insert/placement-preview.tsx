@@ -10,8 +10,7 @@ import { usePublish } from "#src/editor/ui-store/ui-store.ts";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
 import { useCanvasTools } from "../canvas-context.ts";
 import { inkToolOf } from "../ink/ink-tool.ts";
-import { insertNewNode } from "./insert-node.ts";
-import { placeNode } from "./place-node.ts";
+import { clearDropPreview, dropComponent, previewDatabaseDrop, previewDrop } from "./drop-component.ts";
 import styles from "./placement-preview.module.css";
 
 /** Previews the component being placed. The preview follows the pointer at the component's final size. */
@@ -30,7 +29,9 @@ function PointerGhost({
   readonly nodeSpec: ComponentChoice;
   readonly isDragToSize: boolean;
 }) {
-  const { view } = useCanvasTools();
+  const tools = useCanvasTools();
+  const { view } = tools;
+  const { kind } = nodeSpec;
   const ghost = useRef<HTMLDivElement>(null);
   const { width, height } = initialNodeSize(nodeSpec);
   const Icon = kindIcons.get(nodeSpec.kind);
@@ -39,13 +40,17 @@ function PointerGhost({
     const onPointerMove = ({ clientX, clientY, pointerType, target, buttons }: PointerEvent) => {
       if (ghost.current === null) return;
       const isOver = target instanceof Element && target.closest(".react-flow") !== null;
-      ghost.current.hidden = !isOver || pointerType === "touch" || (isDragToSize && buttons !== 0);
+      const isOverDatabase = previewDatabaseDrop(tools, kind, view.toCanvas({ x: clientX, y: clientY }));
+      ghost.current.hidden = !isOver || isOverDatabase || pointerType === "touch" || (isDragToSize && buttons !== 0);
       ghost.current.style.translate = `${clientX - width / 2}px ${clientY - height / 2}px`;
       ghost.current.style.scale = String(view.zoom());
     };
     document.addEventListener("pointermove", onPointerMove);
-    return () => document.removeEventListener("pointermove", onPointerMove);
-  }, [view, width, height, isDragToSize]);
+    return () => {
+      document.removeEventListener("pointermove", onPointerMove);
+      clearDropPreview(tools);
+    };
+  }, [tools, view, kind, width, height, isDragToSize]);
   return (
     <div ref={ghost} className={styles["carried"]} style={{ width, height }} aria-hidden="true" hidden>
       {Icon === undefined ? null : <Icon size={20} />}
@@ -61,13 +66,12 @@ function useTouchDrop(): void {
     touchDropSlice,
     useCallback(
       (nodeSpec: ComponentChoice, client: Position, isReleased: boolean) => {
-        const { canvas, view } = tools;
         const isOver = document.elementFromPoint(client.x, client.y)?.closest(".react-flow") != null;
-        if (!isOver || isReleased) canvas.setState({ dropTarget: null, insertInto: null });
+        if (!isOver || isReleased) clearDropPreview(tools);
         if (!isOver) return false;
-        const point = view.toCanvas(client);
-        if (!isReleased) canvas.dragOver(point);
-        else if (!insertNewNode(tools, nodeSpec, point)) placeNode(tools, nodeSpec, point);
+        const point = tools.view.toCanvas(client);
+        if (isReleased) dropComponent(tools, nodeSpec, point);
+        else previewDrop(tools, nodeSpec.kind, point);
         return true;
       },
       [tools],
