@@ -6,8 +6,7 @@ import type { Annotation } from "#src/core/design/document.ts";
 import { capitalize } from "#src/core/util/format.ts";
 import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { TextField } from "#src/editor/widgets/text-field.tsx";
-import styles from "./inspector.module.css";
-import { InspectorHeader } from "./inspector-summary.tsx";
+import { InspectorFrame, PlainTile } from "./inspector-frame.tsx";
 
 const fieldLabels: { readonly [Type in Annotation["type"]]?: string } = {
   frame: "Title",
@@ -17,24 +16,25 @@ const fieldLabels: { readonly [Type in Annotation["type"]]?: string } = {
 export function AnnotationInspector({ annotation }: { readonly annotation: Annotation }) {
   const { run } = useSessionCommands();
   return (
-    <>
-      <InspectorHeader
-        icon={<StickyNote size={20} />}
-        name={capitalize(annotationLabels[annotation.type])}
-        kind="Not included in the analysis"
-      />
+    <InspectorFrame
+      tile={
+        <PlainTile>
+          <StickyNote size={18} />
+        </PlainTile>
+      }
+      title={capitalize(annotationLabels[annotation.type])}
+      subtitle="Not included in the analysis"
+    >
       {annotation.type === "freehand" ? null : (
-        <div className={styles["page"]} data-block="settings">
-          <TextField
-            label={fieldLabels[annotation.type] ?? "Text"}
-            value={annotation.text ?? ""}
-            multiline={annotation.type !== "frame"}
-            onCommit={(text) =>
-              run("Edit text", updateAnnotation, { annotation: { ...annotation, text }, kinds: kindDirectory })
-            }
-          />
-        </div>
+        <TextField
+          label={fieldLabels[annotation.type] ?? "Text"}
+          value={annotation.text ?? ""}
+          multiline={annotation.type !== "frame"}
+          onCommit={(text) =>
+            run("Edit text", updateAnnotation, { annotation: { ...annotation, text }, kinds: kindDirectory })
+          }
+        />
       )}
-    </>
+    </InspectorFrame>
   );
 }

@@ -10,8 +10,8 @@ export function CacheMetricsSection({ node }: { readonly node: DesignNode }) {
   if (cache === undefined) return null;
   return (
     <section className={styles["section"]}>
-      <h3>Cached content</h3>
-      <dl className={`${styles["figures"]} ${styles["oneColumn"]}`}>
+      <h4>Cached content</h4>
+      <dl className={styles["metrics"]}>
         {availableCacheMetrics(cache).map(([key, metric]) => (
           <MetricEntry
             key={key}

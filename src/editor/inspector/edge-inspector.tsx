@@ -1,3 +1,5 @@
+import { ArrowRight } from "lucide-react";
+import type { JSX } from "react";
 import { kindDirectory } from "#library/catalog.ts";
 import { invalidCallReason } from "#src/core/design/commands/call-validation.ts";
 import { renameEdge } from "#src/core/design/commands/rename-edge.ts";
@@ -12,115 +14,174 @@ import { callsFrom } from "#src/core/design/queries.ts";
 import { edgeNumberOf } from "#src/core/design/ranges.ts";
 import { formatEdgeCondition } from "#src/core/metrics/format-condition.ts";
 import type { EdgeReport } from "#src/core/results/analysis-report.ts";
-import { formatNumber, inSentence } from "#src/core/util/format.ts";
-import { GuessMark } from "#src/editor/shared/guess-mark.tsx";
+import { formatNumber, formatRateOf, inSentence } from "#src/core/util/format.ts";
+import { simulateFailure } from "#src/editor/shared/simulate.ts";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { SwitchField } from "#src/editor/widgets/switch-field.tsx";
 import { TextField } from "#src/editor/widgets/text-field.tsx";
 import { AnalysisErrors } from "./analysis-errors.tsx";
 import { EdgeMetricList } from "./edge-metric-list.tsx";
 import { EdgeOrder } from "./edge-order.tsx";
-import { EdgeInspectorSummary } from "./edge-summary.tsx";
+import { FieldRow } from "./field-row.tsx";
 import styles from "./inspector.module.css";
+import { InspectorFrame, PlainTile } from "./inspector-frame.tsx";
+import { InspectorGroup, InspectorSection } from "./inspector-group.tsx";
+import { NodeList } from "./node-list.tsx";
 import { PerJourneySetting } from "./per-journey-setting.tsx";
-import { SettingsForm } from "./settings-form.tsx";
+import { groupSettings } from "./setting-groups.ts";
+import { SettingInput } from "./setting-input.tsx";
+import type { SettingsForm } from "./settings-form.ts";
+import { SettingsGroup } from "./settings-group.tsx";
 
 interface EdgeInspectorProps {
   readonly design: Design;
   readonly edge: DesignEdge;
 }
 
-export function EdgeInspector({ design, edge }: EdgeInspectorProps) {
-  const { run } = useSessionCommands();
+const keySettings: readonly string[] = ["mode", "condition", "calls", "timeoutMs", "retries"];
+
+const modes = [
+  { value: "synchronous", label: "Sync" },
+  { value: "asynchronous", label: "Async" },
+  { value: "replication", label: "Replication" },
+] as const;
+
+export function EdgeInspector({ design, edge }: EdgeInspectorProps): JSX.Element {
+  const session = useSessionCommands();
   const report = useSession((state) => state.report?.edges.find(({ id }) => id === edge.id));
   const edgeName = `${nodeName(design, edge.source)} → ${nodeName(design, edge.target)}`;
-  const reason = edge.drawnOnly === true ? invalidCallReason(design, edge, kindDirectory) : null;
+  const isCall = edge.drawnOnly !== true;
+  const ends = [...new Set([edge.source, edge.target])].flatMap((id) => design.nodes.get(id) ?? []);
   return (
-    <>
-      <EdgeInspectorSummary design={design} edge={edge} />
-      <div className={styles["page"]}>
-        <section className={styles["section"]} data-block="settings">
-          <TextField
-            label="Label"
-            value={edge.name ?? ""}
-            placeholder="none"
-            onCommit={(name) => run(`Label ${edgeName}`, renameEdge, { id: edge.id, name })}
-          />
-          <SwitchField
-            label="Display only"
-            hint={
-              edge.drawnOnly === true
-                ? (reason ??
-                  (isGuessed(edge, "drawnOnly")
-                    ? "Guessed to be a reply, so it carries no traffic."
-                    : "Carries no traffic. Use it for a push or a reply."))
-                : undefined
-            }
-            checked={edge.drawnOnly === true}
-            disabled={reason !== null}
-            onChange={(drawnOnly) =>
-              run(drawnOnly ? `Make ${edgeName} display-only` : `Route traffic over ${edgeName}`, setDrawnOnly, {
-                id: edge.id,
-                drawnOnly,
-                kinds: kindDirectory,
-              })
-            }
-          />
-        </section>
-        {edge.drawnOnly === true ? null : <CallSettings design={design} edge={edge} edgeName={edgeName} />}
-        <AnalysisErrors design={design} id={edge.id} />
-        {report === undefined ? null : (
-          <section className={styles["section"]}>
-            <EdgeMetricList report={report} edgeName={edgeName} />
-          </section>
-        )}
-      </div>
-    </>
+    <InspectorFrame
+      tile={
+        <PlainTile>
+          <ArrowRight size={18} />
+        </PlainTile>
+      }
+      title={edgeName}
+      subtitle={edge.name === undefined ? "Connection" : `Connection: ${edge.name}`}
+      onSimulateOutage={isCall ? () => simulateFailure(session, { type: "partition", target: edge.id }) : undefined}
+    >
+      <AnalysisErrors design={design} id={edge.id} />
+      {isCall ? (
+        <CallSettings design={design} edge={edge} edgeName={edgeName} report={report} />
+      ) : (
+        <InspectorSection title="Settings">
+          <DisplaySettings design={design} edge={edge} edgeName={edgeName} />
+        </InspectorSection>
+      )}
+      <InspectorGroup title="Components" summary={edgeName}>
+        <NodeList nodes={ends} />
+      </InspectorGroup>
+    </InspectorFrame>
   );
 }
 
-function CallSettings({ design, edge, edgeName }: EdgeInspectorProps & { readonly edgeName: string }) {
+function DisplaySettings({ design, edge, edgeName }: EdgeInspectorProps & { readonly edgeName: string }): JSX.Element {
   const { run } = useSessionCommands();
-  const report = useSession((state) => state.report?.edges.find(({ id }) => id === edge.id));
+  const isDisplayOnly = edge.drawnOnly === true;
+  const reason = isDisplayOnly ? invalidCallReason(design, edge, kindDirectory) : null;
+  const explanation = isGuessed(edge, "drawnOnly")
+    ? "Guessed to be a reply, so it carries no traffic."
+    : "Carries no traffic. Use it for a push or a reply.";
+  return (
+    <div>
+      <FieldRow isWide>
+        <TextField
+          label="Label"
+          value={edge.name ?? ""}
+          placeholder="none"
+          onCommit={(name) => run(`Label ${edgeName}`, renameEdge, { id: edge.id, name })}
+        />
+      </FieldRow>
+      <FieldRow>
+        <SwitchField
+          label="Display only"
+          hint={isDisplayOnly ? (reason ?? explanation) : undefined}
+          checked={isDisplayOnly}
+          disabled={reason !== null}
+          onChange={(drawnOnly) =>
+            run(drawnOnly ? `Make ${edgeName} display-only` : `Route traffic over ${edgeName}`, setDrawnOnly, {
+              id: edge.id,
+              drawnOnly,
+              kinds: kindDirectory,
+            })
+          }
+        />
+      </FieldRow>
+    </div>
+  );
+}
+
+interface CallSettingsProps extends EdgeInspectorProps {
+  readonly edgeName: string;
+  readonly report: EdgeReport | undefined;
+}
+
+function CallSettings({ design, edge, edgeName, report }: CallSettingsProps): JSX.Element {
+  const { run } = useSessionCommands();
   const settings = edge.settings ?? {};
   const isPerJourney = (name: string): boolean =>
     settingsByJourney.includes(name) && typeof settings[name] === "object";
+  const form: SettingsForm = {
+    fields: edgeSettingFields.filter(({ name }) => !isPerJourney(name)),
+    values: settings,
+    guessed: edge.guessed,
+    inferred: inferredSettings(design, edge, report),
+    onChange: (field, value) =>
+      run(
+        `Set ${inSentence(field.title)} of ${edgeName}`,
+        setEdgeSetting,
+        { id: edge.id, key: field.name, value },
+        `${edge.id} ${field.name}`,
+      ),
+    ranges: {
+      bySetting: edge.ranges,
+      likelyOf: (field) => edgeNumberOf(settings, field.name),
+      onChange: (field, range) =>
+        run(
+          `Set ${inSentence(field.title)} range of ${edgeName}`,
+          setRange,
+          { of: "edges", id: edge.id, key: field.name, range, kinds: kindDirectory },
+          `${edge.id} ${field.name} range`,
+        ),
+    },
+  };
+  const callsByJourney = <PerJourneySetting design={design} edge={edge} setting="calls" />;
   return (
     <>
-      <SettingsForm
-        fields={edgeSettingFields.filter(({ name }) => !isPerJourney(name))}
-        values={settings}
-        guessed={edge.guessed}
-        inferred={inferredSettings(design, edge, report)}
-        ranges={{
-          bySetting: edge.ranges,
-          likelyOf: (field) => edgeNumberOf(settings, field.name),
-          onChange: (field, range) =>
-            run(
-              `Set ${inSentence(field.title)} range of ${edgeName}`,
-              setRange,
-              { of: "edges", id: edge.id, key: field.name, range, kinds: kindDirectory },
-              `${edge.id} ${field.name} range`,
-            ),
-        }}
-        onChange={(field, value) =>
-          run(
-            `Set ${inSentence(field.title)} of ${edgeName}`,
-            setEdgeSetting,
-            { id: edge.id, key: field.name, value },
-            `${edge.id} ${field.name}`,
-          )
-        }
-      />
-      {isPerJourney("calls") && isGuessed(edge, "calls") ? (
-        <p className={styles["guessed"]}>
-          <GuessMark />
-          Calls by journey are guessed.
-        </p>
-      ) : null}
-      <PerJourneySetting design={design} edge={edge} setting="calls" />
-      <PerJourneySetting design={design} edge={edge} setting="work" />
-      <EdgeOrder design={design} edge={edge} />
+      <InspectorSection title="Settings">
+        <SettingInput form={form} name="mode" segments={modes} fallback={report?.mode ?? "synchronous"} />
+        {keySettings.slice(1).map((name) => (
+          <SettingInput key={name} form={form} name={name} />
+        ))}
+        {isPerJourney("calls") ? callsByJourney : null}
+        {isPerJourney("calls") && isGuessed(edge, "calls") ? (
+          <p className={styles["remark"]}>Calls by journey are guessed.</p>
+        ) : null}
+      </InspectorSection>
+      {report === undefined ? null : (
+        <InspectorGroup title="Metrics" summary={formatRateOf(report.callsPerSecond, "calls")}>
+          <div className={styles["section"]}>
+            <EdgeMetricList report={report} edgeName={edgeName} />
+          </div>
+        </InspectorGroup>
+      )}
+      {[...groupSettings(form.fields, keySettings)].map(([title, fields]) => (
+        <SettingsGroup key={title} form={form} title={title} fields={fields}>
+          {title === "Calls" ? (
+            <>
+              {isPerJourney("calls") ? null : callsByJourney}
+              <PerJourneySetting design={design} edge={edge} setting="work" />
+              <EdgeOrder design={design} edge={edge} />
+            </>
+          ) : null}
+        </SettingsGroup>
+      ))}
+      <InspectorGroup title="Display" summary={edge.name ?? "Label, display only"}>
+        <DisplaySettings design={design} edge={edge} edgeName={edgeName} />
+      </InspectorGroup>
     </>
   );
 }
@@ -133,14 +194,13 @@ function inferredSettings(
 ): ReadonlyMap<string, string> {
   const callIndex = callsFrom(design, edge.source).findIndex(({ id }) => id === edge.id);
   const inferred = new Map([
-    ["order", `${callIndex} (by position)`],
+    ["order", String(callIndex)],
     ["operation", "Same as the incoming request"],
     ["handshake", "None"],
-    ["newConnectionRatio", edge.settings?.["connectionPool"] === undefined ? "100 (no pool)" : "0 (pooled)"],
+    ["newConnectionRatio", edge.settings?.["connectionPool"] === undefined ? "100" : "0"],
   ]);
   if (report === undefined) return inferred;
-  inferred.set("mode", `Inferred: ${report.mode}`);
   inferred.set("condition", `Inferred: ${formatEdgeCondition(design, report)}`);
-  inferred.set("networkMs", `Inferred: ${formatNumber(report.networkMs)}`);
+  inferred.set("networkMs", formatNumber(report.networkMs));
   return inferred;
 }

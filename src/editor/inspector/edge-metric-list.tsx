@@ -18,7 +18,7 @@ export function EdgeMetricList({ report, edgeName }: EdgeMetricListProps) {
   const metricIds = ["callsPerSecond", "unansweredPerSecond", "bytesPerSecond", "networkMs", "hitRatio"] as const;
   return (
     <>
-      <dl className={styles["figures"]}>
+      <dl className={styles["metrics"]}>
         {metricIds
           .filter((metric) => report[metric] !== undefined)
           .map((metric) => (
@@ -98,8 +98,8 @@ function CircuitBreakerMetricList({ report, edgeName }: EdgeMetricListProps) {
 function MetricGroup({ title, children }: { readonly title: string; readonly children: ReactNode }) {
   return (
     <>
-      <h3>{title}</h3>
-      <dl className={styles["figures"]}>{children}</dl>
+      <h4>{title}</h4>
+      <dl className={styles["metrics"]}>{children}</dl>
     </>
   );
 }

@@ -1,34 +1,59 @@
+import { Route, SlidersHorizontal } from "lucide-react";
+import type { JSX } from "react";
 import type { Design } from "#src/core/design/document.ts";
+import { journeyName } from "#src/core/design/names.ts";
+import { useSession } from "#src/editor/ui-store/use-session.ts";
 import { FieldScope } from "#src/editor/widgets/field-store.ts";
 import { AnnotationInspector } from "./annotation-inspector.tsx";
+import { DesignInspector } from "./design-inspector.tsx";
 import { EdgeInspector } from "./edge-inspector.tsx";
+import { InspectorFrame, PlainTile } from "./inspector-frame.tsx";
+import { JourneyInspector } from "./journey-inspector.tsx";
 import { MultiSelectionInspector } from "./multi-selection-inspector.tsx";
 import { NodeInspector } from "./node-inspector.tsx";
 import type { Inspected } from "./use-inspected.ts";
 
-interface InspectorProps {
-  readonly design: Design;
-  readonly inspected: Inspected;
-}
-
-/** Shows the inspector for the most recent selection. */
-export function Inspector({ design, inspected: { nodes, edges } }: InspectorProps) {
-  if (nodes.size + edges.size > 1) {
+export function Inspector({ inspected }: { readonly inspected: Inspected }): JSX.Element {
+  const design = useSession((state) => state.design);
+  if (inspected.type === "design") {
+    const tile = (
+      <PlainTile>
+        <SlidersHorizontal size={18} />
+      </PlainTile>
+    );
     return (
-      <FieldScope value={[...nodes, ...edges].join(" ")}>
-        <MultiSelectionInspector design={design} nodes={nodes} edges={edges} />
-      </FieldScope>
+      <InspectorFrame tile={tile} title="Design settings" subtitle={design.name}>
+        <DesignInspector />
+      </InspectorFrame>
     );
   }
-  const [id = ""] = [...nodes, ...edges];
+  if (inspected.type === "journey") {
+    const tile = (
+      <PlainTile>
+        <Route size={18} />
+      </PlainTile>
+    );
+    return (
+      <InspectorFrame key={inspected.id} tile={tile} title={journeyName(design, inspected.id)} subtitle="Journey">
+        <JourneyInspector id={inspected.id} />
+      </InspectorFrame>
+    );
+  }
+  const { nodes, edges } = inspected;
+  const ids = [...nodes, ...edges];
+  const scope = ids.join(" ");
   return (
-    <FieldScope value={id} key={id}>
-      <ItemInspector design={design} id={id} />
+    <FieldScope value={scope} key={ids.length > 1 ? "" : scope}>
+      {ids.length > 1 ? (
+        <MultiSelectionInspector design={design} nodes={nodes} edges={edges} />
+      ) : (
+        <ItemInspector design={design} id={scope} />
+      )}
     </FieldScope>
   );
 }
 
-function ItemInspector({ design, id }: { readonly design: Design; readonly id: string }) {
+function ItemInspector({ design, id }: { readonly design: Design; readonly id: string }): JSX.Element | null {
   const node = design.nodes.get(id);
   if (node !== undefined) return <NodeInspector design={design} node={node} />;
   const annotation = design.annotations.get(id);

@@ -1,18 +1,26 @@
-import { Copy, Trash2 } from "lucide-react";
-import type { ReactNode } from "react";
+import { Boxes, Copy, Trash2 } from "lucide-react";
+import type { JSX, ReactNode } from "react";
 import { catalog, kindDirectory } from "#library/catalog.ts";
+import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import { setSetting } from "#src/core/design/commands/set-setting.ts";
-import type { Command, Design, DesignNode, JsonValue } from "#src/core/design/document.ts";
-import { inSentence } from "#src/core/util/format.ts";
-import { kindIcons } from "#src/editor/shared/kind-assets.ts";
-import { useAction, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import type { Command, Design, DesignNode, JsonValue, ScenarioEffect } from "#src/core/design/document.ts";
+import { ownerId } from "#src/core/design/replica-set-id.ts";
+import { isShardable } from "#src/core/metrics/shard-diagram-layout.ts";
+import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
+import { formatMoney, formatUtilization, inSentence } from "#src/core/util/format.ts";
+import { simulate } from "#src/editor/shared/simulate.ts";
+import { useAction, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { commonSettings } from "./common-settings.ts";
+import { databaseSettingNames } from "./database-settings.tsx";
 import styles from "./inspector.module.css";
-import { MultiSelectionSummary } from "./multi-selection-summary.tsx";
-import { SettingsForm } from "./settings-form.tsx";
-
-const maxListedNodes = 12;
+import { InspectorFrame, PlainTile } from "./inspector-frame.tsx";
+import { InspectorGroup, InspectorSection } from "./inspector-group.tsx";
+import { NodeList } from "./node-list.tsx";
+import { groupSettings, keySettingsOf } from "./setting-groups.ts";
+import { SettingInput } from "./setting-input.tsx";
+import type { SettingsForm } from "./settings-form.ts";
+import { SettingsGroup } from "./settings-group.tsx";
 
 interface MultiSelectionInspectorProps {
   readonly design: Design;
@@ -27,51 +35,92 @@ export function MultiSelectionInspector({ design, nodes, edges }: MultiSelection
   const [first] = selectedNodes;
   const isOneKind = selectedNodes.length > 1 && selectedNodes.every((node) => node.kind === first?.kind);
   const kind = isOneKind && first !== undefined ? catalog.get(first.kind) : undefined;
-  const common = commonSettings(selectedNodes);
+  const totals = useSession(({ report }) => summarizeTotals(report, nodes));
+  const outages = selectedNodes
+    .filter((node) => catalog.get(node.kind)?.role !== "source")
+    .map(({ id }): ScenarioEffect => ({ type: "down", target: id }));
+  return (
+    <InspectorFrame
+      tile={
+        <PlainTile>
+          <Boxes size={18} />
+        </PlainTile>
+      }
+      title={formatSelectionCount(selectedNodes.length, edges.size, nodes.size - selectedNodes.length)}
+      subtitle={kind?.title ?? formatKindCounts(selectedNodes)}
+      onSimulateOutage={outages.length === 0 ? undefined : () => simulate(session, outages)}
+    >
+      <div className={styles["section"]}>
+        <p className={styles["quiet"]}>{totals}</p>
+        <div className={styles["actions"]}>
+          <ActionButton id="duplicate" icon={<Copy size={14} />} label="Duplicate" />
+          <ActionButton id="delete" icon={<Trash2 size={14} />} label="Delete" />
+        </div>
+      </div>
+      {kind === undefined || kind.form.length === 0 ? (
+        <InspectorSection title="Components">
+          <NodeList nodes={selectedNodes} />
+        </InspectorSection>
+      ) : (
+        <>
+          <SharedSettings key={kind.id} nodes={selectedNodes} kind={kind} />
+          <InspectorGroup
+            title="Components"
+            summary={selectedNodes
+              .slice(0, 8)
+              .map(({ id, name }) => name ?? id)
+              .join(", ")}
+          >
+            <NodeList nodes={selectedNodes} />
+          </InspectorGroup>
+        </>
+      )}
+    </InspectorFrame>
+  );
+}
+
+function summarizeTotals(report: AnalysisReport | null, ids: ReadonlySet<string>): string {
+  const rows = report?.nodes.filter(({ id }) => ids.has(ownerId(id))) ?? [];
+  const loads = rows.flatMap((row) => (row.capacityPerSecond === null ? [] : [row.offeredUtilization]));
+  const costs = rows.flatMap(({ monthlyCost }) => monthlyCost ?? []);
+  return [
+    loads.length === 0 ? "" : `Max utilization ${formatUtilization(Math.max(...loads))}.`,
+    costs.length === 0 ? "" : `Total cost ${formatMoney(costs.reduce((sum, cost) => sum + cost, 0))}/month.`,
+  ].join(" ");
+}
+
+function SharedSettings({
+  nodes,
+  kind,
+}: {
+  readonly nodes: readonly DesignNode[];
+  readonly kind: ComponentKind;
+}): JSX.Element {
+  const { run } = useSessionCommands();
+  const { same, mixed } = commonSettings(nodes);
+  const form: SettingsForm = {
+    fields: kind.form,
+    values: same,
+    mixed,
+    onChange: (field, value) =>
+      run(
+        `Set ${inSentence(field.title)} of ${nodes.length} components`,
+        setSettingOnNodes,
+        { ids: nodes.map(({ id }) => id), key: field.name, value },
+        `several ${field.name}`,
+      ),
+  };
+  const keySettings = isShardable(kind) ? databaseSettingNames : keySettingsOf(kind);
   return (
     <>
-      <MultiSelectionSummary
-        title={formatSelectionCount(selectedNodes.length, edges.size, nodes.size - selectedNodes.length)}
-        kinds={kind?.title ?? formatKindCounts(selectedNodes)}
-        nodes={selectedNodes}
-      />
-      <div className={styles["page"]}>
-        <section className={styles["section"]} data-block="settings">
-          <div className={styles["actions"]}>
-            <ActionButton id="duplicate" icon={<Copy size={14} />} label="Duplicate" />
-            <ActionButton id="delete" icon={<Trash2 size={14} />} label="Delete" />
-          </div>
-        </section>
-        <ul className={styles["contents"]}>
-          {selectedNodes.slice(0, maxListedNodes).map((node) => {
-            const Icon = kindIcons.get(node.kind);
-            return (
-              <li key={node.id}>
-                <button type="button" onClick={() => session.select([node.id], [])}>
-                  {Icon === undefined ? null : <Icon size={16} />}
-                  {node.name ?? node.id}
-                </button>
-              </li>
-            );
-          })}
-        </ul>
-        {kind === undefined ? null : (
-          <SettingsForm
-            key={kind.id}
-            fields={kind.form}
-            values={common.same}
-            mixed={common.mixed}
-            onChange={(field, value) =>
-              session.run(
-                `Set ${inSentence(field.title)} of ${selectedNodes.length} components`,
-                setSettingOnNodes,
-                { ids: selectedNodes.map(({ id }) => id), key: field.name, value },
-                `several ${field.name}`,
-              )
-            }
-          />
-        )}
-      </div>
+      <InspectorSection title="Shared settings">
+        {keySettings.map((name) => (
+          <SettingInput key={name} form={form} name={name} />
+        ))}
+      </InspectorSection>
+      {[...groupSettings(kind.form, keySettings)].map(([title, fields]) => (
+        <SettingsGroup key={title} form={form} title={title} fields={fields} />
+      ))}
     </>
   );
 }

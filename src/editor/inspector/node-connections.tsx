@@ -5,6 +5,7 @@ import { edgesFrom, edgesTo } from "#src/core/design/queries.ts";
 import { formatRate } from "#src/core/util/format.ts";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import styles from "./inspector.module.css";
+import { InspectorGroup } from "./inspector-group.tsx";
 
 interface NodeConnectionsProps {
   readonly design: Design;
@@ -17,9 +18,8 @@ export function NodeConnections({ design, node }: NodeConnectionsProps) {
   const outgoing = edgesFrom(design, node.id);
   if (incoming.length + outgoing.length === 0) return null;
   return (
-    <section className={styles["section"]}>
-      <h3>Connections</h3>
-      <ul className={styles["contents"]}>
+    <InspectorGroup title="Connections" summary={`${incoming.length} incoming, ${outgoing.length} outgoing`}>
+      <ul className={styles["list"]}>
         {incoming.map((edge) => (
           <ConnectionItem key={edge.id} edge={edge} label={`from ${nodeName(design, edge.source)}`} isIncoming />
         ))}
@@ -27,7 +27,7 @@ export function NodeConnections({ design, node }: NodeConnectionsProps) {
           <ConnectionItem key={edge.id} edge={edge} label={`to ${nodeName(design, edge.target)}`} isIncoming={false} />
         ))}
       </ul>
-    </section>
+    </InspectorGroup>
   );
 }
 
@@ -46,7 +46,7 @@ function ConnectionItem({ edge, label, isIncoming }: ConnectionItemProps) {
     <li>
       <button type="button" onClick={() => session.select([], [edge.id])}>
         {isIncoming ? <ArrowLeft size={14} aria-hidden="true" /> : <ArrowRight size={14} aria-hidden="true" />}
-        <span className={styles["grow"]}>{label}</span>
+        <span>{label}</span>
         <span className={styles["quiet"]}>{formatRate(callsPerSecond)}</span>
       </button>
     </li>

@@ -1,23 +1,45 @@
+import type { JSX } from "react";
 import { setMonthlyCost } from "#src/core/design/commands/set-monthly-cost.ts";
 import type { DesignNode } from "#src/core/design/document.ts";
+import { ownerId } from "#src/core/design/replica-set-id.ts";
+import type { SettingField } from "#src/core/design/setting-builders.ts";
 import { formatMoney } from "#src/core/util/format.ts";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { NumberField } from "#src/editor/widgets/number-field.tsx";
+import { FieldRow } from "./field-row.tsx";
+import type { SettingsForm } from "./settings-form.ts";
+import { SettingsGroup } from "./settings-group.tsx";
 
-export function NodeCost({ node }: { readonly node: DesignNode }) {
+interface NodeCostProps {
+  readonly node: DesignNode;
+  readonly form: SettingsForm;
+  /** The type's cost settings. */
+  readonly fields: readonly SettingField[];
+}
+
+/** Shows a component's monthly cost, including its replicas, and the settings that determine it. */
+export function NodeCost({ node, form, fields }: NodeCostProps): JSX.Element {
   const { run } = useSessionCommands();
-  const computed = useSession((state) => state.report?.nodes.find(({ id }) => id === node.id)?.monthlyCost ?? null);
+  const summary = useSession(({ report }) => {
+    if (report === null) return "";
+    const costs = report.nodes.flatMap(({ id, monthlyCost }) => (ownerId(id) === node.id ? (monthlyCost ?? []) : []));
+    return costs.length === 0 ? "No estimate" : `${formatMoney(costs.reduce((sum, cost) => sum + cost, 0))}/month`;
+  });
   const set = (monthlyCost: number | null): string | null =>
     run(`Set cost of ${node.name ?? node.id}`, setMonthlyCost, { id: node.id, monthlyCost }, `${node.id} cost`);
   return (
-    <NumberField
-      label="Monthly cost override"
-      unit="$"
-      min={0}
-      value={node.monthlyCost ?? null}
-      placeholder={computed === null ? "no estimate" : `${formatMoney(computed)} estimated`}
-      onCommit={set}
-      onClear={() => set(null)}
-    />
+    <SettingsGroup form={form} title="Cost" fields={fields} summary={summary}>
+      <FieldRow>
+        <NumberField
+          label="Monthly cost override"
+          unit="$"
+          min={0}
+          value={node.monthlyCost ?? null}
+          placeholder="none"
+          onCommit={set}
+          onClear={() => set(null)}
+        />
+      </FieldRow>
+    </SettingsGroup>
   );
 }

@@ -1,6 +1,5 @@
 import type { ReactNode } from "react";
 import type { DesignNode } from "#src/core/design/document.ts";
-import { loadStateOf } from "#src/core/metrics/appearance/node-appearance.ts";
 import type { MetricNameOf } from "#src/core/metrics/definitions/explain-metric.ts";
 import { imbalanceMetrics } from "#src/core/metrics/definitions/imbalance-metrics.ts";
 import { nodeMetrics, workloadMetrics } from "#src/core/metrics/definitions/node-metrics.ts";
@@ -10,19 +9,18 @@ import type { NodeReport } from "#src/core/results/analysis-report.ts";
 import { formatMultiple } from "#src/core/util/format.ts";
 import { MetricEntry } from "#src/editor/shared/metric-entry.tsx";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
-import { Gauge } from "#src/editor/widgets/gauge.tsx";
 import styles from "./inspector.module.css";
 import { PriorityAndQuotaMetrics } from "./priority-and-quota-metrics.tsx";
 
 const capacityMetricIds: readonly MetricNameOf<"node">[] = [
   "arrivalsPerSecond",
   "utilization",
+  "residenceMs.p99",
+  "residenceMs.mean",
+  "waitMs.p99",
+  "waitMs.mean",
   "capacityPerSecond",
   "headroom",
-  "waitMs.mean",
-  "waitMs.p99",
-  "residenceMs.mean",
-  "residenceMs.p99",
   "queueLength",
   "rejectedPerSecond",
   "instancesNeeded",
@@ -102,16 +100,8 @@ export function NodeMetrics({ node, title }: { readonly node: DesignNode; readon
   const hasCapacity = report.capacityPerSecond !== null;
   return (
     <section className={styles["section"]}>
-      <h3>{title ?? `At ${formatMultiple(load)} load`}</h3>
-      {hasCapacity ? (
-        <Gauge
-          utilization={report.offeredUtilization}
-          state={loadStateOf(report)}
-          size="wide"
-          label={`Utilization of ${name}`}
-        />
-      ) : null}
-      <dl className={styles["figures"]}>
+      <h4>{title ?? `At ${formatMultiple(load)} load`}</h4>
+      <dl className={styles["metrics"]}>
         {(hasCapacity ? capacityMetricIds : basicMetricIds).map((metric) => (
           <MetricEntry
             key={metric}

@@ -5,6 +5,7 @@ import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { FieldScope } from "#src/editor/widgets/field-store.ts";
 import { NumberField } from "#src/editor/widgets/number-field.tsx";
+import { FieldRow } from "./field-row.tsx";
 import styles from "./inspector.module.css";
 
 const labels = {
@@ -74,21 +75,23 @@ export function PerJourneySetting({ design, edge, setting }: PerJourneySettingPr
   return (
     <section className={styles["section"]}>
       <div className={styles["bar"]}>
-        <h3>{title}</h3>
+        <h4>{title}</h4>
         <Button size="small" onClick={() => set(undefined)}>
           {mergeLabel}
         </Button>
       </div>
       {[...design.journeys.keys()].map((id) => (
         <FieldScope key={id} value={`${edge.id} ${setting} ${id}`}>
-          <NumberField
-            label={setting === "work" ? `Work for ${journeyName(design, id)}` : journeyName(design, id)}
-            value={byJourney.get(id) ?? null}
-            placeholder={emptyPlaceholder}
-            min={setting === "work" ? 1e-6 : 0}
-            onCommit={(amount) => set(Object.fromEntries(new Map([...byJourney, [id, amount]])), id)}
-            onClear={() => set(Object.fromEntries([...byJourney].filter(([journey]) => journey !== id)), id)}
-          />
+          <FieldRow>
+            <NumberField
+              label={setting === "work" ? `Work for ${journeyName(design, id)}` : journeyName(design, id)}
+              value={byJourney.get(id) ?? null}
+              placeholder={emptyPlaceholder}
+              min={setting === "work" ? 1e-6 : 0}
+              onCommit={(amount) => set(Object.fromEntries(new Map([...byJourney, [id, amount]])), id)}
+              onClear={() => set(Object.fromEntries([...byJourney].filter(([journey]) => journey !== id)), id)}
+            />
+          </FieldRow>
         </FieldScope>
       ))}
     </section>

@@ -23,8 +23,8 @@ function PriorityMetricList({ id, row }: { readonly id: string; readonly row: Pr
   const { priority } = row;
   return (
     <>
-      <h3>{capitalize(priority)} priority</h3>
-      <dl className={styles["figures"]}>
+      <h4>{capitalize(priority)} priority</h4>
+      <dl className={styles["metrics"]}>
         {(["arrivalsPerSecond", "completedPerSecond", "waitMs.mean", "waitMs.p99"] as const).map((metric) => (
           <MetricEntry
             key={metric}
@@ -44,8 +44,8 @@ function QuotaMetricList({ id, row }: { readonly id: string; readonly row: Quota
   const name = useSession(({ design }) => journeyName(design, journey));
   return (
     <>
-      <h3>Per-user rate limit for {name}</h3>
-      <dl className={styles["figures"]}>
+      <h4>Per-user rate limit for {name}</h4>
+      <dl className={styles["metrics"]}>
         {(["refusedShare", "refusedPerSecond", "usersOver"] as const).map((metric) => (
           <MetricEntry
             key={metric}

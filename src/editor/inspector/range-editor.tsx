@@ -46,8 +46,8 @@ export function RangeEditor({ title, unit, integer, likely, range, onChange, var
       <IconButton
         label={label}
         size="small"
-        className={styles["sign"]}
-        data-stated={range !== undefined}
+        className={styles["trigger"]}
+        data-set={range !== undefined}
         icon={<MoveHorizontal size={13} />}
       />
     );
@@ -115,7 +115,7 @@ function Bounds({ bounds, range, onRangeChange, onRemove }: BoundsProps) {
           onCommit={(high) => onRangeChange([range?.[0] ?? likely, toFileUnit(high, unit)])}
         />
       </div>
-      <p>Metrics then include an interval. The Sensitivity page shows which range matters most.</p>
+      <p>Metrics then include an interval. Sensitivity, on the Assumptions tab, shows which range matters most.</p>
       {range === undefined ? null : (
         <Button size="small" onClick={onRemove}>
           Remove range

@@ -32,14 +32,7 @@ export function SourceNote({ title, help, defaultText, range, source }: SourceNo
     <Popover
       label={title}
       side="left"
-      trigger={
-        <IconButton
-          label={`About ${inSentence(title)}`}
-          size="small"
-          className={styles["mini"]}
-          icon={<Info size={13} />}
-        />
-      }
+      trigger={<IconButton label={`About ${inSentence(title)}`} size="small" icon={<Info size={13} />} />}
     >
       <div className={styles["about"]}>
         <h4>{title}</h4>

@@ -1,110 +1,192 @@
 import { RotateCcw } from "lucide-react";
+import { type JSX, type ReactNode, type RefObject, useEffect, useRef } from "react";
 import type { JsonValue } from "#src/core/design/document.ts";
 import type { SettingField } from "#src/core/design/setting-builders.ts";
 import { formatSetting } from "#src/core/metrics/format-setting.ts";
 import { inSentence } from "#src/core/util/format.ts";
 import { AmountField } from "#src/editor/shared/amount-field.tsx";
 import { formatDefaultValue } from "#src/editor/shared/amount-units.ts";
-import { GuessMark } from "#src/editor/shared/guess-mark.tsx";
+import { closeSettings, settingsRequestSlice } from "#src/editor/shared/show-settings.ts";
+import { useUi } from "#src/editor/ui-store/ui-store.ts";
+import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { useIsDisabled } from "#src/editor/widgets/fields-locked.ts";
 import { IconButton } from "#src/editor/widgets/icon-button.tsx";
+import { SegmentedControl } from "#src/editor/widgets/segmented-control.tsx";
 import { SelectField } from "#src/editor/widgets/select-field.tsx";
 import { SwitchField } from "#src/editor/widgets/switch-field.tsx";
 import { TextField } from "#src/editor/widgets/text-field.tsx";
 import { useDiscardDraft } from "#src/editor/widgets/use-text-editing.ts";
+import { FieldRow } from "./field-row.tsx";
 import styles from "./inspector.module.css";
-import { formatBounds, RangeEditor, type RangeEditorProps } from "./range-editor.tsx";
+import { formatBounds, RangeEditor } from "./range-editor.tsx";
 import { SourceNote } from "./setting-help-popover.tsx";
+import type { SettingsForm } from "./settings-form.ts";
 import { useRejectedEdit } from "./use-rejected-edit.ts";
 
-export interface SettingInputProps {
-  readonly field: SettingField;
-  /** The value set in the design. Undefined means that the default applies. */
-  readonly explicitValue: JsonValue | undefined;
-  /** The inferred value that applies while the setting is unset, such as "synchronous". */
-  readonly inferred?: string | undefined;
-  /** True if the value was inferred. It can change automatically until the user confirms it. */
-  readonly isGuessed?: boolean;
-  /** True if the selected components have different values. The field stays empty until the user sets one for all. */
-  readonly isMixed?: boolean;
-  /** If present, the setting supports an uncertainty range. */
-  readonly rangeProps?: Pick<RangeEditorProps, "likely" | "range" | "onChange"> | undefined;
-  /** Sets the value in one undo step, or resets it if undefined. Returns an error message, or null on success. */
-  readonly onChange: (value: JsonValue | undefined) => string | null;
+interface SettingInputProps {
+  readonly form: SettingsForm;
+  readonly name: string;
+  readonly note?: ReactNode;
+  /** The value that applies while the setting is unset, if that isn't its default. */
+  readonly fallback?: number | string | undefined;
+  /** Shows a choice as a row of buttons with these labels. */
+  readonly segments?: readonly { readonly value: string; readonly label: string }[] | undefined;
 }
 
-export function SettingInput(props: SettingInputProps) {
-  const { field, explicitValue, inferred, isMixed = false, isGuessed = false, rangeProps, onChange } = props;
+/** Counts of machines, which users change one at a time. */
+const steppedSettings: ReadonlySet<string> = new Set([
+  "instances",
+  "shards",
+  "replicasPerShard",
+  "standbys",
+  "members",
+  "replicas",
+  "copies",
+  "messageCopies",
+  "readQuorum",
+  "writeQuorum",
+]);
+
+/** One setting as a labeled row. Renders nothing if the form doesn't have it. */
+export function SettingInput(props: SettingInputProps): JSX.Element | null {
+  const field = props.form.fields.find(({ name }) => name === props.name);
+  return field === undefined ? null : <SettingRow {...props} field={field} />;
+}
+
+function SettingRow({
+  form,
+  field,
+  note,
+  fallback,
+  segments,
+}: SettingInputProps & { readonly field: SettingField }): JSX.Element {
+  const { name, title } = field;
+  const { values, ranges } = form;
+  const explicitValue = Object.hasOwn(values, name) ? values[name] : undefined;
   const { rejectedEdit, attempt, revert } = useRejectedEdit<JsonValue | undefined>(explicitValue);
-  const revertDraft = useDiscardDraft(field.title);
-  const change = (value: JsonValue | undefined) => attempt(value, () => onChange(value));
+  const revertEdit = useDiscardDraft(title) ?? (rejectedEdit === null ? null : revert);
+  const row = useRequestedFocus(name);
+  const write = (next: JsonValue | undefined): string | null => form.onChange(field, next);
+  const choose = (next: JsonValue | undefined): void => attempt(next, () => write(next));
   const value = rejectedEdit === null ? explicitValue : rejectedEdit.value;
-  const defaultText = formatDefaultValue(field);
-  const placeholder = isMixed ? "mixed values" : (inferred ?? defaultText ?? "none");
-  const error = rejectedEdit?.reason;
-  const label = field.title;
-  const revertEdit = revertDraft ?? (rejectedEdit === null ? null : revert);
+  const isGuessed = form.guessed?.[name] !== undefined;
+  const isMixed = form.mixed?.has(name) === true;
+  const likely = ranges?.likelyOf(field);
+  const range = ranges?.bySetting?.[name];
+  // Some defaults depend on other settings, as capacity does on concurrency.
+  const derived = explicitValue === undefined && typeof likely === "number" && likely !== field.defaultValue;
+  const effective = {
+    ...field,
+    defaultValue: fallback ?? (derived ? Number(likely.toPrecision(4)) : field.defaultValue),
+  };
+  const tools = (
+    <>
+      {(value === undefined || isGuessed) && revertEdit === null ? null : (
+        <IconButton
+          label={`${revertEdit === null ? "Reset" : "Revert"} ${inSentence(title)}`}
+          size="small"
+          icon={<RotateCcw size={13} />}
+          onClick={revertEdit ?? (() => choose(undefined))}
+        />
+      )}
+      {ranges === undefined || likely === undefined ? null : (
+        <RangeEditor
+          title={title}
+          unit={field.unit}
+          integer={field.input === "integer"}
+          likely={likely}
+          range={range}
+          onChange={(next) => ranges.onChange(field, next)}
+        />
+      )}
+      <SourceNote
+        title={title}
+        help={field.help}
+        defaultText={formatDefaultValue(field)}
+        range={formatAllowedRange(field)}
+        source={field.source}
+      />
+    </>
+  );
   return (
-    <div className={styles["setting"]} data-stated={value !== undefined && !isGuessed}>
-      <div className={styles["control"]}>
+    <>
+      <FieldRow ref={row} note={note} tools={tools}>
         <Control
-          field={field}
+          field={effective}
           value={value}
-          placeholder={placeholder}
-          error={error}
-          label={label}
-          onChoose={change}
-          onWrite={onChange}
+          placeholder={isMixed ? "mixed" : (form.inferred?.get(name) ?? formatDefaultValue(effective)) || "none"}
+          error={rejectedEdit?.reason}
+          segments={isMixed ? undefined : segments}
+          onChoose={choose}
+          onWrite={write}
         />
-        {isGuessed ? (
-          <p className={styles["guessed"]}>
-            <GuessMark />
-            Guessed
-            <button type="button" aria-label={`Confirm ${inSentence(label)}`} onClick={() => change(explicitValue)}>
-              Confirm
-            </button>
-          </p>
-        ) : null}
-        {rangeProps?.range === undefined ? null : (
-          <p className={styles["range"]}>Range: {formatBounds(rangeProps.range, field.unit)}</p>
-        )}
-      </div>
-      <span className={styles["aside"]}>
-        {(value === undefined || isGuessed) && revertEdit === null ? null : (
-          <IconButton
-            label={`${revertEdit === null ? "Reset" : "Revert"} ${inSentence(label)}`}
-            size="small"
-            className={styles["mini"]}
-            icon={<RotateCcw size={13} />}
-            onClick={revertEdit ?? (() => change(undefined))}
-          />
-        )}
-        {rangeProps === undefined ? null : (
-          <RangeEditor title={field.title} unit={field.unit} integer={field.input === "integer"} {...rangeProps} />
-        )}
-        <SourceNote
-          title={field.title}
-          help={field.help}
-          defaultText={defaultText}
-          range={formatAllowedRange(field)}
-          source={field.source}
-        />
-      </span>
-    </div>
+      </FieldRow>
+      {isGuessed ? (
+        <p className={styles["remark"]}>
+          Guessed
+          <button
+            type="button"
+            className={styles["link"]}
+            aria-label={`Confirm ${inSentence(title)}`}
+            onClick={() => choose(explicitValue)}
+          >
+            Confirm
+          </button>
+        </p>
+      ) : null}
+      {range === undefined ? null : <p className={styles["remark"]}>Range: {formatBounds(range, field.unit)}</p>}
+    </>
   );
 }
 
-interface ControlProps {
+/** Focuses the row's control when `showSettings` asks for this setting. */
+function useRequestedFocus(name: string): RefObject<HTMLDivElement | null> {
+  const session = useSessionCommands();
+  const row = useRef<HTMLDivElement>(null);
+  const isRequested = useUi(
+    settingsRequestSlice,
+    (request) => request?.table !== "design" && request?.setting === name,
+  );
+  useEffect(() => {
+    if (!isRequested) return;
+    row.current?.querySelector<HTMLElement>("input, select")?.focus();
+    closeSettings(session);
+  }, [session, isRequested]);
+  return row;
+}
+
+interface ControlProps extends Pick<SettingInputProps, "segments"> {
   readonly field: SettingField;
   readonly value: JsonValue | undefined;
   readonly placeholder: string;
   readonly error: string | undefined;
-  readonly label: string;
   readonly onChoose: (value: JsonValue | undefined) => void;
   /** Commits a typed value. If it's rejected, the input keeps the text and shows the error. */
   readonly onWrite: (value: JsonValue | undefined) => string | null;
 }
 
-function Control({ field, value, placeholder, error, label, onChoose, onWrite }: ControlProps) {
+function Control({ field, value, placeholder, error, segments, onChoose, onWrite }: ControlProps): JSX.Element {
+  const isLocked = useIsDisabled();
+  const label = field.title;
+  if (segments !== undefined) {
+    return (
+      <div>
+        <span aria-hidden="true">{label}</span>
+        <SegmentedControl
+          label={label}
+          value={String(value ?? field.defaultValue)}
+          options={segments}
+          disabled={isLocked}
+          onChange={onChoose}
+        />
+        {error === undefined ? null : (
+          <p role="alert" className={styles["error"]}>
+            {error}
+          </p>
+        )}
+      </div>
+    );
+  }
   switch (field.input) {
     case "number":
     case "integer":
@@ -113,6 +195,7 @@ function Control({ field, value, placeholder, error, label, onChoose, onWrite }:
           field={field}
           value={typeof value === "number" ? value : null}
           placeholder={placeholder}
+          hasStepper={steppedSettings.has(field.name)}
           onWrite={onWrite}
         />
       );
@@ -135,7 +218,7 @@ function Control({ field, value, placeholder, error, label, onChoose, onWrite }:
           label={label}
           checked={value === undefined ? field.defaultValue === true : value !== false}
           {...(error === undefined ? {} : { hint: error })}
-          onChange={(checked) => onChoose(checked)}
+          onChange={onChoose}
         />
       );
     case "text":

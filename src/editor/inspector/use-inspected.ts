@@ -1,31 +1,26 @@
-import { useMemo, useState } from "react";
-import type { Design } from "#src/core/design/document.ts";
+import { useMemo } from "react";
+import { settingsRequestSlice } from "#src/editor/shared/show-settings.ts";
+import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
 
-/** The IDs of the items in the inspector. `nodes` also contains annotations. */
-export interface Inspected {
-  readonly nodes: ReadonlySet<string>;
-  readonly edges: ReadonlySet<string>;
-}
+export type Inspected =
+  /** `nodes` also contains annotations. */
+  | { readonly type: "selection"; readonly nodes: ReadonlySet<string>; readonly edges: ReadonlySet<string> }
+  | { readonly type: "journey"; readonly id: string }
+  | { readonly type: "design" };
 
-/**
- * Returns the most recent non-empty selection, without deleted items. Returns null if nothing was selected or nothing
- * remains.
- */
-export function useInspected(design: Design): Inspected | null {
-  const selectedNodes = useSession((state) => state.selectedNodes);
-  const selectedEdges = useSession((state) => state.selectedEdges);
-  const [lastSelection, setLastSelection] = useState<Inspected>({ nodes: selectedNodes, edges: selectedEdges });
-  const isNew = selectedNodes !== lastSelection.nodes || selectedEdges !== lastSelection.edges;
-  const hasNewSelection = isNew && selectedNodes.size + selectedEdges.size > 0;
-  if (hasNewSelection) setLastSelection({ nodes: selectedNodes, edges: selectedEdges });
-  const nodes = hasNewSelection ? selectedNodes : lastSelection.nodes;
-  const edges = hasNewSelection ? selectedEdges : lastSelection.edges;
-  return useMemo(() => {
-    const existing = {
-      nodes: new Set([...nodes].filter((id) => design.nodes.has(id) || design.annotations.has(id))),
-      edges: new Set([...edges].filter((id) => design.edges.has(id))),
-    };
-    return existing.nodes.size + existing.edges.size === 0 ? null : existing;
-  }, [design, nodes, edges]);
+/** Returns the subject of the inspector, or null if there's none. */
+export function useInspected(): Inspected | null {
+  const nodes = useSession((state) => state.selectedNodes);
+  const edges = useSession((state) => state.selectedEdges);
+  const request = useUi(settingsRequestSlice);
+  const journeyId = useSession(({ design }) =>
+    request?.table === "journeys" && design.journeys.has(request.id) ? request.id : null,
+  );
+  const isDesign = request?.table === "design";
+  return useMemo((): Inspected | null => {
+    if (nodes.size + edges.size > 0) return { type: "selection", nodes, edges };
+    if (journeyId !== null) return { type: "journey", id: journeyId };
+    return isDesign ? { type: "design" } : null;
+  }, [nodes, edges, journeyId, isDesign]);
 }

@@ -1,5 +1,6 @@
 import { kindDirectory } from "#library/catalog.ts";
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
+import { shardingSettings } from "#src/core/component-api/sharding.ts";
 import { setSettings } from "#src/core/design/commands/set-settings.ts";
 import type { DesignNode, JsonValue, Settings } from "#src/core/design/document.ts";
 import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
@@ -14,12 +15,17 @@ export function usePresetMenu(node: DesignNode, kind: ComponentKind | undefined)
     onSelect: () => {
       const error = session.run(`Use ${title} for ${node.name ?? node.id}`, setSettings, {
         id: node.id,
-        settings: plainSettings(settings),
+        settings: { ...topologySettingsOf(node), ...plainSettings(settings) },
         kinds: kindDirectory,
       });
       if (error !== null) session.notify("problem", error);
     },
   }));
+}
+
+/** A preset replaces the other settings, but choosing a machine size must not undo the sharding. */
+function topologySettingsOf({ settings = {} }: DesignNode): Settings {
+  return Object.fromEntries(Object.entries(settings).filter(([name]) => Object.hasOwn(shardingSettings, name)));
 }
 
 /** Keeps only primitive values. The command validates them like any other settings. */

@@ -7,12 +7,13 @@ interface AmountFieldProps {
   /** The value in the file format's unit, or null if it's unset. */
   readonly value: number | null;
   readonly placeholder: string;
+  readonly hasStepper?: boolean;
   /** Returns an error message, or null on success. The input keeps rejected text. */
   readonly onWrite: (value: number | undefined) => string | null;
 }
 
 /** A numeric field that converts between the file format's unit and the display unit. */
-export function AmountField({ field, value, placeholder, onWrite }: AmountFieldProps) {
+export function AmountField({ field, value, placeholder, hasStepper = false, onWrite }: AmountFieldProps) {
   const { title, unit: fileUnit, input, defaultValue, minimum, maximum } = field;
   const { unit } = fieldUnit(fileUnit);
   const larger = value === null ? null : formatInLargerUnit(value, fileUnit);
@@ -21,6 +22,7 @@ export function AmountField({ field, value, placeholder, onWrite }: AmountFieldP
       label={title}
       value={value === null ? null : toDisplayUnit(value, fileUnit)}
       placeholder={placeholder}
+      hasStepper={hasStepper}
       integer={input === "integer"}
       {...(unit === undefined ? {} : { unit })}
       // A byte default such as "4 GB" already includes its unit.

@@ -1,10 +1,13 @@
-import { type KeyboardEvent, useRef, useState } from "react";
+import { Minus, Plus } from "lucide-react";
+import { type JSX, type KeyboardEvent, useRef, useState } from "react";
 import type { Measure } from "#src/core/util/amounts/field-units.ts";
 import { formatFieldAmount, parseAmount, validateBounds } from "#src/core/util/amounts/parse-amount.ts";
+import { inSentence } from "#src/core/util/format.ts";
 import { AmbiguousNumberPicker, formatWithUnit } from "./ambiguous-number-picker.tsx";
 import { classNames } from "./class-names.ts";
 import styles from "./field.module.css";
 import { Field, type FieldProps } from "./field.tsx";
+import { useIsDisabled } from "./fields-locked.ts";
 import { isComposing } from "./is-composing.ts";
 import { type CommitHandler, useTextEditing } from "./use-text-editing.ts";
 
@@ -28,6 +31,8 @@ interface NumberFieldProps extends Omit<FieldProps, "label"> {
   readonly step?: number;
   /** The starting value for the arrow keys while the field is unset, usually the default. */
   readonly stepFrom?: number;
+  /** Adds buttons that do the same as the arrow keys. */
+  readonly hasStepper?: boolean;
   readonly integer?: boolean;
   readonly placeholder?: string;
   readonly disabled?: boolean;
@@ -50,6 +55,7 @@ export function NumberField({
   max,
   step = 1,
   stepFrom,
+  hasStepper = false,
   integer,
   placeholder,
   disabled,
@@ -58,6 +64,7 @@ export function NumberField({
   ...field
 }: NumberFieldProps) {
   const rule = { min, max, integer, unit, measure };
+  const isLocked = useIsDisabled(disabled);
   const input = useRef<HTMLInputElement>(null);
   const [converted, setConverted] = useState<{ readonly text: string; readonly value: number } | null>(null);
   const editor = useTextEditing({ label, committedText: formatFieldAmount(value), commit });
@@ -103,6 +110,22 @@ export function NumberField({
     }
   }
 
+  function renderStepButton(direction: 1 | -1): JSX.Element | null {
+    if (!hasStepper) return null;
+    return (
+      <button
+        type="button"
+        tabIndex={-1}
+        className={styles["step"]}
+        aria-label={`${direction === 1 ? "Increase" : "Decrease"} ${inSentence(label)}`}
+        disabled={isLocked || (value ?? stepFrom) === (direction === 1 ? max : min)}
+        onClick={() => stepBy(direction * step)}
+      >
+        {direction === 1 ? <Plus size={13} /> : <Minus size={13} />}
+      </button>
+    );
+  }
+
   const errorContent =
     parsedText?.kind === "choice" ? (
       <AmbiguousNumberPicker values={parsedText.values} unit={unit} onChoose={choose} />
@@ -115,6 +138,7 @@ export function NumberField({
     <Field {...field} label={label} hint={note} error={errorContent}>
       {(ids) => (
         <span className={styles["box"]} data-invalid={errorContent !== undefined}>
+          {renderStepButton(-1)}
           <input
             {...ids}
             {...editor.handlers}
@@ -135,6 +159,7 @@ export function NumberField({
             onKeyDown={onKeyDown}
           />
           {unit === undefined || isUnitHidden ? null : <span className={styles["unit"]}>{unit}</span>}
+          {renderStepButton(1)}
         </span>
       )}
     </Field>

@@ -9,6 +9,7 @@ interface SegmentedControlProps<Value extends string> {
   readonly onChange: (value: Value) => void;
   /** Shows only the icons. Screen readers still announce the labels. */
   readonly hideOptionText?: boolean;
+  readonly disabled?: boolean;
 }
 
 /** A row of mutually exclusive options. It's a radio group, so the arrow keys move between them. */
@@ -18,10 +19,11 @@ export function SegmentedControl<Value extends string>({
   options,
   onChange,
   hideOptionText = false,
+  disabled = false,
 }: SegmentedControlProps<Value>) {
   const name = useId();
   return (
-    <fieldset className={styles["group"]} aria-label={label}>
+    <fieldset className={styles["group"]} aria-label={label} disabled={disabled}>
       {options.map((option) => (
         <label key={option.value} className={styles["option"]} title={hideOptionText ? option.label : undefined}>
           <input

@@ -1,0 +1,93 @@
+import type { JSX } from "react";
+import type { ComponentKind } from "#src/core/component-api/kind.ts";
+import type { Design, DesignNode } from "#src/core/design/document.ts";
+import { childrenOf, descendantsOf } from "#src/core/design/queries.ts";
+import { formatCount } from "#src/core/util/format.ts";
+import { useInstances } from "#src/editor/shared/use-instances.ts";
+import { useIsReadOnly, useSession } from "#src/editor/ui-store/use-session.ts";
+import { SourceRate } from "./client-request-rate.tsx";
+import styles from "./inspector.module.css";
+import { InspectorSection } from "./inspector-group.tsx";
+import { KindMenuButton } from "./node-identity.tsx";
+import { NodeList } from "./node-list.tsx";
+import { SettingInput } from "./setting-input.tsx";
+import type { SettingsForm } from "./settings-form.ts";
+
+interface KeySettingsProps {
+  readonly design: Design;
+  readonly node: DesignNode;
+  readonly kind: ComponentKind;
+  readonly form: SettingsForm;
+  readonly names: readonly string[];
+}
+
+/** The open groups at the top of a component's inspector. */
+export function KeySettings({ design, node, kind, form, names }: KeySettingsProps): JSX.Element {
+  return (
+    <>
+      {kind.role === "source" ? (
+        <InspectorSection title="Traffic">
+          <SourceRate design={design} node={node} />
+        </InspectorSection>
+      ) : null}
+      <InspectorSection title="Settings">
+        {names.length === 0 ? (
+          <div className={styles["bar"]}>
+            <span className={styles["quiet"]}>A component has no capacity or latency until it has a type.</span>
+            <KindMenuButton design={design} node={node} label="Choose type" />
+          </div>
+        ) : null}
+        {names.map((name) =>
+          name === "instances" ? (
+            <InstancesInput key={name} node={node} form={form} />
+          ) : (
+            <SettingInput key={name} form={form} name={name} />
+          ),
+        )}
+      </InspectorSection>
+      {kind.isContainer ? <Contents design={design} node={node} /> : null}
+    </>
+  );
+}
+
+/** Shows an auto-sized count as the placeholder, and offers the count that meets the utilization target. */
+function InstancesInput({ node, form }: Pick<KeySettingsProps, "node" | "form">): JSX.Element | null {
+  const isReadOnly = useIsReadOnly();
+  const instances = useInstances(node);
+  const needed = useSession((state) => state.report?.nodes.find(({ id }) => id === node.id)?.instancesNeeded ?? 0);
+  if (instances === null) return null;
+  const { count, isAuto, set } = instances;
+  const { instances: _, ...otherValues } = form.values;
+  return (
+    <>
+      <SettingInput
+        form={isAuto ? { ...form, values: otherValues, guessed: undefined } : form}
+        name="instances"
+        fallback={isAuto ? count : undefined}
+        note={isAuto ? "auto-sized" : undefined}
+      />
+      {needed > count && !isReadOnly ? (
+        <p className={styles["remark"]}>
+          Above the utilization target.
+          <button type="button" className={styles["link"]} onClick={() => set(needed)}>
+            Scale to {formatCount(needed)}
+          </button>
+        </p>
+      ) : null}
+    </>
+  );
+}
+
+function Contents({ design, node }: Pick<KeySettingsProps, "design" | "node">): JSX.Element {
+  const children = childrenOf(design, node.id);
+  const nestedCount = descendantsOf(design, node.id).length - children.length;
+  return (
+    <InspectorSection title="Contents">
+      <NodeList nodes={children} />
+      {children.length === 0 ? (
+        <p className={styles["quiet"]}>This group is empty. Components that you drag into it move and fail with it.</p>
+      ) : null}
+      {nestedCount > 0 ? <p className={styles["quiet"]}>Plus {nestedCount} more in nested groups.</p> : null}
+    </InspectorSection>
+  );
+}

@@ -1,0 +1,119 @@
+import { BookOpen, MessageCircleQuestionMark, Replace, SlidersHorizontal } from "lucide-react";
+import { type JSX, useState } from "react";
+import type { ComponentKind } from "#src/core/component-api/kind.ts";
+import { renameNode } from "#src/core/design/commands/rename-node.ts";
+import { setReason } from "#src/core/design/commands/set-reason.ts";
+import type { Design, DesignNode } from "#src/core/design/document.ts";
+import { defaultNodeName } from "#src/editor/shared/node-creation.ts";
+import { useKindMenu } from "#src/editor/shared/use-kind-menu.ts";
+import { showDrill } from "#src/editor/ui-store/pane-slices.ts";
+import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { Button } from "#src/editor/widgets/button.tsx";
+import { Menu, MenuEntries } from "#src/editor/widgets/menu.tsx";
+import { TextField } from "#src/editor/widgets/text-field.tsx";
+import { FieldRow } from "./field-row.tsx";
+import styles from "./inspector.module.css";
+import { InspectorGroup } from "./inspector-group.tsx";
+import { KindPageDialog } from "./kind-page-dialog.tsx";
+import { PresetNote } from "./preset-note.tsx";
+import { usePresetMenu } from "./use-preset-menu.ts";
+
+interface NodeProps {
+  readonly design: Design;
+  readonly node: DesignNode;
+  readonly kind: ComponentKind;
+}
+
+/** Edits a component's name, type, and preset, and opens the type's reference page. */
+export function NodeIdentity({ design, node, kind }: NodeProps): JSX.Element {
+  const { run } = useSessionCommands();
+  const [isPageOpen, setPageOpen] = useState(false);
+  const presets = usePresetMenu(node, kind);
+  return (
+    <InspectorGroup title="Name and type" summary={presets.length === 0 ? kind.title : `${kind.title}, presets`}>
+      <FieldRow isWide>
+        <TextField
+          label="Name"
+          value={node.name ?? ""}
+          placeholder={node.id}
+          ifEmpty={() => defaultNodeName(design, node.id)}
+          onCommit={(name) => run("Rename", renameNode, { id: node.id, name })}
+        />
+      </FieldRow>
+      <div className={styles["actions"]}>
+        <KindMenuButton design={design} node={node} label="Change type" />
+        {presets.length === 0 ? null : (
+          <Menu
+            trigger={
+              <Button size="small" icon={<SlidersHorizontal />}>
+                Presets
+              </Button>
+            }
+            items={presets}
+          />
+        )}
+        <Button size="small" icon={<BookOpen />} onClick={() => setPageOpen(true)}>
+          How it's modeled
+        </Button>
+      </div>
+      <PresetNote node={node} kind={kind} />
+      <KindPageDialog kind={kind} open={isPageOpen} onClose={() => setPageOpen(false)} />
+    </InspectorGroup>
+  );
+}
+
+export function KindMenuButton({
+  design,
+  node,
+  label,
+}: Omit<NodeProps, "kind"> & { readonly label: string }): JSX.Element {
+  return (
+    <Menu
+      trigger={
+        <Button size="small" icon={<Replace />}>
+          {label}
+        </Button>
+      }
+      items={<KindEntries design={design} node={node} />}
+    />
+  );
+}
+
+/** Mounts only while the menu is open, because it tries every component type on the design. */
+function KindEntries({ design, node }: Omit<NodeProps, "kind">): JSX.Element {
+  return <MenuEntries entries={useKindMenu(design, node)} />;
+}
+
+export function NodeRationale({ design, node, kind }: NodeProps): JSX.Element {
+  const session = useSessionCommands();
+  const saveReason = (reason: string): string | null =>
+    session.run(`Edit rationale for ${node.name ?? node.id}`, setReason, { id: node.id, reason });
+  const note = [...design.annotations.values()].find(({ pinnedTo, text }) => pinnedTo === node.id && text)?.text;
+  return (
+    <InspectorGroup title="Rationale" summary={node.reason || "Not set"}>
+      <TextField
+        label="Why is this component needed? Cite a metric."
+        multiline
+        value={node.reason ?? ""}
+        placeholder="Without this component…"
+        onCommit={saveReason}
+      />
+      <div className={styles["actions"]}>
+        {note === undefined || node.reason ? null : (
+          <Button size="small" onClick={() => saveReason(note)}>
+            Use text from pinned note
+          </Button>
+        )}
+        {kind.role === "source" ? null : (
+          <Button
+            size="small"
+            icon={<MessageCircleQuestionMark />}
+            onClick={() => showDrill(session, { page: "answers", node: node.id, extent: null })}
+          >
+            Open failure drill
+          </Button>
+        )}
+      </div>
+    </InspectorGroup>
+  );
+}

@@ -1,0 +1,52 @@
+import type { JSX } from "react";
+import { hasTraffic } from "#src/core/compile/has-traffic.ts";
+import { replicaSetNode, replicasPerShardOf } from "#src/core/compile/replica-sets.ts";
+import type { Design, DesignNode } from "#src/core/design/document.ts";
+import { formatMetricCompact } from "#src/core/metrics/definitions/metric-definition.ts";
+import { nodeMetrics } from "#src/core/metrics/definitions/node-metrics.ts";
+import { withReplicaLoads } from "#src/core/results/loads-report.ts";
+import { formatRateOf, formatUtilization } from "#src/core/util/format.ts";
+import type { SessionState } from "#src/editor/session/session.ts";
+import { ShardMetrics } from "#src/editor/shared/shard-metrics.tsx";
+import { useSession } from "#src/editor/ui-store/use-session.ts";
+import { CacheMetricsSection } from "./cache-metrics-section.tsx";
+import { InspectorGroup } from "./inspector-group.tsx";
+import { NodeMetrics } from "./node-metrics.tsx";
+
+interface NodeMetricsGroupProps {
+  readonly design: Design;
+  readonly node: DesignNode;
+}
+
+export function NodeMetricsGroup({ design, node }: NodeMetricsGroupProps): JSX.Element | null {
+  const summary = useSession((state) => summarizeMetrics(state, node.id));
+  if (summary === null) return null;
+  return (
+    <InspectorGroup title="Metrics" summary={summary}>
+      <NodeMetrics node={node} />
+      {replicasPerShardOf(node.settings) > 0 ? <NodeMetrics node={replicaSetNode(node)} title="Replicas" /> : null}
+      <ShardTable design={design} node={node} />
+      <CacheMetricsSection node={node} />
+    </InspectorGroup>
+  );
+}
+
+/** Like the card, it describes a database's primaries or its replicas, whichever are busier. */
+function summarizeMetrics({ report, design }: SessionState, id: string): string | null {
+  const row = withReplicaLoads(report?.nodes.filter((each) => each.id.startsWith(id)) ?? []).find(
+    (each) => each.id === id,
+  );
+  if (row === undefined) return null;
+  if (!hasTraffic(design)) return "No traffic yet";
+  if (row.capacityPerSecond === null) return formatRateOf(row.arrivalsPerSecond);
+  const latency =
+    row.residenceMs.p99 === null ? "" : `, p99 ${formatMetricCompact(nodeMetrics["residenceMs.p99"], row)}`;
+  return `${formatUtilization(row.offeredUtilization)} utilization${latency}`;
+}
+
+function ShardTable({ design, node }: NodeMetricsGroupProps): JSX.Element | null {
+  const sharding = useSession((state) =>
+    state.report?.data.sharding.find(({ perShard }) => perShard.every((shard) => shard.node === node.id)),
+  );
+  return sharding === undefined ? null : <ShardMetrics design={design} sharding={sharding} />;
+}

@@ -1,0 +1,56 @@
+import { kindDirectory } from "#library/catalog.ts";
+import type { ComponentKind } from "#src/core/component-api/kind.ts";
+import { setRange } from "#src/core/design/commands/set-range.ts";
+import { setSetting } from "#src/core/design/commands/set-setting.ts";
+import type { DesignNode, Guesses, JsonValue, Ranges, SettingRange, Settings } from "#src/core/design/document.ts";
+import type { SettingField } from "#src/core/design/setting-builders.ts";
+import { inSentence } from "#src/core/util/format.ts";
+import type { Session } from "#src/editor/session/session.ts";
+
+/** The settings of the selection, and the means to edit them. Each edit returns an error message, or null on success. */
+export interface SettingsForm {
+  readonly fields: readonly SettingField[];
+  readonly values: Settings;
+  /** Marks the settings whose values were set by inference. */
+  readonly guessed?: Guesses | undefined;
+  /** Placeholders for unset settings whose values the analysis infers. */
+  readonly inferred?: ReadonlyMap<string, string>;
+  /** The names of settings that differ across the selected components. */
+  readonly mixed?: ReadonlySet<string>;
+  /** Undefined resets the setting. */
+  readonly onChange: (field: SettingField, value: JsonValue | undefined) => string | null;
+  /** If present, numeric settings support uncertainty ranges. */
+  readonly ranges?: {
+    readonly bySetting: Ranges | undefined;
+    /** Returns a setting's effective value, null if it has none, or undefined if it can't have a range. */
+    readonly likelyOf: (field: SettingField) => number | null | undefined;
+    readonly onChange: (field: SettingField, range: SettingRange | undefined) => string | null;
+  };
+}
+
+export function nodeSettingsForm({ run }: Session, node: DesignNode, kind: ComponentKind): SettingsForm {
+  const { id, name = id, settings = {} } = node;
+  return {
+    fields: kind.form,
+    values: settings,
+    guessed: node.guessed,
+    onChange: (field, value) =>
+      run(
+        `Set ${inSentence(field.title)} of ${name}`,
+        setSetting,
+        { id, key: field.name, value, kinds: kindDirectory },
+        `${id} ${field.name}`,
+      ),
+    ranges: {
+      bySetting: node.ranges,
+      likelyOf: (field) => kindDirectory.numberOf(node.kind, settings, field.name),
+      onChange: (field, range) =>
+        run(
+          `Set ${inSentence(field.title)} range of ${name}`,
+          setRange,
+          { of: "nodes", id, key: field.name, range, kinds: kindDirectory },
+          `${id} ${field.name} range`,
+        ),
+    },
+  };
+}

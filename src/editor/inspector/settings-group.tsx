@@ -1,0 +1,41 @@
+import type { JSX, ReactNode } from "react";
+import type { SettingField } from "#src/core/design/setting-builders.ts";
+import { settingsRequestSlice } from "#src/editor/shared/show-settings.ts";
+import { useUi } from "#src/editor/ui-store/ui-store.ts";
+import { useLabelsWithDrafts } from "#src/editor/widgets/use-text-editing.ts";
+import { InspectorGroup } from "./inspector-group.tsx";
+import { summarizeSettings } from "./setting-groups.ts";
+import { SettingInput } from "./setting-input.tsx";
+import type { SettingsForm } from "./settings-form.ts";
+
+interface SettingsGroupProps {
+  readonly form: SettingsForm;
+  readonly title: string;
+  readonly fields: readonly SettingField[];
+  /** Replaces the summary of the settings. */
+  readonly summary?: ReactNode;
+  readonly children?: ReactNode;
+}
+
+export function SettingsGroup({ form, title, fields, summary, children }: SettingsGroupProps): JSX.Element {
+  // A field with rejected input must stay mounted, to apply the input when another setting makes it valid.
+  const hasRejectedInput = useLabelsWithDrafts(fields.map((field) => field.title)).length > 0;
+  const isRequested = useUi(
+    settingsRequestSlice,
+    (request) => request?.table !== "design" && fields.some(({ name }) => name === request?.setting),
+  );
+  return (
+    <InspectorGroup
+      title={title}
+      summary={summary ?? summarizeSettings(fields, form.values)}
+      isHeldOpen={hasRejectedInput || isRequested}
+    >
+      <div>
+        {fields.map(({ name }) => (
+          <SettingInput key={name} form={form} name={name} />
+        ))}
+        {children}
+      </div>
+    </InspectorGroup>
+  );
+}
