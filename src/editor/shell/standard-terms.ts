@@ -56,7 +56,7 @@ export const standardTerms: readonly { readonly id: string; readonly synonyms: s
   {
     id: "pane-what-if",
     synonyms:
-      "outage, failover, blast radius, impact, zone outage, AZ outage, region outage, zone failure, region failure, node failure, dependencies, goes down, dependency failure, data center outage, degradation",
+      "outage, scenario, failover, blast radius, impact, zone outage, AZ outage, region outage, zone failure, region failure, node failure, dependencies, goes down, dependency failure, data center outage, degradation",
   },
   {
     id: "pane-availability",
@@ -101,16 +101,16 @@ export const standardTerms: readonly { readonly id: string; readonly synonyms: s
       "uncertainty, confidence, confidence interval, Monte Carlo, tornado, error bars, variance, accuracy, margin of error",
   },
   {
-    id: "pane-simulation",
+    id: "watch-simulation",
     synonyms:
-      "chaos, chaos engineering, chaos test, chaos monkey, fault injection, failure injection, inject failure, scenario, failure scenario, traffic spike, spike test, error rate, black Friday, surge, Litmus, Toxiproxy, resilience test, failover test",
+      "simulate, simulating, simulation, sim, run, live simulation, animate, play, playback, chaos, chaos engineering, chaos test, chaos monkey, fault injection, failure injection, inject failure, failure scenario, traffic spike, spike test, error rate, black Friday, surge, Litmus, Toxiproxy, resilience test, failover test",
   },
+  { id: "pane-simulation", synonyms: "simulation results, event log" },
   {
     id: "simulate",
     synonyms:
       "load test, stress test, soak test, performance test, perf test, benchmark, discrete event simulation, k6, JMeter, Gatling, Locust, wrk, Vegeta, load generator, capacity test, endurance test",
   },
-  { id: "watch-simulation", synonyms: "simulate, simulating, simulation, sim, run, live simulation, animate, play, playback" },
   { id: "suppose-down", synonyms: "kill, crash, take down, simulate outage, simulate failure" },
   { id: "suppose-slow", synonyms: "slowdown, brownout, inject latency, add latency" },
   { id: "load-limit", synonyms: "max out" },

@@ -49,12 +49,12 @@ export const searchTerms: readonly SearchTerms[] = [
   { label: "Show assumptions", synonyms: "assumptions" },
   { label: "Show default values", synonyms: "defaults" },
   { label: "Show sensitivity", synonyms: "sensitivity analysis, uncertainty, Monte Carlo" },
-  { label: "Simulate", synonyms: "simulate, simulating, simulation" },
+  { label: "Simulate", synonyms: "simulate, simulating, simulation, chaos, chaos engineering, fault injection" },
   {
     label: "Run measured simulation",
     synonyms: "load test, load testing, stress test, benchmark, k6, run a load test",
   },
-  { label: "Show simulation details", synonyms: "chaos, chaos engineering, fault injection" },
+  { label: "Show simulation details", synonyms: "event log" },
   { label: "Import file", synonyms: "import, open, upload, import Mermaid" },
   {
     label: "Export to another tool",

@@ -56,7 +56,7 @@ export function loadThresholds(design: Design, report: AnalysisReport, knee: num
       label: "Saturation",
       detail: nodeName(design, bottleneck.node),
       load: bottleneck.load,
-      metric: { of: "design", figure: "maxLoad" },
+      metric: { of: "breaking-load", id: bottleneck.node, figure: "load" },
       marker: { label: "Saturated", tone: "over" },
     });
   }
