@@ -5,8 +5,8 @@ import type { PaneSlots } from "#src/editor/analysis-pane/pane-slots.ts";
 import { Canvas } from "#src/editor/canvas/canvas.tsx";
 import { InspectorPane } from "#src/editor/inspector/inspector-pane.tsx";
 import { LoadSliderBar } from "#src/editor/load-slider/load-slider-bar.tsx";
+import { DrawingTools } from "#src/editor/palette/drawing-tools.tsx";
 import { ComponentPalette } from "#src/editor/palette/palette.tsx";
-import { ToolColumn } from "#src/editor/palette/tool-column.tsx";
 import { TouchBar } from "#src/editor/palette/touch-bar.tsx";
 import { QuickAdd } from "#src/editor/quick-add/quick-add.tsx";
 import type { Shell } from "#src/editor/shell/shell.tsx";
@@ -15,19 +15,17 @@ import { lazyComponent } from "#src/editor/widgets/lazy-component.tsx";
 import { PresenceLayerHost } from "#src/features/collaboration/ui/presence-layer-host.tsx";
 import { GoalsHost } from "./interview/goals-host.tsx";
 
-/** The simulation charts, tables, and forms load when the tab is first shown. */
-const LazySimulationPane = lazyComponent(
-  async () => (await import("#src/editor/simulation-pane/simulation-pane.tsx")).SimulationPane,
+const LazyTracesPanel = lazyComponent(
+  async () => (await import("#src/editor/simulation-pane/traces/traces-panel.tsx")).TracesPanel,
 );
 
-const LazyRequirementsSheet = lazyComponent(
-  async () => (await import("#src/editor/inspector/estimates-page.tsx")).EstimatesPage,
+const LazyScenariosPanel = lazyComponent(
+  async () => (await import("#src/editor/simulation-pane/scenarios/scenarios-panel.tsx")).ScenariosPanel,
 );
 
 export const paneSlots: PaneSlots = {
-  traces: <LazySimulationPane />,
-  scenarios: null,
-  capacityEstimate: <LazyRequirementsSheet />,
+  traces: <LazyTracesPanel />,
+  scenarios: <LazyScenariosPanel />,
 };
 
 /** The panes and other elements that plug into the editor's layout. */
@@ -42,7 +40,7 @@ export type EditorSlots = Pick<
  */
 export const editorSlots = {
   palette: <ComponentPalette />,
-  tools: <ToolColumn />,
+  tools: <DrawingTools />,
   touchBar: (
     <>
       <MobileTabBar />

@@ -3,7 +3,9 @@ import { exportActions } from "#src/editor/export/export-actions.ts";
 import { alwaysEnabled, createActionRegistry, sessionActions } from "#src/editor/session/actions.ts";
 import { withEscapeFallback } from "#src/editor/session/escape-fallback.ts";
 import type { Session } from "#src/editor/session/session.ts";
-import { whatIfActions } from "#src/editor/session/what-if-actions.ts";
+import { simulationActions } from "#src/editor/simulation-pane/simulation-actions.ts";
+import { simulationBlockerSlice } from "#src/editor/ui-store/simulation-setup.ts";
+import { uiStore } from "#src/editor/ui-store/ui-store.ts";
 import type { OpenEditor } from "#src/editor/ui-store/use-session.ts";
 import { createAnalysisEngine } from "#src/editor/workers/analysis-engine.ts";
 import { createVersionHistory } from "#src/features/versions/state/version-history.ts";
@@ -32,12 +34,13 @@ export function openVersionHistory(live: Session, onClose: () => void): VersionH
   const { session: follower, close } = openMirrorSession(designId, design, "This is the current version");
   const engine = createAnalysisEngine(startAnalysisWorker, clock);
   const versions = createVersionHistory({ live, viewer: follower, storage, engine, clock });
+  uiStore(follower).set(simulationBlockerSlice, "Version history can't simulate. Return to the editor first.");
   const actions = createActionRegistry();
   actions.register([
     ...sessionActions(follower)
       .filter(({ group }) => group !== "panes")
       .map((action) => (action.id === "select-none" ? withEscapeFallback(action, follower, onClose) : action)),
-    ...whatIfActions(follower),
+    ...simulationActions(follower),
     ...exportActions(follower),
     saveAction(live),
     {

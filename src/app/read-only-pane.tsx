@@ -1,4 +1,3 @@
-import type { ReactNode } from "react";
 import { AnalysisPane } from "#src/editor/analysis-pane/analysis-pane.tsx";
 import { InspectorPane } from "#src/editor/inspector/inspector-pane.tsx";
 import { ReadOnlyFields } from "#src/features/versions/ui/read-only-fields.tsx";
@@ -9,11 +8,14 @@ import { paneSlots } from "./editor-slots.tsx";
  * you save a copy".
  */
 export function ReadOnlyPane({ when }: { readonly when: string }) {
-  const locked = (page: ReactNode) => <ReadOnlyFields when={when}>{page}</ReadOnlyFields>;
   return (
     <AnalysisPane
-      slots={{ ...paneSlots, capacityEstimate: locked(paneSlots.capacityEstimate) }}
-      inspector={locked(<InspectorPane />)}
+      slots={paneSlots}
+      inspector={
+        <ReadOnlyFields when={when}>
+          <InspectorPane />
+        </ReadOnlyFields>
+      }
     />
   );
 }

@@ -3,7 +3,6 @@ import { kindDirectory } from "#library/catalog.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { exportActions } from "#src/editor/export/export-actions.ts";
 import { alwaysEnabled, createActionRegistry, sessionActions } from "#src/editor/session/actions.ts";
-import { whatIfActions } from "#src/editor/session/what-if-actions.ts";
 import { SessionFieldProvider } from "#src/editor/shared/session-field-provider.tsx";
 import { EditorContext, type OpenEditor, useAction } from "#src/editor/ui-store/use-session.ts";
 import { Banner } from "#src/editor/widgets/banner.tsx";
@@ -50,7 +49,7 @@ function SharedDesign({ design }: { readonly design: Design }) {
     const actions = createActionRegistry();
     actions.register([
       ...sessionActions(session),
-      ...whatIfActions(session),
+
       ...exportActions(session),
       {
         id: "save",

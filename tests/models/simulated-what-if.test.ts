@@ -9,6 +9,7 @@ import {
   summarizeCompletion,
 } from "#src/core/metrics/simulation/completion-rate.ts";
 import { type DesignRunOptions, planDesignRun, reportDesignRun } from "#src/core/metrics/simulation/simulate-design.ts";
+import type { SeriesPoint } from "#src/core/results/simulation-report.ts";
 import { client, type DesignText, designOf, named, serves } from "./design-reports.ts";
 import { expectNear } from "./simulation-helpers.ts";
 
@@ -128,4 +129,33 @@ it("changes the captions of the components that a what-if affects", () => {
   expect(whatIfCaption(design, catalog, cacheOutage, "api")).toBeNull();
   expect(whatIfCaption(design, catalog, [{ type: "cold", target: "cache" }], "cache")).toMatch(/ 0%/u);
   expect(whatIfCaption(design, catalog, [{ type: "down", target: "api", amount: 1 }], "api")).toMatch(/\b2\b/);
+});
+
+describe("the time series", () => {
+  const meanOf = (values: readonly (number | null)[]) =>
+    values.reduce<number>((sum, value) => sum + (value ?? 0), 0) / values.length;
+  const nodeSeries = (points: readonly SeriesPoint[], id: string) => points.map(({ nodes }) => named(nodes, id));
+
+  it("reports offered utilization above 100% for an overloaded component", () => {
+    const db = nodeSeries(simulate(shop, { whatIf: cacheOutage, load: 0.75 }).report.series, "db").slice(1, 4);
+    expectNear(meanOf(db.map(({ utilization }) => utilization)), 1, 0.001);
+    expectNear(meanOf(db.map(({ offeredUtilization }) => offeredUtilization)), 1.5, 0.15);
+  });
+
+  it("counts requests and calls across the end of the warm-up", () => {
+    const { series } = simulate(shop, { warmUpSeconds: 2.5 }).report;
+    // Three standard errors of 1,000 Poisson arrivals are 10%.
+    expectNear(nodeSeries(series, "api")[2]?.arrivalsPerSecond, 1000, 0.1);
+    expectNear(series[2]?.edges[0]?.callsPerSecond, 1000, 0.1);
+  });
+
+  it("reports downstream errors at the callers, and failed instances", () => {
+    const whatIf = [
+      { type: "errors", target: "db", amount: 0.5 },
+      { type: "down", target: "api", amount: 1 },
+    ] as const;
+    const api = nodeSeries(simulate(shop, { whatIf }).report.series, "api");
+    expectNear(meanOf(api.map(({ errorRate }) => errorRate)), 0.1, 0.1);
+    expect(api[5]).toMatchObject({ instancesUp: 2, instancesDown: 1 });
+  });
 });

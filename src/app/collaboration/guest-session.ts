@@ -5,8 +5,7 @@ import { exportActions } from "#src/editor/export/export-actions.ts";
 import { alwaysEnabled, createActionRegistry, sessionActions } from "#src/editor/session/actions.ts";
 import { withEscapeFallback } from "#src/editor/session/escape-fallback.ts";
 import { highlightActions } from "#src/editor/session/highlight-actions.ts";
-import { whatIfActions } from "#src/editor/session/what-if-actions.ts";
-import { collapseInspector } from "#src/editor/shared/pane-layout.ts";
+import { closeSettings } from "#src/editor/shared/show-settings.ts";
 import { newId } from "#src/editor/storage/browser-storage.ts";
 import { uiStore } from "#src/editor/ui-store/ui-store.ts";
 import { maxNameLength } from "#src/features/collaboration/model/messages.ts";
@@ -95,9 +94,9 @@ export function startGuestSession(room: GuestRoom, name: string) {
   const actions = createActionRegistry();
   actions.register([
     ...sessionActions(session).map((action) =>
-      action.id === "select-none" ? withEscapeFallback(action, session, collapseInspector) : action,
+      action.id === "select-none" ? withEscapeFallback(action, session, () => closeSettings(session)) : action,
     ),
-    ...whatIfActions(session),
+
     ...highlightActions(session),
     ...exportActions(session),
     {

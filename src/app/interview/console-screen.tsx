@@ -1,4 +1,5 @@
 import { useSyncExternalStore } from "react";
+import { SimulationStage } from "#src/editor/simulation-pane/simulation-stage.tsx";
 import type { InterviewerConsole } from "#src/features/interview/state/interviewer-console.ts";
 import type { RemoteInterview } from "#src/features/interview/state/remote-interview.ts";
 import { ConsoleBar } from "#src/features/interview/ui/console/console-bar.tsx";
@@ -47,7 +48,12 @@ export function ConsoleScreen({ console, remote, boardId }: ConsoleScreenProps) 
         </>
       }
       overlay={<ConsoleOverlay />}
-      below={<DesignEvaluation console={console} />}
+      below={
+        <>
+          <SimulationStage />
+          <DesignEvaluation console={console} />
+        </>
+      }
       side={<ConsolePane console={console} />}
       sideName="Console"
       isSideWide

@@ -1,6 +1,5 @@
 import { type ReactNode, useEffect, useState } from "react";
 import { createActionRegistry, sessionActions } from "#src/editor/session/actions.ts";
-import { whatIfActions } from "#src/editor/session/what-if-actions.ts";
 import { SessionFieldProvider } from "#src/editor/shared/session-field-provider.tsx";
 import { EditorContext } from "#src/editor/ui-store/use-session.ts";
 import { candidate } from "#src/features/interview/model/recording/recording.ts";
@@ -53,7 +52,7 @@ function openInterviewSession(
   const engine = createInterviewEngine();
   const { session, close } = openMirrorSession(recording.id, lastDesign(recording), "This design is read-only here");
   const actions = createActionRegistry();
-  actions.register([...sessionActions(session), ...whatIfActions(session)]);
+  actions.register(sessionActions(session));
   const showInEditor = (screen: ReactNode) =>
     show(
       <EditorContext value={{ session, actions }}>

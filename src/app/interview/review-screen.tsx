@@ -1,5 +1,6 @@
 import { useMemo } from "react";
 import { InspectorPane } from "#src/editor/inspector/inspector-pane.tsx";
+import { SimulationStage } from "#src/editor/simulation-pane/simulation-stage.tsx";
 import { GuideHost } from "#src/features/guide/ui/guide-host.tsx";
 import { applySpec } from "#src/features/interview/model/evaluation/apply-spec.ts";
 import { loadReferenceDesign } from "#src/features/interview/model/questions/question-designs.ts";
@@ -55,7 +56,12 @@ export function ReviewScreen({ review, remote, me }: ReviewScreenProps) {
           <RoomBanner remote={remote} />
         </>
       }
-      below={<Timeline review={review} />}
+      below={
+        <>
+          <SimulationStage />
+          <Timeline review={review} />
+        </>
+      }
       side={<ReviewPane review={review} analysis={analysis} />}
       sideName="Review"
     />

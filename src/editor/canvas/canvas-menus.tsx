@@ -22,24 +22,21 @@ const nodeActions = [
   "duplicate",
   "-",
   "fit-selection",
+  "expand-shards",
   "show-findings",
   "-",
   "suppose-down",
   "suppose-slow",
   "suppose-errors",
+  "break-cold",
+  "break-recover",
   "suppose-nothing",
   "drill",
-  "-",
-  "break-down",
-  "break-slow",
-  "break-errors",
-  "break-cold",
-  "break-cut",
-  "break-recover",
   "-",
   "delete",
 ];
 const edgeActions = [
+  "toggle-journey-connection",
   "rename",
   "turn-edge",
   "drawn-only",
@@ -50,10 +47,8 @@ const edgeActions = [
   "fit-selection",
   "-",
   "suppose-down",
-  "suppose-nothing",
-  "-",
-  "break-cut",
   "break-recover",
+  "suppose-nothing",
   "-",
   "delete",
 ];
@@ -65,13 +60,16 @@ const canvasActions = [
   "zoom-natural",
   "wheel",
   "-",
+  "watch-simulation",
   "break-traffic",
   "break-recover",
+  "suppose-nothing",
   "-",
   "arrange",
 ];
 /** Menu actions that are hidden, instead of disabled, when they're unavailable. */
-const hiddenIfUnavailable = /^break-|^unwrap$|^suppose-nothing$|^show-findings$|^free-route$|^join-call$|^part-call$/;
+const hiddenIfUnavailable =
+  /^break-|^toggle-journey-connection$|^expand-shards$|^unwrap$|^suppose-nothing$|^show-findings$|^free-route$|^join-call$|^part-call$/;
 
 export function CanvasMenus() {
   return (

@@ -1,30 +1,58 @@
+import { Play } from "lucide-react";
 import { totalPeakRate } from "#src/core/compile/peak-rates.ts";
+import { maxLoadOf, peakRateOf } from "#src/core/metrics/headline-metrics.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
+import type { SessionState } from "#src/editor/session/session.ts";
+import { simulate } from "#src/editor/shared/simulate.ts";
 import { useComputing } from "#src/editor/shared/use-computing.ts";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { Button } from "#src/editor/widgets/button.tsx";
 import { LoadSlider } from "#src/editor/widgets/load-slider.tsx";
+import styles from "./load-slider-bar.module.css";
 
+/** The load slider and the Simulate button. */
 export function LoadSliderBar() {
-  return useSession(shouldShowMetrics) ? <SessionLoadSlider /> : null;
+  const session = useSessionCommands();
+  const hasSlider = useSession(shouldShowMetrics);
+  const canSimulate = useSession(({ design, redaction }) => design.nodes.size > 0 && redaction === null);
+  if (!canSimulate) return null;
+  return (
+    <div className={styles["bar"]}>
+      {hasSlider ? <SessionLoadSlider /> : null}
+      <Button
+        variant="contrast"
+        className={styles["simulate"]}
+        icon={<Play />}
+        data-simulate-button
+        onClick={() => simulate(session)}
+      >
+        Simulate
+      </Button>
+    </div>
+  );
+}
+
+/** Rounds away floating-point differences between loads, which would cause a second render per slider step. */
+function selectPeakRate({ report, design }: SessionState): number {
+  return Number((report === null ? totalPeakRate(design) : peakRateOf(report)).toPrecision(12));
 }
 
 function SessionLoadSlider() {
   const session = useSessionCommands();
   const load = useSession((state) => state.load);
-  const sustainable = useSession((state) => state.report?.maxLoad ?? null);
-  const loadLimit = useSession((state) => state.report?.loadLimit?.load ?? null);
+  const saturationLoad = useSession((state) => state.report?.maxLoad ?? null);
+  const loadLimit = useSession(({ report }) => (report === null ? null : maxLoadOf(report)));
   const isLoadLimitPending = useSession((state) => state.report?.isMaxLoadWithinTargetsPending === true);
   const isComputing = useComputing();
-  const peakRate = useSession((state) => totalPeakRate(state.design));
+  const peakRate = useSession(selectPeakRate);
   return (
     <LoadSlider
       load={load}
       peakRate={peakRate === 0 ? null : peakRate}
-      sustainable={sustainable}
+      saturationLoad={saturationLoad}
       loadLimit={loadLimit}
-      pending={isComputing ? "the remaining metrics" : isLoadLimitPending ? "the load limit" : null}
+      pending={isComputing ? "the remaining metrics" : isLoadLimitPending ? "max throughput" : null}
       onChange={session.setLoad}
-      onCommit={session.setLoad}
     />
   );
 }

@@ -28,6 +28,8 @@ export interface SimulationConfig {
   /** A copy of the design with a fix applied, to simulate in place of the design. */
   readonly fixedDesign?: Design;
   readonly title?: string;
+  /** The ID of the saved scenario that `effects` came from. */
+  readonly scenarioId?: string;
 }
 
 export interface SimulationRun {
@@ -50,6 +52,7 @@ export interface SimulationRun {
   readonly report: SimulationReport | null;
   readonly comparison: SimulationComparison | null;
   readonly failure: string | null;
+  readonly isFinishedByUser?: true;
 }
 
 export interface SimulationState {
@@ -65,6 +68,11 @@ export const initialSimulationState: SimulationState = { current: null, earlier:
 /** Returns true if the simulation run used the same what-if effects that are active now, including none. */
 export function matchesWhatIf({ config }: SimulationRun, { whatIfEffects }: SessionState): boolean {
   return sameJson(config.options.whatIf ?? [], whatIfEffects);
+}
+
+/** Returns true if the run simulated the current design, load, and what-if. */
+export function isCurrentRun(run: SimulationRun, state: SessionState): boolean {
+  return run.revision === state.modelRevision && run.config.options.load === state.load && matchesWhatIf(run, state);
 }
 
 /** Adds unsaved effects to the simulator's copy of the design as a scenario. */
@@ -239,7 +247,11 @@ export function createSimulationController({
       running?.recover(target);
       updateEffects((effects, atMs) => endEffectsAt(effects, target, atMs));
     },
-    finish: () => running?.finish(),
+    finish() {
+      if (running === null) return;
+      updateRun({ isFinishedByUser: true });
+      running.finish();
+    },
     compareWith(run) {
       const { simulation } = current();
       if (run !== null && !simulation.earlier.some(({ number }) => number === run)) return;

@@ -7,7 +7,7 @@ import type { InjectedFailure } from "../session/ports.ts";
 import type { Session } from "../session/session.ts";
 import type { SimulationConfig, SimulationRun } from "../session/simulation-controller.ts";
 import { findRun, playbackCommands, playbackSlice } from "../ui-store/playback.ts";
-import { simulationSetupSlice } from "../ui-store/simulation-setup.ts";
+import { simulationBlockerSlice, simulationSetupSlice } from "../ui-store/simulation-setup.ts";
 import { uiStore, useUi } from "../ui-store/ui-store.ts";
 import { useSession } from "../ui-store/use-session.ts";
 import { requestTraffic } from "./request-traffic.ts";
@@ -17,6 +17,7 @@ export interface SimulateOptions {
   readonly fixedDesign?: Design;
   /** Replaces the player's title, which otherwise describes the effects. */
   readonly title?: string;
+  readonly scenarioId?: string;
   /** The expected time from the failure to recovery. The run is extended to show it, up to 5 minutes. */
   readonly recoveryMs?: number;
 }
@@ -32,6 +33,11 @@ export function simulate(
   { recoveryMs = 0, ...labels }: SimulateOptions = {},
 ): void {
   const { design, report, load } = session.store.getState();
+  const blocker = uiStore(session).get(simulationBlockerSlice);
+  if (blocker !== null) {
+    session.notify("info", blocker);
+    return;
+  }
   if (!hasTraffic(design)) {
     requestTraffic(session);
     return;
@@ -64,7 +70,7 @@ export function simulateFailure(session: Session, failure: InjectedFailure): voi
 export function simulateScenario(session: Session, id: string): void {
   const scenario = session.store.getState().design.scenarios.get(id);
   const effects = (scenario?.effects ?? []).map((effect) => ({ atMs: 0, ...effect }));
-  if (scenario !== undefined) simulate(session, effects, { title: scenario.name ?? id });
+  if (scenario !== undefined) simulate(session, effects, { title: scenario.name ?? id, scenarioId: id });
 }
 
 /** Adds a failure at the playhead. */

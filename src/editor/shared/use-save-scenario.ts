@@ -8,7 +8,7 @@ import { useSessionCommands } from "../ui-store/use-session.ts";
 /** Effects start after this warm-up period, so that a run shows behavior before and after them. */
 const defaultStartSeconds = 10;
 
-/** Returns a function that saves what-if effects as a scenario in one undo step and opens the Simulation page. */
+/** Returns a function that saves effects as a scenario in one undo step and opens the list of scenarios. */
 export function useSaveScenario(): (effects: readonly ScenarioEffect[]) => void {
   const session = useSessionCommands();
   const [, change] = useSimulationSetup();
@@ -23,7 +23,7 @@ export function useSaveScenario(): (effects: readonly ScenarioEffect[]) => void 
       return;
     }
     change({ scenario: id });
-    session.showPage("traces");
+    session.showPage("blast-radius");
     session.notify("info", `Saved scenario "${name}".`);
   };
 }

@@ -1,46 +1,59 @@
-import { type ReactNode, useEffect, useRef, useState } from "react";
-import { playbackSlice } from "#src/editor/ui-store/playback.ts";
+import { type ReactNode, Suspense, useEffect, useMemo, useRef } from "react";
+import { hasTraffic } from "#src/core/compile/has-traffic.ts";
+import { playbackSlice, usePlaybackCommands } from "#src/editor/ui-store/playback.ts";
+import { isDetailsOpenSlice, showSimulationDetails } from "#src/editor/ui-store/simulation-setup.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
-import { useSession } from "#src/editor/ui-store/use-session.ts";
-import { VisuallyHidden } from "#src/editor/widgets/visually-hidden.tsx";
-import { PlaybackBar } from "./live/playback-bar.tsx";
-import { useFaultInjectionActions } from "./live/use-fault-injection-actions.ts";
-import { usePlaybackClock } from "./live/use-playback-clock.ts";
-import { buildRunHeadline } from "./metrics/run-headline-text.ts";
-import { useSimulationActions } from "./use-simulation-actions.ts";
+import { useRegisteredActions, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { FailedOverlay, lazyComponent } from "#src/editor/widgets/lazy-component.tsx";
+import { preloadableComponent, useWhenIdle } from "#src/editor/widgets/preloadable-component.tsx";
+import { injectionActions, simulationActions } from "./simulation-actions.ts";
 
-/** Shows the playback bar below the canvas during playback. Otherwise shows its children (the load slider). */
-export function SimulationStage({ children }: { readonly children: ReactNode }) {
-  const isShown = useUi(playbackSlice, (state) => state.run !== null);
-  usePlaybackClock();
-  useFaultInjectionActions();
-  useSimulationActions();
+const player = preloadableComponent<{ readonly onClose: () => void }>(
+  async () => (await import("./player/player.tsx")).Player,
+  FailedOverlay,
+);
+const LazyDetailsDialog = lazyComponent<{ readonly onClose: () => void }>(
+  async () => (await import("./details/simulation-details-dialog.tsx")).SimulationDetailsDialog,
+  FailedOverlay,
+);
+
+/** Shows the player during a simulation, and otherwise its children. Also provides the simulation commands. */
+export function SimulationStage({ children }: { readonly children?: ReactNode }) {
+  const session = useSessionCommands();
+  const playback = usePlaybackCommands();
+  const isPlayerShown = useUi(playbackSlice, (state) => state.run !== null);
+  const isDetailsOpen = useUi(isDetailsOpenSlice);
+  useWhenIdle(
+    useSession(({ design }) => hasTraffic(design)),
+    player.preload,
+  );
+  useRegisteredActions(useMemo(() => simulationActions(session), [session]));
+  useRegisteredActions(useMemo(() => (isPlayerShown ? injectionActions(session) : []), [session, isPlayerShown]));
+  useFocusReturn(isPlayerShown);
   return (
     <>
-      {isShown ? <PlaybackBar /> : children}
-      <RunAnnouncer />
+      {isPlayerShown ? (
+        <Suspense fallback={children}>
+          <player.Component onClose={playback.close} />
+        </Suspense>
+      ) : (
+        children
+      )}
+      {isDetailsOpen ? (
+        <Suspense>
+          <LazyDetailsDialog onClose={() => showSimulationDetails(session, false)} />
+        </Suspense>
+      ) : null}
     </>
   );
 }
 
-/** Announces the end of a run and its result to screen readers. */
-function RunAnnouncer() {
-  const run = useSession((state) => state.simulation.current);
-  const design = useSession((state) => state.design);
-  const [message, setMessage] = useState("");
-  const previousRun = useRef(run);
+/** Moves the focus to the Simulate button if it was lost with the player. */
+function useFocusReturn(isPlayerShown: boolean): void {
+  const wasShown = useRef(false);
   useEffect(() => {
-    const previous = previousRun.current;
-    previousRun.current = run;
-    if (run === null || previous?.number !== run.number || previous.state === run.state) return;
-    if (run.state === "done") setMessage(`Simulation finished. ${buildRunHeadline(design, run, null).title}.`);
-    if (run.state === "failed") setMessage(`Simulation failed: ${run.failure ?? "unknown error"}`);
-    if (run.state === "stopped") setMessage("Simulation stopped.");
-    if (run.state === "running" && previous.state !== "paused") setMessage("");
-  }, [run, design]);
-  return (
-    <VisuallyHidden>
-      <span role="status">{message}</span>
-    </VisuallyHidden>
-  );
+    if (wasShown.current && !isPlayerShown && document.activeElement === document.body)
+      document.querySelector<HTMLElement>("[data-simulate-button]")?.focus();
+    wasShown.current = isPlayerShown;
+  }, [isPlayerShown]);
 }

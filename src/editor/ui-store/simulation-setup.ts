@@ -1,13 +1,10 @@
 import { useCallback } from "react";
 import type { Scenario } from "#src/core/design/document.ts";
-import type { SimulationSpeed } from "#src/editor/session/ports.ts";
+import type { Session } from "#src/editor/session/session.ts";
 import { defineSlice, uiStore, useUi } from "./ui-store.ts";
 import { useSessionCommands } from "./use-session.ts";
 
-/**
- * Settings for the next simulation run and for viewing the last one. They persist across tab switches until the session
- * ends.
- */
+/** Settings for the next measured run and for viewing the last one. They persist until the session ends. */
 export interface SimulationSetup {
   readonly scenario: string | null;
   /** The simulated duration. Null picks a duration that takes a few seconds to compute. */
@@ -15,8 +12,7 @@ export interface SimulationSetup {
   readonly seed: number;
   /** The number of runs. Null picks enough for confidence intervals, or fewer if each run is long. */
   readonly replications: number | null;
-  readonly speed: SimulationSpeed;
-  /** The journey shown in charts and request traces. Null selects the first journey. */
+  /** The journey shown in the details dialog. Null selects the first journey. */
   readonly journey: string | null;
   /** The key of the component whose simulated and analytic metrics are compared. Null compares the journey's. */
   readonly componentKey: string | null;
@@ -28,7 +24,6 @@ const defaultSetup: SimulationSetup = {
   seconds: null,
   seed: 1,
   replications: null,
-  speed: 1,
   journey: null,
   componentKey: null,
   trace: null,
@@ -58,3 +53,12 @@ export function useSimulationSetup(): readonly [SimulationSetup, (changes: Parti
   );
   return [useUi(simulationSetupSlice), update];
 }
+
+export const isDetailsOpenSlice = defineSlice<boolean>(() => false);
+
+export function showSimulationDetails(session: Session, isOpen: boolean): void {
+  uiStore(session).set(isDetailsOpenSlice, isOpen);
+}
+
+/** Explains why this view can't simulate, or is null if it can. */
+export const simulationBlockerSlice = defineSlice<string | null>(() => null);

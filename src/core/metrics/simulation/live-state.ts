@@ -9,6 +9,8 @@ export interface LiveNode extends Omit<SeriesPoint["nodes"][number], "id"> {
   readonly isDown: boolean;
   /** Whole seconds since the component failed, or null if it's up. */
   readonly downForSeconds: number | null;
+  /** For a database with replicas, the metrics of its primaries alone. */
+  readonly primary?: LiveNode;
 }
 
 /** The state of a simulation at one point in time, keyed by design IDs. */
@@ -138,6 +140,7 @@ function withReplicas(primary: LiveNode, replicas: LiveNode, readsPerSecond: num
   const isDown = primary.isDown && replicas.isDown;
   return {
     ...busier,
+    primary,
     arrivalsPerSecond,
     errorRate: arrivalsPerSecond > 0 ? failedPerSecond / arrivalsPerSecond : 0,
     instancesUp: primary.instancesUp + replicas.instancesUp,

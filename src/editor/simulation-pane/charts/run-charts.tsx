@@ -5,10 +5,9 @@ import { utilizationTarget } from "#src/core/results/analysis-report.ts";
 import { formatDurationMs, formatNumber, formatPercent, formatRate } from "#src/core/util/format.ts";
 import type { SimulationRun } from "#src/editor/session/simulation-controller.ts";
 import { usePlaybackCommands } from "#src/editor/ui-store/playback.ts";
-import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { LineChart, type Playhead } from "#src/editor/widgets/line-chart.tsx";
 import { formatSimulatedTime } from "../format-simulated-time.ts";
-import pane from "../pane.module.css";
+import styles from "../results.module.css";
 import { errorSeries, latencySeries, nodeSeries, throughputSeries } from "./chart-series.ts";
 import { buildEventMarkers } from "./event-markers.ts";
 
@@ -29,7 +28,6 @@ const minMargins = { left: 62, right: 92 };
 export function RunCharts({ design, run, earlier, journey }: RunChartsProps) {
   const { points } = run;
   const playback = usePlaybackCommands();
-  const session = useSessionCommands();
   const playhead = usePlayhead(run.number);
   const runs = { points, earlier: earlier?.points ?? null };
   const nameOf = (id: string) => nodeName(design, id);
@@ -53,14 +51,11 @@ export function RunCharts({ design, run, earlier, journey }: RunChartsProps) {
     playhead,
     markers: eventMarkers.unlabeled,
     onPick: (seconds: number) => {
-      const { current } = session.store.getState().simulation;
-      if (current?.number !== run.number) return;
-      if (playback.getState().run !== run.number) playback.show(current);
-      playback.seek(seconds * 1000);
+      if (playback.getState().run === run.number) playback.seek(seconds * 1000);
     },
   };
   return (
-    <div className={pane["charts"]}>
+    <div className={styles["charts"]}>
       <Chart title="Throughput">
         <LineChart
           {...common}
@@ -85,7 +80,7 @@ export function RunCharts({ design, run, earlier, journey }: RunChartsProps) {
       </Chart>
       <Chart title="Errors by cause">
         {errors.series.length === 0 ? (
-          <p className={pane["note"]}>No {name} requests failed.</p>
+          <p className={styles["note"]}>No {name} requests failed.</p>
         ) : (
           <LineChart
             {...common}
@@ -97,7 +92,7 @@ export function RunCharts({ design, run, earlier, journey }: RunChartsProps) {
       </Chart>
       <Chart title="Queue length">
         {queues.series.length === 0 ? (
-          <p className={pane["note"]}>No significant queueing occurred.</p>
+          <p className={styles["note"]}>No significant queueing occurred.</p>
         ) : (
           <LineChart
             {...common}
@@ -109,7 +104,7 @@ export function RunCharts({ design, run, earlier, journey }: RunChartsProps) {
       </Chart>
       <Chart title="Utilization">
         {utilization.series.length === 0 ? (
-          <p className={pane["note"]}>No component handled any requests.</p>
+          <p className={styles["note"]}>No component handled any requests.</p>
         ) : (
           <LineChart
             {...common}

@@ -9,7 +9,7 @@ import { useSession } from "#src/editor/ui-store/use-session.ts";
 import { SelectField } from "#src/editor/widgets/select-field.tsx";
 import { type Column, Table } from "#src/editor/widgets/table.tsx";
 import { VisuallyHidden } from "#src/editor/widgets/visually-hidden.tsx";
-import pane from "../pane.module.css";
+import styles from "../results.module.css";
 import {
   buildComparisonGroups,
   mismatchesKey,
@@ -66,9 +66,9 @@ export function ModelComparisonTable({ design, run, comparison, journey }: Model
   const shown = groups.find(({ key }) => key === selectedKey) ?? groups[0];
   if (shown === undefined) {
     return (
-      <section className={pane["section"]} aria-label="Analytic model vs. simulation">
+      <section className={styles["section"]} aria-label="Analytic model vs. simulation">
         <h3>Analytic model vs. simulation</h3>
-        <p className={pane["note"]}>{comparison.withoutTheory ?? "No metrics can be compared."}</p>
+        <p className={styles["note"]}>{comparison.withoutTheory ?? "No metrics can be compared."}</p>
       </section>
     );
   }
@@ -78,9 +78,9 @@ export function ModelComparisonTable({ design, run, comparison, journey }: Model
       id: "figure",
       header: "Metric",
       cell: (row) => (
-        <span className={pane["figure"]}>
+        <span className={styles["figure"]}>
           {metricHeadingOf(analyticMetricOf(row))}
-          {shown.key === mismatchesKey ? <span className={pane["part"]}>{subjectName(design, row.part)}</span> : null}
+          {shown.key === mismatchesKey ? <span className={styles["part"]}>{subjectName(design, row.part)}</span> : null}
         </span>
       ),
     },
@@ -111,8 +111,8 @@ export function ModelComparisonTable({ design, run, comparison, journey }: Model
     { id: "verdict", header: "Match", cell: (row) => <Verdict row={row} /> },
   ];
   return (
-    <section className={pane["section"]} aria-label="Analytic model vs. simulation">
-      <div className={pane["bar"]}>
+    <section className={styles["section"]} aria-label="Analytic model vs. simulation">
+      <div className={styles["bar"]}>
         <h3>Analytic model vs. simulation</h3>
         <SelectField
           label="Show metrics for"
@@ -122,8 +122,8 @@ export function ModelComparisonTable({ design, run, comparison, journey }: Model
           onChange={(subject) => updateSetup({ componentKey: subject })}
         />
       </div>
-      <p className={pane["note"]}>{summarizeAgreement(comparison)}</p>
-      <div className={pane["tables"]}>
+      <p className={styles["note"]}>{summarizeAgreement(comparison)}</p>
+      <div className={styles["tables"]}>
         <Table
           caption={`Analytic model vs. simulation: ${shown.label}`}
           columns={columns}
@@ -131,7 +131,7 @@ export function ModelComparisonTable({ design, run, comparison, journey }: Model
           rowKey={(row) => `${subjectKey(row.part)} ${row.figure}`}
         />
       </div>
-      <p className={pane["note"]}>
+      <p className={styles["note"]}>
         ± is the half-width of the 95% confidence interval across runs.{" "}
         {missing === undefined
           ? ""
@@ -144,7 +144,7 @@ export function ModelComparisonTable({ design, run, comparison, journey }: Model
 function Verdict({ row }: { readonly row: ComparisonRow }) {
   const { symbol, label, tooltip } = verdictLabels[row.verdict];
   return (
-    <span className={pane["verdict"]} data-verdict={row.verdict} title={tooltip}>
+    <span className={styles["verdict"]} data-verdict={row.verdict} title={tooltip}>
       <b aria-hidden="true">{symbol}</b>
       <VisuallyHidden>{label}, </VisuallyHidden>
       {formatDeviation(row.deviation)}

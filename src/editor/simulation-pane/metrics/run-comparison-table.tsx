@@ -6,7 +6,7 @@ import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session
 import { SelectField } from "#src/editor/widgets/select-field.tsx";
 import { type Column, Table } from "#src/editor/widgets/table.tsx";
 import { formatSimulatedTime } from "../format-simulated-time.ts";
-import pane from "../pane.module.css";
+import styles from "../results.module.css";
 import { compareRuns, type RunDifference } from "./compare-runs.ts";
 import { displayScaleOf, formatMeasurement } from "./format-measurement.ts";
 import { formatConditions } from "./run-headline-text.ts";
@@ -35,9 +35,9 @@ export function RunComparisonTable({ design, run }: RunComparisonTableProps) {
       id: "figure",
       header: "Metric",
       cell: ({ subject, metric }) => (
-        <span className={pane["figure"]}>
+        <span className={styles["figure"]}>
           {metric}
-          <span className={pane["part"]}>
+          <span className={styles["part"]}>
             {subject.type === "journey" ? journeyName(design, subject.id) : nodeName(design, subject.id)}
           </span>
         </span>
@@ -49,15 +49,15 @@ export function RunComparisonTable({ design, run }: RunComparisonTableProps) {
       id: "verdict",
       header: "Difference",
       cell: (row) => (
-        <span className={pane["verdict"]} data-verdict={row.verdict} title={verdictTooltips[row.verdict]}>
+        <span className={styles["verdict"]} data-verdict={row.verdict} title={verdictTooltips[row.verdict]}>
           {row.verdict === "apart" ? formatDifference(row) : verdictLabels[row.verdict]}
         </span>
       ),
     },
   ];
   return (
-    <section className={pane["section"]} aria-label="Compare runs">
-      <div className={pane["bar"]}>
+    <section className={styles["section"]} aria-label="Compare runs">
+      <div className={styles["bar"]}>
         <h3>Compare runs</h3>
         <SelectField
           label="Earlier run"
@@ -71,11 +71,11 @@ export function RunComparisonTable({ design, run }: RunComparisonTableProps) {
         />
       </div>
       {rows === null ? (
-        <p className={pane["note"]}>Select an earlier run to compare its metrics and overlay it on the charts.</p>
+        <p className={styles["note"]}>Select an earlier run to compare its metrics and overlay it on the charts.</p>
       ) : (
         <>
-          <p className={pane["note"]}>{summarizeDifferences(rows)}</p>
-          <div className={pane["tables"]}>
+          <p className={styles["note"]}>{summarizeDifferences(rows)}</p>
+          <div className={styles["tables"]}>
             <Table
               caption={`Run ${comparedRun} compared with run ${run.number}`}
               columns={columns}
@@ -90,8 +90,8 @@ export function RunComparisonTable({ design, run }: RunComparisonTableProps) {
 }
 
 /** For example: "Run 2: 60 s, 1.5× peak load, scenario “Cache outage”". */
-function formatRunName(design: Design, { number, config: { options } }: SimulationRun): string {
-  return `Run ${number}: ${formatSimulatedTime(options.seconds)}, ${formatConditions(design, options)}`;
+function formatRunName(design: Design, run: SimulationRun): string {
+  return `Run ${run.number}: ${formatSimulatedTime(run.report?.seconds ?? run.config.options.seconds)}, ${formatConditions(design, run)}`;
 }
 
 function formatRunValue(row: RunDifference, side: "before" | "now"): string {

@@ -10,8 +10,8 @@ import type { SimulationComparison } from "#src/core/metrics/simulation/simulati
 import type { Measured, SimulatedJourney } from "#src/core/results/simulation-report.ts";
 import { formatDurationMs, formatMultiple } from "#src/core/util/format.ts";
 import { describeEffect } from "#src/core/what-if/format-effect.ts";
-import type { SimulationOptions } from "#src/editor/session/ports.ts";
 import type { SimulationRun } from "#src/editor/session/simulation-controller.ts";
+import { formatFailures } from "../format-failures.ts";
 import { formatSimulatedTime } from "../format-simulated-time.ts";
 import { formatAnalyticValue, formatMeasurement } from "./format-measurement.ts";
 
@@ -27,7 +27,7 @@ export function buildRunHeadline(design: Design, run: SimulationRun, journey: st
   if (state === "failed") {
     return { title: "Simulation failed", detail: run.failure ?? "", isWarning: true };
   }
-  const conditions = formatConditions(design, config.options);
+  const conditions = formatConditions(design, run);
   if (report === null) {
     const simulated = `${formatSimulatedTime(progress?.seconds ?? 0)} simulated so far, at ${conditions}`;
     const isLive = config.mode.type === "watch" || state === "running";
@@ -68,9 +68,13 @@ export function buildRunHeadline(design: Design, run: SimulationRun, journey: st
 }
 
 /** For example: "2× peak load, scenario “Black Friday”, what-if “Redis is down”". */
-export function formatConditions(design: Design, { load, scenario, whatIf }: SimulationOptions): string {
+export function formatConditions(design: Design, run: SimulationRun): string {
+  const { load, scenario, whatIf } = run.config.options;
+  const hasUnsavedEffects = scenario === null && run.effects.length > 0;
   return [
     `${formatMultiple(load)} peak load`,
+    ...(hasUnsavedEffects ? [`“${run.config.title ?? formatFailures(design, run.effects)}”`] : []),
+    ...(run.config.fixedDesign === undefined ? [] : ["with a fix"]),
     ...(scenario === null ? [] : [`scenario “${design.scenarios.get(scenario)?.name ?? scenario}”`]),
     ...(whatIf === undefined ? [] : [`what-if “${whatIf.map((effect) => describeEffect(design, effect)).join(", ")}”`]),
   ].join(", ");

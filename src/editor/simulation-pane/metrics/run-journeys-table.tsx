@@ -4,7 +4,7 @@ import { statusLabels } from "#src/core/metrics/simulation/completion-rate.ts";
 import { formatPercent, formatRate, NO_VALUE } from "#src/core/util/format.ts";
 import type { SimulationRun } from "#src/editor/session/simulation-controller.ts";
 import { type Column, Table } from "#src/editor/widgets/table.tsx";
-import pane from "../pane.module.css";
+import styles from "../results.module.css";
 import { type JourneyRow, journeyRows } from "./journey-rows.ts";
 
 interface RunJourneysTableProps {
@@ -37,11 +37,11 @@ export function RunJourneysTable({ design, run, journey, onSelect }: RunJourneys
 function CompletedCell({ row: { fraction, status, offeredPerSecond } }: { readonly row: JourneyRow }) {
   return (
     <>
-      <span className={pane["verdict"]} data-verdict={status === "ok" ? undefined : "off"}>
+      <span className={styles["verdict"]} data-verdict={status === "ok" ? undefined : "off"}>
         {status === "ok" ? "" : `${statusLabels[status]}: `}
         {formatPercent(fraction)}
       </span>
-      <span className={pane["part"]}>of {formatRate(offeredPerSecond)} offered</span>
+      <span className={styles["part"]}>of {formatRate(offeredPerSecond)} offered</span>
     </>
   );
 }

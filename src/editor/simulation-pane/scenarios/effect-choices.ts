@@ -1,5 +1,6 @@
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
+import { nodeName } from "#src/core/design/names.ts";
 import { edgeName } from "#src/core/what-if/format-effect.ts";
 
 type EffectType = ScenarioEffect["type"];
@@ -121,27 +122,38 @@ export interface EffectTarget {
   readonly name: string;
 }
 
+/** Returns true if this type of effect can apply to the component or connection. */
+export function appliesTo(design: Design, kindOf: KindOf, choice: EffectChoice, id: string): boolean {
+  const { targetType } = effectChoices[choice];
+  if (targetType === "edge") return design.edges.has(id) && design.edges.get(id)?.drawnOnly !== true;
+  const node = design.nodes.get(id);
+  const kind = kindOf(node?.kind ?? "");
+  if (targetType === null || node === undefined || kind === undefined) return false;
+  if (targetType === "container") return kind.isContainer;
+  if (choice === "cut-off") return kind.role !== "source";
+  if (kind.isContainer || kind.role === "source") return false;
+  if (targetType === "cache") return kind.hitRatio(node.settings ?? {}) !== null;
+  if (targetType === "scaling-part") return kind.serving(node.settings ?? {})?.autoscaling !== undefined;
+  return targetType === "part" || kind.serving(node.settings ?? {}) !== null;
+}
+
 /** Returns the items that this type of effect can apply to, in the design's order. */
 export function findEffectTargets(design: Design, kindOf: KindOf, choice: EffectChoice): readonly EffectTarget[] {
-  const { targetType } = effectChoices[choice];
-  if (targetType === null) return [];
-  if (targetType === "edge") {
-    return [...design.edges.values()]
-      .filter(({ drawnOnly }) => drawnOnly !== true)
-      .map(({ id }) => ({ id, name: edgeName(design, id) }));
-  }
-  return [...design.nodes.values()]
-    .filter((node) => {
-      const kind = kindOf(node.kind);
-      if (kind === undefined) return false;
-      if (targetType === "container") return kind.isContainer;
-      if (choice === "cut-off") return kind.role !== "source";
-      if (kind.isContainer || kind.role === "source") return false;
-      if (targetType === "cache") return kind.hitRatio(node.settings ?? {}) !== null;
-      if (targetType === "scaling-part") return kind.serving(node.settings ?? {})?.autoscaling !== undefined;
-      return targetType === "part" || kind.serving(node.settings ?? {}) !== null;
-    })
-    .map(({ id, name }) => ({ id, name: name ?? id }));
+  const isEdge = effectChoices[choice].targetType === "edge";
+  return [...(isEdge ? design.edges : design.nodes).keys()]
+    .filter((id) => appliesTo(design, kindOf, choice, id))
+    .map((id) => ({ id, name: isEdge ? edgeName(design, id) : nodeName(design, id) }));
+}
+
+/** Builds an effect with the default amount. Without `forMs`, it lasts until the end of the run. */
+export function buildEffect(choice: EffectChoice, target?: string, forMs?: number): Omit<ScenarioEffect, "atMs"> {
+  const { type, amount, hasEnd } = effectChoices[choice];
+  return {
+    type,
+    ...(target !== undefined && { target }),
+    ...(amount !== null && { amount: amount.defaultValue / amount.scale }),
+    ...(forMs !== undefined && hasEnd && { forMs }),
+  };
 }
 
 /**
@@ -153,15 +165,8 @@ export function withChoice(
   effect: ScenarioEffect,
   choice: EffectChoice,
 ): ScenarioEffect | null {
-  const { type, amount, targetType, hasEnd } = effectChoices[choice];
   const targets = findEffectTargets(design, kindOf, choice);
   const target = targets.find(({ id }) => id === effect.target) ?? targets[0];
-  if (targetType !== null && target === undefined) return null;
-  return {
-    type,
-    ...(target === undefined ? {} : { target: target.id }),
-    ...(amount === null ? {} : { amount: amount.defaultValue / amount.scale }),
-    ...(effect.atMs === undefined ? {} : { atMs: effect.atMs }),
-    ...(effect.forMs === undefined || !hasEnd ? {} : { forMs: effect.forMs }),
-  };
+  if (effectChoices[choice].targetType !== null && target === undefined) return null;
+  return { ...buildEffect(choice, target?.id, effect.forMs), ...(effect.atMs !== undefined && { atMs: effect.atMs }) };
 }

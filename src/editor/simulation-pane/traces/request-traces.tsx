@@ -4,7 +4,7 @@ import { formatDurationMs } from "#src/core/util/format.ts";
 import { useSimulationSetup } from "#src/editor/ui-store/simulation-setup.ts";
 import { type Column, Table } from "#src/editor/widgets/table.tsx";
 import { failureCauseLabels } from "../failure-cause-labels.ts";
-import pane from "../pane.module.css";
+import styles from "../results.module.css";
 import { type PickedTrace, pickTraces } from "./pick-traces.ts";
 import { TraceWaterfall } from "./trace-waterfall.tsx";
 
@@ -21,7 +21,7 @@ export function RequestTraces({ design, traces, journey }: RequestTracesProps) {
   const [setup, updateSetup] = useSimulationSetup();
   const picked = pickTraces(traces, journey);
   const shown = picked.find(({ key }) => key === setup.trace) ?? picked[0];
-  if (shown === undefined) return null;
+  if (shown === undefined) return <p className={styles["note"]}>No request of this journey has been traced yet.</p>;
   const columns: readonly Column<PickedTrace>[] = [
     { id: "why", header: "Request", cell: ({ reason }) => reasonLabels[reason] },
     {
@@ -34,8 +34,7 @@ export function RequestTraces({ design, traces, journey }: RequestTracesProps) {
     { id: "outcome", header: "Outcome", cell: ({ trace }) => formatOutcome(trace.outcome) },
   ];
   return (
-    <section className={pane["section"]} aria-label="Request traces">
-      <h3>Request traces</h3>
+    <>
       <Table
         caption="Sampled requests"
         columns={columns}
@@ -45,7 +44,7 @@ export function RequestTraces({ design, traces, journey }: RequestTracesProps) {
         onSelect={(trace) => updateSetup({ trace })}
       />
       <TraceWaterfall design={design} trace={shown.trace} outcome={formatOutcome(shown.trace.outcome)} />
-    </section>
+    </>
   );
 }
 

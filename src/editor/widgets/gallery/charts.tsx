@@ -111,14 +111,7 @@ export function Charts() {
   return (
     <>
       <Card title="Load slider" wide>
-        <LoadSlider
-          load={load}
-          peakRate={9240}
-          sustainable={1.28}
-          loadLimit={1.1}
-          onChange={setLoad}
-          onCommit={setLoad}
-        />
+        <LoadSlider load={load} peakRate={9240} saturationLoad={1.6} loadLimit={1.1} onChange={setLoad} />
       </Card>
       <Card title="Gauges in components" wide>
         <div className={styles["nodes"]}>

@@ -1,8 +1,8 @@
 import type { Design } from "#src/core/design/document.ts";
 import type { SimulationLogEntry } from "#src/core/results/simulation-report.ts";
 import { formatDurationMs } from "#src/core/util/format.ts";
-import { describeEventGroup, groupEvents } from "./event-text.ts";
-import styles from "./pane.module.css";
+import { describeEventGroup, groupEvents } from "../event-text.ts";
+import styles from "../results.module.css";
 
 const maxEvents = 30;
 
@@ -20,7 +20,7 @@ export function EventLog({
   return (
     <section className={styles["section"]}>
       <h3>Event log</h3>
-      <ol className={styles["happenings"]} aria-label="Event log">
+      <ol className={styles["events"]} aria-label="Event log">
         {shown.map((group, index) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: The list is append-only.
           <li key={index}>

@@ -1,18 +1,17 @@
-import { Eye, Pause, Play, Square } from "lucide-react";
+import { Pause, Play, Square } from "lucide-react";
 import { formatCount, formatNumber } from "#src/core/util/format.ts";
 import type { SimulationRun } from "#src/editor/session/simulation-controller.ts";
-import { playbackSlice } from "#src/editor/ui-store/playback.ts";
+import { isInProgress } from "#src/editor/ui-store/playback.ts";
 import { useSimulationSetup } from "#src/editor/ui-store/simulation-setup.ts";
-import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { NumberField } from "#src/editor/widgets/number-field.tsx";
 import { ProgressBar } from "#src/editor/widgets/progress-bar.tsx";
-import { formatSimulatedTime } from "./format-simulated-time.ts";
-import { SpeedControl } from "./live/speed-control.tsx";
-import styles from "./pane.module.css";
-import { useRunLength } from "./use-run-length.ts";
-import { useStartRun } from "./use-start-run.ts";
+import { SelectField } from "#src/editor/widgets/select-field.tsx";
+import { formatSimulatedTime } from "../format-simulated-time.ts";
+import styles from "../results.module.css";
+import { scenarioName } from "../scenarios/scenario-edits.ts";
+import { measuredRunLength, startMeasuredRun } from "./start-measured-run.ts";
 
 const maxSeconds = 3600;
 const maxReplications = 100;
@@ -21,58 +20,59 @@ const maxSeed = 2 ** 53;
 /** Shows the simulation settings, or the progress of an active run. */
 export function RunControls() {
   const run = useSession((state) => state.simulation.current);
-  const isActive = run !== null && (run.state === "running" || run.state === "paused");
-  return isActive ? <RunProgress run={run} /> : <RunSetupForm />;
+  return run !== null && isInProgress(run) ? <RunProgress run={run} /> : <RunSetupForm />;
 }
 
 function RunSetupForm() {
   const [setup, updateSetup] = useSimulationSetup();
-  const length = useRunLength();
-  const start = useStartRun();
-
+  const session = useSessionCommands();
+  const design = useSession((state) => state.design);
+  const report = useSession((state) => state.report);
+  const length = measuredRunLength({ design, report }, setup);
   return (
-    <div className={styles["section"]}>
-      <div className={styles["fields"]}>
-        <NumberField
-          label="Simulated time"
-          unit="s"
-          value={setup.seconds}
-          placeholder={formatNumber(length.seconds)}
-          stepFrom={length.seconds}
-          min={0.1}
-          max={maxSeconds}
-          onCommit={(seconds) => updateSetup({ seconds })}
-          onClear={() => updateSetup({ seconds: null })}
-        />
-        <NumberField
-          label="Runs"
-          value={setup.replications}
-          placeholder={formatNumber(length.replications)}
-          stepFrom={length.replications}
-          min={1}
-          max={maxReplications}
-          integer
-          onCommit={(replications) => updateSetup({ replications })}
-          onClear={() => updateSetup({ replications: null })}
-        />
-        <NumberField
-          label="Seed"
-          value={setup.seed}
-          min={-maxSeed}
-          max={maxSeed}
-          integer
-          onCommit={(seed) => updateSetup({ seed })}
-        />
-      </div>
-      <div className={styles["buttons"]}>
-        <Button variant="primary" icon={<Play size={14} />} onClick={() => start("measure")}>
-          Run
-        </Button>
-        <Button icon={<Eye size={14} />} onClick={() => start("watch")}>
-          Watch
-        </Button>
-        <span className={styles["note"]}>Run computes all runs at full speed. Watch animates one on the canvas.</span>
-      </div>
+    <div className={styles["fields"]}>
+      <SelectField
+        label="Scenario"
+        value={design.scenarios.get(setup.scenario ?? "")?.id ?? ""}
+        options={[
+          { value: "", label: "Normal operation" },
+          ...[...design.scenarios.values()].map((each) => ({ value: each.id, label: scenarioName(each) })),
+        ]}
+        onChange={(id) => updateSetup({ scenario: id === "" ? null : id })}
+      />
+      <NumberField
+        label="Simulated time"
+        unit="s"
+        value={setup.seconds}
+        placeholder={formatNumber(length.seconds)}
+        stepFrom={length.seconds}
+        min={0.1}
+        max={maxSeconds}
+        onCommit={(seconds) => updateSetup({ seconds })}
+        onClear={() => updateSetup({ seconds: null })}
+      />
+      <NumberField
+        label="Runs"
+        value={setup.replications}
+        placeholder={formatNumber(length.replications)}
+        stepFrom={length.replications}
+        min={1}
+        max={maxReplications}
+        integer
+        onCommit={(replications) => updateSetup({ replications })}
+        onClear={() => updateSetup({ replications: null })}
+      />
+      <NumberField
+        label="Seed"
+        value={setup.seed}
+        min={-maxSeed}
+        max={maxSeed}
+        integer
+        onCommit={(seed) => updateSetup({ seed })}
+      />
+      <Button variant="primary" icon={<Play size={14} />} onClick={() => startMeasuredRun(session)}>
+        Run
+      </Button>
     </div>
   );
 }
@@ -81,7 +81,6 @@ function RunProgress({ run }: { readonly run: SimulationRun }) {
   const session = useSessionCommands();
   const { progress, config, state } = run;
   const isWatched = config.mode.type === "watch";
-  const isShown = useUi(playbackSlice, (now) => now.run === run.number);
   return (
     <div className={styles["running"]}>
       <ProgressBar label="Simulating" value={progress?.done ?? null} delayMs={0} />
@@ -105,7 +104,6 @@ function RunProgress({ run }: { readonly run: SimulationRun }) {
             Stop
           </Button>
         )}
-        {isWatched && !isShown ? <SpeedControl /> : null}
       </div>
     </div>
   );

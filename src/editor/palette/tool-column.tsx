@@ -1,3 +1,0 @@
-import { DrawingTools } from "./drawing-tools.tsx";
-
-export const ToolColumn = DrawingTools;

@@ -1,0 +1,72 @@
+import { describe, expect, test } from "vitest";
+import { followSession } from "#tests/support/editor/session.ts";
+import { seriesPoint } from "#tests/support/series-points.ts";
+import { sketchFrom } from "#tests/support/sketches.ts";
+import { playbackCommands } from "../ui-store/playback.ts";
+import { simulationBlockerSlice } from "../ui-store/simulation-setup.ts";
+import { uiStore } from "../ui-store/ui-store.ts";
+import { recover, shownRun, simulate, simulateOutage } from "./simulate.ts";
+
+const design = sketchFrom("users 100/s -> api -> postgres");
+const [, api = "", db = ""] = design.nodes.keys();
+
+function open() {
+  const { session, simulator, state } = followSession(design, "Read-only");
+  const playback = playbackCommands(session);
+  function playUntil(seconds: number): void {
+    const points = Array.from({ length: seconds }, (_, second) => seriesPoint(second));
+    const counts = { phase: "measuring", done: 0, events: 0, eventsPerSecond: 0, inFlight: 0 } as const;
+    simulator.listener({ type: "progress", progress: { ...counts, seconds, points, eventLog: [], traces: [] } });
+    playback.advance(seconds * 1000);
+  }
+  function requestedEffects() {
+    const request = simulator.requests.at(-1);
+    return request?.design.scenarios.get(request.options.scenario ?? "")?.effects;
+  }
+  return { session, simulator, state, playback, playUntil, requestedEffects };
+}
+
+describe("simulate", () => {
+  test("fails a component after 10 s without changing the design or its analysis", () => {
+    const { session, state, requestedEffects } = open();
+    simulateOutage(session, db);
+    expect(requestedEffects()).toEqual([{ type: "down", target: db, atMs: 10_000 }]);
+    expect(state().design).toBe(design);
+    expect(state().whatIfEffects).toEqual([]);
+  });
+
+  test("runs a fixed copy for long enough to show its recovery", () => {
+    const { session, simulator, state } = open();
+    const fixedDesign = sketchFrom("users 100/s -> api x3 -> postgres");
+    simulate(session, [{ type: "down", target: db }], { fixedDesign, recoveryMs: 120_000 });
+    expect(simulator.requests[0]?.design.nodes).toBe(fixedDesign.nodes);
+    expect(simulator.requests[0]?.options.seconds).toBe(150);
+    expect(state().design).toBe(design);
+  });
+
+  test("injects an outage into the simulation that's playing", () => {
+    const { session, simulator, playUntil } = open();
+    simulate(session);
+    playUntil(20);
+    simulateOutage(session, api);
+    expect(simulator.commands).toEqual([`down ${api}`]);
+    expect(shownRun(session)?.effects).toEqual([{ type: "down", target: api, atMs: 20_000 }]);
+  });
+
+  test("runs again to recover at an earlier playhead", () => {
+    const { session, simulator, playback, playUntil, requestedEffects } = open();
+    simulateOutage(session, db);
+    playUntil(55);
+    playback.seek(40_000);
+    recover(session, null);
+    expect(requestedEffects()).toEqual([{ type: "down", target: db, atMs: 10_000, forMs: 30_000 }]);
+    expect(simulator.requests[1]).toMatchObject({ options: { seconds: 70 }, mode: { skipSeconds: 40 } });
+  });
+
+  test("explains why a view can't simulate", () => {
+    const { session, simulator, state } = open();
+    uiStore(session).set(simulationBlockerSlice, "Not here.");
+    simulate(session);
+    expect([simulator.requests, state().notice?.text]).toEqual([[], "Not here."]);
+  });
+});

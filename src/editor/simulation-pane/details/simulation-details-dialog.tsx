@@ -1,0 +1,125 @@
+import { Download, Film } from "lucide-react";
+import type { Design } from "#src/core/design/document.ts";
+import { simulationResultsJson } from "#src/core/metrics/simulation/simulation-results-json.ts";
+import type { SimulationReport } from "#src/core/results/simulation-report.ts";
+import { formatCount } from "#src/core/util/format.ts";
+import type { SimulationRun } from "#src/editor/session/simulation-controller.ts";
+import { download } from "#src/editor/shared/download.ts";
+import { fileName } from "#src/editor/shared/file-name.ts";
+import { useSimulationSetup } from "#src/editor/ui-store/simulation-setup.ts";
+import { useAction, useSession } from "#src/editor/ui-store/use-session.ts";
+import { Button } from "#src/editor/widgets/button.tsx";
+import { Dialog } from "#src/editor/widgets/dialog.tsx";
+import { RunCharts } from "../charts/run-charts.tsx";
+import { ModelComparisonTable } from "../metrics/model-comparison-table.tsx";
+import { RunComparisonTable } from "../metrics/run-comparison-table.tsx";
+import { RunJourneysTable } from "../metrics/run-journeys-table.tsx";
+import styles from "../results.module.css";
+import { useThrottledRun } from "../use-throttled-run.ts";
+import { EventLog } from "./event-log.tsx";
+import { ReplayButton } from "./replay-button.tsx";
+import { RunControls } from "./run-controls.tsx";
+import { RunHeadline } from "./run-headline.tsx";
+
+/** Shows all results of the latest run, and starts measured runs. */
+export function SimulationDetailsDialog({ onClose }: { readonly onClose: () => void }) {
+  const design = useSession((state) => state.design);
+  const run = useSession((state) => state.simulation.current);
+  return (
+    <Dialog open title="Simulation details" width="large" onClose={onClose}>
+      <div className={styles["page"]}>
+        <RunControls />
+        <RunHeadline />
+        {run === null ? null : <Results design={run.config.fixedDesign ?? design} run={run} onClose={onClose} />}
+      </div>
+    </Dialog>
+  );
+}
+
+/** Describes a run's warm-up, event count, and seed. */
+function describeRun({ warmUp, events, eventsPerSecond, seed }: SimulationReport): string {
+  const pace = eventsPerSecond === null ? "" : ` (${formatCount(eventsPerSecond)}/s)`;
+  const warmUpText = warmUp.how === "none" ? "No warm-up." : `Warm-up: ${warmUp.inWords}`;
+  return `${warmUpText} ${formatCount(events)} events${pace}; seed ${seed}.`;
+}
+
+interface ResultsProps {
+  readonly design: Design;
+  readonly run: SimulationRun;
+  readonly onClose: () => void;
+}
+
+function Results({ design, run: newest, onClose }: ResultsProps) {
+  const run = useThrottledRun(newest);
+  const [setup, updateSetup] = useSimulationSetup();
+  const earlier = useSession(
+    ({ simulation }) => simulation.earlier.find(({ number }) => number === simulation.comparedWith) ?? null,
+  );
+  const ids = run.points[0]?.journeys.map(({ id }) => id) ?? [];
+  const journey = ids.find((id) => id === setup.journey) ?? ids[0];
+  if (journey === undefined) return null;
+  return (
+    <>
+      <section className={styles["section"]} aria-label="Metrics over time">
+        <div className={styles["bar"]}>
+          <h3>Metrics over time</h3>
+          <span className={styles["buttons"]}>
+            <ExportResultsButton run={run} />
+            <ExportAnimationButton onClose={onClose} />
+            <ReplayButton run={run} onReplay={onClose} />
+          </span>
+        </div>
+        {ids.length === 1 ? null : (
+          <RunJourneysTable
+            design={design}
+            run={run}
+            journey={journey}
+            onSelect={(id) => updateSetup({ journey: id, componentKey: null })}
+          />
+        )}
+        {run.report === null ? null : <p className={styles["note"]}>{describeRun(run.report)}</p>}
+        <RunCharts design={design} run={run} earlier={earlier} journey={journey} />
+      </section>
+      <EventLog design={design} events={run.eventLog} />
+      {run.comparison === null ? null : (
+        <ModelComparisonTable design={design} run={run} comparison={run.comparison} journey={journey} />
+      )}
+      {run.report === null ? null : <RunComparisonTable design={design} run={run} />}
+    </>
+  );
+}
+
+/** Downloads the run's results in the same JSON format as the CLI. */
+function ExportResultsButton({ run: { report, comparison, number } }: { readonly run: SimulationRun }) {
+  const name = useSession((state) => state.design.name);
+  if (report === null || comparison === null) return null;
+  return (
+    <Button
+      size="small"
+      icon={<Download size={13} />}
+      onClick={() =>
+        download(fileName(`${name} simulation ${number}`, "json"), simulationResultsJson(report, comparison))
+      }
+    >
+      Export results
+    </Button>
+  );
+}
+
+/** Closes the dialog, which would cover the export's progress messages. */
+function ExportAnimationButton({ onClose }: { readonly onClose: () => void }) {
+  const exportAnimation = useAction("export-film");
+  if (exportAnimation === null || exportAnimation.disabledReason !== null) return null;
+  return (
+    <Button
+      size="small"
+      icon={<Film size={13} />}
+      onClick={() => {
+        exportAnimation.action.run();
+        onClose();
+      }}
+    >
+      Export GIF
+    </Button>
+  );
+}

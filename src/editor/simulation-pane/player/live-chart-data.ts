@@ -1,0 +1,97 @@
+import { replicaSetId } from "#src/core/design/replica-set-id.ts";
+import { type LiveJourney, type LiveTraffic, trafficAt } from "#src/core/metrics/simulation/live-traffic.ts";
+import type { SeriesPoint } from "#src/core/results/simulation-report.ts";
+import { formatCount, formatDurationMs, formatUtilization, NO_VALUE } from "#src/core/util/format.ts";
+
+export interface ChartSample {
+  readonly value: number | null;
+  readonly isAlert: boolean;
+}
+
+export interface LiveChartData {
+  readonly title: string;
+  /** The value at the playhead, and the text after it. */
+  readonly valueText: string;
+  readonly note: string;
+  /** One sample per time series point, up to the playhead. */
+  readonly samples: readonly ChartSample[];
+  /** A dashed line: either a constant or one value per sample. */
+  readonly reference: { readonly label: string; readonly values: readonly number[] } | null;
+  readonly formatTick: (value: number) => string;
+}
+
+const trafficByPoint = new WeakMap<SeriesPoint, ReturnType<typeof trafficAt>>();
+
+function trafficSeries(points: readonly SeriesPoint[]): readonly ReturnType<typeof trafficAt>[] {
+  return points.map((point, index) => {
+    const traffic = trafficByPoint.get(point) ?? trafficAt(points, index);
+    trafficByPoint.set(point, traffic);
+    return traffic;
+  });
+}
+
+/** Charts successful against offered requests. */
+export function successChart(points: readonly SeriesPoint[]): LiveChartData {
+  const totals = trafficSeries(points).map(({ total }) => total);
+  const now: LiveTraffic | undefined = totals.at(-1);
+  return {
+    title: now?.status === "falling-behind" ? "Successful (backlog grows)" : "Successful requests",
+    valueText: now === undefined ? NO_VALUE : formatCount(now.successfulPerSecond),
+    note: now === undefined ? "" : `of ${formatCount(now.offeredPerSecond)} req/s`,
+    samples: totals.map(({ successfulPerSecond, status }) => ({
+      value: successfulPerSecond,
+      isAlert: status !== "ok",
+    })),
+    reference: { label: "Offered", values: totals.map(({ offeredPerSecond }) => offeredPerSecond) },
+    formatTick: (rate) => (rate >= 1000 && rate < 1e6 ? `${formatCount(rate / 1000)}k` : formatCount(rate)),
+  };
+}
+
+export interface ChartedJourney {
+  readonly id: string;
+  /** Null if it's the only journey. */
+  readonly name: string | null;
+  readonly sloMs: number | null;
+}
+
+/** Charts the p99 latency of one journey's successful requests. */
+export function latencyChart(points: readonly SeriesPoint[], { id, name, sloMs }: ChartedJourney): LiveChartData {
+  const history = trafficSeries(points).map(({ journeys }) => journeys.get(id));
+  const now = history.at(-1);
+  const isAlert = ({ p99Ms, status, errorRate }: LiveJourney): boolean => {
+    if (p99Ms === null) return status !== "ok";
+    // Failed requests count against the SLO, so more than 1% of them misses it.
+    return sloMs === null ? status === "falling-behind" : p99Ms > sloMs || errorRate > 0.01;
+  };
+  return {
+    title: name === null ? "p99 latency" : `p99 latency, ${name}`,
+    valueText: formatDurationMs(now?.p99Ms ?? null),
+    note: now === undefined ? "" : describeMissingRequests(now),
+    samples: history.map((each) => ({ value: each?.p99Ms ?? null, isAlert: each !== undefined && isAlert(each) })),
+    reference: sloMs === null ? null : { label: `SLO ${formatDurationMs(sloMs)}`, values: [sloMs] },
+    formatTick: (ms) => (ms === 0 ? "0" : formatDurationMs(ms)),
+  };
+}
+
+function describeMissingRequests({ p99Ms, status }: LiveJourney): string {
+  if (p99Ms === null) return status === "ok" ? "" : "(none succeed)";
+  return status === "failing" ? "(excludes errors)" : "";
+}
+
+/** Charts a component's offered utilization. For a database, it's the higher of the primaries' and the replicas'. */
+export function utilizationChart(points: readonly SeriesPoint[], id: string, name: string | null): LiveChartData {
+  const indices = [id, replicaSetId(id)].map((each) => points[0]?.nodes.findIndex((node) => node.id === each) ?? -1);
+  const samples = points.map(({ nodes }): ChartSample => {
+    const loads = indices.flatMap((index) => nodes[index]?.offeredUtilization ?? []);
+    const value = loads.length === 0 ? null : Math.max(...loads);
+    return { value, isAlert: value !== null && value >= 1 };
+  });
+  return {
+    title: name === null ? "Utilization" : `${name} utilization`,
+    valueText: formatUtilization(samples.at(-1)?.value ?? null),
+    note: "",
+    samples,
+    reference: { label: "Capacity", values: [1] },
+    formatTick: (fraction) => (fraction === 0 ? "0" : `${formatCount(fraction * 100)}%`),
+  };
+}

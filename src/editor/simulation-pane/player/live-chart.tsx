@@ -1,0 +1,93 @@
+import { useId } from "react";
+import { formatSimulatedTime } from "../format-simulated-time.ts";
+import { fitAxis, splitLine } from "./chart-geometry.ts";
+import type { FailurePeriod } from "./failure-periods.ts";
+import styles from "./live-chart.module.css";
+import type { LiveChartData } from "./live-chart-data.ts";
+
+interface LiveChartProps {
+  readonly data: LiveChartData;
+  readonly periods: readonly FailurePeriod[];
+  readonly totalMs: number;
+  /** The simulated time per sample. */
+  readonly pointMs: number;
+}
+
+/** A small chart with its current value. Positions are percentages, so it needs no measurements. */
+export function LiveChart({ data, periods, totalMs, pointMs }: LiveChartProps) {
+  const { title, valueText, note, samples, reference, formatTick } = data;
+  const gradientId = useId();
+  const { max, ticks } = fitAxis([...samples.flatMap(({ value }) => value ?? []), ...(reference?.values ?? [])]);
+  const xAt = (ms: number): number => Math.min(100, (ms / totalMs) * 100);
+  const xOf = (index: number): number => xAt((index + 1) * pointMs);
+  const yOf = (value: number): number => 100 - (value / max) * 100;
+  const toPath = (vertices: readonly (readonly [number, number])[]): string =>
+    `M${vertices.map(([index, value]) => `${xOf(index).toFixed(2)},${yOf(value).toFixed(2)}`).join("L")}`;
+  const last = samples.at(-1);
+  const [firstReference] = reference?.values ?? [];
+  const referenceY = yOf(reference?.values.at(-1) ?? 0);
+  const markers = periods.filter(({ startMs }) => startMs <= totalMs);
+  return (
+    <figure className={styles["chart"]} aria-label={title} data-alert={last?.isAlert === true}>
+      <figcaption>
+        <span className={styles["title"]}>{title}</span> <b>{valueText}</b> <span>{note}</span>
+      </figcaption>
+      <div className={styles["plot"]} aria-hidden="true">
+        <svg viewBox="0 0 100 100" preserveAspectRatio="none" aria-hidden="true">
+          <linearGradient id={gradientId} x2="0" y2="1">
+            <stop stopOpacity="0.34" />
+            <stop offset="1" stopOpacity="0.02" />
+          </linearGradient>
+          <path className={styles["grid"]} d={ticks.map((tick) => `M0,${yOf(tick)}H100`).join("")} />
+          <path className={styles["marker"]} d={markers.map(({ startMs }) => `M${xAt(startMs)},0V100`).join("")} />
+          {firstReference === undefined ? null : (
+            <path
+              className={styles["reference"]}
+              d={`${toPath([firstReference, ...(reference?.values ?? [])].map((value, index) => [index - 1, value]))}H100`}
+            />
+          )}
+          {splitLine(samples).map(({ isAlert, vertices }) => {
+            const start = vertices[0]?.[0] ?? 0;
+            const line = toPath(vertices);
+            return (
+              <g key={start} className={styles[isAlert ? "alert" : "normal"]}>
+                <path d={`${line}V100H${xOf(start)}Z`} fill={isAlert ? `url(#${gradientId})` : undefined} />
+                <path className={styles["line"]} d={line} />
+              </g>
+            );
+          })}
+        </svg>
+        {ticks.map((tick) => (
+          <span key={tick} className={styles["valueLabel"]} style={{ top: `${yOf(tick)}%` }}>
+            {samples.length > 0 || tick === 0 ? formatTick(tick) : ""}
+          </span>
+        ))}
+        {firstReference === undefined ? null : (
+          <span className={styles["referenceLabel"]} data-below={referenceY < 25} style={{ top: `${referenceY}%` }}>
+            {reference?.label}
+          </span>
+        )}
+        {last?.value == null ? null : (
+          <span className={styles["dot"]} style={{ left: `${xOf(samples.length - 1)}%`, top: `${yOf(last.value)}%` }} />
+        )}
+        <TimeLabels first={markers[0]} totalMs={totalMs} />
+      </div>
+    </figure>
+  );
+}
+
+/** Labels the start, the end, and the first failure, which hides a label that it would overlap. */
+function TimeLabels({ first, totalMs }: { readonly first: FailurePeriod | undefined; readonly totalMs: number }) {
+  const position = first === undefined ? null : first.startMs / totalMs;
+  return (
+    <div className={styles["timeLabels"]}>
+      <span>{position !== null && position < 0.13 ? "" : formatSimulatedTime(0)}</span>
+      {first === undefined || position === null ? null : (
+        <span className={styles["markerLabel"]} data-before={position > 0.45} style={{ left: `${position * 100}%` }}>
+          {formatSimulatedTime(Math.round(first.startMs / 1000))}: {first.label}
+        </span>
+      )}
+      <span>{position !== null && position > 0.8 ? "" : formatSimulatedTime(totalMs / 1000)}</span>
+    </div>
+  );
+}

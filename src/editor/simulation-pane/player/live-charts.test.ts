@@ -1,0 +1,59 @@
+import { describe, expect, test } from "vitest";
+import { journeyPoint, nodePoint, seriesPoint } from "#tests/support/series-points.ts";
+import { fitAxis, splitLine } from "./chart-geometry.ts";
+import { failurePeriods } from "./failure-periods.ts";
+import { latencyChart, successChart, utilizationChart } from "./live-chart-data.ts";
+
+const alerts = ({ samples }: ReturnType<typeof successChart>) => samples.map(({ isAlert }) => isAlert);
+
+describe("live charts", () => {
+  test("successful requests turn red if requests pile up without failing", () => {
+    const points = [1000, 1000, 300].map((completedPerSecond, second) =>
+      seriesPoint(second, { journeys: [journeyPoint("read", { completedPerSecond })] }),
+    );
+    expect(successChart(points)).toMatchObject({ valueText: "300", note: "of 1,000 req/s" });
+    expect(alerts(successChart(points))).toEqual([false, false, true]);
+  });
+
+  test("latency turns red above the SLO, and if no request succeeds", () => {
+    const failing = { completedPerSecond: 0, failedPerSecond: 1000, latencyMs: { mean: null, p50: null, p99: null } };
+    const points = [{}, { latencyMs: { mean: 5, p50: 4, p99: 300 } }, failing].map((overrides, second) =>
+      seriesPoint(second, { journeys: [journeyPoint("read", overrides)] }),
+    );
+    const chart = latencyChart(points, { id: "read", name: null, sloMs: 200 });
+    expect(alerts(chart)).toEqual([false, true, true]);
+    expect(chart.note).toBe("(none succeed)");
+  });
+
+  test("utilization exceeds 100% and uses a database's replicas if they're busier", () => {
+    const nodes = [nodePoint("db", { utilization: 0.4 }), nodePoint("db/replicas", { offeredUtilization: 2.98 })];
+    expect(utilizationChart([seriesPoint(0, { nodes })], "db", "DB").valueText).toBe("298%");
+  });
+
+  test("a line splits at gaps and color changes", () => {
+    const samples = [1, 1, 5, null, 2].map((value) => ({ value, isAlert: value === 5 }));
+    expect(splitLine(samples).map(({ isAlert, vertices }) => [isAlert, vertices.join(" ")])).toEqual([
+      [false, "-1,1 0,1 1,1"],
+      [true, "1,1 2,5"],
+      [false, "3,2 4,2"],
+    ]);
+  });
+
+  test("the value axis has round ticks, even without data", () => {
+    expect(fitAxis([20_500]).ticks).toEqual([0, 10_000, 20_000]);
+    expect(fitAxis([0.69, 1]).ticks).toEqual([0, 0.5, 1]);
+    expect(fitAxis([]).max).toBe(1);
+  });
+
+  test("a failover ends the outage that's marked on the timeline", () => {
+    const failover = { atSeconds: 25, type: "took-over", node: "db", edge: null, amount: 0 } as const;
+    const effects = [
+      { type: "down", target: "db", atMs: 10_000 },
+      { type: "traffic", amount: 2, atMs: 5000, forMs: 1000 },
+    ] as const;
+    expect(failurePeriods(effects, [failover])).toEqual([
+      { startMs: 5000, endMs: 6000, label: "2× traffic" },
+      { startMs: 10_000, endMs: 25_000, label: "outage" },
+    ]);
+  });
+});

@@ -1,0 +1,62 @@
+import { memo, useState } from "react";
+import { journeyName, nodeName } from "#src/core/design/names.ts";
+import { bottleneckOf } from "#src/core/metrics/headline-metrics.ts";
+import { isLiveOverloaded, type LiveState, secondsPerPoint } from "#src/core/metrics/simulation/live-state.ts";
+import { selectedOrWorstJourney } from "#src/core/metrics/worst-journey.ts";
+import { useShownRun } from "#src/editor/shared/simulate.ts";
+import { selectedJourneySlice } from "#src/editor/ui-store/pane-slices.ts";
+import { playbackSlice } from "#src/editor/ui-store/playback.ts";
+import { useUi } from "#src/editor/ui-store/ui-store.ts";
+import { useSession } from "#src/editor/ui-store/use-session.ts";
+import type { FailurePeriod } from "./failure-periods.ts";
+import styles from "./live-chart.module.css";
+import { LiveChart } from "./live-chart.tsx";
+import { latencyChart, successChart, utilizationChart } from "./live-chart-data.ts";
+
+interface LiveChartsProps {
+  readonly periods: readonly FailurePeriod[];
+  readonly totalMs: number;
+}
+
+/** Charts the run up to the playhead. It renders once per time series point. */
+export const LiveCharts = memo(function LiveCharts({ periods, totalMs }: LiveChartsProps) {
+  const live = useUi(playbackSlice, (state) => state.live);
+  const allPoints = useShownRun((run) => run.points) ?? [];
+  const fixedDesign = useShownRun((run) => run.config.fixedDesign);
+  const selectedJourney = useUi(selectedJourneySlice);
+  const design = useSession((state) => fixedDesign ?? state.design);
+  const report = useSession((state) => state.report);
+  const bottleneck = useChartedBottleneck(live) ?? (report === null ? null : bottleneckOf(report));
+  const journeyId =
+    (report === null ? null : selectedOrWorstJourney(report, selectedJourney, "latency")?.id) ??
+    [...design.journeys.keys()][0] ??
+    "";
+  const journey = {
+    id: journeyId,
+    name: design.journeys.size > 1 ? journeyName(design, journeyId) : null,
+    sloMs: design.journeys.get(journeyId)?.latencyTargets?.find(({ percentile }) => percentile === 99)?.ms ?? null,
+  };
+  const points = allPoints.slice(0, (live?.pointIndex ?? -1) + 1);
+  const axis = { periods, totalMs, pointMs: secondsPerPoint(allPoints) * 1000 };
+  return (
+    <div className={styles["charts"]}>
+      <LiveChart {...axis} data={successChart(points)} />
+      <LiveChart {...axis} data={latencyChart(points, journey)} />
+      <LiveChart
+        {...axis}
+        data={utilizationChart(points, bottleneck ?? "", bottleneck === null ? null : nodeName(design, bottleneck))}
+      />
+    </div>
+  );
+});
+
+/** Returns the bottleneck. After an overload, it stays on the component that was overloaded, to show its recovery. */
+function useChartedBottleneck(live: LiveState | null): string | null {
+  const run = useUi(playbackSlice, (state) => state.run);
+  const [overloaded, setOverloaded] = useState<{ readonly run: number | null; readonly id: string } | null>(null);
+  const id = live?.bottleneck ?? null;
+  const node = live?.nodes.get(id ?? "");
+  const isOverloaded = id !== null && node !== undefined && isLiveOverloaded(node);
+  if (isOverloaded && (overloaded?.id !== id || overloaded.run !== run)) setOverloaded({ run, id });
+  return !isOverloaded && overloaded?.run === run ? overloaded.id : id;
+}

@@ -1,0 +1,137 @@
+import { Pause, Play, RotateCcw, X } from "lucide-react";
+import { useEffect, useMemo, useRef } from "react";
+import { formatMultiple } from "#src/core/util/format.ts";
+import type { SimulationRun } from "#src/editor/session/simulation-controller.ts";
+import { recover, useShownRun } from "#src/editor/shared/simulate.ts";
+import { availableUntilMs, isInProgress, playbackSlice, usePlaybackCommands } from "#src/editor/ui-store/playback.ts";
+import { useUi } from "#src/editor/ui-store/ui-store.ts";
+import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { Button } from "#src/editor/widgets/button.tsx";
+import { SegmentedControl } from "#src/editor/widgets/segmented-control.tsx";
+import { formatFailures } from "../format-failures.ts";
+import { type FailurePeriod, failurePeriods } from "./failure-periods.ts";
+import { InjectFailureButton } from "./inject-failure-button.tsx";
+import { LiveCharts } from "./live-charts.tsx";
+import styles from "./player.module.css";
+import { PlayerAnnouncer } from "./player-announcer.tsx";
+import { PlayerMenu } from "./player-menu.tsx";
+import { Timeline } from "./timeline.tsx";
+import { useEscapeToStop } from "./use-escape-to-stop.ts";
+import { usePlaybackClock } from "./use-playback-clock.ts";
+import { useRunLifecycle } from "./use-run-lifecycle.ts";
+
+/** Controls the simulation that the canvas shows, and charts it. */
+export function Player({ onClose }: { readonly onClose: () => void }) {
+  usePlaybackClock();
+  useRunLifecycle();
+  useEscapeToStop(onClose);
+  const effects = useShownRun((run) => run.effects);
+  const events = useShownRun((run) => run.eventLog);
+  const totalMs = useShownRun(totalMsOf) ?? 0;
+  const periods = useMemo(() => failurePeriods(effects ?? [], events ?? []), [effects, events]);
+  return (
+    <section className={styles["player"]} aria-label="Simulation" data-player>
+      <div className={styles["controls"]}>
+        <PlayButton />
+        <Title />
+        <Timeline periods={periods} totalMs={totalMs} />
+        <SpeedControl />
+        <div className={styles["actions"]}>
+          <InjectFailureButton />
+          <RecoverButton periods={periods} />
+          <Button icon={<X />} aria-keyshortcuts="Escape" title="Stop (Esc)" onClick={onClose}>
+            <span className={styles["optional"]}>Stop</span>
+          </Button>
+          <PlayerMenu />
+        </div>
+      </div>
+      <LiveCharts periods={periods} totalMs={totalMs} />
+      <PlayerAnnouncer />
+    </section>
+  );
+}
+
+function totalMsOf(run: SimulationRun): number {
+  return Math.max(1, isInProgress(run) ? run.config.options.seconds * 1000 : availableUntilMs(run));
+}
+
+function PlayButton() {
+  const playback = usePlaybackCommands();
+  const button = useRef<HTMLButtonElement>(null);
+  const isRunning = useShownRun((run) => run.state === "running") === true;
+  const isAdvancing = useUi(playbackSlice, ({ isLive, isPlaying }) => (isLive ? isRunning : isPlaying));
+  // The player replaces the Simulate button, which loses its focus.
+  useEffect(() => {
+    if (document.activeElement === document.body) button.current?.focus({ preventScroll: true });
+  }, []);
+  return (
+    <Button
+      ref={button}
+      variant="contrast"
+      className={styles["play"]}
+      aria-label={isAdvancing ? "Pause" : "Play"}
+      icon={isAdvancing ? <Pause /> : <Play />}
+      onClick={() => playback.setPlaying(!isAdvancing)}
+    />
+  );
+}
+
+function Title() {
+  const config = useShownRun((run) => run.config);
+  const effects = useShownRun((run) => run.effects) ?? [];
+  const subject = useSession(
+    ({ design }) =>
+      config?.title ??
+      design.scenarios.get(config?.options.scenario ?? "")?.name ??
+      formatFailures(config?.fixedDesign ?? design, [...(config?.options.whatIf ?? []), ...effects]),
+  );
+  const load = config?.options.load ?? 1;
+  const conditions = [
+    ...(config?.fixedDesign === undefined || config.title !== undefined ? [] : ["with fix"]),
+    ...(load === 1 ? [] : [`at ${formatMultiple(load)} load`]),
+  ].join(" ");
+  return (
+    <h2 className={styles["title"]} title={`Simulating ${subject} ${conditions}`.trim()}>
+      <span className={styles["verb"]}>Simulating </span>
+      <b>{subject}</b>
+      {conditions === "" ? null : <span className={styles["conditions"]}> {conditions}</span>}
+    </h2>
+  );
+}
+
+const speedOptions = [
+  { value: "1", label: "1×" },
+  { value: "10", label: "10×" },
+  { value: "max", label: "Max" },
+];
+const slowMotionOption = { value: "0.1", label: "0.1×" };
+
+function SpeedControl() {
+  const playback = usePlaybackCommands();
+  const speed = useUi(playbackSlice, (state) => String(state.selectedSpeed));
+  return (
+    <SegmentedControl
+      label="Speed"
+      value={speed}
+      options={speed === slowMotionOption.value ? [slowMotionOption, ...speedOptions] : speedOptions}
+      onChange={(next) => playback.setSpeed(next === "max" ? next : Number(next))}
+    />
+  );
+}
+
+function RecoverButton({ periods }: { readonly periods: readonly FailurePeriod[] }) {
+  const session = useSessionCommands();
+  const hasFailure = useUi(playbackSlice, ({ atMs }) =>
+    periods.some(({ startMs, endMs }) => startMs <= atMs && atMs < endMs),
+  );
+  return (
+    <Button
+      icon={<RotateCcw />}
+      aria-disabled={!hasFailure}
+      title={hasFailure ? "Recover from all failures" : "No failure is active"}
+      onClick={() => hasFailure && recover(session, null)}
+    >
+      <span className={styles["optional"]}>Recover</span>
+    </Button>
+  );
+}

@@ -1,0 +1,78 @@
+import { useEffect } from "react";
+import { hasTraffic } from "#src/core/compile/has-traffic.ts";
+import { MAX_VISITS } from "#src/core/engine/simulation/results/visit-limit.ts";
+import { formatCount } from "#src/core/util/format.ts";
+import { pruneWhatIfEffects } from "#src/editor/session/edit-controller.ts";
+import type { Session } from "#src/editor/session/session.ts";
+import type { SimulationRun } from "#src/editor/session/simulation-controller.ts";
+import { shownRun, simulate, simulateScenario, useShownRun } from "#src/editor/shared/simulate.ts";
+import { playbackCommands } from "#src/editor/ui-store/playback.ts";
+import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+
+/** Waits for typing or dragging to pause before the simulation restarts. */
+const restartDelayMs = 400;
+
+/** Keeps the player from showing a run that has failed or no longer matches the design, and explains limits. */
+export function useRunLifecycle(): void {
+  const session = useSessionCommands();
+  const revision = useSession((state) => state.modelRevision);
+  const load = useSession((state) => state.load);
+  const changed = useShownRun((run) =>
+    run.revision !== revision ? "design" : run.config.options.load !== load ? "load" : null,
+  );
+  const failure = useShownRun((run) => run.failure);
+  const hasOverflowed = useShownRun(hasEndedEarly) === true;
+  const isShortened = useShownRun(({ config }) => (config.options.intervalMs ?? 1000) < 1000) === true;
+
+  // biome-ignore lint/correctness/useExhaustiveDependencies: Each further edit restarts the timer.
+  useEffect(() => {
+    if (changed === null) return;
+    const timer = setTimeout(() => restartOrStop(session, changed), restartDelayMs);
+    return () => clearTimeout(timer);
+  }, [session, changed, revision, load]);
+
+  useEffect(() => {
+    if (failure === null) return;
+    playbackCommands(session).close();
+    session.notify("problem", failure);
+  }, [session, failure]);
+
+  useEffect(() => {
+    const limit = formatCount(MAX_VISITS);
+    if (hasOverflowed) session.notify("info", `The simulation ended early because over ${limit} calls piled up.`);
+  }, [session, hasOverflowed]);
+
+  useEffect(() => {
+    if (isShortened) session.notify("info", "At this request rate, the simulation is shorter and may play slowly.");
+  }, [session, isShortened]);
+}
+
+/** Returns true if a live run ended by itself before its planned end, which only the memory limit causes. */
+function hasEndedEarly({ report, config, isFinishedByUser }: SimulationRun): boolean {
+  return report !== null && !isFinishedByUser && report.seconds < config.options.seconds - 1e-6;
+}
+
+/** Restarts a playing simulation with the same failures. Closes one that's paused, finished, or of a fixed copy. */
+function restartOrStop(session: Session, changed: "design" | "load"): void {
+  const run = shownRun(session);
+  if (run === null) return;
+  const playback = playbackCommands(session);
+  const { isLive, isPlaying, selectedSpeed } = playback.getState();
+  const isAdvancing = isLive ? run.state === "running" : isPlaying;
+  if (isAdvancing && run.config.fixedDesign === undefined && hasTraffic(session.store.getState().design)) {
+    restart(session, run);
+    playback.setSpeed(selectedSpeed);
+    session.notify("info", `The ${changed} changed, so the simulation restarted.`);
+    return;
+  }
+  playback.close();
+  const action = { label: "Simulate again", run: () => restart(session, run) };
+  session.notify("info", `The ${changed} changed, so the simulation stopped.`, action);
+}
+
+function restart(session: Session, { config, effects }: SimulationRun): void {
+  const { design } = session.store.getState();
+  const { scenarioId = config.options.scenario ?? "" } = config;
+  if (design.scenarios.has(scenarioId)) simulateScenario(session, scenarioId);
+  else simulate(session, pruneWhatIfEffects(design, effects));
+}

@@ -1,0 +1,155 @@
+import { catalog } from "#library/catalog.ts";
+import { isActiveAt } from "#src/core/metrics/simulation/playback-schedule.ts";
+import { type Action, alwaysEnabled } from "#src/editor/session/actions.ts";
+import type { InjectedFailure } from "#src/editor/session/ports.ts";
+import { metricsHiddenMessage } from "#src/editor/session/redact-metrics.ts";
+import type { Session, SessionState } from "#src/editor/session/session.ts";
+import { injectFailure, recover, shownRun, simulate, simulateFailure } from "#src/editor/shared/simulate.ts";
+import { playbackCommands } from "#src/editor/ui-store/playback.ts";
+import { showSimulationDetails, simulationBlockerSlice } from "#src/editor/ui-store/simulation-setup.ts";
+import { uiStore } from "#src/editor/ui-store/ui-store.ts";
+import { startMeasuredRun } from "./details/start-measured-run.ts";
+import { appliesTo, buildEffect, type EffectChoice } from "./scenarios/effect-choices.ts";
+
+const kindOf = (kind: string) => catalog.get(kind);
+
+interface FailureCommand extends Pick<Action, "id" | "name" | "shortcuts"> {
+  /** The failure is the first of these that applies to the selection. */
+  readonly choices: readonly EffectChoice[];
+}
+
+const failureCommands: readonly FailureCommand[] = [
+  { id: "suppose-down", name: "Simulate outage", shortcuts: ["X"], choices: ["part-down", "zone-down", "edge-cut"] },
+  { id: "suppose-slow", name: "Simulate 10× slowdown", shortcuts: [], choices: ["slow"] },
+  { id: "suppose-errors", name: "Simulate 50% errors", shortcuts: [], choices: ["errors"] },
+];
+
+const injectionCommands: readonly FailureCommand[] = [
+  { id: "break-down", name: "Take down for 10 s", shortcuts: [], choices: ["part-down", "zone-down"] },
+  { id: "break-slow", name: "Slow down 10× for 10 s", shortcuts: [], choices: ["slow"] },
+  { id: "break-errors", name: "Fail 50% of requests for 10 s", shortcuts: [], choices: ["errors"] },
+  { id: "break-cold", name: "Flush cache", shortcuts: [], choices: ["cold"] },
+  { id: "break-cut", name: "Disconnect for 10 s", shortcuts: [], choices: ["edge-cut", "cut-off"] },
+  { id: "break-traffic", name: "Triple traffic for 10 s", shortcuts: [], choices: ["traffic"] },
+];
+const injectionMs = 10_000;
+
+/** Returns the ID of the selected component or connection, or null unless exactly one is selected. */
+export function selectedTarget({ selectedNodes, selectedEdges, design }: SessionState): string | null {
+  if (selectedNodes.size + selectedEdges.size !== 1) return null;
+  const [id = ""] = [...selectedNodes, ...selectedEdges];
+  return design.nodes.has(id) || design.edges.has(id) ? id : null;
+}
+
+/** Returns the command's failure for the selection, or the reason that it has none. */
+function findFailure(state: SessionState, { choices }: FailureCommand, forMs?: number): InjectedFailure | string {
+  if (choices.includes("traffic")) return buildEffect("traffic", undefined, forMs);
+  const target = selectedTarget(state);
+  if (target === null) return "Select one component or connection first.";
+  const choice = choices.find((each) => appliesTo(state.design, kindOf, each, target));
+  return choice === undefined ? "This failure doesn't apply to the selection." : buildEffect(choice, target, forMs);
+}
+
+function failureAction(
+  session: Session,
+  command: FailureCommand,
+  apply: (failure: InjectedFailure) => void,
+  forMs?: number,
+): Action {
+  const { id, name, shortcuts } = command;
+  return {
+    id,
+    name,
+    shortcuts,
+    group: "tools",
+    keywords: ["what if", "simulation", "failure", "chaos", "inject"],
+    // Delay the shortcut, so that typing a name that starts with its letter doesn't start a simulation.
+    isIrreversible: true,
+    disabledReason(state) {
+      const failure = findFailure(state, command);
+      return unavailableReason(session, state) ?? (typeof failure === "string" ? failure : null);
+    },
+    run() {
+      const failure = findFailure(session.store.getState(), command, forMs);
+      if (typeof failure !== "string") apply(failure);
+    },
+  };
+}
+
+function unavailableReason(session: Session, { redaction }: SessionState): string | null {
+  return redaction === null ? uiStore(session).get(simulationBlockerSlice) : metricsHiddenMessage;
+}
+
+/** Starts the failure, or ends it if the simulation already shows it. */
+function toggleFailure(session: Session, failure: InjectedFailure): void {
+  const { atMs } = playbackCommands(session).getState();
+  const isActive = shownRun(session)?.effects.some(
+    (effect) => effect.type === failure.type && effect.target === failure.target && isActiveAt(effect, atMs),
+  );
+  if (isActive === true) recover(session, failure.target ?? null);
+  else simulateFailure(session, failure);
+}
+
+export function simulationActions(session: Session): readonly Action[] {
+  const common = {
+    group: "design",
+    shortcuts: [],
+    disabledReason: (state: SessionState) => unavailableReason(session, state),
+  } as const;
+  return [
+    {
+      ...common,
+      id: "watch-simulation",
+      name: "Simulate",
+      keywords: ["simulation", "play", "watch", "animate", "live"],
+      run: () => simulate(session),
+    },
+    {
+      ...common,
+      id: "simulate",
+      name: "Run measured simulation",
+      keywords: ["measure", "load test", "confidence interval"],
+      run: () => startMeasuredRun(session),
+    },
+    {
+      ...common,
+      id: "pane-simulation",
+      name: "Show simulation details",
+      keywords: ["event log", "compare runs", "seed", "results", "charts"],
+      run: () => showSimulationDetails(session, true),
+    },
+    ...failureCommands.map((command) => failureAction(session, command, (failure) => toggleFailure(session, failure))),
+    {
+      id: "suppose-nothing",
+      name: "Stop simulation",
+      group: "tools",
+      shortcuts: ["Shift+X"],
+      keywords: ["clear what-if", "end"],
+      disabledReason: ({ whatIfEffects }) =>
+        shownRun(session) === null && whatIfEffects.length === 0 ? "No simulation is running." : null,
+      run: () => (shownRun(session) === null ? session.setWhatIfEffects([]) : playbackCommands(session).close()),
+    },
+  ];
+}
+
+/** Returns the commands that exist only while the player is open. */
+export function injectionActions(session: Session): readonly Action[] {
+  return [
+    ...injectionCommands.map((command) =>
+      failureAction(session, command, (failure) => injectFailure(session, failure), injectionMs),
+    ),
+    {
+      id: "break-recover",
+      name: "Recover from failures",
+      group: "tools",
+      shortcuts: [],
+      keywords: ["simulation", "repair"],
+      disabledReason: alwaysEnabled,
+      run() {
+        const target = selectedTarget(session.store.getState());
+        const hasFailed = shownRun(session)?.effects.some((effect) => effect.target === target) === true;
+        recover(session, hasFailed ? target : null);
+      },
+    },
+  ];
+}
