@@ -3,9 +3,6 @@ import { useStore } from "zustand";
 import { createStore, type StoreApi } from "zustand/vanilla";
 import { useSessionCommands } from "../ui-store/use-session.ts";
 
-/** The inspector's state: collapsed ("line"), at its saved height ("open"), or maximized ("whole"). */
-type InspectorSize = "line" | "open" | "whole";
-
 /** Sizes in CSS pixels. */
 export interface PaneLayout {
   readonly right: number;
@@ -14,8 +11,6 @@ export interface PaneLayout {
   readonly isLeftFolded: boolean;
   /** The stored value is the user's last choice, which applies only to designs without traffic. */
   readonly isRightFolded: boolean;
-  readonly sheet: InspectorSize;
-  readonly sheetHeight: number;
 }
 
 interface Bounds {
@@ -25,7 +20,6 @@ interface Bounds {
 
 export const rightPaneBounds: Bounds = { min: 320, max: 720 };
 export const bottomPaneBounds: Bounds = { min: 280, max: 1200 };
-export const inspectorHeightBounds: Bounds = { min: 120, max: 1200 };
 
 /** In a narrower window, the analysis pane overlays the canvas and starts closed. */
 export const sideBySideQuery = "(min-width: 1200px), (min-width: 1000px) and (not (pointer: coarse))";
@@ -44,9 +38,6 @@ function defaultLayout(): PaneLayout {
     low: window.innerWidth < 700 ? bottomPaneBounds.max : Math.round(window.innerHeight * 0.6),
     isLeftFolded: false,
     isRightFolded: true,
-    sheet: "open",
-    // Fits the inspector's summary. Controls are taller on touch screens.
-    sheetHeight: window.matchMedia("(pointer: coarse)").matches ? 276 : 228,
   };
 }
 
@@ -66,8 +57,6 @@ export function loadLayout(): PaneLayout {
       low: size("low", bottomPaneBounds, defaults.low),
       isLeftFolded: fields.get("isLeftFolded") === true,
       isRightFolded: fields.get("isRightFolded") !== false,
-      sheet: fields.get("sheet") === "line" ? "line" : "open",
-      sheetHeight: size("sheetHeight", inspectorHeightBounds, defaults.sheetHeight),
     };
   } catch {
     return defaults;
@@ -115,14 +104,10 @@ export function usePaneLayout(): PaneLayout {
 }
 
 export function revealAnalysisPane(): void {
-  const { sheet } = layoutStore().getState();
-  changePaneLayout({ isRightFolded: false, sheet: sheet === "whole" ? "open" : sheet });
+  changePaneLayout({ isRightFolded: false });
 }
 
-/**
- * Reveals the analysis pane whenever one of its pages is requested, even if the pane is collapsed or covered by the
- * inspector.
- */
+/** Opens the analysis pane whenever one of its pages is requested. */
 export function useRevealRequestedPage(): void {
   const { store: session } = useSessionCommands();
   useEffect(
@@ -133,12 +118,4 @@ export function useRevealRequestedPage(): void {
       }),
     [session],
   );
-}
-
-export function collapseInspector(): void {
-  changePaneLayout({ sheet: "line" });
-}
-
-export function maximizeInspector(): void {
-  changePaneLayout({ isRightFolded: false, sheet: "whole" });
 }
