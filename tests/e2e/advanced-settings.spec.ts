@@ -30,6 +30,10 @@ async function setField(page: Page, name: string, text: string): Promise<void> {
   await field.press("Enter");
 }
 
+function openGroup(page: Page, name: string): Promise<void> {
+  return inspectorPane(page).getByRole("button", { name, exact: true }).click();
+}
+
 const connection = (page: Page, id: string) => page.locator(`.react-flow__edge[data-id="${id}"]`);
 
 test("the inspector sets work per journey, optional dependencies, and shared CPU cores", async ({ page }) => {
@@ -38,11 +42,14 @@ test("the inspector sets work per journey, optional dependencies, and shared CPU
   await expect.poll(() => utilization(page, "Shop")).toBe(10);
 
   await connection(page, "in").dispatchEvent("click");
+  await openGroup(page, "Calls");
   await inspectorPane(page).getByRole("button", { name: "Set work by journey" }).click();
   await setField(page, "Work for Pay", "11");
   await expect.poll(() => utilization(page, "Shop")).toBe(20);
 
   await connection(page, "out").dispatchEvent("click");
+  await openGroup(page, "Failures");
+  await openGroup(page, "Metrics");
   await inspectorPane(page).getByRole("switch", { name: "Optional dependency" }).click();
   await expect(inspectorPane(page).getByText("Failed (optional)", { exact: true })).toBeAttached();
 
@@ -56,9 +63,7 @@ test("the inspector sets work per journey, optional dependencies, and shared CPU
 
   await test.step("a rejected value is applied when another setting makes it valid", async () => {
     await componentNode(page, "Carts").dispatchEvent("click");
-    await inspectorPane(page)
-      .getByRole("button", { name: /more: number of keys/ })
-      .click();
+    await openGroup(page, "Keys");
     await setField(page, "Key skew", "1.2");
     const error = inspectorPane(page).getByText(/requires the number of keys/);
     await expect(error).toBeVisible();
