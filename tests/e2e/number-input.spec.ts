@@ -9,6 +9,7 @@ test("number fields accept units and local formats", async ({ page }) => {
 
   await test.step("an empty field uses the unit of its placeholder", async () => {
     await componentNode(page, "Link cache").click();
+    await page.getByRole("button", { name: "Cached content", exact: true }).click();
     const memory = field(page, "Cache memory");
     await expect(memory).toHaveValue("");
     await memory.fill("2 GiB");
@@ -37,6 +38,7 @@ test("number fields accept units and local formats", async ({ page }) => {
 
   await test.step("values are converted to the unit of the field", async () => {
     await componentNode(page, "Redirect API").click();
+    await page.getByRole("button", { name: "Failure", exact: true }).click();
     const repair = field(page, "Mean time to repair");
     for (const [typed, minutes] of [
       ["90 minutes", "90"],
