@@ -16,6 +16,8 @@ import { formatEdgeCondition } from "#src/core/metrics/format-condition.ts";
 import type { EdgeReport } from "#src/core/results/analysis-report.ts";
 import { formatNumber, formatRateOf, inSentence } from "#src/core/util/format.ts";
 import { simulateFailure } from "#src/editor/shared/simulate.ts";
+import { playbackSlice } from "#src/editor/ui-store/playback.ts";
+import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { SwitchField } from "#src/editor/widgets/switch-field.tsx";
 import { TextField } from "#src/editor/widgets/text-field.tsx";
@@ -162,8 +164,9 @@ function CallSettings({ design, edge, edgeName, report }: CallSettingsProps): JS
         ) : null}
       </InspectorSection>
       {report === undefined ? null : (
-        <InspectorGroup title="Metrics" summary={formatRateOf(report.callsPerSecond, "calls")}>
+        <InspectorGroup title="Metrics" summary={<CallRate report={report} />}>
           <div className={styles["section"]}>
+            <h4>Steady state</h4>
             <EdgeMetricList report={report} edgeName={edgeName} />
           </div>
         </InspectorGroup>
@@ -184,6 +187,11 @@ function CallSettings({ design, edge, edgeName, report }: CallSettingsProps): JS
       </InspectorGroup>
     </>
   );
+}
+
+function CallRate({ report }: { readonly report: EdgeReport }): string {
+  const live = useUi(playbackSlice, (state) => state.live?.edgeRates.get(report.id));
+  return `${live === undefined ? "" : "Simulated: "}${formatRateOf(live ?? report.callsPerSecond, "calls")}`;
 }
 
 /** Returns placeholder text for the values that the analysis infers for unset connection settings. */

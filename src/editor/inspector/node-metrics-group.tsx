@@ -4,10 +4,13 @@ import { replicaSetNode, replicasPerShardOf } from "#src/core/compile/replica-se
 import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { formatMetricCompact } from "#src/core/metrics/definitions/metric-definition.ts";
 import { nodeMetrics } from "#src/core/metrics/definitions/node-metrics.ts";
+import type { LiveNode } from "#src/core/metrics/simulation/live-state.ts";
 import { withReplicaLoads } from "#src/core/results/loads-report.ts";
 import { formatRateOf, formatUtilization } from "#src/core/util/format.ts";
 import type { SessionState } from "#src/editor/session/session.ts";
 import { ShardMetrics } from "#src/editor/shared/shard-metrics.tsx";
+import { playbackSlice } from "#src/editor/ui-store/playback.ts";
+import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
 import { CacheMetricsSection } from "./cache-metrics-section.tsx";
 import { InspectorGroup } from "./inspector-group.tsx";
@@ -20,9 +23,10 @@ interface NodeMetricsGroupProps {
 
 export function NodeMetricsGroup({ design, node }: NodeMetricsGroupProps): JSX.Element | null {
   const summary = useSession((state) => summarizeMetrics(state, node.id));
+  const live = useUi(playbackSlice, (state) => state.live?.nodes.get(node.id));
   if (summary === null) return null;
   return (
-    <InspectorGroup title="Metrics" summary={summary}>
+    <InspectorGroup title="Metrics" summary={live === undefined ? summary : summarizeLive(live)}>
       <NodeMetrics node={node} />
       {replicasPerShardOf(node.settings) > 0 ? <NodeMetrics node={replicaSetNode(node)} title="Replicas" /> : null}
       <ShardTable design={design} node={node} />
@@ -42,6 +46,12 @@ function summarizeMetrics({ report, design }: SessionState, id: string): string 
   const latency =
     row.residenceMs.p99 === null ? "" : `, p99 ${formatMetricCompact(nodeMetrics["residenceMs.p99"], row)}`;
   return `${formatUtilization(row.offeredUtilization)} utilization${latency}`;
+}
+
+function summarizeLive({ isDown, arrivalsPerSecond, offeredUtilization }: LiveNode): string {
+  if (isDown) return "Simulated: down";
+  const utilization = offeredUtilization === null ? "" : `${formatUtilization(offeredUtilization)} utilization, `;
+  return `Simulated: ${utilization}${formatRateOf(arrivalsPerSecond)}`;
 }
 
 function ShardTable({ design, node }: NodeMetricsGroupProps): JSX.Element | null {

@@ -100,7 +100,7 @@ export function NodeMetrics({ node, title }: { readonly node: DesignNode; readon
   const hasCapacity = report.capacityPerSecond !== null;
   return (
     <section className={styles["section"]}>
-      <h4>{title ?? `At ${formatMultiple(load)} load`}</h4>
+      <h4>{title ?? `Steady state at ${formatMultiple(load)} load`}</h4>
       <dl className={styles["metrics"]}>
         {(hasCapacity ? capacityMetricIds : basicMetricIds).map((metric) => (
           <MetricEntry
