@@ -4,6 +4,7 @@ import type { Plugin } from "vite";
 import { defineConfig } from "vitest/config";
 import { compileHints } from "./scripts/vite-plugins/compile-hints.mjs";
 import { kernelBinary, kernelLicense } from "./scripts/vite-plugins/kernel.mjs";
+import { logoArtwork, logoLicenses } from "./scripts/vite-plugins/logos.mjs";
 import { offlineFiles } from "./scripts/vite-plugins/offline-files.mjs";
 import { sharedWorkers } from "./scripts/vite-plugins/shared-workers.mjs";
 import { unpackedFonts } from "./scripts/vite-plugins/unpacked-fonts.mjs";
@@ -52,6 +53,8 @@ export default defineConfig({
     contentSecurityPolicy(),
     kernelBinary(),
     kernelLicense(licenses),
+    logoArtwork(),
+    logoLicenses(licenses),
     unpackedFonts(),
     compileHints(),
     offlineFiles(),

@@ -2,6 +2,7 @@ import { createHash } from "node:crypto";
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, renameSync, rmSync, statSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { kernelBinary, kernelLicense } from "../vite-plugins/kernel.mjs";
+import { logoArtwork, logoLicenses } from "../vite-plugins/logos.mjs";
 import { unpackedFonts } from "../vite-plugins/unpacked-fonts.mjs";
 import { root } from "./processes.mjs";
 
@@ -61,7 +62,12 @@ export async function buildForNode(entries, outDir, licenses) {
     root,
     publicDir: false,
     logLevel: "error",
-    plugins: [kernelBinary(), unpackedFonts(), licenses !== undefined && kernelLicense(licenses)],
+    plugins: [
+      kernelBinary(),
+      logoArtwork(),
+      unpackedFonts(),
+      licenses !== undefined && [kernelLicense(licenses), logoLicenses(licenses)],
+    ],
     ssr: {
       noExternal: true,
       external: [...external, ...peers, ...(licenses === undefined ? bundledOnlyInPackage : [])],
@@ -102,9 +108,13 @@ function fingerprint(entry) {
     const { mtimeMs, size } = statSync(join(root, path));
     hash.update(`${path}\0${mtimeMs}\0${size}\n`);
   };
-  const tools = ["lib/bundle", "lib/compile-kernel", "vite-plugins/unpacked-fonts", "vite-plugins/kernel"].map(
-    (name) => `scripts/${name}.mjs`,
-  );
+  const tools = [
+    "lib/bundle",
+    "lib/compile-kernel",
+    "vite-plugins/unpacked-fonts",
+    "vite-plugins/kernel",
+    "vite-plugins/logos",
+  ].map((name) => `scripts/${name}.mjs`);
   for (const path of [entry, "package.json", "package-lock.json", ...tools]) add(path);
   for (const folder of new Set(["src", "component-library", dirname(entry)]))
     for (const path of listFiles(folder)) add(path);

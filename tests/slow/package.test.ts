@@ -52,7 +52,14 @@ test("the package is small, has no dependencies, and includes third-party licens
   ).toEqual(["LICENSE", "README.md", "package.json", manifest.bin.plimsoll]);
   expect(manifest).not.toHaveProperty("dependencies");
   const licenses = read("node_modules/plimsoll/dist/node/third-party-licences.md");
-  for (const name of ["commander", "inter-ui", "dejavu-fonts-ttf", "assemblyscript"])
+  for (const name of [
+    "commander",
+    "inter-ui",
+    "dejavu-fonts-ttf",
+    "assemblyscript",
+    "@iconify-json/logos",
+    "simple-icons",
+  ])
     expect(licenses).toContain(`## ${name} `);
 });
 

@@ -2,10 +2,11 @@ import { memo, type ReactElement } from "react";
 import { catalog } from "#library/catalog.ts";
 import { iconKey } from "#library/icons.ts";
 import type { DesignNode } from "#src/core/design/document.ts";
-import { cardCategoryOf, glyphSize, tileShapes, tileSize } from "#src/core/metrics/appearance/tile-shapes.ts";
+import { cardCategoryOf, glyphSize, logoSize, tileShapes, tileSize } from "#src/core/metrics/appearance/tile-shapes.ts";
 import { classNames } from "#src/editor/widgets/class-names.ts";
 import styles from "./component-tile.module.css";
 import { kindIcons } from "./kind-assets.ts";
+import { useLogoUrl } from "./use-logo.ts";
 
 interface ComponentTileProps {
   /** The component type's ID. */
@@ -21,12 +22,14 @@ interface ComponentTileProps {
 /** The category's shape with a product logo or the type's glyph. It's decorative, so put a label next to it. */
 export const ComponentTile = memo(function ComponentTile(props: ComponentTileProps): ReactElement {
   const { kind, size, node, variant = "solid", className } = props;
-  const category = cardCategoryOf(catalog.get(kind)?.category ?? "external");
+  const definition = catalog.get(kind);
+  const category = cardCategoryOf(definition?.category ?? "external");
+  const logoUrl = useLogoUrl(node, definition);
   const { outline, rim, center } = tileShapes[category];
   const Glyph = kindIcons.get(iconKey(kind, node?.name ?? node?.id ?? ""));
   return (
     <svg
-      className={classNames(styles["tile"], styles[variant], className)}
+      className={classNames(styles["tile"], styles[logoUrl === null ? variant : "logo"], className)}
       data-category={category}
       width={size}
       height={size}
@@ -35,9 +38,19 @@ export const ComponentTile = memo(function ComponentTile(props: ComponentTilePro
     >
       <path className={styles["shape"]} d={outline} />
       {rim === undefined ? null : <path className={styles["rim"]} d={rim} />}
-      <g transform={`translate(${center.x - glyphSize / 2} ${center.y - glyphSize / 2})`}>
-        {Glyph === undefined ? null : <Glyph size={glyphSize} />}
-      </g>
+      {logoUrl !== null ? (
+        <image
+          href={logoUrl}
+          x={center.x - logoSize / 2}
+          y={center.y - logoSize / 2}
+          width={logoSize}
+          height={logoSize}
+        />
+      ) : Glyph === undefined ? null : (
+        <g transform={`translate(${center.x - glyphSize / 2} ${center.y - glyphSize / 2})`}>
+          <Glyph size={glyphSize} />
+        </g>
+      )}
     </svg>
   );
 });

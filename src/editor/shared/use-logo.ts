@@ -1,0 +1,48 @@
+import { useSyncExternalStore } from "react";
+import type { ComponentKind } from "#src/core/component-api/kind.ts";
+import type { DesignNode } from "#src/core/design/document.ts";
+import { productsOf } from "#src/core/metrics/appearance/products-of.ts";
+import { createPersistentToggle, type PersistentToggle } from "#src/editor/widgets/persistent-toggle.ts";
+import type { Logo, logoOf } from "#src/io/logos/logo-of.ts";
+
+export const showLogos: PersistentToggle = createPersistentToggle("plimsoll.logos", true, "off");
+
+let findLogo: typeof logoOf | null = null;
+let loading: Promise<typeof logoOf | null> | null = null;
+
+/** Downloads the logos once. If that fails, it resolves to null and components show their type's glyph. */
+export function loadLogos(): Promise<typeof logoOf | null> {
+  loading ??= import("#src/io/logos/logo-of.ts").then(
+    (module) => {
+      findLogo = module.logoOf;
+      return findLogo;
+    },
+    () => null,
+  );
+  return loading;
+}
+
+function subscribe(listener: () => void): () => void {
+  if (showLogos.isOn() && findLogo === null) void loadLogos().then(listener);
+  return showLogos.subscribe(() => void loadLogos().then(listener));
+}
+
+const subscribeToNothing = () => () => {};
+const currentFinder = (): typeof logoOf | null => (showLogos.isOn() ? findLogo : null);
+const dataUrls = new Map<Logo, string>();
+
+/** Returns the image URL of a component's logo, or null. Only a component with a known product starts the download. */
+export function useLogoUrl(node: DesignNode | undefined, kind: ComponentKind | undefined): string | null {
+  const hasProduct = node !== undefined && kind !== undefined && productsOf(node, kind).length > 0;
+  const find = useSyncExternalStore(hasProduct ? subscribe : subscribeToNothing, currentFinder, () => null);
+  const logo = hasProduct ? (find?.(node, kind) ?? null) : null;
+  if (logo === null) return null;
+  const url = dataUrls.get(logo) ?? toDataUrl(logo);
+  dataUrls.set(logo, url);
+  return url;
+}
+
+function toDataUrl({ width, height, body }: Logo): string {
+  const svg = `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${width} ${height}">${body}</svg>`;
+  return `data:image/svg+xml,${encodeURIComponent(svg)}`;
+}

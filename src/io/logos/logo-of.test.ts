@@ -1,0 +1,62 @@
+import { gzipSync } from "node:zlib";
+import { expect, test } from "vitest";
+import { catalog } from "#library/catalog.ts";
+import { nameEntries } from "#src/core/component-api/names/name-table.ts";
+import type { Settings } from "#src/core/design/document.ts";
+import { readXml } from "#tests/support/io/xml.ts";
+import { logoArtwork } from "./logo-artwork.ts";
+import { logoOf } from "./logo-of.ts";
+import logoProducts from "./logo-products.json" with { type: "json" };
+
+function logoIdOf(kindId: string, name: string, preset?: string, overrides: Settings = {}): string | null {
+  const kind = catalog.get(kindId);
+  if (kind === undefined) throw new Error(`No component type ${kindId}`);
+  const presetSettings = kind.presets.find(({ title }) => preset !== undefined && title.startsWith(preset))?.settings;
+  if (preset !== undefined && presetSettings === undefined) throw new Error(`No preset ${preset}`);
+  const settings = { ...(presetSettings as Settings | undefined), ...overrides };
+  return logoOf({ id: "a", kind: kindId, name, settings }, kind)?.id ?? null;
+}
+
+test.each([
+  ["relational-database", "postgres", "logo-postgresql"],
+  ["relational-database", "Orders DB (MySQL)", "logo-mysql-icon"],
+  ["read-replica", "Postgres replica", "logo-postgresql"],
+  ["load-balancer", "nginx", "logo-nginx"],
+  ["payment-provider", "Stripe", "logo-stripe"],
+  ["worker", "Kafka consumer", null],
+  ["service", "Go to market API", null],
+  ["object-storage", "S3", null],
+  ["cache", "Sessions", null],
+])("a %s named %j has the logo %s", (kind, name, logo) => {
+  expect(logoIdOf(kind, name)).toBe(logo);
+});
+
+test("a preset selects the logo at any scale, unless it or the name could mean another product", () => {
+  expect(logoIdOf("relational-database", "Tickets DB", "PostgreSQL", { shards: 8 })).toBe("logo-postgresql");
+  expect(logoIdOf("cache", "Dragonfly", "Redis, one shard")).toBeNull();
+  expect(logoIdOf("service", "API", "Django or Flask")).toBeNull();
+});
+
+test("every listed product is in the name table, once", () => {
+  const known = new Set(nameEntries.flatMap(({ nameClass, spelling }) => (nameClass === "product" ? spelling : [])));
+  const products = Object.values(logoProducts).flat();
+  expect(products.filter((product) => !known.has(product))).toEqual([]);
+  expect(new Set(products).size).toBe(products.length);
+});
+
+test("the logos total at most 120 kB gzipped, and include no AWS artwork", () => {
+  expect(Object.keys(logoArtwork)).toEqual(Object.keys(logoProducts));
+  expect(gzipSync(JSON.stringify([logoArtwork, logoProducts])).length).toBeLessThanOrEqual(120_000);
+  expect(Object.keys(logoArtwork).filter((id) => /aws|amazon/.test(id))).toEqual([]);
+});
+
+test("the logos have only shapes and paint, and their IDs don't collide in one SVG", () => {
+  const bodies = Object.values(logoArtwork).map(({ body }) => body);
+  const [, ...elements] = readXml(`<svg>${bodies.join("")}</svg>`);
+  const ids = elements.flatMap(({ attributes }) => attributes.get("id") ?? []);
+  expect(new Set(ids).size).toBe(ids.length);
+  for (const { name, attributes } of elements) {
+    expect(name).toMatch(/^(g|path|circle|ellipse|rect|defs|(linear|radial)Gradient|stop|mask|clipPath|use)$/);
+    for (const [key, value] of attributes) expect(`${key}=${value}`).not.toMatch(/^(on|style)|(href=|url\()[^#]/);
+  }
+});
