@@ -1,3 +1,4 @@
+import { formatUnits, joinClauses } from "#src/core/component-api/captions.ts";
 import { machineOrManagedCost, requestsOf } from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
 import { detectionMsOf, rejoinMsOf } from "#src/core/component-api/health-checks.ts";
@@ -51,10 +52,11 @@ export default defineKind({
       commonSlas,
     ),
   managedSla: 0.9995,
-  caption: ({ instances, concurrency, rateLimitPerSecond }) =>
-    rateLimitPerSecond === null
-      ? `gateway, ${instances} × ${concurrency}`
-      : `gateway, ${instances} × ${concurrency}, limit ${formatRate(rateLimitPerSecond)}`,
+  caption: ({ instances, rateLimitPerSecond }) =>
+    joinClauses(
+      formatUnits(instances, "instance"),
+      rateLimitPerSecond !== null && `limit ${formatRate(rateLimitPerSecond)}`,
+    ),
   presets: [
     {
       title: "Kong with API keys and rate limits, 4 cores",

@@ -1,3 +1,4 @@
+import { formatUnits, joinClauses } from "#src/core/component-api/captions.ts";
 import { machineOrManagedCost, requestsOf } from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
 import { rateLimitOf } from "#src/core/component-api/rate-limit.ts";
@@ -45,10 +46,11 @@ export default defineKind({
       "Estimate: each instance crashes twice a year. A managed service has a 99.9% SLA.",
       commonSlas,
     ),
-  caption: ({ instances, concurrency, rateLimitPerSecond }) =>
-    rateLimitPerSecond === null
-      ? `authentication, ${instances} × ${concurrency}`
-      : `authentication, limit ${formatRate(rateLimitPerSecond)}`,
+  caption: ({ instances, rateLimitPerSecond }) =>
+    joinClauses(
+      formatUnits(instances, "instance"),
+      rateLimitPerSecond !== null && `limit ${formatRate(rateLimitPerSecond)}`,
+    ),
   presets: [
     {
       title: "Keycloak, 2 instances",

@@ -1,3 +1,4 @@
+import { formatInstanceRange } from "#src/core/component-api/captions.ts";
 import { machineCost } from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
 import { scalingServerOf } from "#src/core/component-api/local-files.ts";
@@ -33,8 +34,7 @@ export default defineKind({
 
   reliability: (config) =>
     parallelReliability(config, "Estimate: each instance crashes twice a year, and an orchestrator restarts it."),
-  caption: ({ instances, minInstances, maxInstances }) =>
-    `scaling group, ${Math.min(minInstances ?? instances, maxInstances)} to ${maxInstances}`,
+  caption: ({ instances, minInstances, maxInstances }) => formatInstanceRange(minInstances ?? instances, maxInstances),
   presets: [
     {
       title: "AWS EC2 Auto Scaling, 2 to 10",

@@ -1,3 +1,4 @@
+import { formatUnits, joinClauses } from "#src/core/component-api/captions.ts";
 import { storageOf } from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
 import type { ServingSettings } from "#src/core/component-api/kind.ts";
@@ -6,7 +7,7 @@ import { servingOf } from "#src/core/component-api/serving-settings.ts";
 import { storageSpecOf } from "#src/core/component-api/storage-settings.ts";
 import { parallelReliability, serveAndReplicate } from "#src/core/component-api/visit-programs.ts";
 import { estimate, published } from "#src/core/design/setting-builders.ts";
-import { formatRate } from "#src/core/util/format.ts";
+import { formatCount } from "#src/core/util/format.ts";
 import { type BlockStorageSettings, effectiveIops, settings } from "./settings.ts";
 
 /** Caps capacity at the lower of the IOPS and throughput limits, so larger operations take longer. */
@@ -55,7 +56,7 @@ export default defineKind({
     unitsNeeded: config.instances,
   }),
   rules: storageRules,
-  caption: (config) => `disk, ${config.instances} × ${formatRate(effectiveIops(config))}`,
+  caption: (config) => joinClauses(formatUnits(config.instances, "disk"), `${formatCount(effectiveIops(config))} IOPS`),
   presets: [
     {
       title: "Amazon EBS gp3",

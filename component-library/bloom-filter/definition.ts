@@ -1,3 +1,4 @@
+import { formatUnits, joinClauses } from "#src/core/component-api/captions.ts";
 import { noCost } from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
 import { servingOf } from "#src/core/component-api/serving-settings.ts";
@@ -30,8 +31,11 @@ export default defineKind({
   visit,
   reliability: (config) =>
     parallelReliability(config, "Estimate: the filter crashes twice a year, and an orchestrator restarts it."),
-  caption: ({ elements, bits, hashes }) =>
-    `Bloom filter, ${formatPercent(falsePositiveRatio(elements, bits, hashes))} false positives`,
+  caption: ({ instances, elements, bits, hashes }) =>
+    joinClauses(
+      instances > 1 && formatUnits(instances, "instance"),
+      `${formatPercent(falsePositiveRatio(elements, bits, hashes), { digits: 2 })} false positives`,
+    ),
   presets: [
     {
       title: "RedisBloom, 1 million keys at 10 bits",

@@ -1,4 +1,5 @@
-import { contentOf, formatHitRatio, hitRatioOf } from "#src/core/component-api/cached-content.ts";
+import { contentOf, hitRatioOf } from "#src/core/component-api/cached-content.ts";
+import { formatHitRate, formatUnits, joinClauses } from "#src/core/component-api/captions.ts";
 import { managedCacheCost } from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
 import { partitionedBy } from "#src/core/component-api/partitioning.ts";
@@ -66,10 +67,7 @@ export default defineKind({
       commonSlas,
     ),
   rules,
-  caption: (config) =>
-    config.hitRatio === null
-      ? `cache × ${config.instances}, ${formatHitRatio(config)}`
-      : `cache, ${config.instances} × ${formatHitRatio(config)}`,
+  caption: (config) => joinClauses(formatUnits(config.instances, "node"), formatHitRate(config.hitRatio)),
   presets: [
     {
       title: "Redis, one shard",

@@ -1,4 +1,5 @@
-import { contentOf, formatHitRatio, hitRatioOf } from "#src/core/component-api/cached-content.ts";
+import { contentOf, hitRatioOf } from "#src/core/component-api/cached-content.ts";
+import { formatHitRate, joinClauses } from "#src/core/component-api/captions.ts";
 import { requestsOf } from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
 import { cacheRules } from "#src/core/component-api/rules/cache/cache-rules.ts";
@@ -35,7 +36,8 @@ export default defineKind({
   reliability: (config) =>
     parallelReliability(config, "The 99.9% SLA of a managed CDN, modeled as one-hour outages.", commonSlas),
   rules: cacheRules,
-  caption: (config) => `${config.filling === "push" ? "push CDN" : "CDN"}, ${formatHitRatio(applyPushMode(config))}`,
+  caption: (config) =>
+    joinClauses(config.filling === "push" && "Push CDN", formatHitRate(applyPushMode(config).hitRatio)) || "CDN",
   presets: [
     {
       title: "CloudFront, static files",

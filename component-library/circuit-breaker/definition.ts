@@ -1,3 +1,4 @@
+import { formatUnits, joinClauses } from "#src/core/component-api/captions.ts";
 import { noCost } from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
 import { detectionMsOf, rejoinMsOf } from "#src/core/component-api/health-checks.ts";
@@ -26,10 +27,13 @@ export default defineKind({
   returnMs: rejoinMsOf,
   reliability: (config) =>
     parallelReliability(config, "Estimate: each instance crashes twice a year, and an orchestrator restarts it."),
-  caption: ({ failureRatio, failuresInRow }) =>
-    failuresInRow !== null
-      ? `breaker, opens at ${failuresInRow} failures in a row`
-      : `breaker, opens at ${formatPercent(failureRatio)} failures`,
+  caption: ({ instances, failureRatio, failuresInRow }) =>
+    joinClauses(
+      instances > 1 && formatUnits(instances, "instance"),
+      failuresInRow === null
+        ? `opens at ${formatPercent(failureRatio)} errors`
+        : `opens after ${formatUnits(failuresInRow, "error")}`,
+    ),
   presets: [
     {
       title: "Hystrix defaults",

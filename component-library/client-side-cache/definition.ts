@@ -1,4 +1,5 @@
-import { contentOf, formatHitRatio, hitRatioOf } from "#src/core/component-api/cached-content.ts";
+import { contentOf, hitRatioOf } from "#src/core/component-api/cached-content.ts";
+import { formatHitRate } from "#src/core/component-api/captions.ts";
 import { noCost } from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
 import { servingOf } from "#src/core/component-api/serving-settings.ts";
@@ -41,7 +42,7 @@ export default defineKind({
     servesStale: servesStaleOnFailure,
   }),
   reliability: (config) => parallelReliability(config, "Estimate: clients bypass a failed cache."),
-  caption: (config) => `client cache, ${formatHitRatio(config)}`,
+  caption: ({ hitRatio }) => formatHitRate(hitRatio) || "Client-side cache",
   presets: [
     { title: "Browser cache", source: defined("Uses the default settings."), settings: {} },
     {

@@ -1,3 +1,4 @@
+import { joinClauses } from "#src/core/component-api/captions.ts";
 import { noCost } from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
 import { defined, estimate } from "#src/core/design/setting-builders.ts";
@@ -51,7 +52,7 @@ export default defineKind({
     unitsNeeded: 1,
     source: "Clients never fail, because availability is measured from the client.",
   }),
-  caption: ({ accessMs }) => (accessMs === 0 ? "client" : `client, ${formatDurationMs(accessMs)} RTT`),
+  caption: ({ accessMs }) => joinClauses("Client", accessMs > 0 && `${formatDurationMs(accessMs)} RTT`),
   presets: [
     {
       title: "Web browser",

@@ -1,3 +1,4 @@
+import { formatUnits } from "#src/core/component-api/captions.ts";
 import { leaderStandbyCount, majorityReliability } from "#src/core/component-api/consensus-members.ts";
 import { machineCost } from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
@@ -23,7 +24,7 @@ export default defineKind({
   failover: (config) => failoverOf(config, leaderStandbyCount(config)),
   reliability: (config) =>
     majorityReliability(config, "Estimate: each member crashes twice a year, and a majority must be up."),
-  caption: ({ members }) => `configuration, ${members} ${members === 1 ? "member" : "members"}`,
+  caption: ({ members }) => formatUnits(members, "member"),
   presets: [
     { title: "etcd, 3 members", source: defined("Uses the default settings."), settings: {} },
     {

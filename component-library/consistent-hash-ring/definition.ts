@@ -1,3 +1,4 @@
+import { formatUnits, joinClauses } from "#src/core/component-api/captions.ts";
 import { noCost } from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
 import { keySpreadOf } from "#src/core/component-api/hashed-keys.ts";
@@ -27,7 +28,8 @@ export default defineKind({
   returnMs: rejoinMsOf,
   reliability: (config) =>
     parallelReliability(config, "Estimate: each instance crashes twice a year, and an orchestrator restarts it."),
-  caption: ({ virtualNodes }) => `hash ring, ${virtualNodes} virtual nodes`,
+  caption: ({ instances, virtualNodes }) =>
+    joinClauses(instances > 1 && formatUnits(instances, "instance"), formatUnits(virtualNodes, "virtual node")),
   presets: [
     {
       title: "Memcached client with ketama",

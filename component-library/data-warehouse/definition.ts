@@ -1,3 +1,4 @@
+import { formatUnits, joinClauses } from "#src/core/component-api/captions.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
 import type { ServingSettings } from "#src/core/component-api/kind.ts";
 import { serviceTimeMs, servingOf } from "#src/core/component-api/serving-settings.ts";
@@ -37,10 +38,8 @@ export default defineKind({
       "Estimate: the 99.9% SLA of a managed warehouse, modeled as one-hour outages.",
       commonSlas,
     ),
-  caption: ({ instances, concurrency, scannedBytes }) =>
-    scannedBytes === null
-      ? `warehouse, ${instances} × ${concurrency}`
-      : `warehouse, ${instances} nodes, ${formatBytes(scannedBytes)}/query`,
+  caption: ({ instances, scannedBytes }) =>
+    joinClauses(formatUnits(instances, "node"), scannedBytes !== null && `${formatBytes(scannedBytes)}/query`),
   presets: [
     {
       title: "Amazon Redshift, 4 nodes, 10 GB per query",

@@ -9,5 +9,5 @@ test("receives only failed messages, acknowledges them, and delivers each to one
 
 test("retains messages for 14 days by default", () => {
   expect(queue.messageLog({})?.retentionMs).toBe(14 * 86_400_000);
-  expect(queue.caption({})).toBe("dead letters, 14-day retention");
+  expect(queue.caption({})).toBe("14-day retention");
 });

@@ -1,3 +1,4 @@
+import { formatUnits, joinClauses } from "#src/core/component-api/captions.ts";
 import { managedQueueCost } from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
 import { servingOf } from "#src/core/component-api/serving-settings.ts";
@@ -38,7 +39,11 @@ export default defineKind({
   }),
   reliability: (config) =>
     parallelReliability(config, "The 99.9% SLA of a managed queue, modeled as one-hour outages.", 0.999),
-  caption: ({ retentionHours }) => `dead letters, ${Number((retentionHours / 24).toPrecision(3))}-day retention`,
+  caption: ({ instances, retentionHours }) =>
+    joinClauses(
+      instances > 1 && formatUnits(instances, "broker"),
+      `${Number((retentionHours / 24).toPrecision(3))}-day retention`,
+    ),
   presets: [
     {
       title: "Amazon SQS dead-letter queue",

@@ -1,3 +1,4 @@
+import { formatUnits, joinClauses } from "#src/core/component-api/captions.ts";
 import { capacityOf, machineCost, requestsOf } from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
 import { detectionMsOf, rejoinMsOf } from "#src/core/component-api/health-checks.ts";
@@ -42,8 +43,12 @@ export default defineKind({
   returnMs: (config) => rejoinMsOf(config) + (config.recordTtlMs ?? 0),
   reliability: (config) =>
     parallelReliability(config, "Estimate: 30 minutes of downtime in 10 years. Providers offer a 100% SLA."),
-  caption: ({ policy, cachedRatio }) =>
-    cachedRatio === 0 ? `DNS, ${policy}` : `DNS, ${policy}, ${formatPercent(cachedRatio)} cached`,
+  caption: ({ instances, policy, cachedRatio }) =>
+    joinClauses(
+      instances > 1 && formatUnits(instances, "server"),
+      cachedRatio > 0 && `${formatPercent(cachedRatio)} cached`,
+      `${policy} routing`,
+    ),
   presets: [
     {
       title: "Amazon Route 53",

@@ -1,11 +1,11 @@
+import { formatTopology } from "#src/core/component-api/captions.ts";
 import { databaseCost } from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
-import { formatStandbys } from "#src/core/component-api/format-standbys.ts";
 import { keySpreadOf } from "#src/core/component-api/hashed-keys.ts";
 import { partitionedBy } from "#src/core/component-api/partitioning.ts";
 import { failoverOf, quorumOf, standbyReliability } from "#src/core/component-api/replication.ts";
 import { databaseRules } from "#src/core/component-api/rules/database/database-rules.ts";
-import { formatTopology, servingOfShards } from "#src/core/component-api/sharding.ts";
+import { servingOfShards } from "#src/core/component-api/sharding.ts";
 import { storageSpecOf } from "#src/core/component-api/storage-settings.ts";
 import { serveAndReplicate } from "#src/core/component-api/visit-programs.ts";
 import { defined, estimate, published } from "#src/core/design/setting-builders.ts";
@@ -42,10 +42,8 @@ export default defineKind({
       0.9999,
     ),
   rules: databaseRules,
-  caption: ({ instances, shards, replicasPerShard, concurrency, standbys }) =>
-    `documents, ${shards === 1 && instances > 1 ? `${instances} shards × ` : ""}${concurrency}` +
-    formatTopology({ shards, replicasPerShard }) +
-    formatStandbys(standbys),
+  caption: (settings) =>
+    formatTopology(settings.shards === 1 ? { ...settings, shards: settings.instances, instances: 1 } : settings),
   presets: [
     {
       title: "MongoDB replica set of 3, 8 vCPU",

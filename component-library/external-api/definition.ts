@@ -1,3 +1,4 @@
+import { joinClauses } from "#src/core/component-api/captions.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
 import { rateLimitOf } from "#src/core/component-api/rate-limit.ts";
 import { externalRules } from "#src/core/component-api/rules/external/external-rules.ts";
@@ -30,7 +31,7 @@ export default defineKind({
   reliability: thirdPartyReliability,
   rules: externalRules,
   caption: ({ rateLimitPerSecond }) =>
-    rateLimitPerSecond === null ? "external API" : `external API, limit ${formatRate(rateLimitPerSecond)}`,
+    joinClauses("Third-party API", rateLimitPerSecond !== null && `limit ${formatRate(rateLimitPerSecond)}`),
   presets: [
     {
       title: "Google Maps",

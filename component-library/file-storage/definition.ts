@@ -1,3 +1,4 @@
+import { formatUnits, joinClauses } from "#src/core/component-api/captions.ts";
 import { storageOf } from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
 import type { ServingSettings } from "#src/core/component-api/kind.ts";
@@ -6,7 +7,7 @@ import { servingOf } from "#src/core/component-api/serving-settings.ts";
 import { storageSpecOf } from "#src/core/component-api/storage-settings.ts";
 import { parallelReliability } from "#src/core/component-api/visit-programs.ts";
 import { defined, estimate, published } from "#src/core/design/setting-builders.ts";
-import { formatRate } from "#src/core/util/format.ts";
+import { formatCount } from "#src/core/util/format.ts";
 import { visit } from "./behavior.ts";
 import { effectiveIops, type FileStorageSettings, settings } from "./settings.ts";
 
@@ -37,7 +38,8 @@ export default defineKind({
   reliability: (config) =>
     parallelReliability(config, "The 99.9% SLA of a managed file system, modeled as one-hour outages.", 0.999),
   rules: storageRules,
-  caption: (config) => `files, ${formatRate(effectiveIops(config))}`,
+  caption: (config) =>
+    joinClauses(formatUnits(config.instances, "server"), `${formatCount(effectiveIops(config))} IOPS`),
   presets: [
     {
       title: "Amazon EFS, elastic",

@@ -1,3 +1,4 @@
+import { formatUnits, joinClauses } from "#src/core/component-api/captions.ts";
 import { capacityOf, machineOrManagedCost, requestsOf } from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
 import { detectionMsOf, rejoinMsOf } from "#src/core/component-api/health-checks.ts";
@@ -33,7 +34,7 @@ export default defineKind({
       commonSlas,
     ),
   caption: ({ instances, blockedRatio }) =>
-    blockedRatio === 0 ? `firewall, ${instances} in use` : `firewall, blocks ${formatPercent(blockedRatio)}`,
+    joinClauses(formatUnits(instances, "instance"), blockedRatio > 0 && `blocks ${formatPercent(blockedRatio)}`),
   presets: [
     {
       title: "AWS WAF",

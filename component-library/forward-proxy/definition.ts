@@ -1,4 +1,5 @@
-import { contentOf, formatHitRatio, hitRatioOf } from "#src/core/component-api/cached-content.ts";
+import { contentOf, hitRatioOf } from "#src/core/component-api/cached-content.ts";
+import { formatHitRate, formatUnits, joinClauses } from "#src/core/component-api/captions.ts";
 import { machineCost } from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
 import { cacheRules } from "#src/core/component-api/rules/cache/cache-rules.ts";
@@ -35,7 +36,8 @@ export default defineKind({
       commonSlas,
     ),
   rules: cacheRules,
-  caption: (config) => `forward proxy${config.hitRatio === 0 ? "" : `, ${formatHitRatio(config)}`}`,
+  caption: ({ instances, hitRatio }) =>
+    joinClauses(formatUnits(instances, "instance"), hitRatio !== 0 && formatHitRate(hitRatio)),
   presets: [
     {
       title: "Squid, 4 cores, 33% hit ratio",

@@ -1,6 +1,6 @@
+import { formatStandbys, formatUnits, joinClauses } from "#src/core/component-api/captions.ts";
 import { databaseCost } from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
-import { formatStandbys } from "#src/core/component-api/format-standbys.ts";
 import type { ServingSettings } from "#src/core/component-api/kind.ts";
 import { partitionedBy } from "#src/core/component-api/partitioning.ts";
 import { failoverOf, standbyReliability } from "#src/core/component-api/replication.ts";
@@ -54,8 +54,8 @@ export default defineKind({
       0.999,
     ),
   rules: databaseRules,
-  caption: ({ concurrency, hops, standbys }) =>
-    (hops === null ? `graph, ${concurrency}` : `graph, ${concurrency}, ${hops} hops`) + formatStandbys(standbys),
+  caption: ({ instances, hops, standbys }) =>
+    joinClauses(formatUnits(instances, "node"), formatStandbys(standbys), hops !== null && formatUnits(hops, "hop")),
   presets: [
     { title: "Neo4j, 8 vCPU, short queries", source: defined("Uses the default settings."), settings: {} },
     {

@@ -1,3 +1,4 @@
+import { formatUnits, joinClauses } from "#src/core/component-api/captions.ts";
 import { machineCost } from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
 import { servingOf } from "#src/core/component-api/serving-settings.ts";
@@ -34,7 +35,11 @@ export default defineKind({
   edges: () => ({ incomingMode: "asynchronous" }),
   reliability: (config) =>
     parallelReliability(config, "Estimate: each instance crashes twice a year, and an orchestrator restarts it."),
-  caption: (config) => `heartbeats, detection in ${formatDurationMs(computeFailureDetection(config).longestMs)}`,
+  caption: (config) =>
+    joinClauses(
+      config.instances > 1 && formatUnits(config.instances, "instance"),
+      `detects in ${formatDurationMs(computeFailureDetection(config).longestMs)}`,
+    ),
   presets: [
     {
       title: "Kubernetes nodes",

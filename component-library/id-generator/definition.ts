@@ -1,3 +1,4 @@
+import { formatUnits } from "#src/core/component-api/captions.ts";
 import { machineCost } from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
 import { servingOf } from "#src/core/component-api/serving-settings.ts";
@@ -32,7 +33,7 @@ export default defineKind({
 
   reliability: (config) =>
     parallelReliability(config, "Estimate: each instance crashes twice a year, and an orchestrator restarts it."),
-  caption: ({ instances }) => `ID generator, ${instances} in use`,
+  caption: ({ instances }) => formatUnits(instances, "instance"),
   presets: [
     {
       title: "Snowflake, 2 workers",

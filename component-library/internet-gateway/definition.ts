@@ -1,3 +1,4 @@
+import { formatUnits } from "#src/core/component-api/captions.ts";
 import { noCost } from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
 import { servingOf } from "#src/core/component-api/serving-settings.ts";
@@ -21,7 +22,7 @@ export default defineKind({
   routing: () => "random",
   fixedInstances: "The provider runs the gateway as part of its network, so you can't add instances.",
   reliability: (config) => parallelReliability(config, "Estimate: 30 minutes of downtime in 10 years.", commonSlas),
-  caption: () => "internet gateway",
+  caption: ({ instances }) => (instances > 1 ? formatUnits(instances, "instance") : "Internet gateway"),
   presets: [
     { title: "AWS internet gateway", source: defined("Uses the default settings."), settings: {} },
     {

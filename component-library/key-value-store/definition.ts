@@ -1,6 +1,6 @@
+import { formatStandbys, formatUnits, joinClauses } from "#src/core/component-api/captions.ts";
 import { databaseCost } from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
-import { formatStandbys } from "#src/core/component-api/format-standbys.ts";
 import { keySpreadOf } from "#src/core/component-api/hashed-keys.ts";
 import { partitionedBy } from "#src/core/component-api/partitioning.ts";
 import { failoverOf, quorumOf, standbyReliability } from "#src/core/component-api/replication.ts";
@@ -36,8 +36,7 @@ export default defineKind({
   reliability: (config) =>
     standbyReliability(config, "The 99.99% SLA of a managed database, modeled as one-hour outages.", 0.9999),
   rules: databaseRules,
-  caption: ({ instances, concurrency, standbys }) =>
-    `key-value store, ${instances} × ${concurrency}${formatStandbys(standbys)}`,
+  caption: ({ instances, standbys }) => joinClauses(formatUnits(instances, "node"), formatStandbys(standbys)),
   presets: [
     {
       title: "DynamoDB, one partition, reads",

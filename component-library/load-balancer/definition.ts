@@ -1,3 +1,4 @@
+import { formatUnits, joinClauses } from "#src/core/component-api/captions.ts";
 import { hoursOf, machineOrManagedCost, trafficOf } from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
 import { detectionMsOf, rejoinMsOf } from "#src/core/component-api/health-checks.ts";
@@ -47,7 +48,11 @@ export default defineKind({
   managedSla: 0.9999,
   rules,
   caption: ({ instances, policy, stickySessions, layer }) =>
-    `${layer === "layer-4" ? "layer 4 balancer" : "load balancer"}, ${instances} × ${stickySessions ? "sticky" : policy}`,
+    joinClauses(
+      formatUnits(instances, "instance"),
+      layer === "layer-4" && "layer 4",
+      stickySessions ? "sticky" : policy,
+    ),
   presets: [
     {
       title: "nginx, 4 cores, TLS",

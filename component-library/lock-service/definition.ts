@@ -1,3 +1,4 @@
+import { formatUnits, joinClauses } from "#src/core/component-api/captions.ts";
 import { leaderStandbyCount, majorityReliability } from "#src/core/component-api/consensus-members.ts";
 import { machineCost } from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
@@ -41,9 +42,7 @@ export default defineKind({
   reliability: (config) =>
     majorityReliability(config, "Estimate: each member crashes twice a year, and a majority must be up."),
   caption: ({ members, concurrency, holdsWorkerWhileWaiting }) =>
-    holdsWorkerWhileWaiting
-      ? `${concurrency === 1 ? "one lock" : `${concurrency} locks`}, held during calls`
-      : `lock service, ${members} ${members === 1 ? "member" : "members"}`,
+    joinClauses(formatUnits(members, "member"), holdsWorkerWhileWaiting && formatUnits(concurrency, "lock")),
   presets: [
     {
       title: "ZooKeeper, 5 members",

@@ -1,3 +1,4 @@
+import { formatUnits } from "#src/core/component-api/captions.ts";
 import { machineOrManagedCost, trafficOf } from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
 import { servingOf } from "#src/core/component-api/serving-settings.ts";
@@ -37,7 +38,7 @@ export default defineKind({
       "Estimate: each instance crashes twice a year, and an orchestrator restarts it.",
       commonSlas,
     ),
-  caption: ({ instances, concurrency }) => `log pipeline, ${instances} × ${concurrency}`,
+  caption: ({ instances }) => formatUnits(instances, "instance"),
   presets: [
     {
       title: "Logstash, 4 cores",

@@ -1,3 +1,4 @@
+import { formatUnits, joinClauses } from "#src/core/component-api/captions.ts";
 import { databaseCost } from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
 import { cacheDownRule } from "#src/core/component-api/rules/cache/cache-down.ts";
@@ -58,8 +59,12 @@ export default defineKind({
   edges: () => ({ incomingMode: "synchronous", cacheAside: false, writes: "through" }),
   reliability: (settings) => parallelReliability(settings, "Estimate: two crashes per year, and one hour to rebuild."),
   rules: [cacheDownRule],
-  caption: ({ coveredRatio, maintenance }) =>
-    `view, ${formatPercent(coveredRatio)} covered${maintenance === "on-schedule" ? ", scheduled refresh" : ""}`,
+  caption: ({ instances, coveredRatio, maintenance }) =>
+    joinClauses(
+      instances > 1 && formatUnits(instances, "node"),
+      `covers ${formatPercent(coveredRatio)} of reads`,
+      maintenance === "on-schedule" && "scheduled refresh",
+    ),
   presets: [
     {
       title: "PostgreSQL materialized view, every 5 minutes",

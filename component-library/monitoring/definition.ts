@@ -1,3 +1,4 @@
+import { formatUnits, joinClauses } from "#src/core/component-api/captions.ts";
 import { machineOrManagedCost, requestsOf } from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
 import { servingOf } from "#src/core/component-api/serving-settings.ts";
@@ -24,8 +25,11 @@ export default defineKind({
   edges: () => ({ incomingMode: "asynchronous", servesQueries: true }),
   reliability: (settings) =>
     parallelReliability(settings, "Estimate: two crashes per instance per year, with automatic restart.", commonSlas),
-  caption: ({ scrapeIntervalMs, evaluationIntervalMs, alarmAfterMs }) =>
-    `monitoring, alerts within ${formatDurationMs(scrapeIntervalMs + evaluationIntervalMs + alarmAfterMs)}`,
+  caption: ({ instances, scrapeIntervalMs, evaluationIntervalMs, alarmAfterMs }) =>
+    joinClauses(
+      instances > 1 && formatUnits(instances, "instance"),
+      `alerts within ${formatDurationMs(scrapeIntervalMs + evaluationIntervalMs + alarmAfterMs)}`,
+    ),
   presets: [
     {
       title: "Prometheus defaults",

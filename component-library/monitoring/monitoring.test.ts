@@ -8,5 +8,5 @@ test("receives metrics asynchronously", () => {
 });
 
 test("alerts within 7 min: the sum of the scrape interval, evaluation interval, and pending period", () => {
-  expect(monitoring.caption({})).toMatch(/alerts within 7\smin$/);
+  expect(monitoring.caption({})).toMatch(/alerts within 7\smin$/i);
 });

@@ -1,3 +1,4 @@
+import { formatUnits } from "#src/core/component-api/captions.ts";
 import { hoursOf, trafficOf } from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
 import type { RateLimit } from "#src/core/component-api/kind.ts";
@@ -33,7 +34,7 @@ export default defineKind({
   routing: () => "random",
   reliability: (settings) =>
     parallelReliability(settings, "AWS and Google Cloud SLAs of 99.9%, assuming one-hour outages.", commonSlas),
-  caption: ({ instances }) => (instances === 1 ? "NAT gateway" : `NAT gateway, ${instances} instances`),
+  caption: ({ instances }) => formatUnits(instances, "instance"),
   presets: [
     {
       title: "AWS NAT gateway",

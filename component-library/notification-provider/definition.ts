@@ -1,3 +1,4 @@
+import { joinClauses } from "#src/core/component-api/captions.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
 import { externalRules } from "#src/core/component-api/rules/external/external-rules.ts";
 import { servingOf } from "#src/core/component-api/serving-settings.ts";
@@ -41,7 +42,7 @@ export default defineKind({
   reliability: thirdPartyReliability,
   rules: externalRules,
   caption: ({ rateLimitPerSecond }) =>
-    rateLimitPerSecond === null ? "notifications" : `notifications, max ${formatRate(rateLimitPerSecond)}`,
+    joinClauses("Notification provider", rateLimitPerSecond !== null && `limit ${formatRate(rateLimitPerSecond)}`),
   presets: [
     {
       title: "Twilio, SMS from one long code",

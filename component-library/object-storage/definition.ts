@@ -1,3 +1,4 @@
+import { formatUnits } from "#src/core/component-api/captions.ts";
 import { requestsOf } from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
 import { objectRules } from "#src/core/component-api/rules/storage/storage-rules.ts";
@@ -43,7 +44,7 @@ export default defineKind({
   reliability: (settings) =>
     parallelReliability(settings, "Managed object storage SLA of 99.9%, assuming one-hour outages.", [0.999, 0.9995]),
   rules: objectRules,
-  caption: ({ instances }) => (instances === 1 ? "object storage" : `object storage, ${instances} prefixes`),
+  caption: ({ instances }) => (instances === 1 ? "Object storage" : formatUnits(instances, "prefix", "prefixes")),
   presets: [
     {
       title: "Amazon S3, reads",

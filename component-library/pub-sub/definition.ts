@@ -1,3 +1,4 @@
+import { formatUnits } from "#src/core/component-api/captions.ts";
 import { machineOrManagedCost, requestsOf } from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
 import {
@@ -51,7 +52,7 @@ export default defineKind({
   reliability: (settings) =>
     parallelReliability(settings, "Estimate: two crashes per broker per year, or a provider's 99.95% SLA.", commonSlas),
   managedSla: 0.9995,
-  caption: ({ instances }) => (instances === 1 ? "topic" : `topic, ${instances} nodes`),
+  caption: ({ instances }) => formatUnits(instances, "broker"),
   presets: [
     {
       title: "Amazon SNS",

@@ -1,11 +1,11 @@
 import { contentOf } from "#src/core/component-api/cached-content.ts";
+import { formatHitRate, formatUnits, joinClauses } from "#src/core/component-api/captions.ts";
 import { managedCacheCost } from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
 import { cacheRules } from "#src/core/component-api/rules/cache/cache-rules.ts";
 import { servingOf } from "#src/core/component-api/serving-settings.ts";
 import { parallelReliability, serveOrFetch } from "#src/core/component-api/visit-programs.ts";
 import { estimate, published } from "#src/core/design/setting-builders.ts";
-import { formatPercent } from "#src/core/util/format.ts";
 import { effectiveHitRatio, survivalRatio } from "./effective-hit-ratio.ts";
 import { settings } from "./settings.ts";
 
@@ -46,9 +46,10 @@ export default defineKind({
     parallelReliability(settings, "Estimate: two crashes per instance per year, with automatic restart."),
   rules: cacheRules,
   caption: (settings) =>
-    settings.hitRatio === null
-      ? "query cache, computed hit ratio"
-      : `query cache, ${formatPercent(effectiveHitRatio(settings))} hits`,
+    joinClauses(
+      formatUnits(settings.instances, "node"),
+      settings.hitRatio !== null && formatHitRate(effectiveHitRatio(settings)),
+    ),
   presets: [
     {
       title: "ProxySQL query cache",

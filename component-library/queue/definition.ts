@@ -1,3 +1,4 @@
+import { formatUnits } from "#src/core/component-api/captions.ts";
 import { machineOrManagedCost, managedQueueCost } from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
 import {
@@ -61,7 +62,7 @@ export default defineKind({
   reliability: (settings) =>
     parallelReliability(settings, "Estimate: two crashes per broker per year, or a provider's 99.9% SLA.", 0.999),
   managedSla: 0.999,
-  caption: ({ instances }) => (instances === 1 ? "queue" : `queue, ${instances} nodes`),
+  caption: ({ instances }) => formatUnits(instances, "broker"),
   presets: [
     {
       title: "RabbitMQ classic queue",

@@ -1,3 +1,4 @@
+import { formatUnits, joinClauses } from "#src/core/component-api/captions.ts";
 import { machineCost } from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
 import { detectionMsOf, rejoinMsOf } from "#src/core/component-api/health-checks.ts";
@@ -45,7 +46,12 @@ export default defineKind({
   returnMs: rejoinMsOf,
   reliability: (settings) =>
     parallelReliability(settings, "Estimate: two crashes per instance per year, with automatic restart."),
-  caption: ({ rateLimitPerSecond, limiterPolicy }) => `${limiterPolicy}, max ${formatRate(rateLimitPerSecond)}`,
+  caption: ({ instances, rateLimitPerSecond, limiterPolicy }) =>
+    joinClauses(
+      instances > 1 && formatUnits(instances, "instance"),
+      `limit ${formatRate(rateLimitPerSecond)}`,
+      limiterPolicy,
+    ),
   presets: [
     {
       title: "Token bucket, bursts of 100",

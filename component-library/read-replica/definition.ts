@@ -1,3 +1,4 @@
+import { formatUnits } from "#src/core/component-api/captions.ts";
 import { databaseCost } from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
 import { servingOf } from "#src/core/component-api/serving-settings.ts";
@@ -36,7 +37,7 @@ export default defineKind({
   data: (settings) => storageSpecOf(settings, settings.instances, null),
   reliability: (settings) =>
     parallelReliability(settings, "Estimate: two crashes per year, and one hour to rebuild the replica."),
-  caption: ({ instances, concurrency }) => `replica, ${instances} × ${concurrency}`,
+  caption: ({ instances }) => formatUnits(instances, "replica"),
   presets: [
     {
       title: "PostgreSQL replica, 4 vCPU",

@@ -1,10 +1,10 @@
+import { formatTopology } from "#src/core/component-api/captions.ts";
 import { databaseCost } from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
-import { formatStandbys } from "#src/core/component-api/format-standbys.ts";
 import { partitionedBy } from "#src/core/component-api/partitioning.ts";
 import { failoverOf, standbyReliability } from "#src/core/component-api/replication.ts";
 import { databaseRules } from "#src/core/component-api/rules/database/database-rules.ts";
-import { formatTopology, servingOfShards } from "#src/core/component-api/sharding.ts";
+import { servingOfShards } from "#src/core/component-api/sharding.ts";
 import { storageSpecOf } from "#src/core/component-api/storage-settings.ts";
 import { commonSlas } from "#src/core/component-api/visit-programs.ts";
 import { estimate, published } from "#src/core/design/setting-builders.ts";
@@ -35,8 +35,7 @@ export default defineKind({
       commonSlas,
     ),
   rules: [...databaseRules, missingIndexRule],
-  caption: (settings) =>
-    `database, ${settings.instances} × ${settings.concurrency}${formatTopology(settings)}${formatStandbys(settings.standbys)}`,
+  caption: formatTopology,
   presets: [
     {
       title: "PostgreSQL, 4 vCPU",

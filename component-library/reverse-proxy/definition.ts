@@ -1,4 +1,5 @@
-import { contentOf, formatHitRatio, hitRatioOf } from "#src/core/component-api/cached-content.ts";
+import { contentOf, hitRatioOf } from "#src/core/component-api/cached-content.ts";
+import { formatHitRate, formatUnits, joinClauses } from "#src/core/component-api/captions.ts";
 import { machineCost } from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
 import { cacheRules } from "#src/core/component-api/rules/cache/cache-rules.ts";
@@ -30,8 +31,8 @@ export default defineKind({
   reliability: (settings) =>
     parallelReliability(settings, "Estimate: two crashes per instance per year, with automatic restart."),
   rules: cacheRules,
-  caption: (settings) =>
-    `proxy, ${settings.instances} × ${settings.concurrency}${settings.hitRatio === 0 ? "" : `, ${formatHitRatio(settings)}`}`,
+  caption: ({ instances, hitRatio }) =>
+    joinClauses(formatUnits(instances, "instance"), hitRatio !== 0 && formatHitRate(hitRatio)),
   presets: [
     {
       title: "nginx, 4 cores, TLS",

@@ -1,3 +1,4 @@
+import { formatUnits, joinClauses } from "#src/core/component-api/captions.ts";
 import { machineCost } from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
 import { servingOf } from "#src/core/component-api/serving-settings.ts";
@@ -31,7 +32,8 @@ export default defineKind({
 
   reliability: (settings) =>
     parallelReliability(settings, "Estimate: two crashes per instance per year, with automatic restart.", commonSlas),
-  caption: ({ compensatedRatio }) => `saga, ${formatPercent(compensatedRatio)} compensated`,
+  caption: ({ instances, compensatedRatio }) =>
+    joinClauses(formatUnits(instances, "instance"), `${formatPercent(compensatedRatio)} compensated`),
   presets: [
     {
       title: "Temporal workflow",

@@ -1,6 +1,6 @@
+import { formatStandbys, formatUnits, joinClauses } from "#src/core/component-api/captions.ts";
 import { databaseCost } from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
-import { formatStandbys } from "#src/core/component-api/format-standbys.ts";
 import { partitionedBy } from "#src/core/component-api/partitioning.ts";
 import { failoverOf, standbyReliability } from "#src/core/component-api/replication.ts";
 import { servingOf } from "#src/core/component-api/serving-settings.ts";
@@ -36,8 +36,7 @@ export default defineKind({
   reliability: (settings) =>
     standbyReliability(settings, "Estimate: two crashes per node per year, and one hour to recover.", commonSlas),
   rules,
-  caption: ({ instances, concurrency, standbys }) =>
-    `search index, ${instances} × ${concurrency}${formatStandbys(standbys)}`,
+  caption: ({ instances, standbys }) => joinClauses(formatUnits(instances, "node"), formatStandbys(standbys)),
   presets: [
     {
       title: "Elasticsearch, 3 nodes of 8 cores",

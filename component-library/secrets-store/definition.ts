@@ -1,3 +1,4 @@
+import { formatUnits } from "#src/core/component-api/captions.ts";
 import { leaderStandbyCount, majorityReliability } from "#src/core/component-api/consensus-members.ts";
 import { machineOrManagedCost, requestsOf } from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
@@ -38,7 +39,7 @@ export default defineKind({
   failover: (settings) => failoverOf(settings, leaderStandbyCount(settings)),
   reliability: (settings) =>
     majorityReliability(settings, "Estimate: two crashes per member per year. A majority must be up."),
-  caption: ({ members }) => `secrets, ${members} ${members === 1 ? "member" : "members"}`,
+  caption: ({ members }) => formatUnits(members, "member"),
   presets: [
     { title: "HashiCorp Vault, 3 members", source: defined("Uses the default settings."), settings: {} },
     {

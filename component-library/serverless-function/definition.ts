@@ -1,3 +1,4 @@
+import { formatUnits, joinClauses } from "#src/core/component-api/captions.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
 import { servingOf } from "#src/core/component-api/serving-settings.ts";
 import { parallelReliability } from "#src/core/component-api/visit-programs.ts";
@@ -32,7 +33,8 @@ export default defineKind({
         },
   reliability: (settings) =>
     parallelReliability(settings, "Managed function SLA of 99.95%, assuming one-hour outages.", 0.9995),
-  caption: ({ coldRatio }) => `function, ${formatPercent(coldRatio)} cold starts`,
+  caption: ({ instances, coldRatio }) =>
+    joinClauses(instances > 1 && formatUnits(instances, "instance"), `${formatPercent(coldRatio)} cold starts`),
   presets: [
     {
       title: "AWS Lambda, Node.js or Python",

@@ -1,3 +1,4 @@
+import { formatUnits, joinClauses } from "#src/core/component-api/captions.ts";
 import { machineCost } from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
 import { detectionMsOf, rejoinMsOf } from "#src/core/component-api/health-checks.ts";
@@ -28,7 +29,7 @@ export default defineKind({
   returnMs: rejoinMsOf,
   reliability: (settings) =>
     parallelReliability(settings, "Estimate: two crashes per instance per year, with automatic restart."),
-  caption: ({ instances, policy }) => `mesh proxy, ${instances} × ${policy}`,
+  caption: ({ instances, policy }) => joinClauses(formatUnits(instances, "instance"), policy),
   presets: [
     {
       title: "Istio sidecar (Envoy)",

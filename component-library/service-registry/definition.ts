@@ -1,3 +1,4 @@
+import { formatUnits } from "#src/core/component-api/captions.ts";
 import { leaderStandbyCount, majorityReliability } from "#src/core/component-api/consensus-members.ts";
 import { machineCost } from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
@@ -42,7 +43,7 @@ export default defineKind({
           unitsNeeded: 1,
           source: "Estimate: two crashes per member per year. One member must be up.",
         },
-  caption: ({ members }) => `registry, ${members} ${members === 1 ? "member" : "members"}`,
+  caption: ({ members }) => formatUnits(members, "member"),
   presets: [
     {
       title: "Consul, 3 servers",

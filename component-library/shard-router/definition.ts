@@ -1,3 +1,4 @@
+import { formatUnits, joinClauses } from "#src/core/component-api/captions.ts";
 import { machineCost } from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
 import { keySpreadOf } from "#src/core/component-api/hashed-keys.ts";
@@ -41,7 +42,7 @@ export default defineKind({
   returnMs: rejoinMsOf,
   reliability: (settings) =>
     parallelReliability(settings, "Estimate: two crashes per instance per year, with automatic restart."),
-  caption: ({ instances, policy }) => `shard router, ${instances} × ${policy}`,
+  caption: ({ instances, policy }) => joinClauses(formatUnits(instances, "instance"), policy),
   presets: [
     {
       title: "Vitess gateway, 4 cores",

@@ -1,6 +1,6 @@
+import { formatStandbys, formatUnits, joinClauses } from "#src/core/component-api/captions.ts";
 import { databaseCost } from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
-import { formatStandbys } from "#src/core/component-api/format-standbys.ts";
 import { partitionedBy } from "#src/core/component-api/partitioning.ts";
 import { failoverOf, standbyReliability } from "#src/core/component-api/replication.ts";
 import { databaseRules } from "#src/core/component-api/rules/database/database-rules.ts";
@@ -42,8 +42,7 @@ export default defineKind({
       "Estimate: two crashes per year, and one hour to restore without a standby.",
     ),
   rules: databaseRules,
-  caption: ({ instances, concurrency, standbys }) =>
-    (instances === 1 ? `shard, ${concurrency}` : `${instances} shards × ${concurrency}`) + formatStandbys(standbys),
+  caption: ({ instances, standbys }) => joinClauses(formatUnits(instances, "shard"), formatStandbys(standbys)),
   presets: [
     {
       title: "PostgreSQL or MySQL shard, 4 vCPU",

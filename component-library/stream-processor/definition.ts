@@ -1,5 +1,6 @@
 import { autoscalingOf } from "#src/core/component-api/autoscaling.ts";
 import { batchOf } from "#src/core/component-api/batching.ts";
+import { formatUnits, joinClauses } from "#src/core/component-api/captions.ts";
 import { machineCost } from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
 import { servingOf } from "#src/core/component-api/serving-settings.ts";
@@ -33,8 +34,11 @@ export default defineKind({
       settings,
       "Estimate: two failures per machine per year, with restart from the last checkpoint.",
     ),
-  caption: ({ instances, concurrency, resultIntervalMs }) =>
-    `stream processor, ${instances} × ${concurrency}${resultIntervalMs === null ? "" : `, every ${formatDurationMs(resultIntervalMs)}`}`,
+  caption: ({ instances, resultIntervalMs }) =>
+    joinClauses(
+      formatUnits(instances, "instance"),
+      resultIntervalMs !== null && `every ${formatDurationMs(resultIntervalMs)}`,
+    ),
   presets: [
     {
       title: "Apache Flink, immediate output",

@@ -1,3 +1,4 @@
+import { formatUnits, joinClauses } from "#src/core/component-api/captions.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
 import {
   acknowledgeWithGuarantee,
@@ -43,7 +44,8 @@ export default defineKind({
       "Estimate: two crashes per broker per year. Replicas on other brokers keep the log readable.",
       commonSlas,
     ),
-  caption: ({ instances, partitions }) => `stream, ${instances} × ${partitions} partitions`,
+  caption: ({ instances, partitions }) =>
+    joinClauses(formatUnits(instances, "broker"), formatUnits(partitions, "partition")),
   presets: [
     {
       title: "Kafka, 3 brokers, 1 kB messages",

@@ -1,6 +1,6 @@
+import { formatStandbys, formatUnits, joinClauses } from "#src/core/component-api/captions.ts";
 import { machineCost } from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
-import { formatStandbys } from "#src/core/component-api/format-standbys.ts";
 import { failoverOf, standbyReliability } from "#src/core/component-api/replication.ts";
 import { servingOf } from "#src/core/component-api/serving-settings.ts";
 import { commonSlas, serveThenCall } from "#src/core/component-api/visit-programs.ts";
@@ -23,7 +23,7 @@ export default defineKind({
   failover: (settings) => failoverOf(settings, settings.instances - 1 + settings.standbys),
   reliability: (settings) =>
     standbyReliability(settings, "Estimate: two crashes per scheduler per year, with automatic restart.", commonSlas),
-  caption: ({ instances, standbys }) => `scheduler, ${instances}${formatStandbys(standbys)}`,
+  caption: ({ instances, standbys }) => joinClauses(formatUnits(instances, "instance"), formatStandbys(standbys)),
   presets: [
     {
       title: "cron on one machine",

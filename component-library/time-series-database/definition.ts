@@ -1,6 +1,6 @@
+import { formatStandbys, formatUnits, joinClauses } from "#src/core/component-api/captions.ts";
 import { databaseCost } from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
-import { formatStandbys } from "#src/core/component-api/format-standbys.ts";
 import { partitionedBy } from "#src/core/component-api/partitioning.ts";
 import { failoverOf, standbyReliability } from "#src/core/component-api/replication.ts";
 import { databaseRules } from "#src/core/component-api/rules/database/database-rules.ts";
@@ -53,7 +53,11 @@ export default defineKind({
     standbys,
     replicationFactor,
   }) =>
-    `time series, up to ${formatBytes(Math.max(1, instances / replicationFactor) * capacityPerSecond * pointsPerWrite * bytesPerPoint * retentionDays * secondsPerDay)}${formatStandbys(standbys)}`,
+    joinClauses(
+      formatUnits(instances, "node"),
+      formatStandbys(standbys),
+      `up to ${formatBytes(Math.max(1, instances / replicationFactor) * capacityPerSecond * pointsPerWrite * bytesPerPoint * retentionDays * secondsPerDay)}`,
+    ),
   presets: [
     { title: "InfluxDB, 8 cores", source: defined("Uses the default settings."), settings: {} },
     {

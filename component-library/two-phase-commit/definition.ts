@@ -1,6 +1,6 @@
+import { formatStandbys, formatUnits, joinClauses } from "#src/core/component-api/captions.ts";
 import { machineCost } from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
-import { formatStandbys } from "#src/core/component-api/format-standbys.ts";
 import { failoverOf, standbyReliability } from "#src/core/component-api/replication.ts";
 import { servingOf } from "#src/core/component-api/serving-settings.ts";
 import { defined, estimate } from "#src/core/design/setting-builders.ts";
@@ -35,7 +35,7 @@ export default defineKind({
   reliability: (settings) =>
     standbyReliability(settings, "Estimate: two crashes per coordinator per year, with automatic restart."),
   rules,
-  caption: ({ instances, standbys }) => `two-phase commit, ${instances} active${formatStandbys(standbys)}`,
+  caption: ({ instances, standbys }) => joinClauses(formatUnits(instances, "coordinator"), formatStandbys(standbys)),
   presets: [
     {
       title: "XA coordinator (Atomikos, Narayana)",

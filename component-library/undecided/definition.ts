@@ -21,6 +21,6 @@ export default defineKind({
     unitsNeeded: 1,
     source: "A plain box never fails, by definition.",
   }),
-  caption: () => "undecided",
+  caption: () => "No type set",
   presets: [],
 });

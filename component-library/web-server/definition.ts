@@ -1,3 +1,4 @@
+import { formatInstanceRange } from "#src/core/component-api/captions.ts";
 import { machineCost } from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
 import { scalingServerOf } from "#src/core/component-api/local-files.ts";
@@ -20,8 +21,7 @@ export default defineKind({
 
   reliability: (settings) =>
     parallelReliability(settings, "Estimate: two crashes per instance per year, with automatic restart."),
-  caption: ({ instances, maxInstances, concurrency }) =>
-    `web server, ${maxInstances === null ? instances : `up to ${maxInstances}`} × ${concurrency}`,
+  caption: ({ instances, maxInstances }) => formatInstanceRange(instances, maxInstances),
   presets: [
     {
       title: "NGINX, static files, 4 cores",

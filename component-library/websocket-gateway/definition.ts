@@ -1,3 +1,4 @@
+import { formatUnits, joinClauses } from "#src/core/component-api/captions.ts";
 import { hoursOf } from "#src/core/component-api/cost.ts";
 import { cpusOf } from "#src/core/component-api/cpu-settings.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
@@ -42,7 +43,11 @@ export default defineKind({
   rules,
   reliability: (settings) =>
     parallelReliability(settings, "Estimate: two crashes per instance per year, with automatic restart.", commonSlas),
-  caption: (settings) => `connections, up to ${formatNumber(maxConnectionsOf(settings))}`,
+  caption: (settings) =>
+    joinClauses(
+      formatUnits(settings.instances, "instance"),
+      `up to ${formatNumber(maxConnectionsOf(settings))} connections`,
+    ),
   presets: [
     {
       title: "Node.js ws, 1 core",

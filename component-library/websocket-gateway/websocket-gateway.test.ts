@@ -9,7 +9,7 @@ test("serves a message, then makes its calls", () => {
 });
 
 test("limits an instance to 2,000 messages/s with 20,000 connections at 0.1 messages/s each", () => {
-  expect(gateway.caption({})).toBe("connections, up to 20,000");
+  expect(gateway.caption({})).toContain("up to 20,000 connections");
   expect(gateway.rateLimit({ messagesPerConnectionPerSecond: 0.1 })).toMatchObject({
     policy: "token-bucket",
     ratePerSecond: 2000,
@@ -20,7 +20,7 @@ test("limits an instance to 2,000 messages/s with 20,000 connections at 0.1 mess
 });
 
 test("is limited by memory instead of sockets if each connection uses 1 MB", () => {
-  expect(gateway.caption({ memoryBytesPerConnection: 1_000_000 })).toBe("connections, up to 2,000");
+  expect(gateway.caption({ memoryBytesPerConnection: 1_000_000 })).toContain("up to 2,000 connections");
 });
 
 const gatewayDesign = (ratePerSecond: number): DesignText => ({

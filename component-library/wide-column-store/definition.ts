@@ -1,3 +1,4 @@
+import { formatUnits, joinClauses } from "#src/core/component-api/captions.ts";
 import { databaseCost } from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
 import { keySpreadOf } from "#src/core/component-api/hashed-keys.ts";
@@ -33,9 +34,7 @@ export default defineKind({
   reliability: (settings) => parallelReliability(settings, reliabilitySource, 0.9999),
   rules: leaderlessRules,
   caption: ({ instances, replicas, writeQuorum, readQuorum }) =>
-    replicas === null
-      ? `wide-column, ${instances} nodes`
-      : `wide-column, ${instances} nodes, N ${replicas} W ${writeQuorum} R ${readQuorum}`,
+    joinClauses(formatUnits(instances, "node"), replicas !== null && `N${replicas} W${writeQuorum} R${readQuorum}`),
   presets: [
     {
       title: "Cassandra, 3 nodes, ONE",

@@ -1,5 +1,6 @@
 import { autoscalingOf } from "#src/core/component-api/autoscaling.ts";
 import { batchOf } from "#src/core/component-api/batching.ts";
+import { formatInstanceRange } from "#src/core/component-api/captions.ts";
 import { machineCost } from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
 import { servingOf } from "#src/core/component-api/serving-settings.ts";
@@ -22,8 +23,7 @@ export default defineKind({
 
   reliability: (settings) =>
     parallelReliability(settings, "Estimate: two crashes per instance per year, with automatic restart."),
-  caption: ({ instances, maxInstances, concurrency }) =>
-    `worker, ${maxInstances === null ? instances : `up to ${maxInstances}`} × ${concurrency}`,
+  caption: ({ instances, maxInstances }) => formatInstanceRange(instances, maxInstances),
   presets: [
     {
       title: "Celery, 8 processes",

@@ -1,11 +1,13 @@
 import { catalog, kindDirectory } from "#library/catalog.ts";
 import { routeEdges } from "#src/core/design/geometry/edge-routing.ts";
 import { sceneOf } from "#src/core/design/geometry/scene.ts";
+import { designFactsOf } from "#src/core/metrics/appearance/card-facts.ts";
 import { formatBytes, formatPercent } from "#src/core/util/format.ts";
 import { rasterize } from "#src/editor/export/rasterize.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { download } from "#src/editor/shared/download.ts";
 import { fileName } from "#src/editor/shared/file-name.ts";
+import { showLogos } from "#src/editor/shared/use-logo.ts";
 import { availableUntilMs } from "#src/editor/ui-store/playback.ts";
 import { preferences } from "#src/editor/ui-store/preferences.ts";
 import { renderAnimation } from "#src/editor/workers/animation/render-animation.ts";
@@ -22,7 +24,13 @@ export async function downloadAnimation(session: Session): Promise<void> {
   } = session.store.getState();
   if (run === null) return;
   const theme = preferences.getState().imageTheme;
-  const svg = renderSvg(design, catalog, null, { theme, background: true, withSource: false, isSketch: false });
+  const svg = renderSvg(design, catalog, null, {
+    theme,
+    background: true,
+    withSource: false,
+    isSketch: false,
+    showLogos: showLogos.isOn(),
+  });
   const [x = 0, y = 0, width = 1, height = 1] = /viewBox="([^"]*)"/.exec(svg)?.[1]?.split(" ").map(Number) ?? [];
   const { png } = await rasterize(svg, Math.min(1, Math.sqrt(maxPixels / (width * height))));
   const { nodeBoxes, obstacles } = sceneOf(design, kindDirectory.isContainer);
@@ -34,6 +42,7 @@ export async function downloadAnimation(session: Session): Promise<void> {
       background: await createImageBitmap(png),
       view: { x, y, width, height },
       nodeBoxes,
+      rateNouns: new Map([...nodeBoxes.keys()].map((id) => [id, designFactsOf(design, catalog, id).rateNoun])),
       edges,
       routes: routeEdges(obstacles, [...edges.values()]),
       palette: palettes[theme],

@@ -15,8 +15,8 @@ test("in high contrast mode, bars and tracks differ from their background, and o
   await expect(lightlyLoaded).toHaveAccessibleName(/utilization 2\d%/u);
 
   const [card, track, fill] = [
-    backgroundOf(lightlyLoaded, "_card_"),
-    backgroundOf(lightlyLoaded, "_gauge_"),
+    backgroundOf(lightlyLoaded, "_face_"),
+    backgroundOf(lightlyLoaded, "_track_"),
     backgroundOf(lightlyLoaded, "_fill_"),
   ];
   const backgrounds = await Promise.all([card, track, fill]);

@@ -42,6 +42,22 @@ function measureNodeText(page: Page): Promise<readonly TextMeasurement[]> {
   }, nodeWidth);
 }
 
+/** Returns the fewest pixels by which the tiles of two categories differ, ignoring color. Runs in the page. */
+function compareTileShapes(): { readonly categories: number; readonly minDifference: number } {
+  const silhouettes = new Map<string | null, readonly boolean[]>();
+  for (const tile of document.querySelectorAll(".react-flow__node-component svg[data-category]")) {
+    const outline = tile.querySelector("path");
+    const covers = (_: unknown, pixel: number) =>
+      outline?.isPointInFill(new DOMPoint((pixel % 34) + 0.5, Math.floor(pixel / 34) + 0.5)) === true;
+    silhouettes.set(tile.getAttribute("data-category"), Array.from({ length: 34 * 34 }, covers));
+  }
+  const all = [...silhouettes.values()];
+  const differences = all.flatMap((first, index) =>
+    all.slice(0, index).map((second) => first.filter((isInside, pixel) => isInside !== second[pixel]).length),
+  );
+  return { categories: all.length, minDifference: Math.min(...differences) };
+}
+
 interface Kind {
   readonly id: string;
   readonly title: string;
@@ -89,12 +105,15 @@ async function zoomBy(page: Page, key: string, before: number): Promise<number> 
   return zoomOf(page);
 }
 
-test("names and metrics are legible and not truncated at any zoom", async ({ page }) => {
+test("categories differ in shape, and text is legible and not truncated at any zoom", async ({ page }) => {
   test.slow();
   await page.emulateMedia({ reducedMotion: "reduce" });
   const kinds = listComponentKinds();
   await open(page, buildAllKindsDesign(kinds));
   await expect(componentNode(page, "Client")).toHaveAccessibleName(/per second/);
+  const shapes = await page.evaluate(compareTileShapes);
+  expect(shapes.categories).toBe(7);
+  expect(shapes.minDifference, "categories differ in grayscale").toBeGreaterThan(40);
   let measuredCount = 0;
   for (const mode of ["numbers", "sketch"]) {
     if (mode === "sketch") await page.keyboard.press("=");
@@ -110,7 +129,8 @@ test("names and metrics are legible and not truncated at any zoom", async ({ pag
       if (zoom >= 44) {
         const truncated = kinds.filter(({ id, title }) => {
           const text = measurements.flatMap(({ nodeId, text }) => (nodeId === id ? [text] : [])).join("");
-          return text !== "" && !text.includes(title);
+          // A line break can replace a space or follow a hyphen.
+          return text !== "" && !text.replaceAll("-\n", "-").replaceAll("\n", " ").includes(title);
         });
         expect(truncated, label).toEqual([]);
         measuredCount += measurements.length;

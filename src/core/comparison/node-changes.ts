@@ -1,6 +1,6 @@
 import type { DesignNode, Position } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
-import { nodeCaption } from "#src/core/metrics/appearance/node-appearance.ts";
+import { describeType, nodeCaption } from "#src/core/metrics/appearance/node-appearance.ts";
 import { formatMoney, inSentence } from "#src/core/util/format.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import { joinWithAnd } from "#src/core/what-if/format-what-if.ts";
@@ -52,7 +52,7 @@ function describeAddedOrRemoved(
     report?.nodes.find(({ id }) => id === node.id)?.cache?.hitRatio ?? kind.hitRatio(node.settings ?? {}) ?? 0;
   if (changeType === "new" && kind.category === "cache" && hitRatio > 0)
     return { ...base, description: `serves ${formatFraction(hitRatio)} reads`, isSentence: true };
-  return { ...base, description: nodeCaption(node, kind) };
+  return { ...base, description: describeType(kind, nodeCaption(node, kind)) };
 }
 
 const maxDenominator = 20;

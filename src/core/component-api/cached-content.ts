@@ -11,7 +11,6 @@ import {
   toggle,
 } from "#src/core/design/setting-builders.ts";
 import { type CacheConfig, computeCache } from "#src/core/engine/caching/cache-config.ts";
-import { formatPercent } from "#src/core/util/format.ts";
 
 interface CachedContentDefaults {
   /** The default hit ratio, used if neither the hit ratio nor the key count is set. */
@@ -222,10 +221,6 @@ export function contentOf(settings: ContentSettings, overrides: Partial<CacheCon
  * Formats the hit ratio for a caption: "80% hits". A computed ratio has no number, because it depends on other caches
  * in the design.
  */
-export function formatHitRatio({ hitRatio }: ContentSettings): string {
-  return hitRatio === null ? "computed hit ratio" : `${formatPercent(hitRatio)} hits`;
-}
-
 /**
  * Memoized, because computing a hit ratio takes milliseconds for millions of keys and is needed many times per node.
  */

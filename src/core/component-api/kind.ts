@@ -292,7 +292,7 @@ export interface KindDefinition<Schema extends v.GenericSchema<unknown, object>>
   /** The typical provider SLA, for types that can be either self-hosted or managed. */
   readonly managedSla?: number;
   readonly rules?: readonly FailureRule<v.InferOutput<Schema>>[];
-  /** Returns the type and size shown on the canvas: "service, 4 × 16". */
+  /** Returns the text under the name, such as "3 brokers, 12 partitions". Cards drop clauses from the end to fit. */
   readonly caption: (settings: v.InferOutput<Schema>) => string;
   readonly presets: readonly Preset[];
 }

@@ -10,12 +10,12 @@ export const maxShards = 1024;
 export const maxReplicasPerShard = 15;
 
 export const readFrom = choice({
-  title: "Read routing",
+  title: "Reads go to",
   default: "primary",
   choices: [
     { value: "primary", title: "Primary" },
     { value: "replicas", title: "Replicas" },
-    { value: "both", title: "Primary and replicas" },
+    { value: "both", title: "Both" },
   ],
   help: "Applies to both configured and drawn replicas. Reads are spread evenly, and go to the primary if no replica is up. A caller that's connected directly to a replica uses its own connections instead.",
   source: byDefinition,
@@ -32,7 +32,7 @@ export const ownWritesVisible = toggle({
 });
 
 export const hotShardShare = optionalQuantity({
-  title: "Hot shard traffic",
+  title: "Hot shard share",
   unit: "ratio",
   minimum: 0,
   maximum: 1,
@@ -83,16 +83,4 @@ export function servingOfShards(
   settings: ServingSettings & CpuSettings & { readonly shards: number },
 ): ServingSettings {
   return { ...servingOf(settings), instances: settings.instances * settings.shards };
-}
-
-/**
- * Returns a caption suffix, such as ", 8 shards + 16 replicas". It has only one comma, because a narrow node shows just
- * the text after the last comma.
- */
-export function formatTopology(settings: { readonly shards: number; readonly replicasPerShard: number }): string {
-  const { shards, replicasPerShard } = settings;
-  if (shards === 1) {
-    return replicasPerShard === 0 ? "" : `, ${replicasPerShard} ${replicasPerShard === 1 ? "replica" : "replicas"}`;
-  }
-  return `, ${shards} shards${replicasPerShard === 0 ? "" : ` + ${shards * replicasPerShard} replicas`}`;
 }

@@ -19,7 +19,6 @@ export interface LoadsReport {
 /** The metrics that the canvas shows for a node. */
 export interface NodeCanvasMetrics extends NodeLoad {
   readonly availability: number;
-  readonly residenceMs: Pick<NodeReport["residenceMs"], "p99">;
 }
 
 /**

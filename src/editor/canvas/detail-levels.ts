@@ -1,6 +1,6 @@
-import type { NodeDetailLevel } from "#src/core/metrics/appearance/name-segments.ts";
+import type { NodeDetailLevel } from "#src/core/metrics/appearance/card-layout.ts";
 
-/** When zoomed far out ("far"), nodes render as plain rectangles, so that panning a large design stays fast. */
+/** When zoomed far out ("far"), nodes render without text, so that panning a large design stays fast. */
 export type Detail = "full" | "far";
 
 /** How large nodes appear at the current zoom, which determines how much detail they show. */

@@ -3,10 +3,7 @@ import type { CanvasStore } from "./canvas-store.ts";
 import { sizeAt } from "./detail-levels.ts";
 import { useOnZoom } from "./react-flow-viewport.ts";
 
-/**
- * Sets the canvas's `data-size` attribute from the zoom level. CSS uses it to restyle nodes, so React rerenders them
- * only when entering or leaving the most zoomed-out view ("far").
- */
+/** Updates the canvas's `size` and `data-size` attribute when the zoom level crosses a step. */
 export function useDetailLevel(canvas: CanvasStore, frame: HTMLElement | null): void {
   const applyZoom = useCallback(
     (zoom: number) => {

@@ -6,6 +6,7 @@ import type { Session, SessionState } from "#src/editor/session/session.ts";
 import { download } from "#src/editor/shared/download.ts";
 import { fileName } from "#src/editor/shared/file-name.ts";
 import { showPrintPage } from "#src/editor/shared/print-preview.ts";
+import { showLogos } from "#src/editor/shared/use-logo.ts";
 import { preferences } from "#src/editor/ui-store/preferences.ts";
 import { escapeFormula } from "#src/io/formats/csv/cells.ts";
 import { embedInPng } from "#src/io/png-design.ts";
@@ -151,7 +152,7 @@ export async function copySvg(state: State): Promise<ExportMessage> {
 /** Renders the diagram as SVG, with metrics if the canvas shows them. */
 export function renderDiagramSvg(state: State, theme = preferences.getState().imageTheme): string {
   const options = { theme, background: true, withSource: true, isSketch: !shouldShowMetrics(state) };
-  return renderSvg(state.design, catalog, state.report, options);
+  return renderSvg(state.design, catalog, state.report, { ...options, showLogos: showLogos.isOn() });
 }
 
 function describeDownscale({ scale, width, height }: RasterImage, requestedScale: number): ExportMessage {

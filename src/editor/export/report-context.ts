@@ -3,6 +3,7 @@ import { hasRanges } from "#src/core/assumptions/sensitivity/factors.ts";
 import { withOfferedFixes } from "#src/core/findings/offered-fixes.ts";
 import { currentSupportingAnalysis } from "#src/editor/session/background-analyses.ts";
 import type { Session, SessionState } from "#src/editor/session/session.ts";
+import { showLogos } from "#src/editor/shared/use-logo.ts";
 import type { ReportContext } from "#src/io/report/report-context.ts";
 
 /**
@@ -29,6 +30,7 @@ export function reportContextOf(state: SessionState): ReportContext | null {
     verdictChanges: backing?.verdictChanges ?? {},
     whatIf,
     whatIfEffects,
+    showLogos: showLogos.isOn(),
     writtenOn: new Date().toISOString().slice(0, 10),
   };
 }

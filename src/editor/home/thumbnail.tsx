@@ -2,6 +2,7 @@ import { useEffect, useRef, useState } from "react";
 import { catalog } from "#library/catalog.ts";
 import type { Design } from "#src/core/design/document.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
+import { loadLogos, showLogos } from "#src/editor/shared/use-logo.ts";
 import { useThemeVersion } from "#src/editor/widgets/theme.ts";
 import { renderThumbnailSvg } from "#src/io/svg/thumbnail-svg.ts";
 import styles from "./designs.module.css";
@@ -10,7 +11,7 @@ interface ThumbnailProps {
   /** A cache key that changes whenever the design changes. */
   readonly version: string;
   readonly load: () => Promise<Design | null>;
-  /** If set, the thumbnail shows each component's utilization. */
+  /** If set, the thumbnail marks components above the utilization target. */
   readonly report?: AnalysisReport | null;
   /** Called when the thumbnail scrolls into view. */
   readonly onVisible?: () => void;
@@ -28,7 +29,7 @@ async function renderThumbnail(
 ): Promise<string | null> {
   const design = await load();
   if (design === null || design.nodes.size === 0 || design.nodes.size > maxNodes) return null;
-  const svg = renderThumbnailSvg(design, catalog, theme, report);
+  const svg = renderThumbnailSvg(design, catalog, theme, report, showLogos.isOn() ? await loadLogos() : null);
   return URL.createObjectURL(new Blob([svg], { type: "image/svg+xml" }));
 }
 
@@ -73,7 +74,7 @@ export function Thumbnail({ version, load, report = null, onVisible }: Thumbnail
     if (!isVisible) return;
     let isCurrent = true;
     const theme = getComputedStyle(document.documentElement).colorScheme === "dark" ? "dark" : "light";
-    const key = `${version} ${theme} ${report === null ? "" : "analyzed"}`;
+    const key = `${version} ${theme} ${showLogos.isOn()} ${report === null ? "" : "analyzed"}`;
     void getOrRender(key, () => renderThumbnail(() => latestLoad.current(), theme, report)).then((thumbnailUrl) => {
       if (isCurrent) setUrl(thumbnailUrl);
     });

@@ -1,4 +1,3 @@
-import { latencyText } from "#src/core/metrics/appearance/node-appearance.ts";
 import {
   type LoadsReport,
   type NodeCanvasMetrics,
@@ -16,7 +15,7 @@ export function createNodeMetricsMerger() {
   /** Utilizations that arrived before their full report. */
   let earlyLoads: { readonly revision: number; readonly loads: LoadsReport } | null = null;
   return {
-    /** Applies the utilizations that arrive before the full report. Availability and latency keep their old values. */
+    /** Applies the utilizations that arrive before the full report. Availability keeps its old value. */
     withLoads(
       before: MetricsByNode,
       { revision, loads }: AnalysisResponse & { readonly type: "loads" },
@@ -24,10 +23,10 @@ export function createNodeMetricsMerger() {
       earlyLoads = { revision, loads };
       return reuseUnchanged(
         before,
-        withReplicaLoads(loads.parts).map((row) => {
-          const { availability = 1, residenceMs = { p99: null } } = before.get(row.id) ?? {};
-          return { availability, residenceMs, ...row };
-        }),
+        withReplicaLoads(loads.parts).map((row) => ({
+          availability: before.get(row.id)?.availability ?? 1,
+          ...pickLoadMetrics(row),
+        })),
       );
     },
     /** Applies a full report. Load metrics that already arrived for a newer load take precedence. */
@@ -39,19 +38,10 @@ export function createNodeMetricsMerger() {
       const newer = new Map(withReplicaLoads(earlyLoads?.loads.parts ?? []).map((row) => [row.id, row]));
       return reuseUnchanged(
         before,
-        withReplicaLoads(report.nodes).map((node) => {
-          const { availability, residenceMs } = node;
-          const metrics = {
-            availability,
-            residenceMs: { p99: residenceMs.p99 },
-            ...pickLoadMetrics(newer.get(node.id) ?? node),
-          };
-          const displayed = before.get(node.id);
-          // Keep the old latency if it formats identically, to avoid rerendering a node that was just rendered.
-          const hasSameLatencyText =
-            displayed !== undefined && !metrics.saturated && latencyText(displayed) === latencyText(metrics);
-          return hasSameLatencyText ? { ...metrics, residenceMs: displayed.residenceMs } : metrics;
-        }),
+        withReplicaLoads(report.nodes).map((node) => ({
+          availability: node.availability,
+          ...pickLoadMetrics(newer.get(node.id) ?? node),
+        })),
       );
     },
   };

@@ -1,31 +1,19 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
-import { colorPalettes, type DiagramPalette, palettes } from "#src/io/svg/palette.ts";
+import { colorPalettes, palettes } from "#src/io/svg/palette.ts";
 import { cssIn, tokensIn } from "#tests/support/editor/color-tokens.ts";
 
 const tokensCss = readFileSync(new URL("../widgets/tokens.css", import.meta.url), "utf8");
 const colorsCss = readFileSync(new URL("../widgets/colors.css", import.meta.url), "utf8");
 
-const tokenOf: Readonly<Record<keyof DiagramPalette, string>> = {
-  canvas: "--canvas",
-  panel: "--card",
-  ink: "--ink",
-  muted: "--muted",
-  line: "--line",
-  track: "--track",
-  wash: "--load-wash",
-  load: "--load",
-  near: "--near",
-  over: "--over",
-  edge: "--neutral-bar",
-  mark: "--mark",
-};
+const renamedTokens: Readonly<Record<string, string>> = { panel: "card", wash: "load-wash", edge: "neutral-bar" };
+const tokenOf = (name: string): string => `--${renamedTokens[name] ?? name.replace(/[A-Z]/g, "-$&").toLowerCase()}`;
 
 describe.each(["light", "dark"] as const)("the %s palette for exported diagrams", (theme) => {
   const tokens = tokensIn(theme, tokensCss);
 
   test("matches the CSS tokens", () => {
-    const fromCss = Object.fromEntries(Object.entries(tokenOf).map(([name, token]) => [name, tokens.get(token)]));
+    const fromCss = Object.fromEntries(Object.keys(palettes[theme]).map((name) => [name, tokens.get(tokenOf(name))]));
     expect(palettes[theme]).toEqual(fromCss);
   });
   test("matches the CSS colors of notes and highlights", () => {

@@ -21,6 +21,8 @@ function contrast(one: string, other: string): number {
 }
 
 const SURFACES = ["--canvas", "--panel", "--card", "--raised", "--sunken", "--hover"];
+const CATEGORIES = ["--traffic", "--compute", "--data", "--cache", "--messaging", "--platform"];
+const TINTS = CATEGORIES.map((category) => `${category}-tint`);
 const pairs = (texts: readonly string[], backgrounds: readonly string[]) =>
   texts.flatMap((text) => backgrounds.map((background) => [text, background] as const));
 
@@ -35,6 +37,9 @@ const TEXT_PAIRS = [
   ...pairs(["--on-brand"], ["--brand", "--brand-hover", "--brand-pressed"]),
   ...pairs(["--on-over"], ["--over", "--over-hover"]),
   ...pairs(["--on-tip", "--on-tip-muted"], ["--tip"]),
+  ...pairs(["--ink", "--muted"], TINTS),
+  ...pairs(["--on-tag"], ["--tag"]),
+  ...pairs(["--on-near-tag"], ["--near-tag"]),
 ];
 
 /**
@@ -46,7 +51,13 @@ const NON_TEXT_PAIRS = [
     ["--load", "--near", "--over", "--neutral-bar", "--field-line", "--mark", "--brand", "--focus"],
     ["--panel", "--card", "--raised", "--canvas"],
   ),
-  ...pairs(["--mark", "--load", "--near", "--over"], ["--track"]),
+  ...pairs(["--mark", "--load", "--near", "--over", "--bar"], ["--track"]),
+  ...pairs(["--connection", "--tag"], ["--canvas"]),
+  // Risk icons are on a tint.
+  ...pairs(["--over", "--near-text"], TINTS),
+  ...CATEGORIES.map((category) => [category, `${category}-tint`] as const),
+  ...pairs(["--on-accent"], CATEGORIES),
+  ...pairs(["--on-cache-tile"], ["--cache-tile"]),
 ];
 
 describe.each(["light", "dark"] as const)("%s theme", (theme) => {

@@ -26,4 +26,6 @@ export interface ReportContext {
   readonly whatIfEffects: readonly ScenarioEffect[];
   /** The report date in ISO 8601 format. */
   readonly writtenOn: string;
+  /** Whether diagrams show product logos. Defaults to true. */
+  readonly showLogos?: boolean;
 }

@@ -29,11 +29,11 @@ export const nodeAnchors = ({ nodes }: Design): ReadonlyMap<string, string> =>
   new Map([...nodes.keys()].map((id, index) => [id, `part-${index}`]));
 
 function renderVariants(
-  { design, catalog }: Pick<ReportContext, "design" | "catalog">,
+  { design, catalog, showLogos = true }: Pick<ReportContext, "design" | "catalog" | "showLogos">,
   metrics: DiagramMetrics,
   extraOptions: Pick<RenderOptions, "withSource" | "downNodeIds">,
 ): Pick<ReportDiagram, "svg" | "overview"> {
-  const options = { theme: "page", background: true, ...extraOptions } as const;
+  const options = { theme: "page", background: true, showLogos, ...extraOptions } as const;
   const svg = renderSvg(design, catalog, metrics, { ...options, anchors: nodeAnchors(design) });
   if (isLegible(svg) || design.nodes.size > maxOverviewNodes) return { svg };
   return { svg, overview: renderSvg(design, catalog, metrics, { ...options, withSource: false, isOverview: true }) };
@@ -70,9 +70,10 @@ export const withOverviewDiagrams = (block: Block): Block =>
 
 /** Renders the diagram at the report's load, with the design file embedded. */
 export function buildReportDiagram(
-  { design, catalog, report }: Pick<ReportContext, "design" | "catalog" | "report">,
+  context: Pick<ReportContext, "design" | "catalog" | "report" | "showLogos">,
   name: string,
 ): ReportDiagram {
+  const { design, catalog, report } = context;
   const nodes = new Map(withReplicaLoads(report.nodes).map((node) => [node.id, node]));
   const edges = new Map(report.edges.map((edge) => [edge.id, edge]));
   const flowchart = writeMermaid(design, catalog, {
@@ -92,7 +93,7 @@ export function buildReportDiagram(
     .map(({ node, load }) => `${nodeName(design, node)} at ${formatLimit(load)}`);
   return {
     name,
-    ...renderVariants({ design, catalog }, report, { withSource: true }),
+    ...renderVariants(context, report, { withSource: true }),
     flowchart: flowchart ?? "",
     alt: `${design.name}, ${design.nodes.size} components.${bottlenecks.length === 0 ? "" : ` Bottlenecks: ${bottlenecks.join(", ")}.`}`,
   };

@@ -1,22 +1,61 @@
 import type { Color } from "#src/core/design/document.ts";
+import type { CardCategory } from "#src/core/metrics/appearance/tile-shapes.ts";
 
-/** Colors for exported diagrams. A test checks that they match the UI's design tokens. */
-export interface DiagramPalette {
-  readonly canvas: string;
-  /** The background of nodes and labels (token `--card`). */
-  readonly panel: string;
-  readonly ink: string;
-  readonly muted: string;
-  readonly line: string;
-  readonly track: string;
-  /** The background of icon tiles (token `--load-wash`). */
-  readonly wash: string;
-  readonly load: string;
-  readonly near: string;
-  readonly over: string;
-  /** The color of connections with an unknown state (token `--neutral-bar`). */
-  readonly edge: string;
-  readonly mark: string;
+/**
+ * The light and dark colors of exported diagrams. A test checks that they match the design tokens of the same names.
+ * The exceptions are `panel` (`--card`), `wash` (`--load-wash`), and `edge` (`--neutral-bar`).
+ */
+const colors = {
+  canvas: ["#f4f6f8", "#0d131a"],
+  panel: ["#ffffff", "#1d2935"],
+  ink: ["#15202b", "#e6ecf2"],
+  muted: ["#56636f", "#9aa8b6"],
+  line: ["#dbe1e7", "#26323e"],
+  track: ["#e6ebf0", "#2d3b47"],
+  wash: ["#e8effd", "#16264d"],
+  load: ["#2563eb", "#5b93ff"],
+  edge: ["#7d8a97", "#74828f"],
+  near: ["#c2670a", "#f0a043"],
+  nearText: ["#974e04", "#f3ae5c"],
+  nearTag: ["#ffb547", "#ffb547"],
+  onNearTag: ["#2b1700", "#2b1700"],
+  over: ["#be123c", "#ff5c7a"],
+  overText: ["#b3113a", "#ff8097"],
+  overWash: ["#fdebef", "#43121f"],
+  onOver: ["#ffffff", "#22060d"],
+  bar: ["#5f6e7e", "#93a3b3"],
+  connection: ["#808d9a", "#66778a"],
+  containerLine: ["#c8d1da", "#2a3744"],
+  traffic: ["#086f94", "#55d0ec"],
+  trafficTint: ["#cef0ff", "#083c52"],
+  compute: ["#6a35d0", "#ad94ff"],
+  computeTint: ["#e0daff", "#282457"],
+  data: ["#17703c", "#5fd08f"],
+  dataTint: ["#d3eeda", "#0c3222"],
+  cache: ["#756f00", "#e3d55e"],
+  cacheTint: ["#f7f3c8", "#302e0a"],
+  messaging: ["#9c2178", "#f08ae0"],
+  messagingTint: ["#f3d9e9", "#3e1b39"],
+  platform: ["#44515f", "#a9b6c3"],
+  platformTint: ["#f0f2f4", "#353b41"],
+  onAccent: ["#ffffff", "#0d131a"],
+  cacheTile: ["#dfda4a", "#e3d55e"],
+  onCacheTile: ["#15202b", "#0d131a"],
+  logoTile: ["#ffffff", "#f4f7fa"],
+} as const;
+
+export type DiagramPalette = Readonly<Record<keyof typeof colors, string>>;
+
+function createPalette(pick: (name: string, pair: readonly [string, string]) => string): DiagramPalette {
+  return Object.fromEntries(Object.entries(colors).map(([name, pair]) => [name, pick(name, pair)])) as DiagramPalette;
+}
+
+export function categoryColors(
+  category: CardCategory,
+  palette: DiagramPalette,
+): { readonly accent: string; readonly tint: string } {
+  if (category === "external") return { accent: palette.platform, tint: palette.panel };
+  return { accent: palette[category], tint: palette[`${category}Tint`] };
 }
 
 /** Colors for notes, freehand strokes, and highlighted components. */
@@ -48,48 +87,9 @@ export const colorPalettes: Readonly<Record<"light" | "dark" | "page", ColorPale
  * variables.
  */
 export const palettes: Readonly<Record<"light" | "dark" | "page", DiagramPalette>> = {
-  light: {
-    canvas: "#f4f6f8",
-    panel: "#ffffff",
-    ink: "#15202b",
-    muted: "#56636f",
-    line: "#dbe1e7",
-    track: "#e6ebf0",
-    wash: "#e8effd",
-    load: "#2563eb",
-    near: "#c2670a",
-    over: "#be123c",
-    edge: "#7d8a97",
-    mark: "#15202b",
-  },
-  dark: {
-    canvas: "#0d131a",
-    panel: "#1d2935",
-    ink: "#e6ecf2",
-    muted: "#9aa8b6",
-    line: "#26323e",
-    track: "#2d3b47",
-    wash: "#16264d",
-    load: "#5b93ff",
-    near: "#f0a043",
-    over: "#ff5c7a",
-    edge: "#74828f",
-    mark: "#e6ecf2",
-  },
-  page: {
-    canvas: "var(--canvas)",
-    panel: "var(--panel)",
-    ink: "var(--ink)",
-    muted: "var(--muted)",
-    line: "var(--line)",
-    track: "var(--track)",
-    wash: "var(--wash)",
-    load: "var(--load)",
-    near: "var(--near)",
-    over: "var(--over)",
-    edge: "var(--edge)",
-    mark: "var(--mark)",
-  },
+  light: createPalette((_, [light]) => light),
+  dark: createPalette((_, [, dark]) => dark),
+  page: createPalette((name) => `var(--${name})`),
 };
 
 /** Returns the CSS custom properties that the `page` palette needs, with one theme's colors. */

@@ -13,9 +13,9 @@ import { renderThumbnailSvg } from "./thumbnail-svg.ts";
 
 const plain = { theme: "light", background: true, withSource: false } as const;
 
-const elements = new Set(["svg", "title", "defs", "pattern", "rect", "g", "path", "circle", "text"]);
-const iconElements = new Set(["ellipse", "line", "polyline"]);
-const referenceAttributes = new Set(["href", "xlink:href", "src", "style", "class"]);
+const elements = new Set(["svg", "title", "defs", "pattern", "rect", "g", "path", "circle", "text", "use"]);
+const iconElements = new Set(["ellipse", "line", "polyline", "linearGradient", "radialGradient", "stop"]);
+const referenceAttributes = new Set(["href", "src", "style", "class"]);
 
 function expectNoActiveContent(svg: string): readonly XmlElement[] {
   const found = readXml(svg);
@@ -23,7 +23,8 @@ function expectNoActiveContent(svg: string): readonly XmlElement[] {
     expect(elements.has(name) || iconElements.has(name), name).toBe(true);
     for (const [key, value] of attributes) {
       expect(/^on/i.test(key) || referenceAttributes.has(key), `${name} ${key}`).toBe(false);
-      if (value.includes("url(")) expect(value).toBe("url(#over)");
+      if (value.includes("url(") || key === "xlink:href")
+        expect(svg).toContain(` id="${/^(?:url\()?#([\w-]+)\)?$/.exec(value)?.[1]}"`);
       // Inkscape and presentation apps render inherited or variable colors as black.
       expect(value).not.toMatch(/currentcolor|var\(|inherit/i);
     }
@@ -54,7 +55,7 @@ describe("renderSvg", () => {
   test("shows names, utilization, and connection labels from the analysis", async () => {
     const design = await templateDesign("url-shortener");
     const texts = readXml(renderSvg(design, catalog, reportOf(design), plain)).map(({ text }) => text);
-    for (const text of ["Redirect API", "54%", "miss 20%", "Region eu-west"]) {
+    for (const text of ["Redirect API", "54%", "util", "Bottleneck", "miss 20%", "Region eu-west"]) {
       expect(texts).toContain(text);
     }
   });
@@ -72,7 +73,7 @@ describe("renderSvg", () => {
     const svg = renderSvg(highlighted, catalog, reportOf(highlighted), { ...plain, isSketch: true });
     const texts = expectNoActiveContent(svg).map(({ text }) => text);
     expect(texts).toContain("Redirect API");
-    expect(texts).toContain("×\u00a03");
+    expect(texts).toContain("3 instances");
     expect(texts.filter((text) => /^[\d.]+%$|^p99|\/s$/.test(text))).toEqual([]);
     expect(svg).toContain(colorPalettes.light.violet.wash);
   });
@@ -111,6 +112,20 @@ describe("renderSvg", () => {
     const titles = found.filter(({ name, text }) => name === "title" && text.startsWith(label));
     expect(titles.length).toBeGreaterThan(10);
     expect(titles).toHaveLength(truncated.length);
+  });
+
+  test("embeds each logo that it uses once, and none if logos are off", () => {
+    const nodes = [
+      { id: "a", kind: "cache", name: "Redis" },
+      { id: "b", kind: "cache", name: "Redis sessions" },
+      { id: "c", kind: "relational-database", name: "Orders (Postgres)" },
+      { id: "d", kind: "service", name: "API" },
+    ];
+    const design = { ...emptyDesign(), nodes: new Map(nodes.map((node) => [node.id, node])) };
+    const svg = renderSvg(design, catalog, null, plain);
+    expect(expectNoActiveContent(svg).filter(({ name }) => name === "use")).toHaveLength(3);
+    expect(svg.match(/(?<= id=")logo-[^"]*/g)).toEqual(["logo-redis", "logo-postgresql"]);
+    expect(renderSvg(design, catalog, null, { ...plain, showLogos: false })).not.toContain("logo-");
   });
 
   test("renders an empty design", () => {

@@ -1,15 +1,23 @@
-import { iconKey, icons } from "#library/icons.ts";
+import { icons } from "#library/icons.ts";
 import { hasTraffic } from "#src/core/compile/has-traffic.ts";
 import type { Catalog } from "#src/core/compile/resolved-design.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
-import { titleBox, titleInset, titleSizes } from "#src/core/design/geometry/container-title.ts";
+import { titleBox, titleIconWidth, titleInset, titleSizes } from "#src/core/design/geometry/container-title.ts";
 import { routeEdges } from "#src/core/design/geometry/edge-routing.ts";
 import { type LabelShape, labelFont, labelShapes } from "#src/core/design/geometry/label-shapes.ts";
 import { type LabelPlacement, placeLabels } from "#src/core/design/geometry/place-labels.ts";
 import { sceneOf } from "#src/core/design/geometry/scene.ts";
 import { truncateToWidth } from "#src/core/design/geometry/wrap-text.ts";
+import { openRisksOf } from "#src/core/findings/open-risks.ts";
+import {
+  cardAppearance,
+  downAppearance,
+  sketchAppearance,
+  tagOf,
+} from "#src/core/metrics/appearance/card-appearance.ts";
+import { designFactsOf, reportFactsOf } from "#src/core/metrics/appearance/card-facts.ts";
 import {
   type EdgeAppearance,
   edgeAppearance,
@@ -17,14 +25,19 @@ import {
   plainEdgeAppearance,
 } from "#src/core/metrics/appearance/edge-appearance.ts";
 import { isGroup } from "#src/core/metrics/appearance/is-group.ts";
-import { formatInstanceCount, nodeAppearance } from "#src/core/metrics/appearance/node-appearance.ts";
+import { bottleneckOf } from "#src/core/metrics/headline-metrics.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { embedInSvg } from "../embedded-design.ts";
+import { logoOf } from "../logos/logo-of.ts";
 import { drawAnnotation } from "./draw-annotation.ts";
+import { drawCard } from "./draw-card.ts";
+import { definePatterns } from "./draw-card-metrics.ts";
 import { drawEdge } from "./draw-edge.ts";
-import { drawHighlight, drawNode, drawOverviewNode, drawSketchNode, overPattern } from "./draw-node.ts";
+import { drawHighlight } from "./draw-node.ts";
+import { type DrawnCard, defineLogos, xlinkNamespace } from "./draw-tile.ts";
+import { iconStrokes } from "./icon-strokes.ts";
 import { colorPalettes, type DiagramPalette, palettes } from "./palette.ts";
-import { escapeXml, num, svgText } from "./svg-text.ts";
+import { escapeXml, num, svgRect, svgText } from "./svg-text.ts";
 
 export interface RenderOptions {
   readonly theme: keyof typeof palettes;
@@ -32,9 +45,11 @@ export interface RenderOptions {
   readonly background: boolean;
   /** Hides metrics. Defaults to true if the design has no traffic. */
   readonly isSketch?: boolean;
+  /** Defaults to true. If false, components show their type's glyph instead of a product logo. */
+  readonly showLogos?: boolean;
   /** Embeds the design file in the SVG metadata, so that the image can be reopened. */
   readonly withSource: boolean;
-  /** Draws large names and gauges and omits small text, for diagrams that are scaled far down. */
+  /** Draws compact cards and omits connection labels, for diagrams that are scaled far down. */
   readonly isOverview?: boolean;
   /** The IDs of components that are down. */
   readonly downNodeIds?: ReadonlySet<string>;
@@ -42,15 +57,14 @@ export interface RenderOptions {
   readonly anchors?: ReadonlyMap<string, string>;
 }
 
-export type DiagramMetrics = Pick<AnalysisReport, "nodes" | "edges">;
-
-const downStyle = { state: "over", utilization: null, utilizationText: "down", rateText: "", latencyText: "" } as const;
+/** Only a full report adds the bottleneck, risks, and shards. */
+export type DiagramMetrics = AnalysisReport | Pick<AnalysisReport, "nodes" | "edges">;
 
 const margin = 32;
 /** Fallback fonts that are no wider than Inter are listed first. */
 const font = "Inter, 'Inter Variable', Arial, 'Liberation Sans', Helvetica, sans-serif";
 const titleType = { size: titleSizes.whole } as const;
-const containerOpacity = 0.03;
+const containerOpacity = { light: 0.55, dark: 0.2, page: 0.35 } as const;
 
 /**
  * Renders a diagram as SVG from the design, not from the DOM. The output is deterministic and has selectable text, no
@@ -80,8 +94,10 @@ export function renderSvg(
     const node = scene.design.nodes.get(id);
     if (node === undefined || isGroup(node)) return [];
     const name = node.name ?? kindOf(id)?.title ?? id;
-    const title = truncateToWidth(name, titleType, box.width - 2 * titleInset.x);
-    return [{ box, name, title, titleBounds: titleBox(box, title, titleType.size, lines) }];
+    const title = truncateToWidth(name, titleType, box.width - 2 * titleInset.x - titleIconWidth(titleType.size));
+    const fill = `fill="${palette.panel}" fill-opacity="${kindOf(id)?.wash === 1 ? 0 : containerOpacity[options.theme]}"`;
+    const titleBounds = titleBox(box, title, titleType.size, lines);
+    return [{ box, kind: node.kind, name, title, titleBounds, fill, isDashed: kindOf(id)?.wash === 1 }];
   });
   const edgeStyles = new Map<string, EdgeAppearance>();
   for (const edge of design.edges.values()) {
@@ -95,34 +111,40 @@ export function renderSvg(
       annotation.type === "note" || annotation.type === "text" ? [box] : [],
     ),
   ]);
-  const nodeElements = [...scene.nodeBoxes].flatMap(([id, box]) => {
+  const fullReport = !isSketch && report !== null && "risks" in report ? report : null;
+  const cards = [...scene.nodeBoxes].flatMap(([id, box]): readonly (DrawnCard & { readonly box: Box })[] => {
     const node = scene.design.nodes.get(id);
     const kind = kindOf(id);
     if (node === undefined || kind === undefined) return [];
-    const style = {
-      ...nodeAppearance(node, kind, index.nodes.get(id)),
-      ...(options.downNodeIds?.has(id) === true && downStyle),
-    };
-    const icon = icons.get(iconKey(kind.id, node.name ?? node.id)) ?? "";
-    const nodeSvg = options.isOverview
-      ? drawOverviewNode(box, style, palette)
-      : isSketch
-        ? drawSketchNode(box, style, formatInstanceCount(node, kind), icon, palette)
-        : drawNode(box, style, icon, palette);
-    const anchor = options.anchors?.get(id);
+    const card = isSketch
+      ? sketchAppearance(node, kind)
+      : cardAppearance(node, kind, {
+          facts: designFactsOf(design, catalog, id),
+          metrics: index.nodes.get(id),
+          reportFacts: fullReport === null ? undefined : reportFactsOf(fullReport, id),
+          isBottleneck: fullReport !== null && bottleneckOf(fullReport) === id,
+        });
+    const logo = options.showLogos === false ? null : logoOf(node, kind);
+    return [{ box, node, logo, card: options.downNodeIds?.has(id) === true ? downAppearance(card) : card }];
+  });
+  const level = options.isOverview === true ? "small" : "whole";
+  const nodeElements = cards.flatMap((drawn) => {
+    const { box, node, card } = drawn;
+    const severity = openRisksOf(fullReport?.risks, node.id)[0]?.severity ?? null;
+    const cardSvg = drawCard(box, drawn, { level, isSketch, severity }, palette);
+    const anchor = options.anchors?.get(node.id);
+    const label = `${card.name} ${card.bar === null ? (tagOf(card) ?? "") : card.status?.value}`.trim();
     return [
       ...(node.highlight === undefined ? [] : [drawHighlight(box, colorPalettes[options.theme][node.highlight])]),
-      anchor === undefined
-        ? nodeSvg
-        : `<a data-to="${anchor}" data-name="${escapeXml(`${style.name} ${style.utilizationText}`.trim())}">${nodeSvg}</a>`,
+      anchor === undefined ? cardSvg : `<a data-to="${anchor}" data-name="${escapeXml(label)}">${cardSvg}</a>`,
     ];
   });
 
   const frame = `x="${num(view.x)}" y="${num(view.y)}" width="${num(view.width)}" height="${num(view.height)}"`;
   const svg = [
-    `<svg xmlns="http://www.w3.org/2000/svg" width="${num(view.width)}" height="${num(view.height)}" viewBox="${num(view.x)} ${num(view.y)} ${num(view.width)} ${num(view.height)}" font-family="${font}" text-rendering="geometricPrecision" role="img">`,
+    `<svg xmlns="http://www.w3.org/2000/svg" ${xlinkNamespace} width="${num(view.width)}" height="${num(view.height)}" viewBox="${num(view.x)} ${num(view.y)} ${num(view.width)} ${num(view.height)}" font-family="${font}" text-rendering="geometricPrecision" role="img">`,
     `<title>${escapeXml(design.name)}</title>`,
-    `<defs>${overPattern(palette)}</defs>`,
+    `<defs>${definePatterns(palette)}${defineLogos(cards)}</defs>`,
     options.background ? `<rect ${frame} fill="${palette.canvas}"/>` : "",
     ...containers.map((container) => drawContainer(container, palette)),
     ...scene.annotations.map((annotation) => drawAnnotation(annotation, palette, colorPalettes[options.theme])),
@@ -146,13 +168,21 @@ interface DrawnContainer {
   readonly name: string;
   readonly title: string;
   readonly titleBounds: Box;
+  readonly kind: string;
+  /** The fill attributes. */
+  readonly fill: string;
+  readonly isDashed: boolean;
 }
 
-function drawContainer({ box, name, title, titleBounds }: DrawnContainer, palette: DiagramPalette): string {
+function drawContainer(container: DrawnContainer, palette: DiagramPalette): string {
+  const { box, kind, name, title, titleBounds, fill, isDashed } = container;
+  const { x, y } = titleBounds;
+  const { size } = titleType;
   return [
     name === title ? "<g>" : `<g><title>${escapeXml(name)}</title>`,
-    `<rect x="${num(box.x)}" y="${num(box.y)}" width="${num(box.width)}" height="${num(box.height)}" rx="10" fill="${palette.load}" fill-opacity="${containerOpacity}" stroke="${palette.load}" stroke-opacity="0.2" stroke-width="1.25"/>`,
-    svgText(titleBounds.x, titleBounds.y + titleType.size, title, { ...titleType, ink: palette.muted }),
+    svgRect(box, 16, `${fill} stroke="${palette.containerLine}"${isDashed ? ' stroke-dasharray="3 3"' : ""}`),
+    `<g transform="translate(${num(x)} ${num(y + 2)}) scale(${num(size / 24)})">${iconStrokes(icons.get(kind) ?? "", palette.muted)}</g>`,
+    svgText(x + titleIconWidth(size), y + size, title, { size, ink: palette.muted }),
     "</g>",
   ].join("");
 }
@@ -183,7 +213,7 @@ function drawLabel(
   return [
     isTruncated ? `<g><title>${escapeXml(label)}</title>` : "<g>",
     `<rect ${frame} fill="${palette.canvas}"/>`,
-    ...enclosingContainers.map(() => `<rect ${frame} fill="${palette.load}" fill-opacity="${containerOpacity}"/>`),
+    ...enclosingContainers.map(({ fill }) => `<rect ${frame} ${fill}/>`),
     ...lines.map((line, index) =>
       svgText(center.x, top + paddingY + size + index * lineHeight, line, { size, ink: palette.ink, align: "middle" }),
     ),

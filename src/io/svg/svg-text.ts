@@ -1,3 +1,4 @@
+import type { Box } from "#src/core/design/geometry/box.ts";
 import { isRightToLeft } from "#src/core/design/geometry/wrap-text.ts";
 
 /** Escapes text for XML content or an attribute value. Drops characters that XML forbids. */
@@ -54,6 +55,16 @@ export function svgText(x: number, y: number, content: string, style: TextStyle)
     isRtl ? ' direction="rtl"' : "",
     ` fill="${ink}">${escapeXml(content)}</text>`,
   ].join("");
+}
+
+/** Returns the baseline of a line of Inter whose vertical center is at `y`. */
+export function baselineAt(y: number, fontSize: number): number {
+  return y + 0.364 * fontSize;
+}
+
+/** `paint` is the rectangle's fill and stroke attributes. */
+export function svgRect({ x, y, width, height }: Box, radius: number, paint: string): string {
+  return `<rect x="${num(x)}" y="${num(y)}" width="${num(width)}" height="${num(height)}" rx="${num(radius)}" ${paint}/>`;
 }
 
 /** Formats a number for an SVG attribute, with at most two decimals. Canvas coordinates never produce an exponent. */

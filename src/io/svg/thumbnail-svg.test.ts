@@ -1,8 +1,10 @@
 import { expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
+import { iconKey, icons } from "#library/icons.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
 import { reportOf, templateDesign } from "#tests/support/io/sample-designs.ts";
+import { iconStrokes } from "./icon-strokes.ts";
 import { palettes } from "./palette.ts";
 import { renderThumbnailSvg } from "./thumbnail-svg.ts";
 
@@ -10,7 +12,7 @@ const design: Design = {
   ...emptyDesign("<script>"),
   nodes: new Map([
     ["zone", { id: "zone", kind: "availability-zone" }],
-    ["a", { id: "a", kind: "client", name: "<b>" }],
+    ["a", { id: "a", kind: "client", name: "<b> phones" }],
     ["b", { id: "b", kind: "service", parent: "zone" }],
   ]),
   edges: new Map([["e", { id: "e", source: "a", target: "b" }]]),
@@ -18,8 +20,9 @@ const design: Design = {
 
 test("a thumbnail shows each node, group, and connection once, with icons and no text", () => {
   const svg = renderThumbnailSvg(design, catalog, "light");
-  expect(svg.match(/<g transform/g)).toHaveLength(2);
-  expect(svg.match(/stroke-opacity="0.55"/g)).toHaveLength(1);
+  expect(svg.match(/stroke-linecap/g)).toHaveLength(2);
+  expect(svg.split(`stroke="${palettes.light.connection}"`)).toHaveLength(2);
+  expect(svg).toContain(iconStrokes(icons.get(iconKey("client", "phones")) ?? "", palettes.light.onAccent));
   expect(svg).not.toContain("<text");
   expect(svg).not.toContain("<b>");
   expect(svg).not.toContain("NaN");
@@ -32,15 +35,14 @@ test("the thumbnail of an empty design is a valid, empty SVG", () => {
   expect(svg).not.toContain("NaN");
 });
 
-test("a thumbnail with a report shows a utilization bar for each active component, colored by status", async () => {
+test("a thumbnail with a report marks overloaded components", async () => {
   const design = await templateDesign("url-shortener");
-  const barsWith = (utilization: number) => {
-    const report = reportOf(design);
-    const nodes = report.nodes.map((row) => ({ ...row, utilization, offeredUtilization: utilization }));
-    const svg = renderThumbnailSvg(design, catalog, "light", { ...report, nodes });
-    return [...svg.matchAll(/<rect [^>]*height="[\d.]+" fill="(#\w+)"\/>/g)].map(([, color]) => color);
+  const report = reportOf(design);
+  const renderAt = (offeredUtilization: number) => {
+    const nodes = report.nodes.map((row) => ({ ...row, offeredUtilization }));
+    return renderThumbnailSvg(design, catalog, "light", { ...report, nodes });
   };
-  expect(barsWith(0)).toEqual([]);
-  expect(new Set(barsWith(0.4))).toEqual(new Set([palettes.light.load]));
-  expect(new Set(barsWith(1.4))).toEqual(new Set([palettes.light.over]));
+  expect(renderAt(0.4)).toBe(renderThumbnailSvg(design, catalog, "light"));
+  expect(renderAt(0.4)).not.toContain(palettes.light.over);
+  expect(renderAt(1.4)).toContain(palettes.light.over);
 });

@@ -4,8 +4,7 @@ import { prepareAnalysis, reportAt } from "#src/core/compile/analyze.ts";
 import { journeyRatePerSecond } from "#src/core/compile/journey-rates.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { sceneOf } from "#src/core/design/geometry/scene.ts";
-import { isNameTruncated, segmentNameWithMetrics } from "#src/core/metrics/appearance/name-segments.ts";
-import { nodeAppearance } from "#src/core/metrics/appearance/node-appearance.ts";
+import { layoutName } from "#src/core/metrics/appearance/card-layout.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { findLayoutErrors } from "#tests/support/io/layout-errors.ts";
 import { reportOf, templateDesign } from "#tests/support/io/sample-designs.ts";
@@ -61,15 +60,9 @@ describe.each(templates.map(({ id }) => id))("the template %s", (id) => {
     const { bounds, nodeBoxes } = sceneOf(design, (kind) => catalog.get(kind)?.isContainer === true);
     expect(bounds.width).toBeLessThanOrEqual(1090);
     expect(bounds.height).toBeLessThanOrEqual(832);
-    for (const node of design.nodes.values()) {
-      const kind = catalog.get(node.kind);
-      if (kind === undefined || !nodeBoxes.has(node.id)) continue;
-      const { name, utilizationText } = nodeAppearance(
-        node,
-        kind,
-        report.nodes.find((row) => row.id === node.id),
-      );
-      expect(isNameTruncated(segmentNameWithMetrics(name, utilizationText).pieces, "whole"), name).toBe(false);
+    for (const { id: nodeId, name = nodeId } of design.nodes.values()) {
+      if (!nodeBoxes.has(nodeId)) continue;
+      expect(layoutName(name, { level: "whole", isSketch: false, hasRisk: true }).isTruncated, name).toBe(false);
     }
   });
 

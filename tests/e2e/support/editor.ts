@@ -29,8 +29,8 @@ export function savedIndicator(page: Page): Locator {
 }
 
 /**
- * Locates a component by its accessible name, such as "Redirect API, service, 4 × 16, utilization 54%, 34,700 per
- * second, p99 5.1 ms".
+ * Locates a component by its accessible name, such as "Redirect API, service, 4 instances, utilization 54%, 34,700
+ * per second".
  */
 export function componentNode(page: Page, name: string): Locator {
   return page.getByRole("group", { name: new RegExp(`^${name}, `) });

@@ -5,6 +5,8 @@ import { textWidth } from "./text-width.ts";
 export const titleInset = { x: 14, y: 8 } as const;
 /** Title font sizes by zoom level. These must match the container CSS. */
 export const titleSizes = { whole: 13, medium: 17, small: 22, least: 25 } as const;
+/** Returns the width of the icon before a title, including its gap. */
+export const titleIconWidth = (size: number): number => size + 5;
 /** Gap between a title and a passing edge or the title's badge. */
 const gap = 6;
 
@@ -22,7 +24,7 @@ export function titleBox(container: Box, title: string, size: number, routes: It
   const defaultBox = {
     x: container.x + titleInset.x,
     y: container.y + titleInset.y,
-    width: Math.min(availableWidth, textWidth(title, size)),
+    width: Math.min(availableWidth, titleIconWidth(size) + textWidth(title, size)),
     height: size + 5,
   };
   const blockedSpans = crossingsOf(defaultBox, routes);

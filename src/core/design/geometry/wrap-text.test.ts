@@ -43,8 +43,8 @@ test("isRightToLeft uses the first letter's direction", () => {
   ]);
 });
 
-test("truncateToWidth preserves the start and end, and never splits a grapheme", () => {
-  expect(truncateToWidth("Region eu-west-1, zone a", font, 90)).toMatch(/^Region.*….*one a$/);
-  expect(truncateToWidth("👩‍💻".repeat(9), font, 60)).toMatch(/^(👩‍💻)+…(👩‍💻)+$/u);
+test("truncateToWidth cuts the end, and never splits a grapheme", () => {
+  expect(truncateToWidth("Region eu-west-1, zone a", font, 90)).toMatch(/^Region eu-w.*…$/);
+  expect(truncateToWidth("👩‍💻".repeat(9), font, 60)).toMatch(/^(👩‍💻)+…$/u);
   expect(truncateToWidth("short", font, 90)).toBe("short");
 });

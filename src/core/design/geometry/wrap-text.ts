@@ -78,17 +78,6 @@ export function wrapParagraph(
   return lines;
 }
 
-/** Wraps one long word by fitting as many characters as possible on each line. */
-export function wrapByChar(text: string, font: FontSpec, widthOf: (line: number) => number): readonly string[] {
-  const lines = [""];
-  for (const char of anywhere(text)) {
-    const line = `${lines.at(-1)}${char}`;
-    if (textWidth(line, font.size, font.weight) <= widthOf(lines.length - 1)) lines[lines.length - 1] = line;
-    else lines.push(char);
-  }
-  return lines;
-}
-
 /** Splits text into unbreakable tokens, each with its trailing spaces. */
 function tokenize(text: string): readonly string[] {
   const pieces: string[] = [];
@@ -110,22 +99,12 @@ function tokenize(text: string): readonly string[] {
   return pieces;
 }
 
-/** Truncates text in the middle to fit a width, so that names with different suffixes stay distinguishable. */
+/** Replaces the end of the text with "…" if it's too wide. */
 export function truncateToWidth(text: string, font: FontSpec, width: number): string {
-  return truncateMiddle(text, (short) => textWidth(short, font.size, font.weight) <= width);
-}
-
-/** Replaces the middle of the text with "…", and uses binary search to find the longest result that fits. */
-export function truncateMiddle(text: string, fits: (text: string) => boolean): string {
+  const fits = (candidate: string): boolean => textWidth(candidate, font.size, font.weight) <= width;
   if (fits(text)) return text;
   const chars = anywhere(text);
-  const truncateTo = (charCount: number) => {
-    const front = Math.ceil(charCount / 2);
-    return `${chars.slice(0, front).join("").trimEnd()}…${chars
-      .slice(chars.length - (charCount - front))
-      .join("")
-      .trimStart()}`;
-  };
+  const truncateTo = (charCount: number): string => `${chars.slice(0, charCount).join("").trimEnd()}…`;
   let [low, high] = [0, chars.length - 1];
   while (low < high) {
     const middle = Math.ceil((low + high) / 2);

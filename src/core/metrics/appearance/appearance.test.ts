@@ -6,7 +6,6 @@ import { emptyDesign } from "#src/core/design/empty-design.ts";
 import { fullReportAt } from "#src/core/metrics/full-report.ts";
 import { UNIT_SPACE } from "#src/core/util/format.ts";
 import { edgeAppearance, edgeWidth, indexReports } from "./edge-appearance.ts";
-import { loadStateOf, nodeAppearance } from "./node-appearance.ts";
 
 /** Builds a client, a 200 req/s service, a cache, and a database with a replica. */
 function designAt(ratePerSecond: number, edges: readonly Partial<DesignEdge>[] = []): Design {
@@ -41,12 +40,6 @@ function appearancesOf(design: Design) {
   const index = indexReports(fullReportAt(prepared.value, catalog, 1));
   const kindOf = (id: string) => catalog.get(design.nodes.get(id)?.kind ?? "");
   return {
-    node(id: string) {
-      const node = design.nodes.get(id);
-      const kind = kindOf(id);
-      if (node === undefined || kind === undefined) throw new Error(`No node ${id}`);
-      return nodeAppearance(node, kind, index.nodes.get(id));
-    },
     edge(id: string) {
       const edge = design.edges.get(id);
       if (edge === undefined) throw new Error(`No edge ${id}`);
@@ -54,54 +47,6 @@ function appearancesOf(design: Design) {
     },
   };
 }
-
-describe("nodeAppearance", () => {
-  test("shows the metrics from the analysis", () => {
-    const appearance = appearancesOf(designAt(100)).node("api");
-    expect(appearance).toMatchObject({ name: "api", state: "ok", utilizationText: `50%`, rateText: "100/s" });
-    expect(appearance.latencyText).toMatch(/^p99 /);
-  });
-
-  test.each([
-    [139, "ok"],
-    [141, "near"],
-    [199, "near"],
-    [201, "over"],
-  ])("at %i of 200 req/s, has the state %s", (rate, state) => {
-    expect(appearancesOf(designAt(rate)).node("api").state).toBe(state);
-  });
-
-  test('shows "overloaded" instead of a latency if load exceeds capacity', () => {
-    const appearance = appearancesOf(designAt(300)).node("api");
-    expect(appearance.latencyText).toBe("overloaded");
-    expect(appearance.utilization).toBeCloseTo(1.5, 6);
-  });
-
-  test("shows a rate but no utilization for a client", () => {
-    expect(appearancesOf(designAt(100)).node("user")).toMatchObject({
-      utilization: null,
-      rateText: "100/s",
-      latencyText: "",
-    });
-  });
-
-  test("has the state unknown without a report", () => {
-    const kind = catalog.get("service");
-    if (kind === undefined) throw new Error("No kind");
-    expect(nodeAppearance({ id: "api", kind: "service" }, kind, undefined)).toMatchObject({
-      state: "unknown",
-      rateText: "",
-    });
-  });
-
-  test("has the state over if saturated, regardless of utilization", () => {
-    const prepared = prepareAnalysis(designAt(100), catalog);
-    if (!prepared.ok) throw new Error("Failed to prepare the analysis");
-    const report = fullReportAt(prepared.value, catalog, 1).nodes.find(({ id }) => id === "api");
-    if (report === undefined) throw new Error("No report");
-    expect(loadStateOf({ ...report, saturated: true })).toBe("over");
-  });
-});
 
 describe("edgeAppearance", () => {
   test("is solid, dashed, or double, depending on the mode", () => {

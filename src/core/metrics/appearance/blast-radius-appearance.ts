@@ -1,20 +1,32 @@
-import { utilizationTarget } from "#src/core/results/analysis-report.ts";
 import type { BlastMark } from "#src/core/what-if/blast-radius.ts";
-import type { NodeAppearance } from "./node-appearance.ts";
+import { type CardAppearance, type CardMetric, downAppearance, noMetrics } from "./card-appearance.ts";
+import type { DesignFacts } from "./card-facts.ts";
+import { utilizationState } from "./node-appearance.ts";
+import { utilizationBar } from "./shard-bars.ts";
 
-/** Returns a node's appearance with the metrics that it would have during the previewed failure. */
+/** Returns a card with the metrics that it would have during the previewed failure. */
 export function blastRadiusAppearance(
-  appearance: NodeAppearance,
-  { state, utilization, utilizationText, rateText }: BlastMark,
-): NodeAppearance {
-  const isOver = state === "full" || state === "failing";
-  const isNear = utilization !== null && utilization > utilizationTarget;
+  card: CardAppearance,
+  { state: impact, utilization, utilizationText, rateText }: BlastMark,
+  noun: DesignFacts["rateNoun"],
+): CardAppearance {
+  if (impact === "lost") return downAppearance(card);
+  const state = impact === "full" ? "over" : utilizationState(utilization ?? 0);
+  const [rate = "", period] = rateText.split("/");
+  const throughput: CardMetric = {
+    value: rate,
+    label: `${noun}/${period}`,
+    state: impact === "failing" ? "over" : "ok",
+  };
+  // A change such as "20 → 98%" leaves no space for a label.
+  const label = utilization === null || utilizationText.includes("→") ? "" : "util";
   return {
-    ...appearance,
-    state: isOver ? "over" : isNear ? "near" : "ok",
-    utilization,
-    utilizationText,
-    rateText,
-    latencyText: state === "full" ? "overloaded" : "",
+    ...card,
+    ...noMetrics,
+    state,
+    isBottleneck: false,
+    throughput: period === undefined ? null : throughput,
+    status: utilizationText === "" ? null : { value: utilizationText, label, state },
+    bar: utilization === null ? null : utilizationBar(utilization, state),
   };
 }

@@ -1,72 +1,65 @@
 import { hasAutoPartitions, isAutoSized } from "#src/core/compile/auto-size.ts";
+import { formatUnits, joinClauses } from "#src/core/component-api/captions.ts";
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import type { DesignNode } from "#src/core/design/document.ts";
 import { utilizationTarget } from "#src/core/results/analysis-report.ts";
-import type { NodeCanvasMetrics, NodeLoad } from "#src/core/results/loads-report.ts";
-import {
-  formatCount,
-  formatDurationMs,
-  formatNumber,
-  formatRate,
-  formatUtilization,
-  inSentence,
-} from "#src/core/util/format.ts";
+import type { NodeLoad } from "#src/core/results/loads-report.ts";
+import { capitalize, inSentence } from "#src/core/util/format.ts";
+import { productsInName, productsOf } from "./products-of.ts";
 
-/** The text and state of a rendered node. The canvas and diagram exports share it. */
-export interface NodeAppearance {
-  readonly name: string;
-  readonly caption: string;
-  readonly state: "ok" | "near" | "over" | "unknown";
-  /** Offered utilization. Null if the node has no capacity limit or hasn't been analyzed yet. */
-  readonly utilization: number | null;
-  readonly utilizationText: string;
-  readonly rateText: string;
-  /** For example, "p99 6 ms". Empty if the node has no traffic or no meaningful latency. */
-  readonly latencyText: string;
-}
+export type LoadState = "ok" | "near" | "over";
 
-export function nodeAppearance(
-  node: DesignNode,
-  kind: ComponentKind,
-  report: NodeCanvasMetrics | undefined,
-): NodeAppearance {
-  const base = { name: node.name ?? node.id, caption: nodeCaption(node, kind, report?.instances) };
-  if (report === undefined) {
-    return { ...base, state: "unknown", utilization: null, utilizationText: "", rateText: "", latencyText: "" };
-  }
-  const hasCapacity = report.capacityPerSecond !== null;
-  const utilization = hasCapacity ? report.offeredUtilization : null;
-  return {
-    ...base,
-    state: utilization === null ? "ok" : loadStateOf(report),
-    utilization,
-    utilizationText: utilization === null ? "" : formatUtilization(utilization),
-    rateText: formatRate(report.arrivalsPerSecond),
-    latencyText: hasCapacity ? latencyText(report) : "",
-  };
-}
-
-/** The type and size of a component. `instances` is the analyzed count, which only an auto-sized component needs. */
+/**
+ * Describes a component's size, such as "3 brokers, 12 partitions". `instances` is the analyzed count, which only an
+ * auto-sized component needs.
+ */
 export function nodeCaption(node: DesignNode, kind: ComponentKind, instances: number | null = null): string {
-  if (hasAutoPartitions(node)) return `${inSentence(kind.title)}, auto partitions`;
-  if (!isAutoSized(node, kind)) return kind.caption(node.settings ?? {});
-  if (instances === null) return `${inSentence(kind.title)}, auto-sized`;
-  return `${formatCount(instances)} ${instances === 1 ? "instance" : "instances"}, auto`;
+  if (isAutoSized(node, kind)) return instances === null ? "Auto-sized" : `${formatUnits(instances, "instance")}, auto`;
+  const [first = "", ...rest] = kind.caption(node.settings).split(", ");
+  const details = hasAutoPartitions(node) ? ["auto partitions"] : rest;
+  return capitalize(joinClauses(providerClause(node, kind, first) ?? first, ...details));
 }
 
-/** Returns text such as "× 4" if the design sets more than one instance, or an empty string. */
-export function formatInstanceCount(node: DesignNode, kind: ComponentKind): string {
-  const instances = isAutoSized(node, kind) ? null : node.settings?.["instances"];
-  return typeof instances === "number" && instances > 1 ? `×\u00a0${formatNumber(instances)}` : "";
+/** Returns the type and size for text that has no tile beside it, such as "service, 4 instances". */
+export function describeType(kind: ComponentKind, caption: string): string {
+  const title = inSentence(kind.title);
+  return caption.toLowerCase().startsWith(title.toLowerCase())
+    ? title + caption.slice(title.length)
+    : joinClauses(title, caption);
 }
 
-export function latencyText({ saturated, residenceMs }: NodeCanvasMetrics): string {
-  if (saturated) return "overloaded";
-  return residenceMs.p99 === null ? "" : `p99 ${formatDurationMs(residenceMs.p99, { digits: 2 })}`;
+/** A managed service is modeled as one instance, but the provider runs many. So name the product instead of a count. */
+function providerClause(node: DesignNode, kind: ComponentKind, clause: string): string | null {
+  if (kind.role !== "external" && kind.reliability(node.settings).basis !== "service-level") return null;
+  const isSingle = clause.startsWith("1 ");
+  if (!isSingle && /\d/.test(clause)) return null;
+  const isNamed = productsInName(node.name ?? node.id, kind).length > 0;
+  return (isNamed ? undefined : productsOf(node, kind)[0]) ?? (isSingle ? "Managed" : null);
+}
+
+const startsWithCount = /^\d[\d,]* [a-z]/;
+
+/** Returns the number of machines that the caption describes, including replicas and standbys. */
+export function machineCount(node: DesignNode, kind: ComponentKind, instances: number | null = null): number {
+  if (isAutoSized(node, kind)) return instances ?? 1;
+  if (kind.isContainer || !startsWithCount.test(kind.caption(node.settings))) return 1;
+  const settings = kind.resolve(node.settings);
+  const count = (name: string): number | null => (typeof settings[name] === "number" ? settings[name] : null);
+  const active = count("members") ?? count("minInstances") ?? count("instances") ?? 1;
+  return (count("shards") ?? 1) * (active + (count("replicasPerShard") ?? 0) + (count("standbys") ?? 0));
+}
+
+/** Returns the number of sheets behind the card of a component with this many machines. */
+export function sheetCount(machines: number): 0 | 1 | 2 {
+  return machines > 2 ? 2 : machines === 2 ? 1 : 0;
 }
 
 /** Returns "over" if the node is saturated or overloaded, and "near" if it's above the utilization target. */
-export function loadStateOf(report: NodeLoad): "ok" | "near" | "over" {
-  if (report.saturated || report.offeredUtilization >= 1) return "over";
-  return report.offeredUtilization > utilizationTarget ? "near" : "ok";
+export function loadStateOf({ saturated, offeredUtilization }: NodeLoad): LoadState {
+  return saturated ? "over" : utilizationState(offeredUtilization);
+}
+
+export function utilizationState(utilization: number): LoadState {
+  if (utilization >= 1) return "over";
+  return utilization > utilizationTarget ? "near" : "ok";
 }

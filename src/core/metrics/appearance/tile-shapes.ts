@@ -9,6 +9,8 @@ export function cardCategoryOf(category: Category): CardCategory {
 
 /** The width and height of a tile, in the units of its paths. */
 export const tileSize = 34;
+/** The size of the tile on a far card, in canvas units. */
+export const farTileSize = 60;
 export const glyphSize = 19;
 export const logoSize = 21;
 

@@ -1,17 +1,14 @@
 import { useEffect, useMemo, useState } from "react";
 import type { Design } from "#src/core/design/document.ts";
 import { ancestorsOf } from "#src/core/design/queries.ts";
-import {
-  isNameTruncated,
-  segmentNameWithMetrics,
-  segmentPlainName,
-} from "#src/core/metrics/appearance/name-segments.ts";
+import { layoutName } from "#src/core/metrics/appearance/card-layout.ts";
 import { loadStateOf } from "#src/core/metrics/appearance/node-appearance.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
 import { useCanvas, useCanvasTools } from "../canvas-context.ts";
 import { isContainerKind, nameOf } from "../canvas-store.ts";
+import { hasFindings } from "../nodes/report-by-id.ts";
 import { CanvasPortal } from "../portals.tsx";
 import { useUnitsPerPixel } from "../react-flow-viewport.ts";
 import styles from "./floating-names.module.css";
@@ -26,8 +23,6 @@ const minFontSize = 11;
 const selectedNameFontSize = 13;
 const selectedNameOffset = 26;
 const hoverSettleMs = 120;
-/** Sample utilization text for checking whether a node's name fits beside it. It's the widest value below 100%. */
-const typicalUtilizationText = "99%";
 
 /**
  * Shows names when nodes are too small for text: for containers and for selected, hovered, or overloaded nodes. The
@@ -45,10 +40,8 @@ function FullNameIfTruncated() {
     const [id, ...others] = state.selectedNodes;
     const node = state.design.nodes.get(id ?? "");
     if (node?.name === undefined || others.length > 0 || size === "far" || isContainerKind(node.kind)) return null;
-    const pieces = shouldShowMetrics(state)
-      ? segmentNameWithMetrics(node.name, typicalUtilizationText).pieces
-      : segmentPlainName(node.name);
-    return isNameTruncated(pieces, size) ? node.name : null;
+    const options = { level: size, isSketch: !shouldShowMetrics(state), hasRisk: hasFindings(state.report, node.id) };
+    return layoutName(node.name, options).isTruncated ? node.name : null;
   });
   return name === null ? null : <SelectedNodeName name={name} />;
 }

@@ -1,134 +1,143 @@
 import type { NodeProps } from "@xyflow/react";
-import { memo } from "react";
+import { memo, type ReactElement, type ReactNode } from "react";
 import { catalog } from "#library/catalog.ts";
-import type { DesignNode } from "#src/core/design/document.ts";
-import { blastRadiusAppearance } from "#src/core/metrics/appearance/blast-radius-appearance.ts";
-import { formatInstanceCount, nodeAppearance } from "#src/core/metrics/appearance/node-appearance.ts";
-import { simulatedNodeAppearance } from "#src/core/metrics/appearance/simulation-appearance.ts";
-import { whatIfCaption } from "#src/core/metrics/appearance/what-if-caption.ts";
+import { tagOf } from "#src/core/metrics/appearance/card-appearance.ts";
+import { sheetCount } from "#src/core/metrics/appearance/node-appearance.ts";
+import { farTileSize } from "#src/core/metrics/appearance/tile-shapes.ts";
+import type { Risk } from "#src/core/results/analysis-report.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
+import { ComponentTile } from "#src/editor/shared/component-tile.tsx";
+import { useIsExpanded } from "#src/editor/shared/shard-view.ts";
 import { useIsDimmed } from "#src/editor/shared/use-is-dimmed.ts";
+import { useJourneyRole } from "#src/editor/shared/use-journey-role.ts";
+import { useWorstSeverity } from "#src/editor/shared/use-risks.ts";
 import { blastRadiusSlice, nodeNotesSlice, outlinesSlice } from "#src/editor/ui-store/canvas-slices.ts";
 import { playbackSlice } from "#src/editor/ui-store/playback.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
 import { classNames } from "#src/editor/widgets/class-names.ts";
 import { useCanvas } from "../canvas-context.ts";
+import type { ScreenSize } from "../detail-levels.ts";
 import { ConnectionHandles } from "../edges/connection-handles.tsx";
 import { EdgeAnchor } from "../edges/edge-anchor.tsx";
-import { NodeMetricsView } from "../node-views/node-metrics-view.tsx";
-import { NodeSketchView } from "../node-views/node-sketch-view.tsx";
+import { StepBadge } from "../journey/step-badge.tsx";
 import { areRenderPropsEqual, type DesignFlowNode, descriptionId } from "../react-flow-nodes.ts";
+import { ExpandedShards } from "../shards/expanded-shards.tsx";
+import { NameEditor } from "../text/name-editor.tsx";
 import { describeNodeForScreenReader } from "../text/screen-reader-text.ts";
-import styles from "./node.module.css";
-import { getRiskSummary, type RiskSummary } from "./report-by-id.ts";
-import { RiskBadge } from "./risk-badge.tsx";
+import styles from "./card.module.css";
+import { CardHeader } from "./card-header.tsx";
+import { CardMetrics } from "./card-metrics.tsx";
+import { CardTagLabel } from "./card-tag.tsx";
+import nodeStyles from "./node.module.css";
+import { RiskIcon } from "./risk-icon.tsx";
+import { type CardSources, isSketched, useCard } from "./use-card.ts";
 
-/** Renders a component. Its metrics are read from the report by ID, never through React Flow's node data. */
+/** In a larger design, far cards omit their tiles, which would be too small to see and would slow down panning. */
+const maxNodesWithFarTiles = 200;
+
+/** Renders a component. Its metrics are read from the session by ID, never through React Flow's node data. */
 export const ComponentNode = memo(function ComponentNode({ data, selected, dragging }: NodeProps<DesignFlowNode>) {
-  const { id } = data.record;
+  const node = data.record;
+  const { id } = node;
   const hasMetrics = useSession((state) => state.redaction?.includes(id) ?? shouldShowMetrics(state));
   const isOutlined = useUi(outlinesSlice, (lists) => lists.at(-1)?.includes(id) ?? false);
   const note = useUi(nodeNotesSlice, (notes) => notes?.get(id));
-  const risks = useSession((state) => (hasMetrics ? getRiskSummary(state.report, id) : undefined));
-  const caption = useSession(({ design, whatIfEffects }) =>
-    hasMetrics ? whatIfCaption(design, catalog, whatIfEffects, id) : null,
-  );
+  const worstSeverity = useWorstSeverity(id);
+  const severity = hasMetrics ? worstSeverity : null;
+  const isExpanded = useIsExpanded(id);
   const live = useUi(playbackSlice, (state) => state.live?.nodes.get(id));
-  const impact = useUi(blastRadiusSlice, (blast) => blast?.nodes.get(id));
-  const isUnreached = useUi(blastRadiusSlice, (blast) => blast !== null && !blast.nodes.has(id));
-  const isDimmed = useIsDimmed(id) || isUnreached;
-  const isFar = useCanvas((state) => state.detail === "far");
+  const isLiveBottleneck = useUi(playbackSlice, (state) => state.live?.bottleneck === id);
+  const impact = useUi(blastRadiusSlice, (blast) => (blast === null ? undefined : (blast.nodes.get(id) ?? null)));
+  const isDimmed = useIsDimmed(id) || impact === null;
+  const journeyRole = useJourneyRole(id);
+  const size = useCanvas((state) => state.size);
   const isTarget = useCanvas((state) => state.connection?.hoveredNodeId === id);
   const isRenaming = useCanvas((state) => state.renaming === id);
-  const isHighlighted = isTarget || isOutlined;
-  const displayProps = { hasMetrics, caption, note, risks, live, impact, isDimmed, isFar, isHighlighted, isRenaming };
-  return <NodeBody record={data.record} selected={selected} dragging={dragging} {...displayProps} />;
+  const hasFarTile = useCanvas((state) => state.boxes.size <= maxNodesWithFarTiles);
+  const kind = catalog.get(node.kind);
+  if (kind === undefined) return <div className={styles["card"]}>{node.name ?? id}</div>;
+  const isFar = size === "far" && !isExpanded;
+  return (
+    <Card
+      sources={{ node, kind, hasMetrics, live, isLiveBottleneck, impact: impact ?? undefined }}
+      size={isExpanded ? "expanded" : isFar && isRenaming ? "least" : size}
+      severity={severity}
+      note={note}
+      isRenaming={isRenaming}
+      className={classNames(
+        journeyRole === "on-path" && styles["onPath"],
+        journeyRole === "off-path" && styles["offPath"],
+        selected && styles["selected"],
+        (isTarget || isOutlined) && styles["target"],
+        isDimmed && styles["dimmed"],
+      )}
+    >
+      <EdgeAnchor className={nodeStyles["anchor"]} />
+      {isExpanded ? (
+        <ExpandedShards
+          id={id}
+          selected={selected}
+          riskIcon={severity === null ? null : <RiskIcon id={id} severity={severity} />}
+          nameEditor={isRenaming ? <NameEditor id={id} name={node.name ?? id} className={styles["editor"]} /> : null}
+        />
+      ) : null}
+      {isFar && hasFarTile && !isRenaming ? (
+        <ComponentTile kind={kind.id} node={node} size={farTileSize} className={styles["farTile"]} />
+      ) : null}
+      {isFar || journeyRole !== "on-path" ? null : <StepBadge id={id} />}
+      {isFar || dragging ? null : <ConnectionHandles id={id} selected={selected} />}
+    </Card>
+  );
 }, areRenderPropsEqual);
 
-interface NodeBodyProps extends Pick<NodeProps<DesignFlowNode>, "selected" | "dragging"> {
-  readonly record: DesignNode;
-  readonly hasMetrics: boolean;
-  /** Replaces the node's usual caption while a what-if, such as a slowdown, applies to it. */
-  readonly caption: string | null;
+interface CardProps {
+  readonly sources: CardSources;
+  readonly size: ScreenSize | "expanded";
+  readonly severity: Risk["severity"] | null;
+  /** Replaces the caption of a sketch. */
   readonly note: string | undefined;
-  readonly risks: RiskSummary | undefined;
-  readonly live: Parameters<typeof simulatedNodeAppearance>[1] | undefined;
-  readonly impact: Parameters<typeof blastRadiusAppearance>[1] | undefined;
-  readonly isDimmed: boolean;
-  readonly isFar: boolean;
-  readonly isHighlighted: boolean;
   readonly isRenaming: boolean;
+  readonly className: string | undefined;
+  readonly children: ReactNode;
 }
 
 /**
- * Rerenders on every step of the load slider. Store subscriptions cost more than rendering, so it subscribes only to
- * its own metrics.
+ * Renders again on every step of the load slider. Store subscriptions cost more than rendering, so it has only one, and
+ * it gets its other parts as children.
  */
-function NodeBody(props: NodeBodyProps) {
-  const {
-    record,
-    selected,
-    dragging,
-    hasMetrics,
-    note,
-    risks,
-    live,
-    impact,
-    isDimmed,
-    isFar,
-    isHighlighted,
-    isRenaming,
-  } = props;
-  const { id } = record;
-  const report = useSession((state) => (hasMetrics ? state.nodeMetrics.get(id) : undefined));
-  const kind = catalog.get(record.kind);
-  if (kind === undefined) return <div className={styles["card"]}>{record.name ?? id}</div>;
-  const baseAppearance = nodeAppearance(record, kind, report);
-  // Omit the what-if caption if the component is up at this point in the simulation playback.
-  const analyzed =
-    props.caption === null || live?.isDown === false ? baseAppearance : { ...baseAppearance, caption: props.caption };
-  const appearance =
-    impact !== undefined
-      ? blastRadiusAppearance(analyzed, impact)
-      : live === undefined
-        ? analyzed
-        : simulatedNodeAppearance(analyzed, live);
-  const isFailed =
-    impact !== undefined ? impact.state === "lost" : live === undefined ? report?.availability === 0 : live.isDown;
-  // Failure drills and simulation playback show their results even if metrics are hidden.
-  const isSketch = !hasMetrics && impact === undefined && live === undefined;
-  const className = classNames(
-    styles["card"],
-    styles[isFailed ? "failed" : appearance.state],
-    selected && styles["selected"],
-    isHighlighted && styles["target"],
-    isSketch && styles["sketch"],
-    isFar && styles["far"],
-    isDimmed && styles["aside"],
-  );
+function Card({ sources, size, severity, note, isRenaming, className, children }: CardProps): ReactElement {
+  const { node, kind } = sources;
+  const card = useCard(sources);
+  const isSketch = isSketched(sources);
+  const tag = tagOf(card);
+  const hasFace = size !== "far" && size !== "expanded";
   return (
-    <div className={className}>
-      <span id={descriptionId(id)} hidden>
-        {describeNodeForScreenReader(appearance, risks, isFailed)}
+    <div
+      className={classNames(styles["card"], styles[size], styles[card.state], isSketch && styles["sketch"], className)}
+      data-category={card.category}
+      data-sheets={hasFace && card.state !== "down" ? sheetCount(card.machineCount) : 0}
+    >
+      <span id={descriptionId(node.id)} hidden>
+        {describeNodeForScreenReader(card, kind, severity)}
       </span>
-      <EdgeAnchor className={styles["anchor"]} />
-      {isFar && !isRenaming ? (
-        <span className={styles["fill"]} style={{ width: `${Math.min(1, appearance.utilization ?? 0) * 100}%` }} />
-      ) : isSketch ? (
-        <NodeSketchView
-          id={id}
-          kind={kind.id}
-          name={appearance.name}
-          caption={appearance.caption}
-          instancesText={note ?? formatInstanceCount(record, kind)}
-          isRenaming={isRenaming}
-        />
-      ) : (
-        <NodeMetricsView id={id} kind={kind.id} appearance={appearance} isFailed={isFailed} isRenaming={isRenaming} />
+      {!hasFace ? null : (
+        <div className={styles["face"]}>
+          <CardHeader
+            node={node}
+            caption={isSketch ? (note ?? card.caption) : card.caption}
+            machineCount={size === "whole" && tag !== null ? 1 : card.machineCount}
+            level={size}
+            isSketch={isSketch}
+            hasNote={isSketch && note !== undefined}
+            severity={severity}
+            isRenaming={isRenaming}
+          />
+          {isSketch ? null : <CardMetrics card={card} level={size} hasRisk={severity !== null} />}
+        </div>
       )}
-      {risks === undefined || isFar ? null : <RiskBadge id={id} risks={risks} />}
-      {isFar || dragging ? null : <ConnectionHandles id={id} selected={selected} />}
+      {children}
+      {tag === null || size === "far" ? null : <CardTagLabel tag={tag} isNear={card.state === "near"} />}
     </div>
   );
 }

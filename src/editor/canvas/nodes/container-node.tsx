@@ -5,6 +5,8 @@ import { resizeAndAdopt } from "#src/core/design/commands/update-containment.ts"
 import { ancestorsOf, descendantsOf } from "#src/core/design/queries.ts";
 import { isGroup } from "#src/core/metrics/appearance/is-group.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
+import { kindIcons } from "#src/editor/shared/kind-assets.ts";
+import { useWorstSeverity } from "#src/editor/shared/use-risks.ts";
 import { useIsReadOnly, useSession } from "#src/editor/ui-store/use-session.ts";
 import { classNames } from "#src/editor/widgets/class-names.ts";
 import { gridStep } from "../alignment.ts";
@@ -14,8 +16,7 @@ import { type DesignFlowNode, descriptionId } from "../react-flow-nodes.ts";
 import { NameEditor } from "../text/name-editor.tsx";
 import { describeContainerForScreenReader } from "../text/screen-reader-text.ts";
 import styles from "./node.module.css";
-import { getRiskSummary } from "./report-by-id.ts";
-import { RiskBadge } from "./risk-badge.tsx";
+import { RiskIcon } from "./risk-icon.tsx";
 
 const tints = { 1: styles["wash1"], 2: styles["wash2"], 3: undefined } as const;
 
@@ -24,7 +25,9 @@ export const ContainerNode = memo(function ContainerNode({ data, selected, width
   const { record } = data;
   const { id } = record;
   const descendantCount = useSession((state) => descendantsOf(state.design, id).length);
-  const risks = useSession((state) => (shouldShowMetrics(state) ? getRiskSummary(state.report, id) : undefined));
+  const hasMetrics = useSession(shouldShowMetrics);
+  const worstSeverity = useWorstSeverity(id);
+  const severity = hasMetrics ? worstSeverity : null;
   const isFar = useCanvas((state) => state.detail === "far");
   const isTarget = useCanvas((state) => state.dropTarget === id);
   const titleShift = useCanvas((state) => state.titleShifts.get(id) ?? 0);
@@ -32,6 +35,7 @@ export const ContainerNode = memo(function ContainerNode({ data, selected, width
   const isReadOnly = useIsReadOnly();
   const kind = catalog.get(record.kind);
   const name = record.name ?? kind?.title ?? id;
+  const Icon = kindIcons.get(record.kind);
   const hasNoTitle = isGroup(record);
   const isOpen = useSession(
     ({ design, selectedNodes }) =>
@@ -49,19 +53,20 @@ export const ContainerNode = memo(function ContainerNode({ data, selected, width
     <>
       <div className={className}>
         <span id={descriptionId(id)} hidden>
-          {describeContainerForScreenReader(record, descendantCount, risks)}
+          {describeContainerForScreenReader(record, descendantCount, severity)}
         </span>
         <EdgeAnchor className={styles["anchor"]} />
         <svg className={styles["rim"]} aria-hidden="true">
-          <rect x={4} y={4} width={width ?? 0} height={height ?? 0} rx={12} />
+          <rect x={4} y={4} width={width ?? 0} height={height ?? 0} rx={16} />
         </svg>
         <div className={styles["title"]} style={{ left: titleShift, maxWidth: `calc(100% - ${titleShift}px + 2px)` }}>
+          {Icon === undefined || hasNoTitle ? null : <Icon />}
           {isRenaming ? (
             <NameEditor id={id} name={name} className={styles["nameEditor"]} />
           ) : hasNoTitle && !selected ? null : (
             <span className={styles["titleText"]}>{name}</span>
           )}
-          {risks === undefined ? null : <RiskBadge id={id} risks={risks} isInline />}
+          {severity === null ? null : <RiskIcon id={id} severity={severity} />}
         </div>
       </div>
       {selected && !isFar && !isReadOnly ? (

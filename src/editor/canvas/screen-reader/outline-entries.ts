@@ -2,7 +2,7 @@ import { catalog } from "#library/catalog.ts";
 import { annotationLabels, attachedItemId } from "#src/core/design/annotations.ts";
 import type { Annotation, Design, DesignNode } from "#src/core/design/document.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
-import { nodeAppearance } from "#src/core/metrics/appearance/node-appearance.ts";
+import { sketchAppearance } from "#src/core/metrics/appearance/card-appearance.ts";
 import { capitalize } from "#src/core/util/format.ts";
 import { isContainerKind, nameOf } from "../canvas-store.ts";
 import { readingOrder } from "../keyboard/tab-order.ts";
@@ -39,8 +39,8 @@ function describeNode(design: Design, node: DesignNode, childCount: number): str
   const kind = catalog.get(node.kind);
   const description =
     kind === undefined || isContainerKind(node.kind)
-      ? describeContainerForScreenReader(node, childCount, undefined)
-      : describeNodeForScreenReader(nodeAppearance(node, kind, undefined), undefined, false);
+      ? describeContainerForScreenReader(node, childCount, null)
+      : describeNodeForScreenReader(sketchAppearance(node, kind), kind, null);
   return node.parent === undefined ? description : `${description}, in ${nameOf(design, node.parent)}`;
 }
 

@@ -1,49 +1,61 @@
 import { catalog } from "#library/catalog.ts";
 import { defaultEdgeMode } from "#src/core/compile/resolve-edges.ts";
+import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import type { Design, DesignEdge, DesignNode } from "#src/core/design/document.ts";
 import { edgeSettingsOf } from "#src/core/design/edge-settings.ts";
-import type { NodeAppearance } from "#src/core/metrics/appearance/node-appearance.ts";
+import { type CardAppearance, formatCardMetric } from "#src/core/metrics/appearance/card-appearance.ts";
+import { describeType } from "#src/core/metrics/appearance/node-appearance.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
+import type { Severity } from "#src/core/results/finding.ts";
 import { formatRate } from "#src/core/util/format.ts";
 import { nameOf } from "../canvas-store.ts";
-import { edgeReport, type RiskSummary } from "../nodes/report-by-id.ts";
+import { edgeReport } from "../nodes/report-by-id.ts";
 
 /**
- * Describes a node for screen readers, such as "Redirect API, service, 4 × 16, utilization 54%, 34,700 per second, p99
- * 6 ms, 2 risks".
+ * Describes a node for screen readers, such as "Redirect API, service, 4 instances, utilization 54%, 34,700 per second,
+ * bottleneck, high risk".
  */
 export function describeNodeForScreenReader(
-  appearance: NodeAppearance,
-  risks: RiskSummary | undefined,
-  isFailed: boolean,
+  card: CardAppearance,
+  kind: ComponentKind,
+  severity: Severity | null,
 ): string {
-  const phrases = [appearance.name, appearance.caption];
-  if (isFailed) phrases.push("failed");
-  if (appearance.utilizationText !== "")
-    phrases.push(`utilization ${appearance.utilizationText}`, stateLabels[appearance.state]);
-  phrases.push(appearance.rateText.replace("/s", " per second"), appearance.latencyText, ...riskPhrases(risks));
-  return phrases.filter((phrase) => phrase !== "").join(", ");
+  const { throughput, status } = card;
+  const utilization = status?.label === "util" ? `utilization ${status.value}` : "";
+  return [
+    card.name,
+    describeType(kind, card.caption),
+    utilization,
+    stateLabels[card.state],
+    throughput === null ? "" : `${throughput.value} ${throughput.label.replace(/^\w+\/s\b/, "per second")}`,
+    status === null || utilization !== "" ? "" : formatCardMetric(status),
+    status?.prefix === "Hot:" ? "hot shard" : "",
+    card.isBottleneck ? "bottleneck" : "",
+    ...riskPhrases(severity),
+  ]
+    .filter((phrase) => phrase !== "")
+    .join(", ");
 }
 
-const stateLabels: Readonly<Record<NodeAppearance["state"], string>> = {
+const stateLabels: Readonly<Record<CardAppearance["state"], string>> = {
   ok: "",
   near: "above the utilization target",
   over: "overloaded",
-  unknown: "",
+  down: "down",
 };
 
 export function describeContainerForScreenReader(
   node: DesignNode,
   childCount: number,
-  risks: RiskSummary | undefined,
+  severity: Severity | null,
 ): string {
   const kind = catalog.get(node.kind)?.title ?? node.kind;
   const summary = `${kind.toLowerCase()} with ${childCount === 1 ? "1 component" : `${childCount} components`}`;
-  return [node.name ?? kind, summary, ...riskPhrases(risks)].join(", ");
+  return [node.name ?? kind, summary, ...riskPhrases(severity)].join(", ");
 }
 
-function riskPhrases(risks: RiskSummary | undefined): readonly string[] {
-  return risks === undefined ? [] : [risks.count === 1 ? "1 risk" : `${risks.count} risks`];
+function riskPhrases(severity: Severity | null): readonly string[] {
+  return severity === null ? [] : [`${severity} risk`];
 }
 
 /** Returns an edge's configured or default call mode, for use before a report exists. */

@@ -13,6 +13,7 @@ export interface AnimationRequest {
   /** The area of the canvas that the background image covers. */
   readonly view: Box;
   readonly nodeBoxes: ReadonlyMap<string, Box>;
+  readonly rateNouns: ReadonlyMap<string, "req" | "msg">;
   readonly routes: Routes;
   readonly edges: Design["edges"];
   readonly palette: DiagramPalette;

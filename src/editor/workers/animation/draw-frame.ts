@@ -1,24 +1,25 @@
 import type { Box } from "#src/core/design/geometry/box.ts";
-import { simulatedNodeAppearance } from "#src/core/metrics/appearance/simulation-appearance.ts";
+import { type CardAppearance, formatCardMetric, noMetrics } from "#src/core/metrics/appearance/card-appearance.ts";
+import { liveAppearance } from "#src/core/metrics/appearance/live-appearance.ts";
 import { type LiveNode, liveStateAt, pointAt } from "#src/core/metrics/simulation/live-state.ts";
 import { createEdgeLookup, RequestAnimator } from "#src/core/metrics/simulation/request-animator.ts";
 import { pointAlong } from "#src/core/metrics/simulation/request-dot-position.ts";
-import { utilizationTarget } from "#src/core/results/analysis-report.ts";
 import { formatDurationMs, formatNumber, formatRateOf } from "#src/core/util/format.ts";
-import { stateColor } from "#src/io/svg/draw-node.ts";
+import { metricsLayout } from "#src/io/svg/draw-card-metrics.ts";
 import type { AnimationRequest } from "./animation-messages.ts";
 
 export const captionHeight = 36;
 const inset = 12;
-const blankNode = {
+/** The background has each card's header, so frames need only its metrics. */
+const blankCard: CardAppearance = {
   name: "",
   caption: "",
-  state: "unknown",
-  utilization: null,
-  utilizationText: "",
-  rateText: "",
-  latencyText: "",
-} as const;
+  category: "external",
+  machineCount: 1,
+  state: "ok",
+  isBottleneck: false,
+  ...noMetrics,
+};
 
 /**
  * Returns a function that draws one animation frame: the diagram, utilization bars, request dots, and a metrics
@@ -45,25 +46,22 @@ export function createFrameRenderer(
     context.fillText(text, x, y, background.width - 2 * inset);
   }
 
-  function drawNode({ x, y, width }: Box, live: LiveNode): void {
-    const [left, contentWidth] = [x + inset, width - 2 * inset];
-    const { state, utilization, utilizationText, rateText } = simulatedNodeAppearance(blankNode, live);
-    if (live.isDown) {
-      drawBar(left, y + 47, contentWidth, 22, palette.over);
-      drawText("down", left + contentWidth / 2, y + 62, palette.panel, "center");
-    } else if (utilization !== null) {
-      drawBar(left, y + 47, contentWidth, 5, palette.track);
-      drawBar(left, y + 47, contentWidth * Math.min(1, utilization), 5, stateColor(state, palette));
-      drawBar(left + contentWidth * utilizationTarget, y + 44, 1.5, 11, palette.mark);
-      drawText(rateText, left, y + 68, palette.muted);
-      drawText(
-        utilizationText,
-        left + contentWidth,
-        y + 68,
-        state === "ok" ? palette.ink : stateColor(state, palette),
-        "right",
-      );
+  function drawNode(id: string, { x, y, width }: Box, live: LiveNode): void {
+    const { inset: padding, baseline, baselineWithoutBar, barTop } = metricsLayout;
+    const [left, contentWidth] = [x + padding, width - 2 * padding];
+    const { state, throughput, status, bar } = liveAppearance(blankCard, live, request.rateNouns.get(id) ?? "req");
+    if (state === "down") {
+      drawBar(left, y + 49, contentWidth, 21, palette.over);
+      drawText("Down", left + contentWidth / 2, y + baselineWithoutBar, palette.onOver, "center");
+      return;
     }
+    const textY = y + (bar === null ? baselineWithoutBar : baseline);
+    const statusInk = { ok: palette.ink, near: palette.nearText, over: palette.overText }[status?.state ?? "ok"];
+    if (throughput !== null) drawText(formatCardMetric(throughput), left, textY, palette.ink);
+    if (status !== null) drawText(formatCardMetric(status), left + contentWidth, textY, statusInk, "right");
+    if (bar === null) return;
+    drawBar(left, y + barTop, contentWidth, 4, palette.track);
+    drawBar(left, y + barTop, contentWidth * bar.fill, 4, state === "ok" ? palette.bar : palette[state]);
   }
 
   function drawCaption(atMs: number): void {
@@ -93,7 +91,7 @@ export function createFrameRenderer(
     context.setTransform(scale, 0, 0, scale, -view.x * scale, -view.y * scale);
     for (const [id, box] of nodeBoxes) {
       const live = nodes.get(id);
-      if (live !== undefined) drawNode(box, live);
+      if (live !== undefined) drawNode(id, box, live);
     }
     for (const { x, y } of [...cutEdges].flatMap((id) => pointAlong(routes.get(id)?.points ?? [], 0.5) ?? [])) {
       drawBar(x - 16, y - 10, 32, 20, palette.over);

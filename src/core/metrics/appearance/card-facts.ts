@@ -1,0 +1,84 @@
+import type { Catalog } from "#src/core/compile/resolved-design.ts";
+import type { Design } from "#src/core/design/document.ts";
+import { edgeSettingsOf } from "#src/core/design/edge-settings.ts";
+import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
+import type { ShardReport } from "#src/core/results/data-store-report.ts";
+
+/** Facts for a card that depend on the rest of the design. */
+export interface DesignFacts {
+  /** The number of journeys that start at the component. */
+  readonly journeyCount: number;
+  /** "msg" for a broker, or for a component that only brokers call. */
+  readonly rateNoun: "req" | "msg";
+  /** The component's end of a replication connection, if it has one. */
+  readonly replicationRole: "primary" | "replica" | null;
+}
+
+const defaultFacts: DesignFacts = { journeyCount: 0, rateNoun: "req", replicationRole: null };
+const factsByDesign = new WeakMap<Design, ReadonlyMap<string, DesignFacts>>();
+const internedFacts = new Map<string, DesignFacts>();
+
+/** Equal facts are the same object, so an edit doesn't recompute the cards that it doesn't affect. */
+export function designFactsOf(design: Design, catalog: Catalog, id: string): DesignFacts {
+  let facts = factsByDesign.get(design);
+  if (facts === undefined) {
+    facts = collectDesignFacts(design, catalog);
+    factsByDesign.set(design, facts);
+  }
+  return facts.get(id) ?? defaultFacts;
+}
+
+function collectDesignFacts({ nodes, edges, journeys }: Design, catalog: Catalog): ReadonlyMap<string, DesignFacts> {
+  const roleOf = (id: string) => catalog.get(nodes.get(id)?.kind ?? "")?.role;
+  const journeyCounts = new Map<string, number>();
+  for (const { source } of journeys.values()) journeyCounts.set(source, (journeyCounts.get(source) ?? 0) + 1);
+  const hasOnlyBrokerCallers = new Map<string, boolean>();
+  const replicationRoles = new Map<string, "primary" | "replica">();
+  for (const edge of edges.values()) {
+    const { source, target, drawnOnly } = edge;
+    if (drawnOnly === true) continue;
+    hasOnlyBrokerCallers.set(target, roleOf(source) === "broker" && hasOnlyBrokerCallers.get(target) !== false);
+    if (edgeSettingsOf(edge).mode !== "replication" && roleOf(target) !== "replica") continue;
+    replicationRoles.set(source, "primary");
+    if (!replicationRoles.has(target)) replicationRoles.set(target, "replica");
+  }
+  const factsOf = (id: string): DesignFacts => {
+    const isConsumer = roleOf(id) === "server" && hasOnlyBrokerCallers.get(id) === true;
+    const facts: DesignFacts = {
+      journeyCount: journeyCounts.get(id) ?? 0,
+      rateNoun: isConsumer || roleOf(id) === "broker" ? "msg" : "req",
+      replicationRole: replicationRoles.get(id) ?? null,
+    };
+    const key = Object.values(facts).join();
+    if (!internedFacts.has(key)) internedFacts.set(key, facts);
+    return internedFacts.get(key) ?? facts;
+  };
+  return new Map([...nodes.keys()].map((id) => [id, factsOf(id)]));
+}
+
+/** Facts for a card that only the full report has. */
+export interface ReportFacts {
+  readonly hitRatio?: number;
+  readonly shards?: readonly ShardReport[];
+}
+
+const factsByReport = new WeakMap<AnalysisReport, ReadonlyMap<string, ReportFacts>>();
+
+export function reportFactsOf(report: AnalysisReport, id: string): ReportFacts | undefined {
+  let facts = factsByReport.get(report);
+  if (facts === undefined) {
+    facts = collectReportFacts(report);
+    factsByReport.set(report, facts);
+  }
+  return facts.get(id);
+}
+
+function collectReportFacts({ nodes, data }: AnalysisReport): ReadonlyMap<string, ReportFacts> {
+  const facts = new Map<string, ReportFacts>();
+  for (const { id, cache } of nodes) if (cache !== undefined) facts.set(id, { hitRatio: cache.hitRatio });
+  for (const { perShard } of data.sharding) {
+    for (const id of new Set(perShard.map(({ node }) => node)))
+      facts.set(id, { ...facts.get(id), shards: perShard.filter(({ node }) => node === id) });
+  }
+  return facts;
+}

@@ -1,0 +1,68 @@
+import fc from "fast-check";
+import { describe, expect, test } from "vitest";
+import { catalog } from "#library/catalog.ts";
+import { textWidth } from "#src/core/design/geometry/text-width.ts";
+import { fitCaption, layoutName, type NameOptions, nameLeft } from "./card-layout.ts";
+
+const full: NameOptions = { level: "whole", isSketch: false, hasRisk: false };
+const variants = (["whole", "medium", "small", "least"] as const).flatMap((level) =>
+  [false, true].map((isSketch): NameOptions => ({ level, isSketch, hasRisk: !isSketch })),
+);
+
+test.each([
+  ["Redirect API", ["Redirect API"]],
+  ["Recommendation service", ["Recommendation", "service"]],
+  ["Message Queue (RabbitMQ)", ["Message Queue", "(RabbitMQ)"]],
+  ["PaymentGatewayConnector", ["PaymentGateway", "Connector"]],
+  ["session-store-eu-west-1a", ["session-store-eu-", "west-1a"]],
+])("wraps %s between words", (name, lines) => {
+  expect(layoutName(name, full).lines).toEqual(lines);
+});
+
+test("uses smaller type and a third line before it truncates", () => {
+  const name = "Customer notification preferences service eu-west-1";
+  const { lines, fontSize } = layoutName(name, full);
+  expect([lines.join(" "), lines.length, fontSize]).toEqual([name, 3, 11]);
+});
+
+describe.each(variants)("at level $level (sketch: $isSketch)", (options) => {
+  test("shows type titles and typical names in full", () => {
+    const names = ["Recommendation service", "Customer Notification Service", "Order services to Kafka"];
+    for (const name of [...names, ...[...catalog.values()].map(({ title }) => title)]) {
+      expect(layoutName(name, options).lines.join(" ").replace("- ", "-")).toBe(name);
+    }
+  });
+
+  test("truncates a long name only at its end, and never splits a word across lines", () => {
+    const word = fc.stringMatching(/^[a-z]{1,40}$/);
+    fc.assert(
+      fc.property(fc.array(word, { minLength: 1, maxLength: 20 }), (words) => {
+        const name = words.join(" ");
+        const { lines, isTruncated } = layoutName(name, options);
+        const shown = lines.join(" ");
+        expect(shown).toBe(isTruncated ? `${name.slice(0, shown.length - 1)}…` : name);
+      }),
+    );
+  });
+
+  test("keeps any name inside the card", () => {
+    fc.assert(
+      fc.property(fc.string({ unit: "grapheme", maxLength: 80 }), (name) => {
+        const { lines, fontSize, lineHeight, hasTile } = layoutName(name, options);
+        const left = hasTile ? nameLeft.besideTile : nameLeft.alone;
+        for (const line of lines) expect(left + textWidth(line, fontSize, 600)).toBeLessThan(190);
+        const headerHeight = options.isSketch ? 74 : { whole: 42, medium: 44, small: 47, least: 63 }[options.level];
+        expect(lines.length * lineHeight).toBeLessThanOrEqual(headerHeight);
+      }),
+    );
+  });
+});
+
+test.each([
+  ["64 shards × 2 replicas", "64 shards × 2 replicas"],
+  ["1 primary, 2 replicas, 1 standby", "1 primary, 2 replicas"],
+  ["1,024 shards × 15 replicas", "1,024 shards"],
+  ["Client", ""],
+])("fits the caption %j as %j under the name Client", (caption, expected) => {
+  expect(fitCaption(caption, layoutName("Client", full), full)).toBe(expected);
+});

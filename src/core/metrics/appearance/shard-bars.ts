@@ -1,0 +1,44 @@
+import type { ShardReport } from "#src/core/results/data-store-report.ts";
+import { type LoadState, utilizationState } from "./node-appearance.ts";
+
+export interface Bar {
+  /** The filled fraction, rounded to 1% so that an invisible change doesn't render the card again. */
+  readonly fill: number;
+  readonly state: LoadState | "down";
+}
+
+export function utilizationBar(utilization: number, state: LoadState = utilizationState(utilization)): Bar {
+  return { fill: Math.round(100 * Math.min(1, Math.max(0, utilization))) / 100, state };
+}
+
+const maxBars = 16;
+/** A shard is hot if it's this much busier than the mean. */
+const hotFactor = 1.1;
+
+/** Returns one bar per shard. Above 16 shards, each bar is the busiest shard of a group, or down if any of them is. */
+export function shardBars(shards: readonly ShardReport[]): readonly Bar[] {
+  const loads = loadsOf(shards);
+  const length = Math.min(maxBars, loads.length);
+  const startOf = (bar: number): number => Math.floor((bar * loads.length) / length);
+  return Array.from({ length }, (_, bar): Bar => {
+    const group = loads.slice(startOf(bar), startOf(bar + 1));
+    return group.includes(null) ? { fill: 0, state: "down" } : utilizationBar(Math.max(...group.map(Number)));
+  });
+}
+
+export function hasHotShard(shards: readonly ShardReport[]): boolean {
+  const loads = loadsOf(shards).filter((load) => load !== null);
+  return Math.max(...loads) * loads.length > hotFactor * loads.reduce((sum, load) => sum + load, 0);
+}
+
+/** A shard's load is that of its busiest instance, which can be a replica. It's null if the primary is down. */
+function loadsOf(shards: readonly ShardReport[]): readonly (number | null)[] {
+  return shards.flatMap(({ count, utilization, replicaUtilization }) =>
+    new Array<number | null>(count).fill(utilization === null ? null : Math.max(utilization, replicaUtilization ?? 0)),
+  );
+}
+
+/** Returns the width of each bar. Bars are 2 units apart. */
+export function shardBarWidth(barCount: number): number {
+  return barCount <= 4 ? 10 : barCount <= 9 ? 6 : barCount <= 12 ? 4 : 2.75;
+}

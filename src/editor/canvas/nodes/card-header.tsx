@@ -1,0 +1,60 @@
+import { memo, type ReactElement } from "react";
+import type { DesignNode } from "#src/core/design/document.ts";
+import { isRightToLeft } from "#src/core/design/geometry/wrap-text.ts";
+import { fitCaption, layoutName, type NodeDetailLevel } from "#src/core/metrics/appearance/card-layout.ts";
+import { tileSize } from "#src/core/metrics/appearance/tile-shapes.ts";
+import type { Risk } from "#src/core/results/analysis-report.ts";
+import { formatCount } from "#src/core/util/format.ts";
+import { ComponentTile } from "#src/editor/shared/component-tile.tsx";
+import { NameEditor } from "../text/name-editor.tsx";
+import styles from "./card.module.css";
+import { RiskIcon } from "./risk-icon.tsx";
+
+interface CardHeaderProps {
+  readonly node: DesignNode;
+  readonly caption: string;
+  readonly machineCount: number;
+  readonly level: NodeDetailLevel;
+  readonly isSketch: boolean;
+  /** If true, the caption is a note, which also shows on compact cards. */
+  readonly hasNote: boolean;
+  readonly severity: Risk["severity"] | null;
+  readonly isRenaming: boolean;
+}
+
+/** The tile, name, caption, and risk icon. If the caption has no space, a badge shows the machine count. */
+export const CardHeader = memo(function CardHeader(props: CardHeaderProps): ReactElement {
+  const { node, caption, machineCount, level, isSketch, hasNote, severity, isRenaming } = props;
+  const name = node.name ?? node.id;
+  const options = { level, isSketch, hasRisk: severity !== null };
+  const layout = layoutName(name, options);
+  const visibleCaption = hasNote && level !== "least" ? caption : fitCaption(caption, layout, options);
+  const isShortened = layout.isTruncated || visibleCaption !== caption;
+  return (
+    <div className={styles["header"]} title={isShortened ? [name, caption].filter(Boolean).join("\n") : undefined}>
+      {layout.hasTile ? (
+        <ComponentTile kind={node.kind} node={node} size={tileSize} className={styles["tile"]} />
+      ) : null}
+      <span className={styles["text"]}>
+        {isRenaming ? (
+          <NameEditor id={node.id} name={name} className={styles["editor"]} />
+        ) : (
+          <span
+            className={styles["name"]}
+            dir={isRightToLeft(name) ? "rtl" : "ltr"}
+            style={{ fontSize: layout.fontSize, lineHeight: `${layout.lineHeight}px` }}
+          >
+            {layout.lines.join("\n")}
+          </span>
+        )}
+        {visibleCaption === "" ? null : <span className={styles["caption"]}>{visibleCaption}</span>}
+      </span>
+      {severity === null || level === "least" ? null : (
+        <RiskIcon id={node.id} severity={severity} className={styles["risk"]} />
+      )}
+      {visibleCaption === "" && machineCount > 1 ? (
+        <span className={styles["count"]}>{`×${formatCount(machineCount)}`}</span>
+      ) : null}
+    </div>
+  );
+});

@@ -1,0 +1,73 @@
+import type { ReactElement } from "react";
+import { type CardAppearance, type CardMetric, compactMetricOf } from "#src/core/metrics/appearance/card-appearance.ts";
+import type { NodeDetailLevel } from "#src/core/metrics/appearance/card-layout.ts";
+import { type Bar, shardBarWidth } from "#src/core/metrics/appearance/shard-bars.ts";
+import { classNames } from "#src/editor/widgets/class-names.ts";
+import styles from "./card-metrics.module.css";
+
+interface CardMetricsProps {
+  readonly card: CardAppearance;
+  readonly level: NodeDetailLevel;
+  /** A compact card shows its risk icon beside the metrics. */
+  readonly hasRisk: boolean;
+}
+
+export function CardMetrics({ card, level, hasRisk }: CardMetricsProps): ReactElement {
+  const { throughput, status, bar, shardBars } = card;
+  if (level !== "whole") {
+    return (
+      <div className={classNames(styles["compact"], styles[level], hasRisk && styles["besideRisk"])}>
+        {bar === null ? null : renderBar(bar)}
+        {level === "least" ? null : renderMetric(compactMetricOf(card))}
+      </div>
+    );
+  }
+  if (shardBars !== null) {
+    return (
+      <div className={styles["metrics"]}>
+        {renderMetric(status)}
+        {renderShardBars(shardBars)}
+      </div>
+    );
+  }
+  return (
+    <div className={styles["metrics"]}>
+      {renderMetric(throughput) ?? <span />}
+      {renderMetric(status)}
+      {bar === null ? null : renderBar(bar)}
+    </div>
+  );
+}
+
+function renderMetric(metric: CardMetric | null): ReactElement | null {
+  if (metric === null) return null;
+  const { prefix = "", value, label, state = "ok" } = metric;
+  return (
+    <span className={styles[state]}>
+      {prefix === "" ? null : `${prefix} `}
+      <b>{value}</b>
+      {` ${label}`}
+    </span>
+  );
+}
+
+function renderBar({ fill, state }: Bar): ReactElement {
+  return (
+    <span className={styles["track"]}>
+      <span className={classNames(styles["fill"], styles[state])} style={{ width: `${100 * fill}%` }} />
+    </span>
+  );
+}
+
+function renderShardBars(bars: readonly Bar[]): ReactElement {
+  return (
+    <span className={styles["shards"]} style={{ gridAutoColumns: shardBarWidth(bars.length) }}>
+      {bars.map(({ fill, state }, index) => (
+        // biome-ignore lint/suspicious/noArrayIndexKey: A shard's index is its identity.
+        <span key={index} className={styles["shard"]}>
+          <span className={classNames(styles["fill"], styles[state])} style={{ height: `${100 * fill}%` }} />
+        </span>
+      ))}
+    </span>
+  );
+}

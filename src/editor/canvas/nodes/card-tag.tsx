@@ -1,0 +1,23 @@
+import { memo, type ReactElement } from "react";
+import type { CardTag } from "#src/core/metrics/appearance/card-appearance.ts";
+import { tagIcons } from "#src/core/metrics/appearance/card-icons.ts";
+import { classNames } from "#src/editor/widgets/class-names.ts";
+import styles from "./card-tag.module.css";
+
+interface CardTagLabelProps {
+  readonly tag: CardTag;
+  /** Whether the component is above the utilization target. */
+  readonly isNear: boolean;
+}
+
+export const CardTagLabel = memo(function CardTagLabel({ tag, isNear }: CardTagLabelProps): ReactElement {
+  const { outline, mark } = tagIcons[tag];
+  return (
+    <span className={classNames(styles["tag"], isNear && styles["near"], tag !== "Bottleneck" && styles["over"])}>
+      <svg viewBox="0 0 24 24" aria-hidden="true">
+        <path d={outline + mark} />
+      </svg>
+      {tag}
+    </span>
+  );
+});

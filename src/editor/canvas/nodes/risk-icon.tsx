@@ -1,0 +1,38 @@
+import type { ReactElement } from "react";
+import { riskIcons } from "#src/core/metrics/appearance/card-icons.ts";
+import type { Risk } from "#src/core/results/analysis-report.ts";
+import { showFindingsOf } from "#src/editor/ui-store/pane-slices.ts";
+import { classNames } from "#src/editor/widgets/class-names.ts";
+import { useCanvasTools } from "../canvas-context.ts";
+import styles from "./risk-icon.module.css";
+
+interface RiskIconProps {
+  readonly id: string;
+  readonly severity: Risk["severity"];
+  readonly className?: string | undefined;
+}
+
+/** Shows the severity of a node's worst risk. Clicking opens its risks. Keyboard users open them from the context menu. */
+export function RiskIcon({ id, severity, className }: RiskIconProps): ReactElement {
+  const { session } = useCanvasTools();
+  const { outline, mark, isFilled } = riskIcons[severity];
+  return (
+    <button
+      type="button"
+      tabIndex={-1}
+      className={classNames(styles["icon"], isFilled && styles["filled"], className, "nodrag", "nopan")}
+      data-severity={severity}
+      title={`Show risks (worst: ${severity})`}
+      onPointerDown={(event) => event.stopPropagation()}
+      onClick={(event) => {
+        event.stopPropagation();
+        showFindingsOf(session, id);
+      }}
+    >
+      <svg viewBox="0 0 24 24" aria-hidden="true">
+        <path className={styles["outline"]} d={outline} />
+        <path className={styles["mark"]} d={mark} />
+      </svg>
+    </button>
+  );
+}

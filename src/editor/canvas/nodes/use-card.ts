@@ -1,0 +1,68 @@
+import { useMemo } from "react";
+import { catalog } from "#library/catalog.ts";
+import type { ComponentKind } from "#src/core/component-api/kind.ts";
+import type { DesignNode } from "#src/core/design/document.ts";
+import { blastRadiusAppearance } from "#src/core/metrics/appearance/blast-radius-appearance.ts";
+import { type CardAppearance, cardAppearance, sketchAppearance } from "#src/core/metrics/appearance/card-appearance.ts";
+import { designFactsOf, reportFactsOf } from "#src/core/metrics/appearance/card-facts.ts";
+import { liveAppearance } from "#src/core/metrics/appearance/live-appearance.ts";
+import { whatIfCaption } from "#src/core/metrics/appearance/what-if-caption.ts";
+import { bottleneckOf } from "#src/core/metrics/headline-metrics.ts";
+import type { LiveNode } from "#src/core/metrics/simulation/live-state.ts";
+import { shareStructure } from "#src/core/util/structural-sharing.ts";
+import type { BlastMark } from "#src/core/what-if/blast-radius.ts";
+import type { SessionState } from "#src/editor/session/session.ts";
+import { useSession } from "#src/editor/ui-store/use-session.ts";
+
+export interface CardSources {
+  readonly node: DesignNode;
+  readonly kind: ComponentKind;
+  readonly hasMetrics: boolean;
+  readonly live: LiveNode | undefined;
+  readonly isLiveBottleneck: boolean;
+  readonly impact: BlastMark | undefined;
+}
+
+/** Failure previews and simulations show their results even if metrics are hidden. */
+export function isSketched({ hasMetrics, live, impact }: CardSources): boolean {
+  return !hasMetrics && live === undefined && impact === undefined;
+}
+
+/** Returns a selector whose result keeps its identity, and that of its parts, until something visible changes. */
+export function createCardSelector(sources: CardSources): (state: SessionState) => CardAppearance {
+  const { node, kind, hasMetrics, live, isLiveBottleneck, impact } = sources;
+  const { id } = node;
+  if (isSketched(sources)) {
+    const sketch = sketchAppearance(node, kind);
+    return () => sketch;
+  }
+  let card: CardAppearance | null = null;
+  let lastInputs: readonly unknown[] = [];
+  return ({ design, report, nodeMetrics, whatIfEffects }) => {
+    const visibleReport = hasMetrics ? report : null;
+    const facts = designFactsOf(design, catalog, id);
+    const metrics = hasMetrics ? nodeMetrics.get(id) : undefined;
+    const reportFacts = visibleReport === null ? undefined : reportFactsOf(visibleReport, id);
+    const isAnalyzedBottleneck = visibleReport !== null && bottleneckOf(visibleReport) === id;
+    const isBottleneck = live === undefined ? isAnalyzedBottleneck : isLiveBottleneck;
+    const caption = hasMetrics && live === undefined ? whatIfCaption(design, catalog, whatIfEffects, id) : null;
+    const inputs = [facts, metrics, reportFacts, isBottleneck, caption];
+    if (card !== null && inputs.every((input, index) => input === lastInputs[index])) return card;
+    lastInputs = inputs;
+    let next = cardAppearance(node, kind, { facts, metrics, reportFacts, isBottleneck });
+    if (caption !== null) next = { ...next, caption };
+    if (impact !== undefined) next = blastRadiusAppearance(next, impact, facts.rateNoun);
+    else if (live !== undefined) next = liveAppearance(next, live, facts.rateNoun);
+    card = shareStructure(card, next);
+    return card;
+  };
+}
+
+export function useCard({ node, kind, hasMetrics, live, isLiveBottleneck, impact }: CardSources): CardAppearance {
+  return useSession(
+    useMemo(
+      () => createCardSelector({ node, kind, hasMetrics, live, isLiveBottleneck, impact }),
+      [node, kind, hasMetrics, live, isLiveBottleneck, impact],
+    ),
+  );
+}

@@ -1,0 +1,161 @@
+import type { Box } from "#src/core/design/geometry/box.ts";
+import { textWidth } from "#src/core/design/geometry/text-width.ts";
+import { isRightToLeft } from "#src/core/design/geometry/wrap-text.ts";
+import { type CardAppearance, tagOf } from "#src/core/metrics/appearance/card-appearance.ts";
+import { type CardIcon, riskIcons, tagIcons } from "#src/core/metrics/appearance/card-icons.ts";
+import { captionFontSize, fitCaption, layoutName, nameLeft } from "#src/core/metrics/appearance/card-layout.ts";
+import { sheetCount } from "#src/core/metrics/appearance/node-appearance.ts";
+import { tileSize } from "#src/core/metrics/appearance/tile-shapes.ts";
+import type { Severity } from "#src/core/results/finding.ts";
+import { formatCount } from "#src/core/util/format.ts";
+import { drawCardMetrics, drawCompactMetrics } from "./draw-card-metrics.ts";
+import { type DrawnCard, drawTile } from "./draw-tile.ts";
+import { categoryColors, type DiagramPalette } from "./palette.ts";
+import { baselineAt, escapeXml, num, svgRect, svgText } from "./svg-text.ts";
+
+export interface CardOptions {
+  /** "small" has large text and one metric, for a diagram that's scaled far down. */
+  readonly level: "whole" | "small";
+  readonly isSketch: boolean;
+  readonly severity: Severity | null;
+}
+
+const radius = 10;
+const headerHeights = { whole: 44, small: 49 } as const;
+const fontSizes = { whole: 13, small: 22 } as const;
+const captionLineHeight = 16;
+
+/** Draws a card as the canvas shows it. Its tooltip has the full name and caption. */
+export function drawCard(box: Box, drawn: DrawnCard, options: CardOptions, palette: DiagramPalette): string {
+  const { card } = drawn;
+  const { level, isSketch, severity } = options;
+  const header = { ...box, height: isSketch ? box.height : headerHeights[level] };
+  const drawMetrics = level === "whole" ? drawCardMetrics : drawCompactMetrics;
+  return [
+    `<g><title>${escapeXml([card.name, card.caption].filter((text) => text !== "").join(", "))}</title>`,
+    drawSheets(box, card, palette),
+    drawFace(box, header.height, card, palette),
+    drawHeader(header, drawn, options, palette),
+    isSketch ? "" : drawMetrics(box, card, palette),
+    severity === null || level !== "whole" ? "" : drawRiskIcon(box, severity, card, palette),
+    drawTag(box, card, level, palette),
+    "</g>",
+  ].join("");
+}
+
+function drawSheets(box: Box, { machineCount, category, state }: CardAppearance, palette: DiagramPalette): string {
+  const { accent, tint } = categoryColors(category, palette);
+  const paint =
+    state === "over"
+      ? `fill="${palette.overWash}" stroke="${palette.over}"`
+      : `fill="${tint}" stroke="${accent}" stroke-opacity="0.42"`;
+  const drawSheet = (offset: number, extra = ""): string =>
+    svgRect(inset({ ...box, x: box.x + offset, y: box.y - offset }, 0.5), radius, paint + extra);
+  const sheets = state === "down" ? 0 : sheetCount(machineCount);
+  return (sheets === 2 ? drawSheet(8, ' opacity="0.65"') : "") + (sheets > 0 ? drawSheet(4) : "");
+}
+
+function drawFace(box: Box, headerHeight: number, card: CardAppearance, palette: DiagramPalette): string {
+  const { x, y, width, height } = box;
+  const { category, state } = card;
+  const { accent, tint } = categoryColors(category, palette);
+  const outline = (paint: string): string => svgRect(inset(box, 0.5), radius, `fill="none" ${paint}`);
+  if (state === "down")
+    return svgRect(box, radius, 'fill="url(#down)"') + outline(`stroke="${palette.over}" stroke-dasharray="3 2"`);
+  const hasMetrics = headerHeight < height;
+  const arc = `a${radius} ${radius} 0 0 1 ${radius}`;
+  const headerPath = `M${num(x)} ${num(y + headerHeight)}V${num(y + radius)}${arc} ${-radius}h${num(width - 2 * radius)}${arc} ${radius}V${num(y + headerHeight)}Z`;
+  const hasDivider = hasMetrics && state !== "over" && (category === "external" || category === "platform");
+  return [
+    // Translucent rectangles stand in for shadows, because presentation software drops filters.
+    state === "over"
+      ? svgRect(inset(box, -5), radius + 5, `fill="${palette.over}" fill-opacity="0.14"`)
+      : svgRect({ ...box, y: y + 1.5 }, radius, 'fill="#000000" fill-opacity="0.06"'),
+    svgRect(box, radius, `fill="${hasMetrics ? palette.panel : tint}"`),
+    hasMetrics ? `<path d="${headerPath}" fill="${state === "over" ? palette.over : tint}"/>` : "",
+    hasDivider ? `<path d="M${num(x)} ${num(y + headerHeight)}h${num(width)}" stroke="${palette.track}"/>` : "",
+    outline(
+      state === "ok" ? `stroke="${accent}" stroke-opacity="0.42"` : `stroke="${palette[state]}" stroke-width="2"`,
+    ),
+  ].join("");
+}
+
+function drawHeader(header: Box, drawn: DrawnCard, options: CardOptions, palette: DiagramPalette): string {
+  const { card } = drawn;
+  const { level, isSketch, severity } = options;
+  const nameOptions = { level, isSketch, hasRisk: severity !== null };
+  const layout = layoutName(card.name, nameOptions);
+  const { lines, fontSize, lineHeight, hasTile } = layout;
+  const caption = fitCaption(card.caption, layout, nameOptions);
+  const left = header.x + (hasTile ? nameLeft.besideTile : nameLeft.alone);
+  const middle = header.y + header.height / 2 + (isSketch ? 0 : 1);
+  const nameHeight = lines.length * lineHeight;
+  const top = middle - (nameHeight + (caption === "" ? 0 : captionLineHeight)) / 2;
+  const [ink, muted] = card.state === "over" ? [palette.onOver, palette.onOver] : [palette.ink, palette.muted];
+  const nameStyle = { size: fontSize, ink, isStrong: true, isRightToLeft: isRightToLeft(card.name) };
+  const captionBaseline = baselineAt(top + nameHeight + captionLineHeight / 2, captionFontSize);
+  const hasBadge = caption === "" && card.machineCount > 1 && (level !== "whole" || tagOf(card) === null);
+  return [
+    hasTile ? drawTile(header.x + 9, middle - tileSize / 2, tileSize, drawn, palette) : "",
+    ...lines.map((line, index) =>
+      svgText(left, baselineAt(top + (index + 0.5) * lineHeight, fontSize), line, nameStyle),
+    ),
+    svgText(left, captionBaseline, caption, { size: captionFontSize, ink: muted }),
+    hasBadge ? drawCountBadge(header, card, fontSizes[level], palette) : "",
+  ].join("");
+}
+
+function drawCountBadge({ x, y, width }: Box, card: CardAppearance, size: number, palette: DiagramPalette): string {
+  const text = `×${formatCount(card.machineCount)}`;
+  const badgeWidth = textWidth(text, size, 600) + 0.8 * size;
+  const badge = { x: x + width + 7 - badgeWidth, y: y + 1 - size, width: badgeWidth, height: 1.35 * size };
+  const { accent } = categoryColors(card.category, palette);
+  const style = { size, ink: palette.ink, isStrong: true, align: "middle" } as const;
+  return (
+    svgRect(badge, badge.height / 2, `fill="${palette.panel}" stroke="${accent}" stroke-opacity="0.42"`) +
+    svgText(badge.x + badgeWidth / 2, baselineAt(badge.y + badge.height / 2, size), text, style)
+  );
+}
+
+function drawRiskIcon({ x, y, width }: Box, severity: Severity, card: CardAppearance, palette: DiagramPalette): string {
+  const icon = riskIcons[severity];
+  const severityInk = icon.isFilled ? palette.over : severity === "medium" ? palette.nearText : palette.muted;
+  const [ink, markInk] = card.state === "over" ? [palette.onOver, palette.over] : [severityInk, palette.onOver];
+  return drawIcon(x + width - 22, y + 8, 14, icon, ink, icon.isFilled ? markInk : null);
+}
+
+function drawTag(box: Box, card: CardAppearance, level: CardOptions["level"], palette: DiagramPalette): string {
+  const tag = tagOf(card);
+  if (tag === null) return "";
+  const colors = {
+    ok: [palette.ink, palette.panel],
+    near: [palette.nearTag, palette.onNearTag],
+    over: [palette.over, palette.onOver],
+    down: [palette.over, palette.onOver],
+  } as const;
+  const [fill, ink] = colors[card.state];
+  const size = fontSizes[level];
+  const [width, height] = [textWidth(tag, size, 600) + 2.15 * size, level === "whole" ? 20 : 30];
+  const [x, y] = [box.x + box.width - 6 - width, level === "whole" ? box.y - 17 : box.y + box.height - 3];
+  const ring = tag === "Bottleneck" ? "" : ` stroke="${palette.canvas}" stroke-width="1.5"`;
+  return [
+    svgRect({ x, y, width, height }, height / 2, `fill="${fill}"${ring}`),
+    drawIcon(x + 0.54 * size, y + (height - 0.9 * size) / 2, 0.9 * size, tagIcons[tag], ink, null),
+    svgText(x + 1.74 * size, baselineAt(y + height / 2, size), tag, { size, ink, isStrong: true }),
+  ].join("");
+}
+
+/** If `markInk` is set, fills the outline and draws the mark on top in that color. */
+function drawIcon(x: number, y: number, size: number, icon: CardIcon, ink: string, markInk: string | null): string {
+  return [
+    `<g transform="translate(${num(x)} ${num(y)}) scale(${num(size / 24)})" fill="none" stroke="${ink}" stroke-width="2.2" stroke-linecap="round" stroke-linejoin="round">`,
+    markInk === null
+      ? `<path d="${icon.outline}${icon.mark}"/>`
+      : `<path d="${icon.outline}" fill="${ink}"/><path d="${icon.mark}" stroke="${markInk}"/>`,
+    "</g>",
+  ].join("");
+}
+
+function inset({ x, y, width, height }: Box, by: number): Box {
+  return { x: x + by, y: y + by, width: width - 2 * by, height: height - 2 * by };
+}

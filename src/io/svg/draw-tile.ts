@@ -1,0 +1,61 @@
+import { iconKey, icons } from "#library/icons.ts";
+import type { DesignNode } from "#src/core/design/document.ts";
+import type { CardAppearance } from "#src/core/metrics/appearance/card-appearance.ts";
+import { glyphSize, logoSize, tileShapes, tileSize } from "#src/core/metrics/appearance/tile-shapes.ts";
+import type { Logo } from "../logos/logo-of.ts";
+import { iconStrokes } from "./icon-strokes.ts";
+import { categoryColors, type DiagramPalette } from "./palette.ts";
+import { num } from "./svg-text.ts";
+
+/** Everything that a drawn card shows. */
+export interface DrawnCard {
+  readonly node: DesignNode;
+  readonly card: CardAppearance;
+  /** The SVG must include `defineLogos` for it. */
+  readonly logo: Logo | null;
+}
+
+/** Draws the category's shape with the product logo or the type's glyph, as `ComponentTile` does. */
+export function drawTile(x: number, y: number, size: number, drawn: DrawnCard, palette: DiagramPalette): string {
+  const { node, card, logo } = drawn;
+  const { outline, rim, center } = tileShapes[card.category];
+  const { fill, line, ink } = tileColors(drawn, palette);
+  const contentSize = logo === null ? glyphSize : logoSize;
+  const corner = `translate(${num(center.x - contentSize / 2)} ${num(center.y - contentSize / 2)})`;
+  const glyph = icons.get(iconKey(node.kind, card.name)) ?? "";
+  return [
+    `<g transform="translate(${num(x)} ${num(y)}) scale(${num(size / tileSize)})"${card.state === "down" ? ' opacity="0.5"' : ""}>`,
+    `<path d="${outline}" fill="${fill}"${line === null ? "" : ` stroke="${line}" stroke-opacity="0.8" stroke-width="1.2"`}/>`,
+    rim === undefined ? "" : `<path d="${rim}" fill="none" stroke="${line ?? ink}" stroke-opacity="0.6"/>`,
+    logo === null
+      ? `<g transform="${corner} scale(${num(glyphSize / 24)})">${iconStrokes(glyph, ink)}</g>`
+      : `<use xlink:href="#${logo.id}" transform="${corner}"/>`,
+    "</g>",
+  ].join("");
+}
+
+function tileColors(
+  { card: { category, state }, logo }: DrawnCard,
+  palette: DiagramPalette,
+): { readonly fill: string; readonly line: string | null; readonly ink: string } {
+  const { accent } = categoryColors(category, palette);
+  if (logo !== null) return { fill: palette.logoTile, line: state === "over" ? null : accent, ink: accent };
+  if (state === "over") return { fill: palette.onOver, line: null, ink: palette.over };
+  if (state === "down") return { fill: palette.muted, line: null, ink: palette.onAccent };
+  if (category === "cache") return { fill: palette.cacheTile, line: accent, ink: palette.onCacheTile };
+  return { fill: accent, line: null, ink: palette.onAccent };
+}
+
+/** Presentation software supports only the `xlink` form of references. */
+export const xlinkNamespace = 'xmlns:xlink="http://www.w3.org/1999/xlink"';
+
+/** Defines each logo that the cards use once, for the SVG's `<defs>`. */
+export function defineLogos(cards: readonly DrawnCard[]): string {
+  return [...new Set(cards.flatMap(({ logo }) => logo ?? []))]
+    .map(({ id, width, height, body }) => {
+      const scale = logoSize / Math.max(width, height);
+      const offset = `${num((logoSize - width * scale) / 2)} ${num((logoSize - height * scale) / 2)}`;
+      return `<g id="${id}" transform="translate(${offset}) scale(${scale.toFixed(5)})">${body}</g>`;
+    })
+    .join("");
+}
