@@ -2,7 +2,7 @@ import { useEffect, useRef, useState } from "react";
 import { catalog } from "#library/catalog.ts";
 import type { Design } from "#src/core/design/document.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
-import { loadLogos, showLogos } from "#src/editor/shared/use-logo.ts";
+import { hasProduct, loadLogos, showLogos } from "#src/editor/shared/use-logo.ts";
 import { useThemeVersion } from "#src/editor/widgets/theme.ts";
 import { renderThumbnailSvg } from "#src/io/svg/thumbnail-svg.ts";
 import styles from "./designs.module.css";
@@ -29,7 +29,9 @@ async function renderThumbnail(
 ): Promise<string | null> {
   const design = await load();
   if (design === null || design.nodes.size === 0 || design.nodes.size > maxNodes) return null;
-  const svg = renderThumbnailSvg(design, catalog, theme, report, showLogos.isOn() ? await loadLogos() : null);
+  const needsLogos =
+    showLogos.isOn() && [...design.nodes.values()].some((node) => hasProduct(node, catalog.get(node.kind)));
+  const svg = renderThumbnailSvg(design, catalog, theme, report, needsLogos ? await loadLogos() : null);
   return URL.createObjectURL(new Blob([svg], { type: "image/svg+xml" }));
 }
 

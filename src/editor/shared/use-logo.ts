@@ -22,6 +22,10 @@ export function loadLogos(): Promise<typeof logoOf | null> {
   return loading;
 }
 
+export function hasProduct(node: DesignNode | undefined, kind: ComponentKind | undefined): boolean {
+  return node !== undefined && kind !== undefined && productsOf(node, kind).length > 0;
+}
+
 function subscribe(listener: () => void): () => void {
   if (showLogos.isOn() && findLogo === null) void loadLogos().then(listener);
   return showLogos.subscribe(() => void loadLogos().then(listener));
@@ -33,9 +37,8 @@ const dataUrls = new Map<Logo, string>();
 
 /** Returns the image URL of a component's logo, or null. Only a component with a known product starts the download. */
 export function useLogoUrl(node: DesignNode | undefined, kind: ComponentKind | undefined): string | null {
-  const hasProduct = node !== undefined && kind !== undefined && productsOf(node, kind).length > 0;
-  const find = useSyncExternalStore(hasProduct ? subscribe : subscribeToNothing, currentFinder, () => null);
-  const logo = hasProduct ? (find?.(node, kind) ?? null) : null;
+  const find = useSyncExternalStore(hasProduct(node, kind) ? subscribe : subscribeToNothing, currentFinder, () => null);
+  const logo = find === null || node === undefined || kind === undefined ? null : find(node, kind);
   if (logo === null) return null;
   const url = dataUrls.get(logo) ?? toDataUrl(logo);
   dataUrls.set(logo, url);

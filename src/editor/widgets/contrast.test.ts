@@ -42,10 +42,7 @@ const TEXT_PAIRS = [
   ...pairs(["--on-near-tag"], ["--near-tag"]),
 ];
 
-/**
- * Controls and graphics need a contrast ratio of at least 3:1 (WCAG 2.2, 1.4.11). The utilization target marker
- * (`--mark`) has its own panel-colored background.
- */
+/** Controls and graphics need a contrast ratio of at least 3:1 (WCAG 2.2, 1.4.11). */
 const NON_TEXT_PAIRS = [
   ...pairs(
     ["--load", "--near", "--over", "--neutral-bar", "--field-line", "--mark", "--brand", "--focus"],

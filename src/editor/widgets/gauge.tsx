@@ -15,17 +15,12 @@ interface GaugeProps {
   readonly label?: string;
 }
 
-/** A utilization bar with a target marker. It uses only three elements, so that hundreds of gauges render quickly. */
+/** A utilization bar: gray up to the target, amber above it, and hatched red from 100%. */
 export function Gauge({ utilization, target = DEFAULT_UTILIZATION_TARGET, state, size = "medium", label }: GaugeProps) {
   const displayedState = state ?? gaugeState(utilization, target);
   const filled = utilization === null || Number.isNaN(utilization) ? 0 : Math.min(1, Math.max(0, utilization));
   const className = classNames(styles["gauge"], styles[displayedState], size === "wide" && styles["wide"]);
-  const content = (
-    <>
-      <span className={styles["fill"]} style={{ width: `${filled * 100}%` }} />
-      <span className={styles["mark"]} style={{ left: `${target * 100}%` }} />
-    </>
-  );
+  const content = <span className={styles["fill"]} style={{ width: `${filled * 100}%` }} />;
   if (label === undefined) {
     return (
       <span className={className} aria-hidden="true">
@@ -34,7 +29,7 @@ export function Gauge({ utilization, target = DEFAULT_UTILIZATION_TARGET, state,
     );
   }
   return (
-    // biome-ignore lint/a11y/useSemanticElements: a native <meter> can't show the utilization target marker.
+    // biome-ignore lint/a11y/useSemanticElements: a native <meter> can't be hatched.
     <span
       className={className}
       role="meter"

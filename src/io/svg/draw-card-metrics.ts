@@ -74,7 +74,10 @@ function barPaint({ state }: Bar, palette: DiagramPalette): string {
 function drawBar(track: Box, bar: Bar, palette: DiagramPalette): string {
   const filled = { ...track, width: Math.max(3, bar.fill * track.width) };
   const radius = track.height / 2;
-  return svgRect(track, radius, `fill="${palette.track}"`) + svgRect(filled, radius, barPaint(bar, palette));
+  return (
+    svgRect(track, radius, `fill="${palette.track}"`) +
+    (bar.fill === 0 ? "" : svgRect(filled, radius, barPaint(bar, palette)))
+  );
 }
 
 function drawShardBars(right: number, top: number, bars: readonly Bar[], palette: DiagramPalette): string {

@@ -108,7 +108,7 @@ function drawHeader(header: Box, drawn: DrawnCard, options: CardOptions, palette
 function drawCountBadge({ x, y, width }: Box, card: CardAppearance, size: number, palette: DiagramPalette): string {
   const text = `×${formatCount(card.machineCount)}`;
   const badgeWidth = textWidth(text, size, 600) + 0.8 * size;
-  const badge = { x: x + width + 7 - badgeWidth, y: y + 1 - size, width: badgeWidth, height: 1.35 * size };
+  const badge = { x: x + width + 7 - badgeWidth, y: y + 5 - 1.35 * size, width: badgeWidth, height: 1.35 * size };
   const { accent } = categoryColors(card.category, palette);
   const style = { size, ink: palette.ink, isStrong: true, align: "middle" } as const;
   return (
@@ -136,7 +136,7 @@ function drawTag(box: Box, card: CardAppearance, level: CardOptions["level"], pa
   const [fill, ink] = colors[card.state];
   const size = fontSizes[level];
   const [width, height] = [textWidth(tag, size, 600) + 2.15 * size, level === "whole" ? 20 : 30];
-  const [x, y] = [box.x + box.width - 6 - width, level === "whole" ? box.y - 17 : box.y + box.height - 3];
+  const [x, y] = [box.x + box.width - 6 - width, level === "whole" ? box.y - 17 : box.y + box.height - 1];
   const ring = tag === "Bottleneck" ? "" : ` stroke="${palette.canvas}" stroke-width="1.5"`;
   return [
     svgRect({ x, y, width, height }, height / 2, `fill="${fill}"${ring}`),

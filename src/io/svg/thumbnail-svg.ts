@@ -1,5 +1,6 @@
 import type { Catalog } from "#src/core/compile/resolved-design.ts";
-import type { Design } from "#src/core/design/document.ts";
+import type { Design, Position } from "#src/core/design/document.ts";
+import { headPaths, tipOf } from "#src/core/design/geometry/arrow-heads.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
 import { roundedPath, routeEdges } from "#src/core/design/geometry/edge-routing.ts";
 import { boundingBoxOf, sceneOf } from "#src/core/design/geometry/scene.ts";
@@ -53,14 +54,21 @@ export function renderThumbnailSvg(
   const elements = [
     logos === "" ? "" : `<defs>${logos}</defs>`,
     ...containers.map(({ box }) => svgRect(box, 4 * unit, containerPaint)),
-    ...[...routeEdges(scene.obstacles, [...design.edges.values()]).values()].map(
-      ({ points }) =>
-        `<path d="${roundedPath(points)}" fill="none" stroke="${palette.connection}" stroke-width="${num(unit)}"/>`,
+    ...[...routeEdges(scene.obstacles, [...design.edges.values()]).values()].map(({ points }) =>
+      drawConnection(points, unit, palette),
     ),
     ...cards.map((drawn) => drawFarCard(drawn.box, drawn, unit, palette)),
   ];
   const view = [x - margin, y - margin, width + 2 * margin, height + 2 * margin].map(num).join(" ");
   return `<svg xmlns="http://www.w3.org/2000/svg" ${xlinkNamespace} viewBox="${view}">${elements.join("")}</svg>\n`;
+}
+
+function drawConnection(points: readonly Position[], unit: number, { connection }: DiagramPalette): string {
+  const line = `<path d="${roundedPath(points)}" fill="none" stroke="${connection}" stroke-width="${num(unit)}"/>`;
+  const tip = tipOf(points);
+  if (tip === null) return line;
+  const transform = `translate(${num(tip.x)} ${num(tip.y)}) rotate(${num(tip.degrees)}) scale(${num(4 * unit)})`;
+  return `${line}<path d="${headPaths.filled}" transform="${transform}" fill="${connection}"/>`;
 }
 
 function drawFarCard(box: Box, drawn: DrawnCard, unit: number, palette: DiagramPalette): string {

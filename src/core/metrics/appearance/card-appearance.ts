@@ -84,7 +84,9 @@ export function cardAppearance(node: DesignNode, kind: ComponentKind, inputs: Ca
 }
 
 export function withUtilization(card: CardAppearance, utilization: number, state: LoadState): CardAppearance {
-  const status = { value: formatUtilization(utilization), label: "util", state };
+  // Smaller values would take too much space.
+  const value = utilization > 0 && utilization < 0.001 ? "<0.1%" : formatUtilization(utilization);
+  const status = { value, label: "util", state };
   return { ...card, state, status, bar: utilizationBar(utilization, state), shardBars: null };
 }
 

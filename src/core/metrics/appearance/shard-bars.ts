@@ -8,7 +8,7 @@ export interface Bar {
 }
 
 export function utilizationBar(utilization: number, state: LoadState = utilizationState(utilization)): Bar {
-  return { fill: Math.round(100 * Math.min(1, Math.max(0, utilization))) / 100, state };
+  return { fill: utilization > 0 ? Math.max(1, Math.round(100 * Math.min(1, utilization))) / 100 : 0, state };
 }
 
 const maxBars = 16;

@@ -49,7 +49,7 @@ export const CardHeader = memo(function CardHeader(props: CardHeaderProps): Reac
         )}
         {visibleCaption === "" ? null : <span className={styles["caption"]}>{visibleCaption}</span>}
       </span>
-      {severity === null || level === "least" ? null : (
+      {severity === null || level === "least" || isRenaming ? null : (
         <RiskIcon id={node.id} severity={severity} className={styles["risk"]} />
       )}
       {visibleCaption === "" && machineCount > 1 ? (

@@ -24,7 +24,7 @@ export function CardMetrics({ card, level, hasRisk }: CardMetricsProps): ReactEl
   }
   if (shardBars !== null) {
     return (
-      <div className={styles["metrics"]}>
+      <div className={styles["sharded"]}>
         {renderMetric(status)}
         {renderShardBars(shardBars)}
       </div>
@@ -54,14 +54,16 @@ function renderMetric(metric: CardMetric | null): ReactElement | null {
 function renderBar({ fill, state }: Bar): ReactElement {
   return (
     <span className={styles["track"]}>
-      <span className={classNames(styles["fill"], styles[state])} style={{ width: `${100 * fill}%` }} />
+      {fill === 0 ? null : (
+        <span className={classNames(styles["fill"], styles[state])} style={{ width: `${100 * fill}%` }} />
+      )}
     </span>
   );
 }
 
 function renderShardBars(bars: readonly Bar[]): ReactElement {
   return (
-    <span className={styles["shards"]} style={{ gridAutoColumns: shardBarWidth(bars.length) }}>
+    <span className={styles["shards"]} style={{ gridAutoColumns: `minmax(0, ${shardBarWidth(bars.length)}px)` }}>
       {bars.map(({ fill, state }, index) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: A shard's index is its identity.
         <span key={index} className={styles["shard"]}>
