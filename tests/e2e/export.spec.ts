@@ -1,5 +1,13 @@
 import type { Page } from "@playwright/test";
-import { captureDownload, componentNode, type Download, designName, dropFile, openTemplate } from "./support/editor.ts";
+import {
+  captureDownload,
+  componentNode,
+  type Download,
+  designName,
+  dropFile,
+  openTemplate,
+  runCommand,
+} from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 
 const title = "Primary with read replicas";
@@ -59,14 +67,17 @@ test("PNG export offers two sizes and two themes, and reopens as the design", { 
   await expect(designName(page)).toHaveValue(title);
 });
 
-test("exported images can be copied and use the bundled font", async ({ page, context }) => {
+test("exported images can be copied, and use the bundled font and logos", async ({ page, context }) => {
   await openTemplate(page, title);
 
   await test.step("a PNG and an SVG render text in the same font", async () => {
-    // Wait for the metrics so that both exports have the same content.
-    await expect(componentNode(page, "Read balancer")).toHaveAccessibleName(/p99/);
-    const image = await exportFile(page, "Export as PNG");
-    const svgText = (await exportFile(page, "Export as SVG")).bytes.toString("utf8");
+    await expect(componentNode(page, "Read balancer")).toHaveAccessibleName(/per second/);
+    const exportSvg = async () => (await exportFile(page, "Export as SVG")).bytes.toString("utf8");
+    // Risk icons arrive after the metrics, so repeat until the diagram is the same before and after the PNG.
+    let [svgText, image] = [await exportSvg(), await exportFile(page, "Export as PNG")];
+    for (let latest = await exportSvg(); latest !== svgText; latest = await exportSvg()) {
+      [svgText, image] = [latest, await exportFile(page, "Export as PNG")];
+    }
     const svgWithoutFont = svgText.replace(/@font-face\{[^}]*\}/g, "");
     expect(svgWithoutFont.length).toBeLessThan(svgText.length);
     const differing = await page.evaluate(
@@ -108,5 +119,17 @@ test("exported images can be copied and use the bundled font", async ({ page, co
     await expect(page.getByText("Copied the diagram as SVG.")).toBeVisible();
     const copied = await page.evaluate(() => navigator.clipboard.readText());
     expect(copied).toMatch(/^<svg [\s\S]*Read balancer[\s\S]*<\/svg>\s*$/);
+  });
+
+  await test.step("a product's logo is on its card and in exports until logos are turned off", async () => {
+    await componentNode(page, "Read balancer").dblclick();
+    await page.getByRole("textbox", { name: "Name of Read balancer" }).fill("HAProxy");
+    await page.keyboard.press("Enter");
+    const logo = componentNode(page, "HAProxy").locator("image");
+    await expect(logo).toBeVisible();
+    expect((await exportFile(page, "Export as SVG")).bytes.toString()).toContain('id="logo-haproxy"');
+    await runCommand(page, "Show logos");
+    await expect(logo).toHaveCount(0);
+    expect((await exportFile(page, "Export as SVG")).bytes.toString()).not.toContain("logo-haproxy");
   });
 });

@@ -218,10 +218,6 @@ export function contentOf(settings: ContentSettings, overrides: Partial<CacheCon
 }
 
 /**
- * Formats the hit ratio for a caption: "80% hits". A computed ratio has no number, because it depends on other caches
- * in the design.
- */
-/**
  * Memoized, because computing a hit ratio takes milliseconds for millions of keys and is needed many times per node.
  */
 const hitRatioCache = new WeakMap<ContentSettings, number>();

@@ -16,7 +16,7 @@ export interface CardMetric {
   readonly state?: LoadState;
 }
 
-/** The contents of a card, shared by the canvas, exports, reports, and thumbnails. Absent parts are null. */
+/** The contents of a card, shared by the canvas, exports, reports, and thumbnails. Absent fields are null. */
 export interface CardAppearance {
   readonly name: string;
   readonly caption: string;

@@ -104,7 +104,7 @@ interface CardProps {
 
 /**
  * Renders again on every step of the load slider. Store subscriptions cost more than rendering, so it has only one, and
- * it gets its other parts as children.
+ * it gets its other elements as children.
  */
 function Card({ sources, size, severity, note, isRenaming, className, children }: CardProps): ReactElement {
   const { node, kind } = sources;

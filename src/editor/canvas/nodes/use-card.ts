@@ -28,7 +28,7 @@ export function isSketched({ hasMetrics, live, impact }: CardSources): boolean {
   return !hasMetrics && live === undefined && impact === undefined;
 }
 
-/** Returns a selector whose result keeps its identity, and that of its parts, until something visible changes. */
+/** Returns a selector whose result keeps its identity, and that of its fields, until something visible changes. */
 export function createCardSelector(sources: CardSources): (state: SessionState) => CardAppearance {
   const { node, kind, hasMetrics, live, isLiveBottleneck, impact } = sources;
   const { id } = node;

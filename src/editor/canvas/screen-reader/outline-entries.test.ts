@@ -30,7 +30,7 @@ test("listOutlineEntries describes every item in reading order, including edge e
       "Fans, client",
       "Fans to API, synchronous",
       "eu-west, region with 2 components",
-      "API, service, 4 × 16, in eu-west",
+      "API, service, 4 instances, in eu-west",
       "API to PostgreSQL, synchronous, reserve",
       "API to Mail worker, asynchronous",
       "Mail worker to Fans, display only",
