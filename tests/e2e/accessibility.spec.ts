@@ -32,7 +32,7 @@ test("the model accuracy page has no accessibility violations", { tag: "@prove" 
 
 test("the editor has no accessibility violations on any tab, at normal load or overloaded", async ({ page }) => {
   await openTemplate(page);
-  await expect(componentNode(page, "Redirect API")).toHaveAccessibleName(/p99/);
+  await expect(componentNode(page, "Redirect API")).toHaveAccessibleName(/per second/);
   await expect.poll(() => page.evaluate(() => document.getAnimations().length), "animations while idle").toBe(0);
   await expectAccessible(page, "the whole editor");
   for (const tab of tabNames) {
@@ -124,7 +124,7 @@ test.describe("with reduced motion", () => {
 
   test("menus and dialogs have no animations or transitions", async ({ page }) => {
     await openTemplate(page);
-    await expect(componentNode(page, "Redirect API")).toHaveAccessibleName(/p99/);
+    await expect(componentNode(page, "Redirect API")).toHaveAccessibleName(/per second/);
     await page.getByRole("button", { name: "Export", exact: true }).click();
     await expect(page.getByRole("menuitem").first()).toBeVisible();
     expect(await page.evaluate(listAnimations)).toEqual([]);

@@ -17,7 +17,7 @@ test("no feature violates the Content Security Policy or calls another origin", 
   page.on("worker", (worker) => workers.push(new URL(worker.url()).pathname));
 
   await openTemplate(page);
-  await expect(componentNode(page, "Redirect API")).toHaveAccessibleName(/p99/);
+  await expect(componentNode(page, "Redirect API")).toHaveAccessibleName(/per second/);
   for (const name of pageNames) await expect(await openPage(page, name)).not.toBeEmpty();
   await openPage(page, "Load curve");
   await expect(page.getByRole("figure").first().locator("canvas")).toBeVisible();

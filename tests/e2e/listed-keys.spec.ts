@@ -4,7 +4,7 @@ import { expect, test } from "./support/test.ts";
 
 test("docs/shortcuts.md lists the same shortcuts as the editor", async ({ page }) => {
   await openTemplate(page, "Primary with read replicas");
-  await expect(componentNode(page, "Read balancer")).toHaveAccessibleName(/p99/);
+  await expect(componentNode(page, "Read balancer")).toHaveAccessibleName(/per second/);
   await page.keyboard.press("?");
   const help = page.getByRole("dialog", { name: "Keyboard shortcuts" });
   await expect(help).toContainText("Undo");

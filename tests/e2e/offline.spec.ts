@@ -39,5 +39,5 @@ test("the editor offers updates and works offline if it's served from a subpath 
   }
   await page.reload();
   await page.getByRole("button", { name: /^Primary with read replicas/ }).click();
-  await expect(componentNode(page, "Read balancer")).toHaveAccessibleName(/p99/);
+  await expect(componentNode(page, "Read balancer")).toHaveAccessibleName(/per second/);
 });

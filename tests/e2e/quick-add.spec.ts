@@ -66,7 +66,7 @@ test("typing renames the selection, typing an amount changes its settings, and n
   await componentNode(page, "API").click();
   await page.keyboard.type("x4");
   await page.keyboard.press("Enter");
-  await expect(componentNode(page, "API")).toHaveAccessibleName(/4 × /);
+  await expect(componentNode(page, "API")).toHaveAccessibleName(/4 instances/);
   await expect(page.getByRole("button", { name: "Clear what-if" })).toHaveCount(0);
 
   const input = new InputCounter(page);

@@ -33,7 +33,7 @@ const reportText = (main: Locator) =>
 
 async function openShareTab(page: Page, tab: string): Promise<void> {
   await openTemplate(page, title);
-  await expect(componentNode(page, "Read balancer")).toHaveAccessibleName(/p99/);
+  await expect(componentNode(page, "Read balancer")).toHaveAccessibleName(/per second/);
   await press(page, "Share");
   await page.getByRole("tab", { name: new RegExp(`^${tab}`) }).click();
 }
@@ -55,7 +55,7 @@ test("a share link opens an interactive design and stores nothing until the user
   const before = await storedDesigns(page);
   await page.goto(link);
   await page.reload();
-  await expect(componentNode(page, "Read balancer")).toHaveAccessibleName(/p99/);
+  await expect(componentNode(page, "Read balancer")).toHaveAccessibleName(/per second/);
   const initialUtilization = await utilization(page, "Read balancer");
   await loadSlider(page).press("PageUp");
   await expect.poll(() => utilization(page, "Read balancer")).toBeGreaterThan(initialUtilization);
@@ -178,7 +178,7 @@ test("a design exports to draw.io, plain text, and spreadsheet tables", async ({
   const { name, bytes } = await captureDownload(page, () => press(page, "Download .drawio"));
   await page.keyboard.press("Escape");
   await dropFile(page, name, bytes.toString().replace('label="Read balancer"', 'label="Spreader"'));
-  await expect(componentNode(page, "Spreader")).toHaveAccessibleName(/p99/);
+  await expect(componentNode(page, "Spreader")).toHaveAccessibleName(/per second/);
   await expect(designName(page)).toHaveValue(title);
   await runCommand(page, "Copy as text");
   await expect.poll(() => readClipboard(page)).toMatch(/peak load.*\nSpreader: .* utilization → /s);
