@@ -177,6 +177,8 @@ export interface ReportOptions {
   readonly mayBePending?: boolean;
   /** IDs of the journeys to compute paths for. Defaults to all. Paths take as long as the rest of the report. */
   readonly pathsOf?: readonly string[];
+  /** Adds each journey's `flow`, for drawing it on the canvas. Defaults to false. */
+  readonly withFlows?: boolean;
   /**
    * Skips metrics that the findings and summary tables don't use: exact design-wide downtime (only bounds remain), each
    * node's effect on availability, and p99.9 latency unless an SLO is near it. Defaults to false.

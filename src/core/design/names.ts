@@ -16,6 +16,19 @@ export function journeyName({ journeys }: Pick<Design, "journeys">, id: string):
   return journeys.get(id)?.name ?? id;
 }
 
+/** Returns an unused name for a new journey, such as "Users: writes" or "Users: writes 2". */
+export function defaultJourneyName(
+  design: Pick<Design, "nodes" | "journeys">,
+  source: string,
+  operation: "read" | "write",
+): string {
+  const names = new Set([...design.journeys.values()].map(({ name }) => name));
+  const baseName = `${nodeName(design, source).slice(0, limits.labelLength - 16)}: ${operation}s`;
+  let name = baseName;
+  for (let number = 2; names.has(name); number += 1) name = `${baseName} ${number}`;
+  return name;
+}
+
 /**
  * Renames duplicated nodes with the next free number, such as "Service 3" after "Service 2". Nodes inside a duplicated
  * container keep their names, because the container distinguishes them.

@@ -6,6 +6,7 @@ import type { ClosedJourneyReport } from "./closed-journey-report.ts";
 import type { CostReport } from "./cost-report.ts";
 import type { BacklogReport, DataReport } from "./data-report.ts";
 import type { Evidence, Fix, Severity } from "./finding.ts";
+import type { JourneyFlowReport } from "./journey-flow-report.ts";
 import type { Omission } from "./omission.ts";
 import type { PriorityReport, QuotaReport } from "./priority-quota-reports.ts";
 import type { LoadLimit, Verdict } from "./verdict-report.ts";
@@ -164,6 +165,8 @@ export interface JourneyReport extends OutageReport {
   }[];
   /** Set in the editor if `paths` wasn't computed because nothing on screen shows it. */
   readonly arePathsPending?: true;
+  /** Set only in the editor. */
+  readonly flow?: JourneyFlowReport;
   readonly breakdown: readonly {
     readonly node: string;
     readonly visits: number;

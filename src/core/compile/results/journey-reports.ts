@@ -1,7 +1,8 @@
-import type { JourneyEntry } from "#src/core/engine/model/analysis-model.ts";
-import type { JourneyResult } from "#src/core/engine/model/solution.ts";
+import type { AnalysisModel, JourneyEntry } from "#src/core/engine/model/analysis-model.ts";
+import type { JourneyFlow, JourneyResult, NodeLatency } from "#src/core/engine/model/solution.ts";
 import type { JourneyReport } from "#src/core/results/analysis-report.ts";
 import type { ClosedJourneyReport } from "#src/core/results/closed-journey-report.ts";
+import type { JourneyFlowReport } from "#src/core/results/journey-flow-report.ts";
 import { markAsIncomplete } from "../unmodeled-settings.ts";
 import { hasRequests, journeyLatencies, meanLatencyOnly, percentilesOf, successRatioOf } from "./journey-latencies.ts";
 import type { Costs } from "./monthly-costs.ts";
@@ -9,11 +10,17 @@ import type { ReportBudget } from "./report-budget.ts";
 import { journeySlos } from "./slo-verdict.ts";
 import type { LoadIndependent, SolvedDesign } from "./solved-design.ts";
 
+interface JourneyReportOptions {
+  readonly pathsOf?: readonly string[];
+  readonly isBrief?: boolean;
+  readonly withFlows?: boolean;
+}
+
 export function journeyReporter(
   { compiled, solution, loadIndependent, unmodeled }: SolvedDesign,
   costs: Costs,
   budget: ReportBudget,
-  { pathsOf, isBrief = false }: { readonly pathsOf?: readonly string[]; readonly isBrief?: boolean },
+  { pathsOf, isBrief = false, withFlows = false }: JourneyReportOptions,
 ): (journey: JourneyResult, index: number) => JourneyReport {
   const { model } = compiled;
   const nodeId = (node: number): string => model.nodeIds[node] ?? "";
@@ -55,6 +62,7 @@ export function journeyReporter(
       saturated: journey.distribution === null && journey.errorRate < 1 - 1e-9,
       paths: (hasPaths ? budget.forJourney("paths", index, () => pathReports(journey, nodeId)) : null) ?? [],
       ...(!hasPaths && { arePathsPending: true as const }),
+      ...(withFlows && { flow: flowReport(model, journey.flow) }),
       breakdown: journey.breakdown.map((entry) => ({
         node: nodeId(entry.node),
         visits: entry.visits,
@@ -66,6 +74,21 @@ export function journeyReporter(
         ? markAsIncomplete(journey.accuracy)
         : journey.accuracy,
     };
+  };
+}
+
+const noLatency: NodeLatency = { visits: 0, addedMs: 0, ownMs: 0 };
+
+function flowReport({ nodeIds, edgeIds }: AnalysisModel, flow: JourneyFlow): JourneyFlowReport {
+  const { positions, latencyByNode } = flow;
+  return {
+    steps: [...positions].map(([node, position]) => ({
+      node: nodeIds[node] ?? "",
+      position,
+      latency: latencyByNode === null ? null : (latencyByNode.get(node) ?? noLatency),
+    })),
+    nodes: [...flow.nodes].map((node) => nodeIds[node] ?? ""),
+    edges: [...flow.edges].map((edge) => edgeIds[edge] ?? ""),
   };
 }
 

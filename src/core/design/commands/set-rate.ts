@@ -2,6 +2,7 @@ import { succeed } from "#src/core/util/result.ts";
 import type { Command, Journey } from "../document.ts";
 import { confirmGuesses, isGuessed, singleRateRule } from "../guesses.ts";
 import { nextId } from "../ids.ts";
+import { defaultJourneyName } from "../names.ts";
 import { addJourney } from "./add-journey.ts";
 import { put } from "./command-result.ts";
 import { updateJourney } from "./update-journey.ts";
@@ -24,7 +25,8 @@ export const setRate: Command<Rate> = (design, { source, ratePerSecond, operatio
   const journey = sourceJourneys.find((candidate) => (candidate.operation ?? "read") === (operation ?? "read"));
   if (journey === undefined) {
     const guessed = operation === undefined ? { operation: singleRateRule } : {};
-    const added = { id: nextId(design, "journey"), source, ratePerSecond, guessed };
+    const name = defaultJourneyName(design, source, operation ?? "read");
+    const added = { id: nextId(design, "journey"), name, source, ratePerSecond, guessed };
     return addJourney(design, { journey: operation === "write" ? { ...added, operation } : added });
   }
   const { users: _users, thinkTimeMs: _thinkTimeMs, ...openLoopJourney } = confirmGuesses(journey, ["operation"]);

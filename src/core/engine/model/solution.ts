@@ -126,6 +126,33 @@ export interface JourneyResult {
   }[];
   /** Up to 16 synchronous paths, most frequent first. If there are more, the last entry aggregates the rest. */
   readonly paths: readonly JourneyPath[];
+  readonly flow: JourneyFlow;
+}
+
+/** The nodes and edges that a journey's requests use, by model index. */
+export interface JourneyTrace {
+  /**
+   * The call order of each node that a request waits for. The source is at 0. Nodes on parallel or alternative branches
+   * can share a position.
+   */
+  readonly positions: ReadonlyMap<number, number>;
+  /** Includes the nodes and edges that do asynchronous work. */
+  readonly nodes: ReadonlySet<number>;
+  readonly edges: ReadonlySet<number>;
+}
+
+export interface JourneyFlow extends JourneyTrace {
+  /** Null if the journey's latency is unbounded or unknown. */
+  readonly latencyByNode: ReadonlyMap<number, NodeLatency> | null;
+}
+
+/** Means per completed request. */
+export interface NodeLatency {
+  readonly visits: number;
+  /** The node's part of the journey's mean latency. 0 if a slower parallel branch hides it. */
+  readonly addedMs: number;
+  /** Like `addedMs`, but as if no calls ran in parallel. */
+  readonly ownMs: number;
 }
 
 export interface JourneyPath {

@@ -1,6 +1,7 @@
 import { once } from "#src/core/util/once.ts";
 import type { JourneyResult, StationResult } from "../model/solution.ts";
 import type { AccuracyCaveats } from "./accuracy-caveats.ts";
+import { attributeLatency } from "./attribute-latency.ts";
 import { JourneyAccuracy } from "./journey-accuracy.ts";
 import { JourneyPaths } from "./journey-paths.ts";
 import { computeLatencyBreakdown } from "./latency-breakdown.ts";
@@ -8,6 +9,7 @@ import { failureRatio, instantSuccess, type Outcome, totalSuccessRatio } from ".
 import type { PreparedModel } from "./prepared-model.ts";
 import { steadyStateDistribution } from "./solution-results.ts";
 import type { SolvedFlows } from "./solve-flows.ts";
+import { traceJourney } from "./trace-journey.ts";
 
 /**
  * Computes each journey's throughput, error rate, and latency distribution. With `details`, adds the breakdown and
@@ -23,8 +25,14 @@ export function journeyResults(
   let journeyAccuracy: JourneyAccuracy | null = null;
   return prepared.model.journeys.map((_, index) => {
     const breakdown = once(() => (details ? computeLatencyBreakdown(prepared, flows, index) : []));
+    const totals = computeJourneyTotals(prepared, flows, index, load);
     return {
-      ...computeJourneyTotals(prepared, flows, index, load),
+      ...totals,
+      get flow() {
+        const hasLatency = details && totals.distribution !== null;
+        const latencyByNode = hasLatency ? attributeLatency(prepared, flows, index) : null;
+        return { ...traceJourney(prepared.model, flows, index), latencyByNode };
+      },
       get accuracy() {
         journeyAccuracy ??= new JourneyAccuracy(prepared, flows, stations);
         return caveats().forJourney(index, journeyAccuracy.forJourney(index), stations);
@@ -40,7 +48,7 @@ export function journeyResults(
   });
 }
 
-export type JourneyTotals = Omit<JourneyResult, "accuracy" | "breakdown" | "paths">;
+export type JourneyTotals = Omit<JourneyResult, "accuracy" | "breakdown" | "paths" | "flow">;
 
 export function computeJourneyTotals(
   prepared: PreparedModel,

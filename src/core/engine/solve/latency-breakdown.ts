@@ -101,7 +101,7 @@ function resolveTargetRoutine({ model }: PreparedModel, routine: number): number
 }
 
 /** Yields the journey's strongly connected components, callers before callees. */
-function* componentsOf(prepared: PreparedModel, inJourney: ReadonlySet<number>): Generator<readonly number[]> {
+export function* componentsOf(prepared: PreparedModel, inJourney: ReadonlySet<number>): Generator<readonly number[]> {
   const components = prepared.componentOf;
   let last = -1;
   for (const routine of inJourney) {

@@ -1,0 +1,18 @@
+import type { NodeLatency } from "#src/core/engine/model/solution.ts";
+
+/** A node that a journey's requests wait for. */
+export interface FlowStepReport {
+  readonly node: string;
+  /** The call order, with the source at 0. Nodes on parallel or alternative branches can share a position. */
+  readonly position: number;
+  /** Null if the journey's latency is unbounded. */
+  readonly latency: NodeLatency | null;
+}
+
+/** Where a journey's requests go. Pass it to `journeySteps` to display it. */
+export interface JourneyFlowReport {
+  readonly steps: readonly FlowStepReport[];
+  /** IDs of all nodes and edges that the journey uses, including for asynchronous work. */
+  readonly nodes: readonly string[];
+  readonly edges: readonly string[];
+}
