@@ -62,7 +62,8 @@ describe("journey steps", () => {
       expect(new Set(steps.map(({ label }) => label)).size).toBe(steps.length);
       expect(meanMs === null).toBe(mean === null);
       if (mean === null) continue;
-      expect(steps.reduce((sum, { addedMs }) => sum + (addedMs ?? 0), 0) / mean).toBeCloseTo(1, 5);
+      const sumMs = steps.reduce((sum, { addedMs }) => sum + (addedMs ?? 0), 0);
+      expect(Math.abs(sumMs - mean)).toBeLessThanOrEqual(1e-5 * mean);
       expect(steps.filter(({ addedMs }) => addedMs === null || addedMs < 0)).toEqual([]);
     }
     expect(report.journeys.map((journey) => journey.id)).toContain(journeyToFeature(report.journeys));
@@ -78,7 +79,10 @@ describe("journey steps", () => {
 
   it("count the response that completes a quorum", () => {
     const quorum = { order: 1, quorum: 2 };
-    const design = services({ a: 4, b: 9, c: 19, d: 99 }, { "client a": {}, "a b": quorum, "a c": quorum, "a d": quorum });
+    const design = services(
+      { a: 4, b: 9, c: 19, d: 99 },
+      { "client a": {}, "a b": quorum, "a c": quorum, "a d": quorum },
+    );
     expect(summaryOf(stepsOf(reportOf(design)))).toEqual(["1 a +5 ms", "2a b (10 ms)", "2b c +20 ms", "2c d (100 ms)"]);
   });
 
@@ -119,7 +123,7 @@ describe("journey steps", () => {
   it("show a database and its replicas as one step", () => {
     const sketch = sketchFrom("users reads 100/s -> api -> postgres");
     const nodes = [...sketch.nodes].map(([id, node]) => {
-      const settings = { ...node.settings, replicasPerShard: 2 };
+      const settings = { ...node.settings, replicasPerShard: 2, readFrom: "replicas" };
       return [id, node.kind === "relational-database" ? { ...node, settings } : node] as const;
     });
     const report = reportOf({ ...sketch, nodes: new Map(nodes) });
@@ -158,6 +162,7 @@ describe("toggling a connection", () => {
     "users 2k/s -> lb -> api -> redis, postgres, stripe",
     "users reads 900/s writes 100/s -> lb -> catalog api, checkout api\ncatalog api -> redis, postgres\ncheckout api -> postgres, kafka\nkafka -> worker -> s3",
     "users 1k/s -> cdn, gateway\ngateway -> api -> postgres, read replica",
+    "users reads 900/s writes 100/s -> api gateway -> orders, search, accounts",
   ])("changes only the selected journey in %s", (text) => {
     expect(expectTogglesToWork(sketchFrom(text))).toBeGreaterThan(4);
   });
@@ -179,11 +184,16 @@ it("a new journey is named after its source and operation, and follows a similar
   const design = services({ a: 1, b: 1 }, { "client a": { calls: { j: 1 } }, "a b": { calls: {} } });
   const once = unwrap(addSimilarJourney(design, { id: "first", source: "client" }));
   const twice = unwrap(addSimilarJourney(once, { id: "second", source: "client" }));
-  expect([...twice.journeys.values()].map(({ name }) => name)).toEqual([undefined, "client: writes", "client: writes 2"]);
+  expect([...twice.journeys.values()].map(({ name }) => name)).toEqual([
+    undefined,
+    "client: writes",
+    "client: writes 2",
+  ]);
   expect([...stepsOf(reportOf(twice), "second").edgeIds]).toEqual(["client-a"]);
   const journey = twice.journeys.get("second");
   if (journey === undefined) throw new Error("No journey");
   const nameAfterSwitch = (name: string): string | undefined =>
-    unwrap(setJourneyOperation(twice, { journey: { ...journey, name }, operation: "read" })).journeys.get("second")?.name;
+    unwrap(setJourneyOperation(twice, { journey: { ...journey, name }, operation: "read" })).journeys.get("second")
+      ?.name;
   expect([nameAfterSwitch("client: writes 2"), nameAfterSwitch("Checkout")]).toEqual(["client: reads", "Checkout"]);
 });

@@ -3,7 +3,24 @@ import type { Session } from "#src/editor/session/session.ts";
 import { selectedJourneySlice } from "#src/editor/ui-store/pane-slices.ts";
 import { uiStore } from "#src/editor/ui-store/ui-store.ts";
 
-/** Selects the journey that shows the most of the design. Call this when a template opens. */
+/** Selects a journey, or none. */
+export function selectJourney(session: Session, id: string | null): void {
+  uiStore(session).set(selectedJourneySlice, id);
+}
+
+/**
+ * Selects the journey that teaches the most about the design. The choice needs the analysis, so the first journey stands
+ * in until it arrives.
+ */
 export function selectFeaturedJourney(session: Session): void {
-  uiStore(session).set(selectedJourneySlice, journeyToFeature(session.store.getState().design));
+  const { design, report } = session.store.getState();
+  const [firstId = null] = design.journeys.keys();
+  selectJourney(session, report === null ? firstId : journeyToFeature(report.journeys));
+  if (report !== null || firstId === null) return;
+  const stop = session.store.subscribe((state) => {
+    if (state.report === null) return;
+    stop();
+    if (uiStore(session).get(selectedJourneySlice) === firstId)
+      selectJourney(session, journeyToFeature(state.report.journeys));
+  });
 }

@@ -220,7 +220,7 @@ export function createAnalysisLoop({ catalog, post, yieldToEventLoop, nowMs }: A
     const job: ReportJob = {
       preparedDesign,
       reportRequest,
-      steps: incrementalReportInSteps(analysis, catalog, load, { mayBePending: true, pathsOf }),
+      steps: incrementalReportInSteps(analysis, catalog, load, { mayBePending: true, pathsOf, withFlows: true }),
       searchUntilMs: first === undefined ? 0 : startMs + loadLimitBudgetMs,
       loads: loadsAt(analysis, load),
     };

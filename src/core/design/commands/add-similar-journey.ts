@@ -15,7 +15,10 @@ const operationOf = ({ operation = "read" }: Journey): Operation => operation;
  * Adds a named journey without a rate. It writes if its source already has reads, which is the usual next step. On
  * connections that list their journeys, it follows the most similar journey, so that it starts with a complete path.
  */
-export const addSimilarJourney: Command<{ readonly id: string; readonly source: string }> = (design, { id, source }) => {
+export const addSimilarJourney: Command<{ readonly id: string; readonly source: string }> = (
+  design,
+  { id, source },
+) => {
   const siblings = [...design.journeys.values()].filter((journey) => journey.source === source);
   const operation = siblings.some((journey) => operationOf(journey) === "read") ? "write" : "read";
   const name = defaultJourneyName(design, source, operation);

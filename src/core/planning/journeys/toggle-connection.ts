@@ -1,25 +1,29 @@
 import { catalog } from "#library/catalog.ts";
 import { rejectUnknownId } from "#src/core/design/commands/command-result.ts";
 import { setEdgeSetting } from "#src/core/design/commands/set-edge-setting.ts";
-import type { Command, Design, DesignEdge, JsonValue, Settings } from "#src/core/design/document.ts";
+import type { Command, Design, DesignEdge, Journey, JsonValue, Settings } from "#src/core/design/document.ts";
 import { edgeSettingsOf } from "#src/core/design/edge-settings.ts";
-import { confirmGuesses } from "#src/core/design/guesses.ts";
+import { confirmGuesses, type Guessable } from "#src/core/design/guesses.ts";
+import { isPlainRecord } from "#src/core/design/json-value.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
+import { callsFrom } from "#src/core/design/queries.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
-import { journeySteps } from "#src/core/metrics/journey-steps.ts";
+import { type JourneySteps, journeySteps } from "#src/core/metrics/journey-steps.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { succeed } from "#src/core/util/result.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 
 export interface ConnectionEdit {
   readonly action: "add" | "remove";
-  readonly edgeId: string;
-  readonly settings: Settings;
+  /** The settings to store, by edge ID. A router's other connections can need changes to keep their traffic. */
+  readonly settingsByEdge: ReadonlyMap<string, Settings>;
   /** IDs of the components whose outgoing traffic must stay as it is, because other journeys use them. */
   readonly sharedNodeIds: readonly string[];
 }
 
 export type ConnectionToggle = ConnectionEdit | { readonly action: null; readonly reason: string };
+
+type Paths = ReadonlyMap<string, JourneySteps>;
 
 /**
  * Plans adding a connection to a journey, or removing it if the journey already uses it. If neither is possible, returns
@@ -37,50 +41,98 @@ export function planConnectionToggle(
   if (edge?.drawnOnly === true) return reject("This connection is display-only, so it carries no traffic.");
   const edgeReport = report.edges.find(({ id }) => id === edgeId);
   if (!edge || !journey || !path || !edgeReport) return reject("The analysis hasn't finished yet.");
-  if (edgeReport.mode === "replication") return reject("Replication carries every write, whatever its journey.");
+  if (edgeReport.mode === "replication") return reject("Replication carries the writes of every journey.");
 
-  const { calls = 1, weight, condition: setCondition } = edgeSettingsOf(edge);
-  const counts = new Map(
-    [...design.journeys.keys()].map((id) => [id, typeof calls === "number" ? calls : countOf(calls, id)]),
-  );
-  const others = [...paths].filter(([id]) => id !== journeyId);
-  const sharedNodeIds = [...new Set([edge.source, ...others.flatMap(([, { nodeIds }]) => [...nodeIds])])];
-  if (path.edgeIds.has(edgeId))
-    return { action: "remove", edgeId, sharedNodeIds, settings: { calls: callsOf(counts.set(journeyId, 0)) } };
-
-  const [name, source] = [journeyName(design, journeyId), nodeName(design, edge.source)];
-  const [condition, cacheId = ""] = edgeReport.condition.split(" of ");
-  const { operation = "read" } = journey;
-  if (!path.nodeIds.has(edge.source)) return reject(`${name} doesn't reach ${source} yet.`);
-  if (condition === "fallback") return reject("This fallback is used only if another call fails.");
-  if (weight === 0) return reject("This connection has a weight of 0, so it gets no traffic.");
-  if ((edgeSettingsOf(edge).operation ?? operation) === "write" && !acceptsWrites(design, edge.target))
-    return reject(`${nodeName(design, edge.target)} doesn't take writes.`);
+  const action = path.edgeIds.has(edgeId) ? "remove" : "add";
+  const peers = routerPeersOf(design, edge);
+  const counts = callCounts(design, edge);
   const count = counts.get(journeyId) ?? 0;
-  const needsCache = setCondition === "hit" || (setCondition === "miss" && operation === "read");
-  if (needsCache && (count > 0 || operation === "write" || !path.nodeIds.has(cacheId)))
-    return reject(`This connection is used only on a cache ${setCondition}, which ${name} never has.`);
-  const isFiltered = (condition === "read" || condition === "write") && (count > 0 || condition !== operation);
-  if (count > 0 && !isFiltered) return reject(`The settings of ${source} make ${name} skip this connection.`);
-
-  counts.set(journeyId, count > 0 ? count : 1);
-  if (!isFiltered) return { action: "add", edgeId, sharedNodeIds, settings: { calls: callsOf(counts) } };
-  // Lifting "reads only" or "writes only" must not let in the other journeys that it excluded.
-  for (const [id, { edgeIds, nodeIds }] of others) {
-    const isExcluded = nodeIds.has(edge.source) || (design.journeys.get(id)?.operation ?? "read") !== condition;
-    if (isExcluded && !edgeIds.has(edgeId)) counts.set(id, 0);
+  const { condition } = edgeReport;
+  const isFiltered =
+    action === "add" &&
+    (condition === "read" || condition === "write") &&
+    (count > 0 || condition !== (journey.operation ?? "read"));
+  if (action === "add") {
+    const reason = findObstacle(design, journey, path, edge, condition);
+    if (reason !== null) return reject(reason);
+    if (count > 0 && !isFiltered && !peers.some(listsJourneys))
+      return reject(`The settings of ${nodeName(design, edge.source)} make this journey skip the connection.`);
   }
-  return { action: "add", edgeId, sharedNodeIds, settings: { condition: "always", calls: callsOf(counts) } };
+
+  const others = new Map([...paths].filter(([id]) => id !== journeyId));
+  if (isFiltered || peers.length > 0) excludeNonUsers(counts, others, edge);
+  // Lifting "reads only" or "writes only" must not let in the other journeys that it excluded.
+  if (isFiltered)
+    for (const { id, operation = "read" } of design.journeys.values()) {
+      if (operation !== condition && others.get(id)?.edgeIds.has(edgeId) === false) counts.set(id, 0);
+    }
+  counts.set(journeyId, action === "remove" ? 0 : count || 1);
+  const calls = (peers.some(listsJourneys) ? null : sharedCount(counts)) ?? listOf(counts);
+  const settingsByEdge = new Map<string, Settings>([[edgeId, { ...(isFiltered && { condition: "always" }), calls }]]);
+  // Some routers prefer a connection that lists a journey. If journeys share their requests between this connection and
+  // another, that one must list them too.
+  for (const peer of typeof calls === "number" || listsJourneys(edge) ? [] : peers) {
+    const isShared = [...others.values()].some(({ edgeIds }) => edgeIds.has(edgeId) && edgeIds.has(peer.id));
+    if (isShared && !listsJourneys(peer))
+      settingsByEdge.set(peer.id, { calls: listOf(excludeNonUsers(callCounts(design, peer), paths, peer)) });
+  }
+  const sharedNodeIds = [...new Set([edge.source, ...[...others.values()].flatMap(({ nodeIds }) => [...nodeIds])])];
+  return { action, settingsByEdge, sharedNodeIds };
 }
 
-function countOf(calls: Readonly<Record<string, number>>, journeyId: string): number {
-  return Object.hasOwn(calls, journeyId) ? (calls[journeyId] ?? 0) : 0;
+/** Returns the reason that no call count can make a journey use a connection, or null if there is none. */
+function findObstacle(
+  design: Design,
+  { id, operation = "read" }: Journey,
+  path: JourneySteps,
+  edge: DesignEdge,
+  reportedCondition: string,
+): string | null {
+  const name = journeyName(design, id);
+  const settings = edgeSettingsOf(edge);
+  const [condition, cacheId = ""] = reportedCondition.split(" of ");
+  if (!path.nodeIds.has(edge.source)) return `${name} doesn't reach ${nodeName(design, edge.source)} yet.`;
+  if (condition === "fallback") return "This fallback is used only if another call fails.";
+  if (settings.weight === 0) return "This connection has a weight of 0, so it gets no traffic.";
+  if ((settings.operation ?? operation) === "write" && !acceptsWrites(design, edge.target))
+    return `${nodeName(design, edge.target)} doesn't take writes.`;
+  const readsCache = operation === "read" && path.nodeIds.has(cacheId);
+  const needsCache = settings.condition === "hit" || (settings.condition === "miss" && operation === "read");
+  return needsCache && !readsCache ? `This connection needs a cache ${condition}, and ${name} reads no cache.` : null;
 }
 
-/** Returns the `calls` setting: one number if all journeys make the same calls, so that new journeys do too. */
-function callsOf(counts: ReadonlyMap<string, number>): JsonValue {
+/** Returns the other calls of a connection's source, if it's a router. */
+function routerPeersOf(design: Design, edge: DesignEdge): readonly DesignEdge[] {
+  if (catalog.get(design.nodes.get(edge.source)?.kind ?? "")?.role !== "router") return [];
+  return callsFrom(design, edge.source).filter(({ id }) => id !== edge.id);
+}
+
+function listsJourneys({ settings }: DesignEdge): boolean {
+  return isPlainRecord(settings?.["calls"]);
+}
+
+/** Returns a connection's calls per request, by journey ID. */
+function callCounts({ journeys }: Design, edge: DesignEdge): Map<string, number> {
+  const { calls = 1 } = edgeSettingsOf(edge);
+  const countOf = (id: string): number =>
+    typeof calls === "number" ? calls : Object.hasOwn(calls, id) ? (calls[id] ?? 0) : 0;
+  return new Map([...journeys.keys()].map((id) => [id, countOf(id)]));
+}
+
+/** Sets the count to 0 for each journey that reaches the connection but doesn't use it. */
+function excludeNonUsers(counts: Map<string, number>, paths: Paths, edge: DesignEdge): Map<string, number> {
+  for (const [id, { nodeIds, edgeIds }] of paths)
+    if (nodeIds.has(edge.source) && !edgeIds.has(edge.id)) counts.set(id, 0);
+  return counts;
+}
+
+/** Returns the count if it's the same for all journeys. Storing one number makes it apply to new journeys too. */
+function sharedCount(counts: ReadonlyMap<string, number>): number | null {
   const [first = 0, ...rest] = counts.values();
-  if (first > 0 && rest.every((count) => count === first)) return first;
+  return first > 0 && rest.every((count) => count === first) ? first : null;
+}
+
+function listOf(counts: ReadonlyMap<string, number>): JsonValue {
   return Object.fromEntries([...counts].filter(([, count]) => count > 0));
 }
 
@@ -97,14 +149,21 @@ const neutralSettings: Settings = { condition: "always", calls: 1, weight: 1, ba
 const maxRounds = 8;
 
 /** Applies a planned edit as confirmed values. It also confirms any guess whose change would reroute other journeys. */
-export const applyConnectionEdit: Command<ConnectionEdit> = (design, { edgeId, settings, sharedNodeIds }) => {
-  const edge = design.edges.get(edgeId);
-  if (edge === undefined) return rejectUnknownId("edges", edgeId);
-  let current = withEdges(design, [confirmAll(edge)]);
-  for (const [key, value] of Object.entries(settings)) {
-    const outcome = setEdgeSetting(current, { id: edgeId, key, value });
-    if (!outcome.ok) return outcome;
-    current = outcome.value;
+export const applyConnectionEdit: Command<ConnectionEdit> = (design, { settingsByEdge, sharedNodeIds }) => {
+  // A guessed write journey would disappear with the last connection that treats writes differently.
+  let current: Design = {
+    ...design,
+    journeys: new Map([...design.journeys].map(([id, item]) => [id, confirmAll(item)])),
+  };
+  for (const [id, settings] of settingsByEdge) {
+    const edge = current.edges.get(id);
+    if (edge === undefined) return rejectUnknownId("edges", id);
+    current = withEdges(current, [confirmAll(edge)]);
+    for (const [key, value] of Object.entries(settings)) {
+      const outcome = setEdgeSetting(current, { id, key, value });
+      if (!outcome.ok) return outcome;
+      current = outcome.value;
+    }
   }
   const shared = new Set(sharedNodeIds);
   for (let round = 0; round < maxRounds; round += 1) {
@@ -121,8 +180,8 @@ export const applyConnectionEdit: Command<ConnectionEdit> = (design, { edgeId, s
   return succeed(inferTraffic(current));
 };
 
-function confirmAll(edge: DesignEdge): DesignEdge {
-  return confirmGuesses(edge, Object.keys(edge.guessed ?? {}));
+function confirmAll<Item extends Guessable>(record: Item): Item {
+  return confirmGuesses(record, Object.keys(record.guessed ?? {}));
 }
 
 function withEdges(design: Design, edges: readonly DesignEdge[]): Design {

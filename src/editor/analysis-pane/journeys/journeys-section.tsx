@@ -1,10 +1,96 @@
+import { type CSSProperties, useState } from "react";
+import { catalog } from "#library/catalog.ts";
+import { hasTraffic } from "#src/core/compile/has-traffic.ts";
+import type { Journey } from "#src/core/design/document.ts";
+import { p99SloOf } from "#src/core/design/p99-slo.ts";
+import { formatNumber } from "#src/core/util/format.ts";
+import { addJourneyFrom } from "#src/editor/shared/add-journey.ts";
+import { findLikelySource } from "#src/editor/shared/likely-traffic-source.ts";
+import { selectedJourneySlice } from "#src/editor/ui-store/pane-slices.ts";
+import { useUi } from "#src/editor/ui-store/ui-store.ts";
+import { useIsReadOnly, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { PaneSection } from "../pane-section.tsx";
-import { TrafficOverview } from "./traffic-overview.tsx";
+import { PaneLink, PaneNote } from "../pane-text.tsx";
+import { FirstRate } from "./first-rate.tsx";
+import { JourneyRow } from "./journey-row.tsx";
+import styles from "./journeys.module.css";
 
+const maxRows = 6;
+
+/** Lists the journeys with their editable rates and SLOs. It doesn't need a report, so it works with hidden metrics. */
 export function JourneysSection() {
+  const session = useSessionCommands();
+  const table = useSession(({ design }) => design.journeys);
+  const isIdle = useSession(({ design }) => !hasTraffic(design));
+  const isReadOnly = useIsReadOnly();
+  const selectedId = useUi(selectedJourneySlice);
+  const [addedId, setAddedId] = useState<string | null>(null);
+  const [isExpanded, setIsExpanded] = useState(false);
+  // The first digit already creates a journey, so the prompt must stay until it loses focus.
+  const [isTypingFirstRate, setIsTypingFirstRate] = useState(false);
+  const journeys = [...table.values()];
+  if (journeys.length === 0 || isTypingFirstRate) {
+    return (
+      <PaneSection id="journeys">
+        <FirstRate onEditingChange={setIsTypingFirstRate} />
+      </PaneSection>
+    );
+  }
+  const shown = isExpanded ? journeys : journeys.filter(({ id }, index) => index < maxRows || id === selectedId);
+  const add = (): void => {
+    const { design } = session.store.getState();
+    const source = (table.get(selectedId ?? "") ?? journeys[0])?.source ?? findLikelySource(design, catalog);
+    if (source !== null) setAddedId(addJourneyFrom(session, source));
+  };
+  const widths = columnWidths(shown);
   return (
-    <PaneSection id="journeys">
-      <TrafficOverview />
+    <PaneSection
+      id="journeys"
+      action={
+        isReadOnly ? null : (
+          <PaneLink aria-label="Add journey" onClick={add}>
+            + Add
+          </PaneLink>
+        )
+      }
+      aside={
+        <span className={styles["columnTitles"]} style={widths} aria-hidden="true">
+          <span title="Requests per second at peak load (1×)">Rate</span>
+          <span title="p99 latency at the current load">p99</span>
+          <span title="Target for the p99 latency">SLO</span>
+        </span>
+      }
+    >
+      <ul className={styles["journeys"]} style={widths}>
+        {shown.map((journey) => (
+          <JourneyRow
+            key={journey.id}
+            journey={journey}
+            isSelected={journey.id === selectedId}
+            isNew={journey.id === addedId && journey.id === selectedId}
+          />
+        ))}
+      </ul>
+      {isIdle ? <PaneNote>Enter a rate to see throughput, latency, and risks.</PaneNote> : null}
+      {shown.length < journeys.length ? (
+        <PaneLink onClick={() => setIsExpanded(true)}>All {formatNumber(journeys.length)} journeys</PaneLink>
+      ) : null}
     </PaneSection>
   );
+}
+
+/** The approximate width of a digit or separator in a field, in pixels. */
+const charWidth = 7;
+
+/** Widens the fields if their values need it. */
+function columnWidths(journeys: readonly Journey[]): CSSProperties {
+  const width = (values: readonly (number | null | undefined)[], padding: number, min: number): string => {
+    const chars = Math.max(...values.map((value) => formatNumber(value ?? 0, { digits: 12 }).length));
+    return `${Math.max(min, padding + charWidth * Math.min(chars, 10))}px`;
+  };
+  const rates = journeys.map(({ users, ratePerSecond }) => users ?? ratePerSecond);
+  return {
+    "--rate-width": width(rates, 50, 92),
+    "--slo-width": width(journeys.map(p99SloOf), 36, 64),
+  } as CSSProperties;
 }

@@ -1,0 +1,126 @@
+import { Settings2, TriangleAlert } from "lucide-react";
+import { memo, useEffect, useRef } from "react";
+import { useShallow } from "zustand/react/shallow";
+import { setJourneyOperation } from "#src/core/design/commands/add-similar-journey.ts";
+import { updateJourney } from "#src/core/design/commands/update-journey.ts";
+import type { Journey } from "#src/core/design/document.ts";
+import { formatStepDuration } from "#src/core/metrics/journey-steps.ts";
+import { NO_VALUE } from "#src/core/util/format.ts";
+import type { SessionState } from "#src/editor/session/session.ts";
+import { JourneyRateField, JourneySloField } from "#src/editor/shared/journey-fields.tsx";
+import { MetricLink } from "#src/editor/shared/metric-link.tsx";
+import { selectJourney } from "#src/editor/shared/select-journey.ts";
+import { showSettings } from "#src/editor/shared/show-settings.ts";
+import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { FieldScope } from "#src/editor/widgets/field-store.ts";
+import { SegmentedControl } from "#src/editor/widgets/segmented-control.tsx";
+import { TextField } from "#src/editor/widgets/text-field.tsx";
+import { Tooltip } from "#src/editor/widgets/tooltip.tsx";
+import styles from "./journeys.module.css";
+import { StepWaterfall } from "./step-waterfall.tsx";
+
+interface JourneyRowProps {
+  readonly journey: Journey;
+  readonly isSelected: boolean;
+  /** A journey that was just added takes the focus, and shows its name and operation as fields. */
+  readonly isNew: boolean;
+}
+
+export const JourneyRow = memo(function JourneyRow({ journey, isSelected, isNew }: JourneyRowProps) {
+  const session = useSessionCommands();
+  const row = useRef<HTMLLIElement>(null);
+  const { id, name = id } = journey;
+  useEffect(() => {
+    if (isNew) row.current?.querySelector("input")?.focus();
+  }, [isNew]);
+  return (
+    <li ref={row} className={styles["journey"]} data-selected={isSelected || undefined}>
+      <div className={styles["row"]}>
+        <div className={styles["title"]}>
+          <button
+            type="button"
+            className={styles["name"]}
+            aria-expanded={isSelected}
+            title={name}
+            translate="no"
+            onClick={() => selectJourney(session, isSelected ? null : id)}
+          >
+            {name}
+          </button>
+          <Tooltip content="Journey settings">
+            <button
+              type="button"
+              className={styles["settings"]}
+              aria-label={`Settings of ${name}`}
+              onClick={() => showSettings(session, "journeys", id)}
+            >
+              <Settings2 size={14} aria-hidden="true" />
+            </button>
+          </Tooltip>
+        </div>
+        <JourneyRateField journey={journey} />
+        <P99Latency id={id} name={name} />
+        <JourneySloField journey={journey} />
+      </div>
+      {isNew ? <NewJourneyFields journey={journey} /> : null}
+      {isSelected ? <StepWaterfall journeyId={id} name={name} /> : null}
+    </li>
+  );
+});
+
+function p99Of({ report }: SessionState, id: string): { readonly text: string; readonly isMissed: boolean } | null {
+  const journey = report?.journeys.find((candidate) => candidate.id === id);
+  if (journey === undefined || journey.offeredPerSecond === 0) return null;
+  const { latencyMs, saturated, targets } = journey;
+  const text = latencyMs.p99 !== null ? formatStepDuration(latencyMs.p99) : saturated ? "∞" : NO_VALUE;
+  return { text, isMissed: saturated || targets.some(({ met, isNotEvaluated }) => !met && isNotEvaluated !== true) };
+}
+
+function P99Latency({ id, name }: { readonly id: string; readonly name: string }) {
+  const p99 = useSession(useShallow((state: SessionState) => p99Of(state, id)));
+  if (p99 === null) return <span className={styles["p99"]}>{NO_VALUE}</span>;
+  const problem = p99.text === "∞" ? "Unbounded: a component on the path is overloaded" : "Misses its latency SLO";
+  return (
+    <span className={styles["p99"]} data-missed={p99.isMissed || undefined} title={p99.isMissed ? problem : undefined}>
+      {p99.isMissed ? <TriangleAlert size={12} role="img" aria-label={problem} /> : null}
+      <MetricLink metric={{ of: "journey", id, figure: "p99" }} label={`p99 latency of ${name}`} strong>
+        {p99.text}
+      </MetricLink>
+    </span>
+  );
+}
+
+const operations = [
+  { value: "read", label: "Read" },
+  { value: "write", label: "Write" },
+] as const;
+
+function NewJourneyFields({ journey }: { readonly journey: Journey }) {
+  const session = useSessionCommands();
+  const { id, name = id } = journey;
+  return (
+    <div className={styles["newFields"]}>
+      <FieldScope value={`journey ${id}`}>
+        <TextField
+          label="Journey name"
+          hideLabel
+          value={name}
+          ifEmpty={(before) => before}
+          onCommit={(text) =>
+            text.trim() === ""
+              ? null
+              : session.run("Rename journey", updateJourney, { journey: { ...journey, name: text } })
+          }
+        />
+      </FieldScope>
+      <SegmentedControl
+        label="Operation"
+        value={journey.operation ?? "read"}
+        options={operations}
+        onChange={(operation) => {
+          session.runOrNotify(`Change operation of ${name}`, setJourneyOperation, { journey, operation });
+        }}
+      />
+    </div>
+  );
+}

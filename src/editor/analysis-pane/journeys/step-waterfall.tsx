@@ -1,0 +1,98 @@
+import { useState } from "react";
+import { nodeName } from "#src/core/design/names.ts";
+import {
+  describeStep,
+  formatStepDuration,
+  formatStepLatency,
+  type JourneyStep,
+  journeySteps,
+} from "#src/core/metrics/journey-steps.ts";
+import { formatPercent } from "#src/core/util/format.ts";
+import { useOutline } from "#src/editor/ui-store/canvas-slices.ts";
+import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { PaneLink } from "../pane-text.tsx";
+import styles from "./step-waterfall.module.css";
+
+const maxSteps = 10;
+
+/** Shows a journey's steps as bars that add up to its mean latency. Renders nothing without a report. */
+export function StepWaterfall({ journeyId, name }: { readonly journeyId: string; readonly name: string }) {
+  const flow = useSession(({ report }) => report?.journeys.find(({ id }) => id === journeyId)?.flow);
+  const isSaturated = useSession(({ report }) => report?.journeys.find(({ id }) => id === journeyId)?.saturated);
+  const [isExpanded, setIsExpanded] = useState(false);
+  const [outlined, setOutlined] = useState<readonly string[]>();
+  useOutline(outlined);
+  if (flow === undefined) return null;
+  const { steps, meanMs, slowest, edgeIds } = journeySteps(flow);
+  if (edgeIds.size === 0) return <p className={styles["note"]}>Click a connection to add it to this journey.</p>;
+  const isCapped = !isExpanded && steps.length > maxSteps + 1;
+  const shown = isCapped ? steps.filter((step, index) => index < maxSteps || step === slowest) : steps;
+  const hasParallelSteps = shown.some(({ hiddenMs }) => hiddenMs !== null);
+  return (
+    <div className={styles["waterfall"]}>
+      <ol aria-label={`Steps of ${name}`} onPointerLeave={() => setOutlined(undefined)}>
+        {shown.map((step) => (
+          <li key={step.nodeId} onPointerEnter={() => setOutlined([step.nodeId])}>
+            <StepRow step={step} totalMs={meanMs ?? 0} isSlowest={step === slowest && steps.length > 1} />
+          </li>
+        ))}
+      </ol>
+      {isCapped ? <PaneLink onClick={() => setIsExpanded(true)}>All {steps.length} steps</PaneLink> : null}
+      <p className={styles["total"]}>
+        <span>Mean latency{hasParallelSteps ? ". Steps in ( ) run in parallel." : ""}</span>{" "}
+        {meanMs === null ? (
+          <b data-state="over">{isSaturated ? "Unbounded" : "No request succeeds"}</b>
+        ) : (
+          <b>{formatStepDuration(meanMs)}</b>
+        )}
+      </p>
+    </div>
+  );
+}
+
+interface StepRowProps {
+  readonly step: JourneyStep;
+  readonly totalMs: number;
+  readonly isSlowest: boolean;
+}
+
+function StepRow({ step, totalMs, isSlowest }: StepRowProps) {
+  const session = useSessionCommands();
+  const { nodeId, label, visits, addedMs, hiddenMs, startMs } = step;
+  const name = useSession(({ design }) => nodeName(design, nodeId));
+  const isOverloaded = useSession(({ nodeMetrics }) => addedMs === null && nodeMetrics.get(nodeId)?.saturated === true);
+  const percentOf = (ms: number): string => `${(100 * ms) / totalMs}%`;
+  const description = `${name}: ${describeStep(step)}${isSlowest ? ", the slowest step" : ""}`;
+  return (
+    <button
+      type="button"
+      className={styles["step"]}
+      title={description}
+      data-slowest={isSlowest || undefined}
+      onClick={() => session.select([nodeId], [])}
+    >
+      <span className={styles["number"]}>{label}</span>{" "}
+      <span className={styles["name"]}>
+        <span translate="no">{name}</span>{" "}
+        {visits !== null && visits < 0.995 ? <small>{formatPercent(visits, { digits: 2 })}</small> : null}
+      </span>{" "}
+      <span className={styles["track"]}>
+        {totalMs > 0 ? (
+          <span
+            className={styles["bar"]}
+            data-parallel={hiddenMs !== null || undefined}
+            style={{
+              left: percentOf(startMs),
+              width: percentOf(Math.min(hiddenMs ?? addedMs ?? 0, totalMs - startMs)),
+            }}
+          >
+            {isSlowest ? <span>slowest</span> : null}
+          </span>
+        ) : null}
+      </span>{" "}
+      <span className={styles["latency"]} data-state={isOverloaded ? "over" : undefined}>
+        {isOverloaded ? "Overloaded" : formatStepLatency(step)}
+      </span>
+    </button>
+  );
+}
