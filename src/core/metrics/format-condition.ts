@@ -11,7 +11,10 @@ export function formatEdgeCondition(design: Design, edge: EdgeReport): string {
 }
 
 /** Describes the journeys that override the edge's condition: "always for Search". */
-export function formatConditionOverrides(design: Design, { conditionByJourney = {} }: EdgeReport): readonly string[] {
+export function formatConditionOverrides(
+  design: Design,
+  { conditionByJourney = {} }: Pick<EdgeReport, "conditionByJourney">,
+): readonly string[] {
   const overrides = Object.entries(conditionByJourney);
   return [...new Set(overrides.map(([, condition]) => condition))].map((condition) => {
     const names = overrides.flatMap(([id, journeyCondition]) =>

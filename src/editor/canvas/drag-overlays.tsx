@@ -1,3 +1,4 @@
+import { overlaps } from "#src/core/design/geometry/box.ts";
 import type { Box } from "#src/core/design/geometry/edge-routing.ts";
 import { roundedPath, routeEdges } from "#src/core/design/geometry/edge-routing.ts";
 import styles from "./canvas.module.css";
@@ -35,10 +36,9 @@ function previewPath(
   from: Box,
   target: Box | undefined,
 ): string {
-  const free =
-    hoveredNodeId !== null && hoveredNodeId !== node && target !== undefined
-      ? target
-      : { ...point, width: 1, height: 1 };
+  // A route to a point inside the source would cover the card's text.
+  if (hoveredNodeId === node || overlaps(from, { ...point, width: 1, height: 1 })) return "";
+  const free = hoveredNodeId !== null && target !== undefined ? target : { ...point, width: 1, height: 1 };
   const isReversed = edge?.end === "source";
   const ends = isReversed ? { source: "free", target: "from" } : { source: "from", target: "free" };
   const boxes = new Map([

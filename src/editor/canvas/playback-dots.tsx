@@ -9,7 +9,7 @@ import styles from "./canvas.module.css";
 import { useCanvasTools } from "./canvas-context.ts";
 
 const reducedMotionQuery = "(prefers-reduced-motion: reduce)";
-const colorTokens = ["--load", "--over", "--panel", "--near"] as const;
+const colorTokens = ["--brand", "--over", "--panel", "--near"] as const;
 type DotColors = Readonly<Record<(typeof colorTokens)[number], string>>;
 
 /**
@@ -50,7 +50,7 @@ function Dots() {
       if (canvas.height !== Math.round(height * pixelRatio)) canvas.height = Math.round(height * pixelRatio);
       context.setTransform(pixelRatio, 0, 0, pixelRatio, 0, 0);
       context.clearRect(0, 0, width, height);
-      const radius = Math.min(6, Math.max(2.5, 5 * zoom));
+      const radius = Math.min(5, Math.max(2.5, 3.75 * zoom));
       for (const dot of paths.dotsAt(atMs, speed, routes, boxes)) {
         drawDot(context, dot, { x: dot.x * zoom + x, y: dot.y * zoom + y }, radius, colors);
       }
@@ -75,7 +75,7 @@ function drawDot(
   context.beginPath();
   context.arc(center.x, center.y, radius, 0, 2 * Math.PI);
   context.lineWidth = 1.5;
-  const color = dot.failed ? colors["--over"] : dot.isWaiting ? colors["--near"] : colors["--load"];
+  const color = dot.failed ? colors["--over"] : dot.isWaiting ? colors["--near"] : colors["--brand"];
   context.fillStyle = dot.isWaiting ? colors["--panel"] : color;
   context.strokeStyle = dot.isWaiting ? color : colors["--panel"];
   context.fill();

@@ -1,13 +1,10 @@
-import { selectedJourneySlice } from "#src/editor/ui-store/pane-slices.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
-import { useSession } from "#src/editor/ui-store/use-session.ts";
+import { journeyHighlightSlice } from "./journey-highlight.ts";
 
-/** Returns whether the selected journey passes through a component, or null if no journey is selected. */
+/** Returns whether the highlighted journey uses a component, or null if no journey is highlighted. */
 export function useJourneyRole(nodeId: string): "on-path" | "off-path" | null {
-  const journeyId = useUi(selectedJourneySlice);
-  return useSession(({ report }) => {
-    const journey = report?.journeys.find(({ id }) => id === journeyId);
-    if (journey === undefined) return null;
-    return journey.breakdown.some(({ node }) => node === nodeId) ? "on-path" : "off-path";
+  return useUi(journeyHighlightSlice, (highlight) => {
+    if (highlight === null || highlight.path === null) return null;
+    return highlight.path.nodeIds.has(nodeId) ? "on-path" : "off-path";
   });
 }

@@ -31,7 +31,6 @@ const zone = {
 test.each([
   ["line ab crosses title z", [node("a", 0, 0), zone, node("b", 0, 200)], [call("a", "b")]],
   ["line ab crosses node c", [node("a", 0, 0), node("c", 196, 0), node("b", 392, 0)], [call("a", "b")]],
-  ["line ab crosses badge c", [node("a", 0, 0), node("c", 300, 44), node("b", 600, 0)], [call("a", "b")]],
   ["label ab doesn't fit", [node("a", 0, 0), node("b", 230, 0)], [call("a", "b", { name: "authenticates" })]],
   ["node b overlaps node a", [node("a", 0, 0), node("b", 100, 40)], []],
 ])('findLayoutErrors reports "%s"', (error, nodes, edges) => {

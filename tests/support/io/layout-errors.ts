@@ -1,18 +1,19 @@
 import { catalog } from "#library/catalog.ts";
 import type { Design, Position } from "#src/core/design/document.ts";
-import { badgeBox } from "#src/core/design/geometry/badge-box.ts";
 import { type Box, overlaps } from "#src/core/design/geometry/box.ts";
+import { decorationBoxes } from "#src/core/design/geometry/card-decorations.ts";
 import { titleBox, titleSizes, withBadge } from "#src/core/design/geometry/container-title.ts";
 import { routeEdges } from "#src/core/design/geometry/edge-routing.ts";
-import { labelShapes } from "#src/core/design/geometry/label-shapes.ts";
+import { labelScaleAt, labelShapes } from "#src/core/design/geometry/label-shapes.ts";
 import { placeLabels } from "#src/core/design/geometry/place-labels.ts";
 import { sceneOf } from "#src/core/design/geometry/scene.ts";
 import { edgeAppearance, indexReports } from "#src/core/metrics/appearance/edge-appearance.ts";
+import { bottleneckOf } from "#src/core/metrics/headline-metrics.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 
 /** A visible element, with the ID of its component or connection. */
 interface LayoutElement {
-  readonly type: "node" | "badge" | "title" | "label" | "note";
+  readonly type: "node" | "title" | "label" | "note";
   readonly id: string;
   readonly box: Box;
 }
@@ -23,7 +24,7 @@ const halfLineWidth = 2.5;
 /**
  * Returns the layout errors of a diagram as the canvas renders it at a zoom of 85% or more: lines through elements,
  * overlapping elements or lines, and labels that are missing, truncated, or cover an arrowhead. Also returns the line
- * crossings. Assumes that every node has a badge.
+ * crossings.
  */
 export function findLayoutErrors(design: Design, report: AnalysisReport, zoom: number) {
   const scene = sceneOf(design, (kind) => catalog.get(kind)?.isContainer === true);
@@ -33,19 +34,18 @@ export function findLayoutErrors(design: Design, report: AnalysisReport, zoom: n
     ...[...scene.obstacles].map(
       ([id, box]): LayoutElement => ({ type: scene.nodeBoxes.has(id) ? "node" : "note", id, box }),
     ),
-    ...[...scene.nodeBoxes].map(([id, box]): LayoutElement => ({ type: "badge", id, box: badgeBox(box) })),
     ...scene.containers.map(({ id, box }): LayoutElement => {
       const title = titleBox(box, design.nodes.get(id)?.name ?? id, titleSizes.whole, lines.values());
       return { type: "title", id, box: withBadge(title) };
     }),
   ];
-  const shapes = shapesOfLabels(design, report, Math.max(1, Math.ceil(50 / zoom) / 50));
-  const placements = placeLabels(
-    lines,
-    shapes,
-    elements.map(({ box }) => box),
-    "leave-out",
-  );
+  const shapes = shapesOfLabels(design, report, labelScaleAt(Math.ceil(50 / zoom) / 50));
+  const { nodes } = indexReports(report);
+  const decorations = [...scene.nodeBoxes].flatMap(([id, box]) => {
+    const sheets = Math.min(2, (nodes.get(id)?.instances ?? 1) - 1);
+    return decorationBoxes(box, { sheets, hasStep: false, hasTag: id === bottleneckOf(report) });
+  });
+  const placements = placeLabels(lines, shapes, [...elements.map(({ box }) => box), ...decorations], "leave-out");
   const errors = [...shapes.keys()].filter((id) => !placements.has(id)).map((id) => `label ${id} doesn't fit`);
   for (const [id, { center, shape }] of placements) {
     const { width, height } = shape;

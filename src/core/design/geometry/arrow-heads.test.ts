@@ -31,7 +31,7 @@ test("shortenEnd preserves corners, and does nothing if the last segment is too 
   expect(shortenEnd(line, 40)).toBe(line);
 });
 
-test("headLength is at least 9 and grows with the stroke width", () => {
-  expect(headLength(1.5)).toBe(9);
+test("headLength is at least 8 and grows with the stroke width", () => {
+  expect(headLength(1.25)).toBe(8);
   expect(headLength(5)).toBeGreaterThan(headLength(3));
 });

@@ -2,14 +2,14 @@ import type { Position } from "../document.ts";
 
 /** SVG paths for arrowheads. Each is one unit long and points right, with its tip at the origin. */
 export const headPaths = {
-  filled: "M0 0L-1 .48L-1 -.48Z",
+  filled: "M0 0L-1 .54L-1 -.54Z",
   open: "M-1 .5L0 0L-1 -.5",
 } as const;
 
 export type HeadShape = keyof typeof headPaths;
 
 /** Minimum stroke width and arrowhead length at any zoom level, in screen pixels. */
-export const minScreenSize = { line: 1.5, head: 9 } as const;
+export const minScreenSize = { line: 1.25, head: 8 } as const;
 
 /** The arrowhead grows by the amount that the stroke exceeds the minimum width. */
 export function headLength(width: number): number {

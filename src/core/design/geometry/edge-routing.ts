@@ -49,9 +49,10 @@ export function routeEdges(
   return routes;
 }
 
+/** Loops around the top right corner, clear of the card's stack and tags. */
 function loopAround(box: Box, start: Position, end: Position): readonly Position[] {
-  const out = box.x + box.width + 24;
-  const above = box.y - 24;
+  const out = box.x + box.width + 28;
+  const above = box.y - 31;
   return [start, { x: out, y: start.y }, { x: out, y: above }, { x: end.x, y: above }, end];
 }
 
@@ -87,7 +88,7 @@ function longestSegmentMidpoint(points: readonly Position[]): Position {
 }
 
 /** SVG path of a route with corners rounded by at most `radius`. */
-export function roundedPath(points: readonly Position[], radius = 8): string {
+export function roundedPath(points: readonly Position[], radius = 12): string {
   const [start] = points;
   if (start === undefined) return "";
   const text = (value: number): string => String(Math.round(value * 100) / 100);

@@ -11,11 +11,17 @@ export interface LabelShape {
   readonly scale: number;
 }
 
-export const labelFont = { size: 11.5, lineHeight: 15, paddingX: 3, paddingY: 2 } as const;
+/** The padding includes the chip's border. */
+export const labelFont = { size: 12, lineHeight: 15, paddingX: 8, paddingY: 3.5 } as const;
 /** Maximum characters per line. A label has up to two lines, or three if space is tight. Longer text is truncated. */
 const maxLineChars = 24;
 /** Maximum characters per line between closely spaced nodes. */
 const narrowLineChars = 13;
+
+/** Returns the scale that keeps a label's text at least 11 px on screen. */
+export function labelScaleAt(unitsPerPixel: number): number {
+  return Math.max(1, (unitsPerPixel * 11) / labelFont.size);
+}
 
 /**
  * Returns the ways to wrap a label, from widest to narrowest: one line if it's short, then balanced lines that break at

@@ -16,7 +16,7 @@ export interface LabelPlacement<Shape extends LabelSize = LabelSize> {
 
 /** Minimum gap between a label and an obstacle. */
 const margin = 2;
-/** Stroke width of a high-traffic edge. */
+/** Width of the band along an edge that other labels avoid. */
 const strokeWidth = 4;
 /** Margin that keeps the bends at both ends of a segment visible. */
 const bendMargin = 5;

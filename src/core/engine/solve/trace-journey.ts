@@ -110,7 +110,9 @@ export function alternativesOf(
   ];
 }
 
-function usedBranches(program: Program & { readonly op: "parallel" | "choice" | "route" | "lookup" }): readonly Program[] {
+function usedBranches(
+  program: Program & { readonly op: "parallel" | "choice" | "route" | "lookup" },
+): readonly Program[] {
   if (program.op === "parallel") return program.branches;
   return alternativesOf(program).flatMap(({ probability, step }) => (probability > 0 ? [step] : []));
 }

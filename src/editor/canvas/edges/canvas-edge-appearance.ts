@@ -3,36 +3,29 @@ import { formatGuessedTraffic, guessedTraffic } from "#src/core/assumptions/gues
 import type { Design, DesignEdge } from "#src/core/design/document.ts";
 import { userSettings } from "#src/core/design/guesses.ts";
 import {
-  type EdgeAppearance,
+  type EdgeState,
   edgeAppearance,
-  plainEdgeAppearance,
+  liveStateOfEdgesInto,
+  withHitRatio,
 } from "#src/core/metrics/appearance/edge-appearance.ts";
-import type { EdgeReport, NodeReport } from "#src/core/results/analysis-report.ts";
+import type { LiveState } from "#src/core/metrics/simulation/live-state.ts";
+import type { EdgeReport } from "#src/core/results/analysis-report.ts";
+import type { BlastRadius } from "#src/core/what-if/blast-radius.ts";
 import type { CanvasComparison, Presentation } from "#src/editor/ui-store/canvas-slices.ts";
 
-/**
- * Edge widths are rounded to this step. Smaller differences are invisible but would repaint edges on every load slider
- * step.
- */
-const widthStep = 0.25;
+export interface EdgeText {
+  /** The guessed values, which appear in a clickable chip. */
+  readonly chip: string;
+  readonly label: string;
+}
 
-/** Returns an edge's appearance, which reflects its metrics only if metrics are shown. */
-export function computeCanvasEdgeAppearance(
-  design: Design,
-  edge: DesignEdge,
-  hasMetrics: boolean,
-  report: EdgeReport | undefined,
-  target?: NodeReport,
-): EdgeAppearance {
-  const appearance = edgeAppearance(
-    design,
-    edge,
-    (id) => catalog.get(design.nodes.get(id)?.kind ?? ""),
-    report,
-    target,
-  );
-  if (!hasMetrics) return plainEdgeAppearance(edge, appearance);
-  return { ...appearance, width: Math.round(appearance.width / widthStep) * widthStep };
+export interface EdgeTextOptions {
+  readonly hasMetrics: boolean;
+  /** If false, guessed values are part of the label. */
+  readonly hasChips: boolean;
+  /** See `disturbedHitRatio`. */
+  readonly hitRatio: number | null;
+  readonly isCut: boolean;
 }
 
 /**
@@ -47,23 +40,44 @@ function withoutGuesses(edge: DesignEdge): DesignEdge {
   return userEdge;
 }
 
-/**
- * Splits an edge's label into the inferred values, which appear in a clickable chip, and the remaining text. Returns
- * null if nothing is inferred.
- */
-export function splitLabel(
+export function edgeTextOf(
   design: Design,
   edge: DesignEdge,
   report: EdgeReport | undefined,
-): { readonly chip: string; readonly label: string } | null {
-  const guesses = guessedTraffic(edge, report);
-  if (guesses.length === 0) return null;
-  const hasCondition = guesses.some(({ key }) => key === "condition");
-  const rest = hasCondition ? undefined : report;
-  return {
-    chip: formatGuessedTraffic(design, guesses).replaceAll("\n", " "),
-    label: computeCanvasEdgeAppearance(design, withoutGuesses(edge), true, rest).label,
-  };
+  { hasMetrics, hasChips, hitRatio, isCut }: EdgeTextOptions,
+): EdgeText {
+  if (isCut) return { chip: "", label: "partitioned" };
+  if (!hasMetrics) return { chip: "", label: edge.name ?? "" };
+  const guesses = hasChips ? guessedTraffic(edge, report) : [];
+  const { label } = edgeAppearance(
+    design,
+    guesses.length === 0 ? edge : withoutGuesses(edge),
+    (id) => catalog.get(design.nodes.get(id)?.kind ?? ""),
+    guesses.some(({ key }) => key === "condition") ? undefined : report,
+    undefined,
+  );
+  const chip = formatGuessedTraffic(design, guesses).replaceAll("\n", " ");
+  return { chip: withHitRatio(chip, hitRatio), label: withHitRatio(label, hitRatio) };
+}
+
+/** Returns a connection's state at the playhead, or null without a simulation. */
+export function liveEdgeState(live: LiveState | null, { id, target }: DesignEdge): EdgeState | null {
+  const node = live?.nodes.get(target);
+  if (live?.cutEdges.has(id) === true) return "down";
+  return node === undefined ? null : liveStateOfEdgesInto(node);
+}
+
+/** Returns a connection's state in a previewed outage, or null if the outage doesn't change it. */
+export function blastEdgeState(blast: BlastRadius | null, { id, target }: DesignEdge): EdgeState | null {
+  const state = blast?.nodes.get(target)?.state;
+  if (state === "lost" || blast?.cutEdges.has(id) === true) return "down";
+  return state === "full" ? "over" : null;
+}
+
+/** Combines the target's state with the journey highlight. A problem takes priority. */
+export function displayedEdgeState(edge: DesignEdge, targetState: EdgeState, isOnJourney: boolean): EdgeState {
+  if (edge.drawnOnly === true) return "normal";
+  return targetState === "normal" && isOnJourney ? "journey" : targetState;
 }
 
 /** Returns true if an edge and its target are both the same in the two versions being compared. */

@@ -8,8 +8,11 @@ export interface ChipShape extends LabelShape {
   readonly chip?: LabelShape;
 }
 
-/** Size that a chip adds to its text, in pixels: the question mark, border, and padding in guess-chip.module.css. */
-const chipPadding = { width: 27, height: 2, minHeight: 24 };
+/** The height of a one-line chip, and the gap between two stacked chips, in pixels. */
+export const chipHeight = 22;
+export const chipGap = 2;
+/** The extra width of a guess chip's question mark, as in guess-chip.module.css. */
+const markWidth = 15;
 
 /**
  * Returns the possible layouts of a label and its chip, widest first. The two form one box so that they can't overlap.
@@ -19,22 +22,19 @@ export function chipShapes(chipText: string, label: string, scale: number): read
   if (chipText === "") return labels;
   const chips = labelShapes(chipText, scale)
     .filter(({ lines }) => lines.length <= 2)
-    .map((shape) => ({
-      ...shape,
-      width: shape.width + chipPadding.width * scale,
-      height: Math.max(chipPadding.minHeight * scale, shape.height + chipPadding.height * scale),
-    }));
+    .map((shape) => ({ ...shape, width: shape.width + markWidth * scale }));
   return Array.from({ length: Math.max(chips.length, labels.length) }).flatMap((_, index) => {
     const [chip, below] = [chips[index] ?? chips.at(-1), labels[index] ?? labels.at(-1)];
     if (chip === undefined) return [];
-    const [width, height] = [Math.max(chip.width, below?.width ?? 0), chip.height + (below?.height ?? 0)];
+    const width = Math.max(chip.width, below?.width ?? 0);
+    const height = chip.height + (below === undefined ? 0 : chipGap * scale + below.height);
     return { chip, lines: below?.lines ?? [], width, height, scale };
   });
 }
 
 /** Returns a shape with only the question mark, for a chip that doesn't fit at low zoom. */
 export function collapsedChipShape(scale: number): ChipShape {
-  const size = chipPadding.minHeight * scale;
+  const size = chipHeight * scale;
   const mark = { lines: [], width: size, height: size, scale };
   return { ...mark, chip: mark };
 }

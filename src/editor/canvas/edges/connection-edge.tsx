@@ -1,150 +1,137 @@
 import type { EdgeProps } from "@xyflow/react";
-import { memo, useState } from "react";
+import { memo, useMemo, useState } from "react";
+import { useShallow } from "zustand/react/shallow";
 import type { DesignEdge, Position } from "#src/core/design/document.ts";
+import { endBeforeCard, noDecorations } from "#src/core/design/geometry/card-decorations.ts";
 import { type EdgeRoute, roundedPath } from "#src/core/design/geometry/edge-routing.ts";
-import type { LabelPlacement } from "#src/core/design/geometry/place-labels.ts";
-import { simulatedEdgeAppearance } from "#src/core/metrics/appearance/simulation-appearance.ts";
-import { formatRate } from "#src/core/util/format.ts";
+import { disturbedHitRatio, stateOfEdgesInto, strokeStyleOf } from "#src/core/metrics/appearance/edge-appearance.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
-import { blastRadiusSlice, comparisonSlice, presentationSlice } from "#src/editor/ui-store/canvas-slices.ts";
+import type { SessionState } from "#src/editor/session/session.ts";
+import { journeyHighlightSlice } from "#src/editor/shared/journey-highlight.ts";
+import {
+  blastRadiusSlice,
+  comparisonSlice,
+  outlinesSlice,
+  presentationSlice,
+} from "#src/editor/ui-store/canvas-slices.ts";
 import { playbackSlice } from "#src/editor/ui-store/playback.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
-import { useIsReadOnly, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { classNames } from "#src/editor/widgets/class-names.ts";
 import { useCanvas, useCanvasTools } from "../canvas-context.ts";
 import { nameOf } from "../canvas-store.ts";
+import { JourneyHitArea } from "../journey/journey-hit-area.tsx";
 import { edgeReport, nodeReport } from "../nodes/report-by-id.ts";
-import { EdgeLabelPortal } from "../portals.tsx";
 import { areRenderPropsEqual, descriptionId, type FlowEdge } from "../react-flow-nodes.ts";
 import { describeEdgeForScreenReader } from "../text/screen-reader-text.ts";
-import { computeCanvasEdgeAppearance, isEdgeOffSlide, isUnchangedEdge, splitLabel } from "./canvas-edge-appearance.ts";
-import type { ChipShape } from "./chip-shapes.ts";
+import {
+  blastEdgeState,
+  displayedEdgeState,
+  type EdgeText,
+  edgeTextOf,
+  isEdgeOffSlide,
+  isUnchangedEdge,
+  liveEdgeState,
+} from "./canvas-edge-appearance.ts";
 import { startConnection } from "./connect-gesture.ts";
 import styles from "./edge.module.css";
-import { EdgeChip } from "./edge-chip.tsx";
 import { EdgeLabelEditor } from "./edge-label-editor.tsx";
-import { EdgeLine, widthStyle } from "./edge-line.tsx";
+import { EdgeLabels } from "./edge-labels.tsx";
+import { EdgeLine, stateProps } from "./edge-line.tsx";
 import { SegmentHandles } from "./segment-handles.tsx";
+import { cardDecorationsSlice } from "./sync-card-decorations.ts";
 
-/**
- * Renders a connection. Width shows the request rate, line style shows the call mode, and color shows the target's load
- * state.
- */
-export const ConnectionEdge = memo(function ConnectionEdge({
-  id,
-  source,
-  target,
-  data,
-  selected,
-}: EdgeProps<FlowEdge>) {
+/** Renders a connection. The line style shows the call mode, and the color shows the journey or a failing target. */
+export const ConnectionEdge = memo(function ConnectionEdge({ id, data, selected }: EdgeProps<FlowEdge>) {
   const route = useCanvas((state) => state.routes.get(id));
-  const labelPlacement = useCanvas((state) => state.labels.get(id));
-  const isFar = useCanvas((state) => state.detail !== "full");
-  const hasMetrics = useSession(shouldShowMetrics);
-  // Rerender if either end is renamed, because the screen reader text includes both names.
-  useSession(({ design }) => nameOf(design, source));
-  useSession(({ design }) => nameOf(design, target));
-  const liveTarget = useUi(playbackSlice, (state) => state.live?.nodes.get(target));
-  const isCutLive = useUi(playbackSlice, (state) => state.live?.cutEdges.has(id) === true);
-  const isCut = useUi(blastRadiusSlice, (blast) => blast?.cutEdges.has(id) === true) || isCutLive;
-  const isUnchanged = useUi(comparisonSlice, (displayProps) => isUnchangedEdge(displayProps, id, target));
-  const isOffSlide = useUi(presentationSlice, (slide) => isEdgeOffSlide(slide, source, target));
-  const isPresenting = useUi(presentationSlice, (slide) => slide !== null);
-  const isDimmed = isUnchanged || isOffSlide;
-  const isReadOnly = useIsReadOnly();
-  const isInsertTarget = useCanvas((state) => state.insertInto === id);
-  const isEditing = useCanvas((state) => state.renaming === id);
   if (route === undefined || data === undefined) return null;
-  const displayProps = {
-    labelPlacement,
-    isFar,
-    hasMetrics,
-    liveTarget,
-    isCut,
-    isDimmed,
-    isReadOnly,
-    isInsertTarget,
-    isEditing,
-  };
-  const hasChips = hasMetrics && !isPresenting;
-  return (
-    <EdgeBody record={data.record} route={route} selected={selected === true} hasChips={hasChips} {...displayProps} />
-  );
+  return <EdgeBody record={data.record} route={route} selected={selected === true} />;
 }, areRenderPropsEqual);
+
+/** Selects what a connection shows. None of it changes with the load, unless the target becomes overloaded. */
+function sessionFactsOf(state: SessionState, { id, source, target }: DesignEdge) {
+  const { design, report } = state;
+  const hasMetrics = shouldShowMetrics(state);
+  const { mode, condition, conditionByJourney, hitRatio } = edgeReport(report, id) ?? {};
+  return {
+    hasMetrics,
+    isReadOnly: state.saveState.state === "read-only",
+    sourceName: nameOf(design, source),
+    targetName: nameOf(design, target),
+    targetState: stateOfEdgesInto(hasMetrics ? nodeReport(report, target) : undefined),
+    // The label depends on these.
+    journeys: design.journeys,
+    mode,
+    condition,
+    conditionByJourney,
+    hitRatio,
+  };
+}
 
 interface EdgeBodyProps {
   readonly record: DesignEdge;
   readonly route: EdgeRoute;
   readonly selected: boolean;
-  readonly labelPlacement: LabelPlacement<ChipShape> | undefined;
-  readonly isFar: boolean;
-  readonly hasMetrics: boolean;
-  readonly hasChips: boolean;
-  readonly liveTarget: Parameters<typeof simulatedEdgeAppearance>[1];
-  readonly isCut: boolean;
-  readonly isDimmed: boolean;
-  readonly isReadOnly: boolean;
-  readonly isInsertTarget: boolean;
-  readonly isEditing: boolean;
 }
 
-/** Rerenders on every step of the load slider, so it subscribes only to its own metrics. */
-function EdgeBody(props: EdgeBodyProps) {
-  const { record, route, selected, labelPlacement, isFar, hasMetrics, liveTarget, isCut, isDimmed } = props;
-  const { isReadOnly, isInsertTarget, isEditing, hasChips } = props;
+function EdgeBody({ record, route, selected }: EdgeBodyProps) {
   const { id, source, target } = record;
-  const { store } = useSessionCommands();
-  const report = useSession((state) => edgeReport(state.report, id));
-  const targetReport = useSession((state) => nodeReport(state.report, target));
+  const { session, canvas } = useCanvasTools();
+  const facts = useSession(useShallow((state: SessionState) => sessionFactsOf(state, record)));
+  const { design, report: analysis } = session.store.getState();
+  const report = edgeReport(analysis, id);
+  const isFar = useCanvas((state) => state.detail !== "full");
+  const isInsertTarget = useCanvas((state) => state.insertInto === id);
+  const isEditing = useCanvas((state) => state.renaming === id);
+  const placement = useCanvas((state) => state.labels.get(id));
+  const liveState = useUi(playbackSlice, ({ live }) => liveEdgeState(live, record));
+  const hitRatio = useUi(playbackSlice, ({ live }) => disturbedHitRatio(report, live));
+  const isCutLive = useUi(playbackSlice, ({ live }) => live?.cutEdges.has(id) === true);
+  const blastState = useUi(blastRadiusSlice, (blast) => blastEdgeState(blast, record));
+  const isCut = useUi(blastRadiusSlice, (blast) => blast?.cutEdges.has(id) === true) || isCutLive;
+  const isOnJourney = useUi(journeyHighlightSlice, (highlight) => highlight?.path?.edgeIds.has(id));
+  const isOutlined = useUi(outlinesSlice, (lists) => lists.at(-1)?.includes(id) === true);
+  const isUnchanged = useUi(comparisonSlice, (comparison) => isUnchangedEdge(comparison, id, target));
+  const isOffSlide = useUi(presentationSlice, (slide) =>
+    slide === null ? null : isEdgeOffSlide(slide, source, target),
+  );
+  const decorations = useUi(cardDecorationsSlice, (byNode) => byNode.get(target) ?? noDecorations);
   const [isHovered, setIsHovered] = useState(false);
   const [isChipOpen, setIsChipOpen] = useState(false);
-  const { design } = store.getState();
-  const appearance = simulatedEdgeAppearance(
-    computeCanvasEdgeAppearance(design, record, hasMetrics, report, targetReport),
-    liveTarget,
-    isCut,
+  const points = useMemo(
+    () => (isFar ? route.points : endBeforeCard(route.points, canvas.getState().boxes.get(target), decorations)),
+    [route, canvas, target, decorations, isFar],
   );
-  const isOpen = selected || isHovered || isCut;
-  const rate = isOpen && hasMetrics && report !== undefined ? formatRate(report.callsPerSecond) : "";
-  const split = hasChips ? splitLabel(design, record, report) : null;
-  const labelText = [split?.label ?? appearance.label, rate].filter((text) => text !== "").join(", ");
+
+  const { hasMetrics } = facts;
+  const isDimmed = isUnchanged || isOffSlide === true;
+  const targetState = blastState ?? liveState ?? facts.targetState;
+  const state = displayedEdgeState(record, targetState, isOnJourney === true || isOutlined || isChipOpen);
+  const text = edgeTextOf(design, record, report, { hasMetrics, hasChips: isOffSlide === null, hitRatio, isCut });
   const hasHalo = !isFar || selected;
-  const path = hasHalo ? roundedPath(route.points) : "";
-  const accessibleLabel =
-    split === null ? appearance.label : [split.label, `guessed: ${split.chip}`].filter(Boolean).join(", ");
-  const center = labelPlacement?.center ?? route.label;
-  const chip = labelPlacement?.shape.chip;
-  // If the chip with inferred values doesn't fit, show it only while the edge is selected or the chip is open.
-  const showsChip =
-    split !== null && !isFar && !isEditing && !isDimmed && (chip !== undefined || selected || isChipOpen);
-  const chipHeight = showsChip ? (chip?.height ?? 24) : 0;
-  const chipY = center.y - ((labelPlacement?.shape.height ?? chipHeight) - chipHeight) / 2;
-  const labelHeight = Math.max(
-    (labelPlacement?.shape.height ?? 0) - chipHeight,
-    19 * (labelPlacement?.shape.scale ?? 1),
-  );
-  const description = describeEdgeForScreenReader(
-    design,
-    record,
-    accessibleLabel,
-    hasMetrics ? store.getState().report : null,
-  );
+  const path = hasHalo ? roundedPath(points) : "";
   return (
     <>
-      <desc id={descriptionId(id)}>{description}</desc>
+      <EdgeDescription record={record} text={text} hasMetrics={hasMetrics} isOnJourney={isOnJourney === true} />
       <g
         className={classNames(
           styles["edge"],
-          styles[appearance.state],
-          (selected || (showsChip && isChipOpen)) && styles["selected"],
-          isInsertTarget && styles["into"],
-          isDimmed && styles["aside"],
+          selected && styles["selected"],
+          isInsertTarget && styles["dropTarget"],
+          isDimmed && styles["dimmed"],
         )}
-        style={widthStyle(isInsertTarget ? appearance.width + 2 : appearance.width)}
+        {...stateProps(state)}
       >
         {hasHalo ? <path className={styles["halo"]} d={path} /> : null}
-        <EdgeLine points={route.points} appearance={appearance} />
-        {isFar ? null : (
+        <EdgeLine
+          points={points}
+          strokeStyle={strokeStyleOf(record, report)}
+          state={state}
+          isLive={liveState !== null}
+        />
+        {isFar ? null : isOnJourney !== undefined && !selected && !facts.isReadOnly ? (
+          <JourneyHitArea edgeId={id} path={path} className={styles["hit"]} />
+        ) : (
           <path
             className={styles["hit"]}
             d={path}
@@ -152,61 +139,51 @@ function EdgeBody(props: EdgeBodyProps) {
             onPointerLeave={() => setIsHovered(false)}
           />
         )}
-        {selected && !isFar && !isReadOnly ? (
+        {selected && !isFar && !facts.isReadOnly ? (
           <>
             <SegmentHandles edge={record} points={route.points} />
             <EndHandles id={id} source={source} target={target} points={route.points} />
           </>
         ) : null}
       </g>
-      {showsChip ? (
-        <EdgeChip
-          id={id}
-          subject={`${nameOf(design, source)} → ${nameOf(design, target)}`}
-          label={split.chip}
-          text={chip?.lines.join("\n") ?? split.chip}
-          x={center.x}
-          y={chipY}
-          scale={chip === undefined ? "var(--pixel, 1)" : String(chip.scale)}
-          onOpenChange={setIsChipOpen}
-        />
-      ) : null}
       {isEditing ? (
-        <EdgeLabelEditor edge={record} position={center} />
-      ) : labelText === "" || isFar ? null : (
-        <EdgeLabel
-          position={showsChip ? { x: center.x, y: chipY + (chipHeight + labelHeight) / 2 } : center}
-          lines={isOpen ? [labelText] : labelPlacement?.shape.lines}
-          scale={isOpen ? "var(--pixel, 1)" : String(labelPlacement?.shape.scale ?? 1)}
-          className={classNames(styles["label"], isOpen && styles["open"], isDimmed && styles["aside"])}
+        <EdgeLabelEditor edge={record} position={placement?.center ?? route.label} />
+      ) : isFar ? null : (
+        <EdgeLabels
+          id={id}
+          subject={`${facts.sourceName} → ${facts.targetName}`}
+          text={text}
+          placement={placement}
+          midpoint={route.label}
+          isExpanded={selected || isCut || (isHovered && (isOnJourney === undefined || facts.isReadOnly))}
+          hasRate={hasMetrics && !isCut}
+          isChipPinned={selected || isChipOpen}
+          isAlert={state === "over" || isCut}
+          isDimmed={isDimmed}
+          onChipOpenChange={setIsChipOpen}
         />
       )}
     </>
   );
 }
 
-interface EdgeLabelProps {
-  readonly position: Position;
-  readonly lines: readonly string[] | undefined;
-  readonly scale: string;
-  readonly className: string | undefined;
+interface EdgeDescriptionProps {
+  readonly record: DesignEdge;
+  readonly text: EdgeText;
+  readonly hasMetrics: boolean;
+  readonly isOnJourney: boolean;
 }
 
-function EdgeLabel({ position, lines, scale, className }: EdgeLabelProps) {
-  if (lines === undefined || lines.length === 0) return null;
+/** The screen reader text. It includes the call rate, so it's the only part that the load slider rerenders. */
+function EdgeDescription({ record, text: { chip, label }, hasMetrics, isOnJourney }: EdgeDescriptionProps) {
+  useSession(({ report }) => edgeReport(report, record.id)?.callsPerSecond);
+  const { design, report } = useSessionCommands().store.getState();
+  const phrases = [label, chip === "" ? "" : `guessed: ${chip}`, isOnJourney ? "in the selected journey" : ""];
+  const text = phrases.filter((phrase) => phrase !== "").join(", ");
   return (
-    <EdgeLabelPortal>
-      <div
-        className={className}
-        style={{ transform: `translate(-50%, -50%) translate(${position.x}px, ${position.y}px) scale(${scale})` }}
-        translate="no"
-        dir="auto"
-      >
-        {lines.map((line) => (
-          <div key={line}>{line}</div>
-        ))}
-      </div>
-    </EdgeLabelPortal>
+    <desc id={descriptionId(record.id)}>
+      {describeEdgeForScreenReader(design, record, text, hasMetrics ? report : null)}
+    </desc>
   );
 }
 

@@ -7,12 +7,12 @@ const route = (...coordinates: (readonly [number, number])[]) => ({
 });
 const right = route([0, 0], [200, 0]);
 const down = route([0, 50], [100, 50], [100, 300]);
-const plain: BundleStyle = { strokeStyle: "solid", width: 2, state: "ok", isDimmed: false, isSelected: false };
+const plain: BundleStyle = { strokeStyle: "solid", state: "normal", isDimmed: false, isSelected: false };
 
 test("groupIntoBundles merges nearby edges with the same style", () => {
   const styles = Object.entries<BundleStyle>({
     plain,
-    wider: { ...plain, width: 2.2 },
+    same: { ...plain },
     over: { ...plain, state: "over" },
     dashed: { ...plain, strokeStyle: "dashed" },
     aside: { ...plain, isDimmed: true },
@@ -21,7 +21,7 @@ test("groupIntoBundles merges nearby edges with the same style", () => {
   });
   const routes = new Map(styles.map(([id]) => [id, id === "away" ? route([9000, 0], [9200, 0]) : right]));
   expect(groupIntoBundles(styles, routes).map(({ ids }) => ids.join())).toEqual([
-    "plain,wider",
+    "plain,same",
     "over",
     "dashed",
     "aside",
@@ -30,7 +30,7 @@ test("groupIntoBundles merges nearby edges with the same style", () => {
   ]);
 });
 
-test("linesPath follows each route, and headsPath adds a 9 px arrowhead at its end", () => {
+test("linesPath follows each route, and headsPath adds an 8 px arrowhead at its end", () => {
   expect(linesPath([right, down])).toBe("M0 0L200 0M0 50L100 50L100 300");
-  expect(headsPath([right, down], 1.5, 10)).toBe("M110 45L200 0L110 -45M55 210L100 300L145 210");
+  expect(headsPath([right, down], 1.25, 10)).toBe("M120 40L200 0L120 -40M60 220L100 300L140 220");
 });

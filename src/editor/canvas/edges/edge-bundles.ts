@@ -4,7 +4,7 @@ import type { EdgeAppearance } from "#src/core/metrics/appearance/edge-appearanc
 import type { Routes } from "./edge-routes.ts";
 
 /** The parts of an edge's style that are still visible when zoomed out. */
-export interface BundleStyle extends Pick<EdgeAppearance, "strokeStyle" | "width" | "state"> {
+export interface BundleStyle extends Pick<EdgeAppearance, "strokeStyle" | "state"> {
   readonly isDimmed: boolean;
   readonly isSelected: boolean;
 }
@@ -27,15 +27,12 @@ export function groupIntoBundles(
   routes: Routes,
 ): readonly EdgeBundle[] {
   const bundles = new Map<string, EdgeBundle & { readonly ids: string[] }>();
-  for (const [id, exact] of edgeStyles) {
+  for (const [id, edgeStyle] of edgeStyles) {
     const { x, y } = routes.get(id)?.points[0] ?? { x: 0, y: 0 };
-    // Round the width, because a canvas unit is less than half a pixel at this zoom.
-    const edgeStyle = { ...exact, width: Math.round(exact.width) };
     const key = [
       Math.floor(x / cellSize),
       Math.floor(y / cellSize),
       edgeStyle.strokeStyle,
-      edgeStyle.width,
       edgeStyle.state,
       edgeStyle.isDimmed,
       edgeStyle.isSelected,

@@ -13,6 +13,8 @@ interface EdgeChipProps {
   readonly x: number;
   readonly y: number;
   readonly scale: string;
+  /** Draws the chip in red, like its connection. */
+  readonly isAlert: boolean;
   readonly onOpenChange: (isOpen: boolean) => void;
 }
 
@@ -20,14 +22,16 @@ interface EdgeChipProps {
 const stop = (event: SyntheticEvent): void => event.stopPropagation();
 const stopPropagationProps = { onClick: stop, onDoubleClick: stop };
 
-/** A chip that shows an edge's inferred values. Its props are stable, so the load slider doesn't rerender it. */
-export const EdgeChip = memo(function EdgeChip({ id, subject, label, text, x, y, scale, onOpenChange }: EdgeChipProps) {
+/** A chip that shows an edge's inferred values. */
+export const EdgeChip = memo(function EdgeChip(props: EdgeChipProps) {
+  const { id, subject, label, text, x, y, scale, isAlert, onOpenChange } = props;
   return (
     <EdgeLabelPortal>
       <div
         className={`nodrag nopan ${styles["chip"]}`}
         style={{ transform: `translate(-50%, -50%) translate(${x}px, ${y}px) scale(${scale})` }}
         data-chip-of={id}
+        data-state={isAlert ? "over" : undefined}
         {...stopPropagationProps}
       >
         {/* The chip isn't a normal tab stop. tab-order.ts focuses it when the user tabs from the selected connection. */}

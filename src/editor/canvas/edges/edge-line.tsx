@@ -3,36 +3,45 @@ import type { Position } from "#src/core/design/document.ts";
 import {
   type ArrowTip,
   type HeadShape,
+  headLength,
   headPaths,
   minScreenSize,
   shortenEnd,
   tipOf,
 } from "#src/core/design/geometry/arrow-heads.ts";
 import { roundedPath } from "#src/core/design/geometry/edge-routing.ts";
-import type { EdgeAppearance } from "#src/core/metrics/appearance/edge-appearance.ts";
+import { type EdgeAppearance, type EdgeState, edgeWidths } from "#src/core/metrics/appearance/edge-appearance.ts";
 import { classNames } from "#src/editor/widgets/class-names.ts";
 import styles from "./edge.module.css";
 
-/** Sets `--width`, which `edge.module.css` uses to keep a line, its dashes, and its arrowhead visible at any zoom. */
-export function widthStyle(width: number): CSSProperties {
-  return { "--width": width } as CSSProperties;
+/** Sets the color and `--width`, which `edge.module.css` uses to keep a line and its arrowhead visible at any zoom. */
+export function stateProps(state: EdgeState): { readonly "data-state": EdgeState; readonly style: CSSProperties } {
+  return { "data-state": state, style: { "--width": edgeWidths[state] } as CSSProperties };
 }
 
-interface EdgeLineProps {
+export function lineClassName({
+  strokeStyle,
+  state,
+}: Pick<EdgeAppearance, "strokeStyle" | "state">): string | undefined {
+  return classNames(styles["line"], styles[state === "down" ? "down" : strokeStyle]);
+}
+
+interface EdgeLineProps extends Pick<EdgeAppearance, "strokeStyle" | "state"> {
   readonly points: readonly Position[];
-  readonly appearance: Pick<EdgeAppearance, "strokeStyle" | "width" | "state">;
+  /** During a simulation, moving requests take the place of an overloaded connection's beads. */
+  readonly isLive: boolean;
 }
 
-const states: readonly EdgeAppearance["state"][] = ["ok", "near", "over", "unknown"];
+const states: readonly EdgeState[] = ["normal", "journey", "over", "down"];
 const shapes: readonly HeadShape[] = ["filled", "open"];
-const headId = (shape: HeadShape, state: EdgeAppearance["state"]) => `${shape}-head-${state}`;
+const headId = (shape: HeadShape, state: EdgeState): string => `${shape}-head-${state}`;
 
 /** Defines the SVG arrowhead markers that all edges share. */
 export function EdgeHeads() {
   return (
     <svg className={styles["heads"]} aria-hidden="true">
       {states.map((state) => (
-        <g key={state} className={classNames(styles["edge"], styles[state])}>
+        <g key={state} className={styles["edge"]} data-state={state}>
           {shapes.map((shape) => (
             <HeadMarker key={shape} id={headId(shape, state)} shape={shape} />
           ))}
@@ -42,33 +51,21 @@ export function EdgeHeads() {
   );
 }
 
-/** Renders an edge's line and arrowhead. The line style shows the call mode without relying on color. */
-export const EdgeLine = memo(function EdgeLine({ points, appearance }: EdgeLineProps) {
-  const path = roundedPath(shortenEnd(points, appearance.width));
+/** Renders an edge's line and arrowhead. No mode or state relies on color alone. */
+export const EdgeLine = memo(function EdgeLine({ points, strokeStyle, state, isLive }: EdgeLineProps) {
+  const path = roundedPath(shortenEnd(points, headLength(edgeWidths[state]) - 1));
   const tip = tipOf(points);
   return (
     <>
-      <path className={classNames(styles["line"], styles[appearance.strokeStyle])} d={path} />
-      {appearance.strokeStyle === "double" ? <path className={styles["core"]} d={path} /> : null}
+      <path className={lineClassName({ strokeStyle, state })} d={path} />
+      {strokeStyle === "double" && state !== "down" ? <path className={styles["core"]} d={path} /> : null}
+      {state === "over" && !isLive ? <path className={styles["beads"]} d={path} /> : null}
       {tip === null ? null : (
-        <ArrowHead
-          tip={tip}
-          marker={headId(appearance.strokeStyle === "dotted" ? "open" : "filled", appearance.state)}
-        />
+        <ArrowHead tip={tip} marker={headId(strokeStyle === "dotted" ? "open" : "filled", state)} />
       )}
     </>
   );
-}, isSameLine);
-
-function isSameLine({ points, appearance }: EdgeLineProps, other: EdgeLineProps): boolean {
-  const { strokeStyle, width, state } = other.appearance;
-  return (
-    points === other.points &&
-    appearance.strokeStyle === strokeStyle &&
-    appearance.width === width &&
-    appearance.state === state
-  );
-}
+});
 
 interface ArrowHeadProps {
   readonly tip: ArrowTip;

@@ -17,7 +17,7 @@ import { arrowEndAt } from "./arrow-endpoints.ts";
 import { resolveArrowSegment } from "./arrow-nodes.ts";
 import edgeStyles from "./edge.module.css";
 import { EdgeAnchor } from "./edge-anchor.tsx";
-import { ArrowHead, HeadMarker, widthStyle } from "./edge-line.tsx";
+import { ArrowHead, HeadMarker, stateProps } from "./edge-line.tsx";
 import styles from "./free-arrow.module.css";
 
 /**
@@ -58,9 +58,9 @@ export const FreeArrowNode = memo(function FreeArrowNode({ id, data, selected, d
           edgeStyles["edge"],
           styles["drawing"],
           selected && edgeStyles["selected"],
-          isDimmed && edgeStyles["aside"],
+          isDimmed && edgeStyles["dimmed"],
         )}
-        style={widthStyle(1.5)}
+        {...stateProps("normal")}
         aria-hidden="true"
       >
         <path className={edgeStyles["halo"]} d={path} />
@@ -83,11 +83,11 @@ export const FreeArrowNode = memo(function FreeArrowNode({ id, data, selected, d
           : null}
       </svg>
       {isEditing ? (
-        <div className={styles["words"]} style={midpoint}>
+        <div className={styles["text"]} style={midpoint}>
           <InlineTextEditor record={record} className={styles["editor"]} />
         </div>
       ) : text === "" ? null : (
-        <span className={styles["words"]} style={midpoint} dir="auto">
+        <span className={styles["text"]} style={midpoint} dir="auto">
           {text}
         </span>
       )}

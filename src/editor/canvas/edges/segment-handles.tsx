@@ -45,7 +45,7 @@ export function SegmentHandles({ edge, points }: SegmentHandlesProps) {
         className={classNames(
           "nopan",
           styles["bar"],
-          styles[axis === "x" ? "upright" : "level"],
+          styles[axis === "x" ? "vertical" : "horizontal"],
           segment.isPinned && styles["pinned"],
         )}
         style={{ translate: `${center.x}px ${center.y}px` }}
@@ -58,7 +58,7 @@ export function SegmentHandles({ edge, points }: SegmentHandlesProps) {
           moveTo(segment, at + step, `move segment ${edge.id}`);
         }}
       >
-        <rect className={styles["barReach"]} />
+        <rect className={styles["barHitArea"]} />
         <rect className={styles["barMark"]} />
       </g>
     );

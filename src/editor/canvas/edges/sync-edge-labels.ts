@@ -1,18 +1,23 @@
 import type { Design } from "#src/core/design/document.ts";
-import { badgeBox } from "#src/core/design/geometry/badge-box.ts";
+import { decorationBoxes } from "#src/core/design/geometry/card-decorations.ts";
 import { withBadge } from "#src/core/design/geometry/container-title.ts";
 import type { Box } from "#src/core/design/geometry/edge-routing.ts";
+import { labelScaleAt } from "#src/core/design/geometry/label-shapes.ts";
 import { type LabelPlacement, placeLabels } from "#src/core/design/geometry/place-labels.ts";
+import { disturbedHitRatio } from "#src/core/metrics/appearance/edge-appearance.ts";
+import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { presentationSlice } from "#src/editor/ui-store/canvas-slices.ts";
+import { playbackSlice } from "#src/editor/ui-store/playback.ts";
 import { uiStore } from "#src/editor/ui-store/ui-store.ts";
 import { type CanvasStore, isContainerKind } from "../canvas-store.ts";
 import { edgeReport } from "../nodes/report-by-id.ts";
 import { computeTitleBoxes } from "../text/sync-container-titles.ts";
-import { computeCanvasEdgeAppearance, splitLabel } from "./canvas-edge-appearance.ts";
+import { edgeTextOf } from "./canvas-edge-appearance.ts";
 import { type ChipShape, chipShapes, collapsedChipShape } from "./chip-shapes.ts";
 import { findRouteTranslation, type Routes } from "./edge-routes.ts";
+import { cardDecorationsSlice } from "./sync-card-decorations.ts";
 
 /** With up to this many edges, all labels are repositioned on every frame of a drag. */
 const maxEdgesForFullLayout = 60;
@@ -27,7 +32,7 @@ type LabelPlacements = ReadonlyMap<string, LabelPlacement<ChipShape>>;
  */
 export function syncEdgeLabels(canvas: CanvasStore, session: Session): () => void {
   let labelTexts: ReadonlyMap<string, string> = new Map();
-  let scale = canvas.getState().unitsPerPixel;
+  let scale = labelScaleAt(canvas.getState().unitsPerPixel);
   let shapes: ReadonlyMap<string, readonly ChipShape[]> = new Map();
   let placedRoutes: Routes = new Map();
   let settleTimer: ReturnType<typeof setTimeout> | undefined;
@@ -52,9 +57,7 @@ export function syncEdgeLabels(canvas: CanvasStore, session: Session): () => voi
     const { routes, boxes, labels } = canvas.getState();
     const points = new Map([...routes].map(([id, route]) => [id, route.points]));
     const placements =
-      shapes.size === 0
-        ? new Map()
-        : positionLabels(points, shapes, boxes, titleAndBadgeBoxes(canvas, session.store.getState().design));
+      shapes.size === 0 ? new Map() : positionLabels(points, shapes, boxes, titleAndDecorationBoxes(canvas, session));
     placedRoutes = routes;
     canvas.setState({ labels: reuseUnchanged(placements, labels) });
   };
@@ -86,7 +89,7 @@ export function syncEdgeLabels(canvas: CanvasStore, session: Session): () => voi
     return true;
   };
   const resize = (unitsPerPixel: number) => {
-    scale = unitsPerPixel;
+    scale = labelScaleAt(unitsPerPixel);
     shapes = new Map([...labelTexts].map(([id, text]) => [id, shapesOf(text, scale)]));
   };
   refreshLabelTexts();
@@ -94,13 +97,18 @@ export function syncEdgeLabels(canvas: CanvasStore, session: Session): () => voi
   const stopSession = session.store.subscribe((current, before) => {
     const hasChanged =
       current.design.edges !== before.design.edges ||
-      current.report !== before.report ||
+      current.design.journeys !== before.design.journeys ||
+      !hasSameRouting(current.report, before.report) ||
       shouldShowMetrics(current) !== shouldShowMetrics(before);
     if (hasChanged && refreshLabelTexts()) update();
   });
   const stopPresentation = uiStore(session).subscribe(presentationSlice, (current, before) => {
     if ((current === null) !== (before === null) && refreshLabelTexts()) update();
   });
+  const stopPlayback = uiStore(session).subscribe(playbackSlice, (current, before) => {
+    if (current.live !== before.live && refreshLabelTexts()) update();
+  });
+  const stopDecorations = uiStore(session).subscribe(cardDecorationsSlice, update);
   const stopCanvas = canvas.subscribe((current, before) => {
     if (current.unitsPerPixel !== before.unitsPerPixel) {
       resize(current.unitsPerPixel);
@@ -113,6 +121,8 @@ export function syncEdgeLabels(canvas: CanvasStore, session: Session): () => voi
     clearTimeout(settleTimer);
     stopSession();
     stopPresentation();
+    stopPlayback();
+    stopDecorations();
     stopCanvas();
   };
 }
@@ -151,14 +161,13 @@ function collectLabelTexts(session: Session): ReadonlyMap<string, string> {
   const state = session.store.getState();
   const { design, report } = state;
   const hasMetrics = shouldShowMetrics(state);
-  const hasChips = hasMetrics && uiStore(session).get(presentationSlice) === null;
+  const hasChips = uiStore(session).get(presentationSlice) === null;
+  const { live } = uiStore(session).get(playbackSlice);
   const labelTexts = new Map<string, string>();
   for (const edge of design.edges.values()) {
-    const edgeMetrics = edgeReport(report, edge.id);
-    const { chip, label } = (hasChips ? splitLabel(design, edge, edgeMetrics) : null) ?? {
-      chip: "",
-      label: computeCanvasEdgeAppearance(design, edge, hasMetrics, edgeMetrics).label,
-    };
+    const metrics = edgeReport(report, edge.id);
+    const [hitRatio, isCut] = [disturbedHitRatio(metrics, live), live?.cutEdges.has(edge.id) === true];
+    const { chip, label } = edgeTextOf(design, edge, metrics, { hasMetrics, hasChips, hitRatio, isCut });
     if (chip + label !== "") labelTexts.set(edge.id, `${chip}\n${label}`);
   }
   return labelTexts;
@@ -173,15 +182,26 @@ function obstaclesOf({ nodes, annotations }: Design, boxes: ReadonlyMap<string, 
   });
 }
 
-/** Returns the boxes of container titles and node badges. */
-function titleAndBadgeBoxes(canvas: CanvasStore, design: Design): readonly Box[] {
+/** Returns the boxes of container titles, and of the cards' stacks and tags. */
+function titleAndDecorationBoxes(canvas: CanvasStore, session: Session): readonly Box[] {
   const { boxes } = canvas.getState();
-  const extraObstacles = [...computeTitleBoxes(canvas, design).values()].map(withBadge);
-  for (const { id, kind } of design.nodes.values()) {
+  const obstacles = [...computeTitleBoxes(canvas, session.store.getState().design).values()].map(withBadge);
+  for (const [id, decorations] of uiStore(session).get(cardDecorationsSlice)) {
     const box = boxes.get(id);
-    if (box !== undefined && !isContainerKind(kind)) extraObstacles.push(badgeBox(box));
+    if (box !== undefined) obstacles.push(...decorationBoxes(box, decorations));
   }
-  return extraObstacles;
+  return obstacles;
+}
+
+/** Returns true if two reports give every connection the same label, as they do after a change of load. */
+function hasSameRouting(first: AnalysisReport | null, second: AnalysisReport | null): boolean {
+  if (first === second) return true;
+  if (first === null || first.edges.length !== second?.edges.length) return false;
+  return first.edges.every(({ id, condition, conditionByJourney, hitRatio }, index) => {
+    const other = second.edges[index];
+    const isSameCondition = other?.condition === condition && other.conditionByJourney === conditionByJourney;
+    return isSameCondition && other.id === id && other.hitRatio === hitRatio;
+  });
 }
 
 function isSame<Value>(first: ReadonlyMap<string, Value>, second: ReadonlyMap<string, Value>): boolean {

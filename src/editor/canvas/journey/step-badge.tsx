@@ -1,15 +1,49 @@
-import { selectedJourneySlice } from "#src/editor/ui-store/pane-slices.ts";
+import { useShallow } from "zustand/react/shallow";
+import { describeStep, formatStepLatency } from "#src/core/metrics/journey-steps.ts";
+import { type JourneyHighlight, journeyHighlightSlice } from "#src/editor/shared/journey-highlight.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
-import { useSession } from "#src/editor/ui-store/use-session.ts";
+import { useCanvas } from "../canvas-context.ts";
 import styles from "./step-badge.module.css";
 
-/** Shows a component's step in the selected journey. It positions itself on the top left edge of the card. */
+interface BadgeText {
+  readonly label: string;
+  readonly latency: string;
+  readonly description: string;
+  /** True if a slower parallel step hides this step's latency. */
+  readonly isHidden: boolean;
+}
+
+function badgeTextOf(highlight: JourneyHighlight | null, id: string): BadgeText | null {
+  const step = highlight?.path?.stepByNode.get(id);
+  if (step === undefined) return null;
+  const { label, hiddenMs } = step;
+  return { label, latency: formatStepLatency(step), description: describeStep(step), isHidden: hiddenMs !== null };
+}
+
+/** Shows a component's step in the highlighted journey. It positions itself on the card's top edge. */
 export function StepBadge({ id }: { readonly id: string }) {
-  const journeyId = useUi(selectedJourneySlice);
-  const index = useSession(
-    ({ report }) =>
-      report?.journeys.find((journey) => journey.id === journeyId)?.breakdown.findIndex(({ node }) => node === id) ??
-      -1,
+  const text = useUi(
+    journeyHighlightSlice,
+    useShallow((highlight: JourneyHighlight | null) => badgeTextOf(highlight, id)),
   );
-  return index < 1 ? null : <span className={styles["badge"]}>{index}</span>;
+  return text === null ? null : <Badge {...text} />;
+}
+
+function Badge({ label, latency, description, isHidden }: BadgeText) {
+  const size = useCanvas((state) => state.size);
+  const hasLatency = latency !== "" && (size === "whole" || size === "medium");
+  return (
+    <span
+      className={styles["badge"]}
+      role="img"
+      aria-label={description}
+      title={description}
+      data-step={label}
+      data-size={size}
+      data-parallel={isHidden || undefined}
+    >
+      <span className={styles["number"]}>{label}</span>
+      {hasLatency ? <span className={styles["latency"]}>{latency}</span> : null}
+    </span>
+  );
 }

@@ -2,8 +2,9 @@ import { ChevronLeft, ChevronRight, ListOrdered, X } from "lucide-react";
 import { useCallback, useEffect, useLayoutEffect, useMemo, useRef } from "react";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { formatDurationMs, formatRateOf } from "#src/core/util/format.ts";
+import { slideJourneySlice } from "#src/editor/shared/journey-highlight.ts";
 import { presentationSlice, setPresentation } from "#src/editor/ui-store/canvas-slices.ts";
-import { useUi } from "#src/editor/ui-store/ui-store.ts";
+import { usePublish, useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
 import { IconButton } from "#src/editor/widgets/icon-button.tsx";
 import { isComposing } from "#src/editor/widgets/is-composing.ts";
@@ -43,6 +44,7 @@ export function PresentLayer() {
     () => setPresentation(session, { slideIndex, visibleIds: slide?.shown ?? null, isSlideListOpen: isListed }),
     [session, slideIndex, slide, isListed],
   );
+  usePublish<string | null>(slideJourneySlice, slide?.journey ?? null);
   useFullScreen(() => setPresentation(session, null));
   useSlideKeys(slideIndex, showSlide);
   useSlideInView(slideIndex, slide);

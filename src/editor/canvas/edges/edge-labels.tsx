@@ -1,0 +1,87 @@
+import type { Position } from "#src/core/design/document.ts";
+import type { LabelPlacement } from "#src/core/design/geometry/place-labels.ts";
+import { formatRateOf } from "#src/core/util/format.ts";
+import { playbackSlice } from "#src/editor/ui-store/playback.ts";
+import { useUi } from "#src/editor/ui-store/ui-store.ts";
+import { useSession } from "#src/editor/ui-store/use-session.ts";
+import { classNames } from "#src/editor/widgets/class-names.ts";
+import { edgeReport } from "../nodes/report-by-id.ts";
+import { EdgeLabelPortal } from "../portals.tsx";
+import type { EdgeText } from "./canvas-edge-appearance.ts";
+import { type ChipShape, chipGap, chipHeight } from "./chip-shapes.ts";
+import styles from "./edge.module.css";
+import { EdgeChip } from "./edge-chip.tsx";
+
+interface EdgeLabelsProps {
+  readonly id: string;
+  readonly subject: string;
+  readonly text: EdgeText;
+  /** Undefined if the label doesn't fit or is empty. */
+  readonly placement: LabelPlacement<ChipShape> | undefined;
+  readonly midpoint: Position;
+  /** Shows the whole label on one line, even if it doesn't fit, followed by the call rate if `hasRate` is set. */
+  readonly isExpanded: boolean;
+  readonly hasRate: boolean;
+  /** Shows the guess chip even if it doesn't fit. */
+  readonly isChipPinned: boolean;
+  readonly isAlert: boolean;
+  readonly isDimmed: boolean;
+  readonly onChipOpenChange: (isOpen: boolean) => void;
+}
+
+/** A connection's dashed chip for guessed values, and its solid chip for the rest below it. */
+export function EdgeLabels(props: EdgeLabelsProps) {
+  const { id, subject, text, placement, isExpanded, isAlert, isDimmed } = props;
+  const center = placement?.center ?? props.midpoint;
+  const { chip, lines = [], scale = 1, height = 0 } = placement?.shape ?? {};
+  const hasChip = text.chip !== "" && !isDimmed && (chip !== undefined || props.isChipPinned);
+  const guessHeight = chip?.height ?? chipHeight;
+  const chipY = center.y - Math.max(0, height - guessHeight) / 2;
+  const labelHeight = Math.max(height - guessHeight - chipGap * scale, chipHeight * scale);
+  const labelY = hasChip ? chipY + (guessHeight + labelHeight) / 2 + chipGap * scale : center.y;
+  const labelScale = isExpanded ? "var(--pixel, 1)" : scale;
+  const labelProps = {
+    className: classNames(styles["label"], isExpanded && styles["expanded"], isDimmed && styles["dimmed"]),
+    style: { transform: `translate(-50%, -50%) translate(${center.x}px, ${labelY}px) scale(${labelScale})` },
+    "data-label-of": id,
+    "data-state": isAlert ? "over" : undefined,
+    translate: "no",
+    dir: "auto",
+  } as const;
+  return (
+    <>
+      {hasChip ? (
+        <EdgeChip
+          id={id}
+          subject={subject}
+          label={text.chip}
+          text={chip?.lines.join("\n") ?? text.chip}
+          x={center.x}
+          y={chipY}
+          scale={chip === undefined ? "var(--pixel, 1)" : String(chip.scale)}
+          isAlert={isAlert}
+          onOpenChange={props.onChipOpenChange}
+        />
+      ) : null}
+      {(isExpanded ? text.label !== "" || props.hasRate : lines.length > 0) ? (
+        <EdgeLabelPortal>
+          <div {...labelProps}>
+            {!isExpanded ? (
+              lines.map((line) => <div key={line}>{line}</div>)
+            ) : props.hasRate ? (
+              <LabelWithRate id={id} label={text.label} />
+            ) : (
+              text.label
+            )}
+          </div>
+        </EdgeLabelPortal>
+      ) : null}
+    </>
+  );
+}
+
+function LabelWithRate({ id, label }: { readonly id: string; readonly label: string }) {
+  const analyzed = useSession(({ report }) => edgeReport(report, id)?.callsPerSecond);
+  const rate = useUi(playbackSlice, ({ live }) => live?.edgeRates.get(id)) ?? analyzed;
+  return [label, rate === undefined ? "" : formatRateOf(rate)].filter((text) => text !== "").join(", ");
+}

@@ -1,0 +1,109 @@
+import { ChevronDown, Route, X } from "lucide-react";
+import { journeyName } from "#src/core/design/names.ts";
+import { formatStepDuration, type JourneySteps } from "#src/core/metrics/journey-steps.ts";
+import { type JourneyHighlight, journeyHighlightSlice } from "#src/editor/shared/journey-highlight.ts";
+import { selectJourney } from "#src/editor/shared/select-journey.ts";
+import { showSettings } from "#src/editor/shared/show-settings.ts";
+import { presentationSlice } from "#src/editor/ui-store/canvas-slices.ts";
+import { useUi } from "#src/editor/ui-store/ui-store.ts";
+import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { Menu, MenuEntries, type MenuEntry } from "#src/editor/widgets/menu.tsx";
+import { Tooltip } from "#src/editor/widgets/tooltip.tsx";
+import { getSelectedEdge } from "../keyboard/edge-actions.ts";
+import styles from "./journey-bar.module.css";
+import { findJourneyToggle, toggleConnection } from "./toggle-connection.ts";
+
+/** Names the highlighted journey above the canvas, with its total latency and a menu of the other journeys. */
+export function JourneyBar() {
+  const highlight = useUi(journeyHighlightSlice);
+  const isPresenting = useUi(presentationSlice, (presentation) => presentation !== null);
+  return highlight === null || isPresenting ? null : <Bar {...highlight} />;
+}
+
+function Bar({ journeyId, path }: JourneyHighlight) {
+  const session = useSessionCommands();
+  const name = useSession(({ design }) => journeyName(design, journeyId));
+  return (
+    <div className={styles["strip"]} data-over-drawing="">
+      <section className={styles["bar"]} aria-label="Selected journey">
+        <Menu
+          align="start"
+          items={<JourneyMenu selectedId={journeyId} />}
+          trigger={
+            <button type="button" className={styles["switcher"]}>
+              <Route size={15} aria-hidden="true" />
+              <span className={styles["caption"]}>Journey</span> <b translate="no">{name}</b>
+              <ChevronDown size={14} aria-hidden="true" />
+            </button>
+          }
+        />
+        {path === null ? null : (
+          <p className={styles["total"]}>
+            <Total journeyId={journeyId} path={path} />
+          </p>
+        )}
+        <ToggleButton />
+        <Tooltip content="Deselect journey">
+          <button
+            type="button"
+            className={styles["close"]}
+            aria-label="Deselect journey"
+            onClick={() => selectJourney(session, null)}
+          >
+            <X size={14} aria-hidden="true" />
+          </button>
+        </Tooltip>
+      </section>
+    </div>
+  );
+}
+
+function Total({ journeyId, path: { steps, meanMs, edgeIds } }: { journeyId: string; path: JourneySteps }) {
+  const isSaturated = useSession(({ report }) => report?.journeys.find(({ id }) => id === journeyId)?.saturated);
+  const count = steps.length === 1 ? "1 step" : `${steps.length} steps`;
+  if (steps.length === 0) return edgeIds.size === 0 ? "No connections yet" : "All calls are async";
+  if (meanMs === null) {
+    return (
+      <>
+        {count}, <b data-state="over">{isSaturated ? "unbounded latency" : "no request succeeds"}</b>
+      </>
+    );
+  }
+  return (
+    <>
+      {count} {steps.length === 1 ? "adds" : "add up to"} <b>{formatStepDuration(meanMs)}</b> mean latency
+    </>
+  );
+}
+
+function JourneyMenu({ selectedId }: { readonly selectedId: string }) {
+  const session = useSessionCommands();
+  const journeys = useSession(({ design }) => design.journeys);
+  const entries: readonly MenuEntry[] = [
+    ...[...journeys.keys()].map((id) => ({
+      id: `journey ${id}`,
+      label: journeyName({ journeys }, id),
+      checked: id === selectedId,
+      onSelect: () => selectJourney(session, id),
+    })),
+    { kind: "separator", id: "separator" },
+    { id: "settings", label: "Journey settings", onSelect: () => showSettings(session, "journeys", selectedId) },
+  ];
+  return <MenuEntries entries={entries} />;
+}
+
+/** Toggles the selected connection. It's the way to edit a path by touch, where a tap only selects. */
+function ToggleButton() {
+  const session = useSessionCommands();
+  const edgeId = useSession((state) => getSelectedEdge(state)?.id);
+  const action = edgeId === undefined ? null : (findJourneyToggle(session, edgeId)?.plan.action ?? null);
+  if (edgeId === undefined || action === null) return null;
+  const label = action === "add" ? "Add to journey" : "Remove from journey";
+  return (
+    <Tooltip content={action === "add" ? "Add the selected connection" : "Remove the selected connection"} shortcut="J">
+      <button type="button" className={styles["toggle"]} onClick={() => toggleConnection(session, edgeId)}>
+        {label}
+      </button>
+    </Tooltip>
+  );
+}

@@ -1,0 +1,49 @@
+import { journeyName, nodeName } from "#src/core/design/names.ts";
+import {
+  applyConnectionEdit,
+  type ConnectionToggle,
+  planConnectionToggle,
+} from "#src/core/planning/journeys/toggle-connection.ts";
+import type { Session } from "#src/editor/session/session.ts";
+import { journeyHighlightSlice } from "#src/editor/shared/journey-highlight.ts";
+import { presentationSlice } from "#src/editor/ui-store/canvas-slices.ts";
+import { uiStore } from "#src/editor/ui-store/ui-store.ts";
+
+export interface JourneyToggle {
+  readonly journeyName: string;
+  readonly plan: ConnectionToggle;
+}
+
+/** Returns the effect of toggling a connection in the highlighted journey. Null if no journey can be edited now. */
+export function findJourneyToggle(session: Session, edgeId: string): JourneyToggle | null {
+  const ui = uiStore(session);
+  const { design, report, saveState } = session.store.getState();
+  const journeyId = ui.get(journeyHighlightSlice)?.journeyId;
+  const isLocked = saveState.state === "read-only" || ui.get(presentationSlice) !== null;
+  if (journeyId === undefined || report === null || isLocked) return null;
+  return { journeyName: journeyName(design, journeyId), plan: planConnectionToggle(design, report, journeyId, edgeId) };
+}
+
+/** Adds a connection to the highlighted journey or removes it, and offers to undo that. */
+export function toggleConnection(session: Session, edgeId: string): void {
+  const toggle = findJourneyToggle(session, edgeId);
+  const { design } = session.store.getState();
+  const edge = design.edges.get(edgeId);
+  if (toggle === null || edge === undefined) return;
+  const { plan, journeyName: journey } = toggle;
+  if (plan.action === null) {
+    session.notify("info", plan.reason);
+    return;
+  }
+  const connection = `${nodeName(design, edge.source)} → ${nodeName(design, edge.target)}`;
+  const [label, message] =
+    plan.action === "add"
+      ? [`Add ${connection} to ${journey}`, `Added ${connection} to ${journey}.`]
+      : [`Remove ${connection} from ${journey}`, `Removed ${connection} from ${journey}.`];
+  if (!session.runOrNotify(label, applyConnectionEdit, plan)) return;
+  const undo = (): void => {
+    if (session.store.getState().undoLabel === label) session.undo();
+    else session.notify("info", "The design has changed since then. Use Undo in the top bar.");
+  };
+  session.notify("info", message, { label: "Undo", run: undo });
+}

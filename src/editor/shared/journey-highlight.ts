@@ -1,0 +1,49 @@
+import { type JourneySteps, journeySteps } from "#src/core/metrics/journey-steps.ts";
+import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
+import type { Session } from "#src/editor/session/session.ts";
+import { blastRadiusSlice, comparisonSlice, presentationSlice } from "#src/editor/ui-store/canvas-slices.ts";
+import { selectedJourneySlice } from "#src/editor/ui-store/pane-slices.ts";
+import { playbackSlice } from "#src/editor/ui-store/playback.ts";
+import { defineSlice, uiStore } from "#src/editor/ui-store/ui-store.ts";
+
+export interface JourneyHighlight {
+  readonly journeyId: string;
+  /** Null until the journey is analyzed. */
+  readonly path: JourneySteps | null;
+}
+
+/** The journey that the canvas draws. Each card and connection subscribes only to this derived state. */
+export const journeyHighlightSlice = defineSlice<JourneyHighlight | null>(() => null);
+
+/** The journey that the current slide presents. In a presentation, it replaces the selected journey. */
+export const slideJourneySlice = defineSlice<string | null>(() => null);
+
+/** Keeps `journeyHighlightSlice` up to date. Returns a function that stops it. */
+export function syncJourneyHighlight(session: Session): () => void {
+  const ui = uiStore(session);
+  const update = (): void => {
+    const [before, after] = [ui.get(journeyHighlightSlice), highlightOf(session)];
+    if (before?.journeyId !== after?.journeyId || before?.path !== after?.path) ui.set(journeyHighlightSlice, after);
+  };
+  update();
+  const slices = [selectedJourneySlice, slideJourneySlice, presentationSlice, playbackSlice, blastRadiusSlice];
+  const stops = [
+    session.store.subscribe(update),
+    ...[...slices, comparisonSlice].map((slice) => ui.subscribe<unknown>(slice, update)),
+  ];
+  return () => {
+    for (const stop of stops) stop();
+  };
+}
+
+function highlightOf(session: Session): JourneyHighlight | null {
+  const ui = uiStore(session);
+  const state = session.store.getState();
+  const journeyId = ui.get(ui.get(presentationSlice) === null ? selectedJourneySlice : slideJourneySlice);
+  if (journeyId === null || !state.design.journeys.has(journeyId) || !shouldShowMetrics(state)) return null;
+  // These views show a different state of the design, which the steps' latencies would contradict.
+  if (ui.get(playbackSlice).run !== null || ui.get(blastRadiusSlice) !== null || ui.get(comparisonSlice) !== null)
+    return null;
+  const flow = state.report?.journeys.find(({ id }) => id === journeyId)?.flow;
+  return { journeyId, path: flow === undefined ? null : journeySteps(flow) };
+}
