@@ -2,7 +2,7 @@ import type { Arrivals } from "#src/core/design/document.ts";
 import { formatCount, formatDurationMs } from "#src/core/util/format.ts";
 import { NumberField } from "#src/editor/widgets/number-field.tsx";
 import { SelectField } from "#src/editor/widgets/select-field.tsx";
-import styles from "./inspector.module.css";
+import styles from "./journey-inspector.module.css";
 
 type Pattern = Arrivals["pattern"];
 
@@ -15,12 +15,13 @@ interface ArrivalPatternProps {
   readonly onWrite: (arrivals: Arrivals) => string | null;
 }
 
-const labels = {
+export const arrivalPatternLabels: Readonly<Record<Pattern, string>> = {
   poisson: "Random (Poisson)",
   deterministic: "Constant",
   bursty: "Bursty",
   daily: "Daily cycle",
-} as const;
+  trace: "Recorded trace",
+};
 
 const hints: Readonly<Record<Pattern, string>> = {
   poisson: "Requests arrive independently, as they do from many users.",
@@ -32,7 +33,7 @@ const hints: Readonly<Record<Pattern, string>> = {
 };
 
 /** Initial parameters for each pattern: 1 s bursts at 5× the rate, and a daily peak of 1.5× the mean. */
-const initialArrivals: Readonly<Record<keyof typeof labels, Arrivals | undefined>> = {
+const initialArrivals: Readonly<Record<Exclude<Pattern, "trace">, Arrivals | undefined>> = {
   poisson: undefined,
   deterministic: { pattern: "deterministic" },
   bursty: { pattern: "bursty", burstFactor: 5, burstShare: 0.1, meanBurstMs: 1000 },
@@ -42,18 +43,13 @@ const initialArrivals: Readonly<Record<keyof typeof labels, Arrivals | undefined
 /** Edits the arrival pattern of a rate-based journey. A recorded trace can only be loaded from a file. */
 export function ArrivalPattern({ arrivals, onChange, onWrite }: ArrivalPatternProps) {
   const pattern = arrivals?.pattern ?? "poisson";
+  const patterns = new Set<Pattern>(["poisson", "deterministic", "bursty", "daily", pattern]);
   return (
     <>
       <SelectField<Pattern>
         label="Arrival pattern"
         value={pattern}
-        options={[
-          { value: "poisson", label: labels.poisson },
-          { value: "deterministic", label: labels.deterministic },
-          { value: "bursty", label: labels.bursty },
-          { value: "daily", label: labels.daily },
-          ...(pattern === "trace" ? [{ value: "trace", label: "Recorded trace" } as const] : []),
-        ]}
+        options={[...patterns].map((value) => ({ value, label: arrivalPatternLabels[value] }))}
         hint={hints[pattern]}
         onChange={(selected) => {
           if (selected !== "trace") onChange(initialArrivals[selected]);
@@ -116,7 +112,7 @@ function PatternFields({ arrivals, onWrite }: Pick<ArrivalPatternProps, "onWrite
       );
     case "trace":
       return (
-        <p className={styles["quiet"]}>
+        <p className={styles["note"]}>
           {formatCount(arrivals.timesMs.length)} arrivals in {formatDurationMs(arrivals.periodMs)}, repeated.
         </p>
       );

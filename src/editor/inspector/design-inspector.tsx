@@ -1,23 +1,77 @@
+import { Fragment } from "react";
 import { renameDesign } from "#src/core/design/commands/rename-design.ts";
+import type { Design } from "#src/core/design/document.ts";
+import { computeEstimates } from "#src/core/planning/estimates/compute-estimates.ts";
+import type { EstimateRow } from "#src/core/planning/estimates/estimate-row.ts";
+import { RequirementFields } from "./requirement-fields.tsx";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { TextField } from "#src/editor/widgets/text-field.tsx";
-import styles from "./inspector.module.css";
-import { JourneysForm } from "./journeys-form.tsx";
-import { RequirementsForm } from "./requirements-form.tsx";
+import { FieldRow } from "./field-row.tsx";
+import { InspectorGroup, InspectorSection } from "./inspector-group.tsx";
+import styles from "./journey-inspector.module.css";
 
+/** Edits the design's name and its requirements, with the estimates that follow from them. */
 export function DesignInspector() {
   const design = useSession((state) => state.design);
   const { run } = useSessionCommands();
+  const rows = computeEstimates(design.requirements, null).flatMap((group) => group.rows);
+  const estimates = (...ids: readonly string[]): readonly EstimateRow[] => rows.filter(({ id }) => ids.includes(id));
   return (
-    <div className={styles["page"]}>
-      <TextField
-        label="Design name"
-        value={design.name}
-        ifEmpty={(before) => before}
-        onCommit={(name) => (name.trim() === "" ? null : run("Rename design", renameDesign, { name }))}
+    <>
+      <FieldRow isWide>
+        <TextField
+          label="Design name"
+          value={design.name}
+          ifEmpty={(before) => before}
+          onCommit={(name) => (name.trim() === "" ? null : run("Rename design", renameDesign, { name }))}
+        />
+      </FieldRow>
+      <InspectorSection title="SLOs and budget">
+        <div className={styles["fields"]}>
+          <RequirementFields design={design} heading="SLOs and budget" isShort />
+        </div>
+      </InspectorSection>
+      <RequirementGroup
+        design={design}
+        heading="Traffic"
+        estimates={estimates("average-rate", "peak-rate")}
+        prompt="Enter daily users and requests per user to estimate the average and peak rates."
       />
-      <JourneysForm design={design} />
-      <RequirementsForm design={design} />
-    </div>
+      <RequirementGroup
+        design={design}
+        heading="Data and shards"
+        estimates={estimates("bytes-a-day", "bytes-kept")}
+        prompt="Enter records per day and record size to estimate storage."
+      />
+    </>
+  );
+}
+
+interface RequirementGroupProps {
+  readonly design: Design;
+  readonly heading: string;
+  /** The last estimate summarizes the folded group. */
+  readonly estimates: readonly EstimateRow[];
+  readonly prompt: string;
+}
+
+function RequirementGroup({ design, heading, estimates, prompt }: RequirementGroupProps) {
+  const last = estimates.at(-1);
+  return (
+    <InspectorGroup title={heading} summary={last === undefined ? "Not set" : `${last.title}: ${last.text}`}>
+      <RequirementFields design={design} heading={heading} isShort />
+      {last === undefined ? (
+        <p className={styles["note"]}>{prompt}</p>
+      ) : (
+        <dl className={styles["estimates"]}>
+          {estimates.map(({ id, title, text }) => (
+            <Fragment key={id}>
+              <dt>{title}</dt>
+              <dd>{text}</dd>
+            </Fragment>
+          ))}
+        </dl>
+      )}
+    </InspectorGroup>
   );
 }

@@ -1,8 +1,198 @@
-import { useSession } from "#src/editor/ui-store/use-session.ts";
-import { JourneyCard } from "./journey-card.tsx";
+import { Trash2 } from "lucide-react";
+import { catalog, kindDirectory } from "#library/catalog.ts";
+import { journeyRatePerSecond } from "#src/core/compile/journey-rates.ts";
+import { setJourneyOperation } from "#src/core/design/commands/add-similar-journey.ts";
+import { removeJourney } from "#src/core/design/commands/remove-journey.ts";
+import { setRange } from "#src/core/design/commands/set-range.ts";
+import type { Design, Journey } from "#src/core/design/document.ts";
+import { isGuessed } from "#src/core/design/guesses.ts";
+import { limits } from "#src/core/design/limits.ts";
+import { p99SloOf, withP99Slo } from "#src/core/design/p99-slo.ts";
+import { formatNumber } from "#src/core/util/format.ts";
+import { toDisplayUnit, toFileUnit } from "#src/editor/shared/amount-units.ts";
+import { RateLink } from "./requirement-linked-rates.tsx";
+import { showDesignSettings } from "#src/editor/shared/show-settings.ts";
+import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { Button } from "#src/editor/widgets/button.tsx";
+import { FieldScope } from "#src/editor/widgets/field-store.ts";
+import { NumberField } from "#src/editor/widgets/number-field.tsx";
+import { SelectField } from "#src/editor/widgets/select-field.tsx";
+import { TextField } from "#src/editor/widgets/text-field.tsx";
+import { FieldRow } from "./field-row.tsx";
+import { InspectorSection } from "./inspector-group.tsx";
+import { JourneyGroups } from "./journey-groups.tsx";
+import styles from "./journey-inspector.module.css";
+import { RangeEditor } from "./range-editor.tsx";
+import { type JourneyEditor, useJourneyEditor } from "./use-journey-editor.ts";
 
+/** Edits a journey: its traffic and SLOs first, and then the rest in folded groups. */
 export function JourneyInspector({ id }: { readonly id: string }) {
   const design = useSession((state) => state.design);
   const journey = design.journeys.get(id);
-  return journey === undefined ? null : <JourneyCard design={design} journey={journey} />;
+  if (journey === undefined) return null;
+  return (
+    <FieldScope value={`journey ${id}`}>
+      <JourneyForm design={design} stored={journey} />
+    </FieldScope>
+  );
+}
+
+function JourneyForm({ design, stored }: { readonly design: Design; readonly stored: Journey }) {
+  const session = useSessionCommands();
+  const editor = useJourneyEditor(stored);
+  const { journey, change, write } = editor;
+  const { id, name = id, availabilityTarget } = journey;
+  const sources = [...design.nodes.values()].filter(({ kind }) => catalog.get(kind)?.isContainer === false);
+  return (
+    <>
+      <InspectorSection title="Traffic">
+        <FieldRow isWide>
+          <TextField
+            label="Name"
+            value={journey.name ?? ""}
+            placeholder={id}
+            onCommit={(text) => write("name", { name: text.trim() === "" ? undefined : text })}
+          />
+        </FieldRow>
+        <FieldRow>
+          <SelectField
+            label="Source"
+            value={journey.source}
+            options={sources.map((node) => ({ value: node.id, label: node.name ?? node.id }))}
+            onChange={(source) => change("source", { source })}
+          />
+        </FieldRow>
+        <FieldRow note={isGuessed(journey, "operation") ? "guessed" : undefined}>
+          <SelectField
+            label="Operation"
+            value={journey.operation ?? "read"}
+            options={[
+              { value: "read", label: "Read" },
+              { value: "write", label: "Write" },
+            ]}
+            onChange={(operation) => {
+              session.runOrNotify(`Change operation of ${name}`, setJourneyOperation, { journey, operation });
+            }}
+          />
+        </FieldRow>
+        {journey.users === undefined ? <RateRow design={design} editor={editor} /> : <UserRows editor={editor} />}
+      </InspectorSection>
+      <InspectorSection title="SLOs">
+        <FieldRow isWide>
+          <NumberField
+            label="p99 latency SLO"
+            unit="ms"
+            min={0}
+            value={p99SloOf(journey)}
+            placeholder="none"
+            onCommit={(ms) => write("p99 SLO", { latencyTargets: withP99Slo(journey, ms).latencyTargets })}
+            onClear={() => write("p99 SLO", { latencyTargets: withP99Slo(journey, null).latencyTargets })}
+          />
+        </FieldRow>
+        <FieldRow isWide>
+          <NumberField
+            label="Availability SLO"
+            unit="%"
+            min={0}
+            max={100}
+            value={availabilityTarget === undefined ? null : toDisplayUnit(availabilityTarget, "ratio")}
+            placeholder="none"
+            onCommit={(percent) => write("availability SLO", { availabilityTarget: toFileUnit(percent, "ratio") })}
+            onClear={() => write("availability SLO", { availabilityTarget: undefined })}
+          />
+        </FieldRow>
+      </InspectorSection>
+      {editor.rejection === null ? null : (
+        <p className={styles["error"]} role="alert">
+          {editor.rejection}{" "}
+          <Button size="small" onClick={editor.revert}>
+            Revert
+          </Button>
+        </p>
+      )}
+      <JourneyGroups editor={editor} />
+      <div className={styles["footer"]}>
+        <Button
+          size="small"
+          variant="quiet"
+          icon={<Trash2 size={14} />}
+          onClick={() => session.runOrNotify(`Remove ${name}`, removeJourney, { id })}
+        >
+          Remove journey
+        </Button>
+        <Button size="small" variant="quiet" onClick={() => showDesignSettings(session)}>
+          Design settings
+        </Button>
+      </div>
+    </>
+  );
+}
+
+function RateRow({ design, editor: { journey, write } }: { readonly design: Design; readonly editor: JourneyEditor }) {
+  const { run } = useSessionCommands();
+  const { id, name = id, ratePerSecond = null } = journey;
+  const isRecorded = journey.arrivals?.pattern === "trace";
+  const range = journey.ranges?.ratePerSecond;
+  const rangeEditor = (
+    <RangeEditor
+      title="Peak rate"
+      unit="per second"
+      integer={false}
+      likely={ratePerSecond}
+      range={range}
+      variant={range === undefined ? "icon" : "text"}
+      onChange={(changed) => {
+        const args = { of: "journeys", id, key: "ratePerSecond", range: changed, kinds: kindDirectory } as const;
+        return run(`Set rate range of ${name}`, setRange, args, `${id} rate range`);
+      }}
+    />
+  );
+  const note = isRecorded ? "recorded" : isGuessed(journey, "ratePerSecond") ? "guessed" : undefined;
+  return (
+    <>
+      <FieldRow isWide note={isRecorded ? note : <span className={styles["inline"]}>{note} {rangeEditor}</span>}>
+        <NumberField
+          label="Peak rate"
+          unit="req/s"
+          min={0}
+          value={ratePerSecond}
+          placeholder={formatNumber(journeyRatePerSecond(design, journey))}
+          disabled={isRecorded}
+          onCommit={(rate) => write("rate", { ratePerSecond: rate })}
+          onClear={() => write("rate", { ratePerSecond: undefined, ranges: undefined })}
+        />
+      </FieldRow>
+      <div className={styles["rateLink"]}>
+        <RateLink design={design} journey={journey} />
+      </div>
+    </>
+  );
+}
+
+function UserRows({ editor: { journey, write } }: { readonly editor: JourneyEditor }) {
+  return (
+    <>
+      <FieldRow isWide>
+        <NumberField
+          label="Users at peak load"
+          integer
+          min={1}
+          max={limits.users}
+          value={journey.users ?? null}
+          onCommit={(users) => write("user count", { users })}
+        />
+      </FieldRow>
+      <FieldRow isWide>
+        <NumberField
+          label="Think time"
+          unit="ms"
+          min={0}
+          value={journey.thinkTimeMs ?? null}
+          placeholder="0"
+          onCommit={(thinkTimeMs) => write("think time", { thinkTimeMs })}
+          onClear={() => write("think time", { thinkTimeMs: undefined })}
+        />
+      </FieldRow>
+    </>
+  );
 }

@@ -2,7 +2,7 @@ import type { Quota } from "#src/core/design/document.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { NumberField } from "#src/editor/widgets/number-field.tsx";
 import { SwitchField } from "#src/editor/widgets/switch-field.tsx";
-import styles from "./inspector.module.css";
+import styles from "./journey-inspector.module.css";
 
 interface QuotaFieldsProps {
   readonly quota: Quota | undefined;

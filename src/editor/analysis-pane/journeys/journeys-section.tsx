@@ -26,7 +26,6 @@ export function JourneysSection() {
   const selectedId = useUi(selectedJourneySlice);
   const [addedId, setAddedId] = useState<string | null>(null);
   const [isExpanded, setIsExpanded] = useState(false);
-  // The first digit already creates a journey, so the prompt must stay until it loses focus.
   const [isTypingFirstRate, setIsTypingFirstRate] = useState(false);
   const journeys = [...table.values()];
   if (journeys.length === 0 || isTypingFirstRate) {

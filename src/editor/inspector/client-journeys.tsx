@@ -1,0 +1,51 @@
+import { Plus } from "lucide-react";
+import { useState } from "react";
+import { addJourneyFrom } from "#src/editor/shared/add-journey.ts";
+import { JourneyRateField } from "#src/editor/shared/journey-fields.tsx";
+import { selectJourney } from "#src/editor/shared/select-journey.ts";
+import { showSettings } from "#src/editor/shared/show-settings.ts";
+import { useIsReadOnly, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { Button } from "#src/editor/widgets/button.tsx";
+import { FirstRateField } from "#src/editor/shared/first-rate-field.tsx";
+import styles from "./journey-inspector.module.css";
+
+/** Lists the journeys that start at a component, with editable rates and links to their settings. */
+export function ClientJourneys({ nodeId }: { readonly nodeId: string }) {
+  const session = useSessionCommands();
+  const isReadOnly = useIsReadOnly();
+  const journeys = [...useSession(({ design }) => design.journeys).values()].filter(({ source }) => source === nodeId);
+  const [isTypingFirstRate, setIsTypingFirstRate] = useState(false);
+  const open = (id: string | null): void => {
+    if (id === null) return;
+    selectJourney(session, id);
+    showSettings(session, "journeys", id);
+  };
+  if (journeys.length === 0 || isTypingFirstRate) {
+    return (
+      <div className={styles["fields"]}>
+        <FirstRateField source={nodeId} onEditingChange={setIsTypingFirstRate} />
+      </div>
+    );
+  }
+  return (
+    <>
+      <ul className={styles["journeys"]} aria-label="Journeys">
+        {journeys.map((journey) => (
+          <li key={journey.id}>
+            <button type="button" className={styles["link"]} translate="no" onClick={() => open(journey.id)}>
+              {journey.name ?? journey.id}
+            </button>
+            <JourneyRateField journey={journey} />
+          </li>
+        ))}
+      </ul>
+      {isReadOnly ? null : (
+        <div className={styles["add"]}>
+          <Button size="small" icon={<Plus size={14} />} onClick={() => open(addJourneyFrom(session, nodeId))}>
+            Add journey
+          </Button>
+        </div>
+      )}
+    </>
+  );
+}
