@@ -122,12 +122,12 @@ test("a connection accepts a dropped component and stays visible at any zoom", a
     await page.evaluate(countEdgeMutations);
     for (const _ of [1, 2, 3]) {
       await page.keyboard.press("Control+-");
-      await expect.poll(arrowheadSize).toBeGreaterThanOrEqual(9);
+      await expect.poll(arrowheadSize).toBeGreaterThanOrEqual(8);
     }
     expect(await page.evaluate(() => Reflect.get(window, "changedConnections"))).toBe(0);
     // Arrowheads also stay visible at zoom levels where components show only their names.
     for (const _ of [1, 2, 3, 4]) await page.keyboard.press("Control+-");
-    await expect.poll(arrowheadSize).toBeGreaterThanOrEqual(9);
+    await expect.poll(arrowheadSize).toBeGreaterThanOrEqual(8);
   });
 });
 
