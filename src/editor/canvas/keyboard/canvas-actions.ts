@@ -2,6 +2,7 @@ import { useMemo } from "react";
 import { type Action, alwaysEnabled } from "#src/editor/session/actions.ts";
 import type { SessionState } from "#src/editor/session/session.ts";
 import { isCallable, pendingComponent, selectedCaller } from "#src/editor/shared/node-creation.ts";
+import { showLogos } from "#src/editor/shared/use-logo.ts";
 import { showFindingsOf } from "#src/editor/ui-store/pane-slices.ts";
 import { useRegisteredActions } from "#src/editor/ui-store/use-session.ts";
 import type { CanvasTools } from "../canvas-context.ts";
@@ -89,6 +90,16 @@ function canvasActions(tools: CanvasTools): readonly Action[] {
       disabledReason: alwaysEnabled,
       isOn: grid.isOn,
       run: grid.toggle,
+    },
+    {
+      id: "logos",
+      name: "Show logos",
+      group: "view",
+      shortcuts: [],
+      keywords: ["logo", "icon", "brand", "trademark"],
+      disabledReason: alwaysEnabled,
+      isOn: showLogos.isOn,
+      run: showLogos.toggle,
     },
     {
       id: "snapping",
