@@ -43,7 +43,7 @@ test("automatic backup rewrites the chosen file when the home page opens, until 
   const otherContext = await browser.newContext(baseURL === undefined ? {} : { baseURL });
   const otherPage = await otherContext.newPage();
   await otherPage.goto("/");
-  await expect(otherPage.getByRole("heading", { name: "Draw a system and see how it scales" })).toBeVisible();
+  await expect(otherPage.getByRole("heading", { name: /^Design a system/ })).toBeVisible();
   await dropFile(otherPage, "Mine.zip", second);
   await expect(otherPage.getByRole("link", { name: "Open Links, second thoughts" })).toBeVisible();
   await otherContext.close();

@@ -70,7 +70,7 @@ test("both downloads from the recovery page can be imported, and a corrupted des
   const otherContext = await browser.newContext(baseURL === undefined ? {} : { baseURL });
   const otherPage = await otherContext.newPage();
   await otherPage.goto("/");
-  await expect(otherPage.getByRole("heading", { name: "Draw a system and see how it scales" })).toBeVisible();
+  await expect(otherPage.getByRole("heading", { name: /^Design a system/ })).toBeVisible();
   await dropFile(
     otherPage,
     rawDump.name,

@@ -7,7 +7,7 @@ async function openTemplate(page: Page): Promise<void> {
   await page.goto("/");
   await page.getByRole("button", { name: /URL shortener/ }).click();
   await expect(page.getByLabel("Design name")).toHaveValue("URL shortener");
-  await expect(page.getByText(/^Saved \d/)).toBeVisible();
+  await expect(page.getByText("Saved locally")).toBeVisible();
 }
 
 async function rename(page: Page, name: string): Promise<void> {
@@ -34,7 +34,7 @@ for (const exitAction of exitActions) {
       }
       if (exitAction !== "reloaded") await current.goto(url);
       await expect(current.getByLabel("Design name")).toHaveValue(name);
-      await expect(current.getByText(/^Saved \d/)).toBeVisible();
+      await expect(current.getByText("Saved locally")).toBeVisible();
     }
   });
 }
@@ -86,7 +86,7 @@ test("the trash restores designs and deletes them only after confirmation", asyn
     await moreButton.click();
     await page.getByRole("menuitem", { name: "Delete permanently" }).click();
     await page.getByRole("button", { name: "Delete permanently" }).click();
-    await expect(page.getByRole("heading", { name: "Draw a system and see how it scales" })).toBeVisible();
+    await expect(page.getByRole("heading", { name: /^Design a system/ })).toBeVisible();
     await expect(moreButton).toHaveCount(0);
   });
 });

@@ -26,7 +26,7 @@ function drop([name, content]: readonly [string, string]): void {
 test("a dropped file opens as a new design without replacing the current one", async ({ page }) => {
   await page.goto("/");
   await page.getByRole("button", { name: /Primary with read replicas/ }).click();
-  await expect(page.getByText(/^Saved \d/)).toBeVisible();
+  await expect(page.getByText("Saved locally")).toBeVisible();
   await page.evaluate(drop, ["a.plimsoll.json", file] as const);
   await expect(page.getByLabel("Design name")).toHaveValue("From a file");
   await page.getByRole("button", { name: "All designs" }).click();
@@ -37,7 +37,7 @@ test("a dropped file reports errors or import notes", { tag: "@quick" }, async (
   await page.goto("/");
 
   await test.step("an invalid file shows the error location and stores nothing", async () => {
-    await expect(page.getByRole("heading", { name: "Draw a system and see how it scales" })).toBeVisible();
+    await expect(page.getByRole("heading", { name: /^Design a system/ })).toBeVisible();
     await page.evaluate(drop, ["b.json", file.replace('"target":"api"', '"target":"nowhere"')] as const);
     const dialog = page.getByRole("dialog", { name: `Can't import "b.json"` });
     await expect(dialog).toContainText("nowhere");

@@ -67,7 +67,7 @@ async function drawWithPointer(page: Page, { calls }: InterviewDesign, activate:
   for (const [from, kind] of calls) {
     await select(from);
     await activate(
-      page.getByRole("toolbar", { name: `Actions for ${from}` }).getByRole("button", { name: "Next", exact: true }),
+      page.getByRole("toolbar", { name: `Actions for ${from}` }).getByRole("button", { name: "Add next", exact: true }),
     );
     const option = (name: string) => page.getByRole("option", { name, exact: true });
     await expect(option("All components")).toBeVisible();

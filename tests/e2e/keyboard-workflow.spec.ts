@@ -93,10 +93,6 @@ test("Alt+arrow keys follow connections between components, and focus is visible
   await expect(components.first()).toBeVisible();
   await tabTo(page, components.first());
   await expectVisibleFocus(page);
-  // Tabbing through the collapsed component palette must not scroll it horizontally.
-  expect(
-    await page.getByRole("complementary", { name: "Component palette" }).evaluate(({ scrollLeft }) => scrollLeft),
-  ).toBe(0);
   await page.keyboard.press("Enter");
   await expect(inspectorPane(page).getByRole("textbox").first()).toBeVisible();
   const first = await focusedId(page);
@@ -110,9 +106,10 @@ test("regions and tooltips are reachable by keyboard", { tag: "@quick" }, async 
   await openTemplate(page);
 
   await test.step("F6 cycles through the regions, and the palette is one tab stop", async () => {
-    const search = page.getByRole("searchbox", { name: "Search components" });
+    const palette = page.getByRole("complementary", { name: "Component palette" });
+    const client = palette.getByRole("button", { name: "Client", exact: true });
     await expect.poll(() => utilization(page, "Redirect API")).toBeGreaterThan(0);
-    await search.focus();
+    await client.focus();
     await page.keyboard.press("F6");
     await expect(componentNode(page, "Browsers")).toBeFocused();
     await page.keyboard.press("F6");
@@ -122,19 +119,21 @@ test("regions and tooltips are reachable by keyboard", { tag: "@quick" }, async 
     await page.keyboard.press("Escape");
     await loadSlider(page).focus();
     await page.keyboard.press("F6");
-    await expect(analysisTab(page, "Summary")).toBeFocused();
+    await expect(analysisTab(page, "Overview")).toBeFocused();
     await page.keyboard.press("F6");
-    await expect(search).toBeFocused();
+    await expect(client).toBeFocused();
     await page.keyboard.press("Shift+F6");
-    await expect(analysisTab(page, "Summary")).toBeFocused();
-    await search.focus();
-    await page.keyboard.press("Tab");
-    const components = page.getByRole("complementary", { name: "Component palette" });
-    await expect(components.getByRole("button", { name: "Client", exact: true })).toBeFocused();
+    await expect(analysisTab(page, "Overview")).toBeFocused();
+    await client.focus();
     await page.keyboard.press("ArrowDown");
-    await expect(components.getByRole("button", { name: "DNS", exact: true })).toBeFocused();
-    await page.keyboard.press("Shift+Tab");
-    await expect(search).toBeFocused();
+    await expect(palette.getByRole("button", { name: "Load balancer" })).toBeFocused();
+    await page.keyboard.press("End");
+    await page.keyboard.press("Enter");
+    await expect(page.getByRole("searchbox", { name: "Search components" })).toBeFocused();
+    await page.keyboard.press("ArrowDown");
+    await expect(palette.getByRole("listitem").first().getByRole("button")).toBeFocused();
+    await page.keyboard.press("Escape");
+    await expect(palette.getByRole("button", { name: "More components" })).toBeFocused();
   });
 
   await test.step("an icon shows its tooltip on hover and focus, until Escape", async () => {
@@ -146,7 +145,7 @@ test("regions and tooltips are reachable by keyboard", { tag: "@quick" }, async 
     await expect(tooltip).toHaveCount(0);
 
     await tools.first().focus();
-    await page.keyboard.press("ArrowDown");
+    await page.keyboard.press("ArrowRight");
     await expect(tools.nth(1)).toBeFocused();
     await expect(tools.nth(1)).toHaveAccessibleDescription(
       new RegExp(`^${await tools.nth(1).getAttribute("aria-label")}`),

@@ -18,5 +18,5 @@ test("the model accuracy page lists each model's error, sorts by it, and downloa
   expect(name).toBe("plimsoll-fidelity.md");
   expect(bytes.toString()).toBe(readFileSync(new URL("../../public/fidelity.md", import.meta.url), "utf8"));
   await page.getByRole("button", { name: "All designs" }).click();
-  await expect(page.getByRole("heading", { name: "Draw a system and see how it scales" })).toBeVisible();
+  await expect(page.getByRole("heading", { name: /^Design a system/ })).toBeVisible();
 });

@@ -6,7 +6,7 @@ test("a second tab is read-only until it takes over, and no edits are lost", asy
   const name = page.getByLabel("Design name");
   await name.fill("From the first tab");
   await name.press("Enter");
-  await expect(page.getByText(/^Saved \d/)).toBeVisible();
+  await expect(page.getByText("Saved locally")).toBeVisible();
 
   const second = await context.newPage();
   await second.goto(page.url());
@@ -16,7 +16,7 @@ test("a second tab is read-only until it takes over, and no edits are lost", asy
 
   await name.fill("Still from the first tab");
   await name.press("Enter");
-  await expect(page.getByText(/^Saved \d/)).toBeVisible();
+  await expect(page.getByText("Saved locally")).toBeVisible();
 
   await expect(secondName).toHaveValue("Still from the first tab");
   await second.getByRole("button", { name: "Take over editing" }).click();
@@ -26,14 +26,14 @@ test("a second tab is read-only until it takes over, and no edits are lost", asy
 
   await secondName.fill("From the second tab");
   await secondName.press("Enter");
-  await expect(second.getByText(/^Saved \d/)).toBeVisible();
+  await expect(second.getByText("Saved locally")).toBeVisible();
   await page.getByRole("button", { name: "Take over editing" }).click();
   await expect(name).toHaveValue("From the second tab");
 });
 
 test("the design list updates when another tab creates a design", { tag: "@quick" }, async ({ page, context }) => {
   await page.goto("/");
-  await expect(page.getByRole("heading", { name: "Draw a system and see how it scales" })).toBeVisible();
+  await expect(page.getByRole("heading", { name: /^Design a system/ })).toBeVisible();
   const second = await context.newPage();
   await second.goto("/");
   await second.getByRole("button", { name: /Primary with read replicas/ }).click();
