@@ -1,6 +1,14 @@
 import type { Page } from "@playwright/test";
 import { openPage, pageNames } from "./support/analysis-pane.ts";
-import { captureDownload, componentNode, designName, dropFile, openTemplate, storedDesigns } from "./support/editor.ts";
+import {
+  captureDownload,
+  clickMenuItem,
+  componentNode,
+  designName,
+  dropFile,
+  openTemplate,
+  storedDesigns,
+} from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 
 /**
@@ -22,7 +30,7 @@ test("no feature violates the Content Security Policy or calls another origin", 
   await openPage(page, "Load curve");
   await expect(page.getByRole("figure").first().locator("canvas")).toBeVisible();
 
-  await page.getByRole("button", { name: "Auto layout" }).click();
+  await clickMenuItem(page, "Auto layout");
   await expect(page.getByRole("button", { name: "Undo: Auto layout" })).toBeEnabled();
   for (const worker of ["/assets/analysis.worker-", "/assets/elk-worker"]) {
     expect(workers).toContainEqual(expect.stringContaining(worker));

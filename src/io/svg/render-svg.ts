@@ -6,8 +6,8 @@ import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
 import { titleBox, titleIconWidth, titleInset, titleSizes } from "#src/core/design/geometry/container-title.ts";
 import { routeEdges } from "#src/core/design/geometry/edge-routing.ts";
-import { type LabelShape, labelFont, labelShapes } from "#src/core/design/geometry/label-shapes.ts";
-import { type LabelPlacement, placeLabels } from "#src/core/design/geometry/place-labels.ts";
+import { type LabelShape, labelShapes } from "#src/core/design/geometry/label-shapes.ts";
+import { placeLabels } from "#src/core/design/geometry/place-labels.ts";
 import { sceneOf } from "#src/core/design/geometry/scene.ts";
 import { truncateToWidth } from "#src/core/design/geometry/wrap-text.ts";
 import { openRisksOf } from "#src/core/findings/open-risks.ts";
@@ -32,8 +32,8 @@ import { logoOf } from "../logos/logo-of.ts";
 import { drawAnnotation } from "./draw-annotation.ts";
 import { drawCard } from "./draw-card.ts";
 import { definePatterns } from "./draw-card-metrics.ts";
-import { drawEdge } from "./draw-edge.ts";
-import { drawHighlight } from "./draw-node.ts";
+import { drawEdge, drawEdgeLabel } from "./draw-edge.ts";
+import { drawHighlight } from "./draw-highlight.ts";
 import { type DrawnCard, defineLogos, xlinkNamespace } from "./draw-tile.ts";
 import { iconStrokes } from "./icon-strokes.ts";
 import { colorPalettes, type DiagramPalette, palettes } from "./palette.ts";
@@ -154,7 +154,7 @@ export function renderSvg(
     }),
     ...nodeElements,
     ...[...(options.isOverview ? [] : labels)].map(([id, place]) =>
-      drawLabel(edgeStyles.get(id)?.label ?? "", place, containers, palette),
+      drawEdgeLabel(edgeStyles.get(id)?.label ?? "", place, palette),
     ),
     "</svg>",
   ]
@@ -191,32 +191,4 @@ function labelsOf(edgeStyles: ReadonlyMap<string, EdgeAppearance>): ReadonlyMap<
   return new Map(
     [...edgeStyles].flatMap(([id, { label }]) => (label === "" ? [] : [[id, labelShapes(label)] as const])),
   );
-}
-
-/** Draws a connection's label on a matching background that hides the line behind it. */
-function drawLabel(
-  label: string,
-  { center, shape }: LabelPlacement<LabelShape>,
-  containers: readonly DrawnContainer[],
-  palette: DiagramPalette,
-): string {
-  const { width, height, lines } = shape;
-  const { size, lineHeight, paddingY } = labelFont;
-  const top = center.y - height / 2;
-  const frame = `x="${num(center.x - width / 2)}" y="${num(top)}" width="${num(width)}" height="${num(height)}" rx="4"`;
-  const enclosingContainers = containers.filter(
-    ({ box: { x, y, width: across, height: down } }) =>
-      center.x > x && center.x < x + across && center.y > y && center.y < y + down,
-  );
-  // A truncated label gets its full text as a tooltip, like a truncated group title.
-  const isTruncated = lines.at(-1)?.endsWith("…") === true && !label.endsWith("…");
-  return [
-    isTruncated ? `<g><title>${escapeXml(label)}</title>` : "<g>",
-    `<rect ${frame} fill="${palette.canvas}"/>`,
-    ...enclosingContainers.map(({ fill }) => `<rect ${frame} ${fill}/>`),
-    ...lines.map((line, index) =>
-      svgText(center.x, top + paddingY + size + index * lineHeight, line, { size, ink: palette.ink, align: "middle" }),
-    ),
-    "</g>",
-  ].join("");
 }

@@ -1,11 +1,5 @@
 import type { Box } from "#src/core/design/geometry/box.ts";
-import type { EdgeAppearance } from "#src/core/metrics/appearance/edge-appearance.ts";
-import type { DiagramPalette } from "./palette.ts";
 import { svgRect } from "./svg-text.ts";
-
-export function stateColor(state: EdgeAppearance["state"], palette: DiagramPalette): string {
-  return state === "near" || state === "over" ? palette[state] : palette.connection;
-}
 
 /** Draws the highlight around a node. */
 export function drawHighlight(
