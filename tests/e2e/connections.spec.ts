@@ -1,21 +1,10 @@
 import type { Locator, Page } from "@playwright/test";
 import { boxOf, drag, openEmptyDesign } from "./support/canvas.ts";
+import { pointOn } from "./support/connections.ts";
 import { componentNode, runCommand } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 
 const connection = (page: Page, name: RegExp): Locator => page.getByRole("group", { name });
-
-/** Returns the midpoint of the connection's path, which can differ from the center of its bounding box. */
-async function midpointOf(edge: Locator): Promise<{ readonly x: number; readonly y: number }> {
-  return edge
-    .locator("path")
-    .first()
-    .evaluate((path: SVGPathElement) => {
-      const { x, y } = path.getPointAtLength(path.getTotalLength() / 2);
-      const { x: clientX, y: clientY } = new DOMPoint(x, y).matrixTransform(path.getScreenCTM() ?? undefined);
-      return { x: clientX, y: clientY };
-    });
-}
 
 /** Selects the arrow tool and waits for it, because the drawing tools load on first use. */
 async function selectArrowTool(page: Page): Promise<void> {
@@ -42,7 +31,7 @@ async function drawPair(page: Page): Promise<Locator> {
 
 test("a connection can be labeled by mouse and by keyboard", async ({ page }) => {
   const edge = await drawPair(page);
-  const { x, y } = await midpointOf(edge);
+  const { x, y } = await pointOn(edge);
   await page.mouse.dblclick(x, y);
   await page.keyboard.type("book");
   await page.keyboard.press("Enter");
@@ -63,7 +52,7 @@ test("a connection can be reversed and rerouted", async ({ page }) => {
   const edge = await drawPair(page);
 
   await test.step("a connection to a client is excluded from the analysis, with the reason", async () => {
-    const { x, y } = await midpointOf(edge);
+    const { x, y } = await pointOn(edge);
     await page.mouse.click(x, y);
     await page.keyboard.press("Shift+H");
     await expect(connection(page, /^Service to Client, display only/)).toBeVisible();
@@ -81,7 +70,7 @@ test("a connection can be reversed and rerouted", async ({ page }) => {
 
   await test.step("a moved segment stays pinned until the connection is rerouted", async () => {
     await drag(page, componentNode(page, "Service"), { by: { x: 0, y: 180 } });
-    const { x, y } = await midpointOf(edge);
+    const { x, y } = await pointOn(edge);
     await page.mouse.click(x, y);
     const segmentHandle = page.getByRole("slider", { name: "Connection segment 1" });
     const before = await boxOf(segmentHandle);
@@ -103,7 +92,7 @@ test("a connection accepts a dropped component and stays visible at any zoom", a
   const edge = await drawPair(page);
 
   await test.step("dropping a component on it inserts the component in one undo step", async () => {
-    const { x, y } = await midpointOf(edge);
+    const { x, y } = await pointOn(edge);
     const pane = await boxOf(page.locator(".react-flow__pane"));
     const worker = page.getByLabel("Component palette").getByRole("button", { name: "Worker", exact: true });
     await worker.dragTo(page.locator(".react-flow__pane"), { targetPosition: { x: x - pane.x, y: y - pane.y } });

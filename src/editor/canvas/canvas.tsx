@@ -69,7 +69,7 @@ function CanvasContent({ Overlay }: CanvasProps) {
   const tools = useMemo((): CanvasTools => ({ session, canvas, view, pointer }), [session, canvas, view, pointer]);
   useLayoutEffect(() => canvas.subscribeToSession(), [canvas]);
   useLayoutEffect(() => syncJourneyHighlight(session), [session]);
-  useEffect(() => syncCardDecorations(session), [session]);
+  useEffect(() => syncCardDecorations(canvas, session), [canvas, session]);
   useEffect(() => syncEdgeLabels(canvas, session), [canvas, session]);
   useEffect(() => syncContainerTitles(canvas, session), [canvas, session]);
   useEffect(() => focusDuplicates(session), [session]);

@@ -28,7 +28,7 @@ export const dashes = {
 export function drawEdge(points: readonly Position[], style: EdgeAppearance, palette: DiagramPalette): string {
   const { strokeStyle, state } = style;
   const width = edgeWidths[state];
-  const ink = state === "over" ? palette.over : state === "journey" ? palette.load : palette.edge;
+  const ink = state === "over" ? palette.over : state === "journey" ? palette.load : palette.connection;
   const path = roundedPath(shortenEnd(points, headLength(width) - 1));
   const stroke = (color: string, strokeWidth: number, attributes: string): string =>
     `<path d="${path}" fill="none" stroke="${color}" stroke-width="${num(strokeWidth)}"${attributes}/>`;

@@ -8,6 +8,7 @@ import { labelScaleAt, labelShapes } from "#src/core/design/geometry/label-shape
 import { placeLabels } from "#src/core/design/geometry/place-labels.ts";
 import { sceneOf } from "#src/core/design/geometry/scene.ts";
 import { edgeAppearance, indexReports } from "#src/core/metrics/appearance/edge-appearance.ts";
+import { machineCount, sheetCount } from "#src/core/metrics/appearance/node-appearance.ts";
 import { bottleneckOf } from "#src/core/metrics/headline-metrics.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 
@@ -42,7 +43,9 @@ export function findLayoutErrors(design: Design, report: AnalysisReport, zoom: n
   const shapes = shapesOfLabels(design, report, labelScaleAt(Math.ceil(50 / zoom) / 50));
   const { nodes } = indexReports(report);
   const decorations = [...scene.nodeBoxes].flatMap(([id, box]) => {
-    const sheets = Math.min(2, (nodes.get(id)?.instances ?? 1) - 1);
+    const node = design.nodes.get(id);
+    const kind = catalog.get(node?.kind ?? "");
+    const sheets = node && kind ? sheetCount(machineCount(node, kind, nodes.get(id)?.instances)) : 0;
     return decorationBoxes(box, { sheets, hasStep: false, hasTag: id === bottleneckOf(report) });
   });
   const placements = placeLabels(lines, shapes, [...elements.map(({ box }) => box), ...decorations], "leave-out");

@@ -1,47 +1,61 @@
 import type { Position } from "../document.ts";
 import { shortenEnd, tipOf } from "./arrow-heads.ts";
-import type { Box } from "./box.ts";
+import { type Box, overlaps } from "./box.ts";
 
 /** The parts of a card that stick out of its layout box. */
 export interface CardDecorations {
   /** The number of sheets stacked behind the card. */
   readonly sheets: number;
-  /** A journey step, on the left of the top edge. */
+  /** The journey step, on the left of the top edge. */
   readonly hasStep: boolean;
-  /** A status, such as "Bottleneck", on the right of the top edge. */
+  /** A status, such as "Bottleneck". It's on the right of the top edge, or below a compact card. */
   readonly hasTag: boolean;
+  /** The font size of a compact card, which scales its tags. Omitted for a full card. */
+  readonly compactFontSize?: number;
 }
 
 export const noDecorations: CardDecorations = { sheets: 0, hasStep: false, hasTag: false };
 
-/** Sizes in canvas units, which must match the card's CSS. `tagRise` is the height of a tag above the card. */
 const sheetOffset = 4;
-const tagRise = 17;
-const stepEnd = 88;
-const tagStart = 92;
 const arrowGap = 2;
+/** Half the width of an arrowhead. */
+const arrowRadius = 4;
 
-/** Returns the boxes around a card that labels must avoid. */
-export function decorationBoxes(card: Box, { sheets, hasStep, hasTag }: CardDecorations): readonly Box[] {
+/** Returns the boxes around a card that labels and arrowheads avoid. The sizes must match the card's CSS. */
+export function decorationBoxes(
+  card: Box,
+  { sheets, hasStep, hasTag, compactFontSize }: CardDecorations,
+): readonly Box[] {
   const { x, y, width, height } = card;
+  const em = compactFontSize ?? 13;
   const stack = sheets * sheetOffset;
-  return [
-    ...(sheets > 0 ? [{ x: x + stack, y: y - stack, width, height }] : []),
-    ...(hasStep ? [{ x, y: y - tagRise, width: stepEnd, height: tagRise }] : []),
-    ...(hasTag ? [{ x: x + tagStart, y: y - tagRise, width: width - tagStart, height: tagRise }] : []),
-  ];
+  const rise = compactFontSize === undefined ? 17 : 1.36 * em - 3;
+  const tag = { x: x + width - 6 - 7.4 * em, y: y - rise, width: 7.4 * em, height: rise };
+  const boxes: Box[] = [];
+  if (sheets > 0) boxes.push({ x: x + stack, y: y - stack, width, height });
+  if (hasStep) boxes.push({ x: x + 6, y: y - rise, width: 6.3 * em, height: rise });
+  if (hasTag) boxes.push(compactFontSize === undefined ? tag : { ...tag, y: y + height, height: 1.36 * em });
+  // A compact card shows its machine count on the top right corner.
+  if (sheets > 0 && compactFontSize !== undefined)
+    boxes.push({ x: x + width + 8 - 2.6 * em, y: y - rise, width: 2.6 * em, height: rise });
+  return boxes;
 }
 
 /** Ends a route just short of its target card, so that no sheet or tag hides the arrowhead. */
 export function endBeforeCard(
   points: readonly Position[],
-  card: Pick<Box, "x"> | undefined,
-  { sheets, hasStep, hasTag }: CardDecorations,
+  card: Box | undefined,
+  decorations: CardDecorations,
 ): readonly Position[] {
   const tip = tipOf(points);
   if (tip === null || card === undefined) return points;
-  const [isIntoTop, isIntoRight] = [tip.degrees === 90, Math.abs(tip.degrees) === 180];
-  const isUnderTag = isIntoTop && (tip.x - card.x < tagStart ? hasStep : hasTag);
-  const stack = isIntoTop || isIntoRight ? sheets * sheetOffset : 0;
-  return shortenEnd(points, arrowGap + (isUnderTag ? tagRise : stack));
+  const contact = { x: tip.x - arrowRadius, y: tip.y - 1, width: 2 * arrowRadius, height: 2 };
+  const depths = decorationBoxes(card, decorations)
+    .filter((box) => overlaps(box, contact))
+    .map((box) => {
+      if (tip.degrees === 90) return tip.y - box.y;
+      if (tip.degrees === -90) return box.y + box.height - tip.y;
+      return tip.degrees === 0 ? 0 : box.x + box.width - tip.x;
+    });
+  return shortenEnd(points, arrowGap + Math.max(0, ...depths));
 }

@@ -1,11 +1,15 @@
-import { type CardDecorations, noDecorations } from "#src/core/design/geometry/card-decorations.ts";
+import { catalog } from "#library/catalog.ts";
+import type { CardDecorations } from "#src/core/design/geometry/card-decorations.ts";
 import { liveStateOfEdgesInto, stateOfEdgesInto } from "#src/core/metrics/appearance/edge-appearance.ts";
+import { machineCount, sheetCount } from "#src/core/metrics/appearance/node-appearance.ts";
 import { bottleneckOf } from "#src/core/metrics/headline-metrics.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { journeyHighlightSlice } from "#src/editor/shared/journey-highlight.ts";
 import { playbackSlice } from "#src/editor/ui-store/playback.ts";
 import { defineSlice, uiStore } from "#src/editor/ui-store/ui-store.ts";
+import type { CanvasStore } from "../canvas-store.ts";
+import type { ScreenSize } from "../detail-levels.ts";
 import { nodeReport } from "../nodes/report-by-id.ts";
 
 type DecorationsByNode = ReadonlyMap<string, CardDecorations>;
@@ -13,19 +17,29 @@ type DecorationsByNode = ReadonlyMap<string, CardDecorations>;
 /** The stacks and tags that arrowheads and labels avoid. Equal values share one object, and plain cards have no entry. */
 export const cardDecorationsSlice = defineSlice<DecorationsByNode>(() => new Map());
 
-const interned: CardDecorations[] = [noDecorations];
+/** The font sizes of compact cards, as in card.module.css. */
+const compactFontSizes: { readonly [Size in ScreenSize]?: number } = { medium: 17, small: 22, least: 25 };
 
-function intern(sheets: number, hasStep: boolean, hasTag: boolean): CardDecorations {
-  const key = sheets * 4 + Number(hasStep) * 2 + Number(hasTag);
-  interned[key] ??= { sheets, hasStep, hasTag };
-  return interned[key];
+const interned = new Map<string, CardDecorations>();
+
+function intern(sheets: number, hasStep: boolean, hasTag: boolean, size: ScreenSize): CardDecorations {
+  const key = `${sheets} ${hasStep} ${hasTag} ${size}`;
+  const compactFontSize = compactFontSizes[size];
+  const value = interned.get(key) ?? {
+    sheets,
+    hasStep,
+    hasTag,
+    ...(compactFontSize !== undefined && { compactFontSize }),
+  };
+  interned.set(key, value);
+  return value;
 }
 
 /** Keeps `cardDecorationsSlice` up to date. Returns a function that stops it. */
-export function syncCardDecorations(session: Session): () => void {
+export function syncCardDecorations(canvas: CanvasStore, session: Session): () => void {
   const ui = uiStore(session);
   const update = (): void => {
-    const [before, after] = [ui.get(cardDecorationsSlice), collectDecorations(session)];
+    const [before, after] = [ui.get(cardDecorationsSlice), collectDecorations(session, canvas.getState().size)];
     const isSame = before.size === after.size && [...after].every(([id, value]) => before.get(id) === value);
     if (!isSame) ui.set(cardDecorationsSlice, after);
   };
@@ -34,6 +48,9 @@ export function syncCardDecorations(session: Session): () => void {
     session.store.subscribe((state, before) => {
       const isSame = state.design.nodes === before.design.nodes && state.report === before.report;
       if (!isSame || shouldShowMetrics(state) !== shouldShowMetrics(before)) update();
+    }),
+    canvas.subscribe((state, before) => {
+      if (state.size !== before.size) update();
     }),
     ui.subscribe(journeyHighlightSlice, update),
     ui.subscribe(playbackSlice, (state, before) => {
@@ -45,7 +62,8 @@ export function syncCardDecorations(session: Session): () => void {
   };
 }
 
-function collectDecorations(session: Session): DecorationsByNode {
+function collectDecorations(session: Session, size: ScreenSize): DecorationsByNode {
+  if (size === "far") return new Map();
   const state = session.store.getState();
   const report = shouldShowMetrics(state) ? state.report : null;
   const { live } = uiStore(session).get(playbackSlice);
@@ -55,9 +73,11 @@ function collectDecorations(session: Session): DecorationsByNode {
   for (const node of state.design.nodes.values()) {
     const [metrics, liveNode] = [nodeReport(report, node.id), live?.nodes.get(node.id)];
     const status = liveNode === undefined ? stateOfEdgesInto(metrics) : liveStateOfEdgesInto(liveNode);
-    const sheets = Math.min(2, (metrics?.instances ?? 1) - 1);
-    const value = intern(sheets, steps?.has(node.id) === true, node.id === bottleneck || status !== "normal");
-    if (value !== noDecorations) decorations.set(node.id, value);
+    const kind = catalog.get(node.kind);
+    const sheets =
+      kind === undefined || status === "down" ? 0 : sheetCount(machineCount(node, kind, metrics?.instances));
+    const [hasStep, hasTag] = [steps?.has(node.id) === true, node.id === bottleneck || status !== "normal"];
+    if (sheets > 0 || hasStep || hasTag) decorations.set(node.id, intern(sheets, hasStep, hasTag, size));
   }
   return decorations;
 }

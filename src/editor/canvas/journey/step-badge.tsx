@@ -31,7 +31,7 @@ export function StepBadge({ id }: { readonly id: string }) {
 
 function Badge({ label, latency, description, isHidden }: BadgeText) {
   const size = useCanvas((state) => state.size);
-  const hasLatency = latency !== "" && (size === "whole" || size === "medium");
+  const hasLatency = latency !== "" && size !== "least" && size !== "far";
   return (
     <span
       className={styles["badge"]}

@@ -1,0 +1,65 @@
+import { inspectorPane, paneSection } from "./support/analysis-pane.ts";
+import { openEmptyDesign } from "./support/canvas.ts";
+import { pointOn } from "./support/connections.ts";
+import { componentNode } from "./support/editor.ts";
+import { expect, test } from "./support/test.ts";
+
+test.use({ viewport: { width: 1440, height: 900 } });
+
+test("a journey can be added, traced, rerouted, and configured", async ({ page }) => {
+  await openEmptyDesign(page);
+  await page.keyboard.press("/");
+  await page.keyboard.insertText("users reads 2k/s -> api -> postgres, stripe");
+  await page.keyboard.press("Enter");
+  await expect(componentNode(page, "Stripe")).toBeVisible();
+  const section = paneSection(page, "Journeys");
+  const bar = page.getByRole("region", { name: "Selected journey" });
+  const payment = page.getByRole("group", { name: /^API to Stripe/ });
+  const steps = section.getByRole("list", { name: "Steps of Users: writes" }).getByRole("listitem");
+  const isInJourney = /in the selected journey/;
+
+  await test.step("a new journey writes, is selected, and has its rate focused", async () => {
+    await section.getByRole("button", { name: "Add journey" }).click();
+    await page.keyboard.type("50");
+    await expect(section.getByRole("textbox", { name: "Rate of Users: writes" })).toHaveValue("50");
+    await section.getByRole("textbox", { name: "p99 SLO of Users: writes" }).fill("10");
+    await expect(section.getByRole("img", { name: "Misses its latency SLO" })).toBeVisible();
+    await expect(steps).toHaveText([/^1 API/, /^2 PostgreSQL/, /^3 Stripe.*slowest/]);
+    await expect(bar).toContainText(/3 steps add up to \d+.ms mean latency/);
+    await expect(componentNode(page, "Stripe").getByRole("img", { name: /^Step 3 adds/ })).toBeVisible();
+  });
+
+  await test.step("a click removes a connection after a hint, and the toast undoes that", async () => {
+    const { x, y } = await pointOn(payment, 0.9);
+    await page.mouse.move(x, y);
+    await expect(page.getByRole("tooltip")).toContainText("Click to remove from Users: writes");
+    await page.mouse.click(x, y);
+    await expect(steps).toHaveCount(2);
+    await expect(payment).not.toHaveAccessibleName(isInJourney);
+    await page.getByRole("region", { name: "Messages" }).getByRole("button", { name: "Undo" }).click();
+    await expect(steps).toHaveCount(3);
+  });
+
+  await test.step("Shift+click only selects a connection, and J toggles it", async () => {
+    const { x, y } = await pointOn(payment, 0.9);
+    await page.keyboard.down("Shift");
+    await page.mouse.click(x, y);
+    await page.keyboard.up("Shift");
+    await expect(bar.getByRole("button", { name: "Remove from journey" })).toBeVisible();
+    await page.keyboard.press("j");
+    await expect(payment).not.toHaveAccessibleName(isInJourney);
+    await bar.getByRole("button", { name: "Add to journey" }).click();
+    await expect(payment).toHaveAccessibleName(isInJourney);
+  });
+
+  await test.step("the inspector switches the journey to a fixed number of users", async () => {
+    await bar.getByRole("button", { name: /^Journey/ }).click();
+    await page.getByRole("menuitem", { name: "Journey settings" }).click();
+    const inspector = inspectorPane(page);
+    await inspector.getByRole("button", { name: "Workload", exact: true }).click();
+    await inspector.getByLabel("Workload model").selectOption({ label: "Closed: users with think time" });
+    await expect(section.getByRole("textbox", { name: "Users of Users: writes" })).toHaveValue("100");
+    await inspector.getByRole("button", { name: "Remove journey" }).click();
+    await expect(bar).toHaveCount(0);
+  });
+});
