@@ -12,11 +12,17 @@ export function PaneNote({ children }: { readonly children: ReactNode }) {
   return <p className={styles["note"]}>{children}</p>;
 }
 
+interface PaneDetailsProps {
+  readonly summary: string;
+  readonly startsOpen?: boolean;
+  readonly children: ReactNode;
+}
+
 /** Rarely needed content, which mounts only while it's expanded. */
-export function PaneDetails({ summary, children }: { readonly summary: string; readonly children: ReactNode }) {
-  const [isOpen, setOpen] = useState(false);
+export function PaneDetails({ summary, startsOpen = false, children }: PaneDetailsProps) {
+  const [isOpen, setOpen] = useState(startsOpen);
   return (
-    <details className={styles["details"]} onToggle={(event) => setOpen(event.currentTarget.open)}>
+    <details className={styles["details"]} open={isOpen} onToggle={(event) => setOpen(event.currentTarget.open)}>
       <summary>
         <ChevronRight size={13} aria-hidden="true" />
         {summary}

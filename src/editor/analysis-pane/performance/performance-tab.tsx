@@ -3,8 +3,9 @@ import { journeyName } from "#src/core/design/names.ts";
 import { selectedOrWorstJourney } from "#src/core/metrics/worst-journey.ts";
 import { formatCompactDuration } from "#src/core/util/format-compact.ts";
 import { AddTrafficButton } from "#src/editor/shared/add-traffic-button.tsx";
+import { selectJourney } from "#src/editor/shared/select-journey.ts";
 import { selectedJourneySlice } from "#src/editor/ui-store/pane-slices.ts";
-import { uiStore, useUi } from "#src/editor/ui-store/ui-store.ts";
+import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { EmptyState } from "#src/editor/widgets/empty-state.tsx";
 import { SelectField } from "#src/editor/widgets/select-field.tsx";
@@ -70,7 +71,7 @@ function JourneySelect({ design, report, journey }: JourneyViewProps) {
         hideLabel
         value={journey.id}
         options={report.journeys.map(({ id }) => ({ value: id, label: journeyName(design, id) }))}
-        onChange={(id) => uiStore(session).set(selectedJourneySlice, id)}
+        onChange={(id) => selectJourney(session, id)}
       />
     </div>
   );
