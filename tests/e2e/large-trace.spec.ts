@@ -20,7 +20,7 @@ function buildTraceDesign(): string {
 
 test("a design with large arrival traces saves and reopens", async ({ page }) => {
   await page.goto("/");
-  await expect(page.getByRole("heading", { name: "Draw a system and see how it scales" })).toBeVisible();
+  await expect(page.getByRole("heading", { name: /^Design a system/ })).toBeVisible();
   await dropFile(page, "replay.plimsoll.json", buildTraceDesign());
   await expect(designName(page)).toHaveValue("Replay of a sale", { timeout: 30_000 });
   await expect(savedIndicator(page)).toBeVisible();

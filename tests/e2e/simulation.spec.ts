@@ -3,7 +3,7 @@ import { join } from "node:path";
 import type { Locator, Page } from "@playwright/test";
 import { runCli } from "../support/run-cli.ts";
 import { expectAccessible } from "./support/accessibility.ts";
-import { detailPage, openPage, openTab } from "./support/analysis-pane.ts";
+import { metricTile, openSection } from "./support/analysis-pane.ts";
 import {
   captureDownload,
   componentNode,
@@ -21,12 +21,24 @@ const template = "Three-tier web application in two zones";
 const longTimeout = { timeout: 45_000 };
 
 function panel(page: Page): Locator {
-  return detailPage(page, "Simulation");
+  return page.getByRole("dialog", { name: "Simulation details" });
+}
+
+function player(page: Page): Locator {
+  return page.getByRole("region", { name: "Simulation", exact: true });
+}
+
+const playhead = (page: Page): Locator => page.getByRole("slider", { name: "Playback position" });
+const successChart = (page: Page): Locator => player(page).getByRole("figure", { name: "Successful requests" });
+
+async function openDetails(page: Page): Promise<void> {
+  await runCommand(page, "Show simulation details");
+  await expect(panel(page)).toBeVisible();
 }
 
 async function openSimulation(page: Page): Promise<void> {
   await openTemplate(page, template);
-  await openPage(page, "Simulation");
+  await openDetails(page);
 }
 
 async function fillIn(page: Page, field: string, value: string): Promise<void> {
@@ -45,10 +57,9 @@ async function run(page: Page): Promise<void> {
   ).toBeVisible(longTimeout);
 }
 
-async function watch(page: Page): Promise<void> {
-  await panel(page).getByRole("button", { name: "Watch", exact: true }).click();
-  await expect(page.getByRole("region", { name: "Simulation playback" })).toBeVisible();
-  await expect(panel(page).getByRole("heading", { name: /requests completed/ })).toBeVisible(longTimeout);
+async function simulate(page: Page): Promise<void> {
+  await page.getByRole("button", { name: "Simulate", exact: true }).first().click();
+  await expect(successChart(page)).toContainText(/of [\d,]+ req\/s/u, longTimeout);
 }
 
 test("simulation results are compared with the analytic model and with an earlier run", async ({ page }) => {
@@ -72,21 +83,22 @@ test("simulation results are compared with the analytic model and with an earlie
     const subjectPicker = panel(page).getByRole("combobox", { name: "Show metrics for" });
     await subjectPicker.selectOption({ label: "Application A" });
     await expect(panel(page).getByRole("row", { name: /^Busy servers / })).toContainText(/\d%/u);
+    await page.keyboard.press("Escape");
 
-    const requests = panel(page).getByRole("grid").filter({ hasText: "Arrived at" });
+    const traces = await openSection(page, "Traces");
+    const requests = traces.getByRole("grid").filter({ hasText: "Arrived at" });
     await requests.getByRole("row").nth(2).click();
     await expect(requests.getByRole("row").nth(2)).toHaveAttribute("aria-selected", "true");
-    const steps = panel(page).getByRole("list", { name: "Request spans" });
+    const steps = traces.getByRole("list", { name: "Request spans" });
     await expect(steps.getByRole("listitem").nth(1)).toContainText(/queueing .*, service /);
-    await panel(page)
-      .getByRole("region", { name: "Request traces" })
-      .getByRole("button", { name: "Show as table" })
-      .click();
-    await expect(panel(page).getByRole("table", { name: "Request spans" })).toContainText("Queueing");
+    await traces.getByRole("button", { name: "Show as table" }).click();
+    await expect(traces.getByRole("table", { name: "Request spans" })).toContainText("Queueing");
   });
 
   await test.step("two runs appear side by side", async () => {
     await loadSlider(page).press("PageUp");
+    await openDetails(page);
+    await expect(panel(page).getByText("These results are out of date")).toBeVisible();
     await panel(page).getByRole("button", { name: "Run", exact: true }).click();
     await expect(panel(page)).toContainText(/at 2× peak load/u, longTimeout);
     await expect(panel(page).getByRole("heading", { name: /requests completed, p99/ })).toBeVisible(longTimeout);
@@ -126,51 +138,55 @@ test("the browser and the CLI produce identical simulation results", async ({ pa
   expect(actual).toEqual(expected);
 });
 
-test("failing a component during a live simulation raises the error rate until it recovers", async ({ page }) => {
-  await openSimulation(page);
-  await watch(page);
-  await expect(componentNode(page, "Database")).toHaveAccessibleName(/queued/);
-  await componentNode(page, "Database").click();
-  await expect(panel(page)).toBeVisible();
-  const faultPanel = panel(page).getByRole("region", { name: "Inject a failure" });
-  await expect(faultPanel.getByRole("combobox", { name: "Target" })).toHaveValue(/./);
-  await faultPanel.getByRole("radio", { name: "Permanent" }).check();
-  await faultPanel.getByRole("button", { name: "Take down" }).click();
-  await expect(panel(page).getByRole("list", { name: "Event log" })).toContainText("Database is down", longTimeout);
-  await expect(componentNode(page, "Database")).toHaveAccessibleName(/failed/, longTimeout);
-  await expect(panel(page).getByRole("figure", { name: /^Errors of/ })).toBeVisible(longTimeout);
-  await expect(panel(page).getByRole("heading", { level: 2 })).toHaveText(/^Failing: [1-8]?\d[.%]/u, longTimeout);
+test("failing a component during a simulation raises the error rate until it recovers", async ({ page }) => {
+  await openTemplate(page, template);
+  await simulate(page);
+  const database = componentNode(page, "Database");
+  await expect(successChart(page)).toHaveAttribute("data-alert", "false");
+  await player(page).getByRole("button", { name: "Inject failure" }).click();
+  await page.getByRole("combobox", { name: "Target" }).selectOption({ label: "Database" });
+  await page.getByRole("button", { name: "Inject", exact: true }).click();
+  await expect(player(page).getByRole("heading")).toContainText("Database outage");
+  await expect(database).toHaveAccessibleName(/down/i, longTimeout);
+  await expect(successChart(page)).toHaveAttribute("data-alert", "true", longTimeout);
+  await expect(metricTile(page, "Success rate")).toContainText("% errors");
 
-  await faultPanel.getByRole("button", { name: "Recover" }).click();
-  await expect(panel(page).getByRole("list", { name: "Event log" })).toContainText("Database recovered", longTimeout);
+  await player(page).getByRole("button", { name: "Recover" }).click();
+  await expect(player(page).getByRole("status")).toContainText("Database recovered", longTimeout);
+  await expect(successChart(page)).toHaveAttribute("data-alert", "false", longTimeout);
 
-  const playbackSlider = page.getByRole("slider", { name: "Playback position" });
-  await playbackSlider.press("Home");
-  await expect(page.getByRole("button", { name: "Live" })).toHaveAttribute("aria-pressed", "false");
-  await expect(componentNode(page, "Database")).not.toHaveAccessibleName(/failed/);
-  await page.getByRole("button", { name: "Live" }).click();
-  await panel(page).getByRole("button", { name: "Finish and measure" }).click();
-  await expect(panel(page)).toContainText("the analytic model covers only steady states", longTimeout);
-  await page.getByRole("button", { name: "Close player" }).click();
-  await expect(loadSlider(page)).toBeVisible();
+  await test.step("the details have the event log", async () => {
+    await openDetails(page);
+    await expect(panel(page).getByRole("list", { name: "Event log" })).toContainText("Database is down");
+    await expect(panel(page).getByRole("figure", { name: /^Errors of/ })).toBeVisible();
+    await panel(page).getByRole("button", { name: "Finish and measure" }).click();
+    await expect(panel(page)).toContainText("the analytic model covers only steady states", longTimeout);
+    await page.keyboard.press("Escape");
+    await player(page).getByRole("button", { name: "Stop" }).click();
+    await expect(loadSlider(page)).toBeVisible();
+  });
 
-  await test.step("a run includes the active what-if, and closing the player ends the run", async () => {
-    const outOfDate = panel(page).getByText("These results are out of date");
-    await componentNode(page, "Database").press("x");
-    await expect(outOfDate).toBeVisible();
-    await watch(page);
-    await expect(outOfDate).toBeHidden();
-    await expect(panel(page).getByRole("heading", { level: 2 })).toHaveText(/^Failing: /, longTimeout);
-    await expect(panel(page)).toContainText("what-if “Database is down”");
-    await page.getByRole("button", { name: "End simulation" }).click();
-    await expect(panel(page).getByRole("button", { name: "Run", exact: true })).toBeVisible();
+  await test.step("an outage starts after 10 s, an edit restarts it, and Escape ends it", async () => {
+    await database.click({ button: "right" });
+    await page.getByRole("menuitem", { name: "Simulate outage" }).click();
+    await expect(successChart(page)).toHaveAttribute("data-alert", "false");
+    await runCommand(page, "Duplicate selection");
+    await expect(page.getByText("The design changed, so the simulation restarted.")).toBeVisible();
+    await player(page).getByRole("radio", { name: "10×" }).check();
+    await expect(database).toHaveAccessibleName(/down/i, longTimeout);
+    await playhead(page).press("Home");
+    await expect(database).not.toHaveAccessibleName(/down/i);
+    await page.keyboard.press("Escape");
+    await expect(player(page)).toHaveCount(0);
+    await expect(metricTile(page, "Max throughput")).toBeVisible();
   });
 });
 
 test("a run can be paused and stopped", async ({ page }) => {
   await openSimulation(page);
   await fillIn(page, "Simulated time", "600");
-  await runCommand(page, "Run simulation");
+  await page.keyboard.press("Escape");
+  await runCommand(page, "Run measured simulation");
   await expect(panel(page).getByRole("progressbar", { name: "Simulating" })).toHaveAttribute(
     "aria-valuenow",
     /./,
@@ -186,8 +202,9 @@ test("a run can be paused and stopped", async ({ page }) => {
 });
 
 test("a scenario can be edited on its timeline", async ({ page }) => {
-  await openSimulation(page);
-  const scenarioPanel = panel(page).getByRole("region", { name: "Failure scenario" });
+  await openTemplate(page, template);
+  await openSection(page, "Blast radius");
+  const scenarioPanel = page.getByRole("region", { name: "Saved scenarios" });
 
   await test.step("edits can be undone and survive a reload", async () => {
     await scenarioPanel.getByRole("button", { name: "New scenario" }).click();
@@ -211,10 +228,9 @@ test("a scenario can be edited on its timeline", async ({ page }) => {
     await expect(savedIndicator(page)).toBeVisible();
 
     await page.reload();
-    await openPage(page, "Simulation");
-    await scenarioPanel
-      .getByRole("combobox", { name: "Scenario", exact: true })
-      .selectOption({ label: "Black Friday" });
+    await openSection(page, "Blast radius");
+    const toggle = scenarioPanel.getByRole("button", { name: "Black Friday", exact: true });
+    await toggle.click();
     await expect(
       scenarioPanel.getByRole("list", { name: "Effects of Black Friday" }).getByRole("listitem"),
     ).toHaveCount(2);
@@ -225,8 +241,11 @@ test("a scenario can be edited on its timeline", async ({ page }) => {
         effects: [{ type: "traffic", amount: 4, atMs: 5000, forMs: 20000 }, expect.objectContaining({ type: "down" })],
       }),
     );
+    await scenarioPanel.getByRole("button", { name: "Simulate Black Friday" }).click();
+    await expect(player(page).getByRole("heading")).toContainText("Black Friday");
+    await page.keyboard.press("Escape");
     await scenarioPanel.getByRole("button", { name: "Remove Black Friday" }).click();
-    await expect(scenarioPanel.getByRole("combobox", { name: "Scenario", exact: true })).toHaveValue("");
+    await expect(toggle).toHaveCount(0);
   });
 
   await test.step("dragging moves or resizes an effect", async () => {
@@ -244,6 +263,7 @@ test("a scenario can be edited on its timeline", async ({ page }) => {
 });
 
 async function dragBy(page: Page, handle: Locator, fraction: number, shift: number): Promise<void> {
+  await handle.scrollIntoViewIfNeeded();
   const box = await handle.boundingBox();
   if (box === null) throw new Error("The drag handle isn't visible");
   const at = { x: box.x + box.width * fraction, y: box.y + box.height / 2 };
@@ -260,33 +280,25 @@ async function setField(within: Locator, name: string, value: string): Promise<v
   await box.press("Enter");
 }
 
-test("a live simulation supports fault injection and replay by keyboard", { tag: "@prove" }, async ({ page }) => {
-  await openSimulation(page);
-  await page.keyboard.press("Control+K");
-  await page.keyboard.type("Watch simulation");
-  await page.keyboard.press("Enter");
-  await expect(panel(page).getByRole("heading", { name: /requests completed/ })).toBeVisible(longTimeout);
-  await page.keyboard.press("Control+K");
-  await page.keyboard.type("Database");
-  await page.keyboard.press("Enter");
+test("a simulation supports fault injection and replay by keyboard", { tag: "@prove" }, async ({ page }) => {
+  await openTemplate(page, template);
+  await page.getByRole("button", { name: "Simulate", exact: true }).press("Enter");
+  await expect(player(page).getByRole("button", { name: "Pause" })).toBeFocused();
+  await expect(successChart(page)).toContainText("req/s", longTimeout);
+  await runCommand(page, "Database");
   await expect(componentNode(page, "Database")).toBeFocused();
-  await page.keyboard.press("Control+K");
-  await page.keyboard.type("Fail 50% of requests");
-  await page.keyboard.press("Enter");
-  await expect(panel(page).getByRole("list", { name: "Event log" })).toContainText(
-    /50% of requests to Database fail/u,
-    longTimeout,
-  );
-  const playbackSlider = page.getByRole("slider", { name: "Playback position" });
-  await playbackSlider.focus();
-  await page.keyboard.press("Home");
-  await expect(playbackSlider).toHaveAttribute("aria-valuetext", /^0\sms of/u);
+  await runCommand(page, "Fail 50% of requests");
+  await expect(player(page).getByRole("status")).toContainText("50% of requests to Database fail", longTimeout);
+  await playhead(page).press("Home");
+  await expect(playhead(page)).toHaveAttribute("aria-valuetext", /^0\ss of/u);
   await page.keyboard.press("ArrowRight");
-  await expect(playbackSlider).toHaveAttribute("aria-valuetext", /^1\ss of/u);
+  await expect(playhead(page)).toHaveAttribute("aria-valuetext", /^1\ss of/u);
   await page.keyboard.press("Shift+Tab");
-  await expect(page.getByRole("button", { name: "Play" })).toBeFocused();
+  await expect(player(page).getByRole("button", { name: "Play" })).toBeFocused();
   await page.keyboard.press("Enter");
-  await expect(playbackSlider).toHaveAttribute("aria-valuetext", /^[2-9][\d.]*\ss of/u, longTimeout);
+  await expect(playhead(page)).toHaveAttribute("aria-valuetext", /^[2-9]\ss of/u, longTimeout);
+  await page.keyboard.press("Escape");
+  await expect(page.getByRole("button", { name: "Simulate", exact: true })).toBeFocused();
 });
 
 test.describe("with reduced motion", () => {
@@ -294,31 +306,29 @@ test.describe("with reduced motion", () => {
 
   test("requests are not animated, and metrics still update during an outage", async ({ page }) => {
     await openTemplate(page, template);
-    const load = await openTab(page, "Load");
-    await load.getByRole("combobox", { name: "Scenario" }).selectOption("Web server A fails");
-    await load.getByRole("button", { name: "Start live simulation" }).click();
-    await expect(componentNode(page, "Database")).toHaveAccessibleName(/queued/, longTimeout);
-    await expect(componentNode(page, "Web server A")).toHaveAccessibleName(/failed/, longTimeout);
-    const canvas = page.getByRole("region", { name: "Canvas" });
-    await expect(canvas.locator("canvas")).toHaveCount(0);
-    const playbackSlider = page.getByRole("slider", { name: "Playback position" });
-    await expect(playbackSlider).not.toHaveAttribute("aria-valuenow", "0", longTimeout);
+    await simulate(page);
+    await componentNode(page, "Web server A").click();
+    await page.keyboard.press("x");
+    await expect(componentNode(page, "Web server A")).toHaveAccessibleName(/down/i, longTimeout);
+    await expect(page.getByRole("region", { name: "Canvas" }).locator("canvas")).toHaveCount(0);
+    await expect(playhead(page)).not.toHaveAttribute("aria-valuenow", "0");
   });
 });
 
 test("the simulation has no accessibility violations", { tag: "@prove" }, async ({ page }) => {
-  // This test runs two full-page scans, two panel scans, and a simulation, possibly on a busy machine.
+  // This test runs three scans and two simulations, possibly on a busy machine.
   test.slow();
   await openSimulation(page);
-  await expectAccessible(page, "before");
-  await panel(page).getByRole("button", { name: "New scenario" }).click();
-  await expectAccessible(page, "with a scenario", "[role=tabpanel]");
-  await panel(page).getByRole("combobox", { name: "Scenario", exact: true }).selectOption("");
   await run(page);
-  await expectAccessible(page, "measured", "[role=tabpanel]");
-  await watch(page);
-  await componentNode(page, "Database").click();
-  await panel(page).getByRole("button", { name: "Take down" }).click();
-  await expect(panel(page).getByRole("list", { name: "Event log" })).toContainText("Database is down", longTimeout);
-  await expectAccessible(page, "watched");
+  await expectAccessible(page, "measured", "dialog");
+  await page.keyboard.press("Escape");
+  await openSection(page, "Blast radius");
+  await page.getByRole("button", { name: "New scenario" }).click();
+  await expectAccessible(page, "with a scenario", "[role=tabpanel]");
+  await page.getByRole("button", { name: "Simulate Scenario 1" }).click();
+  await player(page).getByRole("radio", { name: "10×" }).check();
+  await expect(player(page).getByRole("status")).toContainText("is down", longTimeout);
+  await player(page).getByRole("button", { name: "Pause" }).click();
+  await player(page).getByRole("button", { name: "Inject failure" }).click();
+  await expectAccessible(page, "playing");
 });

@@ -26,10 +26,10 @@ export function formatFailureType({ type, amount }: ScenarioEffect): string {
   }
 }
 
-/** For example: "Seat cache outage", or "Seat cache outage and 2 more". */
-export function formatFailures(design: Design, effects: readonly ScenarioEffect[]): string {
+/** For example: "Seat cache outage", or "Seat cache outage and 2 more". Returns null if there are no effects. */
+export function formatFailures(design: Design, effects: readonly ScenarioEffect[]): string | null {
   const [first, ...others] = new Set(effects.map((effect) => formatFailure(design, effect)));
-  if (first === undefined) return "normal operation";
+  if (first === undefined) return null;
   return others.length === 0 ? first : `${first} and ${others.length} more`;
 }
 

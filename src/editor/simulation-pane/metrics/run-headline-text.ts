@@ -70,10 +70,10 @@ export function buildRunHeadline(design: Design, run: SimulationRun, journey: st
 /** For example: "2× peak load, scenario “Black Friday”, what-if “Redis is down”". */
 export function formatConditions(design: Design, run: SimulationRun): string {
   const { load, scenario, whatIf } = run.config.options;
-  const hasUnsavedEffects = scenario === null && run.effects.length > 0;
+  const failures = scenario === null ? (run.config.title ?? formatFailures(design, run.effects)) : null;
   return [
     `${formatMultiple(load)} peak load`,
-    ...(hasUnsavedEffects ? [`“${run.config.title ?? formatFailures(design, run.effects)}”`] : []),
+    ...(failures === null ? [] : [`“${failures}”`]),
     ...(run.config.fixedDesign === undefined ? [] : ["with a fix"]),
     ...(scenario === null ? [] : [`scenario “${design.scenarios.get(scenario)?.name ?? scenario}”`]),
     ...(whatIf === undefined ? [] : [`what-if “${whatIf.map((effect) => describeEffect(design, effect)).join(", ")}”`]),

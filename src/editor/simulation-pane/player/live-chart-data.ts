@@ -10,13 +10,15 @@ export interface ChartSample {
 
 export interface LiveChartData {
   readonly title: string;
+  /** Replaces the title in a narrow player. */
+  readonly shortTitle?: string;
   /** The value at the playhead, and the text after it. */
   readonly valueText: string;
   readonly note: string;
   /** One sample per time series point, up to the playhead. */
   readonly samples: readonly ChartSample[];
   /** A dashed line: either a constant or one value per sample. */
-  readonly reference: { readonly label: string; readonly values: readonly number[] } | null;
+  readonly reference: { readonly label: string; readonly isLabelBelow?: true; readonly values: readonly number[] } | null;
   readonly formatTick: (value: number) => string;
 }
 
@@ -35,14 +37,16 @@ export function successChart(points: readonly SeriesPoint[]): LiveChartData {
   const totals = trafficSeries(points).map(({ total }) => total);
   const now: LiveTraffic | undefined = totals.at(-1);
   return {
-    title: now?.status === "falling-behind" ? "Successful (backlog grows)" : "Successful requests",
+    title: "Successful requests",
+    shortTitle: "Successful",
     valueText: now === undefined ? NO_VALUE : formatCount(now.successfulPerSecond),
     note: now === undefined ? "" : `of ${formatCount(now.offeredPerSecond)} req/s`,
     samples: totals.map(({ successfulPerSecond, status }) => ({
       value: successfulPerSecond,
       isAlert: status !== "ok",
     })),
-    reference: { label: "Offered", values: totals.map(({ offeredPerSecond }) => offeredPerSecond) },
+    reference: { label: now?.status === "falling-behind" ? "Offered (the rest are queueing)" : "Offered",
+ isLabelBelow: true, values: totals.map(({ offeredPerSecond }) => offeredPerSecond) },
     formatTick: (rate) => (rate >= 1000 && rate < 1e6 ? `${formatCount(rate / 1000)}k` : formatCount(rate)),
   };
 }

@@ -15,7 +15,7 @@ interface LiveChartProps {
 
 /** A small chart with its current value. Positions are percentages, so it needs no measurements. */
 export function LiveChart({ data, periods, totalMs, pointMs }: LiveChartProps) {
-  const { title, valueText, note, samples, reference, formatTick } = data;
+  const { title, shortTitle = title, valueText, note, samples, reference, formatTick } = data;
   const gradientId = useId();
   const { max, ticks } = fitAxis([...samples.flatMap(({ value }) => value ?? []), ...(reference?.values ?? [])]);
   const xAt = (ms: number): number => Math.min(100, (ms / totalMs) * 100);
@@ -30,7 +30,8 @@ export function LiveChart({ data, periods, totalMs, pointMs }: LiveChartProps) {
   return (
     <figure className={styles["chart"]} aria-label={title} data-alert={last?.isAlert === true}>
       <figcaption>
-        <span className={styles["title"]}>{title}</span> <b>{valueText}</b> <span>{note}</span>
+        <span className={styles["title"]}>{title}</span>
+        <span className={styles["shortTitle"]}>{shortTitle}</span> <b>{valueText}</b> <span>{note}</span>
       </figcaption>
       <div className={styles["plot"]} aria-hidden="true">
         <svg viewBox="0 0 100 100" preserveAspectRatio="none" aria-hidden="true">
@@ -63,7 +64,7 @@ export function LiveChart({ data, periods, totalMs, pointMs }: LiveChartProps) {
           </span>
         ))}
         {firstReference === undefined ? null : (
-          <span className={styles["referenceLabel"]} data-below={referenceY < 25} style={{ top: `${referenceY}%` }}>
+          <span className={styles["referenceLabel"]} data-below={reference?.isLabelBelow === true && referenceY < 60} style={{ top: `${referenceY}%` }}>
             {reference?.label}
           </span>
         )}

@@ -79,16 +79,18 @@ function PlayButton() {
 function Title() {
   const config = useShownRun((run) => run.config);
   const effects = useShownRun((run) => run.effects) ?? [];
-  const subject = useSession(
+  const failures = useSession(
     ({ design }) =>
       config?.title ??
       design.scenarios.get(config?.options.scenario ?? "")?.name ??
       formatFailures(config?.fixedDesign ?? design, [...(config?.options.whatIf ?? []), ...effects]),
   );
   const load = config?.options.load ?? 1;
+  const loadText = load === 1 ? "peak load" : `${formatMultiple(load)} load`;
+  const subject = failures ?? loadText;
   const conditions = [
     ...(config?.fixedDesign === undefined || config.title !== undefined ? [] : ["with fix"]),
-    ...(load === 1 ? [] : [`at ${formatMultiple(load)} load`]),
+    ...(load === 1 || failures === null ? [] : [`at ${loadText}`]),
   ].join(" ");
   return (
     <h2 className={styles["title"]} title={`Simulating ${subject} ${conditions}`.trim()}>
