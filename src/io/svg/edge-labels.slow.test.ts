@@ -9,23 +9,24 @@ import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { reportOf, templateDesign } from "#tests/support/io/sample-designs.ts";
 import { readXml } from "#tests/support/io/xml.ts";
 import { templates } from "../templates/templates.ts";
-import { palettes } from "./palette.ts";
 import { renderSvg } from "./render-svg.ts";
 
 const options = { theme: "light", background: false, withSource: false } as const;
 
-/** Returns the boxes of the nodes and edge labels in the SVG. */
+/** Returns the boxes of the cards, their stacked sheets, and the edge labels in the SVG. */
 function renderedBoxes(svg: string): { readonly nodes: readonly Box[]; readonly labels: readonly Box[] } {
   const boxes = readXml(svg)
     .filter(({ name }) => name === "rect")
     .map(({ attributes }) => {
       const of = (key: string) => Number(attributes.get(key));
       const box: Box = { x: of("x"), y: of("y"), width: of("width"), height: of("height") };
-      return { box, radius: attributes.get("rx"), fill: attributes.get("fill") };
+      return { box, radius: attributes.get("rx") };
     });
   return {
-    nodes: boxes.filter(({ radius }) => radius === "8").map(({ box }) => box),
-    labels: boxes.filter(({ fill }) => fill === palettes.light.canvas).map(({ box }) => box),
+    nodes: boxes
+      .filter(({ box }) => box.width > 190 && box.width <= 196 && box.height > 72 && box.height <= 78)
+      .map(({ box }) => box),
+    labels: boxes.filter(({ radius }) => radius === "11").map(({ box }) => box),
   };
 }
 

@@ -4,6 +4,12 @@ import type { Catalog } from "#src/core/compile/resolved-design.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
+import {
+  type CardDecorations,
+  decorationBoxes,
+  endBeforeCard,
+  noDecorations,
+} from "#src/core/design/geometry/card-decorations.ts";
 import { titleBox, titleIconWidth, titleInset, titleSizes } from "#src/core/design/geometry/container-title.ts";
 import { routeEdges } from "#src/core/design/geometry/edge-routing.ts";
 import { type LabelShape, labelShapes } from "#src/core/design/geometry/label-shapes.ts";
@@ -12,6 +18,7 @@ import { sceneOf } from "#src/core/design/geometry/scene.ts";
 import { truncateToWidth } from "#src/core/design/geometry/wrap-text.ts";
 import { openRisksOf } from "#src/core/findings/open-risks.ts";
 import {
+  type CardAppearance,
   cardAppearance,
   downAppearance,
   sketchAppearance,
@@ -25,6 +32,7 @@ import {
   plainEdgeAppearance,
 } from "#src/core/metrics/appearance/edge-appearance.ts";
 import { isGroup } from "#src/core/metrics/appearance/is-group.ts";
+import { sheetCount } from "#src/core/metrics/appearance/node-appearance.ts";
 import { bottleneckOf } from "#src/core/metrics/headline-metrics.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { embedInSvg } from "../embedded-design.ts";
@@ -102,15 +110,9 @@ export function renderSvg(
   const edgeStyles = new Map<string, EdgeAppearance>();
   for (const edge of design.edges.values()) {
     const style = edgeAppearance(scene.design, edge, kindOf, index.edges.get(edge.id), index.nodes.get(edge.target));
-    edgeStyles.set(edge.id, isSketch ? plainEdgeAppearance(edge, style) : style);
+    const shown = isSketch ? plainEdgeAppearance(edge, style) : style;
+    edgeStyles.set(edge.id, options.downNodeIds?.has(edge.target) === true ? { ...shown, state: "down" } : shown);
   }
-  const labels = placeLabels(new Map([...routes].map(([id, { points }]) => [id, points])), labelsOf(edgeStyles), [
-    ...scene.nodeBoxes.values(),
-    ...containers.map(({ titleBounds }) => titleBounds),
-    ...scene.annotations.flatMap(({ annotation, box }) =>
-      annotation.type === "note" || annotation.type === "text" ? [box] : [],
-    ),
-  ]);
   const fullReport = !isSketch && report !== null && "risks" in report ? report : null;
   const cards = [...scene.nodeBoxes].flatMap(([id, box]): readonly (DrawnCard & { readonly box: Box })[] => {
     const node = scene.design.nodes.get(id);
@@ -128,6 +130,16 @@ export function renderSvg(
     return [{ box, node, logo, card: options.downNodeIds?.has(id) === true ? downAppearance(card) : card }];
   });
   const level = options.isOverview === true ? "small" : "whole";
+  const decorations = new Map(cards.map(({ node, card }) => [node.id, cardDecorations(card, level)]));
+  const decorationsOf = (id: string): CardDecorations => decorations.get(id) ?? noDecorations;
+  const labels = placeLabels(new Map([...routes].map(([id, { points }]) => [id, points])), labelsOf(edgeStyles), [
+    ...scene.nodeBoxes.values(),
+    ...cards.flatMap(({ node, box }) => decorationBoxes(box, decorationsOf(node.id))),
+    ...containers.map(({ titleBounds }) => titleBounds),
+    ...scene.annotations.flatMap(({ annotation, box }) =>
+      annotation.type === "note" || annotation.type === "text" ? [box] : [],
+    ),
+  ]);
   const nodeElements = cards.flatMap((drawn) => {
     const { box, node, card } = drawn;
     const severity = openRisksOf(fullReport?.risks, node.id)[0]?.severity ?? null;
@@ -149,8 +161,9 @@ export function renderSvg(
     ...containers.map((container) => drawContainer(container, palette)),
     ...scene.annotations.map((annotation) => drawAnnotation(annotation, palette, colorPalettes[options.theme])),
     ...[...routes].map(([id, { points }]) => {
-      const style = edgeStyles.get(id);
-      return style === undefined ? "" : drawEdge(points, style, palette);
+      const [style, target = ""] = [edgeStyles.get(id), design.edges.get(id)?.target];
+      const line = endBeforeCard(points, scene.nodeBoxes.get(target), decorationsOf(target));
+      return style === undefined ? "" : drawEdge(line, style, palette);
     }),
     ...nodeElements,
     ...[...(options.isOverview ? [] : labels)].map(([id, place]) =>
@@ -185,6 +198,11 @@ function drawContainer(container: DrawnContainer, palette: DiagramPalette): stri
     svgText(x + titleIconWidth(size), y + size, title, { size, ink: palette.muted }),
     "</g>",
   ].join("");
+}
+
+function cardDecorations(card: CardAppearance, level: "small" | "whole"): CardDecorations {
+  const sheets = card.state === "down" ? 0 : sheetCount(card.machineCount);
+  return { sheets, hasStep: false, hasTag: tagOf(card) !== null, ...(level === "small" && { compactFontSize: 22 }) };
 }
 
 function labelsOf(edgeStyles: ReadonlyMap<string, EdgeAppearance>): ReadonlyMap<string, readonly LabelShape[]> {
