@@ -25,16 +25,17 @@ export function JourneyRateField({ journey }: JourneyFieldProps) {
   const effectiveRate = useSession(({ design }) => journeyRatePerSecond(design, journey));
   const { ratePerSecond, ranges: _ranges, ...withoutRate } = journey;
   const name = journey.name ?? journey.id;
+  const isGuess = isGuessed(journey, "ratePerSecond");
   return (
     <FieldScope value={`journey ${journey.id}`}>
       {journey.users === undefined ? (
         <CompactNumberField
-          label={`Rate of ${name}`}
+          label={`Rate of ${name}${isGuess ? " (guessed)" : ""}`}
           unit="req/s"
           min={0}
           value={ratePerSecond ?? null}
           placeholder={formatNumber(effectiveRate)}
-          isTentative={isGuessed(journey, "ratePerSecond")}
+          isTentative={isGuess}
           // A recorded trace determines the rate.
           disabled={isReadOnly || journey.arrivals?.pattern === "trace"}
           onCommit={(rate) => update("rate", { ...journey, ratePerSecond: rate })}

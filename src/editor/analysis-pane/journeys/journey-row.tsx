@@ -1,9 +1,10 @@
 import { Settings2, TriangleAlert } from "lucide-react";
-import { memo, useEffect, useRef } from "react";
+import { memo, type ReactNode, useEffect, useRef } from "react";
 import { useShallow } from "zustand/react/shallow";
 import { setJourneyOperation } from "#src/core/design/commands/add-similar-journey.ts";
 import { updateJourney } from "#src/core/design/commands/update-journey.ts";
 import type { Journey } from "#src/core/design/document.ts";
+import { p99SloOf } from "#src/core/design/p99-slo.ts";
 import { formatStepDuration } from "#src/core/metrics/journey-steps.ts";
 import { NO_VALUE } from "#src/core/util/format.ts";
 import type { SessionState } from "#src/editor/session/session.ts";
@@ -11,8 +12,11 @@ import { JourneyRateField, JourneySloField } from "#src/editor/shared/journey-fi
 import { MetricLink } from "#src/editor/shared/metric-link.tsx";
 import { selectJourney } from "#src/editor/shared/select-journey.ts";
 import { showSettings } from "#src/editor/shared/show-settings.ts";
+import { playbackSlice } from "#src/editor/ui-store/playback.ts";
+import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { FieldScope } from "#src/editor/widgets/field-store.ts";
+import { MetricValue } from "#src/editor/widgets/metric-value.tsx";
 import { SegmentedControl } from "#src/editor/widgets/segmented-control.tsx";
 import { TextField } from "#src/editor/widgets/text-field.tsx";
 import { Tooltip } from "#src/editor/widgets/tooltip.tsx";
@@ -30,6 +34,8 @@ export const JourneyRow = memo(function JourneyRow({ journey, isSelected, isNew 
   const session = useSessionCommands();
   const row = useRef<HTMLLIElement>(null);
   const { id, name = id } = journey;
+  // The steps describe the analysis, which a simulation's failures would contradict.
+  const isSimulating = useUi(playbackSlice, ({ run }) => run !== null);
   useEffect(() => {
     if (isNew) row.current?.querySelector("input")?.focus();
   }, [isNew]);
@@ -59,11 +65,11 @@ export const JourneyRow = memo(function JourneyRow({ journey, isSelected, isNew 
           </Tooltip>
         </div>
         <JourneyRateField journey={journey} />
-        <P99Latency id={id} name={name} />
+        {isSimulating ? <SimulatedP99Latency journey={journey} /> : <P99Latency id={id} name={name} />}
         <JourneySloField journey={journey} />
       </div>
       {isNew ? <NewJourneyFields journey={journey} /> : null}
-      {isSelected ? <StepWaterfall journeyId={id} name={name} /> : null}
+      {isSelected && !isSimulating ? <StepWaterfall journeyId={id} name={name} /> : null}
     </li>
   );
 });
@@ -79,13 +85,33 @@ function p99Of({ report }: SessionState, id: string): { readonly text: string; r
 function P99Latency({ id, name }: { readonly id: string; readonly name: string }) {
   const p99 = useSession(useShallow((state: SessionState) => p99Of(state, id)));
   if (p99 === null) return <span className={styles["p99"]}>{NO_VALUE}</span>;
-  const problem = p99.text === "∞" ? "Unbounded: a component on the path is overloaded" : "Misses its latency SLO";
+  const problem = p99.text === "∞" ? "Unbounded: a component on the path is overloaded" : missedSloText;
   return (
-    <span className={styles["p99"]} data-missed={p99.isMissed || undefined} title={p99.isMissed ? problem : undefined}>
-      {p99.isMissed ? <TriangleAlert size={12} role="img" aria-label={problem} /> : null}
+    <P99Cell problem={p99.isMissed ? problem : null}>
       <MetricLink metric={{ of: "journey", id, figure: "p99" }} label={`p99 latency of ${name}`} strong>
         {p99.text}
       </MetricLink>
+    </P99Cell>
+  );
+}
+
+function SimulatedP99Latency({ journey }: { readonly journey: Journey }) {
+  const p99Ms = useUi(playbackSlice, ({ live }) => live?.journeys.get(journey.id)?.p99Ms ?? null);
+  const isMissed = p99Ms !== null && p99Ms > (p99SloOf(journey) ?? Number.POSITIVE_INFINITY);
+  return (
+    <P99Cell problem={isMissed ? missedSloText : null}>
+      <MetricValue strong>{p99Ms === null ? NO_VALUE : formatStepDuration(p99Ms)}</MetricValue>
+    </P99Cell>
+  );
+}
+
+const missedSloText = "Misses its latency SLO";
+
+function P99Cell({ problem, children }: { readonly problem: string | null; readonly children: ReactNode }) {
+  return (
+    <span className={styles["p99"]} data-missed={problem !== null || undefined} title={problem ?? undefined}>
+      {problem === null ? null : <TriangleAlert size={12} role="img" aria-label={problem} />}
+      {children}
     </span>
   );
 }

@@ -27,6 +27,7 @@ export function JourneysSection() {
   const [addedId, setAddedId] = useState<string | null>(null);
   const [isExpanded, setIsExpanded] = useState(false);
   const [isTypingFirstRate, setIsTypingFirstRate] = useState(false);
+  if (addedId !== null && addedId !== selectedId) setAddedId(null);
   const journeys = [...table.values()];
   if (journeys.length === 0 || isTypingFirstRate) {
     return (
@@ -66,7 +67,7 @@ export function JourneysSection() {
             key={journey.id}
             journey={journey}
             isSelected={journey.id === selectedId}
-            isNew={journey.id === addedId && journey.id === selectedId}
+            isNew={journey.id === addedId}
           />
         ))}
       </ul>
