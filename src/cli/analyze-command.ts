@@ -148,7 +148,7 @@ function formatSummary(state: SolvedState, showAll: boolean): string {
     "Use --all to list them.",
   );
   if (guesses.length > 0) lines.push("", ...guesses);
-  lines.push(...formatFindingLines(design, report.risks, showAll));
+  lines.push(...formatFindingLines(report.risks, showAll));
   lines.push(...formatRiskChangeLines(state, showAll));
   const accepted = report.risks.filter(({ acknowledged }) => acknowledged !== undefined);
   if (accepted.length > 0)

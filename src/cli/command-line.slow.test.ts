@@ -382,15 +382,11 @@ describe("catalog and templates", () => {
   });
 });
 
-test("analyze groups similar risks, and lists each of them with --all", () => {
+test("analyze counts the risks and lists the top seven by section, or all of them with --all", () => {
   const file = inFolder("chain.line.txt");
-  writeFileSync(file, "users 100/s -> a service x1 -> b service x1 -> c service x1");
+  writeFileSync(file, `users 100/s -> ${[..."abcdefgh"].map((name) => `${name} service x1`).join(" -> ")}`);
   const { stdout } = plimsoll("analyze", file);
-  expect(stdout.match(/single point of failure/g)).toHaveLength(1);
-  expect(stdout).toMatch(
-    /\(and 2 similar\).*Design file notes: 2 calls have no timeout.*Use --all to list 2 more risks/s,
-  );
-  expect(plimsoll("analyze", file, "--all").stdout).toMatch(
-    /A service is a single point.*Other single points of failure: B service; C service\..*Low priority/s,
-  );
+  expect(stdout).toMatch(/\n11 risks\..*Single points of failure \(8\).*Use --all to list 4 more risks.*Hint: /s);
+  expect(stdout.match(/^(medium|low): /gm)).toHaveLength(7);
+  expect(plimsoll("analyze", file, "--all").stdout.match(/service outage fails all requests/g)).toHaveLength(8);
 });

@@ -19,7 +19,7 @@ import { describeConsequence, formatOutageName, formatWhatIfHeadline } from "#sr
 import { whatIf } from "#src/core/what-if/what-if.ts";
 import { formatRiskText } from "#src/io/report/block-format.ts";
 import { describeComponents } from "#src/io/report/describe-components.ts";
-import { keyMetrics, keyRisks } from "#src/io/report/sections/summary-page.ts";
+import { formatKeyRisksTitle, keyMetrics, keyRisks } from "#src/io/report/sections/summary-page.ts";
 import { buildSloRows, verdictOf } from "#src/io/report/sections/verdict.ts";
 
 /** Put the most important lines first, because long responses are truncated. */
@@ -62,6 +62,7 @@ export function formatAnalysisResponse(design: Design, options: Circumstances, i
     ...report.breakingLoads
       .slice(0, 3)
       .map(({ node, load }) => `Saturates at ${formatLimit(load)}: ${nodeName(design, node)} (ID ${node})`),
+    `${formatKeyRisksTitle(context)}.`,
     ...keyRisks(context).map((risk) =>
       `${formatRiskText(risk).title} ${risk.impact} ${formatRiskText(risk).fix}`.trim(),
     ),

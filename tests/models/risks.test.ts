@@ -189,7 +189,8 @@ describe("risks", () => {
     };
     const [risk, ...more] = risks(sharded, "cache.down");
     expect(more).toEqual([]);
-    expect(risk?.title).toBe("An outage of cache overloads two and 1 other component");
+    expect(risk?.title).toBe("cache outage overloads two");
+    expect(risk?.singlePointOfFailure?.overloaded).toHaveLength(2);
     expect(risk?.nodes).toEqual(["cache", "two", "one"]);
     expect(risk?.evidence["capacityPerSecond"]).toBeCloseTo(300, 9);
   });

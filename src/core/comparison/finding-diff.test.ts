@@ -3,7 +3,7 @@ import { catalog, kindDirectory } from "#library/catalog.ts";
 import { findingKey } from "#src/core/design/accepted-findings.ts";
 import type { ScenarioEffect } from "#src/core/design/document.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
-import { sortByPriority } from "#src/core/findings/rank-findings.ts";
+import { openRisks } from "#src/core/findings/open-risks.ts";
 import { fullReportAt } from "#src/core/metrics/full-report.ts";
 import { analysisWithEffects } from "#src/core/what-if/scenario-analysis.ts";
 import { diffFindings, type EvaluatedState, type FindingChange, summarizeFindingDiff } from "./finding-diff.ts";
@@ -80,7 +80,7 @@ test.each([
   ["a slow component", evaluate({}, [{ type: "slow", target: "apiA" }])],
 ])("%s in one system doesn't change or reorder the other system's risks", (_, after) => {
   const risksOfB = ({ report }: EvaluatedState) =>
-    sortByPriority(report.risks)
+    openRisks(report.risks)
       .filter(({ at }) => at.length > 0 && at.every((id) => id.endsWith("B")))
       .map((risk) => [findingKey(risk), risk.severity, risk.title]);
   expect(risksOfB(baseline).length).toBeGreaterThan(2);
@@ -104,7 +104,7 @@ test("reports the same risk for a warm and a cold cache if it's the only path to
   ];
   const cacheRiskTitles = ({ report }: EvaluatedState) =>
     report.risks.flatMap(({ rule, at, title }) => (rule === "cache.down" && at[0] === "cacheA" ? title : []));
-  expect(cacheRiskTitles(warm)).toEqual(["cacheA has no fallback"]);
+  expect(cacheRiskTitles(warm)).toEqual(["cacheA outage fails all requests"]);
   expect(cacheRiskTitles(cold)).toEqual(cacheRiskTitles(warm));
   expect(diffFindings(warm, cold, catalog)).toMatchObject({ came: [], went: [], masked: [] });
 });

@@ -7,7 +7,7 @@ import { confirmedRisks } from "#src/core/findings/confirmed-risks.ts";
 import { risksMissingFrom } from "#src/core/findings/diff-risks.ts";
 import { itemById } from "#src/core/findings/evaluation/item-by-id.ts";
 import { openRisks } from "#src/core/findings/open-risks.ts";
-import { groupByIssue, mergeIssue, significantRisks, sortByPriority } from "#src/core/findings/rank-findings.ts";
+import { groupByIssue, mergeIssue, significantRisks } from "#src/core/findings/rank-findings.ts";
 import type { AnalysisReport, JourneyReport, Risk } from "#src/core/results/analysis-report.ts";
 import { formatDurationMs, formatPercent, formatRateOf } from "#src/core/util/format.ts";
 import { describeEffect } from "#src/core/what-if/format-effect.ts";
@@ -58,8 +58,8 @@ export function diffFindings(before: EvaluatedState, after: EvaluatedState, cata
     ? openRisks(after.report.risks).filter((risk) => !risk.waitsForReview || usesWholeBudget(risk))
     : current;
   const [added, resolved] = [
-    sortByPriority(risksMissingFrom(previous, current)),
-    sortByPriority(risksMissingFrom(remaining, previous)),
+    openRisks(risksMissingFrom(previous, current)),
+    openRisks(risksMissingFrom(remaining, previous)),
   ];
   const unchangedCount = current.length - added.length;
   if (added.length + resolved.length === 0) return { came: [], went: [], masked: [], unchangedCount };

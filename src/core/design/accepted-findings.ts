@@ -6,7 +6,7 @@ export function findingKey({ rule, at }: FindingRef): string {
 }
 
 /** Returns the decisions that accept a finding, indexed by finding key. */
-export function decisionsByFindingKey({ decisions }: Design): ReadonlyMap<string, Decision> {
+export function decisionsByFindingKey({ decisions }: Pick<Design, "decisions">): ReadonlyMap<string, Decision> {
   return new Map(
     [...decisions.values()].flatMap((decision) =>
       decision.accepts === undefined ? [] : [[findingKey(decision.accepts), decision]],

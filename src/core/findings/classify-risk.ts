@@ -5,12 +5,28 @@ import { slowRecoveryRuleId } from "./slow-recoveries.ts";
 
 export const unboundedLoopRuleId = "structure.unbounded-loop";
 
+export const insufficientRedundancyRuleId = "structure.insufficient-redundancy";
+
+/** Rules that describe the outage of the element in `at[0]`. */
+export const outageRules: ReadonlySet<string> = new Set([
+  "cache.down",
+  "database.primary-down",
+  "external.down",
+  "load-balancer.down",
+  "queue.broker-down",
+  "storage.region-outage",
+  "structure.recovery-target",
+  "structure.survivors-overloaded",
+  slowRecoveryRuleId,
+]);
+
 export const hangingDependencyKey = "hanging-dependency";
 const spofKey = "single-point-of-failure";
 
 const rulesByIssue = {
   [spofKey]: [
     "structure.single-point-of-failure",
+    insufficientRedundancyRuleId,
     "database.primary-down",
     "load-balancer.down",
     "queue.broker-down",

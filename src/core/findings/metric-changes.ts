@@ -1,9 +1,20 @@
 import type { Design } from "#src/core/design/document.ts";
 import { journeyName } from "#src/core/design/names.ts";
-import type { AnalysisReport, JourneyReport } from "#src/core/results/analysis-report.ts";
-import { formatDurationMs, formatMoney, formatPercent } from "#src/core/util/format.ts";
-import { formatLimit } from "#src/core/util/format-limit.ts";
-import type { FixEffect } from "./fix-effect.ts";
+import { maxThroughputOf } from "#src/core/metrics/headline-metrics.ts";
+import type { AnalysisReport, JourneyReport, Risk } from "#src/core/results/analysis-report.ts";
+import {
+  capitalize,
+  formatCount,
+  formatDurationMs,
+  formatMoney,
+  formatPercent,
+  formatRateOf,
+} from "#src/core/util/format.ts";
+import { formatCompactAvailability } from "#src/core/util/format-compact.ts";
+import { roundDown } from "#src/core/util/format-limit.ts";
+import type { ReportChange } from "./exceeded-limit.ts";
+import { impactMetricOf } from "./impact-metrics.ts";
+import { openRisks, riskSections } from "./open-risks.ts";
 
 /** A metric that an edit changes, with its formatted values before and after. */
 export interface MetricChange {
@@ -13,89 +24,113 @@ export interface MetricChange {
   readonly isBetter: boolean;
 }
 
-/** For each metric, only the journeys with the largest changes are listed. */
-const maxJourneys = 3;
-
-interface JourneyMetric {
-  readonly name: (journey: string) => string;
-  readonly read: (journey: JourneyReport) => number | null;
+interface Metric {
+  readonly name: string;
+  /** Null means unbounded. */
   readonly format: (value: number | null) => string;
-  readonly isHigherBetter: boolean;
+  readonly isHigherBetter?: boolean;
+}
+
+interface JourneyMetric extends Metric {
+  readonly read: (journey: JourneyReport) => number | null;
   /** A change is shown only if its absolute size reaches this value. */
   readonly minDifference: number;
 }
 
 const journeyMetrics: readonly JourneyMetric[] = [
   {
-    name: (journey) => `${journey} p99 latency`,
+    name: "p99 latency",
     read: ({ latencyMs }) => latencyMs.p99,
-    format: (value) => (value === null ? "overloaded" : formatDurationMs(value)),
-    isHigherBetter: false,
-    minDifference: 0.1,
+    format: (value) => (value === null ? "Overloaded" : formatDurationMs(value)),
+    minDifference: 1,
   },
   {
-    name: (journey) => `${journey} error rate`,
+    name: "Error rate",
     read: ({ errorRate }) => errorRate,
     format: (value) => formatPercent(value, { digits: 2 }),
-    isHigherBetter: false,
     minDifference: 0.0001,
   },
   {
-    name: (journey) => `${journey} availability`,
+    name: "Availability",
     read: ({ availability }) => availability,
-    format: (value) => formatPercent(value),
+    format: (value) => formatCompactAvailability(value),
     isHigherBetter: true,
     minDifference: 0,
   },
 ];
 
-/** Lists the latency, error rate, availability, load limit, and cost values that a fix changes. */
-export function listMetricChanges(design: Design, { before, after }: FixEffect): readonly MetricChange[] {
+const maxThroughput: Metric = {
+  name: "Max throughput",
+  format: (rate) => (rate === null ? "Unlimited" : formatRateOf(roundDown(rate))),
+  isHigherBetter: true,
+};
+
+/** Lists the metrics that a fix changes visibly, starting with the one that the risk is about. */
+export function listMetricChanges(design: Design, risk: Risk, change: ReportChange): readonly MetricChange[] {
+  const compareReports = (metric: Metric, read: (report: AnalysisReport) => number | null) =>
+    compare(metric, read(change.before), read(change.after));
+  return [
+    ...ownMetricChange(risk, change),
+    ...compareReports({ name: "Time to recover", format: formatDurationMs }, (report) => recoveryMsOf(report, risk)),
+    ...compareReports(maxThroughput, maxThroughputOf),
+    ...journeyMetrics.flatMap((metric) => journeyChanges(design, metric, change)),
+    ...compareReports({ name: "Monthly cost", format: formatMoney }, ({ cost }) => cost.monthlyTotal),
+    ...compareReports(
+      { name: "Single points of failure", format: formatCount },
+      ({ risks }) => riskSections(openRisks(risks)).singlePoints.length,
+    ),
+    ...compareReports({ name: "Risks", format: formatCount }, ({ risks }) => openRisks(risks).length),
+  ].map(({ size: _size, ...row }) => row);
+}
+
+/** Returns the downtime after one failure of the risk's data store, or null if the risk isn't about one. */
+export function recoveryMsOf({ data }: AnalysisReport, { at: [id] }: Risk): number | null {
+  return data.stores.find(({ node }) => node === id)?.oneLost.downMs ?? null;
+}
+
+/** Other rows already show these. */
+const commonMetricNames: ReadonlySet<string> = new Set(["downtime", "the error rate", "mean latency", "cost"]);
+
+function ownMetricChange(risk: Risk, { before, after }: ReportChange): readonly SizedChange[] {
+  const metric = impactMetricOf(risk);
+  if (metric === undefined || commonMetricNames.has(metric.name)) return [];
+  const isHigherBetter = metric.isHigherBetter === true;
+  const worstIn = (report: AnalysisReport): number | null => {
+    const values = metric.read(report, risk).map(([, value]) => value);
+    return values.length === 0 ? null : isHigherBetter ? Math.min(...values) : Math.max(...values);
+  };
+  const name = capitalize(metric.name.replace(/^the /, ""));
+  const format = (value: number | null): string => metric.format(value ?? Number.POSITIVE_INFINITY);
+  return compare({ name, format, isHigherBetter }, worstIn(before), worstIn(after));
+}
+
+/** Returns the largest improvement and the largest regression among the journeys. */
+function journeyChanges(
+  design: Design,
+  metric: JourneyMetric,
+  { before, after }: ReportChange,
+): readonly SizedChange[] {
   const later = new Map(after.journeys.map((journey) => [journey.id, journey]));
-  const journeyChanges = journeyMetrics.flatMap(({ name, read, format, isHigherBetter, minDifference }) =>
-    before.journeys
-      .flatMap((journey) => {
-        const next = later.get(journey.id);
-        const title = name(journeyName(design, journey.id));
-        const [from, to] = [read(journey), next === undefined ? read(journey) : read(next)];
-        const isSmall = from !== null && to !== null && Math.abs(to - from) < minDifference;
-        return isSmall ? [] : compareMetric(title, from, to, format, isHigherBetter);
-      })
-      .sort((first, second) => second.by - first.by)
-      .slice(0, maxJourneys),
-  );
-  const designChanges = [
-    ...compareMetric("Max throughput", ...readBoth(before, after, ({ maxLoad }) => maxLoad), formatLoadLimit, true),
-    ...compareMetric("Monthly cost", ...readBoth(before, after, ({ cost }) => cost.monthlyTotal), formatMoney, false),
-  ];
-  return [...journeyChanges, ...designChanges].map(({ by: _by, ...change }) => change);
+  const changes = before.journeys
+    .flatMap((journey) => {
+      const [from, to] = [metric.read(journey), metric.read(later.get(journey.id) ?? journey)];
+      if (from !== null && to !== null && Math.abs(to - from) < metric.minDifference) return [];
+      const name = before.journeys.length === 1 ? metric.name : `${metric.name}, ${journeyName(design, journey.id)}`;
+      return compare({ ...metric, name }, from, to);
+    })
+    .sort((first, second) => second.size - first.size);
+  return [true, false].flatMap((isBetter) => changes.find((change) => change.isBetter === isBetter) ?? []);
 }
 
-const formatLoadLimit = (load: number | null): string => (load === null ? "unlimited" : formatLimit(load));
+/** `size` is |log(after / before)|. */
+type SizedChange = MetricChange & { readonly size: number };
 
-function readBoth<Value>(
-  before: AnalysisReport,
-  after: AnalysisReport,
-  read: (report: AnalysisReport) => Value,
-): [Value, Value] {
-  return [read(before), read(after)];
-}
-
-/**
- * Returns the metric's change, or an empty array if both values format the same. `by` is |log(after / before)|, with
- * null as infinity.
- */
-function compareMetric(
-  name: string,
-  before: number | null,
-  after: number | null,
-  format: (value: number | null) => string,
-  isHigherBetter: boolean,
-): readonly (MetricChange & { readonly by: number })[] {
+/** Returns an empty array if both values format the same. */
+function compare(metric: Metric, before: number | null, after: number | null): readonly SizedChange[] {
+  const { name, format, isHigherBetter = false } = metric;
   const formatted = { before: format(before), after: format(after) };
   if (formatted.before === formatted.after) return [];
   const [from, to] = [before ?? Number.POSITIVE_INFINITY, after ?? Number.POSITIVE_INFINITY];
-  return [
-    { name, ...formatted, isBetter: to > from === isHigherBetter, by: Math.abs(Math.log((to + 1e-9) / (from + 1e-9))) },
-  ];
+  const size = Math.abs(Math.log((to + 1e-9) / (from + 1e-9)));
+  return [{ name, ...formatted, isBetter: to > from === isHigherBetter, size }];
 }

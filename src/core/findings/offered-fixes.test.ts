@@ -27,9 +27,11 @@ function isOffered(edit: DesignEdit, targets: object = {}): boolean {
   const fullReport = fullReportAt(prepared.value, catalog, 1);
   const report = {
     ...fullReport,
-    risks: fullReport.risks
-      .slice(0, 1)
-      .map((risk) => ({ ...risk, rule: "test.resolved-by-any-edit", fix: { title: "Do it", edit } })),
+    risks: fullReport.risks.slice(0, 1).map(({ singlePointOfFailure: _outage, ...risk }) => ({
+      ...risk,
+      rule: "test.resolved-by-any-edit",
+      fix: { title: "Do it", edit },
+    })),
   };
   const offered = offeredFixes({ design: read.value, catalog, whatIfEffects: [], analysis: prepared.value, report });
   return withOfferedFixes(report, offered).risks[0]?.fix != null;

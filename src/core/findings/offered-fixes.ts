@@ -8,7 +8,8 @@ import type { AnalysisReport, Risk } from "#src/core/results/analysis-report.ts"
 import type { Fix } from "#src/core/results/finding.ts";
 import { affectedSubgraph, analysisInSameState, type SolvedState } from "#src/core/what-if/affected-subgraph.ts";
 import { assessFix } from "./assess-fix.ts";
-import { sortByPriority } from "./rank-findings.ts";
+import { insufficientRedundancyRuleId } from "./classify-risk.ts";
+import { openRisks } from "./open-risks.ts";
 
 /** Maps each finding key to its fix. */
 export type OfferedFixes = Readonly<Record<string, Fix>>;
@@ -19,7 +20,7 @@ const maxVerifiedFixes = 60;
 /** Solves the design with each proposed fix, and returns those that pass `assessFix`. */
 export function offeredFixes(state: SolvedState): OfferedFixes {
   const risksByEdit = new Map<string, Risk[]>();
-  for (const risk of sortByPriority(state.report.risks)) {
+  for (const risk of openRisks(state.report.risks)) {
     const edit = JSON.stringify(risk.fix?.edit);
     if (risk.fix !== null) risksByEdit.set(edit, [...(risksByEdit.get(edit) ?? []), risk]);
   }
@@ -27,6 +28,7 @@ export function offeredFixes(state: SolvedState): OfferedFixes {
   const budget = stageBudget(state.analysis.prepared, maxVerifiedFixes);
   for (const risks of [...risksByEdit.values()].slice(0, maxVerifiedFixes)) {
     const rules = new Set(risks.map(({ rule }) => rule));
+    if (risks.some((risk) => risk.singlePointOfFailure !== undefined)) rules.add(insufficientRedundancyRuleId);
     const after = budget.run(() => reportAfter(state, risks[0]?.fix?.edit ?? {}, rules));
     if (after === undefined) break;
     for (const risk of risks) {

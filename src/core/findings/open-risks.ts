@@ -32,6 +32,39 @@ export function openHints(findings: readonly Risk[]): readonly Risk[] {
   return findings.filter((finding) => finding.acknowledged === undefined && isHint(finding));
 }
 
+export interface RiskSections {
+  readonly overloads: readonly Risk[];
+  readonly singlePoints: readonly Risk[];
+  readonly others: readonly Risk[];
+}
+
+/** Splits risks into the three sections that the editor, reports, and the CLI list. Each risk is in exactly one. */
+export function riskSections(risks: readonly Risk[]): RiskSections {
+  const isSinglePoint = ({ singlePointOfFailure }: Risk): boolean => singlePointOfFailure !== undefined;
+  return {
+    overloads: risks.filter(isOverload),
+    singlePoints: risks.filter(isSinglePoint),
+    others: risks.filter((risk) => !isOverload(risk) && !isSinglePoint(risk)),
+  };
+}
+
+export const riskSectionTitles: Readonly<Record<keyof RiskSections, string>> = {
+  overloads: "Overloaded components",
+  singlePoints: "Single points of failure",
+  others: "Other risks",
+};
+
+const saturationRules: ReadonlySet<string> = new Set([
+  "structure.saturated",
+  "edge.connections-saturated",
+  "edge.link-saturated",
+]);
+
+/** Whether the risk is that a component gets more traffic than it can serve. */
+export function isOverload(risk: Risk): boolean {
+  return saturationRules.has(risk.rule) || overloadOf(risk) >= 1;
+}
+
 export function formatRiskCount(count: number): string {
   return `${formatCount(count)} ${count === 1 ? "risk" : "risks"}`;
 }
@@ -62,7 +95,7 @@ function byPriority(first: Risk, second: Risk): number {
 /** Ranks causes above the missed SLOs that they lead to, and both above risks that need a trigger. */
 function rankWithinSeverity(risk: Risk): number {
   if (risk.waitsForReview && isDesignGap(risk)) return 4;
-  if (isMinorRisk(risk)) return 3;
+  if (isMinorRisk(risk) && risk.singlePointOfFailure === undefined) return 3;
   if (risk.waitsForReview) return 2;
   return risk.rule.startsWith("target.") ? 1 : 0;
 }

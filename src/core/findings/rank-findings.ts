@@ -1,58 +1,16 @@
 import type { Risk } from "#src/core/results/analysis-report.ts";
-import { bySeverity } from "#src/core/results/finding.ts";
-import {
-  hangingDependencyKey,
-  isCauseOf,
-  isDesignGap,
-  isMinorRisk,
-  issueKeyOf,
-  unboundedLoopRuleId,
-} from "./classify-risk.ts";
+import { hangingDependencyKey, isCauseOf, isDesignGap, isMinorRisk, issueKeyOf } from "./classify-risk.ts";
 import { openRisks } from "./open-risks.ts";
 
 /** Maximum number of findings to list. The rest are only counted. */
 export const maxListedFindings = 7;
 
-/** Heading for risks that need a trigger, such as a stall, a slow dependency, or a cold cache. */
-export const potentialRisksTitle = "Potential risks";
-
-/** A missed SLO is a symptom of a problem in some component. */
-const isSymptom = ({ rule }: Risk): boolean => rule.startsWith("target.");
-
-const tiers = ["proven", "waiting", "slight", "aboutFile"] as const;
-export type RiskTier = (typeof tiers)[number];
+export type RiskTier = "proven" | "waiting" | "slight" | "aboutFile";
 
 function tierOf(risk: Risk): RiskTier {
   if (risk.waitsForReview && isDesignGap(risk)) return "aboutFile";
   if (isMinorRisk(risk)) return "slight";
   return risk.waitsForReview ? "waiting" : "proven";
-}
-
-function rankOf(risk: Risk): number {
-  // An unbounded loop ranks first, because all other findings count only one iteration of it.
-  if (risk.rule === unboundedLoopRuleId) return -2;
-  const tier = tierOf(risk);
-  return tier === "proven" && risk.severity === "critical" && !isSymptom(risk) ? -1 : tiers.indexOf(tier);
-}
-
-/**
- * Returns demand divided by capacity, or 0 if the risk isn't an overload. It ranks overloads, which all use the whole
- * error budget.
- */
-const overloadOf = ({ evidence }: Risk): number => Number(evidence["overloadFactor"] ?? 0);
-
-/**
- * Sorts open risks by tier: confirmed, potential, minor, then design gaps. Critical root causes rank above missed SLOs.
- * Ties are broken by severity, overload factor, and error budget use.
- */
-export function sortByPriority(risks: readonly Risk[]): readonly Risk[] {
-  return [...openRisks(risks)].sort(
-    (first, second) =>
-      rankOf(first) - rankOf(second) ||
-      bySeverity(first, second) ||
-      overloadOf(second) - overloadOf(first) ||
-      second.budgetShare - first.budgetShare,
-  );
 }
 
 const isSignificant = (tier: RiskTier): boolean => tier === "proven" || tier === "waiting";
@@ -71,7 +29,7 @@ export interface IssueGroup {
 /** Groups open risks by issue. Groups are ordered by their highest-ranked risk. */
 export function groupByIssue(risks: readonly Risk[]): readonly IssueGroup[] {
   const issues = new Map<string, IssueGroup & { readonly others: Risk[] }>();
-  for (const risk of sortByPriority(risks)) {
+  for (const risk of openRisks(risks)) {
     const effect = issues.get(hangingDependencyKey);
     if (effect !== undefined && isCauseOf(risk, effect.first)) {
       effect.others.unshift(risk);
@@ -97,7 +55,7 @@ export function findingsByTier(risks: readonly Risk[]): Readonly<Record<RiskTier
   };
 }
 
-/** Returns the top findings for any summary. Each view shows as many as it can fit. */
+/** Returns the most important issues, with similar risks merged, for an interview's debrief. */
 export function topFindings(risks: readonly Risk[]): readonly Risk[] {
   return groupByIssue(risks)
     .filter(({ tier }) => isSignificant(tier))

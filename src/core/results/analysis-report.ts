@@ -5,7 +5,7 @@ import type { CircuitBreakerReport } from "./circuit-breaker-report.ts";
 import type { ClosedJourneyReport } from "./closed-journey-report.ts";
 import type { CostReport } from "./cost-report.ts";
 import type { BacklogReport, DataReport } from "./data-report.ts";
-import type { Evidence, Fix, Severity } from "./finding.ts";
+import type { Evidence, Fix, OutageImpact, Severity } from "./finding.ts";
 import type { JourneyFlowReport } from "./journey-flow-report.ts";
 import type { Omission } from "./omission.ts";
 import type { PriorityReport, QuotaReport } from "./priority-quota-reports.ts";
@@ -345,7 +345,7 @@ export interface Risk {
   /** IDs of the affected elements. With `rule`, they form a unique key that's stable when metrics change. */
   readonly at: readonly string[];
   readonly severity: Severity;
-  /** True if no metric confirms the risk at this load. It's listed for review but not marked on the canvas. */
+  /** True if no metric confirms the risk at this load. It needs a trigger, such as a slow dependency. */
   readonly waitsForReview: boolean;
   /** The reason that the risk was accepted. Absent if it wasn't. */
   readonly acknowledged?: string;
@@ -371,6 +371,8 @@ export interface Risk {
   readonly missing: readonly MissingSetting[];
   /** Null if no single change prevents the risk. */
   readonly fix: Fix | null;
+  /** Set if one failure of `at[0]` fails requests until it's repaired. Each such component has one of these risks. */
+  readonly singlePointOfFailure?: OutageImpact;
 }
 
 export interface MissingSetting {

@@ -19,6 +19,22 @@ export function bySeverity(a: { readonly severity: Severity }, b: { readonly sev
 /** Metrics whose names end with their unit: `staleReadsPerSecond`, `lagMs`. */
 export type Evidence = Readonly<Record<string, number | string | null>>;
 
+/** The lasting effect of one failure on a design. */
+export interface OutageImpact {
+  /** The unit that fails: one instance, one shard, or the whole component, zone, or region. */
+  readonly unit: "instance" | "shard" | "component";
+  /** The affected journeys, worst first. */
+  readonly journeys: readonly { readonly id: string; readonly errorRate: number }[];
+  /** The components that the failure overloads. `utilization` is demand divided by capacity. */
+  readonly overloaded: readonly {
+    readonly id: string;
+    readonly arrivalsPerSecond: number;
+    readonly utilization: number;
+  }[];
+  /** The cause and the expected downtime, in a few words. */
+  readonly summary: string;
+}
+
 /** A single undoable edit that addresses a risk. */
 export interface Fix {
   /** An imperative label: "Add a standby". */

@@ -10,7 +10,13 @@ import {
 } from "#src/core/util/format.ts";
 import type { RemovalResult } from "./assess-removal.ts";
 import type { Outage } from "./outage.ts";
-import type { Consequence, DataLoss, JourneyConsequence, Verdict } from "./outage-impact-types.ts";
+import {
+  type Consequence,
+  type DataLoss,
+  type JourneyConsequence,
+  minErrorRate,
+  type Verdict,
+} from "./outage-impact-types.ts";
 import type { Bypass } from "./remove-node.ts";
 import type { WhatIf } from "./what-if.ts";
 
@@ -70,7 +76,9 @@ function formatSpofSummary(whatIf: WhatIf): string {
 
 /** Whether requests fail until the repair, even if only those for one shard. A failover or slower responses don't count. */
 export function isSinglePointOfFailure({ verdict, journeys }: Consequence): boolean {
-  return verdict === "lost" || journeys.some((journey) => journey.failedPerSecond > 0.001 * journey.offeredPerSecond);
+  return (
+    verdict === "lost" || journeys.some((journey) => journey.failedPerSecond > minErrorRate * journey.offeredPerSecond)
+  );
 }
 
 /** Formats an outage's severity for a table cell. If the design already fails, no added impact is "no worse." */
@@ -198,7 +206,7 @@ function describeJourneyImpact(design: Design, journey: JourneyConsequence): str
   const { failedPerSecond, offeredPerSecond, verdict } = journey;
   if (verdict === "lost") return `${name} is down (${formatRateOf(failedPerSecond)} fail)`;
   const failing =
-    failedPerSecond > 0.001 * offeredPerSecond
+    failedPerSecond > minErrorRate * offeredPerSecond
       ? [
           `${formatPercent(failedPerSecond / offeredPerSecond)} of ${name} requests fail (${formatRateOf(failedPerSecond)})`,
         ]

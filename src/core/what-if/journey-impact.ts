@@ -3,11 +3,9 @@ import { successQuantileLevel } from "#src/core/engine/latency/success-quantile-
 import type { LatencyDistribution } from "#src/core/engine/model/latency-distribution.ts";
 import type { JourneyReport } from "#src/core/results/analysis-report.ts";
 import { type Baseline, type JourneyState, journeyStates } from "./baseline.ts";
-import type { Consequence, JourneyConsequence, Verdict } from "./outage-impact-types.ts";
+import { type Consequence, type JourneyConsequence, minErrorRate, type Verdict } from "./outage-impact-types.ts";
 import type { SettledCascade } from "./settle-cascade.ts";
 
-/** A journey isn't degraded unless more than this fraction of its requests fail. */
-const degradedThreshold = 0.001;
 /** A journey is down if less than this fraction of its requests succeed. */
 const downThreshold = 0.01;
 
@@ -30,7 +28,7 @@ export function computeJourneyImpacts(
     const isDown = now.successFraction < downThreshold && earlier.successFraction >= downThreshold;
     const verdict: Verdict = isDown
       ? "lost"
-      : failed > degradedThreshold || latency.missedTargets.length > 0
+      : failed > minErrorRate || latency.missedTargets.length > 0
         ? "degraded"
         : "fine";
     found.push({

@@ -1,5 +1,4 @@
 import type { ResolvedDesign } from "#src/core/compile/resolved-design.ts";
-import { nodeFailures } from "#src/core/compile/results/failure-components.ts";
 import { findReplicaFailover } from "#src/core/compile/results/replica-failovers.ts";
 import type { ScenarioState } from "#src/core/compile/scenario.ts";
 import type { Outage } from "./outage.ts";
@@ -12,8 +11,6 @@ export interface OutageFailover {
   /** True if failover fully restores normal operation. */
   readonly isComplete: boolean;
 }
-
-const millisecondsPerHour = 3_600_000;
 
 /**
  * Computes the failover from a failed instance to its standby, or from a failed primary to a replica node. Uses the
@@ -30,11 +27,13 @@ export function computeOutageFailover(
   if (scope === "instance") {
     const node = resolved.nodeById.get(target);
     if (node === undefined) return null;
-    const { failover } = nodeFailures(node.kind, node.rawSettings);
+    // A standby takes over even if an SLA, and not the failover, determines the component's availability.
+    const { units, unitsActive = units, mttrMinutes } = node.kind.reliability(node.rawSettings);
+    const standby = unitsActive < units && mttrMinutes > 0 ? node.kind.failover(node.rawSettings) : null;
     // Promote a replica only if no other instance has the same data.
     const needsReplica = state.down.has(target) || node.kind.partitioning(node.rawSettings)?.replicationFactor === 1;
     const byReplica = needsReplica ? findReplicaFailover(resolved, node, state.down)?.afterMs : undefined;
-    const afterMs = failover === null ? byReplica : failover.hours * millisecondsPerHour;
+    const afterMs = standby === null ? byReplica : standby.detectionMs + standby.promotionMs;
     return afterMs === undefined ? null : { afterMs, down: new Set(), isComplete: true };
   }
   const down = new Set(state.down);

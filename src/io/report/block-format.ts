@@ -1,5 +1,5 @@
-import { severityTitles } from "#src/core/findings/format-findings.ts";
 import type { Fix } from "#src/core/results/finding.ts";
+import { severityTitles } from "#src/core/results/finding.ts";
 import type { Block, KeyRisk } from "./document.ts";
 
 /** Formats a fix, labeling it as a mitigation if the risk remains. Returns an empty string if there's no fix. */

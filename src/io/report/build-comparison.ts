@@ -1,7 +1,7 @@
 import { compareDesigns } from "#src/core/comparison/compare-designs.ts";
 import { diffFindings, type FindingChange, summarizeFindingDiff } from "#src/core/comparison/finding-diff.ts";
 import { isStalled } from "#src/core/compile/results/slo-verdict.ts";
-import { severityTitles } from "#src/core/findings/format-findings.ts";
+import { severityTitles } from "#src/core/results/finding.ts";
 import { capitalize } from "#src/core/util/format.ts";
 import { type Blocks, heading, lead, list, type ReportDocument, strong, table, text } from "./document.ts";
 import type { ReportContext } from "./report-context.ts";

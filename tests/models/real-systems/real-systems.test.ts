@@ -5,6 +5,7 @@ import { formatFindingLines } from "#src/cli/finding-lines.ts";
 import { prepareAnalysis } from "#src/core/compile/analyze.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
+import { openRisks } from "#src/core/findings/open-risks.ts";
 import { findingsByTier, topFindings } from "#src/core/findings/rank-findings.ts";
 import { fullReportAt } from "#src/core/metrics/full-report.ts";
 import type { AnalysisReport, Risk } from "#src/core/results/analysis-report.ts";
@@ -142,7 +143,7 @@ it("every real-system design has a documented source", () => {
 });
 
 describe.each(Object.entries(systems))("%s", (name, { reported }) => {
-  it("ranks the reported problem among the top three risks", () => {
+  it("ranks the reported problem among the top three issues, with similar risks merged", () => {
     const first = topRiskGroups(name)
       .slice(0, 3)
       .flat()
@@ -152,11 +153,10 @@ describe.each(Object.entries(systems))("%s", (name, { reported }) => {
 
   it("lists the same top three risks in the CLI and on the report's first page", () => {
     const report = reportOf(name);
-    const first = topRiskGroups(name)
+    const first = openRisks(report.risks)
       .slice(0, 3)
-      .map(([line]) => `${line?.severity}: ${line?.title}. ${line?.impact}`);
-    const printed = formatFindingLines(designOf(name), report.risks, false).filter((line) => /^[a-z]+: /.test(line));
-    expect(printed.slice(0, 3)).toEqual(first);
+      .map(({ severity, title, impact }) => `${severity}: ${title}. ${impact}`);
+    expect(formatFindingLines(report.risks, false)).toEqual(expect.arrayContaining(first));
     expect(keyRisks({ report }).map(({ severity, title, impact }) => `${severity}: ${title}. ${impact}`)).toEqual(
       first,
     );

@@ -48,6 +48,35 @@ export const reviewRuleCases: Readonly<Record<string, RuleCase>> = {
     199,
     { instancesAway: 1, utilization: 0.67, utilizationOfSurvivors: 1.005 },
   ),
+  // Without `a`, all traffic goes to `b`, which serves 100 req/s.
+  "structure.insufficient-redundancy": ruleCase(
+    (ratePerSecond: number) =>
+      designFromCalls(
+        [
+          ["lb", "load-balancer", { instances: 2 }],
+          ["a", "service", serves(10, 2)],
+          ["b", "service", serves(10)],
+        ],
+        "client>lb lb>a lb>b",
+        { ratePerSecond },
+      ),
+    101,
+    99,
+    { utilizationAfter: 1.01 },
+  ),
+  "structure.no-consumer": ruleCase(
+    (calls: string) =>
+      designFromCalls(
+        [
+          ["q", "queue"],
+          ["w", "worker", { instances: 2 }],
+        ],
+        calls,
+      ),
+    "client>q",
+    "client>q q>w",
+    { messagesPerSecond: 100, messagesPerDay: 8_640_000 },
+  ),
   // 100 calls/s wait for 30 s each.
   "structure.long-timeout": ruleCase(
     (timeoutMs: number) =>

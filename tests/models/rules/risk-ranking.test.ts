@@ -22,7 +22,9 @@ it("groups five single points of failure into one risk and keeps all five in the
   const { risks } = reportOf(chain(5)).report;
   expect(risks.filter(({ rule }) => rule === "structure.single-point-of-failure")).toHaveLength(5);
   const { proven, waiting } = findingsByTier(risks);
-  expect(proven.map(({ title }) => title)).toEqual([expect.stringMatching(/point of failure \(and 4 similar\)$/)]);
+  expect(proven.map(({ title }) => title)).toEqual([
+    expect.stringMatching(/outage fails all requests \(and 4 similar\)$/),
+  ]);
   expect(waiting[0]?.rule).toBe("structure.synchronous-chain");
 });
 
@@ -116,8 +118,8 @@ it("merges risks that describe the same problem and lists the merged titles", ()
   ).report;
   expect(findingsByTier(risks).proven).toMatchObject([
     {
-      title: "db has no failover replica (and 1 similar)",
-      impact: expect.stringMatching(/Also: a is a single point of failure\.$/),
+      title: "db outage fails all requests (and 1 similar)",
+      impact: expect.stringMatching(/Also: a outage fails all requests\.$/),
     },
   ]);
 });

@@ -44,7 +44,11 @@ it("lowers downtime, utilization, or errors with every fix offered for a proven 
       const after = stateOf(edited.value, load).report;
       const before = impactMetrics(state.report, risk);
       const improves = impactMetrics(after, risk).some((value, index) => value < (before[index] ?? 0));
-      const remains = after.risks.some((other) => findingKey(other) === findingKey(risk));
+      const remains = after.risks.some(
+        // After a cache is replicated, its rule still reports the loss of all instances.
+        (other) =>
+          findingKey(other) === findingKey(risk) && "singlePointOfFailure" in other === "singlePointOfFailure" in risk,
+      );
       expect({ improves, remains }, `${template.id}: ${fix.title}`).toEqual({
         improves: true,
         remains: fix.mitigation !== undefined,

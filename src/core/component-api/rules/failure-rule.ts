@@ -11,8 +11,8 @@ export interface FailureRule<KindSettings> {
   /** A generic name for the failure mode: "Cache outage". */
   readonly title: string;
   /**
-   * True if the risk appears only in the risk list. False if it's also marked on the canvas, because a metric proves it
-   * at the current load (such as an overload, a missed SLO, or a single point of failure).
+   * True if the risk needs a trigger, such as a slow dependency. False if a metric proves it at the current load (such
+   * as an overload, a missed SLO, or a single point of failure), which ranks it higher within its severity.
    */
   readonly waitsForReview: boolean;
   /** One sentence that describes the trigger condition. */
@@ -64,7 +64,7 @@ export interface Finding {
   readonly at?: readonly string[];
   /** Settings whose default values this finding depends on. */
   readonly assumes?: readonly string[];
-  /** Shows this finding only in the risk list, even if the rule's other findings are marked on the canvas. */
+  /** Marks this finding as needing a trigger, even if metrics prove the rule's other findings. */
   readonly waitsForReview?: true;
   readonly fix?: Fix;
 }

@@ -20,7 +20,7 @@ import { type Assumption, type BudgetUse, overloadRules, rateFinding } from "./s
  */
 export function findingToRisk(
   rule: Pick<KindRule, "id" | "source" | "waitsForReview">,
-  finding: Finding,
+  finding: Finding & Pick<Risk, "singlePointOfFailure">,
   design: DesignFacts,
   subject: NodeFacts | null,
   isSingleFinding = false,
@@ -58,6 +58,7 @@ export function findingToRisk(
       ...(isOverload ? settingsToConfirm(assumption) : []),
     ],
     fix: finding.fix === undefined || editsReplicaSet(finding.fix) ? null : finding.fix,
+    ...(finding.singlePointOfFailure !== undefined && { singlePointOfFailure: finding.singlePointOfFailure }),
   };
 }
 

@@ -21,6 +21,7 @@ import { structuralRules } from "../rules/structural-rules.ts";
 import { ChangedDesigns } from "./changed-designs.ts";
 import { createDesignFacts } from "./design-facts.ts";
 import { findingToRisk } from "./finding-to-risk.ts";
+import { mergeSinglePoints } from "./merge-single-points.ts";
 import { missingSettingsRisk } from "./missing-settings-risk.ts";
 import type { StructuralFinding, StructuralRule, StructuralSearch } from "./structural-rule.ts";
 
@@ -132,8 +133,12 @@ export class RiskSearch {
         (this.supersedes.get(risk.rule) ?? []).flatMap((other) => subjectIdsOf(risk).map((id) => `${other} ${id}`)),
       ),
     );
-    const remaining = this.found.filter(
-      (risk) => !subjectIdsOf(risk).some((id) => superseded.has(`${risk.rule} ${id}`)),
+    const isSinglePoint = (risk: Risk): boolean => risk.singlePointOfFailure !== undefined;
+    const remaining = mergeSinglePoints(
+      this.found.filter(
+        (risk) => !isSinglePoint(risk) && !subjectIdsOf(risk).some((id) => superseded.has(`${risk.rule} ${id}`)),
+      ),
+      this.found.filter(isSinglePoint),
     );
     const missingSettings = missingSettingsRisk(this.skippedChecks, this.catalog);
     return [...remaining, ...(missingSettings === null ? [] : [missingSettings])]

@@ -6,6 +6,7 @@ import { isGuessed, userSettings } from "#src/core/design/guesses.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { utilizationTarget } from "#src/core/results/analysis-report.ts";
 import { type Severity, severities } from "#src/core/results/finding.ts";
+import { insufficientRedundancyRuleId } from "../classify-risk.ts";
 import { assumedLimitOf, isRateLimited } from "./assumed-limits.ts";
 import { itemById } from "./item-by-id.ts";
 
@@ -37,6 +38,7 @@ const calleeRules: ReadonlySet<string> = new Set(["load-balancer.uneven", "queue
 /** These rules report downtime, so their severity is capped unless the user set an availability SLO. */
 const downtimeRules: ReadonlySet<string> = new Set([
   "structure.single-point-of-failure",
+  insufficientRedundancyRuleId,
   "structure.synchronous-chain",
   "structure.single-zone",
   "structure.orchestrator-single",
@@ -116,7 +118,8 @@ export function rateFinding(
   const record = component && (itemById(design.nodes, ownerId(component.id)) ?? component).definition;
   if (!overloadRules.has(rule) && !headroomRules.has(rule)) {
     const ceiling = ceilingWithoutSlo(rule, finding, design, record?.guessed !== undefined);
-    return { severity: higher(severityOf(use.userSet), lower(byImpact, ceiling)), assumption: null };
+    const floor = higher(severityOf(use.userSet), minSeverityOf(rule, component));
+    return { severity: higher(floor, lower(byImpact, ceiling)), assumption: null };
   }
   if (component === undefined || record?.guessed === undefined) return { severity: byImpact, assumption: null };
   if (isRedundant(rule, component, design.load)) return null;
@@ -125,6 +128,14 @@ export function rateFinding(
   // Being close to an assumed capacity is less urgent than exceeding it.
   const isNearAssumed = headroomRules.has(rule) && assumption.type !== "traffic";
   return { severity: lower(byImpact, isNearAssumed ? "medium" : assumptionCeilings[assumption.type]), assumption };
+}
+
+/** Some risks matter even if they use little error budget, which depends on estimated failure rates. */
+function minSeverityOf(rule: string, component: NodeFacts | undefined): Severity {
+  if (rule === "structure.no-consumer") return "high";
+  const isSinglePoint = rule === "structure.single-point-of-failure" || rule === insufficientRedundancyRuleId;
+  // A provider runs a managed service on many machines, so only its SLA decides.
+  return isSinglePoint && component?.metrics.availabilityFrom !== "service-level" ? "medium" : "low";
 }
 
 function isRedundant(rule: string, { metrics, saturationLoad }: NodeFacts, load: number): boolean {

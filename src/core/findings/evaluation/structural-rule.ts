@@ -2,12 +2,10 @@ import type { PreparedAnalysis } from "#src/core/compile/analyze.ts";
 import type { Catalog } from "#src/core/compile/resolved-design.ts";
 import type { FailureRule, Finding, WhatIfQuery } from "#src/core/component-api/rules/failure-rule.ts";
 import type { DesignFacts } from "#src/core/component-api/rules/rule-facts.ts";
-import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
+import type { AnalysisReport, Risk } from "#src/core/results/analysis-report.ts";
 
 /** A rule that isn't tied to a component type. It checks load, SLOs, or topology. */
 export interface StructuralRule extends Omit<FailureRule<never>, "check"> {
-  /** True if the rule reports one finding for the whole design, even if that finding lists components. */
-  readonly isDesignWide?: true;
   readonly check: (context: StructureContext) => readonly StructuralFinding[] | StructuralSearch;
 }
 
@@ -47,4 +45,4 @@ export function safeReductions(find: (context: StructureContext) => readonly Red
 }
 
 /** The affected journeys default to those of the first node, unless `budgetImpact` lists them. */
-export type StructuralFinding = Finding & { readonly nodes: readonly string[] };
+export type StructuralFinding = Finding & Pick<Risk, "nodes" | "singlePointOfFailure">;

@@ -47,6 +47,7 @@ test("the canvas marks only risks that a metric confirms at the current load", (
       "gateway.auth-down",
       "load-balancer.down",
       "queue.broker-down",
+      "structure.insufficient-redundancy",
       "structure.single-point-of-failure",
     ].sort(),
   );

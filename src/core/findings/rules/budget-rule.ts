@@ -4,7 +4,6 @@ import type { StructuralRule } from "../evaluation/structural-rule.ts";
 
 export const budgetRule: StructuralRule = {
   id: "target.budget-missed",
-  isDesignWide: true,
   title: "Cost exceeds the budget",
   waitsForReview: false,
   firesWhen: "The monthly cost at this load exceeds the budget in the requirements.",

@@ -115,7 +115,6 @@ const dependencyCycle: StructuralRule = {
 
 const noCircuitBreaker: StructuralRule = {
   id: "structure.no-circuit-breaker",
-  isDesignWide: true,
   title: "Calls without a timeout",
   waitsForReview: true,
   firesWhen: "A synchronous call to a component that can fail has no timeout, circuit breaker, or fallback.",
@@ -195,7 +194,6 @@ const floodMinutesPerYear = 10;
 
 const noRateLimit: StructuralRule = {
   id: "structure.no-rate-limit",
-  isDesignWide: true,
   title: "No rate limit on clients",
   waitsForReview: true,
   firesWhen: "Client requests reach a service without passing through a rate limit.",

@@ -146,7 +146,6 @@ const pushOverload: StructuralRule = {
 
 const unjustified: StructuralRule = {
   id: "structure.unjustified-component",
-  isDesignWide: true,
   title: "Components without a documented reason",
   waitsForReview: true,
   firesWhen: "A component has no documented reason to be in the design.",

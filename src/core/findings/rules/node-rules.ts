@@ -1,100 +1,9 @@
 import type { ResolvedEdge } from "#src/core/compile/resolved-design.ts";
-import {
-  expectedDowntimeMinutes,
-  minutesAboveLoad,
-  minutesPerAverageYear,
-} from "#src/core/component-api/rules/failure-impact.ts";
-import { redundancyFix } from "#src/core/component-api/rules/fixes.ts";
+import { minutesAboveLoad } from "#src/core/component-api/rules/failure-impact.ts";
 import { isGuessed } from "#src/core/design/guesses.ts";
 import { optimalConcurrency, relativeCapacity } from "#src/core/engine/queueing/universal-scalability.ts";
-import { formatCount, formatDurationMs, formatMultiple, formatPercent } from "#src/core/util/format.ts";
-import { formatCompactAvailability } from "#src/core/util/format-compact.ts";
-import { itemById } from "../evaluation/item-by-id.ts";
+import { formatCount, formatMultiple, formatPercent } from "#src/core/util/format.ts";
 import type { StructuralRule } from "../evaluation/structural-rule.ts";
-import { formatNameList } from "./rule-helpers.ts";
-
-const instanceAdvice = {
-  response: "Restart or replace it.",
-  prevention: "Add a second instance for failover, or give its callers a fallback.",
-};
-
-const replicaAdvice = {
-  response: "Promote its replica.",
-  prevention:
-    "Only a standby counts as automatic failover. If the replica is promoted automatically, set it as a standby.",
-};
-
-const providerAdvice = {
-  response: "Serve requests without it if possible. Only the provider can fix the outage.",
-  prevention: "Give its callers a fallback, such as cached responses or a deployment in another region.",
-};
-
-const locationAdvice = {
-  response: "Fail over to another location, or wait for recovery.",
-  prevention: "Deploy the components that these journeys need to a second location, and replicate their data.",
-};
-
-const singlePointOfFailure: StructuralRule = {
-  id: "structure.single-point-of-failure",
-  title: "Single point of failure",
-  waitsForReview: false,
-  firesWhen: "A journey depends on a component that has no redundancy.",
-  source: "Barlow and Proschan 1975, Statistical Theory of Reliability: minimal cut sets.",
-  check: ({ analysis, report, design, nameOf }) => {
-    const names = new Map(design.journeys.map(({ id, name }) => [id, name]));
-    const availabilities = new Map(report.nodes.map(({ id, availability }) => [id, availability]));
-    return analysis.loadIndependent.outages.details().singlePoints.flatMap(({ node, journeys }) => {
-      const availability = availabilities.get(node) ?? 1;
-      // Skip groups that never fail, such as networks and boundaries.
-      if (availability === 1) return [];
-      const component = itemById(design.nodes, node);
-      const isManaged = component?.metrics.availabilityFrom === "service-level";
-      // An outage affects only the requests that reach the component, such as cache misses.
-      const fractions = new Map(component?.visits.map(({ journey, share: fraction }) => [journey.id, fraction]));
-      const partitions = component?.metrics.partitions ?? 1;
-      const affected = formatNameList(
-        journeys
-          .map((id) => ({ name: names.get(id) ?? id, fraction: fractions.get(id) ?? 1 }))
-          .sort((first, second) => second.fraction - first.fraction)
-          .map(formatAffectedJourney),
-      );
-      const minutesPerYear = (1 - availability) * minutesPerAverageYear;
-      const down = formatDurationMs(minutesPerYear * 60_000);
-      return [
-        {
-          nodes: [node],
-          budgetImpact: {
-            journeys: new Map(journeys.map((journey) => [journey, fractions.get(journey) ?? 1])),
-            lost: 1,
-            minutesPerYear: component === undefined ? minutesPerYear : expectedDowntimeMinutes(component.metrics),
-          },
-          title: isManaged
-            ? `A provider outage of ${nameOf(node)} takes down ${affected}`
-            : `${nameOf(node)} is a single point of failure`,
-          evidence: { availability, journeysLost: journeys.length },
-          impact: isManaged
-            ? `${component.isSet("promisedAvailability") ? "Its SLA is" : "It's assumed to be a managed service with an SLA of"} ${formatCompactAvailability(availability)} (up to ${down} of downtime per year), and it has no fallback.${component.isSet("promisedAvailability") ? "" : " If you host it yourself, set its MTBF and MTTR."}`
-            : partitions > 1
-              ? `Its ${formatCount(partitions)} shards have no replicas, so each shard outage fails ${formatPercent(1 / partitions)} of its requests. A shard is down for ${down} per year.`
-              : `If it goes down, requests fail for ${affected}. Expect ${down} of downtime per year (${formatCompactAvailability(availability)} availability).`,
-          detection: `Monitor the health of ${nameOf(node)} and the error rate of ${affected}.`,
-          ...(component === undefined
-            ? locationAdvice
-            : isManaged
-              ? providerAdvice
-              : component.store?.oneLost.remedy === "failover"
-                ? replicaAdvice
-                : instanceAdvice),
-          ...(component === undefined ? {} : redundancyFix(component)),
-        },
-      ];
-    });
-  },
-};
-
-function formatAffectedJourney({ name, fraction }: { readonly name: string; readonly fraction: number }): string {
-  return fraction > 0.995 ? name : `${formatPercent(fraction, { digits: 2 })} of ${name}`;
-}
 
 /** Lower concurrency is recommended only if it raises capacity by at least this factor. */
 const minCapacityGain = 1.01;
@@ -187,4 +96,4 @@ function isIdleOnPurpose({ edge, mode, condition, conditionInferred }: ResolvedE
   return condition === "fallback" || conditionInferred || isGuessed(edge, "condition") || isGuessed(edge, "calls");
 }
 
-export const nodeRules: readonly StructuralRule[] = [singlePointOfFailure, retrograde, unusedNode];
+export const nodeRules: readonly StructuralRule[] = [retrograde, unusedNode];

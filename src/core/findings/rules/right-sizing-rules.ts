@@ -64,7 +64,6 @@ const monitoringKinds: ReadonlySet<string> = new Set(["monitoring", "heartbeat-m
 
 const noMonitoring: StructuralRule = {
   id: "structure.not-watched",
-  isDesignWide: true,
   title: "No monitoring",
   waitsForReview: true,
   firesWhen: "An availability SLO is 99.99% or higher, but the design has no monitoring component.",

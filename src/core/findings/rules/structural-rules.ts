@@ -11,6 +11,7 @@ import { ephemeralDataRule } from "./ephemeral-data-rule.ts";
 import { loadRules } from "./load-rules.ts";
 import { longTimeoutRule } from "./long-timeout-rule.ts";
 import { networkRules } from "./network-rules.ts";
+import { noConsumerRule } from "./no-consumer-rule.ts";
 import { nodeRules } from "./node-rules.ts";
 import { ownershipRules } from "./ownership-rules.ts";
 import { placementRules } from "./placement-rules.ts";
@@ -20,6 +21,7 @@ import { rejectionRules } from "./rejection-rules.ts";
 import { retryRules } from "./retry-rules.ts";
 import { rightSizingRules } from "./right-sizing-rules.ts";
 import { shardRules } from "./shard-rules.ts";
+import { singlePointRules } from "./single-point-rules.ts";
 import { sloRules } from "./slo-rules.ts";
 import { slowRecoveryRule } from "./slow-recovery-rule.ts";
 import { storeSettingRules } from "./store-setting-rules.ts";
@@ -31,7 +33,9 @@ export const structuralRules: readonly StructuralRule[] = [
   ...loadRules,
   ...sloRules,
   budgetRule,
+  ...singlePointRules,
   ...nodeRules,
+  noConsumerRule,
   ...edgeRules,
   ...retryRules,
   ...shardRules,

@@ -1,27 +1,31 @@
-import { formatCauseTitle, severityTitles } from "#src/core/findings/format-findings.ts";
-import { type CauseGroup, groupByCause } from "#src/core/findings/group-by-cause.ts";
-import { sortByPriority } from "#src/core/findings/rank-findings.ts";
+import { openHints, openRisks, riskSections, riskSectionTitles } from "#src/core/findings/open-risks.ts";
 import type { Risk } from "#src/core/results/analysis-report.ts";
+import { severityTitles } from "#src/core/results/finding.ts";
 import { formatFix } from "../block-format.ts";
 import { type Blocks, heading, list, type Run, strong } from "../document.ts";
 import type { ReportContext } from "../report-context.ts";
 
-/** Lists all risks grouped by cause, most severe first, with detection, response, and prevention. */
-export function findingAppendix({ design, catalog, report }: ReportContext): Blocks {
-  return groupByCause(sortByPriority(report.risks)).flatMap((cause) => [
-    heading(3, titleOf(cause, formatCauseTitle(design, catalog, cause)), `cause-${cause.key.replace(/\s+/g, "-")}`),
-    ...list(cause.findings.map((risk) => formatFinding(risk, cause.findings.length === 1))),
-  ]);
+/** Lists all open risks as the Risks tab does, with detection, response, and prevention. Hints come last. */
+export function findingAppendix({ report }: Pick<ReportContext, "report">): Blocks {
+  const sections = riskSections(openRisks(report.risks));
+  const hints = openHints(report.risks);
+  return [
+    ...(["overloads", "singlePoints", "others"] as const).flatMap((section) => {
+      const risks = sections[section];
+      if (risks.length === 0) return [];
+      const title = `${riskSectionTitles[section]} (${risks.length})`;
+      return [heading(3, title, `risks-${section}`), ...list(risks.map(formatRisk))];
+    }),
+    ...(hints.length === 0
+      ? []
+      : [heading(3, "Hints", "risks-hints"), ...list(hints.map(({ title, impact }) => `${title}. ${impact}`))]),
+  ];
 }
 
-function titleOf({ findings }: CauseGroup, common: string | null): string {
-  return common === null || findings.length === 1 ? (findings[0]?.title ?? "") : `${common} (${findings.length} risks)`;
-}
-
-function formatFinding(risk: Risk, isInHeading: boolean): readonly (string | Run)[] {
+function formatRisk(risk: Risk): readonly (string | Run)[] {
   const labeled = (label: string, value: string) => (value === "" ? "" : ` ${label}: ${value}`);
   return [
-    strong(`${severityTitles[risk.severity]}${isInHeading ? "" : `: ${risk.title}`}.`),
+    strong(`${severityTitles[risk.severity]}: ${risk.title}.`),
     ` ${risk.impact}`,
     labeled("Detection", risk.detection),
     labeled("Response", risk.response),

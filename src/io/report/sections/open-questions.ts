@@ -1,27 +1,20 @@
 import { checklistQuestions } from "#src/core/design/failure-answers.ts";
 import { nodeName } from "#src/core/design/names.ts";
-import { groupByCause } from "#src/core/findings/group-by-cause.ts";
-import { openRisks } from "#src/core/findings/open-risks.ts";
 import { groupSimilarRows } from "#src/core/metrics/group-similar-rows.ts";
 import { checklistOf, checklistTitles } from "#src/core/what-if/drill/checklist.ts";
-import { type Blocks, heading, list, table, text } from "../document.ts";
+import { type Blocks, heading, list, table } from "../document.ts";
 import { formatNameList } from "../group-identical-nodes.ts";
 import type { ReportContext } from "../report-context.ts";
 
-/** Lists the author's open questions, the risks that need review, and the unanswered failure checklist items. */
+/** Lists the author's open questions and the unanswered failure checklist items. */
 export function questionSection(context: ReportContext): Blocks {
   const { design, report } = context;
-  const forReview = openRisks(report.risks).filter(({ waitsForReview }) => waitsForReview);
-  const reviewItems = groupByCause(forReview).flatMap(({ findings: [first, ...others] }) =>
-    first === undefined ? [] : [`${first.title}${others.length === 0 ? "" : ` (and ${others.length} similar)`}.`],
-  );
   const open = failureQuestions(context);
   const authorQuestions = design.about?.openQuestions ?? [];
-  if (authorQuestions.length + reviewItems.length + open.length === 0) return [];
+  if (authorQuestions.length + open.length === 0) return [];
   return [
     heading(2, "Open questions"),
     ...list([...authorQuestions, ...report.warnings]),
-    ...(reviewItems.length === 0 ? [] : [...text("Risks that need manual review:"), ...list(reviewItems)]),
     ...table(["Unanswered failure question", "Components"], open),
   ];
 }

@@ -1,7 +1,7 @@
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { periodDays } from "#src/core/engine/sizing/downtime.ts";
-import { topFindings } from "#src/core/findings/rank-findings.ts";
+import { formatRiskCount, openRisks } from "#src/core/findings/open-risks.ts";
 import { formatLoadCaveat, rankByCriticality } from "#src/core/metrics/availability-text.ts";
 import { formatCostExclusions } from "#src/core/metrics/cost-text.ts";
 import { costMetrics } from "#src/core/metrics/definitions/cost-metrics.ts";
@@ -44,7 +44,8 @@ export function summaryPage(context: ReportContext): Blocks {
     ...keyAssumptionLine(context),
     { type: "pictures", items: [buildReportDiagram(context, "As designed")], others: buildStressDiagrams(context) },
     { type: "figures", items: keyMetrics(context) },
-    ...(risks.length === 0 ? text("No significant risks found.") : [{ type: "risks", items: risks } as const]),
+    ...text(strong(formatKeyRisksTitle(context))),
+    ...(risks.length === 0 ? [] : [{ type: "risks", items: risks } as const]),
   ];
 }
 
@@ -134,12 +135,15 @@ function cost({ design, report }: ReportContext): KeyMetric {
   };
 }
 
-/**
- * Returns the most severe risks, one per cause. Excludes risks about the design file rather than the system, which are
- * left for review.
- */
+/** Introduces the key risks with the number of open risks, such as "Top 3 of 5 risks." */
+export function formatKeyRisksTitle({ report }: Pick<ReportContext, "report">): string {
+  const { length } = openRisks(report.risks);
+  if (length === 0) return "No open risks";
+  return length > maxRisks ? `Top ${maxRisks} of ${formatRiskCount(length)}` : formatRiskCount(length);
+}
+
 export function keyRisks({ report }: Pick<ReportContext, "report">): readonly KeyRisk[] {
-  return topFindings(report.risks)
+  return openRisks(report.risks)
     .slice(0, maxRisks)
     .map(({ severity, title, impact, fix, prevention }) => ({
       severity,

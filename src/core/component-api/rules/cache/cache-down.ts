@@ -51,7 +51,7 @@ export const cacheDownRule: FailureRule<CacheReliabilitySettings> = {
     const overloadedLabel = `${worst.node.name}${others === 0 ? "" : ` and ${formatCount(others)} ${others === 1 ? "other component" : "other components"}`}`;
     const { arrivalsPerSecond, capacityPerSecond, offeredUtilization } = worst.without;
     return {
-      title: `An outage of ${node.name} overloads ${overloadedLabel}`,
+      title: `Losing all of ${node.name} overloads ${overloadedLabel}`,
       nodes: lost.map((overload) => overload.node.id),
       budgetImpact,
       evidence: {

@@ -1,8 +1,8 @@
 import { catalog } from "#library/catalog.ts";
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
-import { severityTitles } from "#src/core/findings/format-findings.ts";
 import { topFindings } from "#src/core/findings/rank-findings.ts";
+import { severityTitles } from "#src/core/results/finding.ts";
 import { writeMermaid } from "#src/io/formats/mermaid/write.ts";
 import {
   type Blocks,

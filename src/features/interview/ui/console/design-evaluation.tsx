@@ -1,7 +1,7 @@
 import { useState } from "react";
 import { useStore } from "zustand";
-import { severityTitles } from "#src/core/findings/format-findings.ts";
 import { topFindings } from "#src/core/findings/rank-findings.ts";
+import { severityTitles } from "#src/core/results/finding.ts";
 import { useOutline } from "#src/editor/ui-store/canvas-slices.ts";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
 import { collectEvidence } from "#src/features/interview/model/rubric/evidence.ts";

@@ -1,0 +1,19 @@
+import { expect, test } from "vitest";
+import { formatEvidenceLabel, formatEvidenceValue } from "./format-evidence.ts";
+
+test.each([
+  ["arrivalsPerSecond", 1200, "Arrivals", "1,200/s"],
+  ["waitMsP99", 12, "Wait p99", "12 ms"],
+  ["utilization", 0.78, "Utilization", "78%"],
+  ["availability", 0.9995, "Availability", "99.95%"],
+  ["headroom", 1.28, "Headroom", "1.28×"],
+  ["journeysLost", 2, "Journeys lost", "2"],
+  ["policy", "hash", "Policy", "hash"],
+  ["capacityPerSecond", null, "Capacity", "–"],
+  ["capacityLost", 0.125, "Capacity lost", "12.5%"],
+  ["memoryNeededBytes", 120_000, "Memory needed", "120 kB"],
+  ["monthlyCost", 1480, "Monthly cost", "$1,480"],
+])("formats the evidence %s = %s as %s %s", (name, value, label, text) => {
+  expect(formatEvidenceLabel(name)).toBe(label);
+  expect(formatEvidenceValue(name, value).replaceAll(/[\u00a0\u202f]/g, " ")).toBe(text);
+});

@@ -1,0 +1,129 @@
+import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
+import { journeyName, nodeName } from "#src/core/design/names.ts";
+import { ownerId } from "#src/core/design/replica-set-id.ts";
+import type { LiveNode, LiveState } from "#src/core/metrics/simulation/live-state.ts";
+import type { LiveJourney } from "#src/core/metrics/simulation/live-traffic.ts";
+import type { AnalysisReport, Risk } from "#src/core/results/analysis-report.ts";
+import { formatCount, formatPercent, formatRateOf, formatUtilization } from "#src/core/util/format.ts";
+import { itemById } from "./evaluation/item-by-id.ts";
+import { isOverload } from "./open-risks.ts";
+import { failureOf } from "./risk-failure.ts";
+
+/** One link in the chain from a failure to its effect on a journey. */
+export interface ImpactStep {
+  readonly key: string;
+  /** Null if the step is about a journey. */
+  readonly nodeId: string | null;
+  readonly text: string;
+  readonly value: string;
+  readonly isBad: boolean;
+}
+
+const maxNodes = 2;
+const maxJourneys = 4;
+
+/** Returns the chain of a single point of failure or an overload. Other risks have none. */
+export function predictedImpactChain(design: Design, report: AnalysisReport, risk: Risk): readonly ImpactStep[] {
+  const { singlePointOfFailure: outage } = risk;
+  const failure = failureOf(risk);
+  if (outage === undefined || failure === null) return isOverload(risk) ? overloadChain(design, report, risk) : [];
+  const isWhole = outage.unit === "component";
+  const isCache = itemById(report.nodes, failure.target ?? "")?.cache !== undefined;
+  return [
+    failureStep(design, risk, failure, isWhole ? (isCache ? "0% hit rate" : "Down") : "1 down", true),
+    ...outage.overloaded
+      .slice(0, maxNodes)
+      .map(({ id, arrivalsPerSecond, utilization }) => loadStep(design, id, arrivalsPerSecond, utilization)),
+    ...limitJourneys(
+      outage.journeys.map(({ id, errorRate }) => journeyStep(design, id, formatErrors(errorRate), true)),
+    ),
+  ];
+}
+
+function overloadChain(design: Design, report: AnalysisReport, { at: [id = ""] }: Risk): readonly ImpactStep[] {
+  const node = itemById(report.nodes, id);
+  if (node === undefined || node.offeredUtilization < 1) return [];
+  const journeys = report.journeys.flatMap((journey) => {
+    const { offeredPerSecond, completedPerSecond, breakdown } = journey;
+    const unserved = 1 - (completedPerSecond ?? 0) / offeredPerSecond;
+    const isAffected = unserved >= 0.005 && breakdown.some((step) => step.node === id);
+    return isAffected
+      ? journeyStep(design, journey.id, `${formatPercent(unserved, { digits: 2 })} not served`, true)
+      : [];
+  });
+  return [loadStep(design, id, node.arrivalsPerSecond, node.offeredUtilization), ...limitJourneys(journeys)];
+}
+
+/** Returns the chain with a simulation's values. It has the predicted steps throughout, so that rows don't jump. */
+export function liveImpactChain(
+  design: Design,
+  risk: Risk,
+  failure: ScenarioEffect,
+  live: LiveState,
+): readonly ImpactStep[] {
+  const { singlePointOfFailure: outage, nodes } = risk;
+  const loaded = outage === undefined ? nodes.slice(1) : outage.overloaded.map(({ id }) => ownerId(id));
+  const journeyIds = new Set([
+    ...(outage?.journeys.map(({ id }) => id) ?? []),
+    ...[...live.journeys].flatMap(([id, { status }]) => (outage === undefined || status !== "ok" ? id : [])),
+  ]);
+  const subject = live.nodes.get(ownerId(failure.target ?? ""));
+  const isFailing = subject !== undefined && (subject.isDown || subject.instancesDown > 0);
+  return [
+    failureStep(design, risk, failure, formatLiveState(subject), isFailing),
+    ...loaded.slice(0, maxNodes).flatMap((id) => {
+      const node = live.nodes.get(id);
+      return node === undefined ? [] : loadStep(design, id, node.arrivalsPerSecond, node.offeredUtilization ?? 0);
+    }),
+    ...limitJourneys(
+      [...journeyIds].flatMap((id) => {
+        const journey = live.journeys.get(id);
+        return journey === undefined ? [] : journeyStep(design, id, formatLiveErrors(journey), journey.status !== "ok");
+      }),
+    ),
+  ];
+}
+
+function formatLiveState(node: LiveNode | undefined): string {
+  if (node === undefined) return "";
+  if (node.hitRatio !== null) return `${formatPercent(node.hitRatio, { digits: 2 })} hit rate`;
+  if (node.isDown) return "Down";
+  return node.instancesDown > 0 ? `${formatCount(node.instancesDown)} down` : "Up";
+}
+
+function formatLiveErrors({ status, errorRate, successRate }: LiveJourney): string {
+  if (status === "ok") return "No errors";
+  if (status === "failing") return formatErrors(errorRate);
+  return `${formatPercent(Math.max(0, 1 - (successRate ?? 1)), { digits: 2 })} not served`;
+}
+
+const formatErrors = (errorRate: number): string => `${formatPercent(errorRate, { digits: 2 })} errors`;
+
+function failureStep(design: Design, risk: Risk, failure: ScenarioEffect, value: string, isBad: boolean): ImpactStep {
+  const { type, target = "", amount } = failure;
+  const name = nodeName(design, target);
+  const unit = risk.singlePointOfFailure?.unit === "shard" ? "a shard" : amount === 1 ? "an instance" : "instances";
+  const text =
+    type === "cold" ? `${name} is flushed` : `${name} ${amount === undefined ? "goes down" : `loses ${unit}`}`;
+  return { key: "failure", nodeId: target, text, value, isBad };
+}
+
+function loadStep(design: Design, id: string, arrivalsPerSecond: number, utilization: number): ImpactStep {
+  return {
+    key: `node ${id}`,
+    nodeId: id,
+    text: `${nodeName(design, id)} gets ${formatRateOf(arrivalsPerSecond)}`,
+    value: `${formatUtilization(utilization)} of capacity`,
+    isBad: utilization >= 1,
+  };
+}
+
+function journeyStep(design: Design, id: string, value: string, isBad: boolean): ImpactStep {
+  return { key: `journey ${id}`, nodeId: null, text: journeyName(design, id), value, isBad };
+}
+
+function limitJourneys(steps: readonly ImpactStep[]): readonly ImpactStep[] {
+  if (steps.length <= maxJourneys) return steps;
+  const text = `${formatCount(steps.length - maxJourneys + 1)} more journeys`;
+  return [...steps.slice(0, maxJourneys - 1), { key: "more", nodeId: null, text, value: "", isBad: false }];
+}

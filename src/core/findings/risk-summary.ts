@@ -1,0 +1,56 @@
+import type { Risk } from "#src/core/results/analysis-report.ts";
+import { formatDurationMs, formatMultiple, formatPercent, formatRateOf } from "#src/core/util/format.ts";
+
+/** Reads a numeric evidence value, or null if the risk doesn't have it. */
+type EvidenceReader = (key: string) => number | null;
+
+/** Summaries for the rules whose impact text doesn't start with a short sentence. Null falls back to that text. */
+const summaries: Readonly<Record<string, (read: EvidenceReader) => string | null>> = {
+  "cache.down": (read) =>
+    read("utilizationWithout") === null
+      ? `${formatRateOf(read("readsLostPerSecond"), "reads")} fail until it recovers`
+      : `Load reaches ${formatPercent(read("utilizationWithout"))} of capacity`,
+  "cache.miss-storm": (read) => `Overloaded below a ${formatPercent(read("saturatesBelowHitRatio"))} hit rate`,
+  "cache.partition": () => "Requests hang for minutes if it's unreachable",
+  "cache.thundering-herd": () => "Many requests fetch the same key at once",
+  "database.corruption": () => "Replicas also copy an accidental deletion",
+  "database.slow-query": (read) => `Utilization is already ${formatPercent(read("utilization"))}`,
+  "database.split-brain": () => "Two primaries can accept conflicting writes",
+  "external.slow": () => "Calls pile up if the provider hangs",
+  "gateway.bottleneck": () => "It limits every journey",
+  "gateway.cascade": (read) => `All threads block within ${formatDurationMs(read("fullAfterMs"))} of a hang`,
+  "load-balancer.deep-health-check": () => "All instances leave rotation at once",
+  "load-balancer.slow-backend": () => "One slow instance raises tail latency",
+  "node.above-safe-line": () => "Latency grows faster than load from here",
+  "queue.broker-down": (read) => (read("messageCopies") === 2 ? "Two machine failures lose messages" : null),
+  "queue.message-loss": (read) =>
+    read("lostPerSecond") === null
+      ? "A machine failure loses its messages"
+      : `${formatRateOf(read("lostPerSecond"), "messages")} are lost`,
+  "queue.poison": () => "Each bad message blocks a consumer slot",
+  "search.split-brain": () => "Indexing stops until the node recovers",
+  "stream.poison": () => "One bad message stalls its partition",
+  "structure.calls-in-turn": () => "Every delay is multiplied by the call count",
+  "structure.data-dies-with-instance": () => "No other copy of the data exists",
+  "structure.dual-write": () => "A failed write isn't rolled back in the other",
+  "structure.hot-shard": (read) => `It gets ${formatMultiple(read("hottestOverMean"))} the mean load of a shard`,
+  "structure.local-files": () => "Reads that reach another instance fail",
+  "structure.low-hit-ratio": () => "Most reads still go to the origin",
+  "structure.no-circuit-breaker": () => "Requests pile up if a dependency hangs",
+  "structure.no-rate-limit": (read) =>
+    read("sparePerSecond") ? `One client can use all ${formatRateOf(read("sparePerSecond"))} of headroom` : null,
+  "structure.orchestrator-single": () => "Nothing restarts failed components meanwhile",
+  "structure.retry-storm": () => "Retries keep it down after a short stall",
+  "structure.saturated": (read) =>
+    (read("arrivalsPerSecond") ?? 0) > (read("capacityPerSecond") ?? Number.POSITIVE_INFINITY)
+      ? `Gets ${formatRateOf(read("arrivalsPerSecond"))}, can serve ${formatRateOf(read("capacityPerSecond"))}`
+      : null,
+  "structure.shared-disk": () => "Heavy I/O from one slows down the other",
+  "structure.unneeded-component": () => "It adds cost and another way to fail",
+};
+
+/** Returns a risk's impact in one short line, without a final period. */
+export function summarizeRisk({ rule, evidence, impact, singlePointOfFailure }: Risk): string {
+  const read: EvidenceReader = (key) => (typeof evidence[key] === "number" ? evidence[key] : null);
+  return singlePointOfFailure?.summary ?? summaries[rule]?.(read) ?? impact.replace(/\.(\s.*)?$/s, "");
+}

@@ -1,0 +1,20 @@
+import type { AnalysisReport, Risk } from "#src/core/results/analysis-report.ts";
+import { outageRules } from "./classify-risk.ts";
+
+/**
+ * Returns the IDs of the single-instance caches whose outage fails no requests at this load.
+ * @param findings the result of a complete risk search, including accepted risks
+ */
+export function toleratedCacheOutages(report: AnalysisReport, findings: readonly Risk[]): readonly string[] {
+  if (report.isUnsolved === true || report.omitted !== undefined) return [];
+  const hasOutageRisk = (id: string): boolean =>
+    findings.some(
+      ({ rule, at, singlePointOfFailure }) =>
+        at[0] === id && (singlePointOfFailure !== undefined || outageRules.has(rule)),
+    );
+  return report.nodes.flatMap(({ id, cache, units, availabilityFrom }) =>
+    (cache?.readsPerSecond ?? 0) > 0 && units === 1 && availabilityFrom === "failures-and-repairs" && !hasOutageRisk(id)
+      ? id
+      : [],
+  );
+}

@@ -1,0 +1,166 @@
+import { describe, expect, it } from "vitest";
+import { catalog, kindDirectory } from "#library/catalog.ts";
+import { formatFindingLines } from "#src/cli/finding-lines.ts";
+import { prepareAnalysis } from "#src/core/compile/analyze.ts";
+import { acceptFinding } from "#src/core/design/commands/accept-finding.ts";
+import type { Design } from "#src/core/design/document.ts";
+import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
+import { applyFix } from "#src/core/findings/apply-fix.ts";
+import { assessFix } from "#src/core/findings/assess-fix.ts";
+import { predictedImpactChain } from "#src/core/findings/impact-chain.ts";
+import { listMetricChanges } from "#src/core/findings/metric-changes.ts";
+import { openHints, openRisks, openRisksOf, riskSections } from "#src/core/findings/open-risks.ts";
+import { failureAfterFix, failureOf } from "#src/core/findings/risk-failure.ts";
+import { summarizeRisk } from "#src/core/findings/risk-summary.ts";
+import { toleratedCacheOutages } from "#src/core/findings/tolerated-cache-outages.ts";
+import { downtimeCauses } from "#src/core/metrics/downtime-causes.ts";
+import { fullReportAt } from "#src/core/metrics/full-report.ts";
+import type { Risk } from "#src/core/results/analysis-report.ts";
+import { bySeverity } from "#src/core/results/finding.ts";
+import type { Result } from "#src/core/util/result.ts";
+import { isSinglePointOfFailure } from "#src/core/what-if/format-what-if.ts";
+import { whatIf } from "#src/core/what-if/what-if.ts";
+import { findingAppendix } from "#src/io/report/sections/findings.ts";
+import { formatKeyRisksTitle, keyRisks } from "#src/io/report/sections/summary-page.ts";
+import { templates } from "#src/io/templates/templates.ts";
+import { openText } from "#src/io/text-syntax/open-text.ts";
+
+function unwrap<Value>(result: Result<Value, unknown> | null): Value {
+  if (result?.ok !== true) throw new Error(JSON.stringify(result));
+  return result.value;
+}
+
+function analyze(design: Design) {
+  const analysis = unwrap(prepareAnalysis(design, catalog));
+  const report = fullReportAt(analysis, catalog, 1);
+  const risks = openRisks(report.risks);
+  return { design, analysis, report, risks, ...riskSections(risks) };
+}
+
+const sketch = (text: string) => analyze(unwrap(openText("sketch.line.txt", text)));
+const plain = (text: string): string => text.replace(/\s/g, " ");
+const titles = (risks: readonly Risk[]): readonly string[] => risks.map(({ title }) => plain(title));
+
+function withFix(before: ReturnType<typeof analyze>, risk: Risk | undefined) {
+  if (risk?.fix == null) throw new Error("The risk has no fix.");
+  const after = analyze(unwrap(applyFix(before.design, { fix: risk.fix, kinds: kindDirectory })));
+  const change = { before: before.report, after: after.report };
+  const rows = listMetricChanges(before.design, risk, change);
+  return { after, risk, fix: risk.fix, outcome: assessFix(before.design, risk, change).outcome, rows };
+}
+
+function expectAgreement({
+  design,
+  analysis,
+  report,
+  risks,
+  overloads,
+  singlePoints,
+  others,
+}: ReturnType<typeof analyze>) {
+  expect(risks).toEqual(risks.toSorted(bySeverity));
+  expect(overloads.length + singlePoints.length + others.length).toBe(risks.length);
+  const onCards = [...design.nodes.keys()].flatMap((id) => openRisksOf(report.risks, id));
+  expect(onCards.length).toBe(risks.filter(({ nodes }) => nodes.length > 0).length);
+  for (const risk of risks) expect(summarizeRisk(risk)).toMatch(/^(?!.*(–|NaN|undefined)).{10,}$/);
+
+  const printed = formatFindingLines(report.risks, true);
+  expect(Number.parseInt(printed[1] ?? "", 10) || 0).toBe(risks.length);
+  expect(printed.filter((line) => /^(critical|high|medium|low): /.test(line))).toHaveLength(risks.length);
+  expect(Number(/(\d+) risks?$/.exec(formatKeyRisksTitle({ report }))?.[1] ?? 0)).toBe(risks.length);
+  expect(keyRisks({ report }).map(({ title }) => title)).toEqual(risks.slice(0, 3).map(({ title }) => title));
+  expect(JSON.stringify(findingAppendix({ report })).match(/"(Critical|High|Medium|Low): /g) ?? []).toHaveLength(
+    risks.length,
+  );
+
+  const outages = whatIf(analysis, catalog, { load: 1, report, among: ({ isLeast }) => isLeast });
+  const failing = outages.consequences.filter(isSinglePointOfFailure);
+  const all = report.risks.filter(({ singlePointOfFailure }) => singlePointOfFailure !== undefined);
+  expect(all.map(({ at }) => at[0]).sort()).toEqual(failing.map(({ loss }) => loss.target).sort());
+  for (const { title } of all) expect(title).toMatch(/ outage (overloads|takes down|fails all|fails [\d.]+% of) /);
+
+  const minutes = downtimeCauses(report.outages).reduce((sum, { minutesPerYear }) => sum + minutesPerYear, 0);
+  expect(Math.abs(minutes - report.outages.downtimeMinutesPerYear)).toBeLessThanOrEqual(0.015 * minutes);
+}
+
+const singleInstances = "users 100/s -> nginx x1 -> api x1 -> redis, postgres\napi -> rabbitmq -> worker x1";
+const cacheShieldsDatabase = "users 40k/s -> api -> redis, postgres";
+
+describe("every view has the same risks, and the single points of failure match the what-if results", () => {
+  it.each(templates)("in the $id template", async ({ load }) => {
+    expectAgreement(analyze(unwrap(readDesignFile(await load(), kindDirectory))));
+  });
+
+  it.each([
+    singleInstances,
+    cacheShieldsDatabase,
+    "users 20k/s -> api x15 -> redis, postgres",
+    "users 2500/s -> api x2 -> kafka -> worker -> mongo",
+    "users 1k/s -> cdn -> alb -> api -> dynamodb, stripe",
+    "users 1k/s -> api x2 -> postgres (8 shards)",
+    "users 50k/s -> api -> postgres with 2 read replicas",
+    "users 3k/s -> lb -> api a x1, api b x1",
+  ])("in the sketch %s", (text) => expectAgreement(sketch(text)));
+});
+
+it("lists each required single instance as at least a medium risk, but not a bypassed cache or a consumer", () => {
+  const { singlePoints, report } = sketch(singleInstances);
+  expect(titles(singlePoints).toSorted()).toEqual([
+    "API outage fails all requests",
+    "NGINX outage fails all requests",
+    "PostgreSQL outage fails 28% of requests",
+    "RabbitMQ outage takes down Users: writes",
+  ]);
+  expect(singlePoints.map(({ severity }) => severity)).not.toContain("low");
+  expect(toleratedCacheOutages(report, report.risks)).toEqual(["redis"]);
+});
+
+it("lists a cache whose outage overloads the database, and resolves it with a replica", () => {
+  const before = sketch(cacheShieldsDatabase);
+  const { after, risk, fix, outcome, rows } = withFix(before, before.singlePoints[0]);
+  expect(risk).toMatchObject({ rule: "cache.down", title: "Redis outage overloads PostgreSQL" });
+  expect(toleratedCacheOutages(before.report, before.report.risks)).toEqual([]);
+  // PostgreSQL serves 32,000 reads/s.
+  expect(
+    predictedImpactChain(before.design, before.report, risk).map(({ text, value }) => plain(`${text}: ${value}`)),
+  ).toEqual([
+    "Redis goes down: 0% hit rate",
+    "PostgreSQL gets 40,000 req/s: 125% of capacity",
+    "Users: reads: 100% errors",
+  ]);
+  expect(outcome).toBe("resolves");
+  expect(after.singlePoints.map(({ at }) => at[0])).toEqual(["postgresql"]);
+  expect(rows).toContainEqual({ name: "Single points of failure", before: "2", after: "1", isBetter: true });
+  const failure = failureOf(risk);
+  expect(failure).toEqual({ type: "down", target: "redis" });
+  expect(failure && failureAfterFix(failure, fix)).toEqual({ type: "down", target: "redis", amount: 1 });
+});
+
+it("lists an overload in its own section, and previews the utilization and throughput after its fix", () => {
+  const before = sketch("users 20k/s -> api x2");
+  const { rows, after } = withFix(before, before.overloads[0]);
+  expect(rows.slice(0, 2).map((row) => plain(`${row.name}: ${row.before} to ${row.after}`))).toEqual([
+    "Utilization: 500% to 67%",
+    "Max throughput: 4,000 req/s to 30,000 req/s",
+  ]);
+  expect(after.overloads).toEqual([]);
+});
+
+it("reports a queue with no consumer first, and adds a worker to fix it", () => {
+  const before = sketch("users 1k/s -> api x2 -> queue");
+  const { after, risk, outcome } = withFix(before, before.risks[0]);
+  expect(risk).toMatchObject({ title: "Queue has no consumer", severity: "high" });
+  expect(outcome).toBe("resolves");
+  expect(after.overloads).toEqual([]);
+});
+
+it("counts neither hints nor accepted risks, and keeps both in the report", () => {
+  const { design, report, risks } = sketch(singleInstances);
+  const hints = openHints(report.risks);
+  expect(hints.map(({ rule }) => rule)).toContain("structure.unjustified-component");
+  expect(risks).toHaveLength(report.risks.length - hints.length);
+  const { rule = "", at = [], title = "" } = risks[0] ?? {};
+  const accepted = analyze(unwrap(acceptFinding(design, { finding: { rule, at }, title, reason: "A prototype." })));
+  expect(titles(accepted.risks)).toEqual(titles(risks.slice(1)));
+  expect(accepted.report.risks).toHaveLength(report.risks.length);
+});
