@@ -1,6 +1,7 @@
 import { readFileSync } from "node:fs";
 import type { Page } from "@playwright/test";
-import { openTab } from "./support/analysis-pane.ts";
+import { expectAccessible } from "./support/accessibility.ts";
+import { analysisTab, openSection, openTab, paneSection } from "./support/analysis-pane.ts";
 import {
   clickMenuItem,
   componentNode,
@@ -14,28 +15,61 @@ import { expect, test } from "./support/test.ts";
 
 const hachyderm = readFileSync(new URL("../models/real-systems/hachyderm-2022.plimsoll.json", import.meta.url), "utf8");
 
-/** The top three risks in the `analyze` output and in the report. */
-const reported = [
-  /Alice, one used server is a single point of failure/,
-  /A slowdown in Postgres on Alice takes down Puma/,
-  /Client pools exceed the connection limit of Postgres on Alice/,
-];
-
 const region = (page: Page, name: string | RegExp) => page.getByRole("region", { name });
 
-test("the Summary and Failures tabs rank first the problems that Hachyderm's operators reported", async ({ page }) => {
+test("the Risks tab lists the problems that Hachyderm's operators reported, and the counts agree", async ({ page }) => {
   await openTemplate(page);
   await dropFile(page, "hachyderm.plimsoll.json", hachyderm);
   await expect(designName(page)).toHaveValue(/Hachyderm/);
-  await openTab(page, "Summary");
+  await openTab(page, "Overview");
+  const topRisks = paneSection(page, "Top risks");
   // Solving a model with blocked threads takes several seconds.
-  await expect(region(page, "Top risks").getByRole("listitem")).toHaveText(reported.slice(0, 2), {
+  await expect(topRisks.getByRole("listitem").first()).toHaveText(/^High Alice, one used server outage fails all/, {
     timeout: 40_000,
   });
-  await openTab(page, "Failures");
-  await expect(region(page, /^(?:Top risks and error budget use|Potential risks)/).getByRole("listitem")).toHaveText(
-    reported,
-  );
+  await expect(topRisks.getByRole("listitem")).toHaveCount(3);
+  await topRisks.getByRole("button", { name: "All 17 risks" }).click();
+  await expect(analysisTab(page, "Risks")).toHaveText(/17$/);
+  await expect(paneSection(page, "Single points of failure").getByRole("listitem")).toHaveCount(7);
+  const others = paneSection(page, "Other risks").getByRole("listitem");
+  await expect(others).toHaveCount(10);
+  await expect(others.first()).toContainText("A slowdown in Postgres on Alice takes down Puma");
+  await page.getByLabel("Filter risks").fill("client pools");
+  await expect(others).toHaveText([/Client pools exceed the connection limit of Postgres on Alice/]);
+});
+
+test("a cache that shields its database can be simulated, fixed, and accepted as a risk", async ({ page }) => {
+  await page.goto("/");
+  await page.getByRole("textbox", { name: /^Type components/ }).fill("users 40k/s -> api -> redis, postgres");
+  await page.keyboard.press("Enter");
+  const title = "Redis outage overloads PostgreSQL";
+  await paneSection(page, "Top risks").getByRole("button", { name: title }).click();
+  const spofs = paneSection(page, "Single points of failure");
+  const card = spofs.getByRole("article", { name: title });
+  await expect(card.getByRole("button", { name: title })).toBeFocused();
+  await expect(card.getByRole("list", { name: "Impact" })).toContainText(/gets 40,000\sreq\/s 125% of capacity/);
+  await expect(card.getByRole("button", { name: "Apply fix" })).toBeEnabled();
+  await expectAccessible(page, "an expanded risk");
+
+  await card.getByRole("button", { name: "Simulate outage" }).click();
+  await expect(card).toContainText("Simulating now");
+  await expect(card).toContainText("Redis goes down 0% hit rate", { timeout: 45_000 });
+  await card.getByRole("button", { name: "Simulate with fix" }).click();
+  await expect(card).toContainText("Simulating with fix");
+  await page.getByRole("region", { name: "Simulation", exact: true }).getByRole("button", { name: "Stop" }).click();
+
+  await card.getByRole("button", { name: "Apply fix" }).click();
+  const remaining = spofs.getByRole("button", { name: /outage/ });
+  await expect(remaining).toHaveText([/PostgreSQL outage fails 20% of requests/]);
+  await remaining.click();
+  await spofs.getByRole("button", { name: "Accept risk" }).click();
+  await page.getByLabel("Reason for accepting this risk").fill("A prototype.");
+  await spofs.getByRole("button", { name: "Accept", exact: true }).click();
+  await expect(spofs).toContainText("None, except 1 that you accepted.");
+  const accepted = await openSection(page, "Accepted risks");
+  await expect(accepted).toContainText("A prototype.");
+  await accepted.getByRole("button", { name: /^Reopen risk/ }).click();
+  await expect(remaining).toHaveCount(1);
 });
 
 test("the version history lists new risks and the change that caused them", async ({ page }) => {

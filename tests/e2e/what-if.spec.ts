@@ -1,4 +1,4 @@
-import { openPage } from "./support/analysis-pane.ts";
+import { openSection, paneSection } from "./support/analysis-pane.ts";
 import { componentNode, openTemplate, utilization } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 
@@ -6,27 +6,21 @@ test("a cache failure shows its impact in the table and on the canvas, and can b
   tag: "@quick",
 }, async ({ page }) => {
   await openTemplate(page);
-  await openPage(page, "What-if");
-  await expect(page.getByRole("heading", { name: "1 single point of failure" })).toBeVisible({
-    timeout: 30_000,
-  });
+  const blastRadius = await openSection(page, "Blast radius");
+  await expect(paneSection(page, "Single points of failure").getByRole("listitem")).toHaveText([/Region eu-west/]);
+  await expect(blastRadius.getByRole("row", { name: /^Region eu-west/ })).toContainText("Outage", { timeout: 30_000 });
   await page.getByRole("radio", { name: "All instances" }).check({ force: true });
   const row = page.getByRole("row", { name: /^Link cache/ });
   await row.press("Enter");
   await expect(page.getByRole("region", { name: "If Link cache fails" })).toContainText("Follow a link is down");
   // Each of the four shards can serve 5,600 req/s and receives 9,550 req/s.
   await expect.poll(() => utilization(page, "Links 1 of 4")).toBeCloseTo(171, 0);
-  await page.getByRole("button", { name: "Close" }).click();
+  await blastRadius.getByRole("button", { name: "Close" }).click();
   await expect.poll(() => utilization(page, "Links 1 of 4")).toBeCloseTo(47, 0);
 
-  await componentNode(page, "Link cache").click();
-  await page.keyboard.press("x");
-  await expect(page.getByRole("status").filter({ hasText: "What if: Link cache is down" })).toBeVisible();
-  await expect.poll(() => utilization(page, "Links 1 of 4")).toBeCloseTo(171, 0);
-  await page.getByRole("button", { name: "Save as scenario" }).click();
-  await expect(page.getByLabel("Scenario", { exact: true })).toContainText("Link cache down");
-  await page.getByRole("button", { name: "Clear what-if" }).click();
-  await expect.poll(() => utilization(page, "Links 1 of 4")).toBeCloseTo(47, 0);
+  await row.press("Enter");
+  await blastRadius.getByRole("button", { name: "Save as scenario" }).click();
+  await expect(page.getByRole("region", { name: "Saved scenarios" })).toContainText("Link cache down");
 });
 
 test("the failure drill shows the computed answer, accepts the user's own, and has a practice mode", async ({

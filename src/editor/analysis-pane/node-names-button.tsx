@@ -1,7 +1,7 @@
 import type { Design } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { summarizeNames } from "#src/core/metrics/group-similar-rows.ts";
-import styles from "./pane.module.css";
+import styles from "./risks/risk-tables.module.css";
 import { useHighlight } from "./use-highlight.ts";
 
 interface NodeNamesButtonProps {
@@ -13,7 +13,7 @@ interface NodeNamesButtonProps {
 export function NodeNamesButton({ design, nodes }: NodeNamesButtonProps) {
   const highlight = useHighlight();
   return (
-    <button type="button" className={styles["place"]} onClick={() => highlight(nodes)}>
+    <button type="button" className={styles["nodeLink"]} onClick={() => highlight(nodes)}>
       {summarizeNames(nodes.map((node) => nodeName(design, node)))}
     </button>
   );

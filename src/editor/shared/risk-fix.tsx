@@ -1,154 +1,152 @@
-import { ArrowRight } from "lucide-react";
-import { useEffect, useMemo } from "react";
+import { ArrowRight, Lightbulb, Wrench } from "lucide-react";
+import { type ReactNode, useMemo } from "react";
 import { kindDirectory } from "#library/catalog.ts";
 import { findingKey } from "#src/core/design/accepted-findings.ts";
-import type { DesignEdit } from "#src/core/design/design-edit.ts";
 import { applyFix } from "#src/core/findings/apply-fix.ts";
 import { assessFix } from "#src/core/findings/assess-fix.ts";
 import type { FixEffect } from "#src/core/findings/fix-effect.ts";
-import { listMetricChanges } from "#src/core/findings/metric-changes.ts";
+import { listMetricChanges, type MetricChange, recoveryMsOf } from "#src/core/findings/metric-changes.ts";
+import { isOverload } from "#src/core/findings/open-risks.ts";
+import { failureAfterFix, failureOf } from "#src/core/findings/risk-failure.ts";
 import type { Risk } from "#src/core/results/analysis-report.ts";
 import type { Fix } from "#src/core/results/finding.ts";
-import { sameJson } from "#src/core/util/same-json.ts";
-import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { formatShortList } from "#src/core/what-if/format-what-if.ts";
+import { useIsReadOnly, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
-import { ProgressBar } from "#src/editor/widgets/progress-bar.tsx";
+import { isolateRtl } from "#src/editor/widgets/isolate-rtl.tsx";
+import { Skeleton } from "#src/editor/widgets/skeleton.tsx";
 import { useToast } from "#src/editor/widgets/toast.tsx";
-import styles from "./risk-fix.module.css";
+import styles from "./risk-card.module.css";
+import { simulate } from "./simulate.ts";
+import { useFixEffect } from "./use-fix-effect.ts";
 
-interface SuggestedFixProps {
+interface RiskFixProps {
   readonly risk: Risk;
   readonly fix: Fix;
+  readonly canSimulate: boolean;
   readonly onApplied: () => void;
-  /** Show the general advice if the fix doesn't resolve the risk. */
-  readonly showsPrevention?: boolean;
+  /** An action at the end of the button row. */
+  readonly children: ReactNode;
 }
 
-/** Previews a fix's side effects, with a button to apply it. */
-export function SuggestedFix({ risk, fix, onApplied, showsPrevention = false }: SuggestedFixProps) {
+/** Shows a fix with the metrics before and after it. It can be applied only after the analysis has verified it. */
+export function RiskFix({ risk, fix, canSimulate, onApplied, children }: RiskFixProps) {
   const session = useSessionCommands();
+  const isReadOnly = useIsReadOnly();
   const showToast = useToast();
-  const { effect, failure } = useFixEffect(fix.edit);
-  const design = useSession((state) => state.design);
-  const assessment = effect === null ? null : assessFix(design, risk, effect);
-  const mitigation = assessment?.outcome === "mitigates" ? assessment.explanation : null;
-  const prevention = showsPrevention ? <p>{risk.prevention}</p> : null;
+  const { effect, failure: problem, isCurrent } = useFixEffect(fix.edit);
+  const preview = useMemo(() => {
+    const { design } = session.store.getState();
+    return effect && { assessment: assessFix(design, risk, effect), changes: listMetricChanges(design, risk, effect) };
+  }, [session, risk, effect]);
+  if (preview?.assessment.outcome === "rejected" || problem !== null) {
+    const reason = preview?.assessment.outcome === "rejected" ? preview.assessment.explanation : problem;
+    return (
+      <RiskAdvice risk={risk} note={`“${fix.title}” isn't recommended. ${reason}`}>
+        {children}
+      </RiskAdvice>
+    );
+  }
+  const failure = failureOf(risk);
   function apply(): void {
     if (!session.runOrNotify(fix.title, applyFix, { fix, kinds: kindDirectory })) return;
     showToast({ message: `Applied: ${fix.title}.`, actionLabel: "Undo", onAction: session.undo });
     onApplied();
   }
-  if (assessment?.outcome === "rejected") {
-    return (
-      <div className={styles["offer"]}>
-        <p>
-          “{fix.title}” isn't recommended. {assessment.explanation}
-        </p>
-        {prevention}
-      </div>
-    );
+  function simulateWithFix(): void {
+    const fixed = applyFix(session.store.getState().design, { fix, kinds: kindDirectory });
+    if (!fixed.ok) return;
+    const recoveryMs = failure === null || effect === null ? 0 : (recoveryMsOf(effect.after, risk) ?? 0);
+    simulate(session, failure === null ? [] : [failureAfterFix(failure, fix)], {
+      fixedDesign: fixed.value,
+      recoveryMs,
+    });
   }
   return (
-    <div className={styles["offer"]}>
-      {effect !== null ? (
-        <Effect risk={risk} effect={effect} mitigation={mitigation} />
-      ) : failure === null ? (
-        <div className={styles["working"]}>
-          Computing side effects
-          <ProgressBar label="Computing side effects of the fix" value={null} />
-        </div>
-      ) : (
-        <p>{failure}</p>
-      )}
-      <Button variant="primary" size="small" disabled={effect === null} onClick={apply}>
-        {fix.title}
-      </Button>
-      {mitigation === null ? null : prevention}
-    </div>
-  );
-}
-
-interface EffectProps {
-  readonly risk: Risk;
-  readonly effect: FixEffect;
-  readonly mitigation: string | null;
-}
-
-function Effect({ risk, effect, mitigation }: EffectProps) {
-  const design = useSession((state) => state.design);
-  const key = findingKey(risk);
-  const others = effect.resolved.filter((resolved) => findingKey(resolved) !== key);
-  const metricChanges = listMetricChanges(design, effect);
-  return (
     <>
-      {mitigation !== null ? (
-        <p>
-          Mitigation only: the risk remains. {mitigation}
-          {others.length === 0 ? "" : " It resolves these other risks:"}
-        </p>
-      ) : (
-        <p>{others.length === 0 ? "Resolves this risk." : "Resolves this risk and these others:"}</p>
-      )}
-      <Findings risks={others} />
-      {effect.introduced.length === 0 ? null : <p>Introduces these risks:</p>}
-      <Findings risks={effect.introduced} />
-      {metricChanges.length === 0 ? (
-        <p>Latency, availability, capacity, and cost don't change.</p>
-      ) : (
-        <dl className={styles["figures"]}>
-          {metricChanges.map(({ name, before, after, isBetter }) => (
-            <div key={name}>
-              <dt>{name}</dt>
-              <dd>
-                {before}
-                <ArrowRight size={11} role="img" aria-label="becomes" />
-                <b data-worse={!isBetter}>{after}</b>
-              </dd>
-            </div>
-          ))}
-        </dl>
-      )}
+      <p className={styles["fixTitle"]}>
+        <Wrench size={14} aria-hidden="true" />
+        <b>{isolateRtl(fix.title)}</b>
+      </p>
+      <div className={styles["preview"]} aria-busy={!isCurrent}>
+        {preview === null || effect === null ? (
+          <Skeleton lines={3} />
+        ) : (
+          <>
+            <MetricChanges changes={preview.changes} />
+            {preview.assessment.outcome === "mitigates" ? (
+              <p className={styles["note"]}>The risk remains. {preview.assessment.explanation}</p>
+            ) : null}
+            <SideEffects risk={risk} effect={effect} />
+          </>
+        )}
+      </div>
+      <div className={styles["actions"]}>
+        {isReadOnly ? null : (
+          <Button variant="primary" size="small" disabled={!isCurrent} onClick={apply}>
+            Apply fix
+          </Button>
+        )}
+        {canSimulate && (failure !== null || isOverload(risk)) ? (
+          <Button size="small" onClick={simulateWithFix}>
+            Simulate with fix
+          </Button>
+        ) : null}
+        {children}
+      </div>
     </>
   );
 }
 
-function Findings({ risks }: { readonly risks: readonly Risk[] }) {
-  if (risks.length === 0) return null;
+interface RiskAdviceProps {
+  readonly risk: Risk;
+  readonly note?: string;
+  readonly children: ReactNode;
+}
+
+/** Shows how to prevent a risk that has no one-click fix. */
+export function RiskAdvice({ risk, note, children }: RiskAdviceProps) {
   return (
-    <ul className={styles["findings"]}>
-      {risks.map((risk) => (
-        <li key={findingKey(risk)}>{risk.title}</li>
-      ))}
-    </ul>
+    <>
+      <p className={styles["fixTitle"]}>
+        <Lightbulb size={14} aria-hidden="true" />
+        <span>{isolateRtl(risk.prevention)}</span>
+      </p>
+      {note === undefined ? null : <p className={styles["note"]}>{isolateRtl(note)}</p>}
+      <div className={styles["actions"]}>{children}</div>
+    </>
   );
 }
 
-interface FixEffectState {
-  readonly effect: FixEffect | null;
-  readonly failure: string | null;
+function MetricChanges({ changes }: { readonly changes: readonly MetricChange[] }) {
+  if (changes.length === 0) return <p className={styles["note"]}>Throughput, latency, and cost don't change.</p>;
+  return (
+    <dl className={styles["changes"]}>
+      {changes.map(({ name, before, after }) => (
+        <div key={name}>
+          <dt>{isolateRtl(name)}</dt>
+          <dd>
+            <span>{before}</span>
+            <ArrowRight size={12} role="img" aria-label="becomes" />
+            <b>{after}</b>
+          </dd>
+        </div>
+      ))}
+    </dl>
+  );
 }
 
-/** Analyzes the effect of an edit on the current design while the calling component is mounted. */
-function useFixEffect(edit: DesignEdit): FixEffectState {
-  const session = useSessionCommands();
-  const { result, failure } = useSession((state) => state.fix);
-  const revision = useSession((state) => state.modelRevision);
-  const load = useSession((state) => state.load);
-  const whatIfEffects = useSession((state) => state.whatIfEffects);
-  // Each report creates new edit objects, so memoize by content.
-  const editJson = JSON.stringify(edit);
-  const stableEdit = useMemo<DesignEdit>(() => JSON.parse(editJson), [editJson]);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: A new revision requires a new analysis.
-  useEffect(() => {
-    session.startBackgroundAnalysis({ type: "fix", edit: stableEdit, load, supposed: whatIfEffects });
-    return () => session.stopBackgroundAnalysis("fix");
-  }, [session, stableEdit, revision, load, whatIfEffects]);
-  const request = result?.question;
-  const isCurrent =
-    request?.type === "fix" &&
-    result?.revision === revision &&
-    request.load === load &&
-    request.supposed === whatIfEffects &&
-    sameJson(request.edit, stableEdit);
-  return { effect: isCurrent ? (result?.value ?? null) : null, failure };
+function SideEffects({ risk, effect }: { readonly risk: Risk; readonly effect: FixEffect }) {
+  const key = findingKey(risk);
+  const groups: readonly (readonly [string, readonly Risk[]])[] = [
+    ["Also resolves", effect.resolved.filter((resolved) => findingKey(resolved) !== key)],
+    ["Introduces", effect.introduced],
+  ];
+  return groups.map(([label, risks]) =>
+    risks.length === 0 ? null : (
+      <p key={label} className={styles["note"]}>
+        {label}: {isolateRtl(formatShortList(risks.map(({ title }) => `“${title}”`)))}
+      </p>
+    ),
+  );
 }

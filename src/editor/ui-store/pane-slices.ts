@@ -1,3 +1,5 @@
+import { findingKey } from "#src/core/design/accepted-findings.ts";
+import type { FindingRef } from "#src/core/design/document.ts";
 import type { FailureExtent } from "#src/core/design/failure-answers.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { defineSlice, uiStore } from "./ui-store.ts";
@@ -14,8 +16,15 @@ export function showFindingsOf(session: Session, nodeId: string | null): void {
   if (nodeId !== null) session.showPage("risks");
 }
 
-/** The key of the risk that is expanded in every risk list. */
-export const openedFindingSlice = defineSlice<string | null>(() => null);
+/** The risk that was last expanded or collapsed in the Risks tab. Each new object moves the focus to that risk. */
+export const toggledRiskSlice = defineSlice<{ readonly key: string; readonly isExpanded: boolean } | null>(() => null);
+
+/** Opens the Risks tab with one risk expanded. */
+export function showRisk(session: Session, risk: FindingRef): void {
+  uiStore(session).set(findingsNodeSlice, null);
+  uiStore(session).set(toggledRiskSlice, { key: findingKey(risk), isExpanded: true });
+  session.showPage("risks");
+}
 
 /** The ID of the journey that the canvas highlights and the analysis tabs show. Null if none is selected. */
 export const selectedJourneySlice = defineSlice<string | null>(() => null);

@@ -13,11 +13,13 @@ import { outageMetrics } from "#src/core/metrics/definitions/outage-metrics.ts";
 import type { AnalysisReport, ImprovementReport, JourneyReport } from "#src/core/results/analysis-report.ts";
 import { formatPercent } from "#src/core/util/format.ts";
 import { createMetricCells } from "#src/editor/shared/metric-cells.tsx";
+import { RiskDisclosure } from "#src/editor/shared/risk-disclosure.tsx";
 import { Chip } from "#src/editor/widgets/chip.tsx";
 import { type Column, Table } from "#src/editor/widgets/table.tsx";
-import styles from "./availability.module.css";
-import pane from "../pane.module.css";
+import { PaneNote } from "../pane-text.tsx";
 import { useHighlight } from "../use-highlight.ts";
+import styles from "./availability.module.css";
+import tables from "./risk-tables.module.css";
 
 export function AvailabilityTable({
   design,
@@ -42,7 +44,7 @@ export function AvailabilityTable({
       id: "name",
       header: "Journey",
       cell: (row) => (
-        <span className={pane["part"]}>
+        <span className={tables["name"]}>
           {journeyName(design, row.id)}
           <AvailabilitySlo design={design} row={row} />
         </span>
@@ -55,7 +57,7 @@ export function AvailabilityTable({
       header: "Outages, MTTR",
       align: "end",
       cell: (row) => (
-        <span className={pane["pair"]}>
+        <span className={tables["pair"]}>
           {outages.cell(row, "outagesPerYear")}
           {outages.cell(row, "meanOutageMinutes")}
         </span>
@@ -69,7 +71,7 @@ function AvailabilitySlo({ design, row }: { readonly design: Design; readonly ro
   const target = availabilityTargetOf(design, design.journeys.get(row.id));
   if (target === undefined) return null;
   return (
-    <span className={pane["aside"]}>
+    <span className={tables["secondary"]}>
       <Chip state={row.meetsAvailabilityTarget === false ? "over" : "ok"}>{formatPercent(target)}</Chip>
       {row.meetsAvailabilityTarget === false && row.availability >= target
         ? ` ${formatPercent(row.answeredRatio)} at this load`
@@ -92,7 +94,7 @@ export function ImportanceBars({ design, report }: { readonly design: Design; re
   const highlight = useHighlight();
   const { cell } = importanceCells(design);
   const ranked = rankByCriticality(report.nodes);
-  if (ranked.length === 0) return <p className={pane["note"]}>No component has a measurable effect on downtime.</p>;
+  if (ranked.length === 0) return <PaneNote>No component has a measurable effect on downtime.</PaneNote>;
   return (
     <>
       <ol className={styles["bars"]} aria-label="Components by percentage of downtime">
@@ -108,10 +110,9 @@ export function ImportanceBars({ design, report }: { readonly design: Design; re
           </li>
         ))}
       </ol>
-      <details className={pane["details"]}>
-        <summary>All importance measures</summary>
+      <RiskDisclosure title="All importance measures">
         <ImportanceTable design={design} rows={ranked} />
-      </details>
+      </RiskDisclosure>
     </>
   );
 }
@@ -123,9 +124,9 @@ function ImportanceTable({ design, rows }: { readonly design: Design; readonly r
       id: "name",
       header: "Component",
       cell: (row) => (
-        <span className={pane["part"]}>
+        <span className={tables["name"]}>
           {nodeName(design, row.id)}
-          <span className={pane["aside"]}>{availabilitySourceLabels[row.availabilityFrom]}</span>
+          <span className={tables["secondary"]}>{availabilitySourceLabels[row.availabilityFrom]}</span>
         </span>
       ),
     },
@@ -157,7 +158,7 @@ export function ImprovementList({
         <li key={row.node}>
           <button type="button" className={styles["pick"]} onClick={() => highlight([row.node])}>
             {nodeName(design, row.node)}
-            <span className={pane["aside"]}>{formatImprovementUnits(row)}</span>
+            <span className={tables["secondary"]}>{formatImprovementUnits(row)}</span>
           </button>
           <span className={styles["bar"]} aria-hidden="true">
             <span style={{ width: `${(row.downtimeSavedMinutesPerYear / maxSavedMinutes) * 100}%` }} />

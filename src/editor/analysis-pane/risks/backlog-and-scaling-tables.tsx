@@ -8,7 +8,7 @@ import type { AutoscalingReport, VolumeReport } from "#src/core/results/data-rep
 import { capitalize, formatCount } from "#src/core/util/format.ts";
 import { createMetricCells } from "#src/editor/shared/metric-cells.tsx";
 import { type Column, Table } from "#src/editor/widgets/table.tsx";
-import styles from "../pane.module.css";
+import styles from "./risk-tables.module.css";
 
 interface BacklogRow extends Backlog {
   readonly id: string;
@@ -26,9 +26,9 @@ export function BacklogsTable({ design, rows }: { readonly design: Design; reado
       id: "name",
       header: "Consumer",
       cell: (row) => (
-        <span className={styles["part"]}>
+        <span className={styles["name"]}>
           {nodeName(design, row.id)}
-          <span className={styles["aside"]}>
+          <span className={styles["secondary"]}>
             reads from {row.brokers.map((broker) => nodeName(design, broker)).join(", ")}
             {row.idleInstances > 0 ? (
               <>, {cell(row, "idleInstances", `${formatCount(row.idleInstances)} idle`)}</>
@@ -92,9 +92,9 @@ export function AutoscalingTable({
       id: "name",
       header: "Component",
       cell: (row) => (
-        <span className={styles["part"]}>
+        <span className={styles["name"]}>
           {nodeName(design, row.node)}
-          <span className={styles["aside"]}>
+          <span className={styles["secondary"]}>
             {formatCount(row.minInstances)} to {formatCount(row.maxInstances)} instances
           </span>
         </span>

@@ -7,8 +7,8 @@ import type { ReadReport } from "#src/core/results/data-report.ts";
 import { formatRate } from "#src/core/util/format.ts";
 import { createMetricCells } from "#src/editor/shared/metric-cells.tsx";
 import { type Column, Table } from "#src/editor/widgets/table.tsx";
-import styles from "../pane.module.css";
 import { useHighlight } from "../use-highlight.ts";
+import styles from "./risk-tables.module.css";
 
 interface ConsistencyTableProps {
   readonly design: Design;
@@ -22,7 +22,7 @@ export function ConsistencyTable({ design, rows }: ConsistencyTableProps) {
       id: "name",
       header: "Journey",
       cell: (row) => (
-        <span className={styles["part"]}>
+        <span className={styles["name"]}>
           {journeyName(design, row.id)}
           <StaleSources design={design} row={row} />
         </span>
@@ -34,8 +34,8 @@ export function ConsistencyTable({ design, rows }: ConsistencyTableProps) {
       align: "end",
       cell: (row) => (
         <span className={styles["pair"]}>
-          <span className={styles["word"]}>{consistencyTitles[row.consistency]}</span>
-          <span className={row.keepsConsistency ? styles["word"] : styles["unbounded"]}>
+          <span className={styles["nowrap"]}>{consistencyTitles[row.consistency]}</span>
+          <span className={row.keepsConsistency ? styles["nowrap"] : styles["warning"]}>
             {consistencyTitles[row.offered]}
           </span>
         </span>
@@ -53,10 +53,10 @@ export function ConsistencyTable({ design, rows }: ConsistencyTableProps) {
 
 function StaleSources({ design, row }: { readonly design: Design; readonly row: ReadReport }) {
   const highlight = useHighlight();
-  if (row.sources.length === 0) return <span className={styles["aside"]}>never reads stale data</span>;
+  if (row.sources.length === 0) return <span className={styles["secondary"]}>never reads stale data</span>;
   return groupSimilarRows(row.sources, ["node"]).map(({ row: source, all }) => (
-    <span key={source.node} className={styles["aside"]}>
-      <button type="button" className={styles["place"]} onClick={() => highlight(all.map(({ node }) => node))}>
+    <span key={source.node} className={styles["secondary"]}>
+      <button type="button" className={styles["nodeLink"]} onClick={() => highlight(all.map(({ node }) => node))}>
         {describeStaleSource(design, source)}
         {all.length > 1 ? `, or ${all.length - 1} similar` : null}
       </button>

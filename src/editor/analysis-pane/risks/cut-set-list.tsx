@@ -2,13 +2,12 @@ import type { Design } from "#src/core/design/document.ts";
 import { describeCutSet } from "#src/core/metrics/availability-text.ts";
 import { cutSetMetrics, type Outages, outageMetrics } from "#src/core/metrics/definitions/outage-metrics.ts";
 import type { NodeReport } from "#src/core/results/analysis-report.ts";
-import { formatCount } from "#src/core/util/format.ts";
 import { formatCompactDuration, formatCompactPercent } from "#src/core/util/format-compact.ts";
 import { createMetricCells } from "#src/editor/shared/metric-cells.tsx";
 import { MetricLink } from "#src/editor/shared/metric-link.tsx";
-import styles from "./availability.module.css";
-import pane from "../pane.module.css";
+import { PaneNote } from "../pane-text.tsx";
 import { useHighlight } from "../use-highlight.ts";
+import styles from "./availability.module.css";
 
 interface CutSetListProps {
   readonly design: Design;
@@ -29,14 +28,14 @@ export function CutSetList({ design, nodes, id, outages }: CutSetListProps) {
   );
   if (range !== null) {
     return (
-      <p className={pane["note"]}>
+      <PaneNote>
         The design is too large for an exact result. Yearly downtime is between {cell(outages, "downtimeRange.least")}{" "}
         and {cell(outages, "downtimeRange.most")}.
-      </p>
+      </PaneNote>
     );
   }
-  if (cutSetCount === null) return <p className={pane["note"]}>There are too many failure combinations to list.</p>;
-  if (cutSets.length === 0) return <p className={pane["note"]}>No component on the request path can fail.</p>;
+  if (cutSetCount === null) return <PaneNote>There are too many failure combinations to list.</PaneNote>;
+  if (cutSets.length === 0) return <PaneNote>No component on the request path can fail.</PaneNote>;
   return (
     <>
       <ol className={styles["bars"]} aria-label="Failures that cause an outage, most probable first">
@@ -69,11 +68,10 @@ export function CutSetList({ design, nodes, id, outages }: CutSetListProps) {
           );
         })}
       </ol>
-      <p className={pane["note"]}>
+      <PaneNote>
         {cell(outages, "cutSetCount")} {cutSetCount === 1 ? "failure combination causes" : "failure combinations cause"}{" "}
-        an outage. Single points of failure: {formatCount(outages.singlePoints.length)}. The second value in each row is
-        the combination's yearly downtime.
-      </p>
+        an outage. The second value in each row is the combination's yearly downtime.
+      </PaneNote>
     </>
   );
 }

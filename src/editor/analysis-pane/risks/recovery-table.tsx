@@ -7,7 +7,7 @@ import { formatCompactDuration } from "#src/core/util/format-compact.ts";
 import { createMetricCells } from "#src/editor/shared/metric-cells.tsx";
 import { type Column, Table } from "#src/editor/widgets/table.tsx";
 import { NodeNamesButton } from "../node-names-button.tsx";
-import styles from "../pane.module.css";
+import styles from "./risk-tables.module.css";
 
 const objectiveLabels = { true: "meets objective", false: "misses objective", null: "" } as const;
 
@@ -23,11 +23,11 @@ export function RecoveryTable({ design, rows }: { readonly design: Design; reado
     return (
       <span className={styles["pair"]}>
         {range === null ? (
-          <span className={meets === false ? styles["unbounded"] : undefined}>{unknown}</span>
+          <span className={meets === false ? styles["warning"] : undefined}>{unknown}</span>
         ) : (
           cell(row, `${of}.most`, formatDurationRange(range))
         )}
-        <span className={meets === false ? styles["unbounded"] : styles["aside"]}>{objectiveLabels[`${meets}`]}</span>
+        <span className={meets === false ? styles["warning"] : styles["secondary"]}>{objectiveLabels[`${meets}`]}</span>
       </span>
     );
   };
@@ -36,9 +36,9 @@ export function RecoveryTable({ design, rows }: { readonly design: Design; reado
       id: "name",
       header: "Failed region",
       cell: (row) => (
-        <span className={styles["part"]}>
+        <span className={styles["name"]}>
           {row.region === null ? "Single region" : <NodeNamesButton design={design} nodes={[row.region]} />}
-          <span className={styles["aside"]}>
+          <span className={styles["secondary"]}>
             {row.strategy === "none" ? (
               "No backup or second region is configured."
             ) : (
@@ -77,7 +77,7 @@ export function RecoveryTable({ design, rows }: { readonly design: Design; reado
 
 function StrategySuggestion({ row }: { readonly row: RecoveryReport }) {
   const suggestion = suggestRecoveryStrategy(row);
-  return suggestion === null ? null : <span className={styles["aside"]}>{suggestion}.</span>;
+  return suggestion === null ? null : <span className={styles["secondary"]}>{suggestion}.</span>;
 }
 
 function formatDurationRange({ least, most }: NonNullable<RecoveryReport["downMs"]>): string {

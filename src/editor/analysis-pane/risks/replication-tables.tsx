@@ -6,7 +6,7 @@ import type { QuorumReport, ReplicaReport } from "#src/core/results/data-report.
 import { createMetricCells } from "#src/editor/shared/metric-cells.tsx";
 import { type Column, Table } from "#src/editor/widgets/table.tsx";
 import { NodeNamesButton } from "../node-names-button.tsx";
-import styles from "../pane.module.css";
+import styles from "./risk-tables.module.css";
 
 /** Builds columns for the probability of a stale read 1, 10, and 100 ms after a write. */
 function staleColumns<Row extends { readonly node: string; readonly staleAfter: ReplicaReport["staleAfter"] | null }>(
@@ -38,9 +38,9 @@ export function ReplicasTable({ design, rows }: { readonly design: Design; reado
         const all = similarByEdge.get(row.edge) ?? [row];
         const primaries = [...new Set(all.map(({ primary }) => nodeName(design, primary)))];
         return (
-          <span className={styles["part"]}>
+          <span className={styles["name"]}>
             <NodeNamesButton design={design} nodes={all.map(({ node }) => node)} />
-            <span className={styles["aside"]}>
+            <span className={styles["secondary"]}>
               {row.mode === "synchronous" ? "sync replica of" : "async replica of"} {summarizeNames(primaries)}
             </span>
           </span>
@@ -77,9 +77,9 @@ export function QuorumsTable({ design, rows }: { readonly design: Design; readon
       id: "name",
       header: "Data store",
       cell: (row) => (
-        <span className={styles["part"]}>
+        <span className={styles["name"]}>
           {nodeName(design, row.node)}
-          <span className={styles["aside"]}>
+          <span className={styles["secondary"]}>
             {`N ${row.replicas}, W ${row.writeQuorum}, R ${row.readQuorum}: `}
             {row.overlaps ? "W + R > N, no stale reads" : "W + R ≤ N"}
           </span>

@@ -1,8 +1,15 @@
-import { confirmedRisks } from "#src/core/findings/confirmed-risks.ts";
-import { useSession } from "#src/editor/ui-store/use-session.ts";
-import { Badge } from "#src/editor/widgets/badge.tsx";
+import { openRisks } from "#src/core/findings/open-risks.ts";
+import { findingsSlice } from "#src/editor/shared/use-risks.ts";
+import { useUi } from "#src/editor/ui-store/ui-store.ts";
+import styles from "./risk-row.module.css";
 
 export function RiskCountBadge() {
-  const count = useSession((state) => confirmedRisks(state.report?.risks ?? []).length);
-  return count === 0 ? null : <Badge tone="over">{count}</Badge>;
+  const count = useUi(findingsSlice, (findings) => openRisks(findings).length);
+  const severity = useUi(findingsSlice, (findings) => openRisks(findings)[0]?.severity);
+  if (count === 0) return null;
+  return (
+    <span className={styles["count"]} data-severity={severity}>
+      {count}
+    </span>
+  );
 }

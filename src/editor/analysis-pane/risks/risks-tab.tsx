@@ -1,27 +1,38 @@
+import { AddTrafficButton } from "#src/editor/shared/add-traffic-button.tsx";
+import { useSession } from "#src/editor/ui-store/use-session.ts";
+import { EmptyState } from "#src/editor/widgets/empty-state.tsx";
 import { PaneSection, TabBody } from "../pane-section.tsx";
 import { usePaneSlots } from "../pane-slots.ts";
-import { AvailabilityTab } from "./availability-tab.tsx";
-import { DataTab } from "./data-tab.tsx";
-import { FindingsTab } from "./findings-tab.tsx";
-import { WhatIfTab } from "./what-if-tab.tsx";
+import { AcceptedRisks } from "./accepted-risks.tsx";
+import { AvailabilitySection } from "./availability-section.tsx";
+import { BlastRadius } from "./blast-radius.tsx";
+import { Durability } from "./durability.tsx";
+import { OpenRisks } from "./open-risks.tsx";
+import { RiskNotes } from "./risk-notes.tsx";
 
 export function RisksTab() {
   const { scenarios } = usePaneSlots();
+  const needsTraffic = useSession(({ design }) => design.journeys.size === 0);
+  if (needsTraffic) {
+    return (
+      <EmptyState title="No traffic yet" actions={<AddTrafficButton />}>
+        Risks depend on where requests go and how many there are.
+      </EmptyState>
+    );
+  }
   return (
     <TabBody>
-      <PaneSection id="other-risks">
-        <FindingsTab />
-      </PaneSection>
-      <PaneSection id="availability">
-        <AvailabilityTab />
-      </PaneSection>
+      <OpenRisks />
+      <AvailabilitySection />
       <PaneSection id="blast-radius" isCollapsible>
-        <WhatIfTab />
+        <BlastRadius />
         {scenarios}
       </PaneSection>
       <PaneSection id="durability" isCollapsible>
-        <DataTab />
+        <Durability />
       </PaneSection>
+      <AcceptedRisks />
+      <RiskNotes />
     </TabBody>
   );
 }

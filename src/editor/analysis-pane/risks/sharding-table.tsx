@@ -7,7 +7,7 @@ import { createMetricCells } from "#src/editor/shared/metric-cells.tsx";
 import { ShardMetrics } from "#src/editor/shared/shard-metrics.tsx";
 import { type Column, Table } from "#src/editor/widgets/table.tsx";
 import { NodeNamesButton } from "../node-names-button.tsx";
-import styles from "../pane.module.css";
+import styles from "./risk-tables.module.css";
 
 /** Shows shard load balance, the keys moved by adding a shard, and the latency of scatter-gather reads. */
 export function ShardingTable({ design, rows }: { readonly design: Design; readonly rows: readonly ShardingReport[] }) {
@@ -21,14 +21,14 @@ export function ShardingTable({ design, rows }: { readonly design: Design; reado
       id: "name",
       header: "Component",
       cell: (row) => (
-        <span className={styles["part"]}>
+        <span className={styles["name"]}>
           <NodeNamesButton design={design} nodes={[row.node]} />
-          <span className={styles["aside"]}>
+          <span className={styles["secondary"]}>
             {cell(row, "shards")} shards
             {row.hottest !== null && row.hottestOverMean > 1.005 ? `, busiest: ${nodeName(design, row.hottest)}` : null}
           </span>
           {row.scattered === null ? null : (
-            <span className={styles["aside"]}>
+            <span className={styles["secondary"]}>
               {cell(row, "scattered.shareOfReads")} of reads query {row.scattered.shardsAsked} shards in parallel: p99{" "}
               {cell(row, "scattered.slowestP99Ms")} instead of {cell(row, "scattered.oneP99Ms")}
             </span>
@@ -46,7 +46,7 @@ export function ShardingTable({ design, rows }: { readonly design: Design; reado
           {row.hottestOverMean > 1.005 ? (
             cell(row, "hottestOverMean", `${formatMultiple(row.hottestOverMean)} mean`)
           ) : (
-            <span className={styles["word"]}>balanced</span>
+            <span className={styles["nowrap"]}>balanced</span>
           )}
         </span>
       ),

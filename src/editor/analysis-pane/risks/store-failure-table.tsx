@@ -15,7 +15,7 @@ import { createMetricCells } from "#src/editor/shared/metric-cells.tsx";
 import { type Column, Table } from "#src/editor/widgets/table.tsx";
 import { VisuallyHidden } from "#src/editor/widgets/visually-hidden.tsx";
 import { NodeNamesButton } from "../node-names-button.tsx";
-import styles from "../pane.module.css";
+import styles from "./risk-tables.module.css";
 
 type Row = SimilarRowGroup<StoreReport>;
 
@@ -37,15 +37,15 @@ export function StoreFailureTable({
       id: "name",
       header: "Data store",
       cell: ({ row, all }) => (
-        <span className={styles["part"]}>
+        <span className={styles["name"]}>
           <NodeNamesButton design={design} nodes={all.map(({ node }) => node)} />
-          <span className={styles["aside"]}>
+          <span className={styles["secondary"]}>
             In a network partition, it{" "}
             {row.underPartition === "consistent" ? "stays consistent (CP)" : "stays available (AP)"}:{" "}
             {describePartitionBehavior(row)}.
           </span>
           {row.splitBrain === null ? null : (
-            <span className={styles["aside"]} data-warning={row.splitBrain !== "even-members"}>
+            <span className={styles["secondary"]} data-warning={row.splitBrain !== "even-members"}>
               {splitBrainDescriptions[row.splitBrain]}
             </span>
           )}
@@ -115,7 +115,7 @@ export function StoreFailureTable({
 function highlightIfMissed(text: string, meets: boolean | null): ReactNode {
   if (meets !== false) return text;
   return (
-    <span className={styles["unbounded"]}>
+    <span className={styles["warning"]}>
       {text}
       <VisuallyHidden>, misses the recovery objective</VisuallyHidden>
     </span>

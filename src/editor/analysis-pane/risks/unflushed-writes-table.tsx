@@ -7,7 +7,7 @@ import { formatCompactDuration } from "#src/core/util/format-compact.ts";
 import { MetricLink } from "#src/editor/shared/metric-link.tsx";
 import { type Column, Table } from "#src/editor/widgets/table.tsx";
 import { NodeNamesButton } from "../node-names-button.tsx";
-import styles from "../pane.module.css";
+import styles from "./risk-tables.module.css";
 
 /** Shows the acknowledged writes that each write-behind cache loses in a crash. */
 export function UnflushedWritesTable({
@@ -22,10 +22,10 @@ export function UnflushedWritesTable({
       id: "name",
       header: "Cache",
       cell: ({ node, meetsRpo }) => (
-        <span className={styles["part"]}>
+        <span className={styles["name"]}>
           <NodeNamesButton design={design} nodes={[node]} />
           {meetsRpo === null ? null : (
-            <span className={styles["aside"]}>{meetsRpo ? "meets the RPO" : "misses the RPO"}</span>
+            <span className={styles["secondary"]}>{meetsRpo ? "meets the RPO" : "misses the RPO"}</span>
           )}
         </span>
       ),
@@ -39,7 +39,7 @@ export function UnflushedWritesTable({
           metric={{ of: "cache", id: node, figure: "storeLagMs" }}
           label={`${cacheMetrics.storeLagMs.title} of ${nodeName(design, node)}`}
         >
-          <span className={meetsRpo === false ? styles["unbounded"] : undefined}>
+          <span className={meetsRpo === false ? styles["warning"] : undefined}>
             {formatCompactDuration(windowMs, { digits: 2 })}
           </span>
         </MetricLink>

@@ -1,14 +1,14 @@
-import { Eye, FlaskConical, MessageCircleQuestionMark, X } from "lucide-react";
+import { FlaskConical, MessageCircleQuestionMark, Power, X } from "lucide-react";
 import type { Design } from "#src/core/design/document.ts";
 import { isDerivedId } from "#src/core/design/replica-set-id.ts";
 import type { RemovalResult } from "#src/core/what-if/assess-removal.ts";
 import { extentOf } from "#src/core/what-if/drill/outage-facts.ts";
 import { describeConsequence, describeRemoval, formatOutageName } from "#src/core/what-if/format-what-if.ts";
 import type { Consequence } from "#src/core/what-if/outage-impact-types.ts";
+import { simulate, simulateScenario } from "#src/editor/shared/simulate.ts";
 import { useSaveScenario } from "#src/editor/shared/use-save-scenario.ts";
 import { showDrill } from "#src/editor/ui-store/pane-slices.ts";
-import { useSimulationSetup } from "#src/editor/ui-store/simulation-setup.ts";
-import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { useIsReadOnly, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { IconButton } from "#src/editor/widgets/icon-button.tsx";
 import styles from "./what-if.module.css";
@@ -24,9 +24,8 @@ interface WhatIfDetailProps {
 /** Describes the impact of the selected outage, with follow-up actions. */
 export function WhatIfDetail({ design, consequence, removal, onClose }: WhatIfDetailProps) {
   const session = useSessionCommands();
-  const whatIfEffects = useSession((state) => state.whatIfEffects);
+  const isReadOnly = useIsReadOnly();
   const save = useSaveScenario();
-  const [, updateSetup] = useSimulationSetup();
   const { loss: outage } = consequence;
   const name = formatOutageName(design, outage);
   const isScenario = outage.scope === "scenario";
@@ -37,7 +36,7 @@ export function WhatIfDetail({ design, consequence, removal, onClose }: WhatIfDe
   return (
     <section className={styles["detail"]} aria-label={isScenario ? name : `If ${name} fails`}>
       <header>
-        <h3>{isScenario ? name : `If ${name} fails`}</h3>
+        <h4>{isScenario ? name : `If ${name} fails`}</h4>
         <IconButton label="Close" icon={<X size={14} />} size="small" onClick={onClose} />
       </header>
       <ul>
@@ -52,6 +51,13 @@ export function WhatIfDetail({ design, consequence, removal, onClose }: WhatIfDe
         </p>
       )}
       <div className={styles["buttons"]}>
+        <Button
+          size="small"
+          icon={<Power size={14} />}
+          onClick={() => (isScenario ? simulateScenario(session, outage.target) : simulate(session, outage.effects))}
+        >
+          {isScenario ? "Simulate scenario" : "Simulate outage"}
+        </Button>
         {isNodeOutage && !isReplicaSet ? (
           <Button
             size="small"
@@ -61,27 +67,9 @@ export function WhatIfDetail({ design, consequence, removal, onClose }: WhatIfDe
             Start failure drill
           </Button>
         ) : null}
-        <Button
-          size="small"
-          icon={<Eye size={14} />}
-          onClick={() => session.setWhatIfEffects([...whatIfEffects, ...outage.effects])}
-        >
-          Apply as what-if
-        </Button>
-        {isReplicaSet ? null : (
-          <Button
-            size="small"
-            icon={<FlaskConical size={14} />}
-            onClick={() => {
-              if (!isScenario) {
-                save(outage.effects);
-                return;
-              }
-              updateSetup({ scenario: outage.target });
-              session.showPage("traces");
-            }}
-          >
-            {isScenario ? "Simulate" : "Save as scenario"}
+        {isReplicaSet || isScenario || isReadOnly ? null : (
+          <Button size="small" icon={<FlaskConical size={14} />} onClick={() => save(outage.effects)}>
+            Save as scenario
           </Button>
         )}
       </div>

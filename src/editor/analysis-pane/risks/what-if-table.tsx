@@ -7,7 +7,7 @@ import type { WhatIf } from "#src/core/what-if/what-if.ts";
 import { Chip } from "#src/editor/widgets/chip.tsx";
 import type { GaugeState } from "#src/editor/widgets/gauge-state.ts";
 import type { Column } from "#src/editor/widgets/table.tsx";
-import pane from "../pane.module.css";
+import tables from "./risk-tables.module.css";
 
 export function outageKey({ loss: outage }: Consequence): string {
   return `${outage.scope} ${outage.target}`;
@@ -31,7 +31,7 @@ export function whatIfColumns(design: Design, whatIf: WhatIf): readonly Column<C
       id: "loss",
       header: "Failure",
       sortValue: impactScore,
-      cell: (row) => <span className={pane["part"]}>{formatOutageName(design, row.loss)}</span>,
+      cell: (row) => <span className={tables["name"]}>{formatOutageName(design, row.loss)}</span>,
     },
     {
       id: "verdict",
@@ -50,7 +50,7 @@ export function whatIfColumns(design: Design, whatIf: WhatIf): readonly Column<C
         failedPerSecond > 0 ? (
           formatRate(failedPerSecond)
         ) : interruption === null ? null : (
-          <span className={pane["pair"]}>
+          <span className={tables["pair"]}>
             <span>{formatRate(interruption.failedPerSecond)}</span>
             <span>for {formatDurationMs(interruption.lastsMs)}</span>
           </span>
@@ -64,7 +64,7 @@ export function whatIfColumns(design: Design, whatIf: WhatIf): readonly Column<C
       cell: (row) => {
         const next = findBottleneck(row);
         return next === null ? null : (
-          <span className={pane["pair"]}>
+          <span className={tables["pair"]}>
             <span>{formatUtilization(next.utilization)}</span>
             <span>{nodeName(design, next.node)}</span>
           </span>

@@ -5,47 +5,41 @@ import { findUnflushedWrites } from "#src/core/metrics/unflushed-writes.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { formatMultiple } from "#src/core/util/format.ts";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
-import { EmptyState } from "#src/editor/widgets/empty-state.tsx";
+import { PaneNote } from "../pane-text.tsx";
 import { AutoscalingTable, BacklogsTable, VolumeTable } from "./backlog-and-scaling-tables.tsx";
 import { ConsistencyTable } from "./consistency-table.tsx";
-import { GrowthSection } from "../assumptions/growth-section.tsx";
-import styles from "../pane.module.css";
 import { RecoveryTable } from "./recovery-table.tsx";
 import { QuorumsTable, ReplicasTable } from "./replication-tables.tsx";
+import styles from "./risk-tables.module.css";
 import { ShardingTable } from "./sharding-table.tsx";
 import { StoreFailureTable } from "./store-failure-table.tsx";
 import { UnflushedWritesTable } from "./unflushed-writes-table.tsx";
 
 type Section = readonly [title: string, aside: string, content: ReactNode];
 
-/** Shows read consistency, data loss on failure, storage growth, and consumer backlogs. */
-export function DataTab() {
+/** Shows read consistency, data loss on failure, and consumer backlogs. */
+export function Durability() {
   const design = useSession((state) => state.design);
   const report = useSession((state) => state.report);
   const sections = report === null ? [] : [...storageSections(design, report), ...flowSections(design, report)];
-  if (report === null || sections.length === 0) {
-    return (
-      <EmptyState title={report === null ? "No results yet" : "No data yet"}>
-        Add a database, a queue or stream with consumers, or an autoscaled service. Or set records per day in the
-        requirements.
-      </EmptyState>
-    );
-  }
+  if (report === null) return null;
+  if (sections.length === 0)
+    return <PaneNote>The design has no database, queue consumer, or autoscaled service.</PaneNote>;
   const { summary, details, isWarning } = dataHeadline(design, report.data);
   return (
-    <div className={styles["page"]}>
+    <div className={styles["stack"]}>
       {report.data.stores.length > 0 ? (
-        <header className={styles["headline"]} data-warning={isWarning}>
-          <h2>{summary}</h2>
-          <p>{[...details, `Metrics are at ${formatMultiple(report.load)} peak load.`].join(" ")}</p>
-        </header>
+        <div>
+          <p className={isWarning ? styles["warning"] : undefined}>{summary}</p>
+          <PaneNote>{[...details, `Metrics are at ${formatMultiple(report.load)} peak load.`].join(" ")}</PaneNote>
+        </div>
       ) : null}
       {sections.map(([title, subtitle, content]) => (
-        <section key={title} className={styles["section"]} aria-label={title}>
-          <h3>
+        <section key={title} className={styles["group"]} aria-label={title}>
+          <h4>
             {title}
             <span>{subtitle}</span>
-          </h3>
+          </h4>
           {content}
         </section>
       ))}
@@ -56,16 +50,9 @@ export function DataTab() {
 function storageSections(design: Design, report: AnalysisReport): readonly Section[] {
   const { data } = report;
   const unflushed = findUnflushedWrites(design, report);
-  const { growth, journeys, stores, sharding, recovery } = data;
+  const { journeys, stores, sharding, recovery } = data;
   const reads = journeys.filter(({ sources, consistency }) => sources.length > 0 || consistency !== "eventual");
   const sections: readonly (Section | null)[] = [
-    growth.stores.length + growth.limits.length > 0
-      ? [
-          "Capacity forecast",
-          "at the current traffic trend",
-          <GrowthSection key="growth" design={design} growth={growth} />,
-        ]
-      : null,
     reads.length > 0
       ? ["Read consistency", "required and actual", <ConsistencyTable key="reads" design={design} rows={reads} />]
       : null,

@@ -1,35 +1,45 @@
+import { useState } from "react";
 import { catalog } from "#library/catalog.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { edgeSettingFields } from "#src/core/design/edge-settings.ts";
 import { nodeName } from "#src/core/design/names.ts";
+import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { commonFieldTitles } from "#src/core/findings/evaluation/missing-settings-risk.ts";
 import type { MissingSetting } from "#src/core/results/analysis-report.ts";
 import { showSettings } from "#src/editor/shared/show-settings.ts";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
-import pane from "../pane.module.css";
-import risks from "./risks.module.css";
+import styles from "./risk-card.module.css";
+
+const maxSettings = 5;
 
 /** Lists the missing settings that a finding depends on. Each one opens in the inspector. */
-export function MissingSettings({ missing }: { readonly missing: readonly MissingSetting[] }) {
+export function RiskMissingSettings({ missing }: { readonly missing: readonly MissingSetting[] }) {
   const session = useSessionCommands();
   const design = useSession((state) => state.design);
+  const [showsAll, setShowsAll] = useState(false);
   if (missing.length === 0) return null;
+  const shown = showsAll ? missing : missing.slice(0, maxSettings);
   return (
-    <div>
-      <p className={risks["aside"]}>Missing settings</p>
+    <div className={styles["settings"]}>
+      <p>Set these for a precise result:</p>
       <ul>
-        {missing.map(({ of, setting }) => (
+        {shown.map(({ of, setting }) => (
           <li key={`${of} ${setting}`}>
             <button
               type="button"
-              className={pane["place"]}
-              onClick={() => showSettings(session, design.edges.has(of) ? "edges" : "nodes", of)}
+              className={styles["link"]}
+              onClick={() => showSettings(session, design.edges.has(of) ? "edges" : "nodes", ownerId(of), setting)}
             >
               {formatSettingTitle(design, of, setting)}
             </button>
           </li>
         ))}
       </ul>
+      {shown.length === missing.length ? null : (
+        <button type="button" className={styles["link"]} onClick={() => setShowsAll(true)}>
+          Show all {missing.length}
+        </button>
+      )}
     </div>
   );
 }

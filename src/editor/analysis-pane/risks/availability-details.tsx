@@ -7,47 +7,40 @@ import {
   sortByCostEffectiveness,
   worthwhileImprovements,
 } from "#src/core/metrics/availability-text.ts";
-import { formatMetric } from "#src/core/metrics/definitions/metric-definition.ts";
 import { outageMetrics, requestAvailabilityMetric } from "#src/core/metrics/definitions/outage-metrics.ts";
 import type { AnalysisReport, ImprovementReport } from "#src/core/results/analysis-report.ts";
 import { createMetricCells } from "#src/editor/shared/metric-cells.tsx";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
-import { EmptyState } from "#src/editor/widgets/empty-state.tsx";
 import { SegmentedControl } from "#src/editor/widgets/segmented-control.tsx";
 import { SelectField } from "#src/editor/widgets/select-field.tsx";
+import { PaneNote } from "../pane-text.tsx";
 import { AvailabilityTable, ImportanceBars, ImprovementList } from "./availability-tables.tsx";
 import { CutSetList } from "./cut-set-list.tsx";
-import styles from "../pane.module.css";
+import styles from "./risk-tables.module.css";
 
 /** Shows downtime per journey, its causes, and the best improvements. Downtime doesn't depend on the load. */
-export function AvailabilityTab() {
+export function AvailabilityDetails() {
   const design = useSession((state) => state.design);
   const report = useSession((state) => state.report);
-  if (report === null || report.journeys.length === 0) {
-    return (
-      <EmptyState title={report === null ? "No results yet" : "No journeys yet"}>
-        Add a journey from a client to see its downtime and the causes.
-      </EmptyState>
-    );
-  }
+  if (report === null) return null;
   const improvements = worthwhileImprovements(report);
   return (
-    <div className={styles["page"]}>
-      <Headline design={design} report={report} />
-      <section className={styles["section"]}>
-        <h3>
+    <div className={styles["stack"]}>
+      <Summary design={design} report={report} />
+      <section className={styles["group"]}>
+        <h4>
           Journeys
           <span>1 year = 365.25 days</span>
-        </h3>
+        </h4>
         <AvailabilityTable design={design} rows={report.journeys} />
       </section>
       <CutSets design={design} report={report} />
       {report.outages.downtimeMinutesPerYear > 0 ? (
-        <section className={styles["section"]}>
-          <h3>
+        <section className={styles["group"]}>
+          <h4>
             Critical components
             <span>percentage of downtime</span>
-          </h3>
+          </h4>
           <ImportanceBars design={design} report={report} />
         </section>
       ) : null}
@@ -69,11 +62,11 @@ function Improvements({
   const [order, setOrder] = useState<Order>("dollar");
   const rows = order === "gain" ? improvements : sortByCostEffectiveness(improvements);
   return (
-    <section className={styles["section"]}>
-      <h3>
+    <section className={styles["group"]}>
+      <h4>
         {order === "gain" ? "Improvements by downtime saved" : "Improvements by downtime saved per dollar"}
         <span>saved/year, cost/month</span>
-      </h3>
+      </h4>
       <div>
         <SegmentedControl<Order>
           label="Sort improvements"
@@ -90,26 +83,19 @@ function Improvements({
   );
 }
 
-function Headline({ design, report }: { readonly design: Design; readonly report: AnalysisReport }) {
+function Summary({ design, report }: { readonly design: Design; readonly report: AnalysisReport }) {
   const { outages, journeys } = report;
   const missed = journeys.filter(({ meetsAvailabilityTarget }) => meetsAvailabilityTarget === false);
-  const downtime = formatMetric(outageMetrics.downtimeMinutesPerYear, outages);
   const { cell } = createMetricCells(
     { ...outageMetrics, requestAvailability: requestAvailabilityMetric },
     (_outages: typeof outages, metric) => ({ of: "outages", id: null, figure: metric }),
     () => null,
   );
-  const isUpperBound = outages.downtimeRangeMinutesPerYear !== null;
   return (
-    <header className={styles["headline"]} data-warning={missed.length > 0}>
-      <h2>
-        {outages.downtimeMinutesPerYear === 0
-          ? "No expected downtime"
-          : `Downtime: ${isUpperBound ? "at most " : ""}${downtime}/year`}
-      </h2>
-      <p>
+    <div className={styles["group"]}>
+      <PaneNote>
         All journeys are available {cell(outages, "availability")} of the time. Request-weighted availability:{" "}
-        {cell(outages, "requestAvailability")}.
+        {cell(outages, "requestAvailability")}. Downtime: {cell(outages, "downtimeMinutesPerYear")}/year.
         {outages.outagesPerYear === null || outages.meanOutageMinutes === null ? null : (
           <>
             {" "}
@@ -119,11 +105,11 @@ function Headline({ design, report }: { readonly design: Design; readonly report
         {missed.length > 0
           ? ` Availability SLO missed: ${missed.map(({ id }) => journeyName(design, id)).join(", ")}.`
           : null}
-      </p>
-      <p>
+      </PaneNote>
+      <PaneNote>
         {formatLoadCaveat(design, report)} {availabilityCaveat}
-      </p>
-    </header>
+      </PaneNote>
+    </div>
   );
 }
 
@@ -138,11 +124,11 @@ function CutSets({ design, report }: { readonly design: Design; readonly report:
     ...report.journeys.map(({ id }) => ({ value: id, label: journeyName(design, id) })),
   ];
   return (
-    <section className={styles["section"]}>
-      <h3>
+    <section className={styles["group"]}>
+      <h4>
         Causes of downtime
         <span>percentage of downtime</span>
-      </h3>
+      </h4>
       {report.journeys.length > 1 ? (
         <SelectField label="Journey" value={journey?.id ?? allJourneys} options={options} onChange={setSelectedId} />
       ) : null}

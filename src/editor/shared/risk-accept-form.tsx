@@ -6,15 +6,15 @@ import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { TextField } from "#src/editor/widgets/text-field.tsx";
 import { useDraftText } from "#src/editor/widgets/use-draft-text.ts";
-import risks from "./risks.module.css";
+import styles from "./risk-card.module.css";
 
-interface AcceptFindingFormProps {
+interface RiskAcceptFormProps {
   readonly risk: Risk;
   readonly onAccepted: () => void;
   readonly onCancel: () => void;
 }
 
-export function AcceptFindingForm({ risk, onAccepted, onCancel }: AcceptFindingFormProps) {
+export function RiskAcceptForm({ risk, onAccepted, onCancel }: RiskAcceptFormProps) {
   const session = useSessionCommands();
   const [reason, setReason] = useDraftText(`accept ${risk.rule} ${risk.at.join(" ")}`);
   const formRef = useRef<HTMLFormElement>(null);
@@ -29,7 +29,7 @@ export function AcceptFindingForm({ risk, onAccepted, onCancel }: AcceptFindingF
   return (
     <form
       ref={formRef}
-      className={risks["accept"]}
+      className={styles["form"]}
       onSubmit={(event) => {
         event.preventDefault();
         if (!isBlank) accept();
@@ -43,12 +43,12 @@ export function AcceptFindingForm({ risk, onAccepted, onCancel }: AcceptFindingF
         maxLength={limits.textFieldLength}
         onCommit={setReason}
       />
-      <div className={risks["foot"]}>
-        <Button variant="quiet" size="small" onClick={onCancel}>
-          Cancel
-        </Button>
+      <div className={styles["actions"]}>
         <Button variant="primary" size="small" type="submit" disabled={isBlank}>
           Accept
+        </Button>
+        <Button size="small" onClick={onCancel}>
+          Cancel
         </Button>
       </div>
     </form>

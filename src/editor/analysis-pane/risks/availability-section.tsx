@@ -1,0 +1,64 @@
+import { nodeName } from "#src/core/design/names.ts";
+import { downtimeCauses } from "#src/core/metrics/downtime-causes.ts";
+import type { OutageReport } from "#src/core/results/analysis-report.ts";
+import { formatDurationMs } from "#src/core/util/format.ts";
+import { formatCompactAvailability } from "#src/core/util/format-compact.ts";
+import { joinWithAnd } from "#src/core/util/intl-text.ts";
+import { RiskDisclosure } from "#src/editor/shared/risk-disclosure.tsx";
+import { useSession } from "#src/editor/ui-store/use-session.ts";
+import { isolateRtl } from "#src/editor/widgets/isolate-rtl.tsx";
+import { PaneSection } from "../pane-section.tsx";
+import { AvailabilityDetails } from "./availability-details.tsx";
+import styles from "./risks-tab.module.css";
+
+const formatMinutes = (minutes: number): string => formatDurationMs(minutes * 60_000);
+
+/** Shows the time in which at least one journey is down, split by cause. It doesn't depend on the load. */
+export function AvailabilitySection() {
+  const outages = useSession(({ report }) => (report?.journeys.length ? report.outages : null));
+  if (outages === null) return null;
+  const { availability, downtimeMinutesPerYear, downtimeRangeMinutesPerYear } = outages;
+  const summary =
+    downtimeMinutesPerYear === 0
+      ? "No expected downtime"
+      : `${formatCompactAvailability(availability)}, down ${downtimeRangeMinutesPerYear === null ? "" : "at most "}${formatMinutes(downtimeMinutesPerYear)} a year`;
+  return (
+    <PaneSection id="availability" aside={summary}>
+      <DowntimeBar outages={outages} />
+      <RiskDisclosure title="Downtime by journey and cause">
+        <AvailabilityDetails />
+      </RiskDisclosure>
+    </PaneSection>
+  );
+}
+
+function DowntimeBar({ outages }: { readonly outages: OutageReport }) {
+  const nodes = useSession(({ design }) => design.nodes);
+  const causes = downtimeCauses(outages).map(({ nodeIds, minutesPerYear }, index) => ({
+    name: nodeIds.length === 0 ? "Others" : joinWithAnd(nodeIds.map((id) => nodeName({ nodes }, id))),
+    rank: nodeIds.length === 0 ? "others" : String(index + 1),
+    minutesPerYear,
+  }));
+  if (causes.every(({ rank }) => rank === "others")) return null;
+  return (
+    <div className={styles["downtime"]}>
+      <div aria-hidden="true">
+        {causes.map(({ rank, minutesPerYear }) => (
+          <i
+            key={rank}
+            data-rank={rank}
+            style={{ flexGrow: (100 * minutesPerYear) / outages.downtimeMinutesPerYear }}
+          />
+        ))}
+      </div>
+      <ul aria-label="Yearly downtime by cause">
+        {causes.map(({ name, rank, minutesPerYear }) => (
+          <li key={rank} className={styles["cause"]}>
+            <i data-rank={rank} />
+            <span title={name}>{isolateRtl(name)}</span> <b>{formatMinutes(minutesPerYear)}</b>
+          </li>
+        ))}
+      </ul>
+    </div>
+  );
+}

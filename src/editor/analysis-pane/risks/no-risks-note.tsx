@@ -1,0 +1,23 @@
+import type { SessionState } from "#src/editor/session/session.ts";
+import { findingsSlice } from "#src/editor/shared/use-risks.ts";
+import { useUi } from "#src/editor/ui-store/ui-store.ts";
+import { useSession } from "#src/editor/ui-store/use-session.ts";
+import { PaneNote } from "../pane-text.tsx";
+
+/** Says that a list of risks is empty, or else why the analysis can't tell. */
+export function NoRisksNote({ children }: { readonly children: string }) {
+  const reason = useSession(whyUnknown);
+  const isChecking = useSession((state) => state.pendingRiskChecks > 0);
+  // While the checks rerun, the lists keep their previous result.
+  const hasResult = useUi(findingsSlice, (findings) => findings.length > 0);
+  return <PaneNote>{reason ?? (isChecking && !hasResult ? "Checking for risks…" : children)}</PaneNote>;
+}
+
+function whyUnknown({ report, redaction }: SessionState): string | null {
+  if (redaction !== null) return "Risks are hidden during practice.";
+  if (report === null || report.journeys.length === 0) return "Risks appear once the design has traffic.";
+  if (report.isUnsolved === true) return "Risks can't be checked at this load.";
+  return report.omitted?.some(({ what }) => what === "risks")
+    ? "None found, but the design is too large to check completely."
+    : null;
+}
