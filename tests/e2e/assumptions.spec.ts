@@ -1,6 +1,5 @@
-import { linkedSystemsFile } from "../bench/support/linked-systems.ts";
-import { analysisTab, openTab } from "./support/analysis-pane.ts";
-import { componentNode, dropFile } from "./support/editor.ts";
+import { openSection, openTab, paneSection } from "./support/analysis-pane.ts";
+import { componentNode, dropFile, loadSlider, numberIn } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 
 /** The cache absorbs all but 80 of 400 req/s, and the database can serve 100 req/s. */
@@ -22,47 +21,59 @@ const shop = JSON.stringify({
   ],
 });
 
-test("an assumption can be set in the Assumptions tab, and the Failures tab shows the result", async ({ page }) => {
+test("a default value shows its effect on max throughput and can be set in place", async ({ page }) => {
   await page.goto("/");
   await expect(page.getByRole("button", { name: /^URL shortener/ })).toBeVisible();
   await dropFile(page, "shop.plimsoll.json", shop);
-  await expect(page.getByRole("heading", { name: "Handles up to 1.24× peak load" })).toBeVisible({ timeout: 30_000 });
-  await page.getByRole("button", { name: "View assumptions" }).click();
-  await expect(analysisTab(page, "Assumptions")).toBeFocused();
-  const row = page.getByRole("listitem").filter({ hasText: "Redis: hit ratio" });
-  await expect(row).toContainText(/At 60%, the design saturates at 0\.625×, not 1\.25×/u, { timeout: 30_000 });
-  await row.getByRole("button").press("Enter");
-  await expect(row.getByRole("textbox", { name: "Hit ratio" })).toBeFocused();
-  await page.keyboard.type("50");
-  await expect(componentNode(page, "Orders")).toHaveAccessibleName(/overloaded/);
-  await expect(row.getByRole("textbox")).toHaveValue("50");
+  const reviewAll = page.getByRole("button", { name: /^Review all \d+$/ });
+  await expect(reviewAll).toBeVisible({ timeout: 30_000 });
+  const count = await numberIn(reviewAll);
+  await expect(paneSection(page, "Assumptions").getByRole("listitem")).toHaveCount(Math.min(3, count));
+  await reviewAll.click();
+  await expect(page.getByRole("heading", { name: `${count} assumptions affect these results` })).toBeVisible();
+  await expect(page.getByText(/matters most\. .*max throughput falls from 500 to 100\sreq\/s/u)).toBeVisible();
 
-  const failures = await openTab(page, "Failures");
-  const lastChange = failures.getByRole("region", { name: "Effect of the last change" });
-  await expect(lastChange).toContainText(
-    /Redis: hit ratio 80% → 50%\. Traffic to Orders changed from 80\sreq\/s to 200\sreq\/s/u,
-  );
-  await page.getByRole("button", { name: "Undo: Change hit ratio" }).click();
-  await expect(
-    lastChange
-      .getByRole("listitem")
-      .filter({ hasText: "Traffic to Orders changed from 200 req/s to 80 req/s" })
-      .first(),
-  ).toBeVisible();
-});
+  await test.step("set the hit ratio", async () => {
+    const field = page.getByRole("textbox", { name: /^Redis hit rat/ });
+    const row = paneSection(page, "Default values").getByRole("listitem").filter({ has: field });
+    await expect(row).toContainText("60%–90%");
+    await expect(row.getByRole("img")).toHaveAccessibleName(/from 250 to 1,000 req\/s, and is 500 now/);
+    await field.pressSequentially("50");
+    await expect(componentNode(page, "Orders")).toHaveAccessibleName(/overloaded/i);
+    await expect(field).toHaveValue("50");
+    await expect(row).toContainText("The default is 80%.");
+    await field.press("Escape");
+    await expect(field).toHaveCount(0);
+  });
 
-test("in a large design, assumptions are recomputed only on request and show the load that they apply to", async ({
-  page,
-}) => {
-  await page.goto("/");
-  await expect(page.getByRole("button", { name: /^URL shortener/ })).toBeVisible();
-  await dropFile(page, "large.plimsoll.json", linkedSystemsFile(60));
-  const values = (await openTab(page, "Assumptions")).getByRole("region", { name: "Default values" });
-  await expect(values.getByRole("listitem")).toHaveCount(3, { timeout: 60_000 });
-  await page.getByRole("slider", { name: "Load" }).press("ArrowRight");
-  await expect(values).toContainText("Analyzed at 1× peak load.");
-  await values.getByRole("button", { name: "Rerun at the current load" }).press("Enter");
-  await expect(values.locator("[aria-busy=false]")).toBeFocused({ timeout: 60_000 });
-  await expect(values).not.toContainText("Analyzed at");
-  await expect(values.getByRole("listitem")).toHaveCount(3);
+  await test.step("the Risks tab shows the effect, and one undo reverts it", async () => {
+    const risks = await openTab(page, "Risks");
+    await risks.getByRole("button", { name: "Effect of the last change" }).click();
+    await expect(risks).toContainText(/80% → 50%\. Traffic to Orders changed from 80\sreq\/s to 200\sreq\/s/u);
+    await page.getByRole("button", { name: /^Undo: Change hit rat/ }).click();
+    await expect(componentNode(page, "Orders")).not.toHaveAccessibleName(/overloaded/i);
+  });
+
+  await test.step("the load slider doesn't rerun the background analyses", async () => {
+    const sensitivity = await openSection(page, "Sensitivity");
+    await expect(sensitivity.getByRole("heading", { name: /^Most sensitive to/ })).toBeVisible({ timeout: 30_000 });
+    const defaults = paneSection(page, "Default values").getByRole("list");
+    await expect(defaults).toHaveAttribute("aria-busy", "false", { timeout: 30_000 });
+    await loadSlider(page).press("ArrowRight");
+    await expect(sensitivity).toContainText("Analyzed at 1× peak load.");
+    expect(await defaults.getAttribute("aria-busy")).toBe("false");
+    await sensitivity.getByRole("button", { name: "Rerun at the current load" }).press("Enter");
+    await expect(sensitivity.getByRole("heading", { name: "Sensitivity" })).toBeFocused();
+    await expect(sensitivity).not.toContainText("Analyzed at");
+  });
+
+  await test.step("the Cost tab compares the total with a budget, and a custom price changes it", async () => {
+    const prices = await openSection(page, "Prices");
+    const total = page.getByRole("list", { name: "Total cost" }).getByRole("button", { name: /^Monthly cost/ });
+    await page.getByRole("textbox", { name: "Monthly budget" }).fill("100k");
+    await expect(total).toContainText("Within $100,000 budget");
+    await prices.getByRole("textbox", { name: /^Managed databases/ }).fill("1000");
+    await expect(total).toContainText("Over $100,000 budget");
+    await expect(paneSection(page, "Cost by component").getByRole("listitem").first()).toContainText("Orders");
+  });
 });

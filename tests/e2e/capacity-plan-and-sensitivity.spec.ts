@@ -1,4 +1,4 @@
-import { detailPage, inspectorPane, openPage, openTab } from "./support/analysis-pane.ts";
+import { inspectorPane, openSection, openTab } from "./support/analysis-pane.ts";
 import { componentNode, loadSlider, numberIn, openTemplate } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 
@@ -6,7 +6,7 @@ test("a capacity plan explains each instance count and applies in one undo step"
   await openTemplate(page);
   // Raise the load to 3× peak, which the design can't handle.
   await loadSlider(page).press("PageUp");
-  await openPage(page, "Capacity");
+  await openSection(page, "Utilization by component");
   await page.getByRole("button", { name: "Plan capacity" }).click();
   const dialog = page.getByRole("dialog", { name: "Plan capacity" });
   const load = dialog.getByRole("textbox", { name: "Load" });
@@ -60,25 +60,24 @@ test("a range gives metrics an interval, and the top assumption links to its fie
   await page.keyboard.press("Escape");
   await expect(page.getByText(/^Range: 8,000 to 16,000 \/s$/u)).toBeVisible();
 
-  await openTab(page, "Summary");
-  const interval = page.getByRole("button", { name: /^[\d.]+× to [\d.]+×$/ });
-  await expect(interval).toBeVisible({ timeout: 30_000 });
-  await interval.click();
-  await expect(detailPage(page, "Sensitivity")).toBeVisible();
+  await openTab(page, "Overview");
+  const intervalNote = /saturates at [\d.]+× to [\d.]+× peak load \(90% interval\)/;
+  await expect(page.getByText(intervalNote)).toBeVisible({ timeout: 30_000 });
+  await openSection(page, "Sensitivity");
   await expect(page.getByRole("heading", { name: /^Saturates at .* to 1\.8\d× peak load$/ })).toBeVisible();
   const topAssumption = page.getByRole("list", { name: "Assumptions ranked by impact" }).getByRole("listitem").first();
   await expect(topAssumption).toContainText(/8,000\/s to 16,000\/s/u);
   expect(await numberIn(topAssumption.getByText(/× …/))).toBeLessThan(1);
   await topAssumption.getByRole("button", { name: "Redirect API: capacity per instance" }).click();
-  await expect(inspectorPane(page).getByRole("textbox", { name: "Instances", exact: true })).toBeInViewport();
+  await expect(inspectorPane(page).getByRole("textbox", { name: /^Capacity per instance/ })).toBeFocused();
 
   await page.getByRole("button", { name: /^Range for capacity per instance: / }).click();
   await editor.getByRole("button", { name: "Remove range" }).click();
   await page.keyboard.press("Escape");
-  await openTab(page, "Summary");
-  await expect(page.getByText(/max throughput \(90% interval\) is/)).toHaveCount(0);
+  await openTab(page, "Overview");
+  await expect(page.getByText(intervalNote)).toHaveCount(0);
   await page.getByRole("button", { name: /^Undo: Set capacity.* range of/ }).click();
-  await expect(page.getByText(/max throughput \(90% interval\) is/)).toBeVisible({ timeout: 30_000 });
+  await expect(page.getByText(intervalNote)).toBeVisible({ timeout: 30_000 });
 });
 
 test("latency is traced to the components and settings that cause it", async ({ page }) => {
@@ -96,12 +95,11 @@ test("latency is traced to the components and settings that cause it", async ({ 
 
   await test.step("an unreachable SLO names the components responsible", async () => {
     await page.keyboard.press("Escape");
-    const panel = await openPage(page, "Journeys");
-    await panel.getByRole("button", { name: /^Follow a link/ }).click();
-    const limit = panel.getByRole("article", { name: "Follow a link" }).getByRole("textbox", { name: "Max latency" });
+    const journeys = await openSection(page, "Journeys");
+    const limit = journeys.getByRole("textbox", { name: /SLO of Follow a link/ });
     await limit.fill("25");
     await limit.press("Enter");
-    await openPage(page, "Capacity");
+    await openSection(page, "Utilization by component");
     await page.getByRole("button", { name: "Plan capacity" }).click();
     const dialog = page.getByRole("dialog", { name: "Plan capacity" });
     await expect(dialog).toContainText(/even with no queueing, so more instances can't meet the 25\sms SLO/u, {

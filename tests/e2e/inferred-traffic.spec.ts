@@ -39,7 +39,7 @@ test("only writes reach the payment provider of a web shop, and two clicks chang
     await componentNode(page, "Client").click({ position: { x: 170, y: 60 } });
     await page.keyboard.type("100\n");
     await expect(payments).toHaveAccessibleName(/guessed: writes only, 10 per second/);
-    const rates = (await openTab(page, "Traffic")).getByRole("textbox", { name: /^Rate of/ });
+    const rates = (await openTab(page, "Overview")).getByRole("textbox", { name: /^Rate of/ });
     await rates.first().fill("400");
     await rates.last().fill("20");
     await page.mouse.click(150, 120);
@@ -50,7 +50,7 @@ test("only writes reach the payment provider of a web shop, and two clicks chang
   await test.step("change the guess in two clicks, then undo", async () => {
     await chip.click();
     const everyRequest = menu.getByRole("button", { name: /^Every request/ });
-    await expect(everyRequest).toContainText("420/s");
+    await expect(everyRequest).toContainText(/420\sreq\/s/u);
     await expectAccessible(page, "a guess and its alternatives");
     await everyRequest.click();
     await expect(payments).toHaveAccessibleName(/always, 420 per second/);
@@ -79,20 +79,22 @@ test("only writes reach the payment provider of a web shop, and two clicks chang
 
   await test.step("confirm every guess and count in the Assumptions list", async () => {
     // At this rate, the payment provider would be overloaded if every request called it.
-    await (await openTab(page, "Traffic"))
+    await (await openTab(page, "Overview"))
       .getByRole("textbox", { name: /^Rate of/ })
       .first()
       .fill("12000");
     const list = (await openTab(page, "Assumptions")).getByRole("region", { name: "Guessed traffic" });
     await expect(list).toContainText(/Payment provider\s*Can change the verdict/);
+    await list.getByRole("listitem").filter({ hasText: "Payment provider" }).hover();
+    await expect(chip).toHaveAttribute("data-highlighted");
     await expectAccessible(page, "the Assumptions list");
     await list.getByRole("button", { name: "Confirm all" }).click();
     await expect(list).toContainText("No values are guessed.");
     await expect(canvas.getByRole("button", { name: /guess for/ })).toHaveCount(0);
-    await expect(canvas.getByText("writes", { exact: true })).toBeVisible();
+    await expect(canvas.getByText("writes only", { exact: true })).toBeVisible();
     await expect(payments).toHaveAccessibleName(/writes, 20 per second/);
     const sized = page.getByRole("region", { name: "Auto-sized components" });
-    await expect(sized.getByRole("textbox")).toHaveAttribute("placeholder", "10 instances, auto");
+    await expect(sized.getByRole("textbox")).toHaveAttribute("placeholder", "10");
     await sized.getByRole("button", { name: "Pin all" }).click();
     await expect(sized).toContainText("No component is auto-sized.");
   });

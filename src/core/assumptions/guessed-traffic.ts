@@ -46,7 +46,7 @@ export function inferredCache({ source, settings }: DesignEdge, report: EdgeRepo
   return condition === "miss" && cache !== undefined && cache !== source ? cache : null;
 }
 
-const conditionLabels: Readonly<Record<string, string>> = {
+export const conditionLabels: Readonly<Record<string, string>> = {
   always: "every request",
   read: "reads only",
   write: "writes only",
@@ -100,8 +100,10 @@ export function formatBatch(size: number): string {
 }
 
 export function formatCalls(design: Design, calls: JsonValue): string {
-  if (!isPlainRecord(calls))
-    return Number(calls) < 1 ? formatPercent(Number(calls)) : `×${formatNumber(Number(calls))}`;
+  if (!isPlainRecord(calls)) {
+    const count = Number(calls);
+    return count < 1 ? `${formatPercent(count)} of requests` : `${formatNumber(count)} per request`;
+  }
   const journeys = Object.keys(calls);
   if (Object.values(calls).some((count) => count !== 1)) return "varies by journey";
   if (journeys.length === 0) return "no journey";

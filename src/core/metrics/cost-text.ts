@@ -34,6 +34,32 @@ export function costsByElement(design: Design, { cost }: AnalysisReport): readon
     .sort((first, second) => second.monthlyCost - first.monthlyCost);
 }
 
+export interface ResourceCost {
+  /** Null for the costs that the user entered. */
+  readonly resource: CostLine["resource"];
+  readonly quantity: number;
+  readonly price: number | null;
+  readonly monthlyCost: number;
+  readonly lines: readonly CostLine[];
+}
+
+/** Returns the resources with a nonzero cost, most expensive first. Their costs add up to the total. */
+export function costsByResource({ cost }: AnalysisReport): readonly ResourceCost[] {
+  const billed = cost.lines.filter(({ monthlyCost }) => (monthlyCost ?? 0) > 0);
+  return [...new Set(billed.map(({ resource }) => resource))]
+    .map((resource): ResourceCost => {
+      const lines = billed.filter((line) => line.resource === resource);
+      return {
+        resource,
+        quantity: lines.reduce((sum, line) => sum + (line.quantity ?? 0), 0),
+        price: lines[0]?.price ?? null,
+        monthlyCost: lines.reduce((sum, line) => sum + (line.monthlyCost ?? 0), 0),
+        lines,
+      };
+    })
+    .sort((first, second) => second.monthlyCost - first.monthlyCost);
+}
+
 /** Returns text such as "Costs about $4,210/month, 62% from Orders DB (excludes OpenAI)". */
 export function costHeadline(design: Design, report: AnalysisReport): string {
   const { monthlyTotal } = report.cost;

@@ -10,6 +10,7 @@ export const idleAnalyses = {
   certainty: idleAnalysis,
   whatIf: idleAnalysis,
   backing: idleAnalysis,
+  assumptions: idleAnalysis,
   fix: idleAnalysis,
   guess: idleAnalysis,
   trials: idleAnalysis,
@@ -48,7 +49,7 @@ export function createBackgroundAnalyses({ engine, current, onChange }: Backgrou
     type: BackgroundAnalysisQuery["type"],
     update: Partial<Pick<BackgroundAnalysisState<unknown>, "progress" | "failure">>,
   ): void {
-    const { plan, certainty, whatIf, backing, fix, guess, trials } = current();
+    const { plan, certainty, whatIf, backing, assumptions, fix, guess, trials } = current();
     switch (type) {
       case "plan":
         onChange({ plan: { ...plan, ...update } });
@@ -61,6 +62,9 @@ export function createBackgroundAnalyses({ engine, current, onChange }: Backgrou
         return;
       case "backing":
         onChange({ backing: { ...backing, ...update } });
+        return;
+      case "assumptions":
+        onChange({ assumptions: { ...assumptions, ...update } });
         return;
       case "trials":
         onChange({ trials: { ...trials, ...update } });
@@ -123,6 +127,10 @@ export function createBackgroundAnalyses({ engine, current, onChange }: Backgrou
         runs.delete("backing");
         onChange({ backing: completedState(response.backing, question, revision) });
         return;
+      case "assumptions":
+        runs.delete("assumptions");
+        onChange({ assumptions: completedState(response.assumptions, question, revision) });
+        return;
       case "fix":
         runs.delete("fix");
         onChange({ fix: completedState(response.effect, question, revision) });
@@ -153,21 +161,16 @@ export function createBackgroundAnalyses({ engine, current, onChange }: Backgrou
     start,
     stop,
     stopAll() {
-      stop("plan");
-      stop("certainty");
-      stop("what-if");
-      stop("backing");
-      stop("fix");
-      stop("guess");
-      stop("trials");
+      for (const type of [...runs.keys()]) stop(type);
     },
     carryOverResults(revision) {
-      const { modelRevision, plan, whatIf, backing } = current();
+      const { modelRevision, plan, whatIf, backing, assumptions } = current();
       for (const run of runs.values()) if (run.revision === modelRevision) run.revision = revision;
       onChange({
         plan: carryOver(plan, modelRevision, revision),
         whatIf: carryOver(whatIf, modelRevision, revision),
         backing: carryOver(backing, modelRevision, revision),
+        assumptions: carryOver(assumptions, modelRevision, revision),
       });
       stop("certainty");
       stop("fix");

@@ -1,4 +1,5 @@
 import type { StoreApi } from "zustand/vanilla";
+import type { AssumptionsAnalysis } from "#src/core/assumptions/analyze-assumptions.ts";
 import type { Progress, SensitivityResult } from "#src/core/assumptions/sensitivity/sensitivity-result.ts";
 import type { GuessOutcome } from "#src/core/assumptions/try-guesses.ts";
 import type { EvaluatedState } from "#src/core/comparison/finding-diff.ts";
@@ -137,6 +138,7 @@ export interface SessionState {
   readonly certainty: BackgroundAnalysisState<SensitivityResult>;
   readonly whatIf: BackgroundAnalysisState<WhatIf>;
   readonly backing: BackgroundAnalysisState<SupportingAnalysis>;
+  readonly assumptions: BackgroundAnalysisState<AssumptionsAnalysis>;
   readonly fix: BackgroundAnalysisState<FixEffect>;
   readonly guess: BackgroundAnalysisState<readonly (GuessOutcome | null)[]>;
   readonly trials: BackgroundAnalysisState<readonly OptimizationExperiment[]>;

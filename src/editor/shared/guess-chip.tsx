@@ -1,5 +1,7 @@
-import { type ReactNode, Suspense, useState } from "react";
+import { type ReactNode, Suspense, useMemo, useState } from "react";
 import type { GuessKey } from "#src/core/assumptions/guess.ts";
+import { outlinesSlice, useOutline } from "#src/editor/ui-store/canvas-slices.ts";
+import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import { Popover } from "#src/editor/widgets/popover.tsx";
 import { preloadableComponent } from "#src/editor/widgets/preloadable-component.tsx";
 import styles from "./guess-chip.module.css";
@@ -35,6 +37,9 @@ export function GuessChip({
   onDecided,
 }: GuessChipProps) {
   const [isOpen, setIsOpen] = useState(false);
+  useOutline(useMemo(() => (isOpen ? [record] : undefined), [isOpen, record]));
+  // A guess has a chip on the canvas and another in the Assumptions tab. Both are highlighted together.
+  const isHighlighted = useUi(outlinesSlice, (lists) => lists.at(-1)?.includes(record) === true);
   const setOpen = (open: boolean): void => {
     setIsOpen(open);
     onOpenChange?.(open);
@@ -52,6 +57,7 @@ export function GuessChip({
           aria-label={`${label}, guess for ${subject}`}
           title={children === "" ? label : undefined}
           tabIndex={tabIndex}
+          data-highlighted={isHighlighted || undefined}
           onPointerEnter={fetchMenu}
           onFocus={fetchMenu}
         >

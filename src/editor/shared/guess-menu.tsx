@@ -7,7 +7,7 @@ import { findGuess } from "#src/core/assumptions/list-guesses.ts";
 import type { GuessOutcome } from "#src/core/assumptions/try-guesses.ts";
 import type { Design, DesignEdge, Settings } from "#src/core/design/document.ts";
 import { parseAmount } from "#src/core/util/amounts/parse-amount.ts";
-import { capitalize, formatRate, formatUtilization, NO_VALUE } from "#src/core/util/format.ts";
+import { capitalize, formatRateOf, formatUtilization, NO_VALUE } from "#src/core/util/format.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { Field } from "#src/editor/widgets/field.tsx";
@@ -40,6 +40,7 @@ function Choices({ design, guess, onClose }: ChoicesProps) {
   const outcomes = useOutcomes(guess);
   const { type, record, subject } = guess;
   const edge = type === "connection" ? design.edges.get(record) : undefined;
+  const isCall = edge !== undefined && edge.drawnOnly !== true && edge.settings?.["mode"] !== "replication";
   const first = useRef<HTMLButtonElement>(null);
   // Focus the first button here, because this menu can load after the popover has already set the focus.
   useEffect(() => first.current?.focus(), []);
@@ -81,12 +82,7 @@ function Choices({ design, guess, onClose }: ChoicesProps) {
           </button>
         ))}
       </div>
-      {edge === undefined ||
-      isReadOnly ||
-      edge.drawnOnly === true ||
-      edge.settings?.["mode"] === "replication" ? null : (
-        <Custom design={design} edge={edge} guess={guess} onChoose={choose} />
-      )}
+      {isCall && !isReadOnly ? <Custom design={design} edge={edge} guess={guess} onChoose={choose} /> : null}
       <footer>
         <button
           type="button"
@@ -140,7 +136,7 @@ function Metrics({ outcome }: { readonly outcome: GuessOutcome | null | undefine
   const { traffic, utilization } = outcome;
   return (
     <>
-      <span className={styles["traffic"]}>{formatRate(traffic)}</span>
+      <span className={styles["traffic"]}>{formatRateOf(traffic)}</span>
       <Gauge utilization={utilization} />
       <span className={styles["utilization"]} data-overloaded={(utilization ?? 0) > 1}>
         {formatUtilization(utilization)}

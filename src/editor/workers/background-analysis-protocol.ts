@@ -29,6 +29,7 @@ const messageSchema = v.object({
     v.object({ type: v.literal("certainty"), load }),
     v.object({ type: v.literal("what-if"), load, supposed: whatIfEffectsSchema }),
     v.object({ type: v.literal("backing"), load, supposed: whatIfEffectsSchema, withFixes: v.boolean() }),
+    v.object({ type: v.literal("assumptions"), load: v.literal(1), supposed: whatIfEffectsSchema }),
     v.object({ type: v.literal("fix"), load, supposed: whatIfEffectsSchema, edit: designEdit }),
     v.object({
       type: v.literal("guess"),
@@ -47,6 +48,7 @@ const responseSchema = v.variant("type", [
   v.object({ type: v.literal("certainty"), certainty: v.looseObject({ samples: v.number() }) }),
   v.object({ type: v.literal("what-if"), whatIf: v.looseObject({ load: v.number() }), isComplete: v.boolean() }),
   v.object({ type: v.literal("backing"), backing: v.looseObject({ deciding: v.array(v.looseObject({})) }) }),
+  v.object({ type: v.literal("assumptions"), assumptions: v.looseObject({ defaults: v.array(v.looseObject({})) }) }),
   v.object({ type: v.literal("fix"), effect: v.looseObject({ resolved: v.array(v.looseObject({})) }) }),
   v.object({ type: v.literal("guess"), outcomes: v.array(v.nullable(v.looseObject({ traffic: v.number() }))) }),
   v.object({ type: v.literal("trials"), trials: v.array(v.looseObject({ node: v.string() })) }),

@@ -1,3 +1,4 @@
+import { analyzeAssumptions } from "#src/core/assumptions/analyze-assumptions.ts";
 import { analyzeSensitivity } from "#src/core/assumptions/sensitivity/analyze-sensitivity.ts";
 import type { Progress } from "#src/core/assumptions/sensitivity/sensitivity-result.ts";
 import { tryAlternatives } from "#src/core/assumptions/try-guesses.ts";
@@ -85,6 +86,12 @@ export function runBackgroundAnalysis(
       case "backing": {
         const outcome = runSupportingAnalysis(design, catalog, question);
         post(outcome.ok ? { type: "backing", backing: outcome.value } : { type: "problem", problems: outcome.problem });
+        return;
+      }
+      case "assumptions": {
+        const outcome = analyzeAssumptions(design, catalog, question.supposed);
+        if (outcome.ok) post({ type: "assumptions", assumptions: outcome.value });
+        else post({ type: "problem", problems: outcome.problem });
         return;
       }
       case "trials": {

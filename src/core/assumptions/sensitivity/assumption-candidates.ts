@@ -53,6 +53,12 @@ const trafficSettings: Readonly<Record<string, Degrade>> = {
   partitions: scaleDown,
 };
 
+/** Returns a setting's values if it's off by 2× in either direction, lowest first. For a hit rate, the miss rate varies. */
+export function plausibleRange(setting: string, value: number): readonly number[] {
+  const degrade = trafficSettings[setting] ?? scaleUp;
+  return [degrade(value, 1 / 2), degrade(value, 2)].sort((first, second) => first - second);
+}
+
 /** Only this many bottlenecks are considered, because later ones can't affect the verdict. */
 const maxBottlenecks = 6;
 

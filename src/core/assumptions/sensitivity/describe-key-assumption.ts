@@ -28,6 +28,8 @@ export interface KeyAssumptionText {
   readonly field: Field;
   /** Display name: the component or connection, followed by the setting. */
   readonly title: string;
+  /** The title as a noun phrase that can start a sentence, such as "Redis hit ratio". */
+  readonly name: string;
   readonly value: string;
   /** For example, "At 1,000/s, the design saturates at 0.65×, not 1.3×." */
   readonly outcome: string;
@@ -39,7 +41,7 @@ export function describeKeyAssumption(
   catalog: Catalog,
   assumption: KeyAssumption,
 ): KeyAssumptionText | null {
-  const field = fieldOf(design, catalog, assumption);
+  const field = assumptionField(design, catalog, assumption);
   if (field === undefined) return null;
   const { of, id, value, tried, before, after } = assumption;
   const outcome = (condition: string) =>
@@ -47,19 +49,29 @@ export function describeKeyAssumption(
       ? describeAffectedMetric(design, before)
       : `${condition}, ${describeOutcome(design, before, after)}.`;
   if (typeof tried === "string") {
-    const title = `Calls from ${edgeName(design, id)}`;
-    return { field, title, value: "only on a cache miss", outcome: outcome("If every request makes the call") };
+    return {
+      field,
+      title: `Calls from ${edgeName(design, id)}`,
+      name: `${edgeName(design, id)} condition`,
+      value: "only on a cache miss",
+      outcome: outcome("If every request makes the call"),
+    };
   }
   const owner = of === "node" ? nodeName(design, id) : edgeName(design, id);
   return {
     field,
     title: of === "requirements" ? field.title : `${owner}: ${inSentence(field.title)}`,
+    name: of === "requirements" ? field.title : `${owner} ${inSentence(field.title)}`,
     value: formatSetting(value, field.unit),
     outcome: outcome(`At ${formatSetting(tried, field.unit)}`),
   };
 }
 
-function fieldOf(design: Design, catalog: Catalog, { of, id, setting }: AssumedValue): Field | undefined {
+export function assumptionField(
+  design: Design,
+  catalog: Catalog,
+  { of, id, setting }: AssumedValue,
+): Field | undefined {
   if (of === "requirements") return peakField;
   if (of === "edge") return design.edges.has(id) ? edgeSettingFields.find(({ name }) => name === setting) : undefined;
   return catalog.get(design.nodes.get(id)?.kind ?? "")?.form.find(({ name }) => name === setting);

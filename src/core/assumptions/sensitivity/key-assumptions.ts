@@ -106,10 +106,10 @@ function tryAlternative(
 }
 
 /** Returns the design with the alternative value, or null if that value conflicts with other settings. */
-function withAlternative(
+export function withAlternative(
   { catalog }: SolvedState,
   design: Design,
-  candidate: Omit<AssumptionCandidate, "affectedMetric" | "estimatedEffect">,
+  candidate: Pick<AssumptionCandidate, "of" | "id" | "setting" | "tried">,
 ): Design | null {
   const { of, id, setting, tried } = candidate;
   if (of === "requirements") return { ...design, requirements: { ...design.requirements, [setting]: tried } };

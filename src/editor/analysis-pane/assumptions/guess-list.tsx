@@ -1,95 +1,35 @@
-import { type ReactNode, useRef, useState } from "react";
+import { ArrowRight } from "lucide-react";
+import { useMemo, useRef, useState } from "react";
 import { acceptGuesses } from "#src/core/assumptions/decide-guess.ts";
-import { type Guess, guessId, isMinor, verdictNote } from "#src/core/assumptions/guess.ts";
-import type { VerdictChanges } from "#src/core/assumptions/list-guesses.ts";
+import { type Guess, guessId, verdictNote } from "#src/core/assumptions/guess.ts";
 import { findSingleRate } from "#src/core/assumptions/rate-guesses.ts";
 import { setRate } from "#src/core/design/commands/set-rate.ts";
 import type { Design } from "#src/core/design/document.ts";
+import { nodeName } from "#src/core/design/names.ts";
 import { GuessChip } from "#src/editor/shared/guess-chip.tsx";
+import { useOutline } from "#src/editor/ui-store/canvas-slices.ts";
 import { useIsReadOnly, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
-import { FieldScope } from "#src/editor/widgets/field-store.ts";
+import { CompactNumberField } from "#src/editor/widgets/compact-number-field.tsx";
 import { isolateRtl } from "#src/editor/widgets/isolate-rtl.tsx";
-import { NumberField } from "#src/editor/widgets/number-field.tsx";
-import { AssumptionSection } from "./assumption-section.tsx";
+import { VisuallyHidden } from "#src/editor/widgets/visually-hidden.tsx";
+import { InlineField } from "../inline-field.tsx";
+import { PaneLink, PaneNote } from "../pane-text.tsx";
+import { usePagedRows } from "../use-paged-rows.tsx";
 import styles from "./assumptions.module.css";
-import places from "../tabs.module.css";
-import { usePagedRows } from "./use-paged-rows.tsx";
+import { focusSectionHeading } from "./focus-section-heading.ts";
+import type { Assumptions } from "./use-assumptions.ts";
 
-interface GuessListProps {
-  readonly design: Design;
-  readonly guesses: readonly Guess[];
-  readonly changes: VerdictChanges;
-  readonly children: ReactNode;
-}
+type GuessListProps = Pick<Assumptions, "design" | "guesses" | "verdictChanges">;
 
-export function GuessList({ design, guesses, changes, children }: GuessListProps) {
-  const session = useSessionCommands();
-  const heading = useRef<HTMLHeadingElement>(null);
-  const [showsMinor, setShowsMinor] = useState(false);
-  const onDecided = (): void => heading.current?.focus({ preventScroll: true });
-  const isGrouped = (guess: Guess): boolean => isMinor(guess) && changes[guessId(guess)] !== true;
-  const minor = guesses.filter(isGrouped);
-  const shared = { design, changes, onDecided };
-  function confirmAll(): void {
-    if (session.runOrNotify("Confirm all guesses", acceptGuesses, { guesses })) onDecided();
-  }
-  return (
-    <AssumptionSection
-      title="Guessed traffic"
-      count={guesses.length}
-      headingRef={heading}
-      action={{ label: "Confirm all", run: confirmAll }}
-    >
-      {guesses.length === 0 && children === null ? <p>No values are guessed.</p> : null}
-      <Rows guesses={guesses.filter((guess) => !isGrouped(guess))} {...shared} />
-      {minor.length === 0 ? null : (
-        <details className={styles["minor"]} onToggle={({ currentTarget }) => setShowsMinor(currentTarget.open)}>
-          <summary>Presets and component settings ({minor.length})</summary>
-          {showsMinor ? <Rows guesses={minor} {...shared} /> : null}
-        </details>
-      )}
-      {children}
-    </AssumptionSection>
-  );
-}
-
-interface RowsProps extends Omit<GuessListProps, "children"> {
-  readonly onDecided: () => void;
-}
-
-function Rows({ design, guesses, changes, onDecided }: RowsProps) {
-  const session = useSessionCommands();
-  const isReadOnly = useIsReadOnly();
-  const { rows, more } = usePagedRows(guesses);
+export function GuessList({ design, guesses, verdictChanges }: GuessListProps) {
+  const { rows, more } = usePagedRows(guesses, 8);
   if (guesses.length === 0) return null;
   return (
     <>
       <ul className={styles["guesses"]}>
         {rows.map((guess) => {
-          const { type, record, subject, label } = guess;
-          return (
-            <li key={guessId(guess)}>
-              <span>
-                {isolateRtl(subject)}
-                {changes[guessId(guess)] === true ? <small>{verdictNote}</small> : null}
-              </span>
-              <GuessChip type={type} record={record} subject={subject} label={label} onDecided={onDecided} />
-              {isReadOnly ? null : (
-                <button
-                  type="button"
-                  className={places["link"]}
-                  aria-label={`Confirm ${label} for ${subject}`}
-                  onClick={() => {
-                    if (session.runOrNotify(`Confirm guess for ${subject}`, acceptGuesses, { guesses: [guess] }))
-                      onDecided();
-                  }}
-                >
-                  Confirm
-                </button>
-              )}
-              {type === "rate" ? <TotalRate design={design} guess={guess} /> : null}
-            </li>
-          );
+          const id = guessId(guess);
+          return <GuessRow key={id} design={design} guess={guess} changesVerdict={verdictChanges[id] === true} />;
         })}
       </ul>
       {more}
@@ -97,24 +37,84 @@ function Rows({ design, guesses, changes, onDecided }: RowsProps) {
   );
 }
 
-function TotalRate({ design, guess }: { readonly design: Design; readonly guess: Guess }) {
+interface GuessProps {
+  readonly design: Design;
+  readonly guess: Guess;
+}
+
+/** Pointing at the row or focusing it highlights the guess on the canvas. */
+function GuessRow({ design, guess, changesVerdict }: GuessProps & { readonly changesVerdict: boolean }) {
+  const session = useSessionCommands();
+  const isReadOnly = useIsReadOnly();
+  const row = useRef<HTMLLIElement>(null);
+  const [isActive, setActive] = useState(false);
+  const { type, record, subject, label } = guess;
+  const source = type === "rate" ? design.journeys.get(record)?.source : undefined;
+  useOutline(useMemo(() => (isActive ? [record, source ?? record] : undefined), [isActive, record, source]));
+  function confirm(): void {
+    if (session.runOrNotify(`Confirm guess for ${subject}`, acceptGuesses, { guesses: [guess] }))
+      focusSectionHeading(row.current);
+  }
+  return (
+    <li
+      ref={row}
+      onPointerEnter={() => setActive(true)}
+      onPointerLeave={() => setActive(false)}
+      onFocus={() => setActive(true)}
+      onBlur={() => setActive(false)}
+    >
+      <span>
+        <Subject design={design} guess={guess} />
+        {changesVerdict ? <small> {verdictNote}</small> : null}
+      </span>
+      <GuessChip
+        type={type}
+        record={record}
+        subject={subject}
+        label={label}
+        onDecided={() => focusSectionHeading(row.current)}
+      />
+      {isReadOnly ? null : (
+        <PaneLink aria-label={`Confirm ${label} for ${subject}`} onClick={confirm}>
+          Confirm
+        </PaneLink>
+      )}
+      {type === "rate" ? <TotalRate design={design} guess={guess} /> : null}
+    </li>
+  );
+}
+
+function Subject({ design, guess: { type, record, subject } }: GuessProps) {
+  const edge = type === "connection" ? design.edges.get(record) : undefined;
+  if (edge === undefined) return isolateRtl(subject);
+  return (
+    <>
+      <bdi>{nodeName(design, edge.source)}</bdi> <ArrowRight size={11} aria-hidden="true" />
+      <VisuallyHidden>to</VisuallyHidden> <bdi>{nodeName(design, edge.target)}</bdi>
+    </>
+  );
+}
+
+/** Edits the total of a guessed read and write split, and keeps the split. */
+function TotalRate({ design, guess }: GuessProps) {
   const { run } = useSessionCommands();
+  const isReadOnly = useIsReadOnly();
   const rate = findSingleRate(design, guess.record);
-  if (rate === undefined) return null;
+  if (rate === undefined || rate.writeJourney === null) return null;
   const { source } = rate.journey;
   return (
     <div className={styles["total"]}>
-      <p>{guess.effect}</p>
-      <FieldScope value={`total rate ${source}`}>
-        <NumberField
+      <PaneNote>{guess.effect}</PaneNote>
+      <InlineField scope={`total rate ${source}`}>
+        <CompactNumberField
           label={`Total rate of ${guess.subject}`}
-          hideLabel
-          unit="/s"
+          unit="req/s"
           min={0}
           value={rate.total}
+          disabled={isReadOnly}
           onCommit={(ratePerSecond) => run(`Set the rate of ${guess.subject}`, setRate, { source, ratePerSecond })}
         />
-      </FieldScope>
+      </InlineField>
     </div>
   );
 }

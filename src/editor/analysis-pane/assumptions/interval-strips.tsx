@@ -4,7 +4,7 @@ import {
 } from "#src/core/assumptions/sensitivity/format-sensitivity.ts";
 import type { MetricSensitivity, SensitivityResult } from "#src/core/assumptions/sensitivity/sensitivity-result.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { formatCount, formatMultiple, formatPercent } from "#src/core/util/format.ts";
+import { formatCount, formatPercent } from "#src/core/util/format.ts";
 import styles from "./sensitivity.module.css";
 
 interface IntervalStripsProps {
@@ -20,13 +20,11 @@ const spans = [1.1, 1.25, 1.5, 2, 3, 5, 10];
 /** Plots each metric's interval as a ratio to its most likely value, so that all metrics share one log axis. */
 export function IntervalStrips({ design, sensitivity, selectedIndex, onSelect }: IntervalStripsProps) {
   const affected = sensitivity.metrics
-    .map((result, index) => ({ found: result, place: index }))
-    .filter(({ found: result }) => result.interval !== null && result.influences.length > 0);
-  const rows = affected.filter(
-    ({ found: result, place: index }) => index === selectedIndex || spreadOf(result) >= minSpread,
-  );
+    .map((result, index) => ({ result, index }))
+    .filter(({ result }) => result.interval !== null && result.influences.length > 0);
+  const rows = affected.filter(({ result, index }) => index === selectedIndex || spreadOf(result) >= minSpread);
   const hiddenCount = affected.length - rows.length;
-  const span = spanOf(rows.map(({ found: result }) => result));
+  const span = spanOf(rows.map(({ result }) => result));
   const toPercent = (ratio: number): number => {
     const fraction = (Math.log(ratio) / Math.log(span) + 1) / 2;
     return Math.min(1, Math.max(0, fraction)) * 100;
@@ -34,8 +32,8 @@ export function IntervalStrips({ design, sensitivity, selectedIndex, onSelect }:
   return (
     <div className={styles["strips"]}>
       <ul aria-label="Metric intervals">
-        {rows.map(({ found: result, place: index }) => (
-          <li key={index} data-chosen={index === selectedIndex}>
+        {rows.map(({ result, index }) => (
+          <li key={index} data-selected={index === selectedIndex}>
             <button type="button" aria-pressed={index === selectedIndex} onClick={() => onSelect(index)}>
               {formatSensitivityTitle(design, result.figure)}
             </button>
@@ -46,13 +44,8 @@ export function IntervalStrips({ design, sensitivity, selectedIndex, onSelect }:
           </li>
         ))}
       </ul>
-      <div className={styles["stripAxis"]} aria-hidden="true">
-        <span style={{ left: 0 }}>{formatMultiple(1 / span, { digits: 2 })}</span>
-        <span style={{ left: "50%" }}>likely</span>
-        <span style={{ left: "100%" }}>{formatMultiple(span, { digits: 2 })}</span>
-      </div>
       {hiddenCount === 0 ? null : (
-        <p className={styles["quiet"]}>
+        <p className={styles["note"]}>
           {hiddenCount === 1 ? "1 other metric varies" : `${formatCount(hiddenCount)} other metrics vary`} by less than{" "}
           {formatPercent(minSpread)}.
         </p>

@@ -9,7 +9,7 @@ import type { MetricReference } from "#src/core/metrics/definitions/explain-metr
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import styles from "../explanation-panel.module.css";
-import { useCachedSensitivity } from "./use-sensitivity.ts";
+import { startSensitivity, useCachedSensitivity } from "./use-sensitivity.ts";
 
 const maxInputs = 3;
 /** The metrics that the sensitivity analysis covers. */
@@ -43,14 +43,13 @@ export function KeyInputs({ metric }: { readonly metric: MetricReference }) {
 function RunAnalysisButton() {
   const session = useSessionCommands();
   const running = useSession((state) => state.certainty.progress);
-  const load = useSession((state) => state.load);
   if (running !== null) {
     const progressText = running.total === null ? "" : `: ${running.done} of ${running.total} samples`;
     return <p className={styles["source"]}>Varying one input at a time{progressText}.</p>;
   }
   return (
     <div>
-      <Button size="small" onClick={() => session.startBackgroundAnalysis({ type: "certainty", load })}>
+      <Button size="small" onClick={() => startSensitivity(session)}>
         Run sensitivity analysis
       </Button>
     </div>

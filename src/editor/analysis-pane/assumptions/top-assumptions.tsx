@@ -1,10 +1,13 @@
-import { PageLink } from "../page-link.tsx";
-import { PaneSection } from "../pane-section.tsx";
+import { Suspense } from "react";
+import { useSession } from "#src/editor/ui-store/use-session.ts";
+import { lazyComponent } from "#src/editor/widgets/lazy-component.tsx";
 
+const AssumptionsPreview = lazyComponent<object>(
+  async () => (await import("./assumptions-preview.tsx")).AssumptionsPreview,
+);
+
+/** The Assumptions section of the Overview tab. It loads lazily because an empty design doesn't need it. */
 export function TopAssumptions() {
-  return (
-    <PaneSection id="top-assumptions">
-      <PageLink to="assumptions" />
-    </PaneSection>
-  );
+  const hasNodes = useSession((state) => state.design.nodes.size > 0);
+  return <Suspense>{hasNodes ? <AssumptionsPreview /> : null}</Suspense>;
 }

@@ -26,7 +26,7 @@ const maxBars = 10;
 /** Ranks inputs by how far they swing a metric. Each row links to its setting. */
 export function TornadoChart({ sensitivity, result }: TornadoChartProps) {
   const { figure, likely, influences } = result;
-  if (influences.length === 0) return <p className={styles["quiet"]}>No input affects this metric.</p>;
+  if (influences.length === 0) return <p className={styles["note"]}>No input affects this metric.</p>;
   const shown = influences.slice(0, maxBars);
   const scale = createScale(shown, likely);
   return (
@@ -57,7 +57,7 @@ export function TornadoChart({ sensitivity, result }: TornadoChartProps) {
         {likely === null ? null : <span>line: most likely value, {formatSensitivityValue(figure, likely)}</span>}
       </p>
       {influences.length > shown.length ? (
-        <p className={styles["quiet"]}>{influences.length - shown.length} more with less impact.</p>
+        <p className={styles["note"]}>{influences.length - shown.length} more with less impact.</p>
       ) : null}
     </div>
   );
@@ -70,7 +70,7 @@ function FactorLabel({ factor }: { readonly factor: Factor }) {
       <button
         type="button"
         onClick={() => {
-          showSettings(session, `${factor.of}s` as const, factor.id);
+          showSettings(session, `${factor.of}s` as const, factor.id, factor.setting);
         }}
       >
         {factor.title}

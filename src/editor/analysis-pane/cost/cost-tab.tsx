@@ -1,20 +1,22 @@
+import { priceLists } from "#src/core/component-api/prices/price-lists.ts";
 import type { Design } from "#src/core/design/document.ts";
-import {
-  costHeadline,
-  costsByElement,
-  describeCostBasis,
-  describeMissingCosts,
-  formatBudgetStatus,
-  overBudget,
-} from "#src/core/metrics/cost-text.ts";
-import { costMetrics } from "#src/core/metrics/definitions/cost-metrics.ts";
+import { formatCostExclusions, overBudget } from "#src/core/metrics/cost-text.ts";
+import { doubledCostTile } from "#src/core/metrics/doubled-cost-tile.ts";
+import { headlineTiles } from "#src/core/metrics/headline-tiles.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { formatMoney, formatMultiple } from "#src/core/util/format.ts";
-import { createMetricCells } from "#src/editor/shared/metric-cells.tsx";
-import { useSession } from "#src/editor/ui-store/use-session.ts";
+import { MetricLink } from "#src/editor/shared/metric-link.tsx";
+import { setRequirement } from "#src/editor/shared/set-requirement.ts";
+import { useIsReadOnly, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { CompactNumberField } from "#src/editor/widgets/compact-number-field.tsx";
 import { EmptyState } from "#src/editor/widgets/empty-state.tsx";
-import { CostBars, JourneyCostTable, ResourceTable } from "./cost-tables.tsx";
-import styles from "../pane.module.css";
+import { isolateRtl } from "#src/editor/widgets/isolate-rtl.tsx";
+import { InlineField } from "../inline-field.tsx";
+import { PaneSection, TabBody } from "../pane-section.tsx";
+import { PaneNote } from "../pane-text.tsx";
+import { Tile, TileGrid } from "../tile.tsx";
+import styles from "./cost.module.css";
+import { ComponentCosts, JourneyCosts, ResourceCosts } from "./cost-breakdowns.tsx";
 import { PriceForm } from "./price-form.tsx";
 
 /** Breaks down the monthly cost at the current load by component, journey, and resource. */
@@ -28,68 +30,81 @@ export function CostTab() {
       </EmptyState>
     );
   }
-  const missing = describeMissingCosts(design, report);
+  const priceList = priceLists[report.cost.priceList].title;
   return (
-    <div className={styles["page"]}>
-      <Headline design={design} report={report} />
-      <section className={styles["section"]}>
-        <h3>
-          Cost by component
-          <span>monthly, at {formatMultiple(report.load)} peak load</span>
-        </h3>
-        <CostBars design={design} items={costsByElement(design, report)} />
-        {missing.length === 0 ? null : <p className={styles["note"]}>Excluded from the total. {missing.join(" ")}</p>}
-      </section>
+    <TabBody>
+      <Total design={design} report={report} />
+      <PaneSection id="component-cost" aside={`Per month, at ${formatMultiple(report.load)} peak load`}>
+        <ComponentCosts design={design} report={report} />
+      </PaneSection>
       {report.journeys.length === 0 ? null : (
-        <section className={styles["section"]}>
-          <h3>
-            Cost by journey
-            <span>allocated by calls to each component</span>
-          </h3>
-          <JourneyCostTable design={design} rows={report.journeys} />
-        </section>
+        <PaneSection id="journey-cost" aside="Per month and per 1M requests" isCollapsible>
+          <JourneyCosts design={design} report={report} />
+        </PaneSection>
       )}
-      <section className={styles["section"]}>
-        <h3>
-          Cost by resource
-          <span>quantity × price</span>
-        </h3>
-        <ResourceTable design={design} report={report} />
-      </section>
-      <PriceForm design={design} report={report} />
-    </div>
+      <PaneSection id="resource-cost" aside="Quantity × price" isCollapsible>
+        <ResourceCosts design={design} report={report} />
+      </PaneSection>
+      <PaneSection id="prices" aside={`${priceList} on-demand prices`} isCollapsible>
+        <PriceForm design={design} report={report} />
+      </PaneSection>
+    </TabBody>
   );
 }
 
-function Headline({ design, report }: { readonly design: Design; readonly report: AnalysisReport }) {
-  const { monthlyTotal, monthlyByUse, doubledMonthlyTotal } = report.cost;
-  const { cell } = createMetricCells(
-    costMetrics,
-    (_cost: AnalysisReport["cost"], metric) => ({ of: "cost", figure: metric }),
-    () => null,
-  );
-  const budget = formatBudgetStatus(design, report);
-  const extraCost = (doubledMonthlyTotal ?? 0) - (monthlyTotal ?? 0);
+function Total({ design, report }: { readonly design: Design; readonly report: AnalysisReport }) {
+  const session = useSessionCommands();
+  const isReadOnly = useIsReadOnly();
+  const { monthlyByUse } = report.cost;
+  const over = overBudget(report);
   return (
-    <header className={styles["headline"]} data-warning={(overBudget(report) ?? 0) > 0}>
-      <h2>{costHeadline(design, report)}</h2>
-      {monthlyTotal === null ? null : (
-        <p>
-          {budget === null ? null : <>{budget} </>}
-          {monthlyByUse === 0 ? (
-            "No costs are usage-based. "
-          ) : (
-            <>
-              {cell(report.cost, "monthlyByUse")} of {cell(report.cost, "monthlyTotal")} is usage-based.{" "}
-            </>
+    <div className={styles["total"]}>
+      <TileGrid aria-label="Total cost">
+        <Tile
+          tile={headlineTiles(design, report, null).cost}
+          onOpen={() => session.explain({ of: "cost", figure: "monthlyTotal" })}
+        />
+        <Tile
+          tile={doubledCostTile(report)}
+          onOpen={() => session.explain({ of: "cost", figure: "doubledMonthlyTotal" })}
+        />
+      </TileGrid>
+      <PaneNote>
+        {monthlyByUse === 0 ? (
+          "No costs are usage-based."
+        ) : (
+          <>
+            <MetricLink metric={{ of: "cost", figure: "monthlyByUse" }} label="monthly usage cost" strong>
+              {formatMoney(monthlyByUse)}
+            </MetricLink>{" "}
+            is usage-based.
+          </>
+        )}{" "}
+        {isolateRtl(formatCostExclusions(design, report))}
+      </PaneNote>
+      <div className={styles["budget"]}>
+        <span>
+          Monthly budget{" "}
+          {over === null ? null : (
+            <small className={styles["budgetStatus"]} data-over={over > 0}>
+              {over > 0 ? `${formatMoney(over)} over` : `${formatMoney(-over)} left`}
+            </small>
           )}
-          At twice the load, the cost is {cell(report.cost, "doubledMonthlyTotal")}
-          {extraCost > 0
-            ? ` (${formatMoney(extraCost)} more).`
-            : " (unchanged), because current capacity is sufficient."}
-        </p>
-      )}
-      <p>{describeCostBasis(report)}</p>
-    </header>
+        </span>
+        <InlineField scope="cost" isMoney>
+          <CompactNumberField
+            label="Monthly budget"
+            measure="money"
+            min={0}
+            step={100}
+            value={design.requirements.monthlyBudget ?? null}
+            placeholder="not set"
+            disabled={isReadOnly}
+            onCommit={(amount) => setRequirement(session, "monthlyBudget", amount)}
+            onClear={() => setRequirement(session, "monthlyBudget", undefined)}
+          />
+        </InlineField>
+      </div>
+    </div>
   );
 }

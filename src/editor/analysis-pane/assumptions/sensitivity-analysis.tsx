@@ -7,44 +7,60 @@ import {
 import type { SensitivityResult } from "#src/core/assumptions/sensitivity/sensitivity-result.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
-import { formatCount, formatPercent } from "#src/core/util/format.ts";
+import { formatCount, formatMultiple, formatPercent } from "#src/core/util/format.ts";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
-import { classNames } from "#src/editor/widgets/class-names.ts";
-import { EmptyState } from "#src/editor/widgets/empty-state.tsx";
 import { ProgressBar } from "#src/editor/widgets/progress-bar.tsx";
 import { SelectField } from "#src/editor/widgets/select-field.tsx";
+import { PaneLink, PaneNote } from "../pane-text.tsx";
+import { focusSectionHeading } from "./focus-section-heading.ts";
 import { IntervalStrips } from "./interval-strips.tsx";
-import pane from "../pane.module.css";
 import styles from "./sensitivity.module.css";
 import { TornadoChart } from "./tornado-chart.tsx";
-import { useHasRanges, useSensitivity } from "./use-sensitivity.ts";
+import { startSensitivity, useHasRanges, useSensitivity } from "./use-sensitivity.ts";
 
 /** Shows each metric's interval over the input ranges, and the inputs that affect it most. */
-export function SensitivityTab() {
+export function SensitivityAnalysis() {
   const design = useSession((state) => state.design);
   const hasJourneys = useSession((state) => (state.report?.journeys.length ?? 0) > 0);
   const failure = useSession((state) => state.certainty.failure);
   const { sensitivity, isCurrent } = useSensitivity(hasJourneys);
   const hasRanges = useHasRanges();
-  if (!hasJourneys) {
-    return (
-      <EmptyState title="No sensitivity analysis yet">
-        Add a journey with a request rate to see which inputs affect its latency and max throughput.
-      </EmptyState>
-    );
-  }
+  if (!hasJourneys) return <PaneNote>Set a request rate to see which inputs affect the results most.</PaneNote>;
   return (
-    <div className={pane["page"]}>
+    <div className={styles["result"]}>
       <AnalysisProgress />
       {failure === null ? null : <p className={styles["failure"]}>{failure}</p>}
+      <RerunOffer />
       {sensitivity === null ? (
-        <p className={pane["note"]}>{hasRanges ? "Sampling your input ranges." : "Varying one input at a time."}</p>
+        <PaneNote>{hasRanges ? "Sampling your input ranges." : "Varying one input at a time."}</PaneNote>
       ) : (
-        <div className={classNames(styles["result"], !isCurrent && pane["stale"])}>
+        <div className={styles["result"]} aria-busy={!isCurrent}>
           <SensitivityResults design={design} sensitivity={sensitivity} />
         </div>
       )}
+    </div>
+  );
+}
+
+/** The analysis is too slow to follow the load slider, so the user decides when it runs at another load. */
+function RerunOffer() {
+  const session = useSessionCommands();
+  const analyzedLoad = useSession(({ certainty: { result, progress }, load }) =>
+    progress === null && result !== null && result.value.load !== load ? result.value.load : null,
+  );
+  if (analyzedLoad === null) return null;
+  return (
+    <div className={styles["rerun"]}>
+      <PaneNote>Analyzed at {formatMultiple(analyzedLoad)} peak load.</PaneNote>
+      <PaneLink
+        onClick={({ currentTarget }) => {
+          focusSectionHeading(currentTarget);
+          startSensitivity(session);
+        }}
+      >
+        Rerun at the current load
+      </PaneLink>
     </div>
   );
 }
@@ -84,27 +100,27 @@ function SensitivityResults({
   const interval = formatSensitivityInterval(load);
   return (
     <>
-      <header className={pane["headline"]} data-warning={isSampled && (load.interval?.low ?? 1) < 1}>
-        <h2>
+      <div className={styles["headline"]} data-warning={isSampled && (load.interval?.low ?? 1) < 1}>
+        <h4>
           {isSampled && interval !== null
             ? `Saturates at ${interval} peak load`
             : topFactor === undefined
               ? "No input affects this metric"
               : `Most sensitive to ${topFactor.title}`}
-        </h2>
-        <p>
+        </h4>
+        <PaneNote>
           {isSampled
             ? `90% interval over ${formatCount(sensitivity.samples)} samples of your input ranges. Most likely: ${formatSensitivityValue(load.figure, load.likely)}.`
             : "No input has a range, so each is varied by ±10%. To get intervals, enter a range in the inspector."}
-        </p>
-      </header>
+        </PaneNote>
+      </div>
       {isSampled ? (
         <>
-          <section className={pane["section"]}>
-            <h3>
+          <section className={styles["group"]}>
+            <h4>
               Metric intervals
               <span>relative to the most likely value</span>
-            </h3>
+            </h4>
             <IntervalStrips
               design={design}
               sensitivity={sensitivity}
@@ -115,8 +131,7 @@ function SensitivityResults({
           <BottleneckProbabilities design={design} sensitivity={sensitivity} />
         </>
       ) : null}
-      <section className={pane["section"]}>
-        <h3>Most influential assumptions</h3>
+      <section className={styles["group"]}>
         <SelectField
           label="Metric"
           value={String(metricIndex)}
@@ -128,7 +143,7 @@ function SensitivityResults({
         />
         <TornadoChart design={design} sensitivity={sensitivity} result={selectedMetric} />
       </section>
-      <p className={pane["note"]}>
+      <p className={styles["note"]}>
         {isSampled
           ? `Latin hypercube sampling: ${formatCount(sensitivity.samples)} samples, triangular distributions, seed ${sensitivity.seed}. Intervals span the 5th to 95th percentile.`
           : "Inputs are varied one at a time. Elasticities use central differences."}
@@ -152,8 +167,8 @@ function BottleneckProbabilities({
 }) {
   if (sensitivity.breaksFirst.length < 2) return null;
   return (
-    <section className={pane["section"]}>
-      <h3>Bottleneck probability</h3>
+    <section className={styles["group"]}>
+      <h4>Bottleneck probability</h4>
       <ul className={styles["shares"]}>
         {sensitivity.breaksFirst.slice(0, 4).map(({ node, share }) => (
           <li key={node}>

@@ -1,8 +1,7 @@
 import { useState } from "react";
-import { setRequirements } from "#src/core/design/commands/set-requirements.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
-import { type StorageGrowth, storedAfter } from "#src/core/engine/sizing/storage-growth.ts";
+import { type StorageGrowth as GrowthModel, storedAfter } from "#src/core/engine/sizing/storage-growth.ts";
 import { growthLimitTitles, missingSettingTitles } from "#src/core/metrics/data-text.ts";
 import { growthLimitMetrics, growthMetrics } from "#src/core/metrics/definitions/growth-metrics.ts";
 import { formatMetricCompact } from "#src/core/metrics/definitions/metric-definition.ts";
@@ -10,14 +9,15 @@ import { groupSimilarRows, summarizeNames } from "#src/core/metrics/group-simila
 import type { GrowthLimitReport, GrowthReport, StoreGrowthReport } from "#src/core/results/data-store-report.ts";
 import { formatBytes, formatDays, formatNumber } from "#src/core/util/format.ts";
 import { createMetricCells } from "#src/editor/shared/metric-cells.tsx";
+import { setRequirement } from "#src/editor/shared/set-requirement.ts";
 import { showSettings } from "#src/editor/shared/show-settings.ts";
 import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { LineChart } from "#src/editor/widgets/line-chart.tsx";
 import { SegmentedControl } from "#src/editor/widgets/segmented-control.tsx";
 import { SelectField } from "#src/editor/widgets/select-field.tsx";
 import { type Column, Table } from "#src/editor/widgets/table.tsx";
-import { NodeNamesButton } from "../node-names-button.tsx";
-import styles from "../pane.module.css";
+import { PaneNote } from "../pane-text.tsx";
+import styles from "./capacity-estimate.module.css";
 
 const daysPerYear = 365;
 const defaultHorizonYears = [1, 3, 5, 10];
@@ -29,10 +29,10 @@ interface GrowthProps {
 }
 
 /** Forecasts when disk, memory, and capacity run out, and charts one data store's growth against its disk size. */
-export function GrowthSection({ design, growth }: GrowthProps) {
+export function StorageGrowth({ design, growth }: GrowthProps) {
   return (
     <>
-      <HorizonPicker design={design} growth={growth} />
+      <HorizonPicker growth={growth} />
       <DataSizeChart design={design} growth={growth} />
       {growth.limits.length > 0 ? <LimitsTable design={design} growth={growth} /> : null}
       <MissingForecastInputs design={design} growth={growth} />
@@ -41,12 +41,12 @@ export function GrowthSection({ design, growth }: GrowthProps) {
 }
 
 /** Edits the planning horizon, which is saved in the requirements. */
-function HorizonPicker({ design, growth }: GrowthProps) {
-  const { run } = useSessionCommands();
+function HorizonPicker({ growth }: Pick<GrowthProps, "growth">) {
+  const session = useSessionCommands();
   const years = growth.horizonDays / daysPerYear;
   const choices = [...new Set([...defaultHorizonYears, years])].sort((first, second) => first - second);
   return (
-    <div className={styles["row"]}>
+    <div>
       <SegmentedControl
         label="Planning horizon"
         value={String(years)}
@@ -54,10 +54,7 @@ function HorizonPicker({ design, growth }: GrowthProps) {
           value: String(choice),
           label: formatYears(choice * daysPerYear),
         }))}
-        onChange={(selected) => {
-          const requirements = { ...design.requirements, planningYears: Number(selected) };
-          run("Set planning horizon", setRequirements, { requirements }, "requirements planningYears");
-        }}
+        onChange={(selected) => setRequirement(session, "planningYears", Number(selected))}
       />
     </div>
   );
@@ -68,7 +65,7 @@ function formatYears(days: number): string {
   return years === 1 ? "1 year" : `${formatNumber(years)} years`;
 }
 
-function growthOf(store: StoreGrowthReport, growthPerYear: number): StorageGrowth | null {
+function growthOf(store: StoreGrowthReport, growthPerYear: number): GrowthModel | null {
   const { storedBytes, bytesPerDay, retentionDays } = store;
   return bytesPerDay === null ? null : { storedBytes, bytesPerDay, growthPerYear, retentionDays };
 }
@@ -131,19 +128,20 @@ function DataSizeChart({ design, growth }: GrowthProps) {
           day === null || day > growth.horizonDays ? [] : [{ x: day / unitDays, label, tone }],
         )}
       />
-      <p className={styles["note"]}>
+      <PaneNote>
         {name} ingests {cell(row, "bytesPerDay")} per day and stores {cell(row, "bytesAtHorizon")} after{" "}
         {formatYears(growth.horizonDays)},{" "}
         {row.retentionDays === null
           ? "with no retention limit"
           : `with a retention of ${formatDays(row.retentionDays)}`}
         .
-      </p>
+      </PaneNote>
     </>
   );
 }
 
 function LimitsTable({ design, growth }: GrowthProps) {
+  const session = useSessionCommands();
   const { cell, column } = createMetricCells(
     growthLimitMetrics,
     ({ node, resource }: GrowthLimitReport, metric) => ({ of: "limit", id: node, resource, figure: metric }),
@@ -155,10 +153,18 @@ function LimitsTable({ design, growth }: GrowthProps) {
       id: "name",
       header: "Resource",
       cell: ({ resource, all }) => (
-        <span className={styles["part"]}>
-          <NodeNamesButton design={design} nodes={all.map(({ node }) => node)} />
-          <span className={styles["aside"]}>{growthLimitTitles[resource]}</span>
-        </span>
+        <button
+          type="button"
+          className={styles["names"]}
+          onClick={() =>
+            session.select(
+              all.map(({ node }) => node),
+              [],
+            )
+          }
+        >
+          {summarizeNames(all.map(({ node }) => nodeName(design, node)))} <small>{growthLimitTitles[resource]}</small>
+        </button>
       ),
     },
     column("used"),
@@ -167,7 +173,7 @@ function LimitsTable({ design, growth }: GrowthProps) {
       cell: (row) => {
         const isSoon = row.fullAfterDays !== null && row.fullAfterDays <= growth.horizonDays;
         const text = formatMetricCompact(growthLimitMetrics.fullAfterDays, row);
-        return cell(row, "fullAfterDays", isSoon ? <span className={styles["unbounded"]}>{text}</span> : text);
+        return cell(row, "fullAfterDays", isSoon ? <span className={styles["soon"]}>{text}</span> : text);
       },
     }),
   ];
@@ -190,12 +196,16 @@ function MissingForecastInputs({ design, growth }: GrowthProps) {
   );
   if (groups.length === 0) return null;
   return (
-    <p className={styles["note"]}>
+    <PaneNote>
       Disk forecasts require more settings:{" "}
       {groups.map(({ row, all }, index) => (
         <span key={row.node}>
           {index > 0 ? "; " : null}
-          <button type="button" className={styles["inline"]} onClick={() => showSettings(session, "nodes", row.node)}>
+          <button
+            type="button"
+            className={styles["inlineLink"]}
+            onClick={() => showSettings(session, "nodes", row.node)}
+          >
             {summarizeNames(all.map(({ node }) => nodeName(design, node)))}
           </button>{" "}
           {all.length === 1 ? "needs" : "need"} the{" "}
@@ -203,6 +213,6 @@ function MissingForecastInputs({ design, growth }: GrowthProps) {
         </span>
       ))}
       .
-    </p>
+    </PaneNote>
   );
 }

@@ -1,0 +1,28 @@
+import { expect, test } from "vitest";
+import { catalog, kindDirectory } from "#library/catalog.ts";
+import { prepareAnalysis, reportAt } from "#src/core/compile/analyze.ts";
+import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
+import { costsByResource } from "./cost-text.ts";
+
+test("costs by resource add up to the total, including the costs that the user entered", () => {
+  const file = {
+    format: "plimsoll",
+    version: 1,
+    journeys: [{ id: "j", source: "client", ratePerSecond: 100 }],
+    nodes: [
+      { id: "client", kind: "client" },
+      { id: "web", kind: "service" },
+      { id: "api", kind: "service" },
+      { id: "db", kind: "relational-database", monthlyCost: 9000 },
+    ],
+    edges: ["client-web", "web-api", "api-db"].map((id) => ({ source: id.split("-")[0], target: id.split("-")[1] })),
+  };
+  const read = readDesignFile(JSON.stringify(file), kindDirectory);
+  const analysis = read.ok ? prepareAnalysis(read.value, catalog) : read;
+  if (!analysis.ok) throw new Error(JSON.stringify(analysis));
+  const report = reportAt(analysis.value, 1);
+  const costs = costsByResource(report);
+  expect(costs[0]).toMatchObject({ resource: null, monthlyCost: 9000 });
+  expect(costs.find(({ resource }) => resource === "machine-cpu")?.lines.map(({ id }) => id)).toEqual(["web", "api"]);
+  expect(costs.reduce((sum, { monthlyCost }) => sum + monthlyCost, 0)).toBeCloseTo(report.cost.monthlyTotal ?? 0, 6);
+});

@@ -1,0 +1,120 @@
+import { ChevronRight } from "lucide-react";
+import { useMemo } from "react";
+import { catalog } from "#library/catalog.ts";
+import type { Design } from "#src/core/design/document.ts";
+import { computeEstimates } from "#src/core/planning/estimates/compute-estimates.ts";
+import { summarizeDesignCapacity } from "#src/core/planning/estimates/design-capacity.ts";
+import type { EstimateGroup, EstimateRow } from "#src/core/planning/estimates/estimate-row.ts";
+import { GuideLinks } from "#src/editor/shared/guide-links.tsx";
+import { RequirementFields } from "#src/editor/shared/requirement-fields.tsx";
+import { useSession } from "#src/editor/ui-store/use-session.ts";
+import { Badge } from "#src/editor/widgets/badge.tsx";
+import { Chip } from "#src/editor/widgets/chip.tsx";
+import { PaneNote } from "../pane-text.tsx";
+import styles from "./capacity-estimate.module.css";
+import { RequiredJourneys } from "./required-journeys.tsx";
+import { StorageGrowth } from "./storage-growth.tsx";
+import { Subsection } from "./subsection.tsx";
+
+/** The traffic and data groups have the inputs that every other estimate needs, so they start expanded. */
+const mainGroupCount = 2;
+
+/** Shows the requirements, the estimates derived from them, and how the design compares. */
+export function CapacityEstimate() {
+  const design = useSession((state) => state.design);
+  const report = useSession((state) => state.report);
+  const groups = useMemo(
+    () => computeEstimates(design.requirements, summarizeDesignCapacity(design, catalog, report)),
+    [design, report],
+  );
+  const growth = report?.data.growth;
+  const sections = groups.map((group, index) => (
+    <Subsection key={group.title} title={group.title} startsExpanded={index < mainGroupCount}>
+      <Group design={design} group={group} />
+    </Subsection>
+  ));
+  return (
+    <div>
+      <div className={styles["summary"]}>
+        <PaneNote>
+          <b>{headlineOf(groups)}.</b> Estimates are orders of magnitude. Expand a row to see its formula.
+        </PaneNote>
+      </div>
+      {sections.slice(0, mainGroupCount)}
+      {growth === undefined || growth.stores.length + growth.limits.length === 0 ? null : (
+        <Subsection title="Storage growth" startsExpanded>
+          <StorageGrowth design={design} growth={growth} />
+        </Subsection>
+      )}
+      {sections.slice(mainGroupCount)}
+      <GuideLinks pick={({ choicePages }) => choicePages} />
+    </div>
+  );
+}
+
+function Group({ design, group }: { readonly design: Design; readonly group: EstimateGroup }) {
+  return (
+    <>
+      <RequirementFields design={design} heading={group.title} />
+      {group.rows.length === 0 ? null : (
+        <ul className={styles["rows"]}>
+          {group.rows.map((row) => (
+            <li key={row.id}>
+              <Row row={row} />
+            </li>
+          ))}
+        </ul>
+      )}
+      {group.missing === null ? null : <PaneNote>{group.missing}</PaneNote>}
+      {group.rows.some(({ id }) => id === "peak-rate") ? <RequiredJourneys design={design} /> : null}
+    </>
+  );
+}
+
+/** Returns a headline with the peak rate and total storage. */
+function headlineOf(groups: readonly EstimateGroup[]): string {
+  const rows = groups.flatMap((group) => group.rows);
+  const peak = rows.find(({ id }) => id === "peak-rate");
+  const storage = rows.find(({ id }) => id === "bytes-kept");
+  if (peak === undefined && storage === undefined) return "Enter your requirements";
+  const phrases = [
+    ...(peak === undefined ? [] : [`${peak.text} at peak`]),
+    ...(storage === undefined ? [] : [`${storage.text} stored`]),
+  ];
+  return phrases.join(", ");
+}
+
+function Row({ row }: { readonly row: EstimateRow }) {
+  return (
+    <details className={styles["row"]}>
+      <summary>
+        <ChevronRight size={14} aria-hidden="true" className={styles["chevron"]} />
+        <span>{row.title}</span>
+        <span className={styles["value"]}>{row.text}</span>
+        <span className={styles["comparison"]}>
+          <DesignComparison row={row} />
+        </span>
+      </summary>
+      <div className={styles["formula"]}>
+        <p>{row.formula}</p>
+        <p className={styles["substituted"]}>
+          {row.text} = {row.substituted}
+        </p>
+        <ul>
+          {row.inputs.map(({ meaning, text, isUsual }) => (
+            <li key={meaning}>
+              {meaning}: {text} {isUsual ? <Badge tone="near">default</Badge> : null}
+            </li>
+          ))}
+        </ul>
+        <p>Source: {row.source}.</p>
+      </div>
+    </details>
+  );
+}
+
+function DesignComparison({ row: { drawn } }: { readonly row: EstimateRow }) {
+  if (drawn === null) return null;
+  if (drawn.state === "unknown") return drawn.text;
+  return <Chip state={drawn.state === "enough" ? "ok" : "over"}>{drawn.text}</Chip>;
+}

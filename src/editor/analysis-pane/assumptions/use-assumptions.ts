@@ -1,0 +1,77 @@
+import { useMemo } from "react";
+import { catalog } from "#library/catalog.ts";
+import type { DefaultValue } from "#src/core/assumptions/analyze-assumptions.ts";
+import { type AutoSizedComponent, listAutoSized } from "#src/core/assumptions/auto-sized-components.ts";
+import type { Guess } from "#src/core/assumptions/guess.ts";
+import { listGuesses, type VerdictChanges } from "#src/core/assumptions/list-guesses.ts";
+import {
+  describeKeyAssumption,
+  type KeyAssumptionText,
+} from "#src/core/assumptions/sensitivity/describe-key-assumption.ts";
+import { userValueOf } from "#src/core/assumptions/user-value.ts";
+import { hasTraffic } from "#src/core/compile/has-traffic.ts";
+import type { Design } from "#src/core/design/document.ts";
+import type { Session, SessionState } from "#src/editor/session/session.ts";
+import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { useAnalysisAfterEdits } from "./use-analysis-after-edits.ts";
+
+export interface DescribedDefault extends DefaultValue {
+  readonly key: string;
+  readonly text: KeyAssumptionText;
+}
+
+export interface Assumptions {
+  /** The design as of the last edit that affects the analysis. Positions can be outdated. */
+  readonly design: Design;
+  readonly guesses: readonly Guess[];
+  readonly verdictChanges: VerdictChanges;
+  readonly defaults: readonly DescribedDefault[];
+  readonly autoSized: readonly AutoSizedComponent[];
+  /** The state of the background analysis of defaults. "unavailable" means that the design has no metrics. */
+  readonly status: "unavailable" | "pending" | "outdated" | "current" | "failed";
+  /** The number of guesses, defaults, and auto-sized components. Null until the defaults are known. */
+  readonly count: number | null;
+}
+
+const noChanges: VerdictChanges = {};
+
+function startAnalysis(session: Session): void {
+  session.startBackgroundAnalysis({ type: "assumptions", load: 1, supposed: session.store.getState().whatIfEffects });
+}
+
+function statusOf({ design, report, assumptions, modelRevision, whatIfEffects }: SessionState): Assumptions["status"] {
+  if (report === null || !hasTraffic(design)) return "unavailable";
+  const { result, failure } = assumptions;
+  if (failure !== null) return "failed";
+  if (result?.question.type !== "assumptions") return "pending";
+  return result.revision === modelRevision && result.question.supposed === whatIfEffects ? "current" : "outdated";
+}
+
+/**
+ * Lists the values that the results depend on but the user didn't set. Nothing here depends on the load slider or on
+ * positions, so neither causes a render.
+ * @param mayAnalyze whether to start the background analysis of defaults
+ */
+export function useAssumptions(mayAnalyze: boolean): Assumptions {
+  const { store } = useSessionCommands();
+  const revision = useSession((state) => state.modelRevision);
+  const reportRevision = useSession((state) => (state.report === null ? null : state.reportRevision));
+  const status = useSession(statusOf);
+  const result = useSession((state) => state.assumptions.result?.value);
+  const analysis = status === "current" || status === "outdated" ? result : undefined;
+  useAnalysisAfterEdits(mayAnalyze && status !== "current" && status !== "unavailable", startAnalysis);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the revisions identify the design and the report.
+  const lists = useMemo(() => {
+    const { design, report } = store.getState();
+    const verdictChanges = analysis?.verdictChanges ?? noChanges;
+    const defaults = (analysis?.defaults ?? []).flatMap((value): readonly DescribedDefault[] => {
+      const text = describeKeyAssumption(design, catalog, value);
+      const isDefault = text !== null && userValueOf(design, value) === undefined;
+      return isDefault ? [{ ...value, key: `${value.of} ${value.id} ${value.setting}`, text }] : [];
+    });
+    const autoSized = report !== null && hasTraffic(design) ? listAutoSized(design, report) : [];
+    return { design, verdictChanges, guesses: listGuesses(design, report, verdictChanges), defaults, autoSized };
+  }, [store, revision, reportRevision, analysis]);
+  const count = status === "pending" ? null : lists.guesses.length + lists.defaults.length + lists.autoSized.length;
+  return { ...lists, status, count };
+}
