@@ -1,4 +1,5 @@
 import type { Position } from "#src/core/design/document.ts";
+import { rejectPalms } from "./palm-rejection.ts";
 
 /** A tool's handlers for one pointer gesture. Positions are in client pixels. */
 export interface GestureHandler {
@@ -51,11 +52,15 @@ export function captureGestures(
     pendingStart = null;
   }
 
+  rejectPalms(frame, stop.signal);
   frame.addEventListener(
     "pointerdown",
     (event) => {
       if (event.pointerType === "touch") fingers.add(event.pointerId);
-      if (fingers.size > 1) finish(false);
+      // Touches that came before the stylus were the palm.
+      if (event.pointerType === "pen") fingers.clear();
+      // A new pointer cancels the gesture of the previous one.
+      finish(false);
       const isOnControl = event.target instanceof Element && event.target.closest("button, input, textarea") !== null;
       isCaptured = event.button === 0 && fingers.size < 2 && !isOnControl && !shouldIgnore(event);
       if (!isCaptured) return;
