@@ -2,6 +2,7 @@ import { moveNodes } from "./commands/move-nodes.ts";
 import type { Design, DesignNode, Position, Table } from "./document.ts";
 import type { Box } from "./geometry/box.ts";
 import { boundingBoxOf, sceneOf } from "./geometry/scene.ts";
+import { withAnnotationMoves, withMarksPinned } from "./layout-annotations.ts";
 import { absolutePosition, ancestorsOf, descendantsOf } from "./queries.ts";
 import { nodeSize, type Placement } from "./quick-layout.ts";
 
@@ -13,6 +14,17 @@ const maxIterations = 6;
  * the design is already at a fixed point. `layOut` must be deterministic.
  */
 export async function computeAutoLayout(
+  design: Design,
+  selected: ReadonlySet<string>,
+  isContainer: (kind: string) => boolean,
+  layOut: (subgraph: Design) => Promise<Placement>,
+): Promise<Placement | null> {
+  const pinned = withMarksPinned(design, isContainer);
+  const placement = await layOutNodes(pinned, selected, isContainer, layOut);
+  return placement && withAnnotationMoves(design, pinned, placement, isContainer);
+}
+
+async function layOutNodes(
   design: Design,
   selected: ReadonlySet<string>,
   isContainer: (kind: string) => boolean,

@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { lockItems } from "#src/core/design/commands/lock-and-layer.ts";
 import { design } from "#tests/support/design/sample-designs.ts";
 import { findDraggedFrameContents, findFrameContents } from "./frame-contents.ts";
 
@@ -18,6 +19,8 @@ test("findFrameContents returns items centered in the frame, except group childr
   ]);
   expect(findFrameContents(withFrame, boxes, "frame")).toEqual(["reader", "zone"]);
   expect(findFrameContents(withFrame, boxes, "zone")).toEqual([]);
+  const locked = lockItems(withFrame, { ids: ["reader"], isLocked: true });
+  expect(locked.ok && findFrameContents(locked.value, boxes, "frame")).toEqual(["zone"]);
 });
 
 test("findDraggedFrameContents omits items that already move with a group or are being dragged", () => {

@@ -1,25 +1,14 @@
 import type { NodeChange } from "@xyflow/react";
 import type { Design } from "#src/core/design/document.ts";
+import { itemsInFrame } from "#src/core/design/frame-contents.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
+import { isLocked } from "#src/core/design/locked-items.ts";
 import { outermost } from "./containers.ts";
 import type { FlowNode } from "./react-flow-nodes.ts";
 
-/**
- * Returns the items that move with a frame annotation. Frames have no children, so this is computed from positions each
- * time.
- */
+/** Returns the items that move with a frame annotation. Locked items stay in place. */
 export function findFrameContents(design: Design, boxes: ReadonlyMap<string, Box>, frame: string): readonly string[] {
-  const area = boxes.get(frame);
-  if (area === undefined || design.annotations.get(frame)?.type !== "frame") return [];
-  const inside = [...boxes].flatMap(([id, { x, y, width, height }]) => {
-    const [offsetX, offsetY] = [x + width / 2 - area.x, y + height / 2 - area.y];
-    const isInside = offsetX >= 0 && offsetX <= area.width && offsetY >= 0 && offsetY <= area.height;
-    const isSmaller = width * height < area.width * area.height;
-    // Skip pinned notes, which move with their node.
-    const isPinned = design.annotations.get(id)?.pinnedTo !== undefined;
-    return isInside && isSmaller && !isPinned && id !== frame ? [id] : [];
-  });
-  return outermost(design, inside);
+  return outermost(design, itemsInFrame(design, boxes, frame)).filter((id) => !isLocked(design, id));
 }
 
 /** Returns the contents of all dragged frames, without duplicates or items that are dragged directly. */

@@ -9,10 +9,13 @@ import { upsertRecords } from "#src/core/design/commands/upsert-records.ts";
 import type { Command, Design, Position } from "#src/core/design/document.ts";
 import { defaultDesignName, emptyDesign } from "#src/core/design/empty-design.ts";
 import { copyFragment, type Fragment, printFragment, readFragment, withDependents } from "#src/core/design/fragment.ts";
+import { itemBoxesOf, offsetForFrames, withFrameContents } from "#src/core/design/frame-contents.ts";
+import type { Box } from "#src/core/design/geometry/box.ts";
 import { sceneOf } from "#src/core/design/geometry/scene.ts";
 import { nextId } from "#src/core/design/ids.ts";
 import type { KindDirectory } from "#src/core/design/kind-directory.ts";
 import { limits } from "#src/core/design/limits.ts";
+import { undeletableItems } from "#src/core/design/locked-items.ts";
 import { numberDuplicateNames } from "#src/core/design/names.ts";
 import { absolutePosition, anchorIdOf } from "#src/core/design/queries.ts";
 import { formatQuantity } from "#src/core/findings/rules/rule-helpers.ts";
@@ -37,7 +40,10 @@ interface ClipboardOptions
   readonly openAsNew: ((design: Design) => void) | undefined;
 }
 
-type Clipboard = Pick<Session, "copySelection" | "paste" | "addFromText" | "duplicateSelection" | "removeSelection">;
+type Clipboard = Pick<
+  Session,
+  "copySelection" | "paste" | "addFromText" | "duplicateSelection" | "removeSelection" | "removeCutItems"
+>;
 
 /** The offset of a copy from its original, in canvas units. Each repeated paste adds this offset again. */
 const pasteOffset = 32;
@@ -48,6 +54,28 @@ export function createClipboard(options: ClipboardOptions): Clipboard {
   let insertCount = 0;
 
   const newId = (prefix: string, reserved: ReadonlySet<string>) => nextId(current().design, prefix, reserved);
+
+  function itemsToCopy(): readonly string[] {
+    const { design, selectedNodes } = current();
+    return withFrameContents(design, selectedNodes, kinds.isContainer);
+  }
+
+  /** Returns the offset of a copy from its original. */
+  function copyOffset(fragment: Fragment, shift: number): Position {
+    const offset = { x: shift, y: shift };
+    if (!fragment.annotations.some(({ type }) => type === "frame")) return offset;
+    const existing = [...itemBoxesOf(current().design, kinds.isContainer).values()];
+    return offsetForFrames(positionFragment(fragment, kinds).frames, existing, offset);
+  }
+
+  function removeUnlocked(itemIds: readonly string[]): void {
+    const { design, selectedEdges } = current();
+    const undeletable = undeletableItems(design);
+    const ids = [...itemIds.filter((id) => !undeletable.has(id)), ...selectedEdges];
+    if (itemIds.some((id) => undeletable.has(id)))
+      notify("info", "Locked items and their groups weren't deleted. Press Ctrl+Shift+L to unlock an item.");
+    if (ids.length > 0) runOrNotify(`Delete ${describeItems(design, ids)}`, removeItems, { ids });
+  }
 
   /** Selects the top-level items among those that were added. */
   function selectNew(before: Design): void {
@@ -114,7 +142,7 @@ export function createClipboard(options: ClipboardOptions): Clipboard {
     copySelection() {
       const { design, selectedNodes } = current();
       if (selectedNodes.size === 0) return null;
-      return printFragment(withDerivedRates(design, withDependents(design, copyFragment(design, selectedNodes))));
+      return printFragment(withDerivedRates(design, withDependents(design, copyFragment(design, itemsToCopy()))));
     },
     paste(text, target, fallbackAction) {
       const parsed = readFragment(text, kinds);
@@ -137,8 +165,8 @@ export function createClipboard(options: ClipboardOptions): Clipboard {
         times: text === lastPaste.text && positionKey === lastPaste.place ? lastPaste.times + 1 : 0,
       };
       const shift = pasteOffset * (target === undefined ? lastPaste.times + 1 : lastPaste.times);
-      if (!insertFragment(`Paste ${formatQuantity(count, "component")}`, fragment, target, { x: shift, y: shift }))
-        return false;
+      const offset = target === undefined ? copyOffset(fragment, shift) : { x: shift, y: shift };
+      if (!insertFragment(`Paste ${formatQuantity(count, "component")}`, fragment, target, offset)) return false;
       if (whole === undefined) reportAdded(before);
       else reportOmitted(whole);
       return true;
@@ -165,26 +193,19 @@ export function createClipboard(options: ClipboardOptions): Clipboard {
     duplicateSelection(move) {
       const { design, selectedNodes } = current();
       if (selectedNodes.size === 0) return;
-      const ids = [...selectedNodes];
-      const label = `Duplicate ${describeItems(design, ids)}`;
+      const ids = itemsToCopy();
+      const fragment = copyFragment(design, ids);
+      const label = `Duplicate ${describeItems(design, [...selectedNodes])}`;
       if (move === undefined) {
-        if (runOrNotify(label, duplicateItems, { ids, newId, offset: { x: pasteOffset, y: pasteOffset } }))
+        if (runOrNotify(label, duplicateItems, { ids, newId, offset: copyOffset(fragment, pasteOffset) }))
           selectNew(design);
         return;
       }
-      const fragment = copyFragment(design, ids);
       const { middle } = positionFragment(fragment, kinds);
       insertFragment(label, fragment, { center: middle, container: move.container }, move.by, duplicateFragment);
     },
-    removeSelection() {
-      const { design, selectedNodes, selectedEdges } = current();
-      const isLocked = (id: string) => (design.nodes.get(id) ?? design.annotations.get(id))?.locked === true;
-      const selectedIds = [...selectedNodes, ...selectedEdges];
-      const ids = selectedIds.filter((id) => !isLocked(id));
-      if (ids.length < selectedIds.length)
-        notify("info", "Locked items weren't deleted. Press Ctrl+Shift+L to unlock them.");
-      if (ids.length > 0) runOrNotify(`Delete ${describeItems(design, ids)}`, removeItems, { ids });
-    },
+    removeSelection: () => removeUnlocked([...current().selectedNodes]),
+    removeCutItems: () => removeUnlocked(itemsToCopy()),
   };
 }
 
@@ -238,15 +259,16 @@ function listOmittedContent({ requirements, prices, decisions }: Design): readon
   ];
 }
 
-/** Assigns a position to every copied node, and returns the result with its center point. */
+/** Assigns a position to every copied node, and returns the result with its center point and its frames' bounds. */
 function positionFragment(
   { nodes, edges, annotations, ...rest }: Fragment,
   kinds: KindDirectory,
-): { readonly placed: Fragment; readonly middle: Position } {
+): { readonly placed: Fragment; readonly middle: Position; readonly frames: readonly Box[] } {
   const byId = <Item extends { readonly id: string }>(items: readonly Item[]) =>
     new Map(items.map((item) => [item.id, item]));
   const fragmentDesign = { ...emptyDesign(), nodes: byId(nodes), edges: byId(edges), annotations: byId(annotations) };
-  const { design, bounds } = sceneOf(fragmentDesign, kinds.isContainer);
+  const { design, bounds, annotations: boxed } = sceneOf(fragmentDesign, kinds.isContainer);
   const placed = { nodes: [...design.nodes.values()], edges, annotations: [...design.annotations.values()], ...rest };
-  return { placed, middle: { x: bounds.x + bounds.width / 2, y: bounds.y + bounds.height / 2 } };
+  const frames = boxed.flatMap(({ annotation, box }) => (annotation.type === "frame" ? [box] : []));
+  return { placed, frames, middle: { x: bounds.x + bounds.width / 2, y: bounds.y + bounds.height / 2 } };
 }

@@ -65,8 +65,13 @@ export function createLayoutController(options: LayoutControllerOptions): Layout
   async function arrangeSelected(): Promise<LayoutResult | null> {
     const { design, selectedNodes } = getState();
     const { signal } = new AbortController();
-    const placement = await computeAutoLayout(design, selectedNodes, options.kinds.isContainer, (subDesign) =>
-      options.layout.layout(subDesign, signal),
+    // The nodes were just added, so a frame that they happen to be in must not follow them.
+    const annotations = new Map([...design.annotations].filter(([, { type }]) => type !== "frame"));
+    const placement = await computeAutoLayout(
+      { ...design, annotations },
+      selectedNodes,
+      options.kinds.isContainer,
+      (subDesign) => options.layout.layout(subDesign, signal),
     ).catch(() => null);
     return isClosed() || getState().design !== design ? null : placement;
   }

@@ -239,7 +239,10 @@ export interface Session {
   addFromText(parsedText: ParsedText, area?: PlacementArea): number | null;
   /** Duplicates the selection and selects the copies. `move` overrides their default offset and parent group. */
   duplicateSelection(move?: { readonly by: Position; readonly container: string | null }): void;
+  /** Deletes the selected items, except locked ones. A deleted frame leaves its contents. */
   removeSelection(): void;
+  /** Deletes the items that `copySelection` copies, which include the contents of frames. */
+  removeCutItems(): void;
   /** Runs auto layout as one undo step. */
   autoLayout(): Promise<void>;
   /** Saves immediately, and resolves when the save succeeds or fails. See `saveState` for the result. */

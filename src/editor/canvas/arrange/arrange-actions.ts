@@ -3,6 +3,7 @@ import { type Alignment, alignItems, distributeItems } from "#src/core/design/co
 import { type Layer, lockItems, reorderItems } from "#src/core/design/commands/lock-and-layer.ts";
 import { removeItems } from "#src/core/design/commands/remove-items.ts";
 import type { Design } from "#src/core/design/document.ts";
+import { isLocked } from "#src/core/design/locked-items.ts";
 import type { Action } from "#src/editor/session/actions.ts";
 import { describeItems } from "#src/editor/session/describe-items.ts";
 import type { Session, SessionState } from "#src/editor/session/session.ts";
@@ -39,7 +40,7 @@ const isContainer = (design: Design, id: string): boolean =>
   kindDirectory.isContainer(design.nodes.get(id)?.kind ?? "");
 
 const isEachLocked = ({ design, selectedNodes }: SessionState): boolean =>
-  [...selectedNodes].every((id) => (design.nodes.get(id) ?? design.annotations.get(id))?.locked === true);
+  [...selectedNodes].every((id) => isLocked(design, id));
 
 export function arrangeActions(session: Session, onWrap: () => void): readonly Action[] {
   const state = session.store.getState;
@@ -66,7 +67,8 @@ export function arrangeActions(session: Session, onWrap: () => void): readonly A
       keywords: ["ungroup", "unwrap"],
       disabledReason: (current) =>
         requireAny(current) ??
-        ([...current.selectedNodes].every((id) => isContainer(current.design, id)) ? null : "Select a group first."),
+        ([...current.selectedNodes].every((id) => isContainer(current.design, id)) ? null : "Select a group first.") ??
+        ([...current.selectedNodes].some((id) => isLocked(current.design, id)) ? "Unlock the group first." : null),
       run() {
         const { ids } = selection();
         const { design } = state();

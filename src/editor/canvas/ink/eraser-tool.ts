@@ -1,5 +1,6 @@
 import { removeItems } from "#src/core/design/commands/remove-items.ts";
 import type { Design, Position } from "#src/core/design/document.ts";
+import { undeletableItems } from "#src/core/design/locked-items.ts";
 import { describeItems } from "#src/editor/session/describe-items.ts";
 import type { CanvasTools } from "../canvas-context.ts";
 import type { GestureHandler } from "./pointer-gesture.ts";
@@ -45,7 +46,7 @@ export function createEraserTool({ session }: CanvasTools): GestureHandler {
       const { design } = session.store.getState();
       const [top] = itemsAt(point);
       const node = design.nodes.get(top?.id ?? "");
-      clickedNode = top !== undefined && node !== undefined && node.locked !== true ? top : null;
+      clickedNode = top !== undefined && node !== undefined && !undeletableItems(design).has(node.id) ? top : null;
       clickedNode?.element.setAttribute(erasedAttribute, "");
       last = point;
       const { annotations } = design;
