@@ -15,8 +15,22 @@ test("presentation mode steps through slides, and Escape returns to the editor",
   await expect(title).not.toHaveText("URL shortener");
   await page.keyboard.press("PageUp");
   await expect(title).toHaveText("URL shortener");
+  await page.keyboard.press("End");
+  await expect(page.getByRole("button", { name: "Next slide" })).toHaveAttribute("aria-disabled", "true");
+  await page.keyboard.press("Home");
+  await expect(title).toHaveText("URL shortener");
+  // Pointing at a component selects it, but a presenter's keys must not edit it.
+  const node = componentNode(page, "Redirect API");
+  for (const keys of ["Backspace", "Delete", "b b", "Enter", "ArrowDown", "Shift+ArrowRight", "1 2 Enter"]) {
+    await page.keyboard.press("Home");
+    await node.click();
+    await expect(page.locator(".react-flow__node.selected")).toHaveCount(1);
+    for (const key of keys.split(" ")) await page.keyboard.press(key);
+  }
+  await expect(title).not.toHaveText("URL shortener");
   await page.keyboard.press("Escape");
   await expect(page.getByRole("banner")).toBeVisible();
+  await expect(page.getByRole("button", { name: /^Undo/ })).toBeDisabled();
   await expect(title).toHaveCount(0);
 });
 

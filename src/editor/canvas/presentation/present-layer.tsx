@@ -7,20 +7,12 @@ import { presentationSlice, setPresentation } from "#src/editor/ui-store/canvas-
 import { usePublish, useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
 import { IconButton } from "#src/editor/widgets/icon-button.tsx";
-import { isComposing } from "#src/editor/widgets/is-composing.ts";
 import { useCanvas, useCanvasTools } from "../canvas-context.ts";
 import { fitToItems } from "../reveal-items.ts";
 import styles from "./present.module.css";
 import { SlideList } from "./slide-list.tsx";
 import { type Slide, slidesOf } from "./slides.ts";
-
-const stepByKey: ReadonlyMap<string, 1 | -1> = new Map([
-  ["ArrowRight", 1],
-  ["PageDown", 1],
-  [" ", 1],
-  ["ArrowLeft", -1],
-  ["PageUp", -1],
-]);
+import { useSlideKeys } from "./use-slide-keys.ts";
 
 /** Presentation mode. Hides the editor UI, shows one slide at a time, and turns the pointer into a laser. */
 export function PresentLayer() {
@@ -46,7 +38,7 @@ export function PresentLayer() {
   );
   usePublish<string | null>(slideJourneySlice, slide?.journey ?? null);
   useFullScreen(() => setPresentation(session, null));
-  useSlideKeys(slideIndex, showSlide);
+  useSlideKeys(slideIndex, slides.length, showSlide);
   useSlideInView(slideIndex, slide);
   useLaserTool();
   if (slide === undefined) return null;
@@ -180,29 +172,4 @@ function useFullScreen(onExit: () => void): void {
       if (document.fullscreenElement !== null) void document.exitFullscreen().catch(() => {});
     };
   }, []);
-}
-
-/**
- * Navigates slides by keyboard if nothing is selected and no field has focus. With a selection, Escape clears it first.
- */
-function useSlideKeys(slideIndex: number, showSlide: (index: number) => void): void {
-  const { session } = useCanvasTools();
-  useLayoutEffect(() => {
-    function onKeyDown(event: KeyboardEvent): void {
-      const { selectedNodes, selectedEdges } = session.store.getState();
-      const isIdle = selectedNodes.size + selectedEdges.size === 0 && document.querySelector("dialog[open]") === null;
-      // The space bar activates a focused button. Buttons ignore the other keys.
-      const keyConsumers = event.key === " " ? "input, textarea, button" : "input, textarea";
-      const isConsumed = event.target instanceof Element && event.target.closest(keyConsumers) !== null;
-      if (!isIdle || isConsumed || isComposing(event) || event.ctrlKey || event.metaKey || event.altKey) return;
-      const step = stepByKey.get(event.key);
-      if (step === undefined && event.key !== "Escape") return;
-      event.preventDefault();
-      event.stopPropagation();
-      if (step === undefined) setPresentation(session, null);
-      else showSlide(slideIndex + step);
-    }
-    document.addEventListener("keydown", onKeyDown, true);
-    return () => document.removeEventListener("keydown", onKeyDown, true);
-  }, [session, slideIndex, showSlide]);
 }
