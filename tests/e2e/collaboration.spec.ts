@@ -73,8 +73,16 @@ test("two users edit one design from separate browsers", async ({ page: firstTab
     await expect(componentNode(ada, "Thumbnails")).toBeAttached();
     await renameDesign(ada, "Short links");
     await expect(designName(ben)).toHaveValue("Short links");
+    await componentNode(ada, "Thumbnails").press("Enter");
+    await ada.keyboard.press("Enter");
+    await expect(ada.getByRole("textbox", { name: "Name of Thumbnails" })).toBeFocused();
     await ben.getByRole("button", { name: /^Undo/ }).first().click();
     await expect(componentNode(ada, "Thumbnails")).toHaveCount(0);
+    // The rest of the name that Ada was typing must not go to quick add.
+    await ada.keyboard.type("ounts store\n");
+    await expect(ada.getByText("The item that you were editing was deleted.").first()).toBeVisible();
+    await expect(componentNode(ada, "Ounts store")).toHaveCount(0);
+    await expect(ada.locator("[data-line=open]")).toHaveCount(0);
     await expect(designName(ada)).toHaveValue("Short links");
   });
 

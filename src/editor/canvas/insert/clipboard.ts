@@ -51,7 +51,7 @@ export async function copyToClipboard(session: Session): Promise<boolean> {
 }
 
 export async function cutToClipboard(session: Session): Promise<void> {
-  if (await copyToClipboard(session)) session.removeSelection();
+  if (await copyToClipboard(session)) session.removeCutItems();
 }
 
 /** Pastes from a menu or the command palette, at the pointer or in free space. */
@@ -161,7 +161,7 @@ export function useClipboardKeys(tools: CanvasTools): void {
       event.clipboardData.setData("text/plain", content.plain);
       event.clipboardData.setData("text/html", content.html);
       event.preventDefault();
-      if (event.type === "cut") session.removeSelection();
+      if (event.type === "cut") session.removeCutItems();
     }
     /** True if the next paste is plain text (Ctrl+Shift+V). */
     let isPlainTextPaste = false;

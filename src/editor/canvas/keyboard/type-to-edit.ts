@@ -2,6 +2,7 @@ import { useLayoutEffect } from "react";
 import { flushSync } from "react-dom";
 import type { Action } from "#src/editor/session/actions.ts";
 import type { SessionState } from "#src/editor/session/session.ts";
+import { presentationSlice } from "#src/editor/ui-store/canvas-slices.ts";
 import { openQuickAddSlice } from "#src/editor/ui-store/handler-slices.ts";
 import { uiStore } from "#src/editor/ui-store/ui-store.ts";
 import { useActionStore } from "#src/editor/ui-store/use-session.ts";
@@ -11,6 +12,7 @@ import type { CanvasTools } from "../canvas-context.ts";
 import { startEditing } from "../text/start-editing.ts";
 import { isCanvasKeyTarget } from "./canvas-keys.ts";
 import { singleLetterKeys } from "./canvas-preferences.ts";
+import { useInterruptedTyping } from "./use-interrupted-typing.ts";
 
 /** Two letters within this interval count as typing, not as two tool shortcuts. */
 const typingIntervalMs = 500;
@@ -33,6 +35,7 @@ interface FirstKeystroke {
 export function useTypeToEdit(tools: CanvasTools, frame: HTMLElement | null): void {
   // Read actions on demand, because a keystroke can change them, and that must not restart this effect.
   const actionStore = useActionStore();
+  useInterruptedTyping(tools, frame);
   useLayoutEffect(() => {
     if (frame === null) return;
     const { session } = tools;
@@ -41,6 +44,8 @@ export function useTypeToEdit(tools: CanvasTools, frame: HTMLElement | null): vo
 
     function onKeyDown(event: KeyboardEvent): void {
       if (replayed.has(event) || frame === null) return;
+      // A presenter's letter keys must not rename the component that they pointed at.
+      if (uiStore(session).get(presentationSlice) !== null) return;
       const before = first;
       first = null;
       const { saveState, tool, whatIfEffects } = session.store.getState();
