@@ -25,8 +25,8 @@ interface FirstKeystroke {
    * word look like two separate shortcuts.
    */
   atMs: number;
-  /** State to restore if the keystroke turns out to be text. */
-  readonly before: Pick<SessionState, "tool" | "whatIfEffects">;
+  /** The tool to restore if the keystroke turns out to be text. */
+  readonly previousTool: SessionState["tool"];
   /** Timer that delays an irreversible shortcut, in case the keystroke starts a word. */
   deferredTimer?: ReturnType<typeof setTimeout>;
 }
@@ -48,7 +48,7 @@ export function useTypeToEdit(tools: CanvasTools, frame: HTMLElement | null): vo
       if (uiStore(session).get(presentationSlice) !== null) return;
       const before = first;
       first = null;
-      const { saveState, tool, whatIfEffects } = session.store.getState();
+      const { saveState, tool } = session.store.getState();
       const isLetter = isLetterKey(event) && isCanvasKeyTarget(event.target, frame) && saveState.state !== "read-only";
       const isTyping = before !== null && event.timeStamp - before.atMs < typingIntervalMs;
       if (!isLetter || document.querySelector("dialog[open]") !== null) return;
@@ -59,7 +59,7 @@ export function useTypeToEdit(tools: CanvasTools, frame: HTMLElement | null): vo
         startTextEntry(tools, (isTyping ? before.char : "") + event.key);
         return;
       }
-      const started: FirstKeystroke = { char: event.key, atMs: event.timeStamp, before: { tool, whatIfEffects } };
+      const started: FirstKeystroke = { char: event.key, atMs: event.timeStamp, previousTool: tool };
       requestAnimationFrame(() =>
         setTimeout(() => {
           started.atMs = performance.now();
@@ -75,10 +75,9 @@ export function useTypeToEdit(tools: CanvasTools, frame: HTMLElement | null): vo
       started.deferredTimer = setTimeout(() => target?.dispatchEvent(replay), typingIntervalMs);
     }
 
-    function revertShortcut({ before, deferredTimer }: FirstKeystroke): void {
+    function revertShortcut({ previousTool, deferredTimer }: FirstKeystroke): void {
       clearTimeout(deferredTimer);
-      session.setTool(before.tool);
-      session.setWhatIfEffects(before.whatIfEffects);
+      session.setTool(previousTool);
     }
 
     window.addEventListener("keydown", onKeyDown, true);
