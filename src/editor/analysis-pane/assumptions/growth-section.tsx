@@ -1,0 +1,1 @@
+export { StorageGrowth as GrowthSection } from "./storage-growth.tsx";
