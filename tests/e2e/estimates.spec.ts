@@ -1,12 +1,13 @@
-import { openPage } from "./support/analysis-pane.ts";
+import { openSection } from "./support/analysis-pane.ts";
+import { addComponent } from "./support/canvas.ts";
 import { componentNode, openTemplate } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 
 test("setting a requirement adds estimates with formulas, and undo removes them", async ({ page }) => {
   await openTemplate(page, "Chat application");
-  await openPage(page, "Estimates");
-  await expect(page.getByRole("heading", { name: /at peak, 438.TB stored/ })).toBeVisible();
-  const traffic = page.getByRole("region", { name: "Traffic" });
+  await openSection(page, "Capacity estimate");
+  await expect(page.getByText(/at peak, 438.TB stored/)).toBeVisible();
+  const traffic = page.getByRole("group", { name: "Traffic", exact: true });
   await expect(traffic.getByText("Peak writes")).toHaveCount(0);
 
   const ratio = page.getByRole("textbox", { name: "Reads per write" });
@@ -24,7 +25,7 @@ test("setting a requirement adds estimates with formulas, and undo removes them"
 
 test("the selection guide ranks options and gives reasons with sources", async ({ page }) => {
   await openTemplate(page);
-  await openPage(page, "Estimates");
+  await openSection(page, "Capacity estimate");
   await page.getByRole("button", { name: "Choosing a database" }).click();
   const guide = page.getByRole("region", { name: "Selection guide" });
   await guide.getByRole("checkbox", { name: "Leaderboards, counters, and sets" }).check();
@@ -40,7 +41,7 @@ test("the selection guide ranks options and gives reasons with sources", async (
 test("a recommended database is added after the selected component in one undo step", async ({ page }) => {
   await openTemplate(page);
   await componentNode(page, "Redirect API").click();
-  await openPage(page, "Estimates");
+  await openSection(page, "Capacity estimate");
   await page.getByRole("button", { name: "Choosing a database" }).click();
   const guide = page.getByRole("region", { name: "Selection guide" });
   await guide.getByLabel("What consistency do you need?").selectOption("Multi-record transactions");
@@ -62,7 +63,7 @@ test("a recommended database is added after the selected component in one undo s
 test("requirements set the traffic until the user enters a rate", async ({ page }) => {
   await page.goto("/");
   await page.getByRole("button", { name: "New design" }).click();
-  await openPage(page, "Estimates");
+  await openSection(page, "Capacity estimate");
   const fill = async (name: string, value: string) => {
     const field = page.getByRole("textbox", { name, exact: true });
     await field.fill(value);
@@ -71,29 +72,19 @@ test("requirements set the traffic until the user enters a rate", async ({ page 
   await fill("Daily active users", "1000000");
   await fill("Requests per user per day", "5");
   await fill("Reads per write", "9");
-  const traffic = page.getByRole("region", { name: "Traffic" });
+  const traffic = page.getByRole("group", { name: "Traffic", exact: true });
   await expect(traffic.getByText("add a client and connect it to a component")).toBeVisible();
 
-  const search = page.getByRole("searchbox", { name: "Search components" });
-  for (const kind of ["client", "service"]) {
-    await search.fill(kind);
-    await search.press("Enter");
-  }
-  await search.fill("");
-  await componentNode(page, "Client").click();
-  await page.keyboard.press("-");
-  await page.keyboard.type("service");
-  await page.keyboard.press("Enter");
-  await openPage(page, "Estimates");
+  for (const kind of ["client", "service"]) await addComponent(page, kind);
+  await openSection(page, "Capacity estimate");
   await traffic.getByRole("button", { name: "Start this traffic at Client" }).click();
   await expect(componentNode(page, "Service")).toHaveAccessibleName(/174 per second/);
   await fill("Daily active users", "2000000");
   await expect(componentNode(page, "Service")).toHaveAccessibleName(/347 per second/);
 
-  await openPage(page, "Journeys");
-  await page.getByRole("article", { name: "Reads" }).getByRole("button", { name: /Reads/ }).first().click();
-  await fill("Peak rate", "500");
-  await openPage(page, "Estimates");
+  await openSection(page, "Journeys");
+  await fill("Rate of Reads", "500");
+  await openSection(page, "Capacity estimate");
   await expect(traffic.getByText("set manually")).toBeVisible();
   await traffic.getByRole("button", { name: "Relink Reads to requirements" }).click();
   await expect(componentNode(page, "Service")).toHaveAccessibleName(/347 per second/);
