@@ -3,7 +3,7 @@ import { renameDesign } from "#src/core/design/commands/rename-design.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { computeEstimates } from "#src/core/planning/estimates/compute-estimates.ts";
 import type { EstimateRow } from "#src/core/planning/estimates/estimate-row.ts";
-import { RequirementFields } from "./requirement-fields.tsx";
+import { RequirementFields } from "#src/editor/shared/requirement-fields.tsx";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { TextField } from "#src/editor/widgets/text-field.tsx";
 import { FieldRow } from "./field-row.tsx";

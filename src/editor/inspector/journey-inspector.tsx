@@ -10,7 +10,7 @@ import { limits } from "#src/core/design/limits.ts";
 import { p99SloOf, withP99Slo } from "#src/core/design/p99-slo.ts";
 import { formatNumber } from "#src/core/util/format.ts";
 import { toDisplayUnit, toFileUnit } from "#src/editor/shared/amount-units.ts";
-import { RateLink } from "./requirement-linked-rates.tsx";
+import { RateLink } from "#src/editor/shared/rate-link.tsx";
 import { showDesignSettings } from "#src/editor/shared/show-settings.ts";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
@@ -150,7 +150,18 @@ function RateRow({ design, editor: { journey, write } }: { readonly design: Desi
   const note = isRecorded ? "recorded" : isGuessed(journey, "ratePerSecond") ? "guessed" : undefined;
   return (
     <>
-      <FieldRow isWide note={isRecorded ? note : <span className={styles["inline"]}>{note} {rangeEditor}</span>}>
+      <FieldRow
+        isWide
+        note={
+          isRecorded ? (
+            note
+          ) : (
+            <span className={styles["inline"]}>
+              {note} {rangeEditor}
+            </span>
+          )
+        }
+      >
         <NumberField
           label="Peak rate"
           unit="req/s"

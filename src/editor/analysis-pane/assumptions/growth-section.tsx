@@ -1,1 +1,0 @@
-export { StorageGrowth as GrowthSection } from "./storage-growth.tsx";

@@ -1,1 +1,0 @@
-export const EstimatesPage = (): null => null;

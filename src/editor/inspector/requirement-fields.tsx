@@ -1,1 +1,0 @@
-export { RequirementFields } from "#src/editor/shared/requirement-fields.tsx";

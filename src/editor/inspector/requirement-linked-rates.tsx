@@ -1,1 +1,0 @@
-export { RateLink } from "#src/editor/shared/rate-link.tsx";
