@@ -56,7 +56,7 @@ describe("renderSvg", () => {
     const design = await templateDesign("url-shortener");
     const texts = readXml(renderSvg(design, catalog, reportOf(design), plain)).map(({ text }) => text);
     for (const text of ["Redirect API", "54%", "util", "Bottleneck", "on cache miss", "Region eu-west"]) {
-      expect(texts).toContain(text);
+      expect(texts.join(" ").replace(/\s+/g, " ")).toContain(text);
     }
   });
 

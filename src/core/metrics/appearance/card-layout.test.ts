@@ -50,7 +50,7 @@ describe.each(variants)("at level $level (sketch: $isSketch)", (options) => {
       fc.property(fc.string({ unit: "grapheme", maxLength: 80 }), (name) => {
         const { lines, fontSize, lineHeight, hasTile } = layoutName(name, options);
         const left = hasTile ? nameLeft.besideTile : nameLeft.alone;
-        for (const line of lines) expect(left + textWidth(line, fontSize, 600)).toBeLessThan(190);
+        for (const line of lines) expect(left + textWidth(line, fontSize, 600)).toBeLessThan(192);
         const headerHeight = options.isSketch ? 74 : { whole: 42, medium: 44, small: 47, least: 63 }[options.level];
         expect(lines.length * lineHeight).toBeLessThanOrEqual(headerHeight);
       }),

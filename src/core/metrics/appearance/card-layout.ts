@@ -23,11 +23,12 @@ interface NameStyle {
 
 /** The distance from a card's left edge to its name. Keep these in sync with the card's CSS. */
 export const nameLeft = { besideTile: 51, alone: 7 } as const;
-const nameRight = 189;
+const nameRight = { besideTile: 189, alone: 191 } as const;
 /** The risk icon of a full card shares the first line with the name. */
 const riskIconWidth = 17;
 export const captionFontSize = 13;
-const captionWidth = 141;
+/** `textWidth` overestimates by 3%, so a caption of this width ends inside the card. */
+const captionWidth = 145;
 
 const withTile = (fontSize: number, maxLines: number): NameStyle => ({ fontSize, maxLines, hasTile: true });
 const alone = (fontSize: number, maxLines: number): NameStyle => ({ fontSize, maxLines, hasTile: false });
@@ -90,7 +91,8 @@ export function layoutName(name: string, { level, isSketch, hasRisk }: NameOptio
 
 function fitName(name: string, groups: NameStyles, firstLineInset: number): NameLayout {
   const widthOf = ({ hasTile }: NameStyle, line: number): number =>
-    nameRight - (hasTile ? nameLeft.besideTile : nameLeft.alone) - (line === 0 ? firstLineInset : 0);
+    (hasTile ? nameRight.besideTile - nameLeft.besideTile : nameRight.alone - nameLeft.alone) -
+    (line === 0 ? firstLineInset : 0);
   const fontOf = ({ fontSize }: NameStyle) => ({ size: fontSize, weight: 600 }) as const;
   let last = { style: withTile(0, 1), lines: [name] as readonly string[] };
   for (const group of groups) {
