@@ -5,7 +5,7 @@ import { childrenOf, descendantsOf } from "#src/core/design/queries.ts";
 import { formatCount } from "#src/core/util/format.ts";
 import { useInstances } from "#src/editor/shared/use-instances.ts";
 import { useIsReadOnly, useSession } from "#src/editor/ui-store/use-session.ts";
-import { SourceRate } from "./client-request-rate.tsx";
+import { ClientJourneys } from "./client-journeys.tsx";
 import styles from "./inspector.module.css";
 import { InspectorSection } from "./inspector-group.tsx";
 import { KindMenuButton } from "./node-identity.tsx";
@@ -27,7 +27,7 @@ export function KeySettings({ design, node, kind, form, names }: KeySettingsProp
     <>
       {kind.role === "source" ? (
         <InspectorSection title="Traffic">
-          <SourceRate design={design} node={node} />
+          <ClientJourneys nodeId={node.id} />
         </InspectorSection>
       ) : null}
       <InspectorSection title="Settings">
