@@ -1,10 +1,10 @@
 import type { Page } from "@playwright/test";
-import { analysisTab, detailPage, inspectorPane, openPage, openTab } from "./support/analysis-pane.ts";
-import { componentNode, loadSlider, openTemplate, savedIndicator } from "./support/editor.ts";
+import { analysisTab, inspectorPane, metricTile, openSection, openTab, paneSection } from "./support/analysis-pane.ts";
+import { componentNode, loadSlider, numberIn, openTemplate, runCommand, savedIndicator } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 
 function capacityRow(page: Page, name: string) {
-  return page.getByRole("grid", { name: "Capacity by component" }).getByRole("row", { name: new RegExp(`^${name}`) });
+  return page.getByRole("grid", { name: "Utilization by component" }).getByRole("row", { name: new RegExp(`^${name}`) });
 }
 
 function metricButton(page: Page, rowName: string, metric: string) {
@@ -23,10 +23,14 @@ test("adding instances raises capacity and can be undone", { tag: "@quick" }, as
   await openTemplate(page);
 
   await test.step("doubling the bottleneck doubles its capacity and moves the bottleneck", async () => {
-    const bars = page.getByRole("list", { name: "Load at which each component saturates" });
-    await expect(bars.getByRole("listitem").first()).toContainText("Redirect API");
+    const bars = paneSection(page, "Bottlenecks");
+    await expect(bars.getByRole("listitem").first()).toContainText(/^Redirect API.*54%.*70,400\sreq\/s/u);
+    await expect(componentNode(page, "Redirect API")).toHaveAccessibleName(/bottleneck/);
+    // The latency SLO is missed just before saturation.
+    await expect(metricTile(page, "Max throughput")).toContainText(/70,100 req\/s.*83% headroom at peak/);
+    await expect(bars).toContainText("limited by the latency SLO of Follow a link");
 
-    await openPage(page, "Capacity");
+    await openSection(page, "Utilization by component");
     const before = await readRate(page, "Redirect API", "capacity");
     expect(before).toBe(64_000);
     await componentNode(page, "Redirect API").click();
@@ -35,9 +39,9 @@ test("adding instances raises capacity and can be undone", { tag: "@quick" }, as
     await instances.fill("8");
     await instances.press("Enter");
 
-    await openPage(page, "Capacity");
+    await openSection(page, "Utilization by component");
     await expect.poll(() => readRate(page, "Redirect API", "capacity")).toBe(2 * before);
-    await openTab(page, "Summary");
+    await openTab(page, "Overview");
     await expect(bars.getByRole("listitem").first()).toContainText("Click counter");
 
     await page.getByRole("button", { name: /^Undo: Set instances of Redirect API/ }).click();
@@ -47,7 +51,9 @@ test("adding instances raises capacity and can be undone", { tag: "@quick" }, as
   await test.step("the suggested instance count applies in one click", async () => {
     await loadSlider(page).press("PageUp");
     await expect(componentNode(page, "Redirect API")).toHaveAccessibleName(/overloaded|utilization [789]\d%/u);
-    await openPage(page, "Capacity");
+    await expect(metricTile(page, "Max throughput")).toContainText(/70,100 req\/s.*Overloaded at [\d.]+×/);
+    await expect(metricTile(page, "p99 latency")).toContainText("Unbounded");
+    await openSection(page, "Utilization by component");
     const scaleButton = capacityRow(page, "Redirect API").getByRole("button", {
       name: /^Scale Redirect API to \d+ instances/,
     });
@@ -55,7 +61,7 @@ test("adding instances raises capacity and can be undone", { tag: "@quick" }, as
     expect(suggestedCount).toBeGreaterThan(4);
     await scaleButton.click();
     await expect(scaleButton).toHaveCount(0);
-    await expect(componentNode(page, "Redirect API")).toHaveAccessibleName(new RegExp(`service, ${suggestedCount} ×`));
+    await expect(componentNode(page, "Redirect API")).toHaveAccessibleName(new RegExp(`, ${suggestedCount} instances`));
     await page.keyboard.press("Control+Z");
     await expect(scaleButton).toBeVisible();
   });
@@ -63,7 +69,7 @@ test("adding instances raises capacity and can be undone", { tag: "@quick" }, as
 
 test("a metric shows its formula, inputs, assumptions, and sources", { tag: "@quick" }, async ({ page }) => {
   await openTemplate(page);
-  await openPage(page, "Capacity");
+  await openSection(page, "Utilization by component");
   const utilizationButton = metricButton(page, "Redirect API", "utilization");
   await utilizationButton.click();
   const explanation = page.getByRole("region", { name: "Explanation: Redirect API: utilization" });
@@ -86,37 +92,42 @@ test("a metric shows its formula, inputs, assumptions, and sources", { tag: "@qu
 test("the analysis pane links to the canvas, and validates settings and requirements", async ({ page }) => {
   await openTemplate(page);
 
-  await test.step("a bar, a path, and a risk select their components", async () => {
-    const bars = page.getByRole("list", { name: "Load at which each component saturates" });
-    await bars.getByRole("button", { name: "Edge gateway" }).click();
+  await test.step("a bottleneck selects its component, and the inspector leaves the tiles visible", async () => {
+    await paneSection(page, "Bottlenecks").getByRole("button", { name: "Edge gateway", exact: true }).click();
     await expect(componentNode(page, "Edge gateway")).toHaveClass(/selected/);
-    await expect(analysisTab(page, "Summary")).toHaveAttribute("aria-selected", "true");
+    await expect(inspectorPane(page)).toBeVisible();
+    await expect(analysisTab(page, "Overview")).toHaveAttribute("aria-selected", "true");
+    await expect(metricTile(page, "Monthly cost")).toBeInViewport({ ratio: 1 });
+    await page.keyboard.press("Escape");
+  });
 
-    await page
-      .getByRole("table", { name: "Journeys" })
-      .getByRole("button", { name: "Shorten a link", exact: true })
-      .click();
-    await expect(detailPage(page, "Paths")).toBeVisible();
-    const journey = page.getByRole("combobox", { name: "Journey" });
-    await expect(journey).toHaveValue("shorten");
-    await openPage(page, "Load curve");
-    await expect(journey).toHaveValue("shorten");
-    await openPage(page, "Paths");
-    await page
-      .getByRole("button", { name: /^Browsers → .*Create API/ })
-      .first()
-      .click();
+  await test.step("the tiles and the Performance tab follow the selected journey", async () => {
+    await openTab(page, "Performance");
+    await page.getByRole("combobox", { name: "Journey", exact: true }).selectOption("shorten");
+    const percentiles = await openSection(page, "Latency percentiles");
+    const p99 = await numberIn(percentiles.getByRole("button", { name: /explain p99 latency$/ }));
+    await openTab(page, "Overview");
+    await expect(metricTile(page, "p99 latency")).toContainText(new RegExp(`${p99} ms.*Shorten a link, SLO`));
+  });
+
+  await test.step("a command focuses its section once, and a path selects its components", async () => {
+    await runCommand(page, "Show request paths");
+    const paths = paneSection(page, "Request paths");
+    await expect(paths.getByRole("heading", { name: "Request paths" })).toBeFocused();
+    await paths.getByRole("table", { name: "Paths" }).getByRole("button").first().click();
     await expect(componentNode(page, "Create API")).toHaveClass(/selected/);
     await expect(componentNode(page, "Redirect API")).not.toHaveClass(/selected/);
-    await expect(detailPage(page, "Paths")).toBeVisible();
+    await expect(paths).toBeVisible();
+  });
 
-    await openPage(page, "Risks");
-    await page
-      .getByRole("button", { name: /An outage of Link cache overloads Links \d of 4 and 3 other components/ })
-      .click();
+  await test.step("a risk selects its components", async () => {
+    const risks = await openSection(page, "Other risks");
+    await risks.getByRole("button", { name: /Link cache overloads Links \d of 4 and 3 other components/ }).click();
+    await risks.getByText("Evidence and response").click();
+    await expect(risks.getByText("Detection")).toBeVisible();
+    await risks.getByRole("button", { name: "Select on canvas" }).click();
     await expect(componentNode(page, "Link cache")).toHaveClass(/selected/);
     await expect(componentNode(page, "Create API")).not.toHaveClass(/selected/);
-    await expect(page.getByText("Prevention")).toBeVisible();
   });
 
   await test.step("a setting shows its default and rejects an invalid value", async () => {
@@ -143,48 +154,44 @@ test("the analysis pane links to the canvas, and validates settings and requirem
     await page.getByRole("button", { name: "About base latency" }).click();
     await expect(page.getByRole("dialog", { name: "Base latency" })).toContainText("estimate");
     await page.keyboard.press("Escape");
+    await inspectorPane(page).getByRole("button", { name: "Name and type", exact: true }).click();
     await page.getByRole("button", { name: "How it's modeled" }).click();
     await expect(page.getByRole("dialog", { name: "Service" }).getByRole("heading", { name: "Sources" })).toBeVisible();
   });
 
   await test.step("requirements set the journey rates and storage", async () => {
     await page.keyboard.press("Escape");
-    const panel = await openPage(page, "Journeys");
-    await expect(panel).toContainText(/Total storage\s*274\sTB/u);
-    await panel.getByRole("button", { name: /^Shorten a link/ }).click();
-    const journey = panel.getByRole("article", { name: "Shorten a link" });
-    const rate = journey.getByRole("textbox", { name: "Peak rate" });
+    const rate = (await openSection(page, "Journeys")).getByRole("textbox", { name: "Rate of Shorten a link" });
     // The total peak rate is 100 million users × 11 requests / 86,400 s × a peak ratio of 3. One request in 11 is a
     // write.
-    await expect(rate).toHaveAttribute("placeholder", /^3,470 from requirements$/u);
-    await panel.getByRole("textbox", { name: "Peak-to-average ratio" }).fill("6");
-    await panel.getByRole("textbox", { name: "Peak-to-average ratio" }).press("Enter");
-    await expect(panel).toContainText(/Peak rate\s*76,400\/s/u);
-    await expect(rate).toHaveAttribute("placeholder", /^6,940 from requirements$/u);
+    await expect(rate).toHaveAttribute("placeholder", "3,470");
+    await runCommand(page, "Show design settings");
+    const settings = inspectorPane(page);
+    await expect(settings).toContainText(/Total storage:?\s*274\sTB/u);
+    await settings.getByRole("button", { name: "Traffic", exact: true }).click();
+    await settings.getByRole("textbox", { name: "Peak-to-average ratio" }).fill("6");
+    await expect(settings).toContainText(/Peak rate:?\s*76,400\/s/u);
+    await expect(rate).toHaveAttribute("placeholder", "6,940");
   });
 });
 
 test("a risk's fix can be undone, and an accepted risk stays accepted after a reload", async ({ page }) => {
   test.slow();
   await openTemplate(page);
-  const badge = componentNode(page, "Link cache").getByTitle(/for this component$/);
-  // The diagram shows badges only for risks that a metric confirms.
-  await expect(badge).toHaveText("1");
-  await openPage(page, "Risks");
-  const timeoutRisk = page.getByRole("button", { name: /^\w+ \d calls have no timeout/ });
+  const badge = componentNode(page, "Link cache").getByTitle(/^Show risks/);
+  const risks = await openSection(page, "Other risks");
+  const timeoutRisk = risks.getByRole("button", { name: /^\w+ \d calls have no timeout/ });
   await timeoutRisk.click();
-  await expect(page.getByText("Resolves this risk")).toBeVisible();
-  await page.getByRole("button", { name: /^Add timeouts to \d calls/ }).click();
+  await risks.getByRole("button", { name: "Apply fix" }).click();
   await expect(timeoutRisk).toBeHidden();
   await page.getByRole("button", { name: /^Undo: Add timeouts/ }).click();
   await expect(timeoutRisk).toBeVisible();
 
   await badge.click();
-  await expect(page.getByRole("button", { name: "Only Link cache" })).toBeVisible();
   await expect(timeoutRisk).toBeHidden();
-  const outageRisk = page.getByRole("button", { name: /^\w+ An outage of Link cache overloads/ });
+  const outageRisk = risks.getByRole("button", { name: /Link cache overloads/ });
   // The risk's buttons are visible because clicking the badge expanded it.
-  await page.getByRole("button", { name: "Accept risk…" }).click();
+  await risks.getByRole("button", { name: "Accept risk" }).click();
   await page.getByRole("textbox", { name: "Reason for accepting this risk" }).fill("The shards are resized in spring.");
   await page.getByRole("button", { name: "Accept", exact: true }).click();
   await expect(outageRisk).toBeHidden();
@@ -192,8 +199,7 @@ test("a risk's fix can be undone, and an accepted risk stays accepted after a re
   await expect(savedIndicator(page)).toBeVisible();
 
   await page.reload();
-  await openPage(page, "Risks");
-  const accepted = page.getByRole("region", { name: "Accepted risks" });
+  const accepted = await openSection(page, "Accepted risks");
   await expect(accepted).toContainText("The shards are resized in spring.");
   await expect(outageRisk).toBeHidden();
   await accepted.getByRole("button", { name: /^Reopen/ }).click();
@@ -202,8 +208,7 @@ test("a risk's fix can be undone, and an accepted risk stays accepted after a re
 
 test("the storage forecast uses the planning horizon and links to a database with no disk size", async ({ page }) => {
   await openTemplate(page, "Chat application");
-  await openPage(page, "Data");
-  const forecast = page.getByRole("region", { name: "Capacity forecast" });
+  const forecast = await openSection(page, "Capacity estimate");
   await expect(forecast).toContainText("after 1 year");
   await forecast.getByText("3 years").click();
   await expect(forecast).toContainText("after 3 years");

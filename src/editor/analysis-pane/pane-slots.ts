@@ -5,7 +5,6 @@ export interface PaneSlots {
   readonly traces: ReactNode;
   /** Saved what-if scenarios. */
   readonly scenarios: ReactNode;
-  readonly capacityEstimate?: ReactNode;
   readonly aboveOverview?: ReactNode;
 }
 
