@@ -14,7 +14,7 @@ import { callsFrom } from "#src/core/design/queries.ts";
 import { edgeNumberOf } from "#src/core/design/ranges.ts";
 import { formatEdgeCondition } from "#src/core/metrics/format-condition.ts";
 import type { EdgeReport } from "#src/core/results/analysis-report.ts";
-import { formatNumber, formatRateOf, inSentence } from "#src/core/util/format.ts";
+import { capitalize, formatNumber, formatRateOf, inSentence } from "#src/core/util/format.ts";
 import { simulateFailure } from "#src/editor/shared/simulate.ts";
 import { playbackSlice } from "#src/editor/ui-store/playback.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
@@ -208,7 +208,7 @@ function inferredSettings(
     ["newConnectionRatio", edge.settings?.["connectionPool"] === undefined ? "100" : "0"],
   ]);
   if (report === undefined) return inferred;
-  inferred.set("condition", `Inferred: ${formatEdgeCondition(design, report)}`);
+  inferred.set("condition", `${capitalize(formatEdgeCondition(design, report))} (inferred)`);
   inferred.set("networkMs", formatNumber(report.networkMs));
   return inferred;
 }

@@ -56,7 +56,11 @@ export function InspectorFrame({
         )}
         <IconButton label="Close inspector" size="small" className={styles["close"]} icon={<X />} onClick={close} />
       </div>
-      {isOpen ? <div className={styles["content"]}>{children}</div> : null}
+      {isOpen ? (
+        <div className={styles["content"]} tabIndex={-1}>
+          {children}
+        </div>
+      ) : null}
     </>
   );
 }

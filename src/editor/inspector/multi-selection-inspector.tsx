@@ -35,6 +35,7 @@ export function MultiSelectionInspector({ design, nodes, edges }: MultiSelection
   const [first] = selectedNodes;
   const isOneKind = selectedNodes.length > 1 && selectedNodes.every((node) => node.kind === first?.kind);
   const kind = isOneKind && first !== undefined ? catalog.get(first.kind) : undefined;
+  const counts = formatSelectionCounts(selectedNodes.length, edges.size, nodes.size - selectedNodes.length);
   const totals = useSession(({ report }) => summarizeTotals(report, nodes));
   const outages = selectedNodes
     .filter((node) => catalog.get(node.kind)?.role !== "source")
@@ -46,8 +47,8 @@ export function MultiSelectionInspector({ design, nodes, edges }: MultiSelection
           <Boxes size={18} />
         </PlainTile>
       }
-      title={formatSelectionCount(selectedNodes.length, edges.size, nodes.size - selectedNodes.length)}
-      subtitle={kind?.title ?? formatKindCounts(selectedNodes)}
+      title={counts.length === 1 ? counts.join("") : `${nodes.size + edges.size} items`}
+      subtitle={counts.length === 1 ? (kind?.title ?? formatKindCounts(selectedNodes)) : counts.join(", ")}
       onSimulateOutage={outages.length === 0 ? undefined : () => simulate(session, outages)}
     >
       <div className={styles["section"]}>
@@ -58,9 +59,11 @@ export function MultiSelectionInspector({ design, nodes, edges }: MultiSelection
         </div>
       </div>
       {kind === undefined || kind.form.length === 0 ? (
-        <InspectorSection title="Components">
-          <NodeList nodes={selectedNodes} />
-        </InspectorSection>
+        selectedNodes.length > 0 && (
+          <InspectorSection title="Components">
+            <NodeList nodes={selectedNodes} />
+          </InspectorSection>
+        )
       ) : (
         <>
           <SharedSettings key={kind.id} nodes={selectedNodes} kind={kind} />
@@ -150,13 +153,12 @@ function ActionButton({ id, icon, label }: { readonly id: string; readonly icon:
   );
 }
 
-function formatSelectionCount(nodeCount: number, edges: number, annotations: number): string {
-  const counts = [
+function formatSelectionCounts(nodeCount: number, edges: number, annotations: number): readonly string[] {
+  return [
     nodeCount === 0 ? "" : nodeCount === 1 ? "1 component" : `${nodeCount} components`,
     edges === 0 ? "" : edges === 1 ? "1 connection" : `${edges} connections`,
     annotations === 0 ? "" : annotations === 1 ? "1 annotation" : `${annotations} annotations`,
   ].filter((label) => label !== "");
-  return `${counts.join(", ")}`;
 }
 
 function formatKindCounts(nodes: readonly DesignNode[]): string {

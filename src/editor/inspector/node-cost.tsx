@@ -36,6 +36,7 @@ export function NodeCost({ node, form, fields }: NodeCostProps): JSX.Element {
           min={0}
           value={node.monthlyCost ?? null}
           placeholder="none"
+          isUnitHidden={node.monthlyCost === undefined}
           onCommit={set}
           onClear={() => set(null)}
         />

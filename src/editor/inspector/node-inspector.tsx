@@ -85,7 +85,7 @@ export function NodeInspector({ design, node }: NodeInspectorProps): JSX.Element
 function describeProduct(node: DesignNode, kind: ComponentKind): string {
   if (node.guessed?.["kind"] === "position") return `${kind.title} (guessed)`;
   const preset = presetOf(node, kind);
-  if (preset === null) return kind.title;
+  if (preset === null || preset.title === node.name) return kind.title;
   // One setting can match a preset by coincidence.
   const isCertain = Object.keys(preset.settings).length > 1 || node.name?.includes(productName(preset.title));
   return isCertain ? preset.title : kind.title;

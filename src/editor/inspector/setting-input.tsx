@@ -1,4 +1,4 @@
-import { RotateCcw } from "lucide-react";
+import { Check, RotateCcw } from "lucide-react";
 import { type JSX, type ReactNode, type RefObject, useEffect, useRef } from "react";
 import type { JsonValue } from "#src/core/design/document.ts";
 import type { SettingField } from "#src/core/design/setting-builders.ts";
@@ -81,6 +81,14 @@ function SettingRow({
   };
   const tools = (
     <>
+      {isGuessed ? (
+        <IconButton
+          label={`Confirm ${inSentence(title)}`}
+          size="small"
+          icon={<Check size={13} />}
+          onClick={() => choose(explicitValue)}
+        />
+      ) : null}
       {(value === undefined || isGuessed) && revertEdit === null ? null : (
         <IconButton
           label={`${revertEdit === null ? "Reset" : "Revert"} ${inSentence(title)}`}
@@ -110,7 +118,7 @@ function SettingRow({
   );
   return (
     <>
-      <FieldRow ref={row} note={note} tools={tools}>
+      <FieldRow ref={row} note={isGuessed ? "guessed" : note} tools={tools}>
         <Control
           field={effective}
           value={value}
@@ -121,19 +129,6 @@ function SettingRow({
           onWrite={write}
         />
       </FieldRow>
-      {isGuessed ? (
-        <p className={styles["remark"]}>
-          Guessed
-          <button
-            type="button"
-            className={styles["link"]}
-            aria-label={`Confirm ${inSentence(title)}`}
-            onClick={() => choose(explicitValue)}
-          >
-            Confirm
-          </button>
-        </p>
-      ) : null}
       {range === undefined ? null : <p className={styles["remark"]}>Range: {formatBounds(range, field.unit)}</p>}
     </>
   );

@@ -25,8 +25,8 @@ export function AmountField({ field, value, placeholder, hasStepper = false, onW
       hasStepper={hasStepper}
       integer={input === "integer"}
       {...(unit === undefined ? {} : { unit })}
-      // A byte default such as "4 GB" already includes its unit.
-      isUnitHidden={value === null && fileUnit === "bytes" && defaultValue !== null}
+      // A placeholder such as "4 GB" or "none" takes no unit.
+      isUnitHidden={value === null && (fileUnit === "bytes" ? defaultValue !== null : placeholder === "none")}
       {...(minimum === undefined ? {} : { min: toDisplayUnit(minimum, fileUnit) })}
       {...(maximum === undefined ? {} : { max: toDisplayUnit(maximum, fileUnit) })}
       {...(typeof defaultValue === "number" ? { stepFrom: toDisplayUnit(defaultValue, fileUnit) } : {})}

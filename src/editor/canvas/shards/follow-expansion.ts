@@ -7,7 +7,7 @@ import { allItemIds, boundsOfItems } from "../reveal-items.ts";
 import type { Expansion } from "./expand-nodes.ts";
 
 /** Below this zoom level, the numbers of an expanded database are hard to read. */
-const minReadableZoom = 0.75;
+const minReadableZoom = 0.85;
 
 /**
  * Fits a database into view when it expands or changes size, and restores the view when it collapses. Returns a
@@ -29,7 +29,7 @@ export function followExpansion(tools: CanvasTools): () => void {
 }
 
 /** Shows the whole diagram if that's readable, or else the database with its neighbors, or else only the database. */
-function fitExpansion(tools: CanvasTools, { id, box }: Expansion): void {
+export function fitExpansion(tools: CanvasTools, { id, box }: Expansion): void {
   const { design } = tools.session.store.getState();
   const { frame, covered } = tools.view.measureOverlays();
   const neighbors = [...edgesTo(design, id), ...edgesFrom(design, id)].flatMap((edge) => [edge.source, edge.target]);

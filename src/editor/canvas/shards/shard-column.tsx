@@ -78,7 +78,7 @@ function Rate({ tier, unit }: { readonly tier: ShardTier | null; readonly unit: 
   if (tier === null) return null;
   return (
     <span className={styles["rate"]}>
-      {formatCount(tier.ratePerSecond)}
+      {formatCount(tier.ratePerSecond, { digits: tier.ratePerSecond < 100 ? 2 : 3 })}
       <VisuallyHidden> {unit} per second.</VisuallyHidden>
     </span>
   );
