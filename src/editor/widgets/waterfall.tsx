@@ -1,6 +1,5 @@
 import { formatCompactDuration } from "#src/core/util/format-compact.ts";
 import { linearTicks } from "./axis-ticks.ts";
-import rowStyles from "./bar-rows.module.css";
 import { classNames } from "./class-names.ts";
 import { VisuallyHidden } from "./visually-hidden.tsx";
 import styles from "./waterfall.module.css";
@@ -49,23 +48,19 @@ export function Waterfall({ label, hops, totalMs, onSelect }: WaterfallProps) {
           </span>
         ))}
       </div>
-      <ol translate="no" className={rowStyles["rows"]} aria-label={label}>
+      <ol translate="no" className={styles["rows"]} aria-label={label}>
         {hops.map((hop) => (
-          <li key={hop.id} className={classNames(rowStyles["row"], styles["row"])}>
-            <span className={rowStyles["label"]} style={{ paddingLeft: (hop.depth ?? 0) * 12 }} title={hop.label}>
+          <li key={hop.id} className={styles["row"]}>
+            <span className={styles["label"]} style={{ paddingLeft: (hop.depth ?? 0) * 12 }} title={hop.label}>
               {onSelect === undefined ? (
                 hop.label
               ) : (
-                <button
-                  type="button"
-                  className={classNames(rowStyles["pick"], styles["pick"])}
-                  onClick={() => onSelect(hop.id)}
-                >
+                <button type="button" className={styles["pick"]} onClick={() => onSelect(hop.id)}>
                   {hop.label}
                 </button>
               )}
             </span>
-            <span className={rowStyles["plot"]} aria-hidden="true">
+            <span className={styles["plot"]} aria-hidden="true">
               <span className={styles["lead"]} style={{ width: toPercent(hop.startMs) }} />
               <span
                 className={styles["bar"]}
@@ -86,7 +81,7 @@ export function Waterfall({ label, hops, totalMs, onSelect }: WaterfallProps) {
             </span>
           </li>
         ))}
-        <li className={classNames(rowStyles["row"], styles["row"], styles["total"])}>
+        <li className={classNames(styles["row"], styles["total"])}>
           <span>Total</span>
           <span className={styles["axis"]} aria-hidden="true">
             {linearTicks(0, end * 0.94, 4).map((tick) => (

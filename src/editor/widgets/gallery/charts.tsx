@@ -11,7 +11,6 @@ import {
 import { Chip } from "../chip.tsx";
 import { Gauge } from "../gauge.tsx";
 import { type GaugeState, gaugeState } from "../gauge-state.ts";
-import { HorizontalBars } from "../horizontal-bars.tsx";
 import { LineChart } from "../line-chart.tsx";
 import { LoadSlider } from "../load-slider.tsx";
 import { MetricValue } from "../metric-value.tsx";
@@ -80,20 +79,6 @@ const JOURNEYS = [
   { name: "Export clicks", rate: 2, p50: 310, p99: 2400, target: 1000, available: 0.9912, state: "over" },
 ] as const;
 
-const BARS = [
-  { id: "links", label: "links", value: 1.28, state: "near" },
-  { id: "counter", label: "Click counter", value: 1.51 },
-  { id: "api", label: "Redirect API", value: 1.85 },
-  { id: "cache", label: "Link cache", value: 2.78 },
-] as const;
-
-const OVER_BARS = [
-  { id: "a", label: "Order store", value: 0.62, state: "over" },
-  { id: "b", label: "Payment gateway with a long name", value: 1.2, state: "near" },
-  { id: "c", label: "Search", value: 8.4 },
-  { id: "d", label: "Static files", value: null },
-] as const;
-
 const HOPS = [
   { id: "edge", label: "Edge balancer", startMs: 0, networkMs: 1.2, waitingMs: 0.1, serviceMs: 0.4 },
   { id: "api", label: "Redirect API", startMs: 1.7, networkMs: 0.5, waitingMs: 1.6, serviceMs: 3.1, depth: 1 },
@@ -140,8 +125,6 @@ export function Charts() {
           peak load
         </p>
         <p className={styles["sub"]}>{formatNumber(9240)} req/s at peak load. Latency SLOs are met up to 1.1×.</p>
-        <h3 className={styles["section"]}>Bottlenecks as load grows</h3>
-        <HorizontalBars label="Saturation load by component" bars={BARS} format={formatMultiple} onSelect={setPicked} />
         <h3 className={styles["section"]}>Journeys at peak load</h3>
         <Table
           caption="Journeys at peak load"
@@ -181,9 +164,6 @@ export function Charts() {
           </MetricValue>{" "}
           per month <Sparkline label="Cost by month, rising" values={[3, 4, 4.2, 5, 4.8, 6, 7.1]} />
         </p>
-      </Card>
-      <Card title="Overloaded">
-        <HorizontalBars label="Saturation load by component" bars={OVER_BARS} format={formatMultiple} />
       </Card>
       <Card title="Waterfall">
         <Waterfall label="Follow a link, hop by hop" hops={HOPS} totalMs={23.1} onSelect={setPicked} />
