@@ -1,13 +1,17 @@
+import type { Page } from "@playwright/test";
 import { openSection } from "./support/analysis-pane.ts";
 import { addComponent } from "./support/canvas.ts";
 import { componentNode, openTemplate } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 
+const trafficGroup = (page: Page) =>
+  page.locator("details", { has: page.locator("summary", { hasText: /^Traffic$/ }) });
+
 test("setting a requirement adds estimates with formulas, and undo removes them", async ({ page }) => {
   await openTemplate(page, "Chat application");
   await openSection(page, "Capacity estimate");
   await expect(page.getByText(/at peak, 438.TB stored/)).toBeVisible();
-  const traffic = page.getByRole("group", { name: "Traffic", exact: true });
+  const traffic = trafficGroup(page);
   await expect(traffic.getByText("Peak writes")).toHaveCount(0);
 
   const ratio = page.getByRole("textbox", { name: "Reads per write" });
@@ -26,6 +30,7 @@ test("setting a requirement adds estimates with formulas, and undo removes them"
 test("the selection guide ranks options and gives reasons with sources", async ({ page }) => {
   await openTemplate(page);
   await openSection(page, "Capacity estimate");
+  await page.getByText("Selection guides").click();
   await page.getByRole("button", { name: "Choosing a database" }).click();
   const guide = page.getByRole("region", { name: "Selection guide" });
   await guide.getByRole("checkbox", { name: "Leaderboards, counters, and sets" }).check();
@@ -42,6 +47,7 @@ test("a recommended database is added after the selected component in one undo s
   await openTemplate(page);
   await componentNode(page, "Redirect API").click();
   await openSection(page, "Capacity estimate");
+  await page.getByText("Selection guides").click();
   await page.getByRole("button", { name: "Choosing a database" }).click();
   const guide = page.getByRole("region", { name: "Selection guide" });
   await guide.getByLabel("What consistency do you need?").selectOption("Multi-record transactions");
@@ -72,7 +78,7 @@ test("requirements set the traffic until the user enters a rate", async ({ page 
   await fill("Daily active users", "1000000");
   await fill("Requests per user per day", "5");
   await fill("Reads per write", "9");
-  const traffic = page.getByRole("group", { name: "Traffic", exact: true });
+  const traffic = trafficGroup(page);
   await expect(traffic.getByText("add a client and connect it to a component")).toBeVisible();
 
   for (const kind of ["client", "service"]) await addComponent(page, kind);

@@ -68,6 +68,19 @@ test("doesn't resize an auto-sized component for the ends of the range", () => {
   ]);
 });
 
+test("lists a value from a guessed preset, but not one that the user confirmed", () => {
+  const capacities = (guessed: object) =>
+    defaultsOf(
+      { ratePerSecond: 80 },
+      [{ ...service, settings: { instances: 1, capacityPerSecond: 100 }, guessed }],
+      ["client-api"],
+    )
+      .filter(({ setting }) => setting === "capacityPerSecond")
+      .map(({ value, range }) => [value, range?.worst.maxThroughput]);
+  expect(capacities({ capacityPerSecond: "product" })).toEqual([[100, expect.closeTo(50, 6)]]);
+  expect(capacities({})).toEqual([]);
+});
+
 test("gives no range for a value that affects only latency, unless the journey has a latency SLO", () => {
   const nodes = [{ ...service, settings: { capacityPerSecond: 100, concurrency: 1 } }];
   const variability = (journey: object) =>

@@ -37,8 +37,9 @@ export function formatThroughput(perSecond: number): string {
 /** Formats the tested values for display next to a field with the unit, such as "2,800–11,200" or "60%–90%". */
 export function formatTestedRange({ worst, best }: ThroughputRange, unit: Unit): string {
   if (typeof worst.value === "string" || typeof best.value === "string") return "";
-  return [worst.value, best.value]
-    .sort((first, second) => first - second)
-    .map((value) => (unit === "ratio" ? formatPercent(value) : formatNumber(value)))
-    .join("–");
+  const [low, high] = [Math.min(worst.value, best.value), Math.max(worst.value, best.value)];
+  if (unit === "ratio") return `${formatPercent(low)}–${formatPercent(high)}`;
+  // Six-digit numbers don't fit between the field and the chart.
+  const [divisor, suffix] = high >= 1e6 ? [1e6, "M"] : high >= 1e5 ? [1e3, "k"] : [1, ""];
+  return [low, high].map((value) => `${formatNumber(value / divisor)}${suffix}`).join("–");
 }

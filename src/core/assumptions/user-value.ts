@@ -1,10 +1,12 @@
 import type { Design, JsonValue } from "#src/core/design/document.ts";
+import { userSettings } from "#src/core/design/guesses.ts";
 import type { AssumedValue } from "./sensitivity/assumption-candidates.ts";
 
-/** Returns the value that the design sets in place of a default, or undefined if the default still applies. */
+/** Returns the value that the user set in place of a default, or undefined if the default still applies. */
 export function userValueOf(
   { nodes, edges, requirements }: Design,
   { of, id, setting }: AssumedValue,
 ): JsonValue | undefined {
-  return of === "requirements" ? requirements.peakFactor : (of === "node" ? nodes : edges).get(id)?.settings?.[setting];
+  if (of === "requirements") return requirements.peakFactor;
+  return userSettings((of === "node" ? nodes : edges).get(id) ?? {})[setting];
 }

@@ -48,13 +48,13 @@ export function withAnnotationMoves(
   const moved = moveNodes(pinned, placement);
   if (!moved.ok || design.annotations.size === 0) return placement;
   const [positions, sizes] = [new Map(placement.positions), new Map(placement.sizes)];
-  const place = ({ id, parent }: Annotation, { x, y }: Position): void => {
+  const setPosition = ({ id, parent }: Annotation, { x, y }: Position): void => {
     const origin = (parent === undefined ? null : absolutePosition(moved.value, parent)) ?? { x: 0, y: 0 };
     positions.set(id, { x: x - origin.x, y: y - origin.y });
   };
   for (const mark of design.annotations.values()) {
     const at = pinned.annotations.get(mark.id) === mark ? null : absolutePosition(moved.value, mark.id);
-    if (at !== null) place(mark, at);
+    if (at !== null) setPosition(mark, at);
   }
   const before = itemBoxesOf(design, isContainer);
   const after = new Map(itemBoxesOf(moved.value, isContainer));
@@ -69,7 +69,7 @@ export function withAnnotationMoves(
     const bounds = boundingBoxOf(contents.flatMap((id) => after.get(id) ?? []));
     const box = padded(bounds, framePadding.side, framePadding.top);
     after.set(frame.id, box);
-    place(frame, box);
+    setPosition(frame, box);
     sizes.set(frame.id, { width: box.width, height: box.height });
   }
   return { positions, sizes };

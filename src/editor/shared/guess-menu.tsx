@@ -64,7 +64,7 @@ function Choices({ design, guess, onClose }: ChoicesProps) {
       <div className={styles["choices"]} aria-busy={outcomes === null}>
         <div className={styles["columns"]} aria-hidden="true">
           <span>{type === "rate" ? "Busiest component" : "Traffic"}</span>
-          <span>{type === "connection" ? "Target utilization" : "Utilization"}</span>
+          <span>Utilization</span>
         </div>
         {[guess, ...guess.alternatives].map(({ label, values }, index) => (
           <button

@@ -1,5 +1,6 @@
 import type { Design } from "#src/core/design/document.ts";
 import { requirementFields } from "#src/core/design/requirements.ts";
+import { NO_VALUE } from "#src/core/util/format.ts";
 import { useIsReadOnly, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { AmountField } from "./amount-field.tsx";
 import { formatDefaultValue } from "./amount-units.ts";
@@ -34,7 +35,7 @@ export function RequirementFields({ design: { requirements }, heading, isShort =
             key={field.name}
             field={isInMinutes ? { ...field, unit: "minutes" } : field}
             value={value === undefined ? null : value / scale}
-            placeholder={formatDefaultValue(field) ?? "not set"}
+            placeholder={formatDefaultValue(field) ?? NO_VALUE}
             onWrite={(amount) =>
               setRequirement(session, field.name, amount && (isInMinutes ? Math.round(amount * scale) : amount))
             }

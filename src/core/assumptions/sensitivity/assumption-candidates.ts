@@ -1,6 +1,7 @@
 import { isLinkedToRequirements } from "#src/core/compile/journey-rates.ts";
 import { requiredRates } from "#src/core/compile/requirement-estimates.ts";
 import type { ResolvedEdge, ResolvedNode } from "#src/core/compile/resolved-design.ts";
+import { type Guessable, isGuessed } from "#src/core/design/guesses.ts";
 import { defaultRequirements } from "#src/core/design/requirements.ts";
 import { itemById } from "#src/core/findings/evaluation/item-by-id.ts";
 import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
@@ -243,7 +244,8 @@ class CandidateFinder {
   ): PartialCandidate[] {
     if (!(effect > 0)) return [];
     // Read the original design, because a scenario writes its changes as explicit settings.
-    const explicit = this.#state.design.nodes.get(id)?.settings ?? {};
+    const node: Guessable = this.#state.design.nodes.get(id) ?? {};
+    const explicit = node.settings ?? {};
     const settings = kind.resolve(explicit);
     return kind.form.flatMap(({ name: setting, defaultValue, input, minimum = 0, maximum = Number.MAX_VALUE }) => {
       // If the user set only the concurrency, the capacity is a scaled default, so it's still an assumption.
@@ -251,9 +253,12 @@ class CandidateFinder {
         setting === "capacityPerSecond" &&
         Object.hasOwn(explicit, "concurrency") &&
         !Object.hasOwn(explicit, "latencyMs");
-      const value = isScaled ? settings[setting] : defaultValue;
+      // A value from a guessed preset is stored in the settings, but the user didn't choose it.
+      const isPreset = isGuessed(node, setting);
+      const value = isScaled || isPreset ? settings[setting] : defaultValue;
       const degrade = degraders[setting];
-      if (degrade === undefined || typeof value !== "number" || Object.hasOwn(explicit, setting)) return [];
+      if (degrade === undefined || typeof value !== "number" || (Object.hasOwn(explicit, setting) && !isPreset))
+        return [];
       // A value derived from other settings isn't an assumption.
       if (settings[setting] !== value || (setting === "hitRatio" && cache?.computed != null)) return [];
       const degraded = Math.min(maximum, Math.max(minimum, degrade(value, this.#factor)));

@@ -10,11 +10,10 @@ import { RequirementFields } from "#src/editor/shared/requirement-fields.tsx";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
 import { Badge } from "#src/editor/widgets/badge.tsx";
 import { Chip } from "#src/editor/widgets/chip.tsx";
-import { PaneNote } from "../pane-text.tsx";
+import { PaneDetails, PaneNote } from "../pane-text.tsx";
 import styles from "./capacity-estimate.module.css";
 import { RequiredJourneys } from "./required-journeys.tsx";
 import { StorageGrowth } from "./storage-growth.tsx";
-import { Subsection } from "./subsection.tsx";
 
 /** The traffic and data groups have the inputs that every other estimate needs, so they start expanded. */
 const mainGroupCount = 2;
@@ -29,12 +28,12 @@ export function CapacityEstimate() {
   );
   const growth = report?.data.growth;
   const sections = groups.map((group, index) => (
-    <Subsection key={group.title} title={group.title} startsExpanded={index < mainGroupCount}>
+    <PaneDetails key={group.title} summary={group.title} startsOpen={index < mainGroupCount}>
       <Group design={design} group={group} />
-    </Subsection>
+    </PaneDetails>
   ));
   return (
-    <div>
+    <div className={styles["estimate"]}>
       <div className={styles["summary"]}>
         <PaneNote>
           <b>{headlineOf(groups)}.</b> Estimates are orders of magnitude. Expand a row to see its formula.
@@ -42,12 +41,14 @@ export function CapacityEstimate() {
       </div>
       {sections.slice(0, mainGroupCount)}
       {growth === undefined || growth.stores.length + growth.limits.length === 0 ? null : (
-        <Subsection title="Storage growth" startsExpanded>
+        <PaneDetails summary="Storage growth" startsOpen>
           <StorageGrowth design={design} growth={growth} />
-        </Subsection>
+        </PaneDetails>
       )}
       {sections.slice(mainGroupCount)}
-      <GuideLinks pick={({ choicePages }) => choicePages} />
+      <PaneDetails summary="Selection guides">
+        <GuideLinks pick={({ choicePages }) => choicePages} />
+      </PaneDetails>
     </div>
   );
 }

@@ -4,11 +4,10 @@ import { allowGuesses, hasOptedOutRecords } from "#src/core/design/commands/allo
 import { useIsReadOnly, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { PaneSection } from "../pane-section.tsx";
-import { PaneLink, PaneNote } from "../pane-text.tsx";
+import { PaneDetails, PaneLink, PaneNote } from "../pane-text.tsx";
 import styles from "./assumptions.module.css";
 import { focusSectionHeading } from "./focus-section-heading.ts";
 import { GuessList } from "./guess-list.tsx";
-import { Subsection } from "./subsection.tsx";
 import type { Assumptions } from "./use-assumptions.ts";
 
 export function GuessesSection({ design, guesses, verdictChanges }: Assumptions) {
@@ -16,8 +15,7 @@ export function GuessesSection({ design, guesses, verdictChanges }: Assumptions)
   const isReadOnly = useIsReadOnly();
   const isFolded = (guess: Guess): boolean => isMinor(guess) && verdictChanges[guessId(guess)] !== true;
   const settings = guesses.filter(isFolded);
-  const types = guesses.filter(({ type }) => type === "type");
-  const traffic = guesses.filter((guess) => guess.type !== "type" && !isFolded(guess));
+  const listed = guesses.filter((guess) => !isFolded(guess));
   const isInferenceOff = hasOptedOutRecords(design);
   const confirmAll = (
     <PaneLink
@@ -31,16 +29,11 @@ export function GuessesSection({ design, guesses, verdictChanges }: Assumptions)
   return (
     <PaneSection id="guesses" count={guesses.length} aside={guesses.length === 0 || isReadOnly ? null : confirmAll}>
       {guesses.length === 0 && !isInferenceOff ? <PaneNote>No values are guessed.</PaneNote> : null}
-      <GuessList design={design} guesses={traffic} verdictChanges={verdictChanges} />
-      {types.length === 0 ? null : (
-        <Subsection title={`Component types (${types.length})`} startsExpanded>
-          <GuessList design={design} guesses={types} verdictChanges={verdictChanges} />
-        </Subsection>
-      )}
+      <GuessList design={design} guesses={listed} verdictChanges={verdictChanges} />
       {settings.length === 0 ? null : (
-        <Subsection title={`Presets and component settings (${settings.length})`}>
+        <PaneDetails summary={`Presets and component settings (${settings.length})`}>
           <GuessList design={design} guesses={settings} verdictChanges={verdictChanges} />
-        </Subsection>
+        </PaneDetails>
       )}
       {isInferenceOff ? (
         <div className={styles["offer"]}>

@@ -39,8 +39,11 @@ function startAnalysis(session: Session): void {
   session.startBackgroundAnalysis({ type: "assumptions", load: 1, supposed: session.store.getState().whatIfEffects });
 }
 
-function statusOf({ design, report, assumptions, modelRevision, whatIfEffects }: SessionState): Assumptions["status"] {
-  if (report === null || !hasTraffic(design)) return "unavailable";
+function statusOf(state: SessionState): Assumptions["status"] {
+  const { design, report, assumptions, modelRevision, whatIfEffects } = state;
+  if (!hasTraffic(design) || state.redaction !== null) return "unavailable";
+  if (report === null)
+    return state.analysisProblems.length > 0 || state.analysisFailure !== null ? "unavailable" : "pending";
   const { result, failure } = assumptions;
   if (failure !== null) return "failed";
   if (result?.question.type !== "assumptions") return "pending";

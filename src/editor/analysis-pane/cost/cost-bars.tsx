@@ -32,7 +32,10 @@ export function CostBars<Item extends { readonly monthlyCost: number | null }>(p
         {rows.map((item) => {
           const row = describe(item);
           const fraction = total ? (item.monthlyCost ?? 0) / total : 0;
-          const amount = formatMoney(item.monthlyCost);
+          // Whole dollars keep the column aligned.
+          const amount = formatMoney(
+            item.monthlyCost !== null && item.monthlyCost >= 1 ? Math.round(item.monthlyCost) : item.monthlyCost,
+          );
           return (
             <li key={row.key}>
               {row.label}

@@ -36,7 +36,8 @@ export function ComponentCosts({ design, report }: BreakdownProps) {
         total={report.cost.monthlyTotal}
         describe={(item) => {
           const { of, id, name } = item;
-          const caption = formatResources(design, item);
+          const billed = billedResources(design, item);
+          const caption = capitalize(`${billed[0] ?? ""}${billed.length > 1 ? ` +${billed.length - 1}` : ""}`);
           return {
             key: `${of} ${id}`,
             name,
@@ -51,7 +52,7 @@ export function ComponentCosts({ design, report }: BreakdownProps) {
                 <ComponentLabel
                   id={of === "node" ? id : ""}
                   name={name}
-                  caption={<span title={caption}>{caption}</span>}
+                  caption={<span title={capitalize(billed.join(", "))}>{caption}</span>}
                 />
               </button>
             ),
@@ -69,14 +70,13 @@ export function ComponentCosts({ design, report }: BreakdownProps) {
   );
 }
 
-/** Lists the billed resources, most expensive first, such as "Managed databases, database storage". */
-function formatResources(design: Design, { id, of, lines }: ElementCost): string {
-  if (of === "node" && design.nodes.get(id)?.monthlyCost !== undefined) return "Custom cost";
-  const names = lines
+/** Lists the billed resources, most expensive first. */
+function billedResources(design: Design, { id, of, lines }: ElementCost): readonly string[] {
+  if (of === "node" && design.nodes.get(id)?.monthlyCost !== undefined) return ["custom cost"];
+  return lines
     .filter(({ monthlyCost }) => (monthlyCost ?? 0) > 0)
     .sort((first, second) => (second.monthlyCost ?? 0) - (first.monthlyCost ?? 0))
     .flatMap(({ resource }) => (resource === null ? [] : [resourceInSentence(resource)]));
-  return capitalize(names.join(", "));
 }
 
 export function JourneyCosts({ design, report }: BreakdownProps) {

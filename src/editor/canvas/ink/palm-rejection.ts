@@ -47,7 +47,7 @@ export function rejectPalms(frame: HTMLElement, signal: AbortSignal): void {
   window.addEventListener(
     "pointerdown",
     (event) => {
-      // Between strokes, a tap on a button, such as a pen color, works even if the hand rests on the screen.
+      // Between strokes, a tap on a button, such as a pen color, works even if the palm is down.
       const isTap = !tracker.hasStylus() && event.target instanceof Element && event.target.closest("button") !== null;
       isLastContactPalm = isInFrame(event) && !isTap && tracker.down(event);
       blockIf(isLastContactPalm, event);
