@@ -1,5 +1,5 @@
 import { type Box, overlaps } from "#src/core/design/geometry/box.ts";
-import { minZoomLevels } from "./detail-levels.ts";
+import { minZoomLevels, minZoomOf } from "./detail-levels.ts";
 
 /** Margin around a fitted diagram, in pixels. It can shrink to `minMargin` if space is tight. */
 const defaultMargin = 16;
@@ -63,11 +63,18 @@ export function isUncovered(box: Box, frame: Pick<Box, "width" | "height">, cove
 
 function roundUpToDetailLevel({ box, zoom }: FitArea, diagram: Pick<Box, "width" | "height">): number {
   const next = minZoomLevels.find((threshold) => threshold > zoom && threshold <= zoom * (1 + maxZoomGrowth));
-  return next !== undefined && next <= zoomToFit(box, diagram, minMargin) ? next : zoom;
+  // Below full detail, the bottleneck tag hangs under its card and needs the whole vertical margin.
+  const verticalMargin = next === minZoomOf("whole") ? minMargin : defaultMargin;
+  return next !== undefined && next <= zoomToFit(box, diagram, minMargin, verticalMargin) ? next : zoom;
 }
 
-function zoomToFit(box: Box, { width, height }: Pick<Box, "width" | "height">, margin: number): number {
-  return Math.min((box.width - 2 * margin) / Math.max(1, width), (box.height - 2 * margin) / Math.max(1, height));
+function zoomToFit(
+  box: Box,
+  { width, height }: Pick<Box, "width" | "height">,
+  marginX: number,
+  marginY = marginX,
+): number {
+  return Math.min((box.width - 2 * marginX) / Math.max(1, width), (box.height - 2 * marginY) / Math.max(1, height));
 }
 
 const areaOf = ({ width, height }: Box) => width * height;

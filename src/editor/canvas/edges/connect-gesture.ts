@@ -9,6 +9,7 @@ import type { CanvasTools } from "../canvas-context.ts";
 import type { PendingConnection } from "../canvas-state.ts";
 import { nameOf } from "../canvas-store.ts";
 import { componentIdAt } from "../focus.ts";
+import { deselectOnReturn } from "../insert/deselect-on-return.ts";
 import { getObstacleBoxes } from "../insert/drop-positions.ts";
 import { findFreeCenterInColumn } from "./edge-insertion.ts";
 import { computeNewNodeCenter } from "./new-node-center.ts";
@@ -48,6 +49,7 @@ export function startConnection(
     const over = componentIdAt(toPoint(pointer));
     if (over !== null) {
       connect(session, start, over);
+      if (start.edge === undefined) deselectOnReturn(tools, start.from);
     } else if (start.edge === undefined) {
       const caller = canvas.getState().boxes.get(start.from);
       const released = view.toCanvas(toPoint(pointer));
