@@ -115,12 +115,7 @@ test("the keyboard can add, connect, move, duplicate, and delete components, wit
 
 test("dragging a component into or out of a container is one undo step", async ({ page }) => {
   await openEmptyDesign(page);
-  // While the analysis pane is open, the palette shows only icons until it's hovered.
-  await paletteButton(page, "Client").hover();
-  await page
-    .getByLabel("Component palette")
-    .getByRole("button", { name: /^Locations and boundaries/ })
-    .click();
+  await paletteButton(page, "More components").click();
   await paletteButton(page, "Region").click();
   await page.mouse.click(560, 480);
   const region = page.getByRole("group", { name: /^Region, / });

@@ -1,3 +1,13 @@
+import type { Locator } from "@playwright/test";
+import { metricTile, paneSection } from "./support/analysis-pane.ts";
+import {
+  analysisButton,
+  boxOf,
+  componentNodes,
+  connections,
+  coveredComponents,
+  openEmptyDesign,
+} from "./support/canvas.ts";
 import {
   componentNode,
   designName,
@@ -8,34 +18,97 @@ import {
   storedDesign,
   storedDesigns,
 } from "./support/editor.ts";
+import { InputCounter } from "./support/input-counter.ts";
 import { expect, test } from "./support/test.ts";
+
+test.use({ storageState: { cookies: [], origins: [] }, viewport: { width: 1440, height: 900 } });
 
 test("on a first visit, one click opens an analyzed design, which is unchanged after a reload", {
   tag: "@quick",
 }, async ({ page }) => {
   await page.goto("/");
-  await expect(page.getByRole("heading", { name: "Draw a system and see how it scales" })).toBeVisible();
-  await page.getByRole("button", { name: /^URL shortener/ }).click();
+  await expect(page.getByRole("heading", { name: /^Design a system\./ })).toBeVisible();
+  const template = page.getByRole("button", { name: /^URL shortener/ });
+  const promised = await numberIn(template.getByText(/^Max throughput/));
+  await template.click();
 
-  const headline = page.getByRole("heading", { name: /^Handles up to [\d.]+× peak load$/ });
-  await expect(headline).toBeVisible();
-  const loadLimit = await numberIn(headline);
-  expect(loadLimit).toBeGreaterThan(1);
-  const journeys = page.getByRole("table", { name: "Journeys" });
-  await expect(journeys.getByRole("row", { name: /^Follow a link 34,700\b/u })).toBeVisible();
-  await expect(journeys.getByRole("row", { name: /^Shorten a link 3,470\b/u })).toBeVisible();
-  await expect(componentNode(page, "Redirect API")).toHaveAccessibleName(
-    /utilization \d+%, 34,700 per second, p99 [\d.]+\sms/u,
-  );
+  const maxThroughput = metricTile(page, "Max throughput");
+  await expect.poll(() => numberIn(maxThroughput).catch(() => null)).toBe(promised);
+  await expect(metricTile(page, "p99 latency")).toContainText(/\d\sms/u);
+  await expect(metricTile(page, "Availability")).toContainText(/99[.\d]*%/);
+  await expect(metricTile(page, "Monthly cost")).toContainText(/\$\d/);
+  await expect(paneSection(page, "Bottlenecks").getByText("Redirect API", { exact: true })).toBeInViewport();
+  await expect(componentNode(page, "Redirect API").getByText("Bottleneck")).toBeVisible();
+  await expect(page.getByText(/steps add up to/)).toBeVisible();
   await expect(savedIndicator(page)).toBeVisible();
   await expect(page).toHaveTitle("URL shortener – Plimsoll");
-
   const stored = await storedDesign(page, "URL shortener");
+  // Offscreen components aren't in the DOM. One of the nodes is a region.
+  await expect(componentNodes(page)).toHaveCount(stored.nodeCount - 1);
+  expect(await coveredComponents(page)).toEqual([]);
+
   await page.reload();
-  await expect(headline).toBeVisible();
-  expect(await numberIn(headline)).toBe(loadLimit);
+  await expect.poll(() => numberIn(maxThroughput).catch(() => null)).toBe(promised);
   await expect(savedIndicator(page)).toBeVisible();
   expect(await storedDesigns(page)).toEqual([stored]);
+
+  await test.step("a closed pane stays closed, but only in this design", async () => {
+    await analysisButton(page).click();
+    await page.reload();
+    await expect(analysisButton(page)).toHaveAttribute("aria-pressed", "false");
+    await page.getByRole("button", { name: "All designs" }).click();
+    await page.getByRole("button", { name: /^Chat application/ }).click();
+    await expect(maxThroughput).toBeVisible();
+  });
+});
+
+test("drawing 9 components by mouse and reading their metrics and risks takes at most 22 actions", async ({ page }) => {
+  await openEmptyDesign(page);
+  const input = new InputCounter(page);
+  const centerOf = async (target: Locator) => {
+    const { x, y, width, height } = await boxOf(target);
+    return { x: x + width / 2, y: y + height / 2 };
+  };
+  const dragTo = async (source: Locator, to: { readonly x: number; readonly y: number }) => {
+    const from = await centerOf(source);
+    await input.drag(from, { x: to.x - from.x, y: to.y - from.y });
+  };
+  const components = [
+    ["Client", 230, 200, null],
+    ["Load balancer", 230, 400, "Client"],
+    ["API gateway", 500, 400, "Load balancer"],
+    ["Service", 770, 400, "API gateway"],
+    ["Cache", 1040, 200, "Service"],
+    ["Relational database", 1040, 400, "Service"],
+    ["Queue", 770, 620, "Service"],
+    ["Worker", 1040, 620, "Queue"],
+    ["Object storage", 1300, 620, "Worker"],
+  ] as const;
+  for (const [name, x, y] of components) {
+    await dragTo(page.getByLabel("Component palette").getByRole("button", { name, exact: true }), { x, y });
+    await expect(page.getByRole("textbox", { name: `Name of ${name}` })).toBeFocused();
+  }
+  for (const [name, x, y, caller] of components) {
+    if (caller === null) continue;
+    await componentNode(page, caller).hover();
+    await dragTo(componentNode(page, caller).locator('[data-side="right"]'), { x, y });
+    await expect(page.getByRole("group", { name: new RegExp(`^${caller} to ${name}`) })).toHaveCount(1);
+    await expect(page.getByRole("textbox", { name: /^Name of/ })).toHaveCount(0);
+  }
+  await expect(analysisButton(page)).toHaveAttribute("aria-pressed", "false");
+
+  await input.clickOn(componentNode(page, "Client"));
+  await input.clickOn(page.getByRole("textbox", { name: "Requests per second" }));
+  await input.enter("1k");
+  await expect(metricTile(page, "Max throughput")).toContainText(/\d\s?req\/s/u);
+  await expect(paneSection(page, "Top risks").getByText(/^Relational database outage/)).toBeInViewport();
+  await input.clickOn(paneSection(page, "Journeys").getByRole("listitem").getByRole("button").first());
+  await expect(page.getByText(/steps add up to [\d.]+\sms/u)).toBeVisible();
+  expect(input.actions).toBeLessThanOrEqual(22);
+
+  await expect(componentNodes(page)).toHaveCount(9);
+  await expect(connections(page)).toHaveCount(8);
+  await expect.poll(() => coveredComponents(page)).toEqual([]);
 });
 
 test("a design is listed with a thumbnail, and can be renamed, duplicated, trashed, and restored", async ({ page }) => {

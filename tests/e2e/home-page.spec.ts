@@ -1,14 +1,14 @@
 import { componentNode, designName, openTemplate, savedIndicator } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 
-test("the home page reopens the last design, shows its load limit, and starts a new design from quick add", async ({
+test("the home page reopens the last design, shows its max throughput, and starts a new design from quick add", async ({
   page,
 }) => {
   await openTemplate(page);
   await page.getByRole("button", { name: "All designs" }).click();
   const card = page.getByRole("listitem").filter({ has: page.getByRole("link", { name: "Open URL shortener" }) });
   await expect(card).toContainText("Continue where you left off");
-  await expect(card).toContainText(/Load limit: 1\.83× peak/, { timeout: 30_000 });
+  await expect(card).toContainText(/Max throughput:? [\d,]+\sreq\/s/u, { timeout: 30_000 });
   await card.getByRole("link", { name: "Continue", exact: true }).click();
   await expect(designName(page)).toHaveValue("URL shortener");
 

@@ -1,5 +1,5 @@
 import type { Page } from "@playwright/test";
-import { boxOf, componentNodes } from "./support/canvas.ts";
+import { boxOf, componentNodes, openEmptyDesign, pasteText, settledBoxOf } from "./support/canvas.ts";
 import { componentNode, dropFile, savedIndicator } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 import { ticketBooking } from "./support/ticket-booking.ts";
@@ -47,6 +47,8 @@ test("the = key toggles metrics without moving components, and the choice is sav
   const metric = componentNode(page, "Booking API").getByText(/%/).filter({ visible: true });
   await expect(metric).toBeVisible();
 
+  // The first rate opens the analysis pane, which moves the diagram.
+  await settledBoxOf(componentNode(page, "Booking API"));
   const before = await nodeBoxes(page);
   await page.keyboard.press("=");
   await expect(metric).toBeHidden();
@@ -59,4 +61,16 @@ test("the = key toggles metrics without moving components, and the choice is sav
   await page.keyboard.press("=");
   await expect(metric).toBeVisible();
   expect(await nodeBoxes(page)).toEqual(hidden);
+});
+
+test("asking for metrics without a client offers one in front of the entry component", async ({ page }) => {
+  await openEmptyDesign(page);
+  await pasteText(page, "api -> postgres\nlb -> api");
+  await page.getByRole("switch", { name: "Metrics" }).click();
+  await page.getByLabel("Messages").getByRole("button", { name: "Add client" }).click();
+  await expect(page.getByRole("group", { name: /^Client to Load balancer/ })).toHaveCount(1);
+  await expect(page.getByRole("textbox", { name: "Requests per second" })).toBeFocused();
+  await page.keyboard.type("500");
+  await page.keyboard.press("Enter");
+  await expect(componentNode(page, "API")).toHaveAccessibleName(/utilization \d/);
 });

@@ -1,6 +1,6 @@
 import type { Page } from "@playwright/test";
-import { settledBoxOf } from "./support/canvas.ts";
-import { componentNode, openTemplate } from "./support/editor.ts";
+import { analysisButton, componentNodes, coveredComponents, settledBoxOf } from "./support/canvas.ts";
+import { clickMenuItem, componentNode, openTemplate, renameDesign } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 
 test.use({ storageState: { cookies: [], origins: [] } });
@@ -11,7 +11,8 @@ const viewports = [
   ["a phone in landscape", 844, 390],
   ["200% zoom on a laptop", 720, 450],
   ["a tablet", 820, 1180],
-  ["a small laptop", 1280, 800],
+  ["a narrow window", 1024, 640],
+  ["a small laptop", 1280, 720],
   ["a laptop", 1440, 900],
   ["a wide screen", 1920, 1080],
 ] as const;
@@ -22,6 +23,8 @@ for (const pointer of ["mouse", "finger"] as const) {
 
     test(`no control is covered or clipped at any viewport size with a ${pointer}`, async ({ page }) => {
       await openTemplate(page);
+      await renameDesign(page, "A design name that is much too long for the top bar of a laptop");
+      await analysisButton(page).click();
       await componentNode(page, "Redirect API").click();
       for (const [name, width, height] of viewports) {
         await page.setViewportSize({ width, height });
@@ -72,36 +75,34 @@ function findCoveredControls(page: Page): Promise<readonly string[]> {
   });
 }
 
-test("the canvas fills most of the window, and opening side panes doesn't move the diagram", async ({ page }) => {
-  await page.setViewportSize({ width: 1440, height: 900 });
+test("at 1280 × 720, the palette shows every label beside the pane, and the diagram refits around them", async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
   await openTemplate(page);
-  const api = componentNode(page, "Redirect API");
-  const readBox = () => api.boundingBox();
-  const before = await readBox();
-  const canvasFraction = () => page.evaluate(measureCanvasFraction);
-  expect(await canvasFraction()).toBeGreaterThanOrEqual(0.8);
-  const paletteToggle = page.getByRole("button", { name: "Component palette" });
-  await paletteToggle.click();
-  expect(await canvasFraction()).toBeGreaterThanOrEqual(0.95);
-  await page.getByRole("button", { name: "Analysis pane" }).click();
-  await paletteToggle.click();
-  // While its search field has focus, the palette expands over the canvas.
-  await page.getByRole("searchbox", { name: "Search components" }).press("Escape");
-  await expect.poll(canvasFraction).toBeGreaterThanOrEqual(0.65);
   const palette = page.getByRole("complementary", { name: "Component palette" });
-  await expect(palette.getByText("Load balancer", { exact: true })).not.toBeInViewport();
-  await palette.hover();
-  await expect(palette.getByText("Load balancer", { exact: true })).toBeInViewport();
-  expect(await readBox()).toEqual(before);
-});
+  for (const label of ["Client", "Shard", "Replica", "External", "More"])
+    await expect(palette.getByText(label, { exact: true })).toBeInViewport({ ratio: 1 });
+  const count = await componentNodes(page).count();
+  const expectUncovered = async () => {
+    const { width } = await settledBoxOf(componentNode(page, "Redirect API"));
+    await expect(componentNodes(page)).toHaveCount(count);
+    expect(await coveredComponents(page)).toEqual([]);
+    return width;
+  };
+  const cardWidth = await expectUncovered();
 
-/**
- * Returns the fraction of the window's width that the toolbar and side panes leave for the canvas. Runs in the page.
- */
-function measureCanvasFraction(): number {
-  const stage = document.querySelector("main")?.getBoundingClientRect();
-  if (stage === undefined) return 0;
-  const left = [...document.querySelectorAll("[aria-label=Tools], [aria-label='Component palette']")];
-  const leftEdge = Math.max(stage.left, ...left.map((element) => element.getBoundingClientRect().right));
-  return (stage.right - leftEdge) / innerWidth;
-}
+  await page.getByRole("button", { name: "Simulate", exact: true }).click();
+  await expect(page.locator("[data-player]")).toBeVisible();
+  expect(await expectUncovered()).toBeLessThan(cardWidth);
+  await page.keyboard.press("Escape");
+  await expect.poll(expectUncovered).toBeCloseTo(cardWidth, 0);
+
+  await analysisButton(page).click();
+  await page.keyboard.press("Control+0");
+  await settledBoxOf(componentNode(page, "Redirect API"));
+  await analysisButton(page).click();
+  await expect(expectUncovered).toPass();
+  await clickMenuItem(page, "Component palette");
+  await expect(palette).toHaveCount(0);
+});

@@ -1,14 +1,16 @@
-import { boxOf, componentNodes, openEmptyDesign, pasteText } from "./support/canvas.ts";
+import { inspectorPane } from "./support/analysis-pane.ts";
+import { analysisButton, boxOf, componentNodes, openEmptyDesign, pasteText } from "./support/canvas.ts";
 import { componentNode, openTemplate } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 
-// The selection toolbar appears only if the analysis pane is closed, which is the default.
+// The selection toolbar appears only if the analysis pane is closed, as it is in a design without traffic.
 test.use({ storageState: { cookies: [], origins: [] } });
 
 test("the selection toolbar offers common actions and covers no component", async ({ page }) => {
   await openTemplate(page);
   const api = componentNode(page, "Redirect API");
-  await expect(api).toHaveAccessibleName(/p99/);
+  await expect(api).toHaveAccessibleName(/utilization/);
+  await analysisButton(page).click();
   await api.click();
   const bar = page.getByRole("toolbar", { name: "Actions for Redirect API" });
   await expect(bar).toBeVisible();
@@ -24,15 +26,16 @@ test("the selection toolbar offers common actions and covers no component", asyn
   }
 
   await bar.getByRole("button", { name: "Add instance to Redirect API" }).click();
-  await expect(api).toHaveAccessibleName(/service, 5 × 16/);
+  await expect(api).toHaveAccessibleName(/service, 5 instances/);
   expect(await boxOf(bar)).toEqual(toolbarBox);
-  await bar.getByRole("button", { name: /^Next/ }).click();
+  await bar.getByRole("button", { name: "Add next" }).click();
   await expect(page.getByRole("dialog", { name: "Add a component after Redirect API" })).toBeVisible();
   await expect(bar).toHaveCount(0);
   await page.keyboard.press("Escape");
   await expect(bar).toBeVisible();
 
-  await page.getByRole("button", { name: "Analysis pane" }).click();
+  await bar.getByRole("button", { name: "Settings" }).click();
+  await expect(inspectorPane(page)).toContainText("Redirect API");
   await expect(bar).toHaveCount(0);
 });
 
@@ -62,7 +65,7 @@ test("the inspector offers a type for a plain box, and can use its note as the r
   await pasteText(page, "fans, phones, sensors -> checkout # No seat is sold twice");
   await page.keyboard.press("Escape");
   await componentNode(page, "Checkout").click();
-  await page.getByRole("button", { name: "Analysis pane" }).click();
+  await analysisButton(page).click();
   await page.getByRole("button", { name: "Choose type" }).click();
   await expect(page.getByRole("menu")).toBeVisible();
   await page.keyboard.press("Escape");

@@ -22,6 +22,26 @@ export async function addComponent(page: Page, query: string): Promise<void> {
 export const componentNodes = (page: Page): Locator => page.locator(".react-flow__node-component");
 export const connections = (page: Page): Locator => page.locator(".react-flow__edge");
 
+/** Lists the components that extend past the canvas or lie under a palette or bar, including their tags and stacks. */
+export function coveredComponents(page: Page): Promise<readonly string[]> {
+  return page.evaluate(() => {
+    const canvas = document.querySelector("[aria-label=Canvas]")?.getBoundingClientRect() ?? new DOMRect();
+    const overlays = [...document.querySelectorAll("[data-over-drawing]")].map((each) => each.getBoundingClientRect());
+    return [...document.querySelectorAll<HTMLElement>(".react-flow__node-component")].flatMap((node) => {
+      const box = node.getBoundingClientRect();
+      const zoom = box.width / node.offsetWidth;
+      const [left, top, right, bottom] = [box.left, box.top - 17 * zoom, box.right + 8 * zoom, box.bottom];
+      const isOutside = left < canvas.left || top < canvas.top || right > canvas.right || bottom > canvas.bottom;
+      const isUnder = overlays.some((o) => left < o.right && o.left < right && top < o.bottom && o.top < bottom);
+      return isOutside || isUnder ? [node.dataset["id"] ?? ""] : [];
+    });
+  });
+}
+
+/** Locates the top bar's button that opens and closes the analysis pane. */
+export const analysisButton = (page: Page): Locator =>
+  page.getByRole("banner").getByRole("button", { name: "Analysis", exact: true });
+
 export async function boxOf(locator: Locator) {
   const box = await locator.boundingBox();
   if (box === null) throw new Error("The element is not visible");

@@ -1,4 +1,4 @@
-import type { Page } from "@playwright/test";
+import type { Locator, Page } from "@playwright/test";
 
 /** Sends input to the page and counts it. A character that needs Shift counts as one key, and so does Enter. */
 export class InputCounter {
@@ -6,9 +6,27 @@ export class InputCounter {
   keys = 0;
   clicks = 0;
   drags = 0;
+  values = 0;
 
   constructor(page: Page) {
     this.#page = page;
+  }
+
+  /** The number of clicks, drags, and entered values. */
+  get actions(): number {
+    return this.clicks + this.drags + this.values;
+  }
+
+  /** Types a value into the focused field and presses Enter. */
+  async enter(value: string): Promise<void> {
+    this.values += 1;
+    await this.type(value);
+    await this.press("Enter");
+  }
+
+  async clickOn(target: Locator): Promise<void> {
+    this.clicks += 1;
+    await target.click();
   }
 
   async type(text: string): Promise<void> {
