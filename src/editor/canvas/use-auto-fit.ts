@@ -12,6 +12,7 @@ import { findBestFitArea, isUncovered, withCardOverhang } from "./fit-area.ts";
 import { isRearranged } from "./is-rearranged.ts";
 import type { FlowView } from "./react-flow-viewport.ts";
 import { allItemIds, boundsOfItems } from "./reveal-items.ts";
+import { fitExpansion } from "./shards/follow-expansion.ts";
 
 type Viewport = ReturnType<FlowView["viewport"]>;
 
@@ -98,6 +99,11 @@ function refit(tools: CanvasTools): void {
   const ui = uiStore(session);
   const bounds = boundsOfItems(tools, allItemIds(tools));
   if (bounds === null || canvas.isDragging() || ui.get(presentationSlice) !== null) return;
+  const { expansion } = canvas.getState();
+  if (expansion !== null) {
+    fitExpansion(tools, expansion);
+    return;
+  }
   const viewport = view.viewport();
   const lastFit = ui.get(lastFitSlice);
   if (lastFit !== null && isSameViewport(lastFit.viewport, viewport)) {
