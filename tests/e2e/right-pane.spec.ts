@@ -56,7 +56,9 @@ test("the inspector yields to a tab, and shows any selection", async ({ page }) 
     await page.getByRole("button", { name: "Analysis", exact: true }).click();
     await expect(analysisTab(page, "Overview")).toHaveCount(0);
     await runCommand(page, "Utilization by component");
-    await expect(paneSection(page, "Utilization by component").getByText("Redirect API")).toBeInViewport();
+    await expect(
+      paneSection(page, "Utilization by component").getByText("Redirect API", { exact: true }),
+    ).toBeInViewport();
     await expect(inspector.getByRole("button", { name: "Restore inspector" })).toBeVisible();
   });
 });

@@ -55,7 +55,12 @@ test("shards, replicates, and expands a database", async ({ page }) => {
 
   await test.step("Shard and Read replica from the palette become part of the database", async () => {
     const palette = page.getByLabel("Component palette");
-    await palette.getByRole("button", { name: "Shard", exact: true }).dragTo(database);
+    const box = await settledBoxOf(database);
+    await palette.getByRole("button", { name: "Shard", exact: true }).hover();
+    await page.mouse.down();
+    await page.mouse.move(box.x + box.width / 2, box.y + box.height / 2, { steps: 8 });
+    await expect(page.getByText("Add a shard to Database")).toBeVisible();
+    await page.mouse.up();
     await expect(shards).toHaveCount(5);
     await palette.getByRole("button", { name: "Read replica" }).press("Enter");
     await expect(field("Replicas per shard")).toHaveValue("3");

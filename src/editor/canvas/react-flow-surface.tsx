@@ -264,7 +264,10 @@ function useHandlers(setIsAutoPanEnabled: (isAutoPanEnabled: boolean) => void) {
         event.dataTransfer.dropEffect = "copy";
         previewDrop(tools, draggedKindOf(event.dataTransfer), view.toCanvas(clientPoint(event)));
       },
-      onDragLeave: () => clearDropPreview(tools),
+      onDragLeave: ({ currentTarget, relatedTarget }: DragEvent) => {
+        // The event also fires between elements of the canvas.
+        if (!(relatedTarget instanceof Node && currentTarget.contains(relatedTarget))) clearDropPreview(tools);
+      },
       onDrop: (event: DragEvent) => {
         clearDropPreview(tools);
         const nodeSpec = parseDragData(event.dataTransfer.getData(componentDragType));

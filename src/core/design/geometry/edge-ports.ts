@@ -26,7 +26,7 @@ export interface EdgePorts {
 
 interface Port {
   readonly position: Position;
-  /** True if no other edge attaches to this side of the box. */
+  /** True if no other edge attaches to this side of the box, or none attaches nearby. */
   readonly isOnlyPort: boolean;
 }
 
@@ -49,6 +49,8 @@ const minPortSpacing = 10;
 /** Minimum distance between an edge's attachment point and a corner of the box. */
 const cornerMargin = 8;
 const maxJogToStraighten = 26;
+/** Only the sides of an expanded database are this long. */
+const minLongSide = 240;
 
 /** Assigns facing sides to each edge. Skips an edge if either box is missing. */
 export function assignSides(boxes: ReadonlyMap<string, Box>, edges: readonly EdgeEnds[]): readonly SidedEdge[] {
@@ -119,14 +121,32 @@ function portsOf(edges: readonly SidedEdge[]): Map<string, Port> {
     // The sort is stable, so ties keep their file order.
     list.sort((first, second) => first.toward - second.toward);
     const straight = list.findIndex(({ toward }) => toward === 0);
-    for (const [index, { key, box, side }] of list.entries()) {
-      const length = side === "left" || side === "right" ? box.height : box.width;
+    const isSpreadOut = canAttachOpposite(list);
+    for (const [index, { key, box, side, toward }] of list.entries()) {
+      const length = sideLength(box, side);
+      if (isSpreadOut) {
+        ports.set(key, { position: portPosition(box, side, length / 2 + toward), isOnlyPort: true });
+        continue;
+      }
       const isStaggered = (side === "left" || side === "top") && list[straight + 1]?.toward !== 0;
       const offset = length / 2 + portOffset(index, list.length, straight, length - 2 * cornerMargin, isStaggered);
       ports.set(key, { position: portPosition(box, side, offset), isOnlyPort: list.length === 1 });
     }
   }
   return ports;
+}
+
+function sideLength(box: Box, side: Side): number {
+  return side === "left" || side === "right" ? box.height : box.width;
+}
+
+/** Returns true if a side is long enough for each edge to attach directly opposite its other end. */
+function canAttachOpposite(sorted: readonly PortRequest[]): boolean {
+  return sorted.every(({ box, side, toward }, index) => {
+    const length = sideLength(box, side);
+    const gap = toward - (sorted[index - 1]?.toward ?? Number.NEGATIVE_INFINITY);
+    return length >= minLongSide && Math.abs(toward) <= length / 2 - 2 * cornerMargin && gap > 2 * maxJogToStraighten;
+  });
 }
 
 /** Straightens an edge whose ports are almost aligned by moving the port that is alone on its side. */

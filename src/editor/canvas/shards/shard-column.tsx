@@ -154,7 +154,7 @@ function Cylinder({ tier, x, y, radius, rim, height, fontSize }: CylinderProps):
       <path className={styles["level"]} d={`${wall(level)}a${radius} ${rim} 0 0 1 ${-2 * radius} 0Z`} />
       <path className={styles["wall"]} d={wall(height)} />
       <ellipse cx={x} cy={y} rx={radius} ry={rim} />
-      <text x={x} y={y + 0.64 * height} fontSize={text.length > 3 && radius < 20 ? fontSize - 1.5 : fontSize}>
+      <text x={x} y={y + rim + 0.55 * height} fontSize={text.length > 3 && radius < 20 ? fontSize - 1.5 : fontSize}>
         {text}
       </text>
     </g>
