@@ -1,5 +1,5 @@
 import type { Page } from "@playwright/test";
-import { openPage } from "./support/analysis-pane.ts";
+import { metricTile, paneSection } from "./support/analysis-pane.ts";
 import { componentNode, currentLoad, loadSlider, openTemplate } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 
@@ -9,11 +9,14 @@ const maxTaskMs = 200;
 test("dragging the load slider updates metrics, shows overload, and never blocks the UI", async ({ page }) => {
   await page.addInitScript(recordLongTasks);
   await openTemplate(page);
-  await openPage(page, "Overview");
   const bottleneck = componentNode(page, "Redirect API");
-  await expect(bottleneck).toHaveAccessibleName(/utilization \d+%, [\d,]+ per second, p99/u);
-  const journeyRow = page.getByRole("row", { name: /^Follow a link/ });
-  await expect(journeyRow).toContainText(/34,700/u);
+  await expect(bottleneck).toHaveAccessibleName(/utilization \d+%, [\d,]+ per second/u);
+  const journeyRow = paneSection(page, "Journeys").getByRole("listitem").filter({ hasText: "Follow a link" }).first();
+  const latency = journeyRow.getByRole("button", { name: /p99 latency of Follow a link/ });
+  await expect(latency).toContainText(/\d\sms/u);
+  const saturation = /Saturates at ([\d,]+\sreq\/s)/u;
+  const [, saturationRate = "no rate"] = saturation.exec(await page.getByText(saturation).innerText()) ?? [];
+  await expect(paneSection(page, "Bottlenecks"), "the slider agrees with the pane").toContainText(saturationRate);
   await page.evaluate(() => performance.mark("drag"));
 
   const { x, y } = await sliderCenter(page);
@@ -27,35 +30,35 @@ test("dragging the load slider updates metrics, shows overload, and never blocks
   expect(loads, "the slider follows the pointer").toEqual([...loads].sort((first, second) => first - second));
   const load = loads.at(-1) ?? 0;
   expect(load).toBeGreaterThan(2.5);
-  await expect(page.getByRole("heading", { name: `Journeys at ${load}× peak load` })).toBeVisible();
-  await expect(bottleneck).toHaveAccessibleName(/overloaded, .*, overloaded/u);
-  for (const percentile of [2, 3])
-    await expect(journeyRow.getByRole("cell").nth(percentile)).not.toContainText(/\d\s?ms/u);
-  await expect(journeyRow).toContainText("missed");
-  await expect(page.getByText(/Redirect API is overloaded/)).toBeVisible();
+  await expect(page.getByText(`Load ${load}×`).last()).toBeVisible();
+  await expect(bottleneck).toHaveAccessibleName(/overloaded/u);
+  await expect(latency).not.toContainText(/\d\s?ms/u);
+  await expect(journeyRow.getByRole("img", { name: /^Unbounded/ })).toBeVisible();
+  await expect(page.getByText(/Redirect API is overloaded/).first()).toBeVisible();
 
   for (let offset = 80; offset >= -80; offset -= 8) await page.mouse.move(x + offset, y);
   await page.mouse.up();
   const low = await currentLoad(page);
   expect(low).toBeLessThan(0.5);
-  await expect(page.getByRole("heading", { name: `Journeys at ${low}× peak load` })).toBeVisible();
-  await expect(bottleneck).toHaveAccessibleName(/utilization \d+%, [\d,]+ per second, p99/u);
-  await expect(journeyRow).toContainText("met");
+  await expect(bottleneck).not.toHaveAccessibleName(/overloaded/u);
+  await expect(bottleneck).toHaveAccessibleName(/utilization \d+%, [\d,]+ per second/u);
+  await expect(latency).toContainText(/\d\sms/u);
+  await expect(journeyRow.getByRole("img")).toHaveCount(0);
   expect(await longTasksSince(page, "drag"), "long tasks that blocked the UI").toEqual([]);
 
   await page.getByRole("button", { name: "Reset to 1×" }).click();
-  await expect(journeyRow).toContainText(/34,700/u);
+  await expect(bottleneck).toHaveAccessibleName(/34,700 per second/u);
 });
 
-test("a command sets the load slider to the load limit, and that metric shows its explanation", async ({ page }) => {
+test("a command sets the load slider to max throughput, and that metric shows its explanation", async ({ page }) => {
   await openTemplate(page);
   await expect(componentNode(page, "Redirect API"), "the design is analyzed").toHaveAccessibleName(/utilization/u);
   await page.keyboard.press("Control+K");
-  await page.keyboard.type("Set load to the load limit");
+  await page.keyboard.type("Set load to max throughput");
   await page.keyboard.press("Enter");
   await expect(componentNode(page, "Redirect API")).toHaveAccessibleName(/ 99\.\d+%/u);
-  await expect(page.getByText("Meets all 4 SLOs at 1.83× peak load")).toBeVisible();
-  await page.getByRole("button", { name: /explain load limit/ }).click();
+  expect(await currentLoad(page)).toBeCloseTo(1.83, 1);
+  await metricTile(page, "Max throughput").click();
   const explanation = page.getByRole("region", { name: /^Explanation/ });
   await expect(explanation).toContainText("Redirect API");
   await page.keyboard.press("Escape");

@@ -99,10 +99,10 @@ function countWhile<Item>(sorted: readonly Item[], isIncluded: (item: Item) => b
 }
 
 /** Returns the components at a point. `downSince` has the failure time in seconds of each node that's down. */
-export function nodesAt(
+function nodesAt(
   points: readonly SeriesPoint[],
   pointIndex: number,
-  downSince: ReadonlyMap<string, number> = new Map(),
+  downSince: ReadonlyMap<string, number>,
 ): ReadonlyMap<string, LiveNode> {
   const nodes = new Map<string, LiveNode>();
   const point = points[pointIndex];
