@@ -10,7 +10,7 @@ test("dragging the load slider updates metrics, shows overload, and never blocks
   await page.addInitScript(recordLongTasks);
   await openTemplate(page);
   const bottleneck = componentNode(page, "Redirect API");
-  await expect(bottleneck).toHaveAccessibleName(/utilization \d+%, [\d,]+ per second/u);
+  await expect(bottleneck).toHaveAccessibleName(/utilization [\d.]+%, [\d,]+ per second/u);
   const journeyRow = paneSection(page, "Journeys").getByRole("listitem").filter({ hasText: "Follow a link" }).first();
   const latency = journeyRow.getByRole("button", { name: /p99 latency of Follow a link/ });
   await expect(latency).toContainText(/\d\sms/u);
@@ -41,7 +41,7 @@ test("dragging the load slider updates metrics, shows overload, and never blocks
   const low = await currentLoad(page);
   expect(low).toBeLessThan(0.5);
   await expect(bottleneck).not.toHaveAccessibleName(/overloaded/u);
-  await expect(bottleneck).toHaveAccessibleName(/utilization \d+%, [\d,]+ per second/u);
+  await expect(bottleneck).toHaveAccessibleName(/utilization [\d.]+%, [\d,]+ per second/u);
   await expect(latency).toContainText(/\d\sms/u);
   await expect(journeyRow.getByRole("img")).toHaveCount(0);
   expect(await longTasksSince(page, "drag"), "long tasks that blocked the UI").toEqual([]);

@@ -75,6 +75,11 @@ export function isCurrentRun(run: SimulationRun, state: SessionState): boolean {
   return run.revision === state.modelRevision && run.config.options.load === state.load && matchesWhatIf(run, state);
 }
 
+/** Returns true if a live run ended by itself before its planned end, which only the memory limit causes. */
+export function hasEndedEarly({ report, config, isFinishedByUser }: SimulationRun): boolean {
+  return report !== null && !isFinishedByUser && report.seconds < config.options.seconds - 1e-6;
+}
+
 /** Adds unsaved effects to the simulator's copy of the design as a scenario. */
 function buildRequest(
   current: Design,

@@ -44,6 +44,13 @@ describe("simulate", () => {
     expect(state().design).toBe(design);
   });
 
+  test("lasts long enough to show a standby's failover", () => {
+    const { session, simulator } = open();
+    const nodes = new Map(design.nodes).set(db, { id: db, kind: "relational-database", settings: { standbys: 1 } });
+    simulate(session, [{ type: "down", target: db }], { fixedDesign: { ...design, nodes } });
+    expect(simulator.requests[0]?.options.seconds).toBeGreaterThan(60);
+  });
+
   test("injects an outage into the simulation that's playing", () => {
     const { session, simulator, playUntil } = open();
     simulate(session);

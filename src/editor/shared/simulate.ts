@@ -1,5 +1,7 @@
+import { catalog } from "#library/catalog.ts";
 import { hasTraffic } from "#src/core/compile/has-traffic.ts";
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
+import { longestFailoverMs } from "#src/core/metrics/simulation/longest-failover.ts";
 import { endEffectsAt, schedulePlayback } from "#src/core/metrics/simulation/playback-schedule.ts";
 import { totalArrivalRate } from "#src/core/metrics/simulation/total-arrival-rate.ts";
 import { hasLiveSimulation } from "../session/has-live-simulation.ts";
@@ -18,11 +20,9 @@ export interface SimulateOptions {
   /** Replaces the player's title, which otherwise describes the effects. */
   readonly title?: string;
   readonly scenarioId?: string;
-  /** The expected time from the failure to recovery. The run is extended to show it, up to 5 minutes. */
+  /** The expected time to recover, which the run is extended to show. Defaults to the failover time. */
   readonly recoveryMs?: number;
 }
-
-const maxRecoverySeconds = 300;
 
 /**
  * Plays a simulation on the canvas, replacing any other. Effects without a start time begin after 10 healthy seconds.
@@ -42,11 +42,10 @@ export function simulate(
     requestTraffic(session);
     return;
   }
-  const schedule = schedulePlayback(effects, totalArrivalRate(design, report));
-  const recoverySeconds = recoveryMs / 1000 > maxRecoverySeconds ? 0 : Math.ceil(recoveryMs / 10_000) * 10 + 30;
-  const seconds = Math.max(schedule.seconds, recoveryMs === 0 ? 0 : recoverySeconds);
+  const failoverMs = longestFailoverMs(labels.fixedDesign ?? design, catalog, effects);
+  const schedule = schedulePlayback(effects, totalArrivalRate(design, report), recoveryMs || failoverMs);
   const { seed } = uiStore(session).get(simulationSetupSlice);
-  const { intervalMs } = schedule;
+  const { seconds, intervalMs } = schedule;
   play(session, {
     ...labels,
     effects: schedule.effects,

@@ -33,20 +33,20 @@ export function trafficAt(
     failedPerSecond: sum("failedPerSecond"),
   };
   return {
-    total: toTraffic(totalRates, recent.total.status),
+    total: toTraffic(totalRates, recent.total),
     journeys: new Map(
       journeys.map((journey, index) => [
         journey.id,
-        { ...toTraffic(journey, recent.journeys[index]?.status ?? "ok"), p99Ms: journey.latencyMs.p99 },
+        { ...toTraffic(journey, recent.journeys[index] ?? recent.total), p99Ms: journey.latencyMs.p99 },
       ]),
     ),
   };
 }
 
-function toTraffic(rates: Rates, status: Completion["status"]): LiveTraffic {
+function toTraffic(rates: Rates, { status, backlogPerSecond }: Completion): LiveTraffic {
   const { offeredPerSecond, completedPerSecond, failedPerSecond } = rates;
   // Unless requests pile up, those still in flight would make a healthy second read as 99.7% or 100.3%.
-  const base = status === "ok" ? completedPerSecond + failedPerSecond : offeredPerSecond;
+  const base = backlogPerSecond === 0 ? completedPerSecond + failedPerSecond : offeredPerSecond;
   return {
     offeredPerSecond,
     successfulPerSecond: completedPerSecond,

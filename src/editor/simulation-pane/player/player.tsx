@@ -1,7 +1,7 @@
 import { Pause, Play, RotateCcw, X } from "lucide-react";
 import { useEffect, useMemo, useRef } from "react";
 import { formatMultiple } from "#src/core/util/format.ts";
-import type { SimulationRun } from "#src/editor/session/simulation-controller.ts";
+import { hasEndedEarly, type SimulationRun } from "#src/editor/session/simulation-controller.ts";
 import { recover, useShownRun } from "#src/editor/shared/simulate.ts";
 import { availableUntilMs, isInProgress, playbackSlice, usePlaybackCommands } from "#src/editor/ui-store/playback.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
@@ -30,7 +30,7 @@ export function Player({ onClose }: { readonly onClose: () => void }) {
   const totalMs = useShownRun(totalMsOf) ?? 0;
   const periods = useMemo(() => failurePeriods(effects ?? [], events ?? []), [effects, events]);
   return (
-    <section className={styles["player"]} aria-label="Simulation" data-player>
+    <section ref={raiseToasts} className={styles["player"]} aria-label="Simulation" data-player>
       <div className={styles["controls"]}>
         <PlayButton />
         <Title />
@@ -49,6 +49,19 @@ export function Player({ onClose }: { readonly onClose: () => void }) {
       <PlayerAnnouncer />
     </section>
   );
+}
+
+const toastGap = 24;
+
+/** Shows toasts above the player, so that they don't cover the charts. */
+function raiseToasts(player: HTMLElement): () => void {
+  const { style } = document.documentElement;
+  const observer = new ResizeObserver(() => style.setProperty("--toast-bottom", `${player.offsetHeight + toastGap}px`));
+  observer.observe(player);
+  return () => {
+    observer.disconnect();
+    style.removeProperty("--toast-bottom");
+  };
 }
 
 function totalMsOf(run: SimulationRun): number {
@@ -126,12 +139,15 @@ function RecoverButton({ periods }: { readonly periods: readonly FailurePeriod[]
   const hasFailure = useUi(playbackSlice, ({ atMs }) =>
     periods.some(({ startMs, endMs }) => startMs <= atMs && atMs < endMs),
   );
+  const overflowMs = useShownRun((run) => (hasEndedEarly(run) ? availableUntilMs(run) : null));
+  const isTooLate = useUi(playbackSlice, ({ atMs }) => overflowMs !== null && atMs >= overflowMs);
+  const blocker = !hasFailure ? "No failure is active" : isTooLate ? "Move the playhead back to recover earlier" : null;
   return (
     <Button
       icon={<RotateCcw />}
-      aria-disabled={!hasFailure}
-      title={hasFailure ? "Recover from all failures" : "No failure is active"}
-      onClick={() => hasFailure && recover(session, null)}
+      aria-disabled={blocker !== null}
+      title={blocker ?? "Recover from all failures"}
+      onClick={() => blocker === null && recover(session, null)}
     >
       <span className={styles["optional"]}>Recover</span>
     </Button>

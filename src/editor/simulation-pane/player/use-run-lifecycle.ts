@@ -4,7 +4,7 @@ import { MAX_VISITS } from "#src/core/engine/simulation/results/visit-limit.ts";
 import { formatCount } from "#src/core/util/format.ts";
 import { pruneWhatIfEffects } from "#src/editor/session/edit-controller.ts";
 import type { Session } from "#src/editor/session/session.ts";
-import type { SimulationRun } from "#src/editor/session/simulation-controller.ts";
+import { hasEndedEarly, type SimulationRun } from "#src/editor/session/simulation-controller.ts";
 import { shownRun, simulate, simulateScenario, useShownRun } from "#src/editor/shared/simulate.ts";
 import { playbackCommands } from "#src/editor/ui-store/playback.ts";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
@@ -45,11 +45,6 @@ export function useRunLifecycle(): void {
   useEffect(() => {
     if (isShortened) session.notify("info", "At this request rate, the simulation is shorter and may play slowly.");
   }, [session, isShortened]);
-}
-
-/** Returns true if a live run ended by itself before its planned end, which only the memory limit causes. */
-function hasEndedEarly({ report, config, isFinishedByUser }: SimulationRun): boolean {
-  return report !== null && !isFinishedByUser && report.seconds < config.options.seconds - 1e-6;
 }
 
 /** Restarts a playing simulation with the same failures. Closes one that's paused, finished, or of a fixed copy. */

@@ -1,0 +1,12 @@
+import type { Catalog } from "#src/core/compile/resolved-design.ts";
+import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
+
+/** Returns the longest time that a component taken down by the effects needs to fail over, or 0 if none can. */
+export function longestFailoverMs(design: Design, catalog: Catalog, effects: readonly ScenarioEffect[]): number {
+  const durations = effects.map(({ type, target = "" }) => {
+    const node = type === "down" ? design.nodes.get(target) : undefined;
+    const failover = node === undefined ? null : (catalog.get(node.kind)?.failover(node.settings ?? {}) ?? null);
+    return failover === null ? 0 : failover.detectionMs + failover.promotionMs;
+  });
+  return Math.max(0, ...durations);
+}
