@@ -64,7 +64,9 @@ export function PaneSection({ id, count, action, aside, isCollapsible = false, c
         </h3>
         {count === undefined ? null : <span className={styles["count"]}>{count}</span>}
         {action}
-        <div className={styles["aside"]}>{typeof aside === "string" ? <span>{aside}</span> : aside}</div>
+        <div className={styles["aside"]}>
+          {typeof aside === "string" ? <span className={styles["summary"]}>{aside}</span> : aside}
+        </div>
         {isCollapsible ? <ChevronDown size={14} aria-hidden="true" /> : null}
       </header>
       {isExpanded ? <Suspense>{children}</Suspense> : null}
