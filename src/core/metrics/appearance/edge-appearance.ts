@@ -1,4 +1,4 @@
-import { formatBatch, formatCalls } from "#src/core/assumptions/guessed-traffic.ts";
+import { conditionLabels, formatBatch, formatCalls } from "#src/core/assumptions/guessed-traffic.ts";
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import type { Design, DesignEdge } from "#src/core/design/document.ts";
 import { edgeSettingsOf } from "#src/core/design/edge-settings.ts";
@@ -71,14 +71,6 @@ export function liveStateOfEdgesInto(target: LiveNode): EdgeState {
   return isLiveOverloaded(target) ? "over" : "normal";
 }
 
-const conditionLabels: Readonly<Record<string, string>> = {
-  read: "reads only",
-  write: "writes only",
-  fallback: "fallback",
-  miss: "on cache miss",
-  hit: "on cache hit",
-};
-
 /** A simulated hit ratio within this distance of the analyzed one is sampling noise. */
 const hitRatioTolerance = 0.1;
 
@@ -128,7 +120,7 @@ function conditionLabel({ nodes }: Design, kindOf: KindOf, report: EdgeRouting):
   const cache = nodes.get(cacheId ?? "");
   // A proxy without a cache forwards every request, so a miss label would be misleading.
   if (cache !== undefined && kindOf(cache.id)?.hitRatio(cache.settings ?? {}) === 0) return "";
-  return conditionLabels[condition] ?? "";
+  return condition === "always" ? "" : (conditionLabels[condition] ?? "");
 }
 
 /** Labels a guess that the user has confirmed, so that the connection still shows which requests use it. */
