@@ -9,6 +9,7 @@ import {
   placementCost,
   type ViewportSize,
 } from "./placement-cost.ts";
+import { nodeSize, rowGap } from "./quick-layout.ts";
 
 /** An edge between two sibling nodes. */
 export interface LevelLink {
@@ -33,11 +34,11 @@ interface Level {
 
 /**
  * Gaps between grid cells. An edge label fits between columns, and an edge can turn between rows. Cells repeat every
- * 294 × 114 units.
+ * 294 × 128 units.
  */
-export const gridGap = { columns: 100, rows: 38 } as const;
+export const gridGap = { columns: 100, rows: rowGap } as const;
 /** Vertical pitch of the candidate cells, regardless of node size. */
-const rowHeight = 114;
+const rowHeight = nodeSize.height + rowGap;
 /** Minimum distance from other nodes and from edge labels. */
 const clearance = { ofParts: 12, ofWords: 4 } as const;
 const origin: Position = { x: 0, y: 0 };

@@ -40,8 +40,8 @@ test("places callees one column to the right: in the caller's row, then below, t
   const { positions } = runPlacement(design("api -> cache", "api -> db", "api -> api-2"), { api: { x: 100, y: 200 } });
   expect([...positions]).toEqual([
     ["cache", { x: 394, y: 200 }],
-    ["db", { x: 394, y: 314 }],
-    ["api-2", { x: 394, y: 86 }],
+    ["db", { x: 394, y: 328 }],
+    ["api-2", { x: 394, y: 72 }],
   ]);
 });
 
@@ -52,7 +52,7 @@ test("places a caller one column to the left of an existing component", () => {
 
 test("places an async callee below its caller", () => {
   const { positions } = runPlacement(design("api -> db"), { api: origin }, ["db"]);
-  expect([...positions]).toEqual([["db", { x: 0, y: 114 }]]);
+  expect([...positions]).toEqual([["db", { x: 0, y: 128 }]]);
 });
 
 test("continues downward if the diagram is as wide as the screen", () => {
@@ -61,15 +61,15 @@ test("continues downward if the diagram is as wide as the screen", () => {
     { x: 294, y: 0 },
     { x: 588, y: 0 },
     { x: 882, y: 0 },
-    { x: 882, y: 114 },
+    { x: 882, y: 128 },
   ]);
 });
 
 test("places unconnected components below the diagram, at its left edge", () => {
   const { positions } = runPlacement(design("client -> api", "cache -> db"), { client: origin, api: { x: 294, y: 0 } });
   expect([...positions]).toEqual([
-    ["cache", { x: 0, y: 114 }],
-    ["db", { x: 294, y: 114 }],
+    ["cache", { x: 0, y: 128 }],
+    ["db", { x: 294, y: 128 }],
   ]);
 });
 

@@ -99,7 +99,7 @@ describe("placeMissing", () => {
     const design = designOf([placed, service("new-1"), service("new-2")], []);
     const { positions } = placeMissing(design);
     expect(positions.has("placed")).toBe(false);
-    expect(positions.get("new-1")).toEqual({ x: 500, y: 40 + nodeSize.height + 38 });
+    expect(positions.get("new-1")).toEqual({ x: 500, y: 40 + nodeSize.height + 52 });
     expect(positions.get("new-2")?.x).toBeGreaterThanOrEqual(500 + nodeSize.width);
   });
 });

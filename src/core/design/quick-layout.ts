@@ -14,7 +14,8 @@ export const nodeSize = { width: 194, height: 76 } as const;
 /** The top padding includes the container's title. */
 export const containerPadding = { top: 40, side: 24, bottom: 24 } as const;
 
-const rowGap = 38;
+/** Leaves space between rows for the lower card's tags and one connection label. */
+export const rowGap = 52;
 /** The gap between columns leaves space for edge turns, and widens up to the maximum to fit edge labels. */
 const layerGap = { least: 100, most: 160 } as const;
 /** Total padding at both ends of an edge label, including the arrowhead. */

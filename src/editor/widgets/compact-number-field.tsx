@@ -9,8 +9,8 @@ interface CompactNumberFieldProps extends Omit<ComponentProps<typeof NumberField
 }
 
 /**
- * A 26 px number field for a row of a list. It fills its container's width, and shows an error below itself without
- * moving the rows. The label is visible only to screen readers.
+ * A 26 px number field for a row of a list. It fills its container's width, and its error can be wider than that.
+ * The label is visible only to screen readers.
  */
 export function CompactNumberField({ isTentative = false, ...props }: CompactNumberFieldProps) {
   const { value, unit } = props;

@@ -26,10 +26,10 @@ test("a note on an existing component uses free space and moves no components", 
   const before = applyTextSyntax("web -> api\npg").design;
   const { design } = applyTextSyntax("web # 900 a second", { design: before });
   expect([...design.nodes]).toEqual([...before.nodes]);
-  // The note goes above the component, because another component is below it.
   const [note] = design.annotations.values();
   expect(note).toMatchObject({ pinnedTo: "web", position: { x: 0 } });
-  expect(note?.position?.y).toBeLessThan(0);
+  const { nodeBoxes, annotations } = sceneOf(design, kindDirectory.isContainer);
+  expect([...nodeBoxes.values()].filter((box) => annotations.some((placed) => overlaps(placed.box, box)))).toEqual([]);
 });
 
 test("a note in a dense diagram overlaps no component or connection", () => {

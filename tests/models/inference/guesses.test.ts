@@ -191,7 +191,7 @@ describe("alternatives", () => {
     );
     expect(before && edgeAssumptions(before, ["condition"])[0]?.source).toBe("guessed from the diagram");
     expect(after && edgeAssumptions(after, ["condition"])[0]?.source).toBe("set in this design");
-    expect(after && edgeAppearance(design, after, () => undefined, undefined, undefined).label).toBe("always");
+    expect(after && edgeAppearance(design, after, () => undefined, undefined, undefined).label).toBe("every request");
   });
 });
 

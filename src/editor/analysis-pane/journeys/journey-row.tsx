@@ -5,8 +5,8 @@ import { setJourneyOperation } from "#src/core/design/commands/add-similar-journ
 import { updateJourney } from "#src/core/design/commands/update-journey.ts";
 import type { Journey } from "#src/core/design/document.ts";
 import { p99SloOf } from "#src/core/design/p99-slo.ts";
-import { formatStepDuration } from "#src/core/metrics/journey-steps.ts";
 import { NO_VALUE } from "#src/core/util/format.ts";
+import { formatCompactDuration } from "#src/core/util/format-compact.ts";
 import type { SessionState } from "#src/editor/session/session.ts";
 import { JourneyRateField, JourneySloField } from "#src/editor/shared/journey-fields.tsx";
 import { MetricLink } from "#src/editor/shared/metric-link.tsx";
@@ -78,7 +78,7 @@ function p99Of({ report }: SessionState, id: string): { readonly text: string; r
   const journey = report?.journeys.find((candidate) => candidate.id === id);
   if (journey === undefined || journey.offeredPerSecond === 0) return null;
   const { latencyMs, saturated, targets } = journey;
-  const text = latencyMs.p99 !== null ? formatStepDuration(latencyMs.p99) : saturated ? "∞" : NO_VALUE;
+  const text = latencyMs.p99 !== null ? formatCompactDuration(latencyMs.p99) : saturated ? "∞" : NO_VALUE;
   return { text, isMissed: saturated || targets.some(({ met, isNotEvaluated }) => !met && isNotEvaluated !== true) };
 }
 
@@ -89,7 +89,7 @@ function P99Latency({ id, name }: { readonly id: string; readonly name: string }
   return (
     <P99Cell problem={p99.isMissed ? problem : null}>
       <MetricLink metric={{ of: "journey", id, figure: "p99" }} label={`p99 latency of ${name}`} strong>
-        {p99.text}
+        {p99.text === "∞" ? <span className={styles["infinity"]}>∞</span> : p99.text}
       </MetricLink>
     </P99Cell>
   );
@@ -100,7 +100,7 @@ function SimulatedP99Latency({ journey }: { readonly journey: Journey }) {
   const isMissed = p99Ms !== null && p99Ms > (p99SloOf(journey) ?? Number.POSITIVE_INFINITY);
   return (
     <P99Cell problem={isMissed ? missedSloText : null}>
-      <MetricValue strong>{p99Ms === null ? NO_VALUE : formatStepDuration(p99Ms)}</MetricValue>
+      <MetricValue strong>{p99Ms === null ? NO_VALUE : formatCompactDuration(p99Ms)}</MetricValue>
     </P99Cell>
   );
 }

@@ -116,6 +116,7 @@ function EdgeBody({ record, route, selected }: EdgeBodyProps) {
       <g
         className={classNames(
           styles["edge"],
+          isOnJourney === true && styles["onJourney"],
           selected && styles["selected"],
           isInsertTarget && styles["dropTarget"],
           isDimmed && styles["dimmed"],

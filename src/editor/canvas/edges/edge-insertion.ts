@@ -5,6 +5,7 @@ import type { Command, Design, DesignNode, Position } from "#src/core/design/doc
 import type { Box } from "#src/core/design/geometry/box.ts";
 import { nextId } from "#src/core/design/ids.ts";
 import { nodeName } from "#src/core/design/names.ts";
+import { rowGap } from "#src/core/design/quick-layout.ts";
 import { isCallable } from "#src/editor/shared/node-creation.ts";
 import type { Routes } from "./edge-routes.ts";
 
@@ -46,8 +47,6 @@ export function findFreeCenterInColumn(others: readonly Box[], center: Position,
   if (below === undefined || above === undefined) return center;
   return below.y - center.y <= center.y - above.y ? below : above;
 }
-
-const rowGap = 38;
 
 function movePastOverlaps(
   others: readonly Box[],

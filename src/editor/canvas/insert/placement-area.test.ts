@@ -47,7 +47,7 @@ describe("placing the next node", () => {
 
   it("continues downward on a portrait canvas once names would become too small", () => {
     const boxes = addNodes(tablet, 6, (index) => index - 1);
-    expect(boxes.map(({ x, y }) => [x / 294, y / 114])).toEqual([
+    expect(boxes.map(({ x, y }) => [x / 294, y / 128])).toEqual([
       [0, 0],
       [1, 0],
       [2, 0],
@@ -58,7 +58,7 @@ describe("placing the next node", () => {
   });
 
   it("places the node below its caller if the positions to the right are taken", () => {
-    expect(addNodes(laptop, 5, () => 0).at(-1)).toMatchObject({ x: 0, y: 114 });
+    expect(addNodes(laptop, 5, () => 0).at(-1)).toMatchObject({ x: 0, y: 128 });
   });
 
   it("keeps the diagram narrow on a portrait canvas if one node calls many", () => {

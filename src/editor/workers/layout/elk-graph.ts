@@ -8,7 +8,7 @@ import { columnGapForLabels, containerPadding, nodeSize, type Placement } from "
 const columnGap = 100;
 const spacing: Readonly<Record<string, string>> = {
   "elk.layered.spacing.edgeNodeBetweenLayers": "24",
-  "elk.spacing.nodeNode": "32",
+  "elk.spacing.nodeNode": "52",
   "elk.spacing.edgeNode": "20",
   "elk.spacing.edgeEdge": "14",
 };
