@@ -19,6 +19,14 @@ test("wraps a longer label to two or three lines, and truncates the rest with an
   expect([start.length, rest.length, rest.endsWith("…")]).toEqual([24, 24, true]);
 });
 
+test("ends with abbreviated forms of the standard phrases", () => {
+  expect(linesOf("0.1% of requests").at(-1)).toEqual(["0.1%"]);
+  expect(linesOf("10 per request").at(-1)).toEqual(["×10"]);
+  const full = labelShapes("on cache miss").filter(({ isAbbreviated }) => !isAbbreviated);
+  expect(full.map(({ lines }) => lines.join(" "))).not.toContain("on miss");
+  expect(linesOf("on cache miss")).toContainEqual(["on miss"]);
+});
+
 test("prefers to break at a comma", () => {
   expect(linesOf("find the domain, on a miss")[0]).toEqual(["find the domain,", "on a miss"]);
 });

@@ -9,6 +9,7 @@ export interface LabelShape {
   readonly height: number;
   /** Scale factor relative to the base font size. */
   readonly scale: number;
+  readonly isAbbreviated?: boolean;
 }
 
 /** The padding includes the chip's border. */
@@ -25,9 +26,18 @@ export function labelScaleAt(unitsPerPixel: number): number {
 
 /**
  * Returns the ways to wrap a label, from widest to narrowest: one line if it's short, then balanced lines that break at
- * spaces.
+ * spaces. Abbreviated forms come last, for closely spaced components.
  */
 export function labelShapes(label: string, scale = 1): readonly LabelShape[] {
+  const short = label
+    .replace(/% of requests\b/, "%")
+    .replace(/([\d,.]+) per request\b/, "×$1")
+    .replace(/\bon cache (miss|hit)\b/, "on $1");
+  const abbreviated = short === label ? [] : wrappedShapes(short, scale);
+  return [...wrappedShapes(label, scale), ...abbreviated.map((shape) => ({ ...shape, isAbbreviated: true }))];
+}
+
+function wrappedShapes(label: string, scale: number): readonly LabelShape[] {
   // Use a nonbreaking space between a number and its unit, as in "2 retries".
   const text = label.replace(/(?<=\d) (?=\p{Letter})/gu, "\u00a0");
   const isLong = (lines: readonly string[]) => lines.some((line) => splitGraphemes(line).length > maxLineChars);

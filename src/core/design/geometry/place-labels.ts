@@ -6,6 +6,7 @@ import { type Area, BoxIndex, intersectsArea } from "./box-index.ts";
 export interface LabelSize {
   readonly width: number;
   readonly height: number;
+  readonly isAbbreviated?: boolean;
 }
 
 /** A label's position and chosen shape. */
@@ -26,6 +27,8 @@ const headLength = 12;
 const fractions = [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8, 0.1, 0.9] as const;
 /** Penalty for each narrower way to wrap the label, because fewer lines are easier to read. */
 const shapePenalty = 12;
+/** Penalty for abbreviating the text. It's lower than the penalty for a position next to the edge. */
+const abbreviationPenalty = 50;
 /** Penalty for covering another edge. It's high because the label would appear to belong to that edge. */
 const edgeOverlapPenalty = 200;
 /** Initial gap between an edge and a label placed next to it. */
@@ -95,6 +98,10 @@ export function placeLabels<Shape extends LabelSize>(
   return placements;
 }
 
+function shapeCost({ isAbbreviated = false }: LabelSize, index: number): number {
+  return shapePenalty * index + (isAbbreviated ? abbreviationPenalty : 0);
+}
+
 interface Segment {
   readonly from: Position;
   readonly to: Position;
@@ -130,7 +137,7 @@ function candidatesOnEdge<Shape extends LabelSize>(
       for (const along of [...fractions.map((fraction) => fraction * length), first, length - first]) {
         if (along < first || along > length - first) continue;
         // Prefer segments with more spare length, and positions near their center.
-        const cost = 300 / (length - needed) + 20 * Math.abs(along / length - 0.5) + shapePenalty * index;
+        const cost = 300 / (length - needed) + 20 * Math.abs(along / length - 0.5) + shapeCost(shape, index);
         found.push({ center: pointAlong(segment, along), shape, cost });
       }
     }
@@ -149,7 +156,7 @@ function candidatesOverArrowhead<Shape extends LabelSize>(
   const found = points.slice(1).flatMap((to, pointIndex) => {
     const from = points[pointIndex] ?? to;
     const center = { x: (from.x + to.x) / 2, y: (from.y + to.y) / 2 };
-    return shapes.map((shape, index) => ({ center, shape, cost: shapePenalty * index }));
+    return shapes.map((shape, index) => ({ center, shape, cost: shapeCost(shape, index) }));
   });
   return found.sort((first, second) => first.cost - second.cost);
 }
@@ -169,7 +176,7 @@ function candidatesNextToEdge<Shape extends LabelSize>(
         const { x, y } = pointAlong(segment, fraction * length);
         for (let count = 0; count < steps; count++) {
           const away = half + count * step;
-          const cost = 100 + 4 * count * step + 20 * Math.abs(fraction - 0.5) + shapePenalty * index;
+          const cost = 100 + 4 * count * step + 20 * Math.abs(fraction - 0.5) + shapeCost(shape, index);
           for (const by of [-away, away]) {
             found.push({ center: isHorizontal ? { x, y: y + by } : { x: x + by, y }, shape, cost });
           }

@@ -28,7 +28,8 @@ export function chipShapes(chipText: string, label: string, scale: number): read
     if (chip === undefined) return [];
     const width = Math.max(chip.width, below?.width ?? 0);
     const height = chip.height + (below === undefined ? 0 : chipGap * scale + below.height);
-    return { chip, lines: below?.lines ?? [], width, height, scale };
+    const isAbbreviated = chip.isAbbreviated === true || below?.isAbbreviated === true;
+    return { chip, lines: below?.lines ?? [], width, height, scale, isAbbreviated };
   });
 }
 

@@ -6,6 +6,7 @@ import { bottleneckOf } from "#src/core/metrics/headline-metrics.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { journeyHighlightSlice } from "#src/editor/shared/journey-highlight.ts";
+import { expandedNodeSlice } from "#src/editor/shared/shard-view.ts";
 import { playbackSlice } from "#src/editor/ui-store/playback.ts";
 import { defineSlice, uiStore } from "#src/editor/ui-store/ui-store.ts";
 import type { CanvasStore } from "../canvas-store.ts";
@@ -53,6 +54,7 @@ export function syncCardDecorations(canvas: CanvasStore, session: Session): () =
       if (state.size !== before.size) update();
     }),
     ui.subscribe(journeyHighlightSlice, update),
+    ui.subscribe(expandedNodeSlice, update),
     ui.subscribe(playbackSlice, (state, before) => {
       if (state.live !== before.live) update();
     }),
@@ -69,13 +71,16 @@ function collectDecorations(session: Session, size: ScreenSize): DecorationsByNo
   const { live } = uiStore(session).get(playbackSlice);
   const steps = uiStore(session).get(journeyHighlightSlice)?.path?.stepByNode;
   const bottleneck = live === null ? report && bottleneckOf(report) : live.bottleneck;
+  const expandedId = uiStore(session).get(expandedNodeSlice);
   const decorations = new Map<string, CardDecorations>();
   for (const node of state.design.nodes.values()) {
     const [metrics, liveNode] = [nodeReport(report, node.id), live?.nodes.get(node.id)];
     const status = liveNode === undefined ? stateOfEdgesInto(metrics) : liveStateOfEdgesInto(liveNode);
     const kind = catalog.get(node.kind);
     const sheets =
-      kind === undefined || status === "down" ? 0 : sheetCount(machineCount(node, kind, metrics?.instances));
+      kind === undefined || status === "down" || node.id === expandedId
+        ? 0
+        : sheetCount(machineCount(node, kind, metrics?.instances));
     const [hasStep, hasTag] = [steps?.has(node.id) === true, node.id === bottleneck || status !== "normal"];
     if (sheets > 0 || hasStep || hasTag) decorations.set(node.id, intern(sheets, hasStep, hasTag, size));
   }
