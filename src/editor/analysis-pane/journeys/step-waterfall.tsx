@@ -9,7 +9,7 @@ import {
 } from "#src/core/metrics/journey-steps.ts";
 import { formatPercent } from "#src/core/util/format.ts";
 import { useOutline } from "#src/editor/ui-store/canvas-slices.ts";
-import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { useSession } from "#src/editor/ui-store/use-session.ts";
 import { PaneLink } from "../pane-text.tsx";
 import styles from "./step-waterfall.module.css";
 
@@ -57,20 +57,13 @@ interface StepRowProps {
 }
 
 function StepRow({ step, totalMs, isSlowest }: StepRowProps) {
-  const session = useSessionCommands();
   const { nodeId, label, visits, addedMs, hiddenMs, startMs } = step;
   const name = useSession(({ design }) => nodeName(design, nodeId));
   const isOverloaded = useSession(({ nodeMetrics }) => addedMs === null && nodeMetrics.get(nodeId)?.saturated === true);
   const percentOf = (ms: number): string => `${(100 * ms) / totalMs}%`;
   const description = `${name}: ${describeStep(step)}${isSlowest ? ", the slowest step" : ""}`;
   return (
-    <button
-      type="button"
-      className={styles["step"]}
-      title={description}
-      data-slowest={isSlowest || undefined}
-      onClick={() => session.select([nodeId], [])}
-    >
+    <div className={styles["step"]} title={description} data-slowest={isSlowest || undefined}>
       <span className={styles["number"]}>{label}</span>{" "}
       <span className={styles["name"]}>
         <span translate="no">{name}</span>{" "}
@@ -93,6 +86,6 @@ function StepRow({ step, totalMs, isSlowest }: StepRowProps) {
       <span className={styles["latency"]} data-state={isOverloaded ? "over" : undefined}>
         {isOverloaded ? "Overloaded" : formatStepLatency(step)}
       </span>
-    </button>
+    </div>
   );
 }
