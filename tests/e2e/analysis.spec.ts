@@ -40,6 +40,8 @@ test("adding instances raises capacity and can be undone", { tag: "@quick" }, as
     await instances.press("Enter");
 
     await openSection(page, "Utilization by component");
+    // Redirect API is no longer among the busiest components.
+    await page.getByRole("button", { name: /^Show \d+ more$/ }).click();
     await expect.poll(() => readRate(page, "Redirect API", "capacity")).toBe(2 * before);
     await openTab(page, "Overview");
     await expect(bars.getByRole("listitem").first()).toContainText("Click counter");
@@ -189,13 +191,14 @@ test("a risk's fix can be undone, and an accepted risk stays accepted after a re
 
   await badge.click();
   await expect(timeoutRisk).toBeHidden();
-  const outageRisk = risks.getByRole("button", { name: /Link cache overloads/ });
+  const outageRisk = risks.getByRole("button", { name: /Losing all of Link cache overloads/ });
   // The risk's buttons are visible because clicking the badge expanded it.
   await risks.getByRole("button", { name: "Accept risk" }).click();
   await page.getByRole("textbox", { name: "Reason for accepting this risk" }).fill("The shards are resized in spring.");
   await page.getByRole("button", { name: "Accept", exact: true }).click();
   await expect(outageRisk).toBeHidden();
-  await expect(badge).toBeHidden();
+  // The cache's other risk is now its worst.
+  await expect(badge).toHaveAttribute("title", /medium/i);
   await expect(savedIndicator(page)).toBeVisible();
 
   await page.reload();

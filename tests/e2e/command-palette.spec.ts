@@ -53,12 +53,13 @@ test("Enter adds the first component search result, and dropping a connection on
     ["client", "Client"],
     ["cdn", "CDN"],
   ] as const) {
+    await page.getByRole("button", { name: "More components" }).click();
     await search.fill(query);
     await search.press("Enter");
     await page.keyboard.press("Enter");
     await expect(componentNode(page, name)).toBeFocused();
   }
-  await expect(search).toHaveValue("cdn");
+  await expect(search).toBeHidden();
 
   const cdn = await boxOf(componentNode(page, "CDN"));
   await componentNode(page, "CDN").locator('[data-side="bottom"]').hover();

@@ -32,7 +32,7 @@ export const standardTerms: readonly { readonly id: string; readonly synonyms: s
   {
     id: "pane-capacity",
     synonyms:
-      "utilization, headroom, saturation, saturated, overload, overloaded, CPU, CPU usage, usage, spare capacity, queueing delay, queue depth, hot spot, instance count, busy, contention, resource usage, overutilized, underutilized, idle, queue time",
+      "utilization, headroom, saturation, saturated, overload, overloaded, CPU, CPU usage, usage, spare capacity, over capacity, queueing delay, queue depth, hot spot, instance count, busy, contention, resource usage, overutilized, underutilized, idle, queue time",
   },
   {
     id: "plan-capacity",
