@@ -38,7 +38,7 @@ test("on a first visit, one click opens an analyzed design, which is unchanged a
   await expect(metricTile(page, "Availability")).toContainText(/99[.\d]*%/);
   await expect(metricTile(page, "Monthly cost")).toContainText(/\$\d/);
   await expect(paneSection(page, "Bottlenecks").getByText("Redirect API", { exact: true })).toBeInViewport();
-  await expect(componentNode(page, "Redirect API").getByText("Bottleneck")).toBeVisible();
+  await expect(componentNode(page, "Redirect API").getByText("Bottleneck", { exact: true })).toBeVisible();
   await expect(page.getByText(/steps add up to/)).toBeVisible();
   await expect(savedIndicator(page)).toBeVisible();
   await expect(page).toHaveTitle("URL shortener – Plimsoll");

@@ -18,7 +18,8 @@ const maxTabStops = 160;
 test("a user can open a template, scale its bottleneck, and export it with only the keyboard", async ({ page }) => {
   await page.goto("/");
   await expect(page.getByRole("button", { name: /^URL shortener/ })).toBeVisible();
-  await tabTo(page, page.getByRole("button", { name: /^URL shortener/ }));
+  await tabTo(page, page.getByRole("button", { name: /^Blank canvas/ }));
+  await page.keyboard.press("ArrowRight");
   await page.keyboard.press("Enter");
   await expect(designName(page)).toHaveValue("URL shortener");
   await expect.poll(() => utilization(page, "Redirect API")).toBeGreaterThan(0);

@@ -59,7 +59,7 @@ test("touch input can drag in a component, show its metrics, and open an analysi
   await expect(toolbar).toContainText(/Utilization54%/u);
   await page.getByRole("navigation", { name: "Analysis tabs" }).getByRole("button", { name: "Cost" }).tap();
   const cost = page.getByRole("tabpanel", { name: "Cost" });
-  await expect(cost.getByRole("heading", { name: /\/month$/ })).toBeInViewport();
+  await expect(cost.getByText(/\$[\d,]+/).first()).toBeInViewport();
   await expect(componentNode(page, "Browsers")).toBeInViewport();
   await page.getByRole("button", { name: "Close analysis pane" }).tap();
   await expect(cost).toHaveCount(0);
