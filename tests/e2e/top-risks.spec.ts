@@ -53,6 +53,7 @@ test("a cache that shields its database can be simulated, fixed, and accepted as
 
   await card.getByRole("button", { name: "Simulate outage" }).click();
   await expect(card).toContainText("Simulating now");
+  await expect(card).toContainText("Redis is up", { timeout: 45_000 });
   await expect(card).toContainText("Redis goes down 0% hit rate", { timeout: 45_000 });
   await card.getByRole("button", { name: "Simulate with fix" }).click();
   await expect(card).toContainText("Simulating with fix");

@@ -8,7 +8,7 @@ import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import { applyFix } from "#src/core/findings/apply-fix.ts";
 import { assessFix } from "#src/core/findings/assess-fix.ts";
 import { predictedImpactChain } from "#src/core/findings/impact-chain.ts";
-import { listMetricChanges } from "#src/core/findings/metric-changes.ts";
+import { listMetricChanges, riskCountChange } from "#src/core/findings/metric-changes.ts";
 import { openHints, openRisks, openRisksOf, riskSections } from "#src/core/findings/open-risks.ts";
 import { failureAfterFix, failureOf } from "#src/core/findings/risk-failure.ts";
 import { summarizeRisk } from "#src/core/findings/risk-summary.ts";
@@ -45,7 +45,7 @@ function withFix(before: ReturnType<typeof analyze>, risk: Risk | undefined) {
   if (risk?.fix == null) throw new Error("The risk has no fix.");
   const after = analyze(unwrap(applyFix(before.design, { fix: risk.fix, kinds: kindDirectory })));
   const change = { before: before.report, after: after.report };
-  const rows = listMetricChanges(before.design, risk, change);
+  const rows = [...listMetricChanges(before.design, risk, change), ...riskCountChange(change)];
   return { after, risk, fix: risk.fix, outcome: assessFix(before.design, risk, change).outcome, rows };
 }
 
@@ -130,7 +130,7 @@ it("lists a cache whose outage overloads the database, and resolves it with a re
   ]);
   expect(outcome).toBe("resolves");
   expect(after.singlePoints.map(({ at }) => at[0])).toEqual(["postgresql"]);
-  expect(rows).toContainEqual({ name: "Single points of failure", before: "2", after: "1", isBetter: true });
+  expect(rows.at(-1)).toMatchObject({ name: "Single points of failure", before: "2", after: "1", isBetter: true });
   const failure = failureOf(risk);
   expect(failure).toEqual({ type: "down", target: "redis" });
   expect(failure && failureAfterFix(failure, fix)).toEqual({ type: "down", target: "redis", amount: 1 });
@@ -144,6 +144,22 @@ it("lists an overload in its own section, and previews the utilization and throu
     "Max throughput: 4,000 req/s to 30,000 req/s",
   ]);
   expect(after.overloads).toEqual([]);
+});
+
+it("offers to spread the keys of a hot shard, also if its replicas are overloaded", () => {
+  const { design } = sketch("users 200k/s -> api -> postgres (8 shards)");
+  const settings = { hotShardShare: 0.4, replicasPerShard: 2, readFrom: "replicas" };
+  const edit = { nodeSettings: { postgresql: settings } };
+  const before = analyze(unwrap(applyFix(design, { fix: { title: "Skew", edit }, kinds: kindDirectory })));
+  expect(titles(before.overloads)).toEqual([expect.stringMatching(/^PostgreSQL replicas (are|may be) overloaded/)]);
+  for (const risk of [before.overloads[0], before.risks.find(({ rule }) => rule === "structure.hot-shard")]) {
+    const { fix, outcome, after } = withFix(before, risk);
+    expect([fix.title, outcome, after.overloads]).toEqual([
+      expect.stringMatching(/^Spread keys evenly/),
+      "resolves",
+      [],
+    ]);
+  }
 });
 
 it("reports a queue with no consumer first, and adds a worker to fix it", () => {

@@ -4,6 +4,7 @@ import { ownerId } from "#src/core/design/replica-set-id.ts";
 import type { LiveNode, LiveState } from "#src/core/metrics/simulation/live-state.ts";
 import type { LiveJourney } from "#src/core/metrics/simulation/live-traffic.ts";
 import type { AnalysisReport, Risk } from "#src/core/results/analysis-report.ts";
+import type { OutageImpact } from "#src/core/results/finding.ts";
 import { formatCount, formatPercent, formatRateOf, formatUtilization } from "#src/core/util/format.ts";
 import { itemById } from "./evaluation/item-by-id.ts";
 import { isOverload } from "./open-risks.ts";
@@ -19,18 +20,21 @@ export interface ImpactStep {
   readonly isBad: boolean;
 }
 
+type OutageSteps = Pick<OutageImpact, "journeys" | "overloaded">;
+
 const maxNodes = 2;
 const maxJourneys = 4;
 
-/** Returns the chain of a single point of failure or an overload. Other risks have none. */
+/** Returns the chain of a single point of failure, a cache outage, or an overload. Other risks have none. */
 export function predictedImpactChain(design: Design, report: AnalysisReport, risk: Risk): readonly ImpactStep[] {
-  const { singlePointOfFailure: outage } = risk;
+  const outage = outageOf(risk);
   const failure = failureOf(risk);
-  if (outage === undefined || failure === null) return isOverload(risk) ? overloadChain(design, report, risk) : [];
-  const isWhole = outage.unit === "component";
+  if (outage === null || failure === null) return isOverload(risk) ? overloadChain(design, report, risk) : [];
+  const isWhole = failure.amount === undefined;
   const isCache = itemById(report.nodes, failure.target ?? "")?.cache !== undefined;
+  const value = isWhole ? (isCache ? "0% hit rate" : formatRateOf(0)) : "";
   return [
-    failureStep(design, risk, failure, isWhole ? (isCache ? "0% hit rate" : "Down") : "1 down", true),
+    failureStep(design, failure, isWhole ? "goes down" : describePartialFailure(risk, 1), value, true),
     ...outage.overloaded
       .slice(0, maxNodes)
       .map(({ id, arrivalsPerSecond, utilization }) => loadStep(design, id, arrivalsPerSecond, utilization)),
@@ -40,9 +44,22 @@ export function predictedImpactChain(design: Design, report: AnalysisReport, ris
   ];
 }
 
-function overloadChain(design: Design, report: AnalysisReport, { at: [id = ""] }: Risk): readonly ImpactStep[] {
+function outageOf({ rule, nodes: [, id], evidence, singlePointOfFailure }: Risk): OutageSteps | null {
+  if (singlePointOfFailure !== undefined) return singlePointOfFailure;
+  if (rule !== "cache.down" || id === undefined) return null;
+  const [arrivalsPerSecond, utilization] = [evidence["arrivalsWithoutPerSecond"], evidence["utilizationWithout"]];
+  return {
+    journeys: [],
+    overloaded: [{ id, arrivalsPerSecond: Number(arrivalsPerSecond), utilization: Number(utilization) }],
+  };
+}
+
+function overloadChain(design: Design, report: AnalysisReport, risk: Risk): readonly ImpactStep[] {
+  const [id = ""] = risk.at;
   const node = itemById(report.nodes, id);
-  if (node === undefined || node.offeredUtilization < 1) return [];
+  // Behind another bottleneck, the risk's text has the full demand, and these metrics would contradict it.
+  const minUtilization = Math.max(1, 0.95 * Number(risk.evidence["overloadFactor"] ?? 1));
+  if (node === undefined || node.offeredUtilization < minUtilization) return [];
   const journeys = report.journeys.flatMap((journey) => {
     const { offeredPerSecond, completedPerSecond, breakdown } = journey;
     const unserved = 1 - (completedPerSecond ?? 0) / offeredPerSecond;
@@ -67,10 +84,8 @@ export function liveImpactChain(
     ...(outage?.journeys.map(({ id }) => id) ?? []),
     ...[...live.journeys].flatMap(([id, { status }]) => (outage === undefined || status !== "ok" ? id : [])),
   ]);
-  const subject = live.nodes.get(ownerId(failure.target ?? ""));
-  const isFailing = subject !== undefined && (subject.isDown || subject.instancesDown > 0);
   return [
-    failureStep(design, risk, failure, formatLiveState(subject), isFailing),
+    liveFailureStep(design, risk, failure, live.nodes.get(ownerId(failure.target ?? ""))),
     ...loaded.slice(0, maxNodes).flatMap((id) => {
       const node = live.nodes.get(id);
       return node === undefined ? [] : loadStep(design, id, node.arrivalsPerSecond, node.offeredUtilization ?? 0);
@@ -84,11 +99,19 @@ export function liveImpactChain(
   ];
 }
 
-function formatLiveState(node: LiveNode | undefined): string {
-  if (node === undefined) return "";
-  if (node.hitRatio !== null) return `${formatPercent(node.hitRatio, { digits: 2 })} hit rate`;
-  if (node.isDown) return "Down";
-  return node.instancesDown > 0 ? `${formatCount(node.instancesDown)} down` : "Up";
+function liveFailureStep(design: Design, risk: Risk, failure: ScenarioEffect, node: LiveNode | undefined): ImpactStep {
+  const { isDown = false, instancesDown = 0, hitRatio = null, arrivalsPerSecond = 0 } = node ?? {};
+  const value =
+    hitRatio === null
+      ? formatRateOf(isDown ? 0 : arrivalsPerSecond)
+      : `${formatPercent(hitRatio, { digits: 2 })} hit rate`;
+  const state = isDown ? "goes down" : instancesDown > 0 ? describePartialFailure(risk, instancesDown) : "is up";
+  return failureStep(design, failure, state, value, isDown);
+}
+
+function describePartialFailure({ singlePointOfFailure }: Risk, instances: number): string {
+  if (instances > 1) return `loses ${formatCount(instances)} instances`;
+  return singlePointOfFailure?.unit === "shard" ? "loses a shard" : "loses an instance";
 }
 
 function formatLiveErrors({ status, errorRate, successRate }: LiveJourney): string {
@@ -99,13 +122,15 @@ function formatLiveErrors({ status, errorRate, successRate }: LiveJourney): stri
 
 const formatErrors = (errorRate: number): string => `${formatPercent(errorRate, { digits: 2 })} errors`;
 
-function failureStep(design: Design, risk: Risk, failure: ScenarioEffect, value: string, isBad: boolean): ImpactStep {
-  const { type, target = "", amount } = failure;
-  const name = nodeName(design, target);
-  const unit = risk.singlePointOfFailure?.unit === "shard" ? "a shard" : amount === 1 ? "an instance" : "instances";
-  const text =
-    type === "cold" ? `${name} is flushed` : `${name} ${amount === undefined ? "goes down" : `loses ${unit}`}`;
-  return { key: "failure", nodeId: target, text, value, isBad };
+function failureStep(
+  design: Design,
+  failure: ScenarioEffect,
+  state: string,
+  value: string,
+  isBad: boolean,
+): ImpactStep {
+  const { target = "" } = failure;
+  return { key: "failure", nodeId: target, text: `${nodeName(design, target)} ${state}`, value, isBad };
 }
 
 function loadStep(design: Design, id: string, arrivalsPerSecond: number, utilization: number): ImpactStep {

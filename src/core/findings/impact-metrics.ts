@@ -129,6 +129,7 @@ const rulesByMetric: readonly (readonly [ImpactMetric, readonly string[]])[] = [
       "load-balancer.tls-overload",
       "node.above-safe-line",
       "queue.consumer-lag",
+      "structure.hot-shard",
       "structure.push-overload",
       "structure.saturated",
       "structure.survivors-overloaded",

@@ -75,12 +75,18 @@ export function listMetricChanges(design: Design, risk: Risk, change: ReportChan
     ...compareReports(maxThroughput, maxThroughputOf),
     ...journeyMetrics.flatMap((metric) => journeyChanges(design, metric, change)),
     ...compareReports({ name: "Monthly cost", format: formatMoney }, ({ cost }) => cost.monthlyTotal),
-    ...compareReports(
-      { name: "Single points of failure", format: formatCount },
-      ({ risks }) => riskSections(openRisks(risks)).singlePoints.length,
-    ),
-    ...compareReports({ name: "Risks", format: formatCount }, ({ risks }) => openRisks(risks).length),
-  ].map(({ size: _size, ...row }) => row);
+  ];
+}
+
+/** Returns the change in the risk count. If a lesser risk replaces a single point of failure, it counts those. */
+export function riskCountChange({ before, after }: ReportChange): readonly MetricChange[] {
+  const [from, to] = [openRisks(before.risks), openRisks(after.risks)];
+  if (from.length !== to.length) return compare({ name: "Risks", format: formatCount }, from.length, to.length);
+  return compare(
+    { name: "Single points of failure", format: formatCount },
+    riskSections(from).singlePoints.length,
+    riskSections(to).singlePoints.length,
+  );
 }
 
 /** Returns the downtime after one failure of the risk's data store, or null if the risk isn't about one. */

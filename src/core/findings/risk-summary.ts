@@ -33,7 +33,8 @@ const summaries: Readonly<Record<string, (read: EvidenceReader) => string | null
   "structure.calls-in-turn": () => "Every delay is multiplied by the call count",
   "structure.data-dies-with-instance": () => "No other copy of the data exists",
   "structure.dual-write": () => "A failed write isn't rolled back in the other",
-  "structure.hot-shard": (read) => `It gets ${formatMultiple(read("hottestOverMean"))} the mean load of a shard`,
+  "structure.hot-shard": (read) =>
+    `It runs at ${formatPercent(read("hottestUtilization"), { digits: 2 })}, ${formatMultiple(read("hottestOverMean"))} the mean of all shards`,
   "structure.local-files": () => "Reads that reach another instance fail",
   "structure.low-hit-ratio": () => "Most reads still go to the origin",
   "structure.no-circuit-breaker": () => "Requests pile up if a dependency hangs",

@@ -77,7 +77,7 @@ export function RiskCard({ risk, onCollapse }: RiskCardProps) {
         {risk.fix === null ? (
           <RiskAdvice risk={risk}>{secondaryAction}</RiskAdvice>
         ) : (
-          <RiskFix risk={risk} fix={risk.fix} canSimulate={!isCompact} onApplied={onResolved}>
+          <RiskFix risk={risk} fix={risk.fix} isCompact={isCompact} onApplied={onResolved}>
             {secondaryAction}
           </RiskFix>
         )}

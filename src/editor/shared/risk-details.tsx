@@ -26,7 +26,7 @@ function Content({ risk }: { readonly risk: Risk }) {
   const design = useSession((state) => state.design);
   const node = design.nodes.get(risk.nodes[0] ?? "");
   const paragraphs: readonly (readonly [label: string, text: string])[] = [
-    ["Impact", `${risk.singlePointOfFailure === undefined ? "" : `${risk.impact} `}${formatBudgetUse(risk, design)}.`],
+    ["Impact", `${failureOf(risk) === null ? "" : `${risk.impact} `}${formatBudgetUse(risk, design)}.`],
     ["Detection", risk.detection],
     ["Response", risk.response],
     ["Prevention", risk.fix === null ? "" : risk.prevention],

@@ -5,7 +5,12 @@ import { findingKey } from "#src/core/design/accepted-findings.ts";
 import { applyFix } from "#src/core/findings/apply-fix.ts";
 import { assessFix } from "#src/core/findings/assess-fix.ts";
 import type { FixEffect } from "#src/core/findings/fix-effect.ts";
-import { listMetricChanges, type MetricChange, recoveryMsOf } from "#src/core/findings/metric-changes.ts";
+import {
+  listMetricChanges,
+  type MetricChange,
+  recoveryMsOf,
+  riskCountChange,
+} from "#src/core/findings/metric-changes.ts";
 import { isOverload } from "#src/core/findings/open-risks.ts";
 import { failureAfterFix, failureOf } from "#src/core/findings/risk-failure.ts";
 import type { Risk } from "#src/core/results/analysis-report.ts";
@@ -23,14 +28,15 @@ import { useFixEffect } from "./use-fix-effect.ts";
 interface RiskFixProps {
   readonly risk: Risk;
   readonly fix: Fix;
-  readonly canSimulate: boolean;
+  /** A compact fix has no risk count and no simulation. */
+  readonly isCompact: boolean;
   readonly onApplied: () => void;
   /** An action at the end of the button row. */
   readonly children: ReactNode;
 }
 
 /** Shows a fix with the metrics before and after it. It can be applied only after the analysis has verified it. */
-export function RiskFix({ risk, fix, canSimulate, onApplied, children }: RiskFixProps) {
+export function RiskFix({ risk, fix, isCompact, onApplied, children }: RiskFixProps) {
   const session = useSessionCommands();
   const isReadOnly = useIsReadOnly();
   const showToast = useToast();
@@ -73,7 +79,7 @@ export function RiskFix({ risk, fix, canSimulate, onApplied, children }: RiskFix
           <Skeleton lines={3} />
         ) : (
           <>
-            <MetricChanges changes={preview.changes} />
+            <MetricChanges changes={isCompact ? preview.changes : [...preview.changes, ...riskCountChange(effect)]} />
             {preview.assessment.outcome === "mitigates" ? (
               <p className={styles["note"]}>The risk remains. {preview.assessment.explanation}</p>
             ) : null}
@@ -87,7 +93,7 @@ export function RiskFix({ risk, fix, canSimulate, onApplied, children }: RiskFix
             Apply fix
           </Button>
         )}
-        {canSimulate && (failure !== null || isOverload(risk)) ? (
+        {!isCompact && (failure !== null || isOverload(risk)) ? (
           <Button size="small" onClick={simulateWithFix}>
             Simulate with fix
           </Button>

@@ -39,12 +39,15 @@ export function RiskImpact({ risk, failure, simulation }: RiskImpactProps) {
   const live = useUi(playbackSlice, (state) => (simulation === null ? null : state.live));
   const status = useRef<HTMLDivElement>(null);
   useOutline(simulation === null ? risk.nodes : undefined);
+  const predicted = report === null ? [] : predictedImpactChain(design, report, risk);
   const steps =
-    live !== null && failure !== null
-      ? liveImpactChain(design, risk, failure, live)
-      : report === null
-        ? []
-        : predictedImpactChain(design, report, risk);
+    simulation === null || failure === null
+      ? predicted
+      : live === null || live.pointIndex < 0
+        ? predicted.map((step) => ({ ...step, value: "" }))
+        : liveImpactChain(design, risk, failure, live);
+  // The chain of an outage says the same as its text, which is then under the details.
+  const showsText = failure === null || predicted.length === 0;
   function start(effect: ScenarioEffect): void {
     // The button is about to disappear.
     status.current?.focus();
@@ -52,7 +55,7 @@ export function RiskImpact({ risk, failure, simulation }: RiskImpactProps) {
   }
   return (
     <div className={styles["impact"]}>
-      {risk.singlePointOfFailure === undefined ? <p className={styles["note"]}>{isolateRtl(risk.impact)}</p> : null}
+      {showsText ? <p className={styles["note"]}>{isolateRtl(risk.impact)}</p> : null}
       {failure === null ? null : (
         <div ref={status} className={styles["status"]} tabIndex={-1} data-simulation={simulation ?? undefined}>
           {simulation === null ? (

@@ -1,5 +1,5 @@
 import { findingKey } from "#src/core/design/accepted-findings.ts";
-import { openRisks, openRisksOf } from "#src/core/findings/open-risks.ts";
+import { isOverload, openRisks, openRisksOf } from "#src/core/findings/open-risks.ts";
 import type { Risk } from "#src/core/results/analysis-report.ts";
 import type { SessionState } from "#src/editor/session/session.ts";
 import { defineSlice, uiStore, useUi } from "#src/editor/ui-store/ui-store.ts";
@@ -23,7 +23,9 @@ export const findingsSlice = defineSlice<readonly Risk[]>((session) => {
     const found = new Set(findingsOf(state).map(findingKey));
     const unchecked = uiStore(session)
       .get(findingsSlice)
-      .filter((risk) => !found.has(findingKey(risk)) && risk.nodes.every((id) => state.design.nodes.has(id)));
+      .filter((risk) => !found.has(findingKey(risk)) && risk.nodes.every((id) => state.design.nodes.has(id)))
+      // Overloads are known immediately, so a missing one is resolved.
+      .filter((risk) => !isOverload(risk));
     show([...findingsOf(state), ...unchecked]);
   }
   session.store.subscribe((state, previous) => {

@@ -4,12 +4,14 @@ import type { Finding } from "#src/core/component-api/rules/failure-rule.ts";
 import { addInstancesFix } from "#src/core/component-api/rules/fixes.ts";
 import { isCappedByTimeouts, upstreamNodes } from "#src/core/component-api/rules/node-queries.ts";
 import type { DesignFacts } from "#src/core/component-api/rules/rule-facts.ts";
+import { hotShardAdvice } from "#src/core/planning/instances/scalable-nodes.ts";
 import { type AnalysisReport, type NodeReport, utilizationTarget } from "#src/core/results/analysis-report.ts";
 import { formatCount, formatDurationMs, formatMultiple, formatPercent, formatRateOf } from "#src/core/util/format.ts";
 import { formatLimit } from "#src/core/util/format-limit.ts";
 import { itemById } from "../evaluation/item-by-id.ts";
 import type { StructuralFinding, StructuralRule } from "../evaluation/structural-rule.ts";
 import { formatNameList, formatQuantity, numericSetting } from "./rule-helpers.ts";
+import { spreadKeysFix } from "./spread-keys-fix.ts";
 
 /**
  * Whether arrivals exceed throughput. A saturated node behind an upstream bottleneck can run at exactly its capacity.
@@ -64,6 +66,7 @@ function describeCapacityFix(design: DesignFacts, node: NodeReport): string {
   // A node that isn't a component is a machine that several components share.
   if (component === undefined)
     return `Use ${formatMultiple(factor)} the cores to ${goal}, or move a component to another machine.`;
+  if (spreadKeysFix(design, node.id) !== null) return hotShardAdvice;
   if (component.role === "replica")
     return node.instancesNeeded === null
       ? "Every replica applies every write, so more replicas don't help. Use a larger machine or more shards."
@@ -79,7 +82,7 @@ function describeCapacityFix(design: DesignFacts, node: NodeReport): string {
 function moreInstances(design: DesignFacts, { id }: NodeReport): Pick<Finding, "fix"> {
   const component = design.nodes.find((candidate) => candidate.id === id);
   if (component === undefined) return {};
-  const fix = scaleOutFix(component);
+  const fix = spreadKeysFix(design, id) ?? scaleOutFix(component);
   return fix === null ? addInstancesFix(component) : { fix };
 }
 

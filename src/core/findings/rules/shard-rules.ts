@@ -2,6 +2,7 @@ import { hotShardFactor } from "#src/core/compile/results/hot-shards.ts";
 import { minutesAboveLoad } from "#src/core/component-api/rules/failure-impact.ts";
 import { defaultRequirements } from "#src/core/design/requirements.ts";
 import { hotShardAdvice } from "#src/core/planning/instances/scalable-nodes.ts";
+import type { Fix } from "#src/core/results/finding.ts";
 import {
   formatBytes,
   formatCount,
@@ -12,6 +13,7 @@ import {
 } from "#src/core/util/format.ts";
 import type { StructuralRule, StructureContext } from "../evaluation/structural-rule.ts";
 import { numericSetting } from "./rule-helpers.ts";
+import { spreadKeysFix } from "./spread-keys-fix.ts";
 
 type Sharding = StructureContext["report"]["data"]["sharding"][number];
 
@@ -25,13 +27,15 @@ const alwaysHotFactor = 2;
 /** Estimate: shards are added once a year, and rebalancing takes an hour. */
 const rebalanceMinutesPerYear = 60;
 
+const optionalFix = (fix: Fix | null): { readonly fix?: Fix } => (fix === null ? {} : { fix });
+
 const hotShard: StructuralRule = {
   id: "structure.hot-shard",
   title: "Hot shard",
   waitsForReview: true,
   firesWhen: "The busiest shard has 2× the mean load, or 1.25× the mean at 80% utilization or more.",
   source: "DeCandia et al. 2007, Dynamo (SOSP): load under skewed keys.",
-  check: ({ report, nameOf }) =>
+  check: ({ design, report, nameOf }) =>
     report.data.sharding
       .filter(
         ({ hottestUtilization: utilization, hottestOverMean: factor }) =>
@@ -49,6 +53,7 @@ const hotShard: StructuralRule = {
         detection: `Any shard exceeds ${formatPercent(hotUtilization)} utilization for five minutes.`,
         response: "Move some of its keys to a new shard.",
         prevention: hotShardAdvice,
+        ...optionalFix(spreadKeysFix(design, node)),
       })),
 };
 

@@ -11,7 +11,7 @@ import { PaneSection } from "../pane-section.tsx";
 import { AvailabilityDetails } from "./availability-details.tsx";
 import styles from "./risks-tab.module.css";
 
-const formatMinutes = (minutes: number): string => formatDurationMs(minutes * 60_000);
+const formatMinutes = (minutes: number): string => formatDurationMs(minutes * 60_000, { digits: 2 });
 
 /** Shows the time in which at least one journey is down, split by cause. It doesn't depend on the load. */
 export function AvailabilitySection() {

@@ -46,7 +46,9 @@ function Hints() {
       {openHints(useUi(findingsSlice)).map(({ rule, title, impact, prevention, missing }) => (
         <li key={rule}>
           <b>{title}</b>
-          <PaneNote>{isolateRtl(missing.length > 0 ? impact : `${impact} ${prevention}`)}</PaneNote>
+          <PaneNote>
+            {isolateRtl(missing.length > 0 ? impact.slice(impact.indexOf(". ") + 2) : `${impact} ${prevention}`)}
+          </PaneNote>
           <RiskMissingSettings missing={missing} />
         </li>
       ))}

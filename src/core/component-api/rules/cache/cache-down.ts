@@ -63,7 +63,7 @@ export const cacheDownRule: FailureRule<CacheReliabilitySettings> = {
       impact: `Load on ${worst.node.name} would rise from ${formatRateOf(worst.node.metrics.arrivalsPerSecond)} to ${formatRateOf(arrivalsPerSecond)}, or ${formatMultiple(offeredUtilization)} its capacity. ${joinWithAnd(names)} would fail.`,
       detection: `${node.name} hit ratio below ${formatPercent(cache.hitRatio)}, and rising utilization on ${worst.node.name}.`,
       response: "Rate limit incoming traffic while the cache warms up.",
-      prevention: `Replicate the cache, or size ${worst.node.name} for ${formatRateOf(arrivalsPerSecond)}.`,
+      prevention: `${node.metrics.units > 1 ? "Shed load while the cache is down" : "Replicate the cache"}, or size ${worst.node.name} for ${formatRateOf(arrivalsPerSecond)}.`,
     };
   },
 };

@@ -1,0 +1,20 @@
+import type { DesignFacts } from "#src/core/component-api/rules/rule-facts.ts";
+import { ownerId } from "#src/core/design/replica-set-id.ts";
+import type { Fix } from "#src/core/results/finding.ts";
+import { itemById } from "../evaluation/item-by-id.ts";
+import { numericSetting } from "./rule-helpers.ts";
+
+/**
+ * Returns the fix for a database, or its replicas, whose busiest shard gets a fixed percentage of the traffic. More
+ * shards can't lower that percentage. Returns null if the traffic is even.
+ */
+export function spreadKeysFix(design: DesignFacts, id: string): Fix | null {
+  const database = itemById(design.nodes, ownerId(id));
+  if (database === undefined) return null;
+  const shards = numericSetting(database, "shards") ?? 1;
+  if (shards * (numericSetting(database, "hotShardShare") ?? 0) <= 1) return null;
+  return {
+    title: "Spread keys evenly with another shard key",
+    edit: { nodeSettings: { [database.id]: { hotShardShare: null } } },
+  };
+}
