@@ -51,7 +51,10 @@ const inputs: ReadonlySet<string> = new Set(Object.keys(nonMetrics));
  * Report fields that aren't metrics. A risk's evidence repeats other metrics, and its weight is only for sorting. The
  * typical error is part of every explanation.
  */
-const ignoredPaths = [/^risks\[\]\.(evidence\.|budgetShare$|fix\.)/, /(^|\.)exactness\.typicalErrorPercent$/];
+const ignoredPaths = [
+  /^risks\[\]\.(evidence\.|budgetShare$|fix\.|singlePointOfFailure\.)/,
+  /(^|\.)exactness\.typicalErrorPercent$/,
+];
 
 /** The units that a field name allows. The first match applies. */
 const unitsByName: readonly (readonly [RegExp, readonly MetricUnit[]])[] = [

@@ -46,7 +46,9 @@ export function findingToRisk(
     // Report a replica set under its database, because the canvas shows them as one node.
     nodes: [...new Set(nodes.map(ownerId))],
     edges: (finding.edges ?? []).filter((id) => !isDerivedId(id)),
-    title: isDerivedId(nodes[0] ?? "") ? title.replace(" replicas is ", " replicas are ") : title,
+    title: isDerivedId(nodes[0] ?? "")
+      ? title.replace(" replicas is ", " replicas are ").replace(" replicas gets ", " replicas get ")
+      : title,
     evidence: { ...finding.evidence, ...(overload && Number.isFinite(overload.overloadFactor) && overload) },
     impact,
     detection: finding.detection,

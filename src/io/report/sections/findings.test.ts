@@ -43,12 +43,13 @@ function reportOf(design: Design) {
   return fullReportAt(prepared.value, catalog, 1);
 }
 
-test("the report groups risks by rule, names the fix, and lists accepted risks separately", () => {
+test("the report lists risks by section, names the fix, and lists accepted risks separately", () => {
   const design = read(designFile(90));
   const risks = reportOf(design).risks.filter(({ rule }) => rule === "node.above-safe-line");
   expect(risks.map(({ at }) => at)).toEqual([["first"], ["second"]]);
   const text = markdownOf(findingAppendix(contextOf(design)));
-  expect(text).toContain("### High utilization (2 risks)\n\n- **High: first is above");
+  expect(text).toContain("### Single points of failure (2)\n\n- **Medium: first outage fails all requests");
+  expect(text).toMatch(/### Other risks \(\d\)\n\n- \*\*High: first is above/);
   expect(text).toContain("Fix: Run 2 instances of first");
   expect(decisionSection(contextOf(design))).toEqual([]);
 
