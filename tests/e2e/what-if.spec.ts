@@ -1,4 +1,4 @@
-import { openSection, paneSection } from "./support/analysis-pane.ts";
+import { inspectorPane, openSection, paneSection } from "./support/analysis-pane.ts";
 import { componentNode, openTemplate, utilization } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 
@@ -28,6 +28,7 @@ test("the failure drill shows the computed answer, accepts the user's own, and h
 }) => {
   await openTemplate(page);
   await componentNode(page, "Links 1 of 4").click();
+  await inspectorPane(page).getByRole("button", { name: "Rationale", exact: true }).click();
   await page.getByRole("button", { name: "Open failure drill" }).click();
   const drill = page.getByRole("dialog", { name: "Failure drill" });
   await expect(drill.getByRole("heading", { name: "1 instance of Links 1 of 4 fails" })).toBeVisible({

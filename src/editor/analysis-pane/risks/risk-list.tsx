@@ -46,9 +46,13 @@ const RiskListItem = memo(function RiskListItem({ risk }: { readonly risk: Risk 
   const isExpanded = toggle?.isExpanded === true;
   useEffect(() => {
     if (toggle === null || handledToggles.has(toggle)) return;
-    handledToggles.add(toggle);
-    item.current?.querySelector("button")?.focus({ preventScroll: true });
-    item.current?.scrollIntoView({ block: "nearest" });
+    // Wait until the tab is visible, because a hidden element can't take the focus.
+    const frame = requestAnimationFrame(() => {
+      handledToggles.add(toggle);
+      item.current?.querySelector("button")?.focus({ preventScroll: true });
+      item.current?.scrollIntoView({ block: "nearest" });
+    });
+    return () => cancelAnimationFrame(frame);
   }, [toggle]);
   const onToggle = (): void => uiStore(session).set(toggledRiskSlice, { key, isExpanded: !isExpanded });
   return (
