@@ -32,11 +32,13 @@ test("a capacity plan explains each instance count and applies in one undo step"
 
   await dialog.getByRole("button", { name: /^Apply \d+ changes$/ }).click();
   await expect(dialog).toHaveCount(0);
-  await expect(componentNode(page, "Redirect API")).toHaveAccessibleName(new RegExp(`service, ${countWithHeadroom} ×`));
-  await expect(componentNode(page, "Create API")).not.toHaveAccessibleName(/service, 2 ×/);
+  await expect(componentNode(page, "Redirect API")).toHaveAccessibleName(
+    new RegExp(`service, ${countWithHeadroom} instances`),
+  );
+  await expect(componentNode(page, "Create API")).not.toHaveAccessibleName(/service, 2 instances/);
   await page.getByRole("button", { name: "Undo: Apply capacity plan" }).click();
-  await expect(componentNode(page, "Redirect API")).toHaveAccessibleName(/service, 4 ×/);
-  await expect(componentNode(page, "Create API")).toHaveAccessibleName(/service, 2 ×/);
+  await expect(componentNode(page, "Redirect API")).toHaveAccessibleName(/service, 4 instances/);
+  await expect(componentNode(page, "Create API")).toHaveAccessibleName(/service, 2 instances/);
 });
 
 test("a range gives metrics an interval, and the top assumption links to its field", {

@@ -53,7 +53,7 @@ test("only writes reach the payment provider of a web shop, and two clicks chang
     await expect(everyRequest).toContainText(/420\sreq\/s/u);
     await expectAccessible(page, "a guess and its alternatives");
     await everyRequest.click();
-    await expect(payments).toHaveAccessibleName(/always, 420 per second/);
+    await expect(payments).toHaveAccessibleName(/every request, 420 per second/);
     await expect(chip).toHaveCount(0);
     await page.getByRole("button", { name: "Undo: Change guess for Service → Payment provider" }).click();
     await expect(payments).toHaveAccessibleName(/guessed: writes only, 20 per second/);
@@ -71,7 +71,7 @@ test("only writes reach the payment provider of a web shop, and two clicks chang
     await expect(menu.getByRole("textbox")).toHaveAttribute("aria-invalid", "true");
     await menu.getByRole("textbox").fill("25");
     await page.keyboard.press("Enter");
-    await expect(payments).toHaveAccessibleName(/writes, 25%, 5 per second/u);
+    await expect(payments).toHaveAccessibleName(/writes only, 25%[^,]*, 5 per second/u);
     await expect(payments).toBeFocused();
     await page.keyboard.press("ControlOrMeta+z");
     await page.keyboard.press("Escape");
@@ -92,7 +92,7 @@ test("only writes reach the payment provider of a web shop, and two clicks chang
     await expect(list).toContainText("No values are guessed.");
     await expect(canvas.getByRole("button", { name: /guess for/ })).toHaveCount(0);
     await expect(canvas.getByText("writes only", { exact: true })).toBeVisible();
-    await expect(payments).toHaveAccessibleName(/writes, 20 per second/);
+    await expect(payments).toHaveAccessibleName(/, writes only, 20 per second/);
     const sized = page.getByRole("region", { name: "Auto-sized components" });
     await expect(sized.getByRole("textbox")).toHaveAttribute("placeholder", "10");
     await sized.getByRole("button", { name: "Pin all" }).click();
