@@ -55,7 +55,7 @@ describe("renderSvg", () => {
   test("shows names, utilization, and connection labels from the analysis", async () => {
     const design = await templateDesign("url-shortener");
     const texts = readXml(renderSvg(design, catalog, reportOf(design), plain)).map(({ text }) => text);
-    for (const text of ["Redirect API", "54%", "util", "Bottleneck", "on cache miss", "Region eu-west"]) {
+    for (const text of ["Redirect API", "54%", "util", "Bottleneck", "on miss", "Region eu-west"]) {
       expect(texts.join(" ").replace(/\s+/g, " ")).toContain(text);
     }
   });

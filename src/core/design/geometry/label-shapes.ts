@@ -33,8 +33,10 @@ export function labelShapes(label: string, scale = 1): readonly LabelShape[] {
     .replace(/% of requests\b/, "%")
     .replace(/([\d,.]+) per request\b/, "×$1")
     .replace(/\bon cache (miss|hit)\b/, "on $1");
-  const abbreviated = short === label ? [] : wrappedShapes(short, scale);
-  return [...wrappedShapes(label, scale), ...abbreviated.map((shape) => ({ ...shape, isAbbreviated: true }))];
+  if (short === label) return wrappedShapes(label, scale);
+  // A short phrase reads better abbreviated than on three lines.
+  const full = wrappedShapes(label, scale).filter(({ lines }) => lines.length < 3 || label.length > maxLineChars);
+  return [...full, ...wrappedShapes(short, scale).map((shape) => ({ ...shape, isAbbreviated: true }))];
 }
 
 function wrappedShapes(label: string, scale: number): readonly LabelShape[] {

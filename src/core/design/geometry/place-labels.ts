@@ -37,7 +37,7 @@ const sideGap = 4;
 const search = {
   near: { along: 0.1, away: 0, steps: 1 },
   quick: { along: 0.2, away: 9, steps: 12 },
-  thorough: { along: 0.04, away: 4, steps: 80 },
+  thorough: { along: 0.08, away: 4, steps: 160 },
 } as const;
 
 interface Candidate<Shape extends LabelSize> extends LabelPlacement<Shape> {

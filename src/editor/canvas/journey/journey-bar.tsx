@@ -60,7 +60,9 @@ function Bar({ journeyId, path }: JourneyHighlight) {
 
 function Total({ journeyId, path: { steps, meanMs, edgeIds } }: { journeyId: string; path: JourneySteps }) {
   const isSaturated = useSession(({ report }) => report?.journeys.find(({ id }) => id === journeyId)?.saturated);
-  const count = steps.length === 1 ? "1 step" : `${steps.length} steps`;
+  // Steps 4a and 4b count once, so that the total matches the last badge.
+  const lastNumber = Number.parseInt(steps.at(-1)?.label ?? "0", 10);
+  const count = lastNumber === 1 ? "1 step" : `${lastNumber} steps`;
   if (steps.length === 0) return edgeIds.size === 0 ? "No connections yet" : "All calls are async";
   if (meanMs === null) {
     return (
@@ -71,7 +73,7 @@ function Total({ journeyId, path: { steps, meanMs, edgeIds } }: { journeyId: str
   }
   return (
     <>
-      {count} {steps.length === 1 ? "adds" : "add up to"} <b>{formatStepDuration(meanMs)}</b> mean latency
+      {count} {lastNumber === 1 ? "adds" : "add up to"} <b>{formatStepDuration(meanMs)}</b> mean latency
     </>
   );
 }
