@@ -46,7 +46,7 @@ for (const title of sampleOf(titles, 3)) {
   test(`${title} opens at full detail with no overlapping or truncated labels`, async ({ page }) => {
     await page.setViewportSize({ width: 1440, height: 900 });
     await openTemplate(page, title);
-    await expect(page.getByRole("heading", { name: "Cost", exact: true })).toBeVisible();
+    await expect(page.getByRole("heading", { name: "Bottlenecks", exact: true })).toBeVisible();
     await expect(page.locator('[data-size="whole"]')).toBeVisible();
     await expect.poll(() => page.evaluate(findLayoutProblems)).toEqual([]);
   });
