@@ -47,7 +47,7 @@ for (const title of sampleOf(titles, 3)) {
     await page.setViewportSize({ width: 1440, height: 900 });
     await openTemplate(page, title);
     await expect(page.getByRole("heading", { name: "Bottlenecks", exact: true })).toBeVisible();
-    await expect(page.locator('[data-size="whole"]')).toBeVisible();
+    await expect(page.getByRole("region", { name: "Canvas" })).toHaveAttribute("data-size", "whole");
     await expect.poll(() => page.evaluate(findLayoutProblems)).toEqual([]);
   });
 }
