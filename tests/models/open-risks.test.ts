@@ -151,7 +151,7 @@ it("offers to spread the keys of a hot shard, also if its replicas are overloade
   const settings = { hotShardShare: 0.4, replicasPerShard: 2, readFrom: "replicas" };
   const edit = { nodeSettings: { postgresql: settings } };
   const before = analyze(unwrap(applyFix(design, { fix: { title: "Skew", edit }, kinds: kindDirectory })));
-  expect(titles(before.overloads)).toEqual([expect.stringMatching(/^PostgreSQL replicas get 80,000 req\/s/)]);
+  expect(titles(before.overloads)).toEqual([expect.stringMatching(/^PostgreSQL replicas get 200,000 req\/s/)]);
   for (const risk of [before.overloads[0], before.risks.find(({ rule }) => rule === "structure.hot-shard")]) {
     const { fix, outcome, after } = withFix(before, risk);
     expect([fix.title, outcome, after.overloads]).toEqual([
