@@ -32,7 +32,7 @@ test("the command palette adds components and explains unavailable commands", as
 
     // With nothing selected, the new component isn't connected.
     for (const [query, name] of [
-      ["group", "Boundary"],
+      ["bounded context", "Boundary"],
       ["rabbit", "RabbitMQ classic queue"],
       ["lambda", "AWS Lambda"],
     ] as const) {

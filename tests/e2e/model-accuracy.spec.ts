@@ -8,7 +8,7 @@ test("the model accuracy page lists each model's error, sorts by it, and downloa
   await expect(page.getByRole("heading", { name: "Model accuracy", level: 1 })).toBeVisible();
   await expect(page).toHaveTitle(/^Model accuracy/);
   const stations = page.getByRole("group", { name: "Stations: error by model" });
-  await expect(stations.getByRole("row", { name: /M\/M\/c mean wait/ })).toBeVisible();
+  await expect(stations.getByRole("row", { name: /M\/M\/c mean queueing delay/ })).toBeVisible();
   const errors = stations.getByRole("columnheader", { name: "Max error" });
   await errors.getByRole("button").click();
   await expect(errors).toHaveAttribute("aria-sort", /ascending|descending/);

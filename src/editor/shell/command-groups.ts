@@ -70,9 +70,6 @@ function searchGroups(sources: CommandSources, query: string): readonly PaletteG
     ["Commands", enabled(actions.exact)],
     ["Add component", added.exact],
     ["Go to component", exactNodes],
-    // If the query names a disabled command, rank matching component types first. For example, "group" adds a boundary
-    // if there's no selection to group.
-    ["Add component", actions.exact.some((action) => !canRun(action)) ? added.byKeyword : []],
     // Include disabled commands, so that typing "undo" shows why it can't run instead of adding a box named "undo".
     ["Commands", [...actions.exact, ...actions.term]],
     ["Go to component", wordNodes],
