@@ -32,8 +32,11 @@ const design: DesignText = {
   ],
 };
 
-function explain({ report, analysis }: TestReport, id: string, figure: CacheMetricName): Explanation | null {
-  return explainMetric({ design: analysis.compiled.resolved.design, report, catalog }, { of: "cache", id, figure });
+function explain({ report, analysis }: TestReport, id: string, metric: CacheMetricName): Explanation | null {
+  return explainMetric(
+    { design: analysis.compiled.resolved.design, report, catalog },
+    { of: "cache", id, figure: metric },
+  );
 }
 
 describe("cache metric explanations", () => {
@@ -45,14 +48,14 @@ describe("cache metric explanations", () => {
       const { cache } = result.node(id);
       return cache === undefined
         ? []
-        : availableCacheMetrics(cache).map(([figure, record]) => ({ id, figure, value: formatMetric(record, cache) }));
+        : availableCacheMetrics(cache).map(([metric, record]) => ({ id, metric, value: formatMetric(record, cache) }));
     });
-    expect(new Set(displayed.map(({ figure }) => figure)).size).toBe(13);
-    for (const { id, figure, value } of displayed) {
-      const explanation = explain(result, id, figure);
-      expect(explanation?.value, `${id} ${figure}`).toBe(value);
+    expect(new Set(displayed.map(({ metric }) => metric)).size).toBe(13);
+    for (const { id, metric, value } of displayed) {
+      const explanation = explain(result, id, metric);
+      expect(explanation?.value, `${id} ${metric}`).toBe(value);
       for (const text of [explanation?.title, explanation?.formula, explanation?.substituted, value])
-        expect(text, `${id} ${figure}`).toMatch(/^(?!.*(NaN|undefined|Infinity|\[object|null)).+$/);
+        expect(text, `${id} ${metric}`).toMatch(/^(?!.*(NaN|undefined|Infinity|\[object|null)).+$/);
       expect(explanation?.exactness.model).not.toBe("");
     }
   });

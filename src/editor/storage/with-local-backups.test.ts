@@ -27,8 +27,8 @@ class MemoryBackups implements LocalBackups {
     const isOutdated =
       before !== undefined && (before.text === null ? revision <= before.revision : revision < before.revision);
     if (this.rejectsWrites || isOutdated) return;
-    const pictures = new Map([...(before?.pictures ?? []), ...newImages]);
-    this.all.set(id, { id, revision, createdAtMs, savedAtMs, trashedAtMs, text, editing, pictures });
+    const images = new Map([...(before?.pictures ?? []), ...newImages]);
+    this.all.set(id, { id, revision, createdAtMs, savedAtMs, trashedAtMs, text, editing, pictures: images });
   }
 
   async writeTombstone(id: string, revision: number): Promise<boolean> {
@@ -152,9 +152,9 @@ describe("after the database is evicted", () => {
     const browser = newBrowser();
     const { storage } = openTab(browser);
     const { id } = expectOk(await storage.create(designWithImages(testPng())));
-    const pictures = imageDataByRef([testJpeg()]);
-    const editing = `{"data":"${[...pictures.keys()][0]}"}`;
-    expectOk(await storage.save(id, designWithImages(testPng()), 1, { editing, images: pictures }));
+    const images = imageDataByRef([testJpeg()]);
+    const editing = `{"data":"${[...images.keys()][0]}"}`;
+    expectOk(await storage.save(id, designWithImages(testPng()), 1, { editing, images }));
 
     const next = openTab(withoutDatabase(browser));
     expect(expectOk(await next.storage.load(id)).design).toEqual(designWithImages(testPng()));

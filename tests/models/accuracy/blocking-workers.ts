@@ -29,13 +29,13 @@ function solveDesign({ design, load }: SimulatedRow): Pick<SimulatedRow, "meanMs
 /** Compares the blocking I/O model with simulations of random designs. */
 export function measureBlockingWorkerAccuracy(): readonly AccuracyRow[] {
   const cases = simulated.rows.map((truth) => ({ truth, model: solveDesign(truth) }));
-  const row = (key: keyof ReturnType<typeof solveDesign>, figure: string, tolerancePercent: number): AccuracyRow => ({
+  const row = (key: keyof ReturnType<typeof solveDesign>, label: string, tolerancePercent: number): AccuracyRow => ({
     model: layeredAccuracy.model,
     exactness: "approximation",
     against: "simulation of 100,000 requests at 50% to 80% of the load limit (±3%; load limit ±1%)",
     breaksWhere:
       "very regular or very variable service times behind a small thread pool; blocking calls modeled as open traffic, which underestimates the load limit (the report warns about this)",
-    figure,
+    figure: label,
     ...summarizeErrors(
       cases.map(({ truth, model }) => ({
         name: blockingDesign(truth.design).style,

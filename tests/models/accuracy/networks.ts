@@ -30,24 +30,24 @@ function solvedCases(): readonly SolvedCase[] {
   return cachedCases;
 }
 
-function metricOf(solution: Solution, journey: number, figure: Metric): number {
+function metricOf(solution: Solution, journey: number, metric: Metric): number {
   const result = solution.journeys[journey];
   const distribution = result?.distribution ?? null;
   if (result === undefined || distribution === null) throw new Error("The network has no steady state");
-  if (figure === "completedPerSecond") return result.completedPerSecond;
-  if (figure === "meanMs") return distribution.meanMs;
-  return quantile(distribution, figure === "p50" ? 0.5 : 0.99);
+  if (metric === "completedPerSecond") return result.completedPerSecond;
+  if (metric === "meanMs") return distribution.meanMs;
+  return quantile(distribution, metric === "p50" ? 0.5 : 0.99);
 }
 
 /** Compares one metric for every journey of the networks in the given groups. */
-function compareMetric(groups: readonly NetworkCase["group"][], figure: Metric): readonly Comparison[] {
+function compareMetric(groups: readonly NetworkCase["group"][], metric: Metric): readonly Comparison[] {
   return solvedCases()
     .filter(({ group }) => groups.includes(group))
     .flatMap(({ name, solution, truth }) =>
       truth.journeys.map((measured, journey) => ({
         name: truth.journeys.length > 1 ? `${name}, journey ${journey + 1}` : name,
-        model: metricOf(solution, journey, figure),
-        truth: measured[figure],
+        model: metricOf(solution, journey, metric),
+        truth: measured[metric],
       })),
     );
 }
@@ -85,12 +85,12 @@ export function measureNetworkAccuracy(): readonly AccuracyRow[] {
   const row = (
     description: Pick<AccuracyRow, "exactness" | "against" | "breaksWhere"> & { readonly model: string },
     groups: readonly NetworkCase["group"][],
-    figure: Metric,
+    metric: Metric,
     tolerancePercent: number,
   ): AccuracyRow => ({
     ...description,
-    figure: metricLabels[figure],
-    ...summarizeErrors(compareMetric(groups, figure)),
+    figure: metricLabels[metric],
+    ...summarizeErrors(compareMetric(groups, metric)),
     tolerancePercent,
   });
   return [

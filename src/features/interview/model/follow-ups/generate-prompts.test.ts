@@ -115,11 +115,11 @@ test("nextQuestions orders by severity, skips answered and higher-level question
     nextQuestions({ questions }, roundOf(appendSteps(shortLinks, ...steps).events), level).map(({ id }) => id);
   const deepen = { type: "phase", phase: "deepen" } as const;
   const first = followUpById("cache-dies link-cache");
-  const askedEvents = [deepen, { type: "asked", asked: first }] as const;
+  const promptEvents = [deepen, { type: "asked", asked: first }] as const;
   expect(next("staff")).toEqual([]);
   expect(next("staff", deepen)[0]).toBe(first.id);
-  expect(next("staff", ...askedEvents, { type: "answered", asked: first.id, value: null })).not.toContain(first.id);
-  expect(next("staff", ...askedEvents, { type: "put-away", asked: first.id }).at(-1)).toBe(first.id);
+  expect(next("staff", ...promptEvents, { type: "answered", asked: first.id, value: null })).not.toContain(first.id);
+  expect(next("staff", ...promptEvents, { type: "put-away", asked: first.id }).at(-1)).toBe(first.id);
   expect(next("staff", deepen)).toContain("hit-ratio link-cache");
   expect(next("junior", deepen)).not.toContain("hit-ratio link-cache");
   const round = roundOf(appendSteps(shortLinks, deepen).events);
