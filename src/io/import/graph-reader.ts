@@ -1,0 +1,28 @@
+import type { Result } from "#src/core/util/result.ts";
+import type { ImportedGraph, ImportWarning } from "./imported-graph.ts";
+
+/** A decoded file with "\n" line endings. `path` uses "/" and is relative to the folder that the files share. */
+export interface SourceFile {
+  readonly path: string;
+  readonly text: string;
+}
+
+export interface ReadOptions {
+  /** The index of the page, diagram, or view. Defaults to the one that shows the architecture best. */
+  readonly page?: number;
+  /** The Compose profiles to enable. */
+  readonly profiles?: readonly string[];
+}
+
+export interface ReadInput extends ReadOptions {
+  /** The files that have this reader's format, in the order that they were given. */
+  readonly files: readonly [SourceFile, ...SourceFile[]];
+  /** Returns another provided file, such as ".env" or an included file, or undefined if there is none. */
+  readonly findFile: (path: string) => SourceFile | undefined;
+}
+
+/** The graph, or one sentence with the cause and its line. */
+export type GraphResult = Result<ImportedGraph, ImportWarning>;
+
+/** A reader is pure and synchronous. It executes nothing from its input and never throws. */
+export type GraphReader = (input: ReadInput) => GraphResult;

@@ -1,0 +1,99 @@
+import type { Journey, Settings } from "#src/core/design/document.ts";
+import type { Box } from "#src/core/design/geometry/box.ts";
+
+/** A range of lines in a source file. Lines start at 1. */
+export interface SourceLocation {
+  readonly file: string;
+  readonly line: number;
+  readonly endLine?: number;
+}
+
+interface ImportedItem {
+  /** Identifies the item in its source, such as "services.api". It must not change when unrelated lines do. */
+  readonly key: string;
+  readonly at?: SourceLocation;
+  /** Set if the source only suggests the item. It gives the evidence, such as "api has a variable named STRIPE_KEY". */
+  readonly guess?: string;
+  /** Set if the item is left out unless the user includes it. It gives the reason, such as "Runs once and exits". */
+  readonly skipped?: string;
+}
+
+/** Sizes as the source states them. They become settings if the component's type has a matching one. */
+export interface ImportedSizes {
+  readonly instances?: number;
+  readonly cpuRequest?: number;
+  readonly cpuLimit?: number;
+  readonly memoryBytes?: number;
+  readonly storageBytes?: number;
+  /** A cloud machine type, such as "db.r6g.large". */
+  readonly instanceClass?: string;
+  readonly autoscaling?: { readonly min: number; readonly max: number; readonly targetUtilization?: number };
+  readonly healthCheck?: { readonly intervalMs: number; readonly failureThreshold: number; readonly timeoutMs?: number };
+  readonly timeoutMs?: number;
+  readonly readReplicas?: number;
+  readonly standbys?: number;
+  readonly shards?: number;
+}
+
+export interface ImportedComponent extends ImportedItem {
+  readonly name: string;
+  /** The key of the enclosing group. */
+  readonly parent?: string;
+  readonly isGroup?: boolean;
+  /** The component type, if the source states it. It overrides the name and the hints. */
+  readonly kind?: string;
+  /** Words to look up in the name table, most reliable first: an image, resource type, technology, or icon name. */
+  readonly hints?: readonly string[];
+  /** The type to use if neither the hints nor the name give one. */
+  readonly fallbackKind?: string;
+  /** A short caption for the preview, such as "postgres:16". */
+  readonly caption?: string;
+  readonly description?: string;
+  /** Set if outside traffic arrives here. It gives the evidence, such as "proxy publishes port 443". */
+  readonly entryPoint?: string;
+  readonly sizes?: ImportedSizes;
+  /** Settings that need no conversion. Those that the component's type doesn't have are ignored. */
+  readonly settings?: Settings;
+  /** The position in the source diagram, in absolute coordinates. */
+  readonly box?: Box;
+}
+
+/** Runs from the caller to the component that it calls. Either end can be a group. */
+export interface ImportedConnection extends ImportedItem {
+  readonly source: string;
+  readonly target: string;
+  readonly label?: string;
+  /** Where the connection comes from, for the preview's summary, such as "depends_on" or "URLs". */
+  readonly evidence?: string;
+  /** True if the source gives no direction, so the component types decide it. */
+  readonly isUndirected?: boolean;
+  /** True for a dashed or dotted line, which is async unless it's a reply or replication. */
+  readonly isDashed?: boolean;
+  /** Per-journey values, such as `calls`, use the keys of the graph's journeys. */
+  readonly settings?: Settings;
+}
+
+/** A measured request flow. `source` is a component key, and the rate is the sampled one. */
+export interface ImportedJourney extends ImportedItem, Omit<Journey, "id"> {}
+
+export interface ImportedNote {
+  readonly text: string;
+  readonly box?: Box;
+}
+
+export interface ImportWarning {
+  readonly message: string;
+  readonly at?: SourceLocation;
+}
+
+/** The architecture that a reader finds in its files. No field may contain a secret value. */
+export interface ImportedGraph {
+  readonly title?: string;
+  readonly components: readonly ImportedComponent[];
+  readonly connections: readonly ImportedConnection[];
+  readonly journeys?: readonly ImportedJourney[];
+  readonly notes?: readonly ImportedNote[];
+  readonly warnings: readonly ImportWarning[];
+  /** Set if the source has several pages, diagrams, or views. `ReadOptions.page` selects another one. */
+  readonly pages?: { readonly names: readonly string[]; readonly selected: number };
+}
