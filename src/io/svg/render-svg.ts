@@ -1,7 +1,7 @@
 import { icons } from "#library/icons.ts";
 import { hasTraffic } from "#src/core/compile/has-traffic.ts";
 import type { Catalog } from "#src/core/compile/resolved-design.ts";
-import type { Design, DesignEdge } from "#src/core/design/document.ts";
+import type { Design, DesignEdge, Position } from "#src/core/design/document.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
 import {
@@ -10,10 +10,10 @@ import {
   endBeforeCard,
   noDecorations,
 } from "#src/core/design/geometry/card-decorations.ts";
-import { chipShapes } from "#src/core/design/geometry/chip-shapes.ts";
+import { type ChipShape, chipShapes } from "#src/core/design/geometry/chip-shapes.ts";
 import { titleBox, titleIconWidth, titleInset, titleSizes } from "#src/core/design/geometry/container-title.ts";
 import { routeEdges } from "#src/core/design/geometry/edge-routing.ts";
-import { placeLabels } from "#src/core/design/geometry/place-labels.ts";
+import { type LabelPlacement, placeLabels } from "#src/core/design/geometry/place-labels.ts";
 import { sceneOf } from "#src/core/design/geometry/scene.ts";
 import { truncateToWidth } from "#src/core/design/geometry/wrap-text.ts";
 import { openRisksOf } from "#src/core/findings/open-risks.ts";
@@ -101,6 +101,25 @@ export function renderSvg(
   report: DiagramMetrics | null,
   options: RenderOptions,
 ): string {
+  return renderDiagram(design, catalog, report, options).svg;
+}
+
+/** An SVG, and where it draws each item, in canvas units. */
+export interface RenderedDiagram {
+  readonly svg: string;
+  readonly view: Box;
+  readonly cards: ReadonlyMap<string, Box>;
+  readonly routes: ReadonlyMap<string, { readonly points: readonly Position[] }>;
+  readonly labels: ReadonlyMap<string, LabelPlacement<ChipShape>>;
+}
+
+/** Like `renderSvg`, for a caller that draws on top of the image or makes it clickable. */
+export function renderDiagram(
+  design: Design,
+  catalog: Catalog,
+  report: DiagramMetrics | null,
+  options: RenderOptions,
+): RenderedDiagram {
   const { theme, background = "canvas", isOverview = false, hasBlankMetrics = false, logos } = options;
   const drawnDesign = isOverview ? { ...design, annotations: new Map() } : design;
   const scene = sceneOf(drawnDesign, (kind) => catalog.get(kind)?.isContainer === true);
@@ -228,7 +247,8 @@ export function renderSvg(
   ]
     .filter((element) => element !== "")
     .join("\n");
-  return `${options.withSource ? embedInSvg(svg, printDesignFile(design)) : svg}\n`;
+  const file = `${options.withSource ? embedInSvg(svg, printDesignFile(design)) : svg}\n`;
+  return { svg: file, view, cards: scene.nodeBoxes, routes, labels };
 }
 
 interface DrawnContainer {
