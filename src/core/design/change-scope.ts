@@ -26,6 +26,7 @@ const scopesByTable: Readonly<Record<TableName, TableScope>> = {
       product: "drawing",
       highlight: "drawing",
       locked: "drawing",
+      collapsed: "drawing",
       name: "words",
       reason: "words",
       failureAnswers: "words",

@@ -109,6 +109,7 @@ export const nodeSchema = recordOf({
   failureAnswers: v.exactOptional(failureAnswersSchema),
   highlight: v.exactOptional(choice(colors)),
   locked: v.exactOptional(flag),
+  collapsed: v.exactOptional(flag),
 }) satisfies v.GenericSchema<unknown, DesignNode>;
 
 const has = (value: unknown, key: string): boolean => isPlainRecord(value) && Object.hasOwn(value, key);

@@ -149,6 +149,8 @@ export interface DesignNode {
   readonly highlight?: Color;
   /** A locked node can't be moved, resized, or deleted. */
   readonly locked?: boolean;
+  /** A collapsed container is drawn as one card at `position`. `size` and its members' positions apply once it expands. */
+  readonly collapsed?: boolean;
 }
 
 /**

@@ -84,6 +84,8 @@ export const keyDescriptions: Readonly<Record<string, string>> = {
   "nodes.failureAnswers.checklist": "Answers to the failure checklist, by question.",
   "nodes.highlight": "Highlight color around the component. It doesn't affect metrics. Default: no highlight.",
   "nodes.locked": locked,
+  "nodes.collapsed":
+    "If true, the group is drawn as one card at its position, and its size is the size when expanded. It doesn't affect metrics. Default: false.",
 
   edges: "Connections between components. By default, a component makes its calls in file order.",
   "edges.id": "Unique ID of the connection. Default: e1, e2, and so on, by position in the file.",
