@@ -1,9 +1,10 @@
 import { readFileSync } from "node:fs";
 import { brotliCompressSync, constants } from "node:zlib";
+import { stripFontHints } from "../lib/strip-font-hints.mjs";
 
 /**
- * Decodes the Inter fonts at build time, because they ship as WOFF2, which the PDF compiler can't read. Then compresses
- * all CLI fonts with Brotli, because base64 data compresses poorly in the npm package.
+ * Decodes the Inter fonts at build time, because they ship as WOFF2, which the PDF compiler can't read. To keep the npm
+ * package small, strips the hinting from DejaVu Sans, and compresses all CLI fonts with Brotli.
  * @param {number} [quality] The Brotli quality. 11 is smallest, but takes seconds.
  * @returns {import("vite").Plugin}
  */
@@ -15,7 +16,7 @@ export function unpackedFonts(quality = 9) {
       filter: { id: /\/(?:inter-ui\/.*\.woff2|dejavu-fonts-ttf\/.*\.ttf)\?inline$/ },
       async handler(id) {
         const file = readFileSync(id.replace("?inline", ""));
-        const font = id.endsWith(".ttf?inline") ? file : await decodeWoff2(file);
+        const font = id.endsWith(".ttf?inline") ? stripFontHints(file) : await decodeWoff2(file);
         const compressed = brotliCompressSync(font, { params: { [constants.BROTLI_PARAM_QUALITY]: quality } });
         return { code: `export default "${compressed.toString("base64")}";`, map: null, moduleType: "js" };
       },
