@@ -5,7 +5,7 @@ import { kernelBinary, kernelLicense } from "../vite-plugins/kernel.mjs";
 import { logoArtwork, logoLicenses } from "../vite-plugins/logos.mjs";
 import { unpackedFonts } from "../vite-plugins/unpacked-fonts.mjs";
 import { root } from "./processes.mjs";
-import { logoChunkGroup } from "./share-data-modules.mjs";
+import { dataChunkGroups } from "./share-data-modules.mjs";
 
 const DAY_MS = 24 * 60 * 60 * 1000;
 
@@ -87,7 +87,7 @@ export async function buildForNode(entries, outDir, licenses) {
         optimization: { inlineConst: true },
         output: {
           format: "es",
-          codeSplitting: { groups: [logoChunkGroup] },
+          codeSplitting: { groups: dataChunkGroups },
           entryFileNames: "[name].mjs",
           chunkFileNames: "[name]-[hash].mjs",
           // Don't turn `const` into `var`, so that V8 can inline the constants. See vite.config.ts.
@@ -113,6 +113,7 @@ function fingerprint(entry) {
   const tools = [
     "lib/bundle",
     "lib/compile-kernel",
+    "lib/strip-font-hints",
     "vite-plugins/unpacked-fonts",
     "vite-plugins/kernel",
     "vite-plugins/logos",

@@ -4,8 +4,11 @@ import { join, relative, sep } from "node:path";
 /** Matches a minified module that only exports one literal, such as a template or a font, and captures its name. */
 const DATA_MODULE = /^(?:var|const) \w+=[`"{].*;export\{\w+ as (\w+)\};\s*$/s;
 
-/** Gives the logos their own chunk, so that both builds have an identical file. */
-export const logoChunkGroup = { name: "logo-artwork", test: /logo-artwork\.ts$/ };
+/** Gives large data modules their own chunks, so that both builds have identical files. */
+export const dataChunkGroups = ["logo-artwork", "kernel-binary"].map((name) => ({
+  name,
+  test: new RegExp(`/${name}\\.ts$`),
+}));
 
 /**
  * Replaces each data module of the CLI with a reexport of the editor's identical file, so that the package contains it

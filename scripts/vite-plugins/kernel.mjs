@@ -14,7 +14,7 @@ export function kernelBinary() {
     async load(id) {
       if (!id.split("?", 1)[0]?.endsWith("/src/core/engine/simulation/kernel-binary.ts")) return null;
       const binary = Buffer.from(await compileKernel()).toString("base64");
-      return { code: `export const kernelBinary = ${JSON.stringify(binary)};`, map: null };
+      return { code: `export const kernelBinary = { base64: ${JSON.stringify(binary)} };`, map: null };
     },
   };
 }

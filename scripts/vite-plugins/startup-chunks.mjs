@@ -1,4 +1,4 @@
-import { logoChunkGroup } from "../lib/share-data-modules.mjs";
+import { dataChunkGroups } from "../lib/share-data-modules.mjs";
 
 /** @typedef {(id: string) => readonly string[]} ImportsOf */
 
@@ -31,7 +31,7 @@ export function startupChunks() {
       ...options,
       codeSplitting: {
         includeDependenciesRecursively: false,
-        groups: [logoChunkGroup, { name: (id) => chunkNames.get(id) ?? null }],
+        groups: [...dataChunkGroups, { name: (id) => chunkNames.get(id) ?? null }],
       },
     }),
     buildEnd(error) {
