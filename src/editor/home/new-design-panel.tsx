@@ -2,7 +2,7 @@ import { Download } from "lucide-react";
 import type { Design } from "#src/core/design/document.ts";
 import { startFromTemplate } from "#src/editor/shared/template-design.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
-import { templates } from "#src/io/templates/templates.ts";
+import { featuredTemplates, templates } from "#src/io/templates/templates.ts";
 import { FailureDrillSection } from "./failure-drill-section.tsx";
 import styles from "./new-design-panel.module.css";
 import { QuickAddField } from "./quick-add-field.tsx";
@@ -15,11 +15,6 @@ interface NewDesignPanelProps {
   readonly onProblem: (message: string) => void;
   readonly onShowTemplates: () => void;
 }
-
-/** One template from each of the first four groups, to show the variety. */
-const featuredTemplates = [...new Map(templates.toReversed().map((template) => [template.group, template])).values()]
-  .toReversed()
-  .slice(0, 4);
 
 /** Offers quick add, templates, and file import next to the design list. */
 export function NewDesignPanel({ onAdd, onStartDrill, onOpenFile, onProblem, onShowTemplates }: NewDesignPanelProps) {

@@ -19,7 +19,7 @@ interface ThumbnailProps {
   readonly report?: AnalysisReport | null;
   /** Called when the thumbnail scrolls into view. */
   readonly onVisible?: () => void;
-  /** Selects a template's prebuilt thumbnail, which has logos. */
+  /** Selects the template's prebuilt thumbnail, if it has one. */
   readonly templateId?: string;
 }
 
