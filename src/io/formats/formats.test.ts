@@ -13,7 +13,7 @@ import { formatCsv } from "./csv/cells.ts";
 import { writeCsv } from "./csv/write.ts";
 import { writeDrawio } from "./drawio/write.ts";
 import { writeExcalidraw } from "./excalidraw/write.ts";
-import { readerEntries, tableNames } from "./formats.ts";
+import { readableFormats, tableNames } from "./formats.ts";
 import { writeStructurizr } from "./structurizr/write.ts";
 
 const tryOpen = (text: string, name = "a") => openFile(name, new TextEncoder().encode(text), kindDirectory);
@@ -29,8 +29,8 @@ const describeNodes = ({ nodes }: Design) =>
   [...nodes.values()].map(({ name, kind, parent }) => `${name}: ${kind} in ${parent}`).sort();
 
 test("registers every format reader once", () => {
-  const paths = readerEntries.map(({ folder }) => `./${folder}/reader.ts`);
-  expect(paths.toSorted()).toEqual(Object.keys(import.meta.glob("./*/reader.ts")).toSorted());
+  const paths = readableFormats.map(({ folder }) => `./${folder}/read-graph.ts`);
+  expect(paths.toSorted()).toEqual(Object.keys(import.meta.glob("./*/read-graph.ts")).toSorted());
 });
 
 test("detects draw.io by content even if the file is named like text syntax", () => {

@@ -15,16 +15,22 @@ export interface ExportInput {
 }
 
 /**
- * Describes a file reader without importing it, which would add every reader to the editor's initial bundle. `openFile`
- * imports the readers itself, because it's synchronous.
+ * Describes a format's reader without importing it, which would add every reader to the editor's initial bundle. The
+ * reader is a folder in this directory:
+ * - `detect.ts` recognizes the format's text.
+ * - `read-graph.ts` reads the architecture in it.
+ * - `reader.ts`, if the format can embed a design, opens that design.
  */
 interface ReaderEntry {
-  /** The folder in this directory whose `reader.ts` exports `reader`. */
   readonly folder: string;
-  /** Readers are tried in ascending order. */
+  /** Formats are detected in ascending order, so a format with a looser syntax needs a higher number. */
   readonly order: number;
   /** Extensions and MIME types for the file picker. */
   readonly fileTypes: readonly string[];
+}
+
+export interface ReadableFormat extends ReaderEntry {
+  readonly title: string;
 }
 
 /** An export format for another tool. Its writer is loaded on demand. */
@@ -39,7 +45,7 @@ export interface Format {
   readonly reader?: ReaderEntry;
 }
 
-const registry: readonly [Format, ...(Format | { readonly reader: ReaderEntry })[]] = [
+const registry: readonly [Format, ...(Format | { readonly title: string; readonly reader: ReaderEntry })[]] = [
   {
     title: "Mermaid",
     extension: "mmd",
@@ -50,7 +56,7 @@ const registry: readonly [Format, ...(Format | { readonly reader: ReaderEntry })
       "a design with at most 500 connections, which is Mermaid's flowchart limit. For larger designs, export an SVG",
     write: async ({ design, report }) =>
       (await import("./mermaid/write.ts")).writeMermaid(design, (await import("#library/catalog.ts")).catalog, report),
-    reader: { folder: "mermaid", order: 4, fileTypes: [".txt", ".md", ".mmd"] },
+    reader: { folder: "mermaid", order: 9, fileTypes: [".txt", ".md", ".mdx", ".mmd"] },
   },
   {
     title: "draw.io",
@@ -58,7 +64,7 @@ const registry: readonly [Format, ...(Format | { readonly reader: ReaderEntry })
     preserves: "The diagram with positions, routes, and notes. Importing it again restores settings and journeys.",
     loses: "Gauges and metrics. Freehand strokes and images aren't shown in draw.io.",
     write: async (input) => (await import("./drawio/write.ts")).writeDrawio(input),
-    reader: { folder: "drawio", order: 2, fileTypes: [".drawio", ".xml"] },
+    reader: { folder: "drawio", order: 1, fileTypes: [".drawio", ".xml"] },
   },
   {
     title: "Excalidraw",
@@ -66,7 +72,7 @@ const registry: readonly [Format, ...(Format | { readonly reader: ReaderEntry })
     preserves: "The diagram, with connections bound to components. Importing it again restores settings and journeys.",
     loses: "Gauges and rates. Freehand strokes and images aren't shown in Excalidraw.",
     write: async (input) => (await import("./excalidraw/write.ts")).writeExcalidraw(input),
-    reader: { folder: "excalidraw", order: 3, fileTypes: [".excalidraw"] },
+    reader: { folder: "excalidraw", order: 2, fileTypes: [".excalidraw"] },
   },
   {
     title: "Structurizr",
@@ -74,6 +80,7 @@ const registry: readonly [Format, ...(Format | { readonly reader: ReaderEntry })
     preserves: "People, containers, and relationships, with zones as deployment nodes.",
     loses: "Rates, settings, and positions.",
     write: async (input) => (await import("./structurizr/write.ts")).writeStructurizr(input),
+    reader: { folder: "structurizr", order: 5, fileTypes: [".dsl"] },
   },
   {
     title: "Docker Compose",
@@ -81,6 +88,7 @@ const registry: readonly [Format, ...(Format | { readonly reader: ReaderEntry })
     preserves: "A skeleton with one service per runnable component, including replicas and dependencies.",
     loses: "Everything that Compose can't express.",
     write: async (input) => (await import("./compose/write.ts")).writeCompose(input),
+    reader: { folder: "compose", order: 7, fileTypes: [".yaml", ".yml", ".env"] },
   },
   {
     title: "Spreadsheet",
@@ -90,9 +98,11 @@ const registry: readonly [Format, ...(Format | { readonly reader: ReaderEntry })
     needs: "a design that can be analyzed",
     write: async (input) => (await import("./csv/write.ts")).writeCsv(input),
   },
-  { reader: { folder: "png", order: 1, fileTypes: [".png", "image/png"] } },
-  // The SVG reader matches any markup, so it runs after the other XML readers.
-  { reader: { folder: "svg", order: 5, fileTypes: [".html", ".svg", "image/svg+xml"] } },
+  { title: "Terraform JSON", reader: { folder: "terraform", order: 3, fileTypes: [".tfstate"] } },
+  { title: "Jaeger or OTLP traces", reader: { folder: "traces", order: 4, fileTypes: [".jsonl", ".ndjson"] } },
+  { title: "Kubernetes", reader: { folder: "kubernetes", order: 6, fileTypes: [] } },
+  { title: "PlantUML", reader: { folder: "plantuml", order: 8, fileTypes: [".puml", ".plantuml", ".pu"] } },
+  { title: "D2", reader: { folder: "d2", order: 10, fileTypes: [".d2"] } },
 ];
 
 /** The formats that have a writer, in menu order. */
@@ -101,14 +111,13 @@ export const formats: readonly [Format, ...Format[]] = [
   ...registry.slice(1).filter((entry): entry is Format => "write" in entry),
 ];
 
-export const readerEntries: readonly ReaderEntry[] = registry
-  .flatMap(({ reader }) => reader ?? [])
+/** The formats that have a reader, in detection order. */
+export const readableFormats: readonly ReadableFormat[] = registry
+  .flatMap(({ title, reader }) => (reader === undefined ? [] : [{ title, ...reader }]))
   .sort((a, b) => a.order - b.order);
 
-/** The file types that can be opened: every reader's types, plus JSON design files, which `openFile` reads itself. */
+/** The file types that can be opened: design files, images and reports that embed one, and every reader's types. */
 export const readableFileTypes: readonly string[] = [
-  ".json",
-  ".jsonc",
-  "application/json",
-  ...readerEntries.flatMap(({ fileTypes }) => fileTypes),
+  ...[".json", ".jsonc", "application/json", ".png", "image/png", ".svg", "image/svg+xml", ".html"],
+  ...readableFormats.flatMap(({ fileTypes }) => fileTypes),
 ];

@@ -28,11 +28,22 @@ export interface ImportedSizes {
   /** A cloud machine type, such as "db.r6g.large". */
   readonly instanceClass?: string;
   readonly autoscaling?: { readonly min: number; readonly max: number; readonly targetUtilization?: number };
-  readonly healthCheck?: { readonly intervalMs: number; readonly failureThreshold: number; readonly timeoutMs?: number };
+  readonly healthCheck?: {
+    readonly intervalMs: number;
+    readonly failureThreshold: number;
+    readonly timeoutMs?: number;
+  };
   readonly timeoutMs?: number;
   readonly readReplicas?: number;
   readonly standbys?: number;
   readonly shards?: number;
+}
+
+/** A component's behavior in traces. */
+export interface Measured {
+  readonly latencyMs: number;
+  readonly variability?: number;
+  readonly errorRate: number;
 }
 
 export interface ImportedComponent extends ImportedItem {
@@ -52,6 +63,7 @@ export interface ImportedComponent extends ImportedItem {
   /** Set if outside traffic arrives here. It gives the evidence, such as "proxy publishes port 443". */
   readonly entryPoint?: string;
   readonly sizes?: ImportedSizes;
+  readonly measured?: Measured;
   /** Settings that need no conversion. Those that the component's type doesn't have are ignored. */
   readonly settings?: Settings;
   /** The position in the source diagram, in absolute coordinates. */
@@ -69,12 +81,22 @@ export interface ImportedConnection extends ImportedItem {
   readonly isUndirected?: boolean;
   /** True for a dashed or dotted line, which is async unless it's a reply or replication. */
   readonly isDashed?: boolean;
+  /** True if the connection only illustrates a flow, such as a push or a reply. */
+  readonly isDisplayOnly?: boolean;
+  /** True if traces show the calls, so nothing about them is guessed. */
+  readonly isMeasured?: boolean;
   /** Per-journey values, such as `calls`, use the keys of the graph's journeys. */
   readonly settings?: Settings;
 }
 
-/** A measured request flow. `source` is a component key, and the rate is the sampled one. */
-export interface ImportedJourney extends ImportedItem, Omit<Journey, "id"> {}
+/**
+ * A measured request flow. `source` is a component key. The rate is the sampled one, and it's absent if the traces
+ * cover too little time to give one.
+ */
+export interface ImportedJourney extends ImportedItem, Omit<Journey, "id"> {
+  /** The number of sampled requests. */
+  readonly requests: number;
+}
 
 export interface ImportedNote {
   readonly text: string;

@@ -12,7 +12,7 @@ import type { ParsedNode, ParsedRate, ParseWarning } from "./parsed-text.ts";
  */
 export function planRates(
   node: DesignNode,
-  component: ParsedNode,
+  component: Pick<ParsedNode, "at" | "rates">,
   draft: Draft,
   warn: (warn: ParseWarning) => void,
 ): void {

@@ -84,7 +84,7 @@ function assignmentsOf(amounts: Amounts, { kind, settings = {} }: DesignNode): r
  */
 export function withAmounts(
   node: DesignNode,
-  component: ParsedNode,
+  component: Amounts & Pick<ParsedNode, "at">,
   preset: Settings | null,
   warn: (warn: ParseWarning) => void,
 ): DesignNode {

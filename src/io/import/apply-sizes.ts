@@ -1,0 +1,79 @@
+import { catalog, kindDirectory } from "#library/catalog.ts";
+import type { DesignNode, JsonValue, Settings } from "#src/core/design/document.ts";
+import { presetForName } from "#src/core/inference/names/preset-for-name.ts";
+import { replicationFactorKey, withAmounts } from "../text-syntax/plan-settings.ts";
+import type { ImportedComponent, ImportedSizes } from "./imported-graph.ts";
+import { cpusOfInstanceClass } from "./instance-classes.ts";
+
+const noRange = { from: 0, to: 0 };
+
+/** Converts a component's sizes to settings. A size that the type doesn't have or can't accept is left out. */
+export function applySizes(node: DesignNode, { sizes = {}, settings = {} }: ImportedComponent): DesignNode {
+  let sized = withCounts(node, sizes);
+  const { cpuLimit, memoryBytes, timeoutMs, autoscaling } = sizes;
+  const groups: readonly OptionalSettings[] = [
+    machineSize(node, sizes),
+    { cpuLimit },
+    { memoryBytes },
+    { memoryBytesPerInstance: memoryBytes },
+    { longestAnswerMs: timeoutMs },
+    { minInstances: autoscaling && Math.max(1, autoscaling.min), maxInstances: autoscaling?.max },
+    { targetUtilization: autoscaling?.targetUtilization && Math.min(0.95, autoscaling.targetUtilization) },
+    ...Object.entries(settings).map(([key, value]) => ({ [key]: value })),
+  ];
+  for (const group of groups) sized = withValidSettings(sized, group);
+  return sized;
+}
+
+type OptionalSettings = Readonly<Record<string, JsonValue | undefined>>;
+
+/** Adds the defined values together, or none of them if the result would be invalid. */
+export function withValidSettings(node: DesignNode, values: OptionalSettings): DesignNode {
+  const defined = Object.entries(values).filter((entry): entry is [string, JsonValue] => entry[1] !== undefined);
+  if (defined.length === 0 || defined.some(([key]) => key === "__proto__")) return node;
+  const settings: Settings = { ...node.settings, ...Object.fromEntries(defined) };
+  return kindDirectory.checkSettings(node.kind, settings).length === 0 ? { ...node, settings } : node;
+}
+
+function withCounts(node: DesignNode, sizes: ImportedSizes): DesignNode {
+  const { readReplicas = 0, standbys, shards, autoscaling } = sizes;
+  const instances = sizes.instances ?? (autoscaling && Math.max(1, autoscaling.min));
+  // Fewer instances than the default replication factor, such as one Kafka broker, can't hold that many replicas.
+  const factorKey = replicationFactorKey(node.kind);
+  const factor = factorKey === undefined ? undefined : defaultOf(node, factorKey);
+  const isFactorTooHigh = instances !== undefined && factor !== undefined && instances < factor;
+  const base = isFactorTooHigh ? withValidSettings(node, { instances, [factorKey ?? ""]: instances }) : node;
+  const amounts = {
+    at: noRange,
+    ...(instances !== undefined && { instances }),
+    ...(shards !== undefined && { shards }),
+    ...(standbys !== undefined && { standbys }),
+    ...(readReplicas > 0 && { replicas: { count: readReplicas, purpose: "read" as const } }),
+  };
+  return withAmounts(base, amounts, null, () => {});
+}
+
+/** Returns the value that a setting has if the import leaves it to the product's preset or the type's default. */
+function defaultOf({ kind, name = "", product = "" }: DesignNode, key: string): number | undefined {
+  const preset = presetForName(name, kind) ?? presetForName(product, kind) ?? {};
+  return kindDirectory.numberOf(kind, preset, key) ?? undefined;
+}
+
+/**
+ * Scales the capacity to the machine's vCPUs and keeps the service time. A CPU limit below the default vCPUs needs no
+ * scaling, because the model applies it as throttling.
+ */
+function machineSize(node: DesignNode, { instanceClass, cpuLimit, cpuRequest }: ImportedSizes): OptionalSettings {
+  const [base, concurrency, capacity] = ["cpusPerInstance", "concurrency", "capacityPerSecond"].map((key) =>
+    defaultOf(node, key),
+  );
+  if (base === undefined || concurrency === undefined || capacity === undefined || !catalog.has(node.kind)) return {};
+  const reserved = cpuLimit ?? cpuRequest ?? 0;
+  const cpus = (instanceClass && cpusOfInstanceClass(instanceClass)) || Math.max(base, Math.ceil(reserved));
+  if (cpus === base) return {};
+  return {
+    cpusPerInstance: cpus,
+    concurrency: Math.max(1, Math.round((concurrency * cpus) / base)),
+    capacityPerSecond: Number(((capacity * cpus) / base).toPrecision(4)),
+  };
+}

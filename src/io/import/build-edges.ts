@@ -1,0 +1,81 @@
+import { omit } from "#src/core/design/commands/command-result.ts";
+import type { Settings } from "#src/core/design/document.ts";
+import { isPlainRecord } from "#src/core/design/json-value.ts";
+import { limits } from "#src/core/design/limits.ts";
+import type { Draft } from "../text-syntax/design-draft.ts";
+import { EdgePlanner } from "../text-syntax/edge-planner.ts";
+import { GroupResolver } from "../text-syntax/group-resolver.ts";
+import { type BuiltNode, toLabel } from "./build-nodes.ts";
+import type { ImportRows } from "./import-rows.ts";
+import type { ImportedConnection, ImportedGraph } from "./imported-graph.ts";
+import { type Link, orientConnections } from "./orient-connections.ts";
+
+/**
+ * Adds the connections to the draft as if they were typed, and returns the source of each by edge ID.
+ * @param journeyIds the ID of each of the graph's journeys, by key
+ */
+export function buildEdges(
+  { connections }: ImportedGraph,
+  nodes: ReadonlyMap<string, BuiltNode>,
+  journeyIds: ReadonlyMap<string, string>,
+  draft: Draft,
+  rows: ImportRows,
+): ReadonlyMap<string, Link> {
+  const kept = connections.flatMap((connection): readonly Link[] => {
+    const [source, target] = [nodes.get(connection.source), nodes.get(connection.target)];
+    const link = source && target && source !== target ? { connection, source, target } : null;
+    return link !== null && isKept(link, rows) ? [link] : [];
+  });
+  const links = orientConnections(kept, rows);
+  const endsOf = ({ source, target }: Link) => ({ source: source.node.id, target: target.node.id });
+  const calls = () => links.filter(({ connection }) => connection.isDisplayOnly !== true).map(endsOf);
+  // The planner locates a warning by a text range, which is the link's index here.
+  const planner = new EdgePlanner(draft, new GroupResolver(draft.nodes.values(), calls), ({ at, text }) => {
+    const location = links[at.from]?.connection.at;
+    rows.warn({ message: text, ...(location && { at: location }) });
+  });
+  const sources = new Map<string, Link>();
+  for (const [index, link] of links.entries()) {
+    if (draft.edges.size >= limits.edges) {
+      rows.warn({ message: `Only the first ${limits.edges} connections were imported.` });
+      break;
+    }
+    const { label, isDashed, isDisplayOnly, isMeasured, settings } = link.connection;
+    const ids = planner.draw({
+      ...endsOf(link),
+      at: { from: index, to: index },
+      meaning: isDisplayOnly === true ? "shows" : isDashed === true ? "dashed" : "calls",
+      ...(label && { label: toLabel(label) }),
+      ...(settings && !isDisplayOnly && { flow: { settings: withJourneyIds(settings, journeyIds), text: "" } }),
+    });
+    for (const id of ids) {
+      if (!sources.has(id)) sources.set(id, link);
+      const edge = draft.edges.get(id);
+      if (edge !== undefined && isMeasured === true) draft.edges.set(id, omit(edge, "guessed"));
+    }
+  }
+  planner.finish();
+  return sources;
+}
+
+function isKept({ connection, source, target }: Link, rows: ImportRows): boolean {
+  const { key, at, guess, skipped }: ImportedConnection = connection;
+  const row = { id: `connection:${key}`, title: `${source.node.name} calls ${target.node.name}`, ...(at && { at }) };
+  if (skipped !== undefined) return rows.toggle("skipped", { ...row, reason: skipped }, false);
+  // A guessed component's row covers the connection that suggested it.
+  if (guess === undefined || guess === target.component.guess || guess === source.component.guess) return true;
+  return rows.toggle("guessed", { ...row, reason: guess }, true);
+}
+
+/** Replaces the journey keys in per-journey settings. */
+function withJourneyIds(settings: Settings, ids: ReadonlyMap<string, string>): Settings {
+  if (ids.size === 0) return settings;
+  return Object.fromEntries(
+    Object.entries(settings).map(([key, value]) => [
+      key,
+      isPlainRecord(value) && key !== "circuitBreaker"
+        ? Object.fromEntries(Object.entries(value).map(([journey, amount]) => [ids.get(journey) ?? journey, amount]))
+        : value,
+    ]),
+  ) as Settings;
+}

@@ -1,0 +1,57 @@
+import type { Problem } from "#src/core/design/document.ts";
+import { readableFormats } from "../formats/formats.ts";
+
+interface NearMiss {
+  /** The file matches if every pattern does. The first pattern locates the line. */
+  readonly patterns: readonly [RegExp, ...RegExp[]];
+  readonly description: string;
+  readonly expected: string;
+}
+
+/** Files that one command turns into a supported format. */
+const nearMisses: readonly NearMiss[] = [
+  {
+    patterns: [/\{\{-?\s*(?:\.Values|\.Release|\.Chart|include |template |if |range |with |define )/],
+    description: "a Helm template, which isn't rendered yet",
+    expected: 'the output of "helm template CHART"',
+  },
+  {
+    patterns: [/^apiVersion: *["']?v[12]\b/m, /^(?:appVersion|dependencies|description):/m, /^version:/m],
+    description: "a Helm chart, which isn't rendered yet",
+    expected: 'the output of "helm template CHART"',
+  },
+  {
+    patterns: [/^kind: *Kustomization\b|^resources: *\n *- \S+\.ya?ml/m],
+    description: "a Kustomize overlay, which isn't rendered yet",
+    expected: 'the output of "kubectl kustomize FOLDER"',
+  },
+  {
+    patterns: [/^[ \t]*(?:(?:resource|data) +"[\w-]+" +"|(?:module|provider|variable) +"[\w-]+" *\{|terraform *\{)/m],
+    description: "Terraform source code, whose values aren't resolved yet",
+    expected: 'the output of "terraform show -json", for the state or a saved plan',
+  },
+  {
+    patterns: [/AWSTemplateFormatVersion|\bType"?: *["']?AWS::\w+::/],
+    description: "a CloudFormation template, which Plimsoll can't read",
+    expected: "a diagram of the stack, such as a draw.io file with AWS icons, or traces of its services",
+  },
+];
+
+/** Explains in one sentence why a text file can't be imported, and what to use instead. */
+export function explainUnsupported(name: string, text: string): Problem {
+  const subject = name === "-" ? "The input" : `"${name}"`;
+  const nearMiss = nearMisses.find(({ patterns }) => patterns.every((pattern) => pattern.test(text)));
+  if (nearMiss !== undefined) {
+    const line = text.slice(0, text.search(nearMiss.patterns[0])).split("\n").length;
+    const { description, expected } = nearMiss;
+    return { code: "syntax", path: "$", message: `${subject} is ${description}.`, expected, line };
+  }
+  const titles = readableFormats.map(({ title }) => title).sort((a, b) => (a.toLowerCase() < b.toLowerCase() ? -1 : 1));
+  const isEmpty = text.trim() === "";
+  return {
+    code: /^\s*[{[]/.test(text) ? "shape" : "syntax",
+    path: "$",
+    message: isEmpty ? `${subject} is empty.` : `${subject} isn't in a supported format.`,
+    expected: `a Plimsoll design or one of these formats: ${titles.join(", ")}`,
+  };
+}

@@ -1,0 +1,87 @@
+import { kindDirectory } from "#library/catalog.ts";
+import type { ParseWarning, Problem } from "#src/core/design/document.ts";
+import { type DesignReadResult, readDesignFile } from "#src/core/design/file/read-design-file.ts";
+import { fail } from "#src/core/util/result.ts";
+import { decodeFileText } from "../decode-file-text.ts";
+import { readFromSvg } from "../embedded-design.ts";
+import type { ReadableFormat } from "../formats/formats.ts";
+import { reader as pngReader } from "../formats/png/reader.ts";
+import { reader as svgReader } from "../formats/svg/reader.ts";
+import { openText } from "../text-syntax/open-text.ts";
+import { detectFormat } from "./detect-format.ts";
+import { explainUnsupported } from "./explain-unsupported.ts";
+import type { SourceFile } from "./graph-reader.ts";
+
+export interface InputFile {
+  /** Uses "/" and is relative to the folder that the files share. Designs store it, so it must not be absolute. */
+  readonly path: string;
+  readonly bytes: Uint8Array;
+  /** True if the user chose only the file's folder, so the file is read only if it's the folder's best source. */
+  readonly isFromFolder?: boolean;
+}
+
+/** A file with its format, before any reader has parsed it. */
+export interface IdentifiedFile extends Omit<InputFile, "bytes"> {
+  /** Null if the file isn't text. */
+  readonly source: SourceFile | null;
+  /** Null for a design, or for a file that has no known format. */
+  readonly format: ReadableFormat | null;
+  readonly notes: readonly ParseWarning[];
+  /** True for a design file, even a broken one, and for an image that embeds one. */
+  readonly isDesign: boolean;
+  /** Opens a file that has no `format`, or explains why it can't be opened. */
+  readonly open: () => DesignReadResult;
+}
+
+export const maxFileBytes = 50_000_000;
+
+export const baseName = (path: string): string => path.slice(path.lastIndexOf("/") + 1);
+
+/** Decodes a file and detects its format from the content. Only text syntax needs a file name, as any text matches it. */
+export function identifyFile({ bytes, ...file }: InputFile): IdentifiedFile {
+  const name = baseName(file.path);
+  const binary = (read: DesignReadResult): IdentifiedFile => ({
+    ...file,
+    source: null,
+    format: null,
+    notes: [],
+    isDesign: read.ok,
+    open: () => read,
+  });
+  if (bytes.length > maxFileBytes) {
+    return binary(reject("too-large", `"${name}" is too large (${bytes.length} bytes).`, "a file of at most 50 MB"));
+  }
+  const extracted = pngReader.extractText?.(bytes) ?? null;
+  if (extracted !== null) return identifyText(file, extracted, []);
+  const image = pngReader.readBytes?.(name, bytes, kindDirectory);
+  if (image) return binary(image);
+  const decoded = decodeFileText(bytes);
+  if (!decoded.ok) return binary(reject("syntax", `"${name}" ${decoded.problem.message}`, decoded.problem.expected));
+  const { text, note } = decoded.value;
+  return identifyText(file, text, note === null ? [] : [{ path: "$", message: note }]);
+}
+
+function identifyText(file: Omit<InputFile, "bytes">, raw: string, notes: readonly ParseWarning[]): IdentifiedFile {
+  const name = baseName(file.path);
+  const text = raw.replace(/\r\n?/g, "\n");
+  const isImageOfDesign = /^\s*</.test(text) && readFromSvg(text) !== null;
+  const isTextSyntax = /\.line\.txt$/i.test(name) && !/^\s*(?:<[?!]|<svg|<mx|\{\s*")/.test(text);
+  const format = isImageOfDesign || isTextSyntax ? null : detectFormat(text);
+  const isDesign = format === null && (isImageOfDesign || isTextSyntax || resemblesDesign(text));
+  const open = (): DesignReadResult =>
+    (isTextSyntax ? openText(name, raw) : svgReader.readText?.(name, raw, kindDirectory)) ??
+    (isDesign ? readDesignFile(raw, kindDirectory) : fail([explainUnsupported(name, text)]));
+  return { ...file, source: { path: file.path, text }, format, notes, isDesign, open };
+}
+
+/** Returns true if the text was meant to be a design, so that its errors are more useful than a list of formats. */
+function resemblesDesign(text: string): boolean {
+  const plain = text.slice(0, 1_000_000).normalize("NFKC");
+  return /format\W{1,20}plimsoll|\{\W{0,20}(?:format|\$schema)\W{1,20}plim|\b(?:nodes|journeys)\W{0,3}:\s*[[{]/i.test(
+    plain,
+  );
+}
+
+export function reject(code: Problem["code"], message: string, expected: string): DesignReadResult {
+  return fail([{ code, path: "$", message, expected }]);
+}

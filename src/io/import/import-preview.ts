@@ -1,0 +1,76 @@
+import type { ImportWarning, SourceLocation } from "./imported-graph.ts";
+
+/** The user's input to an import. Everything is optional, and the defaults accept every guess. */
+export interface ImportChoices {
+  /** By row ID: whether to keep or include an item, or the label of the option that replaces a guess. */
+  readonly answers?: Readonly<Record<string, boolean | string>>;
+  /** Peak traffic. If neither rate is set and the source has no traces, the design gets no journeys. */
+  readonly readsPerSecond?: number;
+  readonly writesPerSecond?: number;
+  /** The total rate, as an alternative to those two. Inference splits it into reads and writes. */
+  readonly ratePerSecond?: number;
+  /** The fraction of requests that were traced, greater than 0 and at most 1. Defaults to 1. */
+  readonly samplingRate?: number;
+}
+
+/** A component that the source states, or that the user kept or included. */
+export interface FoundComponent {
+  readonly nodeId: string;
+  readonly name: string;
+  /** Such as "postgres:16". */
+  readonly caption?: string;
+  readonly at?: SourceLocation;
+  /** Set if the source states more than one. */
+  readonly instances?: number;
+  /** True if the component is a kept guess, which the guessed list shows instead. */
+  readonly isGuess: boolean;
+}
+
+/** A row that the user can answer. It stays in its list whatever the answer. */
+interface PreviewRow {
+  /** The key in `ImportChoices.answers`. */
+  readonly id: string;
+  /** Such as "api calls Stripe" or "migrate". */
+  readonly title: string;
+  /** Such as "api has a variable named STRIPE_KEY" or "Runs once and exits". */
+  readonly reason: string;
+  readonly at?: SourceLocation;
+  /** The row's component or connection. The design lacks it if the item is dropped or skipped. */
+  readonly nodeId?: string;
+  readonly edgeId?: string;
+}
+
+/** An item to keep or drop, or to include or skip. */
+export interface ToggleRow extends PreviewRow {
+  readonly type: "toggle";
+  readonly isOn: boolean;
+}
+
+/** A guess with alternatives, such as a component's type or a connection's meaning. */
+export interface ChoiceRow extends PreviewRow {
+  readonly type: "choice";
+  /** The guess comes first. */
+  readonly options: readonly string[];
+  readonly selected: string;
+}
+
+/** A change that an update makes to an existing design. If it's off, the design stays as it is in this respect. */
+export interface ChangeRow extends ToggleRow {
+  readonly change: "added" | "changed" | "removed";
+}
+
+/** Plain data that contains no secret values, so it can leave the worker. */
+export interface ImportPreview {
+  readonly found: readonly FoundComponent[];
+  /** Such as "6 connections from depends_on and URLs". */
+  readonly connectionSummary: string;
+  readonly guessed: readonly (ToggleRow | ChoiceRow)[];
+  readonly skipped: readonly ToggleRow[];
+  /** Set if the import updates an existing design. */
+  readonly changes?: readonly ChangeRow[];
+  readonly warnings: readonly ImportWarning[];
+  /** True if the source measures its request rates, so the import needs a sampling rate instead of request rates. */
+  readonly isMeasured: boolean;
+  /** The number of components in the design, without groups. */
+  readonly componentCount: number;
+}

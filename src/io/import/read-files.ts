@@ -1,0 +1,112 @@
+import { kindDirectory } from "#library/catalog.ts";
+import type { Design, ParseWarning, Problem } from "#src/core/design/document.ts";
+import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
+import type { DesignReadResult } from "#src/core/design/file/read-design-file.ts";
+import { limits } from "#src/core/design/limits.ts";
+import type { FormatReader } from "../formats/format-reader.ts";
+import type { ReadableFormat } from "../formats/formats.ts";
+import type { GraphReader, GraphResult, ReadInput, ReadOptions, SourceFile } from "./graph-reader.ts";
+import { baseName, type IdentifiedFile, reject } from "./identify-file.ts";
+import type { ImportedGraph } from "./imported-graph.ts";
+import { mergeGraphs } from "./merge-graphs.ts";
+
+/** The architecture in one or more files. Its `files` can contain secrets, so show them only through `redactSource`. */
+export interface ImportSource {
+  readonly graph: ImportedGraph;
+  readonly formats: readonly Pick<ReadableFormat, "folder" | "title">[];
+  /** The files that were read, starting with the main one. */
+  readonly files: readonly [SourceFile, ...SourceFile[]];
+}
+
+export type ReadOutcome =
+  | { readonly type: "design"; readonly path: string; readonly design: Design; readonly notes: readonly ParseWarning[] }
+  | { readonly type: "graph"; readonly source: ImportSource }
+  | { readonly type: "error"; readonly path: string; readonly problems: readonly Problem[] };
+
+export interface Readers {
+  readonly readGraph: GraphReader | undefined;
+  readonly embedded: FormatReader | undefined;
+}
+
+export interface ReadContext extends ReadOptions {
+  readonly readersOf: (format: ReadableFormat) => Readers;
+  /** Looks up a referenced file that the user didn't provide. */
+  readonly findNearby?: (path: string) => SourceFile | undefined;
+}
+
+/** Input shorter than this can't exceed the length limit when saved, because saving expands a design by at most 40×. */
+const alwaysSafeLength = limits.textLength / 40;
+
+/**
+ * Reads files together. Each design opens on its own, and the files of other tools merge into one graph. A file with no
+ * known format, such as ".env", is an error only if there's no graph that it could belong to.
+ */
+export function readFiles(files: readonly IdentifiedFile[], context: ReadContext): readonly ReadOutcome[] {
+  const outcomes: ReadOutcome[] = [];
+  const byFormat = new Map<ReadableFormat, [IdentifiedFile, ...IdentifiedFile[]]>();
+  for (const file of files) {
+    const { format, source, path } = file;
+    if (format === null || source === null) {
+      if (file.isDesign) outcomes.push(toOutcome(file, file.open()));
+      continue;
+    }
+    const embedded = context.readersOf(format).embedded?.readText?.(baseName(path), source.text, kindDirectory);
+    if (embedded) outcomes.push(toOutcome(file, embedded));
+    else byFormat.set(format, [...(byFormat.get(format) ?? []), file] as [IdentifiedFile, ...IdentifiedFile[]]);
+  }
+  if (byFormat.size > 0) return [...outcomes, readGraphs(byFormat, files, context)];
+  const unknown = files.filter(({ format, isDesign }) => format === null && !isDesign);
+  return [...outcomes, ...unknown.map((file) => toOutcome(file, file.open()))];
+}
+
+function toOutcome({ path, source, notes }: IdentifiedFile, result: DesignReadResult): ReadOutcome {
+  const isLong = result.ok && (source?.text.length ?? 0) > alwaysSafeLength;
+  const read =
+    isLong && printDesignFile(result.value).length > limits.textLength
+      ? reject("too-large", `"${baseName(path)}" would be too large to reopen after saving.`, "a smaller design")
+      : result;
+  return read.ok
+    ? { type: "design", path, design: read.value, notes: [...notes, ...(read.notes ?? [])] }
+    : { type: "error", path, problems: read.problem };
+}
+
+function readGraphs(
+  byFormat: ReadonlyMap<ReadableFormat, readonly IdentifiedFile[]>,
+  all: readonly IdentifiedFile[],
+  { readersOf, findNearby, ...options }: ReadContext,
+): ReadOutcome {
+  const provided = new Map(all.flatMap(({ source }) => (source === null ? [] : [[source.path, source] as const])));
+  const used = new Set([...byFormat.values()].flat().flatMap(({ source }) => source ?? []));
+  const findFile = (path: string): SourceFile | undefined => {
+    const file = provided.get(path) ?? findNearby?.(path);
+    if (file !== undefined) used.add(provided.set(path, file).get(path) ?? file);
+    return file;
+  };
+  const graphs: ImportedGraph[] = [];
+  for (const [format, identified] of byFormat) {
+    const [first, ...others] = identified.flatMap(({ source }) => source ?? []);
+    if (first === undefined) continue;
+    const result = readSafely(readersOf(format).readGraph, { ...options, files: [first, ...others], findFile });
+    if (!result.ok) {
+      const { message, at } = result.problem;
+      const expected = `a valid ${format.title} file`;
+      const problem: Problem = { code: "syntax", path: "$", message, expected, ...(at && { line: at.line }) };
+      return { type: "error", path: at?.file ?? first.path, problems: [problem] };
+    }
+    const notes = identified.flatMap((file) => file.notes).map(({ message }) => ({ message }));
+    graphs.push({ ...result.value, warnings: [...notes, ...result.value.warnings] });
+  }
+  const [main = { path: "-", text: "" }, ...others] = used;
+  const formats = [...byFormat.keys()].map(({ folder, title }) => ({ folder, title }));
+  return { type: "graph", source: { graph: mergeGraphs(graphs), formats, files: [main, ...others] } };
+}
+
+/** Extreme nesting can overflow a parser's stack. The exception's message is dropped, because it can quote a secret. */
+function readSafely(readGraph: GraphReader | undefined, input: ReadInput): GraphResult {
+  const unreadable = { ok: false, problem: { message: "The file's structure can't be read." } } as const;
+  try {
+    return readGraph?.(input) ?? unreadable;
+  } catch {
+    return unreadable;
+  }
+}

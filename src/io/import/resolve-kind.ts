@@ -1,0 +1,125 @@
+import { catalog, kindDirectory } from "#library/catalog.ts";
+import type { NameEntry } from "#src/core/component-api/names/name-table.ts";
+import { parseName } from "#src/core/inference/names/parse-name.ts";
+import { roleOf } from "#src/core/inference/sketch.ts";
+import { productsOfKind } from "#src/core/metrics/appearance/products-of.ts";
+import type { ImportedComponent } from "./imported-graph.ts";
+
+export interface ResolvedKind {
+  readonly kind: string;
+  readonly product?: string;
+  /** True if only the name could give the type, so inference may change it as it does for a typed component. */
+  readonly isGuessed: boolean;
+}
+
+interface Hint {
+  readonly kind: string;
+  /** The products that the hint names, best match first. */
+  readonly products: readonly NameEntry[];
+  /** True for an image that isn't a known product. Its name is no better evidence than the component's own. */
+  readonly isCustomImage: boolean;
+}
+
+/** Types whose products are languages, frameworks, and platforms, which can run any code. */
+const runtimeKinds: ReadonlySet<string> = new Set(["service", "web-server", "client", "orchestrator"]);
+/** Types that are one piece of a product, so a name such as "db-replica" is more exact than its image. */
+const pieceKinds: ReadonlySet<string> = new Set(["read-replica", "shard", "dead-letter-queue"]);
+
+/** Chooses a component's type and product from its stated type, hints, name, and fallback, in that order. */
+export function resolveKind(component: ImportedComponent): ResolvedKind {
+  if (component.isGroup === true) return { kind: groupKind(component), isGuessed: false };
+  const hints = (component.hints ?? []).flatMap((hint) => parseHint(hint) ?? []);
+  const stated = componentKind(component.kind);
+  const named = componentKind(parseName(component.name).kind);
+  const fallback = componentKind(component.fallbackKind);
+  const kind = stated ?? chooseKind(hints, named, fallback, component.name) ?? "undecided";
+  const product = hints.flatMap(({ products }) => products).find((entry) => runs(kind, entry))?.spelling;
+  const isGuessed = stated === null && fallback === null && hints.length === 0;
+  return { kind, ...(product !== undefined && { product }), isGuessed };
+}
+
+function componentKind(kind: string | null | undefined): string | null {
+  return kind !== null && kind !== undefined && kindDirectory.has(kind) && !kindDirectory.isContainer(kind)
+    ? kind
+    : null;
+}
+
+function groupKind({ kind, hints = [], name, fallbackKind }: ImportedComponent): string {
+  const candidates = [kind, ...[...hints, name].map((text) => parseName(text).containerKind), fallbackKind];
+  return candidates.find((candidate) => kindDirectory.isContainer(candidate ?? "")) ?? "boundary";
+}
+
+function runs(kind: string, entry: NameEntry): boolean {
+  const type = catalog.get(kind);
+  return entry.kind === kind || (type !== undefined && productsOfKind(type).includes(entry.spelling));
+}
+
+function chooseKind(
+  hints: readonly Hint[],
+  named: string | null,
+  fallback: string | null,
+  name: string,
+): string | null {
+  const isRuntime = ({ kind, products }: Hint) => runtimeKinds.has(kind) && (products.length > 0 || kind === "service");
+  const decisive = hints.find((hint) => !hint.isCustomImage && !isRuntime(hint));
+  if (decisive !== undefined) return named !== null && isRefinedBy(named, decisive) ? named : decisive.kind;
+  const runtime = hints.find((hint) => !hint.isCustomImage)?.kind ?? null;
+  // A browser framework runs on a server if the source deploys it.
+  const code = runtime === "orchestrator" ? "service" : runtime === "client" && fallback !== null ? null : runtime;
+  const label = named ?? hints.find(({ isCustomImage }) => isCustomImage)?.kind ?? null;
+  const base = code !== null && (fallback === null || fallback === "service") ? code : (fallback ?? code);
+  if (label === null || base === null) return label ?? base;
+  if (label === "service" || (roleOf(label) === "source" && roleOf(base) !== "source"))
+    return base === "service" && label !== "service" && /(?:front[ _-]?end|ui|web)$/i.test(name) ? "web-server" : base;
+  if (roleOf(base) !== "server") return label;
+  // Code that's named for its subject, such as "payment" or "ledger", is neither a third party nor a data store.
+  const category = catalog.get(label)?.category;
+  const isSubject = roleOf(label) === "external" || (code !== null && holdsData(label, category));
+  return isSubject ? base : label;
+}
+
+function holdsData(kind: string, category: string | undefined): boolean {
+  return ["store", "replica", "broker"].includes(roleOf(kind)) || (category === "cache" && kind !== "cdn");
+}
+
+/** Returns true if the name says how the hint's product is used, as "queue" does for Redis and "lb" for NGINX. */
+function isRefinedBy(named: string, { kind, products }: Hint): boolean {
+  if (products.some((entry) => entry.kind === named)) return true;
+  if (pieceKinds.has(named)) return products.some((entry) => runs(named, entry));
+  // A generic icon, such as a cylinder, leaves the exact type to the name.
+  return products.length === 0 && roleOf(kind) === "store" && holdsData(named, catalog.get(named)?.category);
+}
+
+/** Matches the name of a tool that only accompanies a product, such as "mongo-express" or "postgres-backup". */
+const companion = /[-_](?:ui|admin|console|commander|express|insight|dashboards?|operator|backup|cli|client|init)$/i;
+
+function parseHint(hint: string): Hint | null {
+  const isImage = !/\s/.test(hint) && /[/:@]/.test(hint) && hint === hint.replace(/^[A-Z]/, "");
+  // The first technology in a list is what the component is. The others are what it uses.
+  const names = isImage ? imageNames(hint) : [hint.split(/[,;+]| \/ | and | with /)[0] ?? ""];
+  const [first = ""] = names;
+  if (/[-_]exporter$/i.test(first)) return { kind: "monitoring", products: [], isCustomImage: false };
+  if (companion.test(first) && parseName(first.replace(companion, "")).entries.some(isProduct))
+    return { kind: "service", products: [], isCustomImage: false };
+  const parsed = names.flatMap((name) => {
+    const { kind, entries } = parseName(name === "node" ? "Node.js" : name);
+    if (componentKind(kind) === null || kind === null) return [];
+    const all = entries.filter(isProduct);
+    // In "kafka-consumer", Kafka is only what the worker uses.
+    const products = all.some((entry) => entry.kind === kind) ? all : [];
+    return [{ kind, products, isCustomImage: isImage && products.length === 0 }];
+  });
+  return parsed.find(({ products }) => products.length > 0) ?? parsed[0] ?? null;
+}
+
+const isProduct = ({ nameClass }: NameEntry): boolean => nameClass === "product";
+
+/** Returns an image's name without its registry, tag, and digest, and then with its namespace, as in "mssql server". */
+function imageNames(reference: string): readonly string[] {
+  const [path = ""] = reference.split("@");
+  const segments = path.replace(/:[^/]*$/, "").split("/");
+  const [name = "", namespace] = segments.toReversed();
+  return namespace !== undefined && /^(?:server|database|community-server|free|express)$/.test(name)
+    ? [name, `${namespace} ${name}`]
+    : [name];
+}

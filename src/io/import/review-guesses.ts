@@ -1,0 +1,50 @@
+import { catalog } from "#library/catalog.ts";
+import { replaceGuess } from "#src/core/assumptions/decide-guess.ts";
+import type { Guess } from "#src/core/assumptions/guess.ts";
+import { listGuesses } from "#src/core/assumptions/list-guesses.ts";
+import { prepareAnalysis, reportAt } from "#src/core/compile/analyze.ts";
+import type { Design } from "#src/core/design/document.ts";
+import { nodeName } from "#src/core/design/names.ts";
+import { capitalize } from "#src/core/util/format.ts";
+import type { ImportRows } from "./import-rows.ts";
+import type { SourceLocation } from "./imported-graph.ts";
+
+/** A guess of "on cache miss" needs an analysis, which takes too long for a larger design. */
+const maxAnalyzedNodes = 60;
+
+/** Lists the types and connection meanings that inference guessed, and applies the user's answers to them. */
+export function reviewGuesses(
+  design: Design,
+  locate: (recordId: string) => SourceLocation | undefined,
+  rows: ImportRows,
+): Design {
+  const hasCache = [...design.nodes.values()].some(({ kind }) => catalog.get(kind)?.role === "cache");
+  const isAnalyzed = hasCache && design.journeys.size > 0 && design.nodes.size <= maxAnalyzedNodes;
+  const prepared = isAnalyzed ? prepareAnalysis(design, catalog) : null;
+  const report = prepared?.ok ? reportAt(prepared.value, 1, { isTrial: true }) : null;
+  let reviewed = design;
+  for (const guess of listGuesses(design, report)) {
+    const { type, record, label, alternatives } = guess;
+    if ((type !== "connection" && type !== "type") || alternatives.length === 0) continue;
+    const at = locate(record);
+    const index = rows.choose({
+      id: `${type === "type" ? "type" : "traffic"}:${record}`,
+      title: titleOf(guess, design),
+      reason: guess.reason.replace(/^Guessed because |\.$/g, "").replace(/^(?:the|a|each|few) /, capitalize),
+      options: [label, ...alternatives.map((alternative) => alternative.label)],
+      ...(type === "type" ? { nodeId: record } : { edgeId: record }),
+      ...(at && { at }),
+    });
+    const values = alternatives[index - 1]?.values;
+    const replaced = values === undefined ? null : replaceGuess(reviewed, { type, record, values });
+    if (replaced?.ok) reviewed = replaced.value;
+  }
+  return reviewed;
+}
+
+function titleOf({ type, record, subject }: Guess, design: Design): string {
+  const edge = type === "connection" ? design.edges.get(record) : undefined;
+  return edge === undefined
+    ? `Type of ${subject}`
+    : `Traffic from ${nodeName(design, edge.source)} to ${nodeName(design, edge.target)}`;
+}
