@@ -5,6 +5,31 @@ import { expectNear, simulated } from "./simulation-helpers.ts";
 
 const api: NodeText = ["api", "service", serves(1, 100)];
 
+describe("concurrent calls to one target", () => {
+  const fanOut = (calls: number, concurrentCalls: number, variability: number): DesignText => ({
+    nodes: [client, ["api", "service", { ...serves(10, 1000), variability }]],
+    edges: [["client", "api", { networkMs: 0, calls, concurrentCalls }]],
+  });
+
+  it.each([
+    [10, 3, 40],
+    [3, 10, 10],
+    [2.5, 2, 15],
+    [0.5, 4, 5],
+  ])("make %f calls of 10 ms, %i at a time, in %f ms with the same load", (calls, concurrentCalls, meanMs) => {
+    const { journey, node } = reportOf(fanOut(calls, concurrentCalls, 0));
+    expectNear(journey().latencyMs.mean, meanMs, 0.01);
+    expectNear(node("api").arrivalsPerSecond, 100 * calls);
+  });
+
+  it("wait for the slowest response", () => {
+    // The maximum of n exponential times has a mean of 1 + 1/2 + … + 1/n times the mean of one.
+    const meanMs = 10 * (1 + 1 / 2 + 1 / 3 + 1 / 4);
+    expectNear(reportOf(fanOut(4, 4, 1)).journey().latencyMs.mean, meanMs, 0.01);
+    expectNear(simulated(fanOut(4, 4, 1), 100).journey().latencyMs.mean?.value, meanMs, 0.04);
+  });
+});
+
 describe("calls batched in one round trip", () => {
   const batchedDesign = (settings: object): DesignText => ({
     nodes: [client, ["db", "relational-database", serves(0.5)]],

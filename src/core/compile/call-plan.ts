@@ -7,6 +7,7 @@ import {
   drawCacheOutcome,
   emptyProgram,
   ignoreFailure,
+  inParallel,
   inRoundTrips,
   sequenceOf,
 } from "./program-steps.ts";
@@ -56,11 +57,13 @@ export function edgeProgram(edge: ResolvedEdge, context: PlanContext, isAwaited:
   // Batching sends one call per `size` writes, so each write triggers a call with probability 1 / size.
   const size = batchSize(edge, context.operation);
   const isSent = !isAwaited || isAsync || size > 1;
-  return inRoundTrips(calls / size, size > 1 ? 1 : edge.callsPerTrip, (callsInTrip) =>
+  const trip = (callsInTrip: number): Program =>
     context.linker.forEachKeyRange(edge, (keys) => {
       const call = context.linker.link(edge, null, callsInTrip, keys);
       return isSent ? context.linker.send(edge, call) : syncCallProgram(edge, call);
-    }),
+    });
+  return inParallel(calls / size, isSent ? 1 : edge.concurrentCalls, (callsInBranch) =>
+    inRoundTrips(callsInBranch, size > 1 ? 1 : edge.callsPerTrip, trip),
   );
 }
 
@@ -241,8 +244,8 @@ function planLookup(
       return keys === 0 ? emptyProgram : planGroups(groups, new Map([...outcomes, [cacheId, outcome]]), context);
     };
     const parallelEdges = edges.filter((edge) => edge !== cacheEdge);
-    const lookupTrips = inRoundTrips(calls, cacheEdge.callsPerTrip, (keys) =>
-      planLookupTrip(cacheEdge, keys, forKeys, context),
+    const lookupTrips = inParallel(calls, cacheEdge.concurrentCalls, (lookups) =>
+      inRoundTrips(lookups, cacheEdge.callsPerTrip, (keys) => planLookupTrip(cacheEdge, keys, forKeys, context)),
     );
     const first: Program =
       parallelEdges.length === 0

@@ -15,6 +15,21 @@ export function ignoreFailure(attempt: Program): Program {
 }
 
 /**
+ * Spreads `meanCalls` calls evenly over at most `concurrency` parallel branches. `branch` builds one branch from its
+ * mean call count.
+ */
+export function inParallel(meanCalls: number, concurrency: number, branch: (meanCalls: number) => Program): Program {
+  const count = Math.min(concurrency, Math.ceil(meanCalls));
+  if (count <= 1) return branch(meanCalls);
+  const each = Math.floor(meanCalls / count);
+  const remainder = meanCalls - each * count;
+  const branches = Array.from({ length: count }, (_, index) =>
+    branch(each + Math.min(1, Math.max(0, remainder - index))),
+  );
+  return { op: "parallel", branches, needed: null };
+}
+
+/**
  * Makes `meanCalls` calls on average, in sequential round trips of at most `perTrip` calls. `trip` builds one round
  * trip from its call count.
  */

@@ -16,6 +16,8 @@ import {
 } from "./schema-builders.ts";
 import { defaultsOf, defined, fieldsOf, published, sparseSetting } from "./setting-builders.ts";
 
+export const maxConcurrentCalls = 100;
+
 const positiveInteger = integerIn({ least: 1 });
 const byDefinition = defined("Definition");
 
@@ -75,6 +77,15 @@ const settings = {
   callsPerTrip: sparseSetting(integerIn({ least: 1, most: 10_000 }), {
     title: "Calls per round trip",
     help: "Maximum calls from one request that share a round trip, as with MGET, pipelining, or WHERE id IN. Work and payload still count per call, and each key hits or misses a cache independently.",
+    unit: "count",
+    default: 1,
+    source: byDefinition,
+    advanced: true,
+    group: "Calls",
+  }),
+  concurrentCalls: sparseSetting(integerIn({ least: 1, most: maxConcurrentCalls }), {
+    title: "Concurrent calls",
+    help: "Maximum calls from one request that run in parallel on this connection.",
     unit: "count",
     default: 1,
     source: byDefinition,

@@ -135,8 +135,8 @@ function joinedSettings(
 ): Settings {
   const { settings: first = {} } = edge;
   const { condition: _, of: _of, order: _order, ...protection } = last;
-  const { condition, of, order, weight, optional, callsPerTrip, work, batch, endsLoop } = first;
-  const flow = { condition, of, order, weight, calls, optional, callsPerTrip, work, batch, endsLoop };
+  const { condition, of, order, weight, optional, callsPerTrip, concurrentCalls, work, batch, endsLoop } = first;
+  const flow = { condition, of, order, weight, calls, optional, callsPerTrip, concurrentCalls, work, batch, endsLoop };
   const configured = Object.entries(flow).filter(
     (entry): entry is [string, NonNullable<(typeof entry)[1]>] => entry[1] !== undefined,
   );

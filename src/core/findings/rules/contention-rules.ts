@@ -50,9 +50,10 @@ const sequentialCalls: StructuralRule = {
 
 /** Returns an empty array if there are only a few calls, or if the journey doesn't wait for all of them. */
 function measureSequentialCalls({ to, definition, networkMs, callsPerTrip }: CallFacts, journey: JourneyFacts) {
-  const amounts = edgeSettingsOf(definition).calls;
+  const { calls: amounts, concurrentCalls = 1 } = edgeSettingsOf(definition);
   const lookups = (typeof amounts === "object" ? amounts[journey.id] : amounts) ?? 0;
-  const calls = callsPerTrip > 1 ? Math.ceil(lookups / callsPerTrip) : lookups;
+  const callsAtOnce = callsPerTrip * concurrentCalls;
+  const calls = callsAtOnce > 1 ? Math.ceil(lookups / callsAtOnce) : lookups;
   if (calls < minSequentialCalls) return [];
   const visits = journey.breakdown.find(({ node }) => node === to.id)?.visits ?? 0;
   const [journeyMs, perCallMs] = [journey.latencyMs.mean, to.metrics.residenceMs.mean];

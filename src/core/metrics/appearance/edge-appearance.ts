@@ -99,6 +99,7 @@ function labelOf(design: Design, edge: DesignEdge, kindOf: KindOf, report: EdgeR
   if (settings.batch !== undefined && settings.batch > 1) labels.push(formatBatch(settings.batch));
   if (settings.endsLoop === true) labels.push("ends loop");
   if ((settings.callsPerTrip ?? 1) > 1) labels.push(`${settings.callsPerTrip} per trip`);
+  if ((settings.concurrentCalls ?? 1) > 1) labels.push(`${settings.concurrentCalls} in parallel`);
   if (typeof settings.work === "number" && settings.work !== 1) labels.push(`${formatNumber(settings.work)}× work`);
   if (settings.optional === true) labels.push("optional");
   if (settings.quorum !== undefined) labels.push(`quorum ${settings.quorum}`);
