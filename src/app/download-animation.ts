@@ -1,4 +1,5 @@
 import { catalog, kindDirectory } from "#library/catalog.ts";
+import { withAllExpanded } from "#src/core/design/collapse/set-collapsed.ts";
 import { routeEdges } from "#src/core/design/geometry/edge-routing.ts";
 import { sceneOf } from "#src/core/design/geometry/scene.ts";
 import { designFactsOf } from "#src/core/metrics/appearance/card-facts.ts";
@@ -20,11 +21,12 @@ const maxPixels = 1_000_000;
 /** Downloads the latest simulation run as a GIF of up to 10 seconds. */
 export async function downloadAnimation(session: Session): Promise<void> {
   const {
-    design,
+    design: stored,
     report,
     simulation: { current: run },
   } = session.store.getState();
   if (run === null) return;
+  const design = withAllExpanded(stored, kindDirectory.isContainer);
   const { theme } = preferences.getState().image;
   const svg = renderSvg(design, catalog, report, {
     theme,

@@ -1,5 +1,6 @@
 import "./embed.css";
 import { catalog, kindDirectory } from "#library/catalog.ts";
+import { collapsedViewOf } from "#src/core/design/collapse/collapsed-view.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { productsOf } from "#src/core/metrics/appearance/products-of.ts";
 import { importLogos } from "#src/io/logos/import-logos.ts";
@@ -24,10 +25,26 @@ async function renderEmbed(data: string): Promise<string> {
     needsLogos(design) ? importLogos() : undefined,
   ]);
   if (report === null) return `${design.name} can't be analyzed in its current state.`;
-  const image = buildReportDiagram({ design, catalog, report, logos }, design.name);
-  const src = URL.createObjectURL(new Blob([await toStandaloneSvg(image)], { type: "image/svg+xml" }));
-  document.querySelector("main")?.append(Object.assign(new Image(), { src, alt: image.alt }));
+  const show = async (isExpanded: boolean): Promise<void> => {
+    const image = buildReportDiagram({ design, catalog, report, logos }, design.name, isExpanded);
+    const src = URL.createObjectURL(new Blob([await toStandaloneSvg(image)], { type: "image/svg+xml" }));
+    URL.revokeObjectURL(document.querySelector("img")?.src ?? "");
+    document.querySelector("main")?.replaceChildren(Object.assign(new Image(), { src, alt: image.alt }));
+  };
+  await show(false);
+  if (collapsedViewOf(design).members.size > 0) addExpandButton(show);
   return `${design.name}. ${verdictOf({ design, report })}`;
+}
+
+function addExpandButton(show: (isExpanded: boolean) => Promise<void>): void {
+  const button = Object.assign(document.createElement("button"), { textContent: "Expand groups" });
+  let isExpanded = false;
+  button.addEventListener("click", () => {
+    isExpanded = !isExpanded;
+    button.textContent = isExpanded ? "Collapse groups" : "Expand groups";
+    void show(isExpanded);
+  });
+  document.querySelector("a")?.before(button);
 }
 
 /** The page can't read the author's "Show logos" setting, so the embed code has it in the URL. */

@@ -1,3 +1,4 @@
+import type { CollapsedView } from "#src/core/design/collapse/collapsed-view.ts";
 import type { Risk } from "#src/core/results/analysis-report.ts";
 import { bySeverity } from "#src/core/results/finding.ts";
 import { formatCount } from "#src/core/util/format.ts";
@@ -25,6 +26,16 @@ export function openRisksOf(findings: readonly Risk[] | undefined, nodeId: strin
   const byNode = byNodeCache.get(risks) ?? groupByNode(risks);
   byNodeCache.set(risks, byNode);
   return byNode.get(nodeId) ?? noRisks;
+}
+
+/** Like `openRisksOf`, but a collapsed group also has the risks of the components that it hides. */
+export function openRisksOfCard(
+  findings: readonly Risk[] | undefined,
+  { members, shownAs }: CollapsedView,
+  id: string,
+): readonly Risk[] {
+  if (!members.has(id)) return openRisksOf(findings, id);
+  return openRisks(findings).filter(({ nodes: [cause = ""] }) => (shownAs.get(cause) ?? cause) === id);
 }
 
 /** Returns the notes about documentation and missing settings, except those that the user accepted. */

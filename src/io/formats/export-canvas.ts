@@ -1,4 +1,5 @@
 import { kindDirectory } from "#library/catalog.ts";
+import { withAllExpanded } from "#src/core/design/collapse/set-collapsed.ts";
 import { designToValue } from "#src/core/design/file/print-design-file.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
 import { routeEdges } from "#src/core/design/geometry/edge-routing.ts";
@@ -24,7 +25,7 @@ export interface ExportShape {
  * rest of the design file.
  */
 export function buildExportCanvas(input: ExportInput) {
-  const scene = sceneOf(input.design, kindDirectory.isContainer);
+  const scene = sceneOf(withAllExpanded(input.design, kindDirectory.isContainer), kindDirectory.isContainer);
   const { design } = scene;
   const { nodes, edges } = buildOutline({ ...input, design });
   const routes = routeEdges(scene.obstacles, [...design.edges.values()]);

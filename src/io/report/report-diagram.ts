@@ -50,9 +50,9 @@ export const nodeAnchors = ({ nodes }: Design): ReadonlyMap<string, string> =>
 function renderVariants(
   { design, catalog, logos }: Pick<ReportContext, "design" | "catalog" | "logos">,
   metrics: DiagramMetrics,
-  extraOptions: Pick<RenderOptions, "withSource" | "downNodeIds">,
+  extraOptions: Pick<RenderOptions, "withSource" | "downNodeIds" | "isExpanded">,
 ): Pick<ReportDiagram, "svg" | "overview"> {
-  const options = { theme: "page", logos, ...extraOptions } as const;
+  const options = { theme: "page", logos, isExpanded: true, ...extraOptions } as const;
   const svg = renderSvg(design, catalog, metrics, { ...options, anchors: nodeAnchors(design) });
   if (isLegible(svg) || design.nodes.size > maxOverviewNodes) return { svg };
   return { svg, overview: renderSvg(design, catalog, metrics, { ...options, withSource: false, isOverview: true }) };
@@ -86,10 +86,11 @@ export const toOverview = (diagram: ReportDiagram): ReportDiagram => ({
 export const withOverviewDiagrams = (block: Block): Block =>
   block.type === "pictures" ? { ...block, items: block.items.map(toOverview) } : block;
 
-/** Renders the diagram at the report's load, with the design file embedded. */
+/** Renders the diagram at the report's load, with the design file embedded. By default, it shows every component. */
 export function buildReportDiagram(
   context: Pick<ReportContext, "design" | "catalog" | "report" | "logos">,
   name: string,
+  isExpanded = true,
 ): ReportDiagram {
   const { design, catalog, report } = context;
   const flowchart = writeMermaid(design, catalog, report, { hasMetrics: true });
@@ -98,7 +99,7 @@ export function buildReportDiagram(
     .map(({ node, load }) => `${nodeName(design, node)} at ${formatRateAtLoad(report, load)}`);
   return {
     name,
-    ...renderVariants(context, report, { withSource: true }),
+    ...renderVariants(context, report, { withSource: true, isExpanded }),
     flowchart: flowchart ?? "",
     alt: `${design.name}, ${design.nodes.size} components.${bottlenecks.length === 0 ? "" : ` Bottlenecks: ${bottlenecks.join(", ")}.`}`,
   };

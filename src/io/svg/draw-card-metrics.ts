@@ -55,9 +55,15 @@ function runsOf(metric: CardMetric | null, size: number) {
   });
 }
 
-const metricWidth = (metric: CardMetric | null, size: number): number => runsOf(metric, size).at(-1)?.end ?? 0;
+export const metricWidth = (metric: CardMetric | null, size: number): number => runsOf(metric, size).at(-1)?.end ?? 0;
 
-function drawMetric(x: number, y: number, metric: CardMetric | null, size: number, palette: DiagramPalette): string {
+export function drawMetric(
+  x: number,
+  y: number,
+  metric: CardMetric | null,
+  size: number,
+  palette: DiagramPalette,
+): string {
   const stateInk = { ok: null, near: palette.nearText, over: palette.overText }[metric?.state ?? "ok"];
   return runsOf(metric, size)
     .map(({ text, isStrong, start }) =>

@@ -10,6 +10,7 @@ import { tileSize } from "#src/core/metrics/appearance/tile-shapes.ts";
 import type { Severity } from "#src/core/results/finding.ts";
 import { formatCount } from "#src/core/util/format.ts";
 import { drawCardMetrics, drawCompactMetrics } from "./draw-card-metrics.ts";
+import { drawGroupBody } from "./draw-group-body.ts";
 import { type DrawnCard, drawTile } from "./draw-tile.ts";
 import { categoryColors, type DiagramPalette } from "./palette.ts";
 import { baselineAt, escapeXml, num, svgRect, svgText } from "./svg-text.ts";
@@ -30,16 +31,18 @@ const captionLineHeight = 16;
 
 /** Draws a card as the canvas shows it. Its tooltip has the full name and caption. */
 export function drawCard(box: Box, drawn: DrawnCard, options: CardOptions, palette: DiagramPalette): string {
-  const { card } = drawn;
-  const { level, isSketch, severity, journeyRole } = options;
+  const { card, group } = drawn;
+  const { level, severity, journeyRole } = options;
+  const isSketch = options.isSketch && group === undefined;
   const header = { ...box, height: isSketch ? box.height : headerHeights[level] };
   const drawMetrics = level === "whole" ? drawCardMetrics : drawCompactMetrics;
+  const bodyPalette = journeyRole === "off-path" ? { ...palette, ink: palette.muted } : palette;
   return [
     `<g><title>${escapeXml([card.name, card.caption].filter((text) => text !== "").join(", "))}</title>`,
     drawSheets(box, card, palette),
     drawFace(box, header.height, card, journeyRole, palette),
-    drawHeader(header, drawn, options, palette),
-    isSketch ? "" : drawMetrics(box, card, journeyRole === "off-path" ? { ...palette, ink: palette.muted } : palette),
+    drawHeader(header, drawn, { ...options, isSketch }, palette),
+    group !== undefined ? drawGroupBody(box, group, bodyPalette) : isSketch ? "" : drawMetrics(box, card, bodyPalette),
     severity === null || level !== "whole"
       ? ""
       : drawRiskIcon({ x: box.x + box.width - 22, y: box.y + 8 }, severity, card.state, palette),

@@ -1,6 +1,7 @@
 import { iconKey, icons } from "#library/icons.ts";
 import type { DesignNode } from "#src/core/design/document.ts";
 import type { CardAppearance } from "#src/core/metrics/appearance/card-appearance.ts";
+import type { GroupAppearance } from "#src/core/metrics/appearance/group-appearance.ts";
 import { glyphSize, logoSize, tileShapes, tileSize } from "#src/core/metrics/appearance/tile-shapes.ts";
 import type { Logo } from "../logos/find-logo.ts";
 import { iconStrokes } from "./icon-strokes.ts";
@@ -13,6 +14,8 @@ export interface DrawnCard {
   readonly card: CardAppearance;
   /** The SVG must include `defineLogos` for it. */
   readonly logo: Logo | null;
+  /** Set for a collapsed group. */
+  readonly group?: GroupAppearance | undefined;
 }
 
 /** Draws the category's shape with the product logo or the type's glyph, as `ComponentTile` does. */

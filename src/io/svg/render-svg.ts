@@ -1,7 +1,10 @@
 import { icons } from "#library/icons.ts";
 import { hasTraffic } from "#src/core/compile/has-traffic.ts";
 import type { Catalog } from "#src/core/compile/resolved-design.ts";
-import type { Design, DesignEdge, Position } from "#src/core/design/document.ts";
+import type { ComponentKind } from "#src/core/component-api/kind.ts";
+import { collapsedViewOf } from "#src/core/design/collapse/collapsed-view.ts";
+import { withAllExpanded } from "#src/core/design/collapse/set-collapsed.ts";
+import type { Design, DesignEdge, DesignNode, Position } from "#src/core/design/document.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
 import {
@@ -16,7 +19,7 @@ import { routeEdges } from "#src/core/design/geometry/edge-routing.ts";
 import { type LabelPlacement, placeLabels } from "#src/core/design/geometry/place-labels.ts";
 import { sceneOf } from "#src/core/design/geometry/scene.ts";
 import { truncateToWidth } from "#src/core/design/geometry/wrap-text.ts";
-import { openRisksOf } from "#src/core/findings/open-risks.ts";
+import { openRisksOfCard } from "#src/core/findings/open-risks.ts";
 import {
   type CardAppearance,
   cardAppearance,
@@ -33,6 +36,13 @@ import {
   strokeStyleOf,
 } from "#src/core/metrics/appearance/edge-appearance.ts";
 import { edgeTextOf } from "#src/core/metrics/appearance/edge-text.ts";
+import {
+  enteringRate,
+  groupAppearance,
+  groupStep,
+  mergedEdgeLabel,
+  worstEdgeState,
+} from "#src/core/metrics/appearance/group-appearance.ts";
 import { isGroup } from "#src/core/metrics/appearance/is-group.ts";
 import { sheetCount } from "#src/core/metrics/appearance/node-appearance.ts";
 import { bottleneckOf } from "#src/core/metrics/headline-metrics.ts";
@@ -76,6 +86,8 @@ export interface RenderOptions {
   readonly withSource: boolean;
   /** Draws compact cards and omits connection labels and annotations, for diagrams that are scaled far down. */
   readonly isOverview?: boolean;
+  /** Draws every component, even those in collapsed groups. */
+  readonly isExpanded?: boolean;
   /** The IDs of components that are down. */
   readonly downNodeIds?: ReadonlySet<string>;
   /** Anchor IDs by node ID, for pages that turn nodes into links. */
@@ -121,8 +133,11 @@ export function renderDiagram(
   options: RenderOptions,
 ): RenderedDiagram {
   const { theme, background = "canvas", isOverview = false, hasBlankMetrics = false, logos } = options;
-  const drawnDesign = isOverview ? { ...design, annotations: new Map() } : design;
-  const scene = sceneOf(drawnDesign, (kind) => catalog.get(kind)?.isContainer === true);
+  const isContainer = (kind: string): boolean => catalog.get(kind)?.isContainer === true;
+  const arranged = options.isExpanded === true ? withAllExpanded(design, isContainer) : design;
+  const scene = sceneOf(isOverview ? { ...arranged, annotations: new Map() } : arranged, isContainer);
+  const groups = collapsedViewOf(scene.design);
+  const visibleEdges = groups.design.edges;
   const palette = palettes[theme];
   // Text and lines on a white background need the light theme's colors, even if the cards are dark.
   const backdropTheme = background === "white" ? "light" : theme;
@@ -130,12 +145,12 @@ export function renderDiagram(
   const kindOf = (id: string) => catalog.get(scene.design.nodes.get(id)?.kind ?? "");
   const index = indexReports(report);
   const isSketch = options.isSketch ?? !hasTraffic(design);
-  const routes = routeEdges(scene.obstacles, [...design.edges.values()]);
+  const routes = routeEdges(scene.obstacles, [...visibleEdges.values()]);
   const journey = isSketch ? null : (options.journey ?? null);
 
   const fullReport = !isSketch && report !== null && "risks" in report ? report : null;
   const severityOf = (id: string): Severity | null =>
-    isOverview ? null : (openRisksOf(fullReport?.risks, id)[0]?.severity ?? null);
+    isOverview ? null : (openRisksOfCard(fullReport?.risks, groups, id)[0]?.severity ?? null);
   const lines = [...routes.values()].map(({ points }) => points);
   const containers = scene.containers.flatMap(({ id, box }): readonly DrawnContainer[] => {
     const node = scene.design.nodes.get(id);
@@ -154,17 +169,21 @@ export function renderDiagram(
     return state === "normal" && journey?.path.edgeIds.has(id) === true ? "journey" : state;
   };
   const textOptions = { hasMetrics: !isSketch, hasChips: true, hitRatio: null, isCut: false };
+  const rateOf = (id: string) => (isSketch ? undefined : index.edges.get(id)?.callsPerSecond);
   const edges = new Map(
-    [...design.edges].map(([id, edge]) => {
+    [...visibleEdges].map(([id, edge]) => {
+      const merged = groups.merged.get(id);
       const hasWrites = journey?.isWrite === true && journey.path.edgeIds.has(id);
-      const text = edgeTextOf(scene.design, edge, index.edges.get(id), { ...textOptions, hasWrites });
-      return [id, { strokeStyle: strokeStyleOf(edge, index.edges.get(id)), state: stateOf(edge), text }] as const;
+      const text =
+        merged === undefined
+          ? edgeTextOf(scene.design, edge, index.edges.get(id), { ...textOptions, hasWrites })
+          : { chip: "", label: mergedEdgeLabel(design, catalog, merged, rateOf) };
+      const state = worstEdgeState((merged ?? [edge]).map(stateOf));
+      return [id, { strokeStyle: strokeStyleOf(edge, index.edges.get(id)), state, text }] as const;
     }),
   );
-  const cards = [...scene.nodeBoxes].flatMap(([id, box]) => {
-    const node = scene.design.nodes.get(id);
-    const kind = kindOf(id);
-    if (node === undefined || kind === undefined) return [];
+  const cardOf = (node: DesignNode, kind: ComponentKind): CardAppearance => {
+    const { id } = node;
     const analyzed = isSketch
       ? sketchAppearance(node, kind)
       : cardAppearance(node, kind, {
@@ -176,11 +195,24 @@ export function renderDiagram(
     const card: CardAppearance = hasBlankMetrics
       ? { ...analyzed, ...noMetrics, state: "ok", isBottleneck: false }
       : analyzed;
+    return options.downNodeIds?.has(id) === true ? downAppearance(card) : card;
+  };
+  const groupOf = (group: DesignNode) =>
+    groupAppearance(group, groups, catalog, enteringRate(design, groups, catalog, group.id, rateOf), (node, kind) => ({
+      card: cardOf(node, kind),
+      utilization: index.nodes.get(node.id)?.offeredUtilization ?? 0,
+    }));
+  const cards = [...scene.nodeBoxes].flatMap(([id, box]) => {
+    const node = scene.design.nodes.get(id);
+    const kind = kindOf(id);
+    if (node === undefined || kind === undefined) return [];
+    const group = kind.isContainer ? groupOf(node) : undefined;
     const logo = logos === undefined ? null : findLogo(logos, node, kind);
-    const severity = severityOf(id);
-    const step = journey?.path.stepByNode.get(id);
+    const ids = (groups.members.get(id) ?? [node]).map((member) => member.id);
+    const step = group === undefined ? journey?.path.stepByNode.get(id) : groupStep(journey?.path, ids);
+    const isOnPath = ids.some((member) => journey?.path.nodeIds.has(member));
     return [
-      { box, node, logo, severity, step, card: options.downNodeIds?.has(id) === true ? downAppearance(card) : card },
+      { box, node, logo, severity: severityOf(id), step, isOnPath, group, card: group?.card ?? cardOf(node, kind) },
     ];
   });
   const level = isOverview ? "small" : "whole";
@@ -203,7 +235,7 @@ export function renderDiagram(
   ]);
   const nodeElements = cards.flatMap((drawn) => {
     const { box, node, card, severity, step } = drawn;
-    const journeyRole = journey === null ? null : journey.path.nodeIds.has(node.id) ? "on-path" : "off-path";
+    const journeyRole = journey === null ? null : drawn.isOnPath ? "on-path" : "off-path";
     const cardSvg = drawCard(box, drawn, { level, isSketch, severity, journeyRole }, palette);
     const anchor = options.anchors?.get(node.id);
     const label = `${card.name} ${card.bar === null ? (tagOf(card) ?? "") : card.status?.value}`.trim();
@@ -233,7 +265,7 @@ export function renderDiagram(
     ...containers.map((container) => drawContainer(container, backdrop)),
     ...scene.annotations.map((annotation) => drawAnnotation(annotation, backdrop, colorPalettes[backdropTheme])),
     ...[...routes].map(([id, { points }]) => {
-      const [style, target = ""] = [edges.get(id), design.edges.get(id)?.target];
+      const [style, target = ""] = [edges.get(id), visibleEdges.get(id)?.target];
       const line = endBeforeCard(points, scene.nodeBoxes.get(target), decorationsOf(target));
       return style === undefined ? "" : drawEdge(line, style, backdrop);
     }),

@@ -1,4 +1,5 @@
 import type { Catalog } from "#src/core/compile/resolved-design.ts";
+import { collapsedViewOf } from "#src/core/design/collapse/collapsed-view.ts";
 import type { Design, Position } from "#src/core/design/document.ts";
 import { headPaths, tipOf } from "#src/core/design/geometry/arrow-heads.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
@@ -33,6 +34,11 @@ export function renderThumbnailSvg(
   const rows = new Map(withReplicaLoads(report?.nodes ?? []).map((row) => [row.id, row]));
   const palette = palettes[theme];
   const scene = sceneOf(design, (kind) => catalog.get(kind)?.isContainer === true);
+  const { design: visible, members } = collapsedViewOf(scene.design);
+  const stateOf = ({ id }: { readonly id: string }) => {
+    const row = rows.get(id);
+    return row === undefined || row.capacityPerSecond === null ? "ok" : loadStateOf(row);
+  };
   const containers = scene.containers.filter(({ id }) => {
     const node = scene.design.nodes.get(id);
     return node !== undefined && !isGroup(node);
@@ -43,10 +49,11 @@ export function renderThumbnailSvg(
   const margin = 2 * unit;
 
   const cards = [...scene.nodeBoxes].flatMap(([id, box]) => {
-    const [node, row] = [scene.design.nodes.get(id), rows.get(id)];
+    const node = scene.design.nodes.get(id);
     const kind = catalog.get(node?.kind ?? "");
     if (node === undefined || kind === undefined) return [];
-    const state = row === undefined || row.capacityPerSecond === null ? "ok" : loadStateOf(row);
+    const states = (members.get(id) ?? [node]).map(stateOf);
+    const state = (["over", "near"] as const).find((worst) => states.includes(worst)) ?? ("ok" as const);
     return [{ box, node, card: { ...sketchAppearance(node, kind), state }, logo: findLogo?.(node, kind) ?? null }];
   });
   const logos = defineLogos(cards);
@@ -54,7 +61,7 @@ export function renderThumbnailSvg(
   const elements = [
     logos === "" ? "" : `<defs>${logos}</defs>`,
     ...containers.map(({ box }) => svgRect(box, 4 * unit, containerPaint)),
-    ...[...routeEdges(scene.obstacles, [...design.edges.values()]).values()].map(({ points }) =>
+    ...[...routeEdges(scene.obstacles, [...visible.edges.values()]).values()].map(({ points }) =>
       drawConnection(points, unit, palette),
     ),
     ...cards.map((drawn) => drawFarCard(drawn.box, drawn, unit, palette)),

@@ -29,7 +29,7 @@ export const changeKind: Command<ChangeKindArgs> = (design, { id, kind, keep, ki
   // Discard the inferred settings, because they were inferred for the old kind.
   const base = kind === node.kind ? node : omit(node, "product");
   const withoutSettings = omit(node.guessed === undefined ? base : { ...base, guessed: {} }, "settings");
-  const rest = kinds.isContainer(kind) ? withoutSettings : omit(withoutSettings, "size");
+  const rest = kinds.isContainer(kind) ? withoutSettings : omit(omit(withoutSettings, "size"), "collapsed");
   const carriedOver = Object.entries(userSettings(node)).filter(([key]) => keep?.includes(key) ?? true);
   const accepted = kinds.has(kind) ? compatibleSettings(kind, Object.fromEntries(carriedOver), kinds) : {};
   const changed = adjustNodeRanges(

@@ -1,9 +1,10 @@
-import type { Annotation, Design, DesignNode } from "../document.ts";
-import { absolutePosition } from "../queries.ts";
+import type { Annotation, Design, DesignNode, Position } from "../document.ts";
+import { absolutePosition, childrenOf } from "../queries.ts";
+import { containerPadding, nodeSize, rowGap } from "../quick-layout.ts";
 
 /**
  * Returns the item with a new parent (null for the top level) and the same absolute position. If that position is
- * unknown, the item is left for auto layout to place.
+ * unknown, the item is left for auto layout to place. In a collapsed group, it goes below the other members.
  */
 export function reparentItem<Item extends DesignNode | Annotation>(
   design: Design,
@@ -18,5 +19,14 @@ export function reparentItem<Item extends DesignNode | Annotation>(
   delete moved.position;
   if (parent !== null) moved.parent = parent;
   if (at !== null && origin !== null) moved.position = { x: at.x - origin.x, y: at.y - origin.y };
+  if (parent !== null && design.nodes.get(parent)?.collapsed === true) moved.position = belowMembers(design, parent);
   return moved;
+}
+
+/** Returns a free position in a collapsed group. The group grows around it when it expands. */
+export function belowMembers(design: Design, group: string): Position {
+  const bottoms = childrenOf(design, group).map(
+    ({ position, size = nodeSize }) => (position?.y ?? 0) + size.height + rowGap,
+  );
+  return { x: containerPadding.side, y: Math.max(containerPadding.top, ...bottoms) };
 }

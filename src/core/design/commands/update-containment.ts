@@ -40,6 +40,8 @@ export const updateContainment: Command<UpdateContainmentArgs> = (design, { ids,
     if (parentId === (node.parent ?? null)) continue;
     // Reparent an unselected node only if it enters or leaves a selected container.
     if (!selectedIds.has(id) && !selectedIds.has(parentId ?? "") && !selectedIds.has(node.parent ?? "")) continue;
+    // A card that's dropped on a component must not swallow it.
+    if (!selectedIds.has(id) && next.nodes.get(parentId ?? "")?.collapsed === true) continue;
     next = { ...next, nodes: put(next.nodes, reparentItem(next, node, parentId)) };
     reparented.add(id);
   }
@@ -92,7 +94,8 @@ function findContainerAt(
   const center = { x: box.x + box.width / 2, y: box.y + box.height / 2 };
   const inside = new Set([id, ...descendantsOf(design, id)]);
   const isArea = kinds.isContainer(design.nodes.get(id)?.kind ?? "") || design.annotations.get(id)?.type === "frame";
-  const canContain = ({ id: other, kind }: DesignNode) => {
+  const canContain = ({ id: other, kind, collapsed }: DesignNode) => {
+    if (collapsed === true && (isArea || !design.nodes.has(id))) return false;
     const area = boxes.get(other);
     // A container can nest only in a larger one, so two overlapping containers can't contain each other.
     const isLargeEnough = area !== undefined && (!isArea || areaOf(area) > areaOf(box));

@@ -1,3 +1,4 @@
+import { collapsedSize, collapsedViewOf } from "../collapse/collapsed-view.ts";
 import { moveNodes } from "../commands/move-nodes.ts";
 import type { Annotation, Design, DesignImage, DesignNode, Position } from "../document.ts";
 import { absolutePosition } from "../queries.ts";
@@ -7,14 +8,15 @@ import type { Box } from "./box.ts";
 import { arrowSegment, type LineSegment } from "./free-arrow.ts";
 import { noteLeaderLine } from "./note-leader-line.ts";
 
-/** The geometry of a diagram, in absolute canvas units. */
+/** The geometry of a diagram, in absolute canvas units. Items that a collapsed group hides have no box. */
 export interface Scene {
-  /** The design with missing positions filled in. */
+  /** The whole design, with missing positions filled in. */
   readonly design: Design;
+  /** The cards of components and of collapsed groups. */
   readonly nodeBoxes: ReadonlyMap<string, Box>;
   /** Nodes and notes that edges must route around. */
   readonly obstacles: ReadonlyMap<string, Box>;
-  /** Containers, sorted outermost first. */
+  /** Expanded containers, sorted outermost first. */
   readonly containers: readonly { readonly id: string; readonly box: Box; readonly depth: number }[];
   /** All annotations that have a position. */
   readonly annotations: readonly SceneAnnotation[];
@@ -32,18 +34,16 @@ export interface SceneAnnotation {
 
 /** Computes the absolute bounds of all nodes and annotations. Nodes without a position get a quick layout. */
 export function sceneOf(design: Design, isContainer: (kind: string) => boolean): Scene {
-  const placed = withAllPositions(design);
+  const whole = withAllPositions(design);
+  const placed = collapsedViewOf(whole).design;
   const nodeBoxes = new Map<string, Box>();
   const containers: { id: string; box: Box; depth: number }[] = [];
   const origins = absoluteOrigins(placed);
   for (const node of placed.nodes.values()) {
     const { depth, ...at } = origins.get(node.id) ?? canvasOrigin;
-    if (isContainer(node.kind)) {
-      const size = node.size ?? emptyContainerSize;
-      containers.push({ id: node.id, box: { ...at, ...size }, depth });
-    } else {
-      nodeBoxes.set(node.id, { ...at, ...nodeSize });
-    }
+    if (!isContainer(node.kind)) nodeBoxes.set(node.id, { ...at, ...nodeSize });
+    else if (node.collapsed === true) nodeBoxes.set(node.id, { ...at, ...collapsedSize });
+    else containers.push({ id: node.id, box: { ...at, ...(node.size ?? emptyContainerSize) }, depth });
   }
   containers.sort((first, second) => first.depth - second.depth);
   const boxedAnnotations = new Map<string, SceneAnnotation>();
@@ -71,7 +71,7 @@ export function sceneOf(design: Design, isContainer: (kind: string) => boolean):
       : [{ annotation, box: boundingBoxOf(line.map((at) => ({ ...at, width: 0, height: 0 }))), line }];
   });
   return {
-    design: placed,
+    design: whole,
     nodeBoxes,
     obstacles: new Map([
       ...nodeBoxes,

@@ -27,6 +27,8 @@ export interface CardAppearance {
   readonly machineCount: number;
   readonly state: LoadState | "down";
   readonly isBottleneck: boolean;
+  /** Set for a collapsed group if only some of its components are down. */
+  readonly isDegraded?: boolean;
   readonly throughput: CardMetric | null;
   /** Utilization, or a metric that says more about this component, such as its SLA or error rate. */
   readonly status: CardMetric | null;
@@ -128,12 +130,12 @@ export function withHitRate(caption: string, hitRatio: number): string {
   return joinClauses(...others, formatHitRate(hitRatio));
 }
 
-export type CardTag = "Bottleneck" | "Overloaded" | "Down";
+export type CardTag = "Bottleneck" | "Overloaded" | "Degraded" | "Down";
 
-export function tagOf({ state, isBottleneck }: CardAppearance): CardTag | null {
+export function tagOf({ state, isBottleneck, isDegraded }: CardAppearance): CardTag | null {
   if (state === "down") return "Down";
   if (state === "over") return "Overloaded";
-  return isBottleneck ? "Bottleneck" : null;
+  return isDegraded === true ? "Degraded" : isBottleneck ? "Bottleneck" : null;
 }
 
 /** Returns the one metric of a compact card. Without a bar, that's the throughput unless something is wrong. */

@@ -1,4 +1,5 @@
 import { catalog } from "#library/catalog.ts";
+import { withAllExpanded } from "#src/core/design/collapse/set-collapsed.ts";
 import type { Design, Position } from "#src/core/design/document.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
 import { sceneOf } from "#src/core/design/geometry/scene.ts";
@@ -28,7 +29,7 @@ const grid = { columns: 4, columnGap: 28, rowGap: { least: 48, most: 88 } } as c
 const isContainer = (kind: string): boolean => catalog.get(kind)?.isContainer === true;
 
 export function renderCompactDiagram({ design, theme, logos }: DiagramRequest): CompactDiagram {
-  const fitted = fitDesign(design);
+  const fitted = fitDesign(withAllExpanded(design, isContainer));
   const options = { theme, logos, background: "transparent", isSketch: true, isOverview: true } as const;
   const svg = renderSvg(fitted, catalog, null, { ...options, withSource: false });
   const [x = 0, y = 0, width = 1, height = 1] = (/viewBox="([^"]+)"/.exec(svg)?.[1] ?? "").split(" ").map(Number);

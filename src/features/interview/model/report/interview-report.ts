@@ -108,7 +108,13 @@ function referenceBlocks(comparison: ReferenceComparison, logos: Logos | undefin
   const design = { ...comparison.reference, annotations: new Map() };
   const image = {
     name: "Reference design",
-    svg: renderSvg(design, catalog, null, { theme: "page", logos, withSource: false, isSketch: true }),
+    svg: renderSvg(design, catalog, null, {
+      theme: "page",
+      logos,
+      withSource: false,
+      isSketch: true,
+      isExpanded: true,
+    }),
     flowchart: writeMermaid(design, catalog, null) ?? "",
     alt: "The reference design, one of many good answers.",
   };
@@ -242,5 +248,8 @@ function renderDesignImage(
       ? { name, flowchart: writeMermaid(design, catalog, null) ?? "", alt: `${design.name}, without metrics.` }
       : buildReportDiagram({ design, catalog, report, logos }, name);
   // Don't reuse the design report's SVG: it links nodes to a table that this report doesn't have.
-  return { ...content, svg: embedInSvg(renderSvg(design, catalog, report, options), printDesignFile(source)) };
+  return {
+    ...content,
+    svg: embedInSvg(renderSvg(design, catalog, report, { ...options, isExpanded: true }), printDesignFile(source)),
+  };
 }

@@ -1,0 +1,93 @@
+import type { Annotation, Design, DesignEdge, DesignNode } from "../document.ts";
+
+/** Size of a collapsed group's card, in canvas units. It's as wide as a component's card. */
+export const collapsedSize = { width: 194, height: 124 } as const;
+
+/** The part of a design that a diagram shows while groups are collapsed. */
+export interface CollapsedView {
+  /** Only for drawing: it lacks the hidden items, and its connections and arrows end at the cards. */
+  readonly design: Design;
+  /** Maps each hidden item to its card, and each connection to a card to the one that's drawn for it. */
+  readonly shownAs: ReadonlyMap<string, string>;
+  /** The nodes that each card hides, at any depth. */
+  readonly members: ReadonlyMap<string, readonly DesignNode[]>;
+  /** The connections that each drawn connection to a card stands for, starting with the one whose ID it has. */
+  readonly merged: ReadonlyMap<string, readonly DesignEdge[]>;
+}
+
+export const nothingCollapsed: Omit<CollapsedView, "design"> = {
+  shownAs: new Map(),
+  members: new Map(),
+  merged: new Map(),
+};
+
+const views = new WeakMap<Design, CollapsedView>();
+
+/** Decides what every diagram shows. Without collapsed groups, the view's design is the same object. */
+export function collapsedViewOf(design: Design): CollapsedView {
+  const view = views.get(design) ?? buildView(design);
+  views.set(design, view);
+  return view;
+}
+
+function buildView(design: Design): CollapsedView {
+  const all = [...design.nodes.values()];
+  if (!all.some(({ collapsed }) => collapsed === true)) return { ...nothingCollapsed, design };
+  const shownAs = new Map<string, string>();
+  const members = new Map<string, DesignNode[]>();
+  const nodes = new Map<string, DesignNode>();
+  const children = new Map<string | undefined, DesignNode[]>();
+  for (const node of all) append(children, node.parent, node);
+  const cardInside = (id = ""): string | undefined => (members.has(id) ? id : shownAs.get(id));
+  // The loop also visits the nodes that it appends, so parents come before their children.
+  const queue = children.get(undefined) ?? [];
+  for (const node of queue) {
+    const card = cardInside(node.parent);
+    if (card !== undefined) {
+      shownAs.set(node.id, card);
+      append(members, card, node);
+    } else if (node.collapsed === true) members.set(node.id, []);
+    queue.push(...(children.get(node.id) ?? []));
+  }
+  for (const node of all) if (!shownAs.has(node.id)) nodes.set(node.id, node);
+
+  for (const item of design.annotations.values()) {
+    // A note that's pinned to the group itself stays with its card.
+    const card = item.pinnedTo === undefined ? cardInside(item.parent) : shownAs.get(item.pinnedTo);
+    if (card !== undefined) shownAs.set(item.id, card);
+  }
+  const annotations = new Map<string, Annotation>();
+  for (const item of design.annotations.values()) {
+    const [from, to] = (item.ends ?? []).map((end) => ("at" in end ? shownAs.get(end.at) : undefined));
+    if (from !== undefined && from === to) shownAs.set(item.id, from);
+    if (shownAs.has(item.id)) continue;
+    const ends = item.ends?.map((end) => ("at" in end ? { at: shownAs.get(end.at) ?? end.at } : end)) ?? [];
+    annotations.set(item.id, (from ?? to) === undefined ? item : { ...item, ends });
+  }
+
+  const edges = new Map<string, DesignEdge>();
+  const merged = new Map<string, DesignEdge[]>();
+  const drawnByEnds = new Map<string, string>();
+  for (const edge of design.edges.values()) {
+    const { route: _, ...unrouted } = edge;
+    const [source = edge.source, target = edge.target] = [shownAs.get(edge.source), shownAs.get(edge.target)];
+    if (source === edge.source && target === edge.target) edges.set(edge.id, edge);
+    else if (source === target) shownAs.set(edge.id, source);
+    else {
+      // Display-only connections carry no traffic, so they don't merge with calls.
+      const ends = `${source} ${target} ${edge.drawnOnly === true}`;
+      const id = drawnByEnds.get(ends) ?? edge.id;
+      drawnByEnds.set(ends, id);
+      shownAs.set(edge.id, id);
+      append(merged, id, edge);
+      if (id === edge.id) edges.set(id, { ...unrouted, source, target });
+    }
+  }
+  return { design: { ...design, nodes, edges, annotations }, shownAs, members, merged };
+}
+
+function append<Key, Item>(lists: Map<Key, Item[]>, key: Key, item: Item): void {
+  const list = lists.get(key);
+  if (list === undefined) lists.set(key, [item]);
+  else list.push(item);
+}

@@ -1,0 +1,156 @@
+import { omit } from "../commands/command-result.ts";
+import type { Annotation, Design, DesignNode } from "../document.ts";
+import type { Box } from "../geometry/box.ts";
+import { annotationSize } from "../geometry/scene.ts";
+import { ancestorsOf, needsLayout } from "../queries.ts";
+import { containerPadding, emptyContainerSize, nodeSize } from "../quick-layout.ts";
+import { collapsedSize } from "./collapsed-view.ts";
+import {
+  type Arrangement,
+  isResized,
+  type LevelItem,
+  noteAfterResize,
+  rearrangeLevel,
+  type Size,
+} from "./rearrange-level.ts";
+
+type IsContainer = (kind: string) => boolean;
+
+/**
+ * Maps an arrangement to those that collapsing or expanding led to or from. With it, groups return to exactly where
+ * they were in any order, even in a crowded diagram.
+ */
+export type ArrangementMemory = Map<string, Arrangement[]>;
+
+export interface SetCollapsedArgs {
+  readonly ids: Iterable<string>;
+  readonly isCollapsed: boolean;
+  readonly isContainer: IsContainer;
+  readonly memory?: ArrangementMemory;
+}
+
+/**
+ * Collapses or expands groups. Their neighbors move closer or make space, and the enclosing groups resize. IDs of other
+ * items are ignored.
+ */
+export function setCollapsed(design: Design, args: SetCollapsedArgs): Design {
+  const { ids, isCollapsed, isContainer, memory = new Map() } = args;
+  const toggled = [...ids].flatMap((id) => {
+    const node = design.nodes.get(id);
+    return node !== undefined && isContainer(node.kind) && (node.collapsed === true) !== isCollapsed ? [node] : [];
+  });
+  if (toggled.length === 0) return design;
+  const nodes = new Map(design.nodes);
+  const annotations = new Map(design.annotations);
+  const next = { ...design, nodes, annotations };
+  for (const node of toggled) nodes.set(node.id, isCollapsed ? { ...node, collapsed: true } : omit(node, "collapsed"));
+  if (needsLayout(design)) return next;
+
+  const sizeOf = (node: DesignNode): Size =>
+    !isContainer(node.kind) ? nodeSize : node.collapsed === true ? collapsedSize : (node.size ?? emptyContainerSize);
+  const notesOn = (id: string) => [...design.annotations.values()].filter(({ pinnedTo }) => pinnedTo === id);
+  const itemsIn = (level: string | undefined): readonly LevelItem[] => [
+    ...[...design.nodes.values()]
+      .filter(({ parent }) => parent === level)
+      .map((node): LevelItem => {
+        const [box, nextSize] = [{ x: 0, y: 0, ...node.position, ...sizeOf(node) }, sizeOf(nodes.get(node.id) ?? node)];
+        return { id: node.id, role: "solid", box, nextSize, notes: notesOn(node.id).map(boxOf) };
+      }),
+    ...[...design.annotations.values()]
+      .filter(({ parent, pinnedTo }) => parent === level && pinnedTo === undefined)
+      .flatMap(levelItemOf),
+  ];
+
+  // A group's size depends on its members, so the innermost groups come first.
+  const groups = new Set(toggled.flatMap(({ id }) => [id, ...ancestorsOf(design, id)]));
+  const depths = new Map([...groups].map((id) => [id, ancestorsOf(design, id).length]));
+  const levels = [...groups].sort((first, second) => (depths.get(second) ?? 0) - (depths.get(first) ?? 0));
+  for (const level of [...levels, undefined]) {
+    const group = nodes.get(level ?? "");
+    const items = itemsIn(level);
+    const memberBoxes = items.flatMap(({ id, box }) => (nodes.has(id) ? [box] : []));
+    const size = group === undefined ? null : enclosingSize(group.size ?? emptyContainerSize, memberBoxes);
+    const current = { boxes: items.map(({ box }) => box), size };
+    const arranged = items.some(isResized)
+      ? recall(memory, items, current, () => rearrangeLevel(items, size, isCollapsed))
+      : current;
+    if (group !== undefined && arranged.size !== null) nodes.set(group.id, { ...group, size: arranged.size });
+    for (const [index, { id, role, box, nextSize }] of items.entries()) {
+      const to = arranged.boxes[index] ?? box;
+      const [node, annotation] = [nodes.get(id), annotations.get(id)];
+      if (node !== undefined) nodes.set(id, moved(node, box, to));
+      if (annotation !== undefined) {
+        const isStretched = role === "frame" && (to.width !== box.width || to.height !== box.height);
+        const resized = isStretched ? { ...annotation, size: { width: to.width, height: to.height } } : annotation;
+        annotations.set(id, moved(resized, box, to));
+      }
+      for (const note of notesOn(id))
+        annotations.set(note.id, moved(note, boxOf(note), noteAfterResize(boxOf(note), box, nextSize)));
+    }
+  }
+  return next;
+}
+
+/** Returns the design with every component visible, for reports and for formats that have no collapsed groups. */
+export function withAllExpanded(design: Design, isContainer: IsContainer): Design {
+  return setCollapsed(design, { ids: design.nodes.keys(), isCollapsed: false, isContainer });
+}
+
+function boxOf(annotation: Annotation): Box {
+  return { x: 0, y: 0, ...annotation.position, ...annotationSize(annotation) };
+}
+
+function levelItemOf(annotation: Annotation): readonly LevelItem[] {
+  const { id, type, ends } = annotation;
+  const freeEnd = ends === undefined ? { x: 0, y: 0 } : ends.find((end) => "x" in end);
+  // An arrow that's attached at both ends follows them, and an annotation without a position isn't drawn.
+  if (freeEnd === undefined || (ends === undefined && annotation.position === undefined)) return [];
+  const { x, y, width, height } = boxOf(annotation);
+  const role = type === "frame" ? "frame" : type === "freehand" || type === "arrow" ? "mark" : "solid";
+  const nextSize = { width, height };
+  return [{ id, role, box: { x: x + freeEnd.x, y: y + freeEnd.y, ...nextSize }, nextSize, notes: [] }];
+}
+
+/** Grows a group around the members that were added while it was collapsed. */
+function enclosingSize(size: Size, members: readonly Box[]): Size {
+  let { width, height } = size;
+  for (const box of members) {
+    if (box.x + box.width > size.width) width = Math.max(width, box.x + box.width + containerPadding.side);
+    if (box.y + box.height > size.height) height = Math.max(height, box.y + box.height + containerPadding.bottom);
+  }
+  return { width, height };
+}
+
+/** Keeps floating-point error out of the design file. */
+const round = (value: number): number => Math.round(value * 1e4) / 1e4 + 0;
+
+function moved<Item extends DesignNode | Annotation>(item: Item, from: Box, to: Box): Item {
+  if (round(to.x - from.x) === 0 && round(to.y - from.y) === 0) return item;
+  const { x, y } = item.position ?? { x: 0, y: 0 };
+  return { ...item, position: { x: round(x + to.x - from.x), y: round(y + to.y - from.y) } };
+}
+
+/** Returns the arrangement that these items last had at their next sizes, or else a new one. */
+function recall(
+  memory: ArrangementMemory,
+  items: readonly LevelItem[],
+  current: Arrangement,
+  arrange: () => Arrangement,
+): Arrangement {
+  const keyOf = ({ boxes, size }: Arrangement): string =>
+    [
+      ...items.map(({ id }) => id),
+      ...[...boxes.flatMap(({ x, y, width, height }) => [x, y, width, height]), size?.width, size?.height].map(
+        (value) => round(value ?? 0).toFixed(2),
+      ),
+    ].join();
+  const related = memory.get(keyOf(current)) ?? [current];
+  const hasNextSizes = ({ boxes }: Arrangement): boolean =>
+    items.every((item, index) => item.role !== "solid" || !isResized({ ...item, box: boxes[index] ?? item.box }));
+  const known = related.find(hasNextSizes);
+  if (known !== undefined) return known;
+  const arranged = arrange();
+  related.push(arranged);
+  memory.set(keyOf(current), related).set(keyOf(arranged), related);
+  return arranged;
+}
