@@ -91,7 +91,10 @@ function describeProduct(node: DesignNode, kind: ComponentKind, values: Settings
   return {
     question: `Which settings does ${name} use?`,
     label: `${preset?.split(",")[0] ?? "product"} preset`,
-    reason: `Guessed because the name ${name} matches ${preset === undefined ? "a product" : `the preset “${preset}”`}.`,
+    reason:
+      node.from !== undefined && node.product !== undefined
+        ? `Guessed because ${name} runs ${node.product}.`
+        : `Guessed because the name ${name} matches ${preset === undefined ? "a product" : `the preset “${preset}”`}.`,
     effect: formatSettings(kind, values),
     alternatives: isStorable ? [generic] : [],
   };

@@ -90,6 +90,8 @@ export const journeySchema = recordOf({
   guessed: v.exactOptional(rulesByName),
 }) satisfies v.GenericSchema<unknown, Journey>;
 
+const provenance = { from: v.exactOptional(longText), imported: v.exactOptional(freeSettings) };
+
 export const nodeSchema = recordOf({
   id: idSchema,
   kind: v.pipe(
@@ -110,6 +112,7 @@ export const nodeSchema = recordOf({
   highlight: v.exactOptional(choice(colors)),
   locked: v.exactOptional(flag),
   collapsed: v.exactOptional(flag),
+  ...provenance,
 }) satisfies v.GenericSchema<unknown, DesignNode>;
 
 const has = (value: unknown, key: string): boolean => isPlainRecord(value) && Object.hasOwn(value, key);
@@ -132,6 +135,7 @@ export const edgeSchema = recordOf({
   ranges: v.exactOptional(rangesByName),
   drawnOnly: v.exactOptional(flag),
   route: v.exactOptional(listOf(pinnedSegment, limits.pinnedSegments)),
+  ...provenance,
 }) satisfies v.GenericSchema<unknown, DesignEdge>;
 
 const attachedEnd = recordOf({ at: idSchema });

@@ -128,11 +128,19 @@ export interface Journey {
 /** Colors that users can assign. Blue, amber, and crimson are reserved for utilization. */
 export type Color = (typeof colors)[number];
 
-export interface DesignNode {
+/** The source of an imported node or edge. A later import uses it to tell the user's edits from the source's. */
+export interface Provenance {
+  /** The file and the item in it, such as "compose.yaml#services.api". */
+  readonly from?: string;
+  /** The fields and settings as the source last stated them. */
+  readonly imported?: Settings;
+}
+
+export interface DesignNode extends Provenance {
   readonly id: string;
   readonly kind: string;
   readonly name?: string;
-  /** The product that the component runs, as spelled in the name table. It selects the logo and affects no metric. */
+  /** The product that the component runs, as spelled in the name table. It selects the logo, and the preset of an imported component. */
   readonly product?: string;
   /** ID of the parent container. `position` is relative to it. */
   readonly parent?: string;
@@ -159,7 +167,7 @@ export interface DesignNode {
  */
 export type PinnedSegment = { readonly x: number } | { readonly y: number };
 
-export interface DesignEdge {
+export interface DesignEdge extends Provenance {
   readonly id: string;
   readonly source: string;
   readonly target: string;

@@ -1,6 +1,7 @@
-import { catalog, kindDirectory } from "#library/catalog.ts";
+import { kindDirectory } from "#library/catalog.ts";
 import type { DesignNode, JsonValue, Settings } from "#src/core/design/document.ts";
-import { presetForName } from "#src/core/inference/names/preset-for-name.ts";
+import { presetForNode } from "#src/core/inference/names/preset-for-name.ts";
+import type { Draft } from "../text-syntax/design-draft.ts";
 import { replicationFactorKey, withAmounts } from "../text-syntax/plan-settings.ts";
 import type { ImportedComponent, ImportedSizes } from "./imported-graph.ts";
 import { cpusOfInstanceClass } from "./instance-classes.ts";
@@ -10,12 +11,13 @@ const noRange = { from: 0, to: 0 };
 /** Converts a component's sizes to settings. A size that the type doesn't have or can't accept is left out. */
 export function applySizes(node: DesignNode, { sizes = {}, settings = {} }: ImportedComponent): DesignNode {
   let sized = withCounts(node, sizes);
-  const { cpuLimit, memoryBytes, timeoutMs, autoscaling } = sizes;
+  const { cpuLimit, memoryBytes, storageBytes, timeoutMs, autoscaling } = sizes;
   const groups: readonly OptionalSettings[] = [
     machineSize(node, sizes),
     { cpuLimit },
     { memoryBytes },
     { memoryBytesPerInstance: memoryBytes },
+    { diskBytes: storageBytes },
     { longestAnswerMs: timeoutMs },
     { minInstances: autoscaling && Math.max(1, autoscaling.min), maxInstances: autoscaling?.max },
     { targetUtilization: autoscaling?.targetUtilization && Math.min(0.95, autoscaling.targetUtilization) },
@@ -25,10 +27,31 @@ export function applySizes(node: DesignNode, { sizes = {}, settings = {} }: Impo
   return sized;
 }
 
+/**
+ * Applies the sizes that the model keeps with a component's callers: its timeout on each call to it, and its health
+ * check on each router in front of it.
+ */
+export function applyCallerSizes({ nodes, edges }: Draft, sizesById: ReadonlyMap<string, ImportedSizes>): void {
+  const setHealthCheck = (id: string, check: ImportedSizes["healthCheck"]): void => {
+    const router = nodes.get(id);
+    const values = { healthCheckIntervalMs: check?.intervalMs, failedChecks: check?.failureThreshold };
+    if (router !== undefined) nodes.set(id, withValidSettings(router, values));
+  };
+  for (const [id, { healthCheck }] of sizesById) setHealthCheck(id, healthCheck);
+  for (const edge of edges.values()) {
+    const { healthCheck, timeoutMs = 0 } = sizesById.get(edge.target) ?? {};
+    if (edge.drawnOnly === true) continue;
+    setHealthCheck(edge.source, healthCheck);
+    const hasOwnTimeout = nodes.get(edge.target)?.settings?.["longestAnswerMs"] !== undefined;
+    if (timeoutMs > 0 && Number.isFinite(timeoutMs) && !hasOwnTimeout)
+      edges.set(edge.id, { ...edge, settings: { timeoutMs, ...edge.settings } });
+  }
+}
+
 type OptionalSettings = Readonly<Record<string, JsonValue | undefined>>;
 
 /** Adds the defined values together, or none of them if the result would be invalid. */
-export function withValidSettings(node: DesignNode, values: OptionalSettings): DesignNode {
+function withValidSettings(node: DesignNode, values: OptionalSettings): DesignNode {
   const defined = Object.entries(values).filter((entry): entry is [string, JsonValue] => entry[1] !== undefined);
   if (defined.length === 0 || defined.some(([key]) => key === "__proto__")) return node;
   const settings: Settings = { ...node.settings, ...Object.fromEntries(defined) };
@@ -54,9 +77,8 @@ function withCounts(node: DesignNode, sizes: ImportedSizes): DesignNode {
 }
 
 /** Returns the value that a setting has if the import leaves it to the product's preset or the type's default. */
-function defaultOf({ kind, name = "", product = "" }: DesignNode, key: string): number | undefined {
-  const preset = presetForName(name, kind) ?? presetForName(product, kind) ?? {};
-  return kindDirectory.numberOf(kind, preset, key) ?? undefined;
+function defaultOf(node: DesignNode, key: string): number | undefined {
+  return kindDirectory.numberOf(node.kind, presetForNode(node) ?? {}, key) ?? undefined;
 }
 
 /**
@@ -67,7 +89,7 @@ function machineSize(node: DesignNode, { instanceClass, cpuLimit, cpuRequest }: 
   const [base, concurrency, capacity] = ["cpusPerInstance", "concurrency", "capacityPerSecond"].map((key) =>
     defaultOf(node, key),
   );
-  if (base === undefined || concurrency === undefined || capacity === undefined || !catalog.has(node.kind)) return {};
+  if (base === undefined || concurrency === undefined || capacity === undefined) return {};
   const reserved = cpuLimit ?? cpuRequest ?? 0;
   const cpus = (instanceClass && cpusOfInstanceClass(instanceClass)) || Math.max(base, Math.ceil(reserved));
   if (cpus === base) return {};

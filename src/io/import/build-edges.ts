@@ -5,26 +5,26 @@ import { limits } from "#src/core/design/limits.ts";
 import type { Draft } from "../text-syntax/design-draft.ts";
 import { EdgePlanner } from "../text-syntax/edge-planner.ts";
 import { GroupResolver } from "../text-syntax/group-resolver.ts";
-import { type BuiltNode, toLabel } from "./build-nodes.ts";
+import { type BuiltNode, type Layer, toLabel } from "./build-nodes.ts";
 import type { ImportRows } from "./import-rows.ts";
-import type { ImportedConnection, ImportedGraph } from "./imported-graph.ts";
 import { type Link, orientConnections } from "./orient-connections.ts";
+import { parseOrigin } from "./provenance.ts";
 
 /**
  * Adds the connections to the draft as if they were typed, and returns the source of each by edge ID.
  * @param journeyIds the ID of each of the graph's journeys, by key
  */
 export function buildEdges(
-  { connections }: ImportedGraph,
+  { graph: { connections }, current, rows }: Layer,
   nodes: ReadonlyMap<string, BuiltNode>,
   journeyIds: ReadonlyMap<string, string>,
   draft: Draft,
-  rows: ImportRows,
 ): ReadonlyMap<string, Link> {
+  const importedKeys = new Set([...current.edges.values()].map((edge) => parseOrigin(edge)?.key));
   const kept = connections.flatMap((connection): readonly Link[] => {
     const [source, target] = [nodes.get(connection.source), nodes.get(connection.target)];
     const link = source && target && source !== target ? { connection, source, target } : null;
-    return link !== null && isKept(link, rows) ? [link] : [];
+    return link !== null && isKept(link, importedKeys.has(connection.key), rows) ? [link] : [];
   });
   const links = orientConnections(kept, rows);
   const endsOf = ({ source, target }: Link) => ({ source: source.node.id, target: target.node.id });
@@ -35,6 +35,8 @@ export function buildEdges(
     rows.warn({ message: text, ...(location && { at: location }) });
   });
   const sources = new Map<string, Link>();
+  // A map's iterator also yields the keys that are added later, including those of display-only connections.
+  const addedIds = draft.edges.keys();
   for (const [index, link] of links.entries()) {
     if (draft.edges.size >= limits.edges) {
       rows.warn({ message: `Only the first ${limits.edges} connections were imported.` });
@@ -48,8 +50,8 @@ export function buildEdges(
       ...(label && { label: toLabel(label) }),
       ...(settings && !isDisplayOnly && { flow: { settings: withJourneyIds(settings, journeyIds), text: "" } }),
     });
+    while (sources.size < draft.edges.size) sources.set(addedIds.next().value ?? "", link);
     for (const id of ids) {
-      if (!sources.has(id)) sources.set(id, link);
       const edge = draft.edges.get(id);
       if (edge !== undefined && isMeasured === true) draft.edges.set(id, omit(edge, "guessed"));
     }
@@ -58,10 +60,10 @@ export function buildEdges(
   return sources;
 }
 
-function isKept({ connection, source, target }: Link, rows: ImportRows): boolean {
-  const { key, at, guess, skipped }: ImportedConnection = connection;
+function isKept({ connection, source, target }: Link, wasIncluded: boolean, rows: ImportRows): boolean {
+  const { key, at, guess, skipped } = connection;
   const row = { id: `connection:${key}`, title: `${source.node.name} calls ${target.node.name}`, ...(at && { at }) };
-  if (skipped !== undefined) return rows.toggle("skipped", { ...row, reason: skipped }, false);
+  if (skipped !== undefined) return rows.toggle("skipped", { ...row, reason: skipped }, wasIncluded);
   // A guessed component's row covers the connection that suggested it.
   if (guess === undefined || guess === target.component.guess || guess === source.component.guess) return true;
   return rows.toggle("guessed", { ...row, reason: guess }, true);

@@ -1,10 +1,13 @@
-import type { DesignNode } from "#src/core/design/document.ts";
-import { toIdSlug } from "#src/core/design/ids.ts";
+import { catalog } from "#library/catalog.ts";
+import type { Design, DesignNode } from "#src/core/design/document.ts";
+import { nextId, toIdSlug } from "#src/core/design/ids.ts";
 import { limits } from "#src/core/design/limits.ts";
-import { createUniqueNamer, toSingleLine } from "../formats/export-outline.ts";
+import { inSentence } from "#src/core/util/format.ts";
+import { toSingleLine } from "../formats/export-outline.ts";
 import { applySizes } from "./apply-sizes.ts";
 import type { ImportRows } from "./import-rows.ts";
 import type { ImportedComponent, ImportedGraph } from "./imported-graph.ts";
+import { formatOrigin } from "./provenance.ts";
 import { resolveKind } from "./resolve-kind.ts";
 
 export interface BuiltNode {
@@ -12,36 +15,59 @@ export interface BuiltNode {
   readonly node: DesignNode;
 }
 
+/** One graph on its way into a design, which is empty for a new import. */
+export interface Layer {
+  readonly graph: ImportedGraph;
+  readonly current: Design;
+  /** The node that each component already has in `current`, by key. */
+  readonly matches: ReadonlyMap<string, DesignNode>;
+  readonly mainFile: string;
+  readonly rows: ImportRows;
+}
+
 /** Returns the components that the user's answers leave in the design, by key. Groups precede their members. */
-export function buildNodes({ components }: ImportedGraph, rows: ImportRows): ReadonlyMap<string, BuiltNode> {
-  const all = new Map(components.map((component) => [component.key, component]));
-  const uniqueId = createUniqueNamer("-");
-  // Skipped components get IDs too, so that including one doesn't change the IDs that other answers refer to.
-  const ids = new Map([...all.values()].map(({ key, name }) => [key, uniqueId(toIdSlug(name))]));
+export function buildNodes(layer: Layer): ReadonlyMap<string, BuiltNode> {
+  const all = new Map(layer.graph.components.map((component) => [component.key, component]));
+  const ids = assignIds([...all.values()], layer);
   const ancestors = new Map([...all.values()].map((component) => [component, groupsAround(component, all)]));
-  const kept = new Set([...all.values()].filter((component) => isKept(component, ids.get(component.key) ?? "", rows)));
+  const kept = new Set([...all.values()].filter((component) => isKept(component, ids.get(component.key) ?? "", layer)));
   const groupsOf = (list: Iterable<ImportedComponent>) =>
     new Set([...list].flatMap((component) => (component.isGroup === true ? [] : (ancestors.get(component) ?? []))));
   const filled = groupsOf(kept);
   for (const group of groupsOf(all.values())) if (!filled.has(group)) kept.delete(group);
 
   const built = new Map<string, BuiltNode>();
-  const add = (component: ImportedComponent, parent: ImportedComponent | undefined): void => {
-    const { key } = component;
-    if (!built.has(key))
-      built.set(key, { component, node: toNode(component, ids.get(key) ?? "", parent && ids.get(parent.key)) });
-  };
   for (const component of kept) {
     const groups = (ancestors.get(component) ?? []).filter((group) => kept.has(group)).reverse();
-    for (const [index, member] of [...groups, component].entries()) add(member, groups[index - 1]);
+    for (const [index, member] of [...groups, component].entries()) {
+      if (built.has(member.key)) continue;
+      const [id = "", parent] = [member, groups[index - 1]].map((item) => item && ids.get(item.key));
+      built.set(member.key, { component: member, node: toNode(member, id, parent, layer) });
+    }
   }
   return built;
 }
 
-function isKept({ key, name, at, guess, skipped }: ImportedComponent, nodeId: string, rows: ImportRows): boolean {
-  const row = { id: `component:${key}`, title: name, nodeId, ...(at && { at }) };
-  if (skipped !== undefined) return rows.toggle("skipped", { ...row, reason: skipped }, false);
-  return guess === undefined || rows.toggle("guessed", { ...row, reason: guess }, true);
+/** Skipped components get IDs too, so that including one doesn't change the IDs that other answers refer to. */
+function assignIds(components: readonly ImportedComponent[], { current, matches }: Layer): ReadonlyMap<string, string> {
+  const used = new Set<string>();
+  const counts = new Map<string, number>();
+  return new Map(
+    components.map(({ key, name }) => {
+      const slug = toIdSlug(name);
+      const count = (counts.get(slug) ?? 0) + 1;
+      counts.set(slug, count);
+      const id = matches.get(key)?.id ?? nextId(current, count === 1 ? slug : `${slug.slice(0, 42)}-${count}`, used);
+      used.add(id);
+      return [key, id];
+    }),
+  );
+}
+
+function isKept({ key, name, at, guess, skipped }: ImportedComponent, nodeId: string, layer: Layer): boolean {
+  const row = { id: `component:${key}`, title: toLabel(name), nodeId, ...(at && { at }) };
+  if (skipped !== undefined) return layer.rows.toggle("skipped", { ...row, reason: skipped }, layer.matches.has(key));
+  return guess === undefined || layer.rows.toggle("guessed", { ...row, reason: guess }, true);
 }
 
 /** Returns the enclosing groups, innermost first. The list ends at a cycle or at the depth limit. */
@@ -60,9 +86,10 @@ function groupsAround(
 
 export const toLabel = (text: string): string => toSingleLine(text.slice(0, limits.labelLength));
 
-function toNode(component: ImportedComponent, id: string, parent: string | undefined): DesignNode {
+function toNode(stated: ImportedComponent, id: string, parent: string | undefined, layer: Layer): DesignNode {
+  const component = withChosenKind(stated, id, layer);
   const { kind, product, isGuessed } = resolveKind(component);
-  const { description, isGroup } = component;
+  const { key, at, description, isGroup } = component;
   const node: DesignNode = {
     id,
     kind,
@@ -71,9 +98,28 @@ function toNode(component: ImportedComponent, id: string, parent: string | undef
     ...(parent !== undefined && { parent }),
     ...(description && { reason: description.slice(0, limits.textFieldLength) }),
     guessed: isGuessed ? { kind: "name" } : {},
+    from: formatOrigin(key, at, layer.mainFile),
   };
   if (isGroup === true) return node;
   // A generic box has no settings, so a component with a size is at least a service.
   const isSized = kind === "undecided" && component.sizes !== undefined;
   return applySizes(isSized ? { ...node, kind: "service" } : node, component);
+}
+
+/** Offers alternatives to a type that the reader guessed: the type without that guess, and the types that run code. */
+function withChosenKind(component: ImportedComponent, nodeId: string, { rows, matches }: Layer): ImportedComponent {
+  const { kind, kindGuess, ...unguessed } = component;
+  if (kind === undefined || kindGuess === undefined || matches.has(component.key)) return component;
+  const others = [resolveKind(unguessed).kind, ...(catalog.get(kind)?.role === "server" ? ["service", "worker"] : [])];
+  const kinds = [...new Set([kind, ...others])].filter((id) => id !== "undecided");
+  if (kinds.length < 2) return component;
+  const index = rows.choose({
+    id: `kind:${component.key}`,
+    title: `Type of ${toLabel(component.name)}`,
+    reason: kindGuess,
+    options: kinds.map((id) => inSentence(catalog.get(id)?.title ?? id)),
+    nodeId,
+    ...(component.at && { at: component.at }),
+  });
+  return { ...component, kind: kinds[index] ?? kind };
 }

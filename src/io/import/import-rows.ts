@@ -1,4 +1,4 @@
-import type { ChoiceRow, ImportChoices, ToggleRow } from "./import-preview.ts";
+import type { ChangeRow, ChoiceRow, ImportChoices, ToggleRow } from "./import-preview.ts";
 import type { ImportWarning } from "./imported-graph.ts";
 
 /** A longer list of warnings isn't useful. */
@@ -8,7 +8,10 @@ const maxWarnings = 50;
 export class ImportRows {
   readonly guessed: (ToggleRow | ChoiceRow)[] = [];
   readonly skipped: ToggleRow[] = [];
+  readonly changes: ChangeRow[] = [];
   readonly warnings: ImportWarning[] = [];
+  /** Starts each row's ID, because the graphs of two formats can use the same keys. */
+  prefix = "";
   readonly #answers: ReadonlyMap<string, boolean | string>;
 
   constructor({ answers = {} }: ImportChoices) {
@@ -17,25 +20,34 @@ export class ImportRows {
 
   /** Adds a row to keep or drop, or to include or skip, and returns whether the item belongs in the design. */
   toggle(list: "guessed" | "skipped", row: Omit<ToggleRow, "type" | "isOn">, isOnByDefault: boolean): boolean {
-    const isOn = this.isOn(row.id, isOnByDefault);
-    this[list].push({ ...row, type: "toggle", isOn });
-    return isOn;
+    const answered = this.#answer(row, isOnByDefault);
+    this[list].push(answered);
+    return answered.isOn;
   }
 
-  isOn(id: string, isOnByDefault: boolean): boolean {
-    const answer = this.#answers.get(id);
-    return typeof answer === "boolean" ? answer : isOnByDefault;
+  /** Adds a change to an existing design, and returns whether to make it. */
+  change(row: Omit<ChangeRow, "type" | "isOn">, isOnByDefault: boolean): boolean {
+    const answered = { ...this.#answer(row, isOnByDefault), change: row.change };
+    this.changes.push(answered);
+    return answered.isOn;
   }
 
   /** Adds a guess with alternatives, and returns the index of the selected option. */
   choose(row: Omit<ChoiceRow, "type" | "selected">): number {
-    const index = Math.max(0, row.options.indexOf(String(this.#answers.get(row.id))));
-    this.guessed.push({ ...row, type: "choice", selected: row.options[index] ?? "" });
+    const id = this.prefix + row.id;
+    const index = Math.max(0, row.options.indexOf(String(this.#answers.get(id))));
+    this.guessed.push({ ...row, id, type: "choice", selected: row.options[index] ?? "" });
     return index;
   }
 
   warn(warning: ImportWarning): void {
     if (this.warnings.length < maxWarnings && !this.warnings.some(({ message }) => message === warning.message))
       this.warnings.push(warning);
+  }
+
+  #answer(row: Omit<ToggleRow, "type" | "isOn">, isOnByDefault: boolean): ToggleRow {
+    const id = this.prefix + row.id;
+    const answer = this.#answers.get(id);
+    return { ...row, id, type: "toggle", isOn: typeof answer === "boolean" ? answer : isOnByDefault };
   }
 }

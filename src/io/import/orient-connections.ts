@@ -41,17 +41,18 @@ export function orientConnections(links: readonly Link[], rows: ImportRows): rea
   const hasProducer = new Set(calls.filter((link) => evidence.get(link) === null).map(({ target }) => target));
 
   return directed.map((link) => {
-    const { connection, source, target } = link;
-    const reason = evidence.get(link) ?? null;
-    if (reason === null || !hasProducer.has(target)) return link;
+    const { connection } = link;
+    const reason = connection.directionGuess ?? (hasProducer.has(link.target) ? evidence.get(link) : null) ?? null;
+    if (reason === null) return link;
+    const delivery = connection.directionGuess === undefined ? reversed(link) : link;
     const choice = rows.choose({
       id: `direction:${connection.key}`,
-      title: `Direction between ${target.node.name} and ${source.node.name}`,
+      title: `Direction between ${delivery.source.node.name} and ${delivery.target.node.name}`,
       reason,
       options: ["consumer", "producer"],
       ...(connection.at && { at: connection.at }),
     });
-    return choice === 0 ? reversed(link) : link;
+    return choice === 0 ? delivery : reversed(delivery);
   });
 }
 

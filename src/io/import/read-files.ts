@@ -8,11 +8,13 @@ import type { ReadableFormat } from "../formats/formats.ts";
 import type { GraphReader, GraphResult, ReadInput, ReadOptions, SourceFile } from "./graph-reader.ts";
 import { baseName, type IdentifiedFile, reject } from "./identify-file.ts";
 import type { ImportedGraph } from "./imported-graph.ts";
-import { mergeGraphs } from "./merge-graphs.ts";
+import { selectFiles } from "./select-files.ts";
 
 /** The architecture in one or more files. Its `files` can contain secrets, so show them only through `redactSource`. */
 export interface ImportSource {
   readonly graph: ImportedGraph;
+  /** The graphs of other formats, such as traces, whose components match those of `graph` by name. */
+  readonly overlays?: readonly ImportedGraph[];
   readonly formats: readonly Pick<ReadableFormat, "folder" | "title">[];
   /** The files that were read, starting with the main one. */
   readonly files: readonly [SourceFile, ...SourceFile[]];
@@ -43,8 +45,9 @@ const alwaysSafeLength = limits.textLength / 40;
  */
 export function readFiles(files: readonly IdentifiedFile[], context: ReadContext): readonly ReadOutcome[] {
   const outcomes: ReadOutcome[] = [];
-  const byFormat = new Map<ReadableFormat, [IdentifiedFile, ...IdentifiedFile[]]>();
-  for (const file of files) {
+  const byFormat = new Map<ReadableFormat, IdentifiedFile[]>();
+  const selected = selectFiles(files);
+  for (const file of selected) {
     const { format, source, path } = file;
     if (format === null || source === null) {
       if (file.isDesign) outcomes.push(toOutcome(file, file.open()));
@@ -52,10 +55,10 @@ export function readFiles(files: readonly IdentifiedFile[], context: ReadContext
     }
     const embedded = context.readersOf(format).embedded?.readText?.(baseName(path), source.text, kindDirectory);
     if (embedded) outcomes.push(toOutcome(file, embedded));
-    else byFormat.set(format, [...(byFormat.get(format) ?? []), file] as [IdentifiedFile, ...IdentifiedFile[]]);
+    else byFormat.set(format, [...(byFormat.get(format) ?? []), file]);
   }
   if (byFormat.size > 0) return [...outcomes, readGraphs(byFormat, files, context)];
-  const unknown = files.filter(({ format, isDesign }) => format === null && !isDesign);
+  const unknown = selected.filter(({ format, isDesign }) => format === null && !isDesign);
   return [...outcomes, ...unknown.map((file) => toOutcome(file, file.open()))];
 }
 
@@ -96,9 +99,11 @@ function readGraphs(
     const notes = identified.flatMap((file) => file.notes).map(({ message }) => ({ message }));
     graphs.push({ ...result.value, warnings: [...notes, ...result.value.warnings] });
   }
-  const [main = { path: "-", text: "" }, ...others] = used;
+  const [main, ...others] = used;
+  const [graph, ...overlays] = graphs;
+  if (main === undefined || graph === undefined) throw new Error("A file with a format has no text");
   const formats = [...byFormat.keys()].map(({ folder, title }) => ({ folder, title }));
-  return { type: "graph", source: { graph: mergeGraphs(graphs), formats, files: [main, ...others] } };
+  return { type: "graph", source: { graph, overlays, formats, files: [main, ...others] } };
 }
 
 /** Extreme nesting can overflow a parser's stack. The exception's message is dropped, because it can quote a secret. */

@@ -12,12 +12,15 @@ import type { SourceLocation } from "./imported-graph.ts";
 /** A guess of "on cache miss" needs an analysis, which takes too long for a larger design. */
 const maxAnalyzedNodes = 60;
 
+interface Review {
+  /** Returns true if the import added the node or edge. The guesses about other records aren't its concern. */
+  readonly isNew: (recordId: string) => boolean;
+  readonly locate: (recordId: string) => SourceLocation | undefined;
+  readonly rows: ImportRows;
+}
+
 /** Lists the types and connection meanings that inference guessed, and applies the user's answers to them. */
-export function reviewGuesses(
-  design: Design,
-  locate: (recordId: string) => SourceLocation | undefined,
-  rows: ImportRows,
-): Design {
+export function reviewGuesses(design: Design, { isNew, locate, rows }: Review): Design {
   const hasCache = [...design.nodes.values()].some(({ kind }) => catalog.get(kind)?.role === "cache");
   const isAnalyzed = hasCache && design.journeys.size > 0 && design.nodes.size <= maxAnalyzedNodes;
   const prepared = isAnalyzed ? prepareAnalysis(design, catalog) : null;
@@ -25,7 +28,7 @@ export function reviewGuesses(
   let reviewed = design;
   for (const guess of listGuesses(design, report)) {
     const { type, record, label, alternatives } = guess;
-    if ((type !== "connection" && type !== "type") || alternatives.length === 0) continue;
+    if ((type !== "connection" && type !== "type") || alternatives.length === 0 || !isNew(record)) continue;
     const at = locate(record);
     const index = rows.choose({
       id: `${type === "type" ? "type" : "traffic"}:${record}`,

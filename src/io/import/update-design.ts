@@ -1,8 +1,13 @@
 import type { Design } from "#src/core/design/document.ts";
+import { matchComponents } from "./match-components.ts";
 import type { ImportSource } from "./read-files.ts";
 
 /** Returns true if the source describes this design, so that updating it is a better default than adding a design. */
-export function matchesDesign({ graph }: ImportSource, { nodes }: Design): boolean {
-  const names = new Set([...nodes.values()].map(({ name }) => name));
-  return graph.components.some(({ name }) => names.has(name));
+export function matchesDesign({ graph, files }: ImportSource, design: Design): boolean {
+  const matches = matchComponents(graph, design, files[0].path);
+  const components = graph.components.filter(({ isGroup, skipped, kind }) => !isGroup && !skipped && kind !== "client");
+  const matched = components.filter(({ key }) => matches.has(key)).length;
+  // Traces often cover only part of a design, or services that it doesn't show yet.
+  const needed = graph.journeys === undefined ? Math.min(components.length, design.nodes.size) / 2 : 1;
+  return matched > 0 && matched >= needed;
 }

@@ -2,6 +2,10 @@ import { requirementDescriptions } from "./requirement-descriptions.ts";
 
 const guessed =
   "Maps each inferred value to the rule that set it. Remove an entry to stop inference from changing that value. If this key is absent, nothing is inferred.";
+const from =
+  'File and item that an import read this from, such as "compose.yaml#services.api". A later import updates it. Default: not imported.';
+const imported =
+  "Values as the source last stated them. A later import keeps any value that differs, because you changed it.";
 const locked = "If true, the editor prevents moving, resizing, and deleting the element. Default: false.";
 
 /** Descriptions of design file keys, by path. Component and connection settings use their form fields' help text. */
@@ -67,7 +71,7 @@ export const keyDescriptions: Readonly<Record<string, string>> = {
   "nodes.kind": "Component type. Run plimsoll catalog to list the types.",
   "nodes.name": "Display name of the component.",
   "nodes.product":
-    "Product that the component runs, such as PostgreSQL. It selects the logo and doesn't affect metrics. A product in the name overrides it.",
+    "Product that the component runs, such as PostgreSQL. It selects the logo, and affects metrics only as the preset of an imported component. A product in the name overrides the logo.",
   "nodes.parent": "ID of the group that contains the component. Default: no group.",
   "nodes.position": "Top-left corner in canvas units, relative to the parent group. Default: placed automatically.",
   "nodes.size": "Width and height in canvas units. Applies only to groups.",
@@ -86,6 +90,8 @@ export const keyDescriptions: Readonly<Record<string, string>> = {
   "nodes.locked": locked,
   "nodes.collapsed":
     "If true, the group is drawn as one card at its position, and its size is the size when expanded. It doesn't affect metrics. Default: false.",
+  "nodes.from": from,
+  "nodes.imported": imported,
 
   edges: "Connections between components. By default, a component makes its calls in file order.",
   "edges.id": "Unique ID of the connection. Default: e1, e2, and so on, by position in the file.",
@@ -102,6 +108,8 @@ export const keyDescriptions: Readonly<Record<string, string>> = {
     "If true, the connection is display-only and carries no load, which suits a reply or a push. Default: false.",
   "edges.route":
     "Pinned segments of the connection, from source to target, each as an x or y offset from the source's center in canvas units. Default: routed automatically.",
+  "edges.from": from,
+  "edges.imported": imported,
 
   annotations: "Notes, text, frames, freehand strokes, arrows, and images. Annotations don't affect metrics.",
   "annotations.id": "Unique ID of the annotation.",

@@ -1,7 +1,7 @@
 import { catalog } from "#library/catalog.ts";
 import type { ComponentKind, Preset } from "#src/core/component-api/kind.ts";
 import { managedPresetTitle, type NameEntry } from "#src/core/component-api/names/name-table.ts";
-import type { Settings } from "#src/core/design/document.ts";
+import type { DesignNode, Settings } from "#src/core/design/document.ts";
 import { GenerationalCache } from "#src/core/util/generational-cache.ts";
 import { type ParsedName, parseName } from "./parse-name.ts";
 
@@ -13,6 +13,15 @@ const results = new GenerationalCache<Settings | null>(5000);
  */
 export function presetForName(name: string, kindId: string): Settings | null {
   return results.getOrCreate(`${kindId} ${name}`, () => findSettings(name, kindId));
+}
+
+/**
+ * Returns the settings that a node's name implies. An imported node's product is a fact from its source, so it implies
+ * settings too, whereas a product that the user picks selects only a logo.
+ */
+export function presetForNode({ kind, name = "", product, from }: DesignNode): Settings | null {
+  const isProductStated = from !== undefined && product !== undefined;
+  return (isProductStated ? presetForName(product, kind) : null) ?? presetForName(name, kind);
 }
 
 function findSettings(name: string, kindId: string): Settings | null {

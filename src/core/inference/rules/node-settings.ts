@@ -3,7 +3,7 @@ import { replicaSetting } from "#src/core/design/commands/connect-nodes.ts";
 import type { DesignNode, JsonValue, Settings } from "#src/core/design/document.ts";
 import { isGuessed, userSettings } from "#src/core/design/guesses.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
-import { presetForName } from "../names/preset-for-name.ts";
+import { presetForNode } from "../names/preset-for-name.ts";
 import type { NodeRule } from "../rule-ids.ts";
 import { isReplication, type SketchNode } from "../sketch.ts";
 
@@ -40,7 +40,7 @@ function withGuesses({ record, kind, isTypedByPosition }: SketchNode, replicatio
     for (const [key] of absent) guessed[key] = rule;
     return true;
   };
-  const named = hasChosenPreset(kind, settings) ? null : presetForName(record.name ?? "", kind);
+  const named = hasChosenPreset(kind, settings) ? null : presetForNode({ ...record, kind });
   const preset = named === null ? null : scaledToCapacity(named, settings);
   if (preset !== null && !fill(preset, "product")) {
     // Apply the preset one setting at a time, because a value can conflict with the user's settings, such as three

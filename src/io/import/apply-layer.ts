@@ -1,0 +1,72 @@
+import type { Design } from "#src/core/design/document.ts";
+import { emptyDesign } from "#src/core/design/empty-design.ts";
+import { nextId } from "#src/core/design/ids.ts";
+import { limits } from "#src/core/design/limits.ts";
+import { Draft } from "../text-syntax/design-draft.ts";
+import { applyCallerSizes } from "./apply-sizes.ts";
+import { buildEdges } from "./build-edges.ts";
+import { type BuiltNode, buildNodes, type Layer } from "./build-nodes.ts";
+import type { ImportChoices } from "./import-preview.ts";
+import { mergeEdges } from "./merge-edges.ts";
+import { assignJourneyIds, mergeJourneys } from "./merge-journeys.ts";
+import { type IsOwn, mergeNodes } from "./merge-nodes.ts";
+import type { Link } from "./orient-connections.ts";
+import { formatOrigin, parseOrigin } from "./provenance.ts";
+
+export interface AppliedLayer {
+  /** The design before inference and layout. */
+  readonly design: Design;
+  readonly nodes: readonly BuiltNode[];
+  /** The source of each connection, by edge ID. */
+  readonly links: ReadonlyMap<string, Link>;
+}
+
+const maxNotes = 200;
+
+/** Builds a graph on its own, and then merges it into the design. */
+export function applyLayer(layer: Layer, choices: ImportChoices): AppliedLayer {
+  const stated = buildNodes(layer);
+  const draft = new Draft({
+    ...emptyDesign(),
+    nodes: new Map([...stated.values()].map(({ node }) => [node.id, node])),
+  });
+  const journeyIds = assignJourneyIds(layer, draft.nodes.keys());
+  const edgeLinks = buildEdges(layer, stated, journeyIds, draft);
+  applyCallerSizes(draft, new Map([...stated.values()].map(({ node, component }) => [node.id, component.sizes ?? {}])));
+  const nodes = new Map(
+    [...stated].map(([key, { component, node }]) => [key, { component, node: draft.nodes.get(node.id) ?? node }]),
+  );
+  const edges = [...draft.edges.values()].flatMap((edge) => {
+    const link = edgeLinks.get(edge.id);
+    const from = link && formatOrigin(link.connection.key, link.connection.at, layer.mainFile);
+    return link && from ? [{ edge: { ...edge, from }, link }] : [];
+  });
+  const isOwn = createOwnerCheck(layer);
+  const { design, links } = mergeEdges(mergeNodes(layer, nodes, isOwn), edges, layer, isOwn);
+  return {
+    design: withNotes(mergeJourneys(design, journeyIds, nodes, choices, layer), layer),
+    nodes: [...nodes.values()].filter(({ node }) => design.nodes.has(node.id)),
+    links,
+  };
+}
+
+/** The source's files are those that it has now, and those that its components came from under another file name. */
+function createOwnerCheck({ graph, matches, mainFile }: Layer): IsOwn {
+  const origins = [...graph.components, ...graph.connections].map(({ key, at }) => ({
+    from: formatOrigin(key, at, mainFile),
+  }));
+  const renamed = [...matches].flatMap(([key, node]) => (parseOrigin(node)?.key === key ? [node] : []));
+  const files = new Set([...origins, ...renamed].map((origin) => parseOrigin(origin)?.file));
+  return (record) => record.imported !== undefined && files.has(parseOrigin(record)?.file ?? "");
+}
+
+/** Only a first import adds notes, because a note has no identity to update it by. */
+function withNotes(design: Design, { graph: { notes = [] }, matches }: Layer): Design {
+  const annotations = new Map(design.annotations);
+  const noted = { ...design, annotations };
+  for (const { text } of matches.size > 0 ? [] : notes.slice(0, maxNotes)) {
+    const id = nextId(noted, "note");
+    annotations.set(id, { id, type: "note", text: text.slice(0, limits.textFieldLength) });
+  }
+  return noted;
+}

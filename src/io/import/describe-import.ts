@@ -1,0 +1,71 @@
+import { kindDirectory } from "#library/catalog.ts";
+import type { Design } from "#src/core/design/document.ts";
+import { formatNameList, formatQuantity } from "#src/core/findings/rules/rule-helpers.ts";
+import { clientRowId } from "./add-traffic.ts";
+import type { ChoiceRow, FoundComponent, ImportPreview, ToggleRow } from "./import-preview.ts";
+import type { ImportRows } from "./import-rows.ts";
+import type { ImportedComponent } from "./imported-graph.ts";
+import type { Link } from "./orient-connections.ts";
+
+const changeOrder = ["added", "changed", "removed"];
+
+/**
+ * Builds the lists that the preview shows.
+ * @param components the source of each node, by ID
+ * @param links the source of each edge, by ID
+ */
+export function describeImport(
+  design: Design,
+  current: Design | undefined,
+  components: ReadonlyMap<string, ImportedComponent>,
+  links: ReadonlyMap<string, Link>,
+  rows: ImportRows,
+): Omit<ImportPreview, "isMeasured"> {
+  const nodes = [...design.nodes.values()].filter(({ kind }) => !kindDirectory.isContainer(kind));
+  const found = nodes.flatMap(({ id, name = id }): readonly FoundComponent[] => {
+    const component = components.get(id);
+    if (component === undefined) return current?.nodes.has(id) ? [] : [{ nodeId: id, name, isGuess: true }];
+    const { caption, at, guess, sizes: { instances = 1 } = {} } = component;
+    const isGuess = guess !== undefined;
+    return [
+      {
+        nodeId: id,
+        name,
+        ...(caption && { caption }),
+        ...(at && { at }),
+        ...(instances > 1 && { instances }),
+        isGuess,
+      },
+    ];
+  });
+  const edgeIds = new Map([...links].map(([id, { connection }]) => [connection.key, id]));
+  const withEdgeId = <Row extends ToggleRow | ChoiceRow>(row: Row): Row => {
+    const [, key] = /^(?:\d+:)?(?:connection|direction):(.*)/s.exec(row.id) ?? [];
+    const edgeId = key === undefined ? undefined : edgeIds.get(key);
+    return edgeId === undefined ? row : { ...row, edgeId };
+  };
+  // In an update, the list of changes covers what to keep, and the guesses about existing items are already settled.
+  const isOpen = ({ id, type, edgeId = "" }: ToggleRow | ChoiceRow): boolean =>
+    current === undefined || id === clientRowId || (type === "choice" && !current.edges.has(edgeId));
+  const rankOf = ({ id, type }: ToggleRow | ChoiceRow): number => (id === clientRowId ? 0 : type === "toggle" ? 1 : 2);
+  const changes = rows.changes.toSorted((a, b) => changeOrder.indexOf(a.change) - changeOrder.indexOf(b.change));
+  return {
+    found,
+    connectionSummary: summarizeConnections([...links.values()]),
+    guessed: rows.guessed
+      .map(withEdgeId)
+      .filter(isOpen)
+      .sort((a, b) => rankOf(a) - rankOf(b)),
+    skipped: rows.skipped.map(withEdgeId),
+    ...(current !== undefined && { changes }),
+    warnings: rows.warnings,
+    componentCount: nodes.length,
+  };
+}
+
+function summarizeConnections(links: readonly Link[]): string {
+  const stated = links.filter(({ connection }) => connection.guess === undefined);
+  const evidence = [...new Set(stated.flatMap(({ connection }) => connection.evidence ?? []))];
+  const count = formatQuantity(stated.length, "connection");
+  return evidence.length === 0 ? count : `${count} from ${formatNameList(evidence)}`;
+}

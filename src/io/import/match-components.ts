@@ -1,0 +1,93 @@
+import { kindDirectory } from "#library/catalog.ts";
+import { splitWords } from "#src/core/component-api/names/name-table.ts";
+import type { Design, DesignNode } from "#src/core/design/document.ts";
+import { parseName } from "#src/core/inference/names/parse-name.ts";
+import type { ImportedComponent, ImportedGraph } from "./imported-graph.ts";
+import { formatOrigin, importedFactsOf, parseOrigin } from "./provenance.ts";
+import { resolveKind } from "./resolve-kind.ts";
+
+/** Words that tools add to a name or leave out, as in "booking-service" and "Booking API". */
+const fillerWord = /^(?:service|svc|api|server|app|application|backend)$/;
+
+const plainName = (name: string): string => splitWords(name).join("");
+const stemOf = (name: string): string =>
+  splitWords(name.replace(/(?<=\p{L}{3})service$/u, ""))
+    .filter((word) => !fillerWord.test(word))
+    .join("")
+    .replace(/s$/, "");
+const importedName = (node: DesignNode): string => String(importedFactsOf(node)["name"] ?? "");
+const productIn = (name: string): string =>
+  parseName(name).entries.find(({ nameClass }) => nameClass === "product")?.spelling ?? "";
+
+/** A component matches a node if both give the same text, and that text isn't empty. */
+interface Rule {
+  readonly ofComponent: (component: ImportedComponent) => string;
+  readonly ofNode: (node: DesignNode) => string;
+  /** True if the rule is too loose to choose among several candidates. */
+  readonly needsUnique?: true;
+}
+
+/** Returns the node that each of the graph's components describes, by key. A component that has none is new. */
+export function matchComponents(
+  { components, journeys = [] }: ImportedGraph,
+  { nodes }: Design,
+  mainFile: string,
+): ReadonlyMap<string, DesignNode> {
+  const rules: readonly Rule[] = [
+    { ofComponent: ({ key, at }) => formatOrigin(key, at, mainFile), ofNode: ({ from = "" }) => from },
+    // Keys such as "A" repeat in unrelated files, so the name must agree if the file has another name.
+    {
+      ofComponent: ({ key, name }) => `${key}\n${plainName(name)}`,
+      ofNode: (node) => `${parseOrigin(node)?.key}\n${plainName(importedName(node))}`,
+    },
+    { ofComponent: ({ name }) => plainName(name), ofNode: ({ id, name = id }) => plainName(name) },
+    { ofComponent: ({ name }) => plainName(name), ofNode: (node) => plainName(importedName(node)) },
+    { ofComponent: ({ name }) => stemOf(name), ofNode: ({ id, name = id }) => stemOf(name), needsUnique: true },
+    ...(journeys.length === 0 ? [] : traceRules),
+  ];
+  const matches = new Map<string, DesignNode>();
+  const freeNodes = new Set(nodes.values());
+  for (const { ofComponent, ofNode, needsUnique } of nodes.size === 0 ? [] : rules) {
+    const candidates = groupByText(freeNodes, ofNode, ({ kind }) => kindDirectory.isContainer(kind));
+    const unmatched = components.filter(({ key }) => !matches.has(key));
+    for (const [text, alike] of groupByText(unmatched, ofComponent, ({ isGroup }) => isGroup === true)) {
+      const found = candidates.get(text) ?? [];
+      if (needsUnique && (found.length > 1 || alike.length > 1)) continue;
+      for (const [index, { key }] of alike.entries()) {
+        const node = found[index];
+        if (node !== undefined && freeNodes.delete(node)) matches.set(key, node);
+      }
+    }
+  }
+  return matches;
+}
+
+/** Traces name a data store by its product, and don't name their client at all. */
+const traceRules: readonly Rule[] = [
+  {
+    ofComponent: (component) => (isCode(resolveKind(component).kind) ? "" : productOf(component)),
+    ofNode: ({ kind, name = "", product = productIn(name) }) => (isCode(kind) ? "" : product),
+    needsUnique: true,
+  },
+  {
+    ofComponent: ({ kind = "" }) => (kindDirectory.isSource(kind) ? "client" : ""),
+    ofNode: ({ kind }) => (kindDirectory.isSource(kind) ? "client" : ""),
+  },
+];
+
+const isCode = (kind: string): boolean => ["service", "web-server", "worker"].includes(kind);
+const productOf = (component: ImportedComponent): string => resolveKind(component).product ?? productIn(component.name);
+
+function groupByText<Item>(
+  items: Iterable<Item>,
+  textOf: (item: Item) => string,
+  isGroup: (item: Item) => boolean,
+): ReadonlyMap<string, readonly Item[]> {
+  const groups = new Map<string, Item[]>();
+  for (const item of items) {
+    const text = textOf(item);
+    const key = `${isGroup(item)} ${text}`;
+    if (text !== "") groups.get(key)?.push(item) ?? groups.set(key, [item]);
+  }
+  return groups;
+}

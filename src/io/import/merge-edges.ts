@@ -1,0 +1,124 @@
+import { omit } from "#src/core/design/commands/command-result.ts";
+import { removeItems } from "#src/core/design/commands/remove-items.ts";
+import type { Design, DesignEdge } from "#src/core/design/document.ts";
+import { userSettings } from "#src/core/design/guesses.ts";
+import { nextId } from "#src/core/design/ids.ts";
+import { nodeName } from "#src/core/design/names.ts";
+import { roleOf } from "#src/core/inference/sketch.ts";
+import { sameJson } from "#src/core/util/same-json.ts";
+import type { Layer } from "./build-nodes.ts";
+import { mergeFacts } from "./merge-facts.ts";
+import type { IsOwn } from "./merge-nodes.ts";
+import type { Link } from "./orient-connections.ts";
+import { factsOf, importedFactsOf, linkedKeysOf, parseOrigin } from "./provenance.ts";
+
+export interface BuiltEdge {
+  readonly edge: DesignEdge;
+  readonly link: Link;
+}
+
+/**
+ * Adds, changes, and removes the design's connections as the source requires. Also returns the source of each by the ID
+ * that it has in the design.
+ */
+export function mergeEdges(
+  design: Design,
+  built: readonly BuiltEdge[],
+  { current, graph, rows }: Layer,
+  isOwn: IsOwn,
+): { readonly design: Design; readonly links: ReadonlyMap<string, Link> } {
+  const edges = new Map(design.edges);
+  const merged = { ...design, edges };
+  const links = new Map<string, Link>();
+  const titleOf = ({ source, target }: DesignEdge) => `${nodeName(design, source)} → ${nodeName(design, target)}`;
+  const usable = built.filter(({ edge }) => design.nodes.has(edge.source) && design.nodes.has(edge.target));
+  const matches = matchEdges(usable, design);
+  for (const { edge, link } of usable) {
+    const { key, at, isMeasured, guess, evidence } = link.connection;
+    const provenance = { from: edge.from ?? "", ...(!isMeasured && { imported: factsOf(edge) }) };
+    const mine = matches.get(edge) ?? (isMeasured ? findHop(edge, design, links) : undefined);
+    const id = mine?.id ?? nextId(merged, edge.id);
+    const row = { id: `${key}\n${edge.id}`, title: titleOf(mine ?? edge), edgeId: id, ...(at && { at }) };
+    if (mine === undefined) {
+      const [source, target] = [current.nodes.get(edge.source), current.nodes.get(edge.target)];
+      const wasRemoved = target && source && isOwn(source) && linkedKeysOf(source).includes(link.target.component.key);
+      const reason = wasRemoved ? "You left it out earlier" : (guess ?? (evidence ? `From ${evidence}` : "Connection"));
+      // The row of a new component covers its connections.
+      const isCovered = source === undefined || target === undefined;
+      if (!isCovered && !rows.change({ ...row, id: `add:${row.id}`, change: "added", reason }, !wasRemoved)) continue;
+      edges.set(id, { ...edge, id, ...provenance });
+    } else if (isMeasured) {
+      const { guessed: _, ranges: __, drawnOnly: ___, ...bare } = mine;
+      // Traces show how often a call happens, so a stated condition or weight would count twice.
+      const { condition, of, weight, calls, order, ...kept } = userSettings(mine);
+      edges.set(id, { ...bare, settings: { ...kept, ...edge.settings } });
+    } else {
+      const base = isOwn(mine) ? importedFactsOf(mine) : null;
+      const changed = mergeFacts(mine, edge, { base, row, rows, repair: (item) => item });
+      edges.set(id, base !== null || mine.from === undefined ? { ...changed, ...provenance } : changed);
+    }
+    links.set(id, link);
+  }
+  if (graph.journeys !== undefined) return { design: merged, links };
+
+  const builtKeys = new Set(usable.map(({ link }) => link.connection.key));
+  const ids = [...design.edges.values()].flatMap((edge) => {
+    const { id, source, target } = edge;
+    if (!isOwn(edge) || links.has(id)) return [];
+    // The user moved or copied this connection, or kept a component at its end that the source no longer has.
+    const isUsers = [source, target].some((end) => design.nodes.get(end)?.imported === undefined);
+    if (isUsers || builtKeys.has(parseOrigin(edge)?.key ?? "")) return [];
+    const isEdited = edge.ranges !== undefined || !sameJson(factsOf(edge), importedFactsOf(edge));
+    const reason = `No longer in the source${isEdited ? ", but you changed it" : ""}`;
+    if (rows.change({ id: `remove:${id}`, change: "removed", title: titleOf(edge), reason, edgeId: id }, !isEdited))
+      return [id];
+    edges.set(id, omit(edge, "imported"));
+    return [];
+  });
+  const removed = removeItems(merged, { ids });
+  return { design: removed.ok ? removed.value : merged, links };
+}
+
+/** The first rule ignores the direction, because the user may have reversed the connection. */
+const edgeIdentities: readonly ((edge: DesignEdge) => string)[] = [
+  (edge) => [parseOrigin(edge)?.key, ...[edge.source, edge.target].sort()].join("\n"),
+  ({ source, target, name, drawnOnly }) => [source, target, name, drawnOnly === true].join("\n"),
+  ({ source, target, drawnOnly }) => [source, target, drawnOnly === true].join("\n"),
+  ({ source, target }) => [source, target].join("\n"),
+];
+
+function matchEdges(built: readonly BuiltEdge[], { edges }: Design): ReadonlyMap<DesignEdge, DesignEdge> {
+  const matches = new Map<DesignEdge, DesignEdge>();
+  const free = new Set(edges.values());
+  for (const identityOf of edges.size === 0 ? [] : edgeIdentities) {
+    const candidates = new Map([...free].reverse().map((edge) => [identityOf(edge), edge]));
+    for (const { edge } of built) {
+      const match = matches.has(edge) ? undefined : candidates.get(identityOf(edge));
+      if (match !== undefined && free.delete(match)) matches.set(edge, match);
+    }
+  }
+  return matches;
+}
+
+/**
+ * Finds the connection that carries a measured call through proxies that the traces don't show, so that the call
+ * doesn't bypass them. A client's calls divide at the last hop, and a service's calls start at the first.
+ */
+function findHop(
+  { source, target }: DesignEdge,
+  { nodes, edges }: Design,
+  taken: ReadonlyMap<string, Link>,
+): DesignEdge | undefined {
+  const kindOf = (id: string): string => nodes.get(id)?.kind ?? "";
+  const isProxy = (id: string) => roleOf(kindOf(id)) === "router" || ["reverse-proxy", "cdn"].includes(kindOf(id));
+  const firstHops = new Map<string, DesignEdge | undefined>([[source, undefined]]);
+  for (const [id, first] of firstHops) {
+    for (const edge of edges.values()) {
+      if (edge.source !== id || edge.drawnOnly === true) continue;
+      if (isProxy(edge.target) && !firstHops.has(edge.target)) firstHops.set(edge.target, first ?? edge);
+      if (edge.target !== target || first === undefined) continue;
+      return (roleOf(kindOf(source)) === "source" ? [edge] : [first, edge]).find((hop) => !taken.has(hop.id));
+    }
+  }
+  return undefined;
+}

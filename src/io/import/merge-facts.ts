@@ -1,0 +1,74 @@
+import { catalog } from "#library/catalog.ts";
+import { describeSettingChanges } from "#src/core/comparison/setting-changes.ts";
+import type { DesignEdge, DesignNode, JsonValue, Settings } from "#src/core/design/document.ts";
+import { edgeSettingFields } from "#src/core/design/edge-settings.ts";
+import { capitalize, inSentence } from "#src/core/util/format.ts";
+import { sameJson } from "#src/core/util/same-json.ts";
+import type { ChangeRow } from "./import-preview.ts";
+import type { ImportRows } from "./import-rows.ts";
+import { factsOf, importedFields, withFact } from "./provenance.ts";
+
+type Item = DesignNode | DesignEdge;
+
+interface MergeOptions<Record extends Item> {
+  /** The facts as this source last stated them, or null if the record didn't come from it. */
+  readonly base: Settings | null;
+  readonly row: Pick<ChangeRow, "id" | "title" | "at" | "nodeId" | "edgeId">;
+  readonly rows: ImportRows;
+  /** Returns the changed record in a valid form, or null if it has none. */
+  readonly repair: (item: Record) => Record | null;
+}
+
+/**
+ * Applies what the source changed since the last import. If the user changed the same value, the user's value stays
+ * unless the user turns that change on.
+ */
+export function mergeFacts<Record extends Item>(
+  mine: Record,
+  theirs: Record,
+  { base, row, rows, repair }: MergeOptions<Record>,
+): Record {
+  const [own, stated] = [factsOf(mine), factsOf(theirs)];
+  const keys = [...new Set([...Object.keys(stated), ...Object.keys(base ?? {})])].filter((key) => {
+    // Another source only fills in settings, and a type that's left to inference changes nothing.
+    if (base === null ? importedFields.includes(key) : key === "kind" && stated[key] === undefined) return false;
+    return !sameJson(stated[key], base?.[key]) && !sameJson(stated[key], own[key]);
+  });
+  const isUsers = (key: string): boolean => !sameJson(own[key], base?.[key]);
+  let merged = mine;
+  for (const isConflict of [false, true]) {
+    const group = keys.filter((key) => isUsers(key) === isConflict);
+    const changed =
+      group.length === 0 ? null : repair(group.reduce((item, key) => withFact(item, key, stated[key]), merged));
+    if (changed === null) continue;
+    const description = describeChanges(merged, changed, group);
+    const reason = isConflict ? `${description}, which replaces your edit` : description;
+    const id = `${isConflict ? "conflict" : "change"}:${row.id}`;
+    // A change that has no visible effect, such as stating a default, needs no row.
+    if (description === "" ? !isConflict : rows.change({ ...row, id, change: "changed", reason }, !isConflict))
+      merged = changed;
+  }
+  return merged;
+}
+
+function describeChanges(before: Item, after: Item, keys: readonly string[]): string {
+  const [old, next] = [factsOf(before), factsOf(after)];
+  const form = "kind" in after ? (catalog.get(after.kind)?.form ?? []) : edgeSettingFields;
+  const fields = form.filter(({ name }) => keys.includes(name));
+  const parts = [
+    ...keys.flatMap((key) =>
+      describeField(key, key === "kind" && "kind" in before ? before.kind : old[key], next[key]),
+    ),
+    ...describeSettingChanges(fields, before.settings ?? {}, after.settings ?? {}),
+  ];
+  return capitalize(parts.join(", "));
+}
+
+function describeField(key: string, before: JsonValue | undefined, after: JsonValue | undefined): readonly string[] {
+  if (!importedFields.includes(key) || before === after) return [];
+  if (key === "parent") return [after === undefined ? "left its group" : "moved to another group"];
+  if (key === "drawnOnly") return [after === true ? "now display-only" : "now carries traffic"];
+  const format = (value: JsonValue | undefined): string =>
+    key === "kind" ? inSentence(catalog.get(String(value))?.title ?? "") : String(value ?? "none");
+  return [`${key === "kind" ? "type" : key} ${format(before)} → ${format(after)}`];
+}

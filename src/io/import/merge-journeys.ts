@@ -1,0 +1,117 @@
+import { removeJourney } from "#src/core/design/commands/remove-journey.ts";
+import type { Design, Journey } from "#src/core/design/document.ts";
+import { nextId } from "#src/core/design/ids.ts";
+import { limits } from "#src/core/design/limits.ts";
+import { formatRateOf } from "#src/core/util/format.ts";
+import { roundRate, typedRates } from "./add-traffic.ts";
+import { type BuiltNode, type Layer, toLabel } from "./build-nodes.ts";
+import type { ImportChoices } from "./import-preview.ts";
+import type { ImportedJourney } from "./imported-graph.ts";
+
+/** Returns the ID of each measured journey by key. A journey keeps the ID of an existing one with the same name. */
+export function assignJourneyIds({ graph, current }: Layer, reserved: Iterable<string>): ReadonlyMap<string, string> {
+  const used = new Set(reserved);
+  return new Map(
+    (graph.journeys ?? []).slice(0, limits.journeys / 2).map(({ key, name = key }) => {
+      const existing = [...current.journeys.values()].find(
+        ({ id, name: other }) => other === toLabel(name) && !used.has(id),
+      );
+      const id = existing?.id ?? nextId(current, name, used);
+      used.add(id);
+      return [key, id];
+    }),
+  );
+}
+
+/**
+ * Replaces the journeys that start where the measured ones do. Typed rates override the measured rates. If there are
+ * neither, the new journeys share the rate of those that they replace.
+ */
+export function mergeJourneys(
+  design: Design,
+  ids: ReadonlyMap<string, string>,
+  nodes: ReadonlyMap<string, BuiltNode>,
+  choices: ImportChoices,
+  { graph, rows }: Layer,
+): Design {
+  const sourceOf = ({ source }: ImportedJourney): string => nodes.get(source)?.node.id ?? "";
+  const measured = (graph.journeys ?? []).filter(
+    (journey) => ids.has(journey.key) && design.nodes.has(sourceOf(journey)),
+  );
+  const sources = new Set(measured.map(sourceOf));
+  const replaced = [...design.journeys.values()].filter(({ source }) => sources.has(source));
+  const previousRate = replaced.reduce((sum, { ratePerSecond = 0 }) => sum + ratePerSecond, 0);
+  const hasRates = typedRates(choices).length > 0 || measured.some(({ ratePerSecond }) => ratePerSecond !== undefined);
+  const rateOf = createRateFinder(measured, hasRates ? choices : { ratePerSecond: previousRate });
+
+  const journeys = new Map(design.journeys);
+  for (const journey of measured) {
+    const { key, at, guess, skipped, requests, ratePerSecond, name = key, ...fields } = journey;
+    const id = ids.get(key) ?? key;
+    const { latencyTargets, availabilityTarget } = design.journeys.get(id) ?? {};
+    const rate = rateOf(journey);
+    const next: Journey = {
+      ...fields,
+      ...(latencyTargets && { latencyTargets }),
+      ...(availabilityTarget !== undefined && { availabilityTarget }),
+      id,
+      name: toLabel(name),
+      source: sourceOf(journey),
+      ...(rate !== undefined && { ratePerSecond: roundRate(rate) }),
+    };
+    journeys.set(id, next);
+  }
+  // A per-journey setting must not refer to a journey that the design lacks.
+  const unusedIds = [...ids.values()].filter((id) => !journeys.has(id));
+  for (const id of unusedIds) journeys.set(id, { id, source: "" });
+  const measuredIds = new Set(ids.values());
+  const oldIds = replaced.flatMap(({ id, name = id }) => {
+    const row = { id: `remove-journey:${id}`, title: name, reason: "Replaced by the measured journeys" };
+    return !measuredIds.has(id) && rows.change({ ...row, change: "removed" }, true) ? [id] : [];
+  });
+  const declinedIds = [...measuredIds].filter((id) => {
+    const { name = id, ratePerSecond, source } = journeys.get(id) ?? {};
+    if (source === "") return true;
+    const reason = ratePerSecond === undefined ? "Measured journey" : `Journey with ${formatRateOf(ratePerSecond)}`;
+    const previous = design.journeys.get(id);
+    if (rows.change({ id: `journey:${id}`, title: name, reason, change: previous ? "changed" : "added" }, true))
+      return false;
+    if (previous !== undefined) journeys.set(id, previous);
+    return previous === undefined;
+  });
+  return [...oldIds, ...declinedIds].reduce<Design>(
+    (remaining, id) => {
+      const removed = removeJourney(remaining, { id });
+      return removed.ok ? removed.value : remaining;
+    },
+    { ...design, journeys },
+  );
+}
+
+/** Journeys share a typed rate in proportion to their sampled requests. */
+function createRateFinder(
+  journeys: readonly ImportedJourney[],
+  choices: ImportChoices,
+): (journey: ImportedJourney) => number | undefined {
+  const { samplingRate = 1 } = choices;
+  const shares = typedRates(choices).map(({ operation, perSecond, isTotal }) => {
+    const matching = isTotal ? [] : journeys.filter((journey) => (journey.operation ?? "read") === operation);
+    const peers = new Set(matching.length > 0 ? matching : journeys);
+    return {
+      peers,
+      perRequest:
+        perSecond /
+        Math.max(
+          1,
+          [...peers].reduce((sum, { requests }) => sum + requests, 0),
+        ),
+    };
+  });
+  return (journey) =>
+    shares.length === 0
+      ? journey.ratePerSecond && journey.ratePerSecond / samplingRate
+      : shares.reduce(
+          (sum, { peers, perRequest }) => sum + (peers.has(journey) ? perRequest * journey.requests : 0),
+          0,
+        );
+}

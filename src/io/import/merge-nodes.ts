@@ -1,0 +1,104 @@
+import { catalog, kindDirectory } from "#library/catalog.ts";
+import { omit } from "#src/core/design/commands/command-result.ts";
+import { removeItems } from "#src/core/design/commands/remove-items.ts";
+import type { Design, DesignNode, Provenance } from "#src/core/design/document.ts";
+import { ancestorsOf } from "#src/core/design/queries.ts";
+import { sameJson } from "#src/core/util/same-json.ts";
+import { withoutGuessedSettings } from "../text-syntax/plan-settings.ts";
+import type { BuiltNode, Layer } from "./build-nodes.ts";
+import { mergeFacts } from "./merge-facts.ts";
+import { factsOf, importedFactsOf, linkedKeysOf, parseOrigin } from "./provenance.ts";
+
+/** Returns true if a record came from an earlier version of the source that's being imported. */
+export type IsOwn = (record: Provenance) => boolean;
+
+/** Adds, changes, and removes the design's components as the source requires. */
+export function mergeNodes(layer: Layer, built: ReadonlyMap<string, BuiltNode>, isOwn: IsOwn): Design {
+  const { graph, current, matches, rows } = layer;
+  const nodes = new Map(current.nodes);
+  const design = { ...current, nodes };
+  const knownKeys = new Set([...current.nodes.values()].filter(isOwn).flatMap(linkedKeysOf));
+  const links = linkedKeys(layer);
+  for (const [key, { component, node: stated }] of built) {
+    const node = stated.parent === undefined || nodes.has(stated.parent) ? stated : omit(stated, "parent");
+    const linked = [...(links.get(key) ?? [])];
+    const provenance = { from: node.from ?? "", imported: { ...factsOf(node), ...(linked.length > 0 && { linked }) } };
+    const mine = matches.get(key);
+    const row = {
+      id: key,
+      title: mine?.name ?? node.name ?? "",
+      nodeId: node.id,
+      ...(component.at && { at: component.at }),
+    };
+    if (mine === undefined) {
+      const wasRemoved = knownKeys.has(key) && component.skipped === undefined;
+      const reason = wasRemoved ? "You left it out earlier" : (component.guess ?? catalog.get(node.kind)?.title ?? "");
+      if (rows.change({ ...row, id: `add:${key}`, change: "added", reason }, !wasRemoved))
+        nodes.set(node.id, { ...node, ...provenance });
+      continue;
+    }
+    const base = isOwn(mine) ? importedFactsOf(mine) : null;
+    const merged = mergeFacts(mine, node, { base, row, rows, repair: (changed) => repairNode(changed, mine, design) });
+    // Traces only measure a component, and another file's component keeps following that file.
+    const follows = base !== null || (mine.from === undefined && graph.journeys === undefined);
+    nodes.set(mine.id, follows ? { ...merged, ...provenance } : merged);
+  }
+  // Traces show only a sample, so a component that they lack may still exist.
+  return graph.journeys === undefined ? removeMissing(design, built, layer, isOwn) : design;
+}
+
+function linkedKeys({ graph: { components, connections } }: Layer): ReadonlyMap<string, ReadonlySet<string>> {
+  const links = new Map(components.flatMap(({ key, skipped }) => (skipped ? [] : [[key, new Set<string>()] as const])));
+  for (const { source, target, skipped } of connections) {
+    if (skipped !== undefined || !links.has(source) || !links.has(target)) continue;
+    links.get(source)?.add(target);
+    links.get(target)?.add(source);
+  }
+  return links;
+}
+
+/** Drops what no longer fits a changed node: its guessed settings, its position, or the settings of its old type. */
+function repairNode(changed: DesignNode, before: DesignNode, design: Design): DesignNode | null {
+  const { id, kind, parent } = changed;
+  if (parent !== undefined && (parent === id || ancestorsOf(design, parent).includes(id))) return null;
+  const node = withoutGuessedSettings(parent === before.parent ? changed : omit(changed, "position"));
+  if (kindDirectory.checkSettings(kind, node.settings ?? {}).length === 0)
+    return kind === before.kind ? node : omit(node, "ranges");
+  if (kind === before.kind) return null;
+  let settings = {};
+  for (const [key, value] of Object.entries(node.settings ?? {}))
+    if (kindDirectory.checkSettings(kind, { ...settings, [key]: value }).length === 0)
+      settings = { ...settings, [key]: value };
+  return { ...omit(node, "ranges"), settings };
+}
+
+/** Removes the components that left the source. One that the user changed stays, unless the user turns that on. */
+function removeMissing(
+  design: Design,
+  built: ReadonlyMap<string, BuiltNode>,
+  { rows, matches }: Layer,
+  isOwn: IsOwn,
+): Design {
+  const builtIds = new Set([...built.values()].map(({ node }) => node.id));
+  const leftOutIds = new Set([...matches.values()].map(({ id }) => id));
+  const usedIds = new Set([
+    ...[...design.edges.values()].flatMap(({ from, source, target }) => (from === undefined ? [source, target] : [])),
+    ...[...design.journeys.values()].map(({ source }) => source),
+  ]);
+  const nodes = new Map(design.nodes);
+  const ids: string[] = [];
+  for (const node of design.nodes.values()) {
+    // A copy of an imported component has the same key as the original.
+    if (!isOwn(node) || builtIds.has(node.id) || built.has(parseOrigin(node)?.key ?? "")) continue;
+    const { id, name = id, locked, monthlyCost, failureAnswers, ranges } = node;
+    const hasAdditions = usedIds.has(id) || (locked ?? monthlyCost ?? failureAnswers ?? ranges) !== undefined;
+    const isEdited = !leftOutIds.has(id) && (hasAdditions || !sameJson(factsOf(node), importedFactsOf(node)));
+    const gone = leftOutIds.has(id) ? "Left out of this import" : "No longer in the source";
+    const reason = isEdited ? `${gone}, but you changed it` : gone;
+    if (rows.change({ id: `remove:${id}`, change: "removed", title: name, reason, nodeId: id }, !isEdited))
+      ids.push(id);
+    else nodes.set(id, omit(node, "imported"));
+  }
+  const removed = removeItems({ ...design, nodes }, { ids, children: "lift" });
+  return removed.ok ? removed.value : design;
+}

@@ -1,0 +1,55 @@
+import type { DesignEdge, DesignNode, JsonValue, Provenance, Settings } from "#src/core/design/document.ts";
+import { confirmGuesses, isGuessed, userSettings } from "#src/core/design/guesses.ts";
+import { limits } from "#src/core/design/limits.ts";
+import type { SourceLocation } from "./imported-graph.ts";
+
+type Item = DesignNode | DesignEdge;
+
+/** The fields that an import sets. Every other fact is a setting. */
+export const importedFields: readonly string[] = ["name", "kind", "product", "parent", "drawnOnly"];
+
+/** Returns the value of `from`. Only a file name remains of a path that leads out of the imported folder. */
+export function formatOrigin(key: string, at: SourceLocation | undefined, mainFile: string): string {
+  const file = (at?.file ?? mainFile).replace(/^(?:[/\\]|[a-z]:).*[/\\]/i, "").replaceAll("#", "%23");
+  return `${file}#${key}`.slice(0, limits.textFieldLength);
+}
+
+export function parseOrigin({ from }: Provenance): { readonly file: string; readonly key: string } | null {
+  const index = from?.indexOf("#") ?? -1;
+  return from === undefined || index < 0 ? null : { file: from.slice(0, index), key: from.slice(index + 1) };
+}
+
+/** Returns the fields and settings that a source or the user stated, without those that inference guessed. */
+export function factsOf(item: Item): Settings {
+  const fields = Object.entries(item).filter(([key]) => importedFields.includes(key) && !isGuessed(item, key));
+  return { ...userSettings(item), ...Object.fromEntries(fields) };
+}
+
+/** Returns the facts as the source last stated them. */
+export function importedFactsOf({ imported = {} }: Provenance): Settings {
+  const { linked: _, ...facts } = imported;
+  return facts;
+}
+
+/**
+ * Returns the keys of the components that a component was connected to in its source. If the design lacks one of them,
+ * or its connection, the user removed it.
+ */
+export function linkedKeysOf({ imported }: Provenance): readonly JsonValue[] {
+  const linked = imported?.["linked"];
+  return Array.isArray(linked) ? linked : [];
+}
+
+/** Sets a field or a setting as stated, or removes it if the value is undefined. */
+export function withFact<Record extends Item>(item: Record, key: string, value: JsonValue | undefined): Record {
+  const put = (values: object) =>
+    Object.fromEntries([
+      ...Object.entries(values).filter(([other]) => other !== key),
+      ...(value === undefined ? [] : [[key, value]]),
+    ]);
+  const confirmed = confirmGuesses(item, [key]);
+  if (importedFields.includes(key)) return put(confirmed) as Record;
+  const { settings: before = {}, ...bare } = confirmed;
+  const settings = put(before);
+  return (Object.keys(settings).length === 0 ? bare : { ...bare, settings }) as Record;
+}
