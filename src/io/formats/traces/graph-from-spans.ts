@@ -1,0 +1,127 @@
+import { recognizeName } from "#src/core/inference/names/recognize-name.ts";
+import { formatCount } from "#src/core/util/format.ts";
+import type {
+  ImportedComponent,
+  ImportedConnection,
+  ImportedGraph,
+  ImportWarning,
+} from "#src/io/import/imported-graph.ts";
+import { groupJourneys, measureRate, type TracedJourney } from "./group-journeys.ts";
+import { linkSpans } from "./link-spans.ts";
+import { measureComponent, measureConnections, roundMeasurement, sumOf, workSetting } from "./measured-settings.ts";
+import { isProbe } from "./operations.ts";
+import type { Span } from "./span.ts";
+import { splitVisits } from "./split-visits.ts";
+import { type ComponentTally, tallyVisits } from "./tally-visits.ts";
+import { describeService } from "./traced-components.ts";
+
+const clientKey = "client";
+const maxTopicsInLabel = 2;
+
+export function graphFromSpans(spans: readonly Span[]): ImportedGraph {
+  const { roots, orphanCount } = linkSpans(spans);
+  const traffic = roots.filter(({ span }) => !isProbe(span));
+  const requests = splitVisits(traffic.length > 0 ? traffic : roots);
+  const journeys = groupJourneys(requests);
+  const tallies = [...tallyVisits(journeys).values()];
+  const called = new Set(tallies.flatMap(({ outgoing }) => [...outgoing.keys()]));
+  const components = tallies.map((tally) => describeComponent(tally, called.has(tally.component)));
+  const clients = new Set(components.flatMap(({ key, kind }) => (kind === "client" ? key : [])));
+  const needsClient = ({ root, isInbound }: TracedJourney): boolean => isInbound && !clients.has(root.key);
+  const entries = tallies.flatMap((tally) => connectClient(tally, needsClient, journeys.filter(needsClient).length));
+  const isProducers = journeys.filter(needsClient).every(({ root }) => root.peer !== null);
+  const client = { key: clientKey, name: isProducers ? "Producers" : "Users", kind: "client" };
+  const rate = measureRate(requests);
+  return {
+    components: entries.length > 0 ? [client, ...components] : components,
+    connections: [...entries, ...tallies.flatMap(connectionsOf)],
+    journeys: journeys.map((journey) => ({
+      key: journey.key,
+      name: journey.name,
+      source: needsClient(journey) ? clientKey : journey.root.key,
+      operation: journey.operation,
+      requests: journey.requests.length,
+      ...(rate !== null && { ratePerSecond: roundMeasurement((rate * journey.requests.length) / requests.length) }),
+    })),
+    warnings: listWarnings(requests.length, rate, orphanCount, roots.length - requests.length),
+  };
+}
+
+function describeComponent(tally: ComponentTally, isCalled: boolean): ImportedComponent {
+  const { component, entries, outgoing, visits } = tally;
+  const { key, name, peer, at } = component;
+  const type =
+    peer === null
+      ? describeService(name, { entries, isCalled, makesCalls: outgoing.size > 0, forwards: forwards(tally) })
+      : { kind: peer.kind, ...(peer.hint !== undefined && { hints: [peer.hint] }) };
+  // A client's own time is the user's think time, which isn't latency.
+  const measured = type.kind === "client" ? undefined : measureComponent(tally);
+  return {
+    key,
+    name,
+    ...type,
+    caption: countOf(
+      sumOf(visits.values(), (count) => count),
+      "request",
+    ),
+    ...(measured !== undefined && { measured }),
+    ...(at !== undefined && { at }),
+  };
+}
+
+/** A router picks one target with the same odds for every journey, so it fits only if each journey has one target. */
+function forwards({ outgoing, visits }: ComponentTally): boolean {
+  const targets = [...outgoing].filter(([{ name }]) => recognizeName(name).kind !== "authentication-service");
+  const isOneJourney = visits.size === 1;
+  return [...visits].every(([journey, visitCount]) => {
+    const counts = targets.flatMap(([, { byJourney }]) => byJourney.get(journey)?.calls ?? []);
+    return counts.length <= 1 || (isOneJourney && sumOf(counts, (count) => count) <= visitCount);
+  });
+}
+
+function connectClient(
+  tally: ComponentTally,
+  needsClient: (journey: TracedJourney) => boolean,
+  clientJourneyCount: number,
+): ImportedConnection[] {
+  const times = new Map([...tally.rootTimes].filter(([journey]) => needsClient(journey)));
+  if (times.size === 0) return [];
+  const { key, at } = tally.component;
+  const calls =
+    times.size === clientJourneyCount ? 1 : Object.fromEntries([...times.keys()].map((each) => [each.key, 1]));
+  // The traces begin at the first server, so they don't include the network before it.
+  const settings = { calls, networkMs: 0, ...workSetting(tally, times) };
+  return [{ ...measuredConnection(clientKey, key), settings, ...(at !== undefined && { at }) }];
+}
+
+function connectionsOf(caller: ComponentTally): ImportedConnection[] {
+  return measureConnections(caller).map(([{ target, topics, at }, settings]) => ({
+    ...measuredConnection(caller.component.key, target.component.key),
+    settings,
+    ...(topics.size > 0 && {
+      label: topics.size > maxTopicsInLabel ? `${topics.size} topics` : [...topics].join(", "),
+    }),
+    ...(at !== undefined && { at }),
+  }));
+}
+
+function measuredConnection(source: string, target: string): ImportedConnection {
+  return { key: `${source} -> ${target}`, source, target, evidence: "spans", isMeasured: true };
+}
+
+function countOf(count: number, noun: string): string {
+  return `${formatCount(count)} ${noun}${count === 1 ? "" : "s"}`;
+}
+
+function listWarnings(requests: number, rate: number | null, orphans: number, probes: number): ImportWarning[] {
+  const sample =
+    requests === 1
+      ? "A single trace can't"
+      : `These ${formatCount(requests)} traces are too few or too close together to`;
+  return [
+    rate === null &&
+      `${sample} give a request rate. Enter the rate, or import at least 20 traces that cover 10 seconds.`,
+    orphans > 0 && `The parent is missing for ${countOf(orphans, "span")}. Each counts as a separate request.`,
+    probes > 0 && `Skipped ${countOf(probes, "trace")} of health checks and metrics scrapes.`,
+  ].flatMap((message) => (message === false ? [] : { message }));
+}

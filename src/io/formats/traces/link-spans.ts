@@ -1,0 +1,105 @@
+import { attributeOf, endOf, type Span } from "./span.ts";
+
+export interface SpanNode {
+  readonly span: Span;
+  parent: SpanNode | null;
+  readonly children: SpanNode[];
+}
+
+export interface SpanForest {
+  readonly roots: readonly SpanNode[];
+  /** Number of roots that name a parent which is missing from their trace. */
+  readonly orphanCount: number;
+}
+
+/** Limits the search for an orphan's parent, which would otherwise be quadratic. */
+const maxAdoptionCandidates = 200;
+
+/** Arranges spans into trees. It drops duplicates, follows message links, adopts orphans, and breaks cycles. */
+export function linkSpans(spans: readonly Span[]): SpanForest {
+  const { nodes, byId } = deduplicate(spans);
+  for (const node of nodes) node.parent ??= findParent(node, byId);
+  adoptOrphans(nodes);
+  breakCycles(nodes);
+  const kept = withoutPolls(nodes);
+  for (const node of kept) node.parent?.children.push(node);
+  const roots = kept.filter(({ parent }) => parent === null).sort((a, b) => a.span.startMs - b.span.startMs);
+  // If no span of a trace is a true root, the trace only began in an uninstrumented caller, and nothing is missing.
+  const complete = new Set(roots.flatMap(({ span }) => (span.parentId === null ? span.traceId : [])));
+  const orphans = roots.filter(({ span }) => span.parentId !== null && complete.has(span.traceId));
+  return { roots, orphanCount: orphans.length };
+}
+
+/** Zipkin-style tracers give both sides of a call one ID, so a client and a server span with one ID aren't duplicates. */
+function deduplicate(spans: readonly Span[]): { nodes: SpanNode[]; byId: ReadonlyMap<string, SpanNode> } {
+  const unique = new Map<string, SpanNode>();
+  for (const span of spans) {
+    const key = span.kind === "server" ? `${span.id} server` : span.id;
+    if (!unique.has(key)) unique.set(key, { span, parent: null, children: [] });
+  }
+  const byId = new Map<string, SpanNode>();
+  for (const node of unique.values()) {
+    const { id, kind } = node.span;
+    if (kind === "server") node.parent = unique.get(id) ?? null;
+    if (kind === "server" || !byId.has(id)) byId.set(id, node);
+  }
+  return { nodes: [...unique.values()], byId };
+}
+
+/** A consumer often starts a new trace and only links to the message's producer. A batch follows its first link. */
+function findParent({ span }: SpanNode, byId: ReadonlyMap<string, SpanNode>): SpanNode | null {
+  const parent = span.parentId === span.id ? undefined : byId.get(span.parentId ?? "");
+  if (parent !== undefined && (span.kind !== "consumer" || parent.span.service !== span.service)) return parent;
+  const linked = span.linkedIds.flatMap((id) => byId.get(id) ?? []);
+  const producer = linked.find((other) => other.span.kind === "producer" || span.kind === "consumer");
+  return parent?.span.kind === "producer" ? parent : (producer ?? parent ?? null);
+}
+
+/** If a span inside a service lost its parent, attaches it to that service's server span that contains it in time. */
+function adoptOrphans(nodes: readonly SpanNode[]): void {
+  const isEntry = ({ kind }: Span): boolean => kind === "server" || kind === "consumer";
+  const orphans = nodes.filter(({ span, parent }) => parent === null && span.parentId !== null && !isEntry(span));
+  if (orphans.length === 0) return;
+  const keyOf = ({ traceId, service }: Span): string => `${traceId} ${service}`;
+  const entries = new Map<string, SpanNode[]>(orphans.map(({ span }) => [keyOf(span), []]));
+  for (const node of nodes) {
+    const candidates = isEntry(node.span) || node.span.parentId === null ? entries.get(keyOf(node.span)) : undefined;
+    if (candidates !== undefined && candidates.length < maxAdoptionCandidates) candidates.push(node);
+  }
+  for (const orphan of orphans) {
+    const { startMs } = orphan.span;
+    const candidates = entries.get(keyOf(orphan.span));
+    orphan.parent = candidates?.find(({ span }) => span.startMs <= startMs && startMs <= endOf(span)) ?? null;
+  }
+}
+
+/** Makes the earliest span of each cycle a root. */
+function breakCycles(nodes: readonly SpanNode[]): void {
+  const visitedFrom = new Map<SpanNode, SpanNode>();
+  for (const start of nodes) {
+    let node: SpanNode | null = start;
+    for (; node !== null && !visitedFrom.has(node); node = node.parent) visitedFrom.set(node, start);
+    if (node === null || visitedFrom.get(node) !== start) continue;
+    let earliest = node;
+    for (let other = node.parent; other !== null && other !== node; other = other.parent)
+      if (other.span.startMs < earliest.span.startMs) earliest = other;
+    earliest.parent = null;
+  }
+}
+
+/** Drops the spans in which a consumer only fetches or acknowledges messages, if other spans show it process them. */
+function withoutPolls(nodes: readonly SpanNode[]): readonly SpanNode[] {
+  const isPoll = ({ attributes, name, kind }: Span): boolean => {
+    if (kind !== "consumer" && !attributes.has("messaging.system")) return false;
+    const operation = attributeOf(attributes, "messaging.operation.type", "messaging.operation") ?? name;
+    return /(?:^| )(?:receive|poll|settle|ack|commit)$/.test(operation);
+  };
+  const processors = new Set(
+    nodes.flatMap(({ span }) => (span.kind === "consumer" && !isPoll(span) ? span.service : [])),
+  );
+  const parents = new Set(nodes.map(({ parent }) => parent));
+  return nodes.filter(
+    (node) =>
+      parents.has(node) || !isPoll(node.span) || (node.span.kind === "consumer" && !processors.has(node.span.service)),
+  );
+}

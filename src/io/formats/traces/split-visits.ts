@@ -1,0 +1,183 @@
+import { coveredMs, type Interval } from "./intervals.ts";
+import type { SpanNode } from "./link-spans.ts";
+import { type Operation, statedOperation } from "./operations.ts";
+import { brokerOf, cleanName, type Peer, peerOf } from "./peers.ts";
+import { attributeOf, endOf, type Span } from "./span.ts";
+import { type TracedComponent, TracedComponents } from "./traced-components.ts";
+
+/** One request as one component handles it. */
+export interface Visit {
+  readonly component: TracedComponent;
+  /** The span in which a service starts to handle the request, or the caller's span for a peer. */
+  readonly span: Span;
+  /** Time that isn't spent waiting for a call. Null if no span measures it. */
+  selfMs: number | null;
+  readonly isError: boolean;
+  readonly calls: Call[];
+}
+
+/** The interval is the caller's wait, by the caller's clock. */
+export interface Call extends Interval {
+  readonly target: Visit;
+  /** The part of the caller's wait that the target's span doesn't cover. */
+  readonly networkMs: number;
+  readonly isAsync: boolean;
+  readonly isError: boolean;
+  /** Set for a call to a data store or a broker. */
+  readonly operation: Operation | null;
+  /** The topic or queue of a message. */
+  readonly topic: string;
+}
+
+/** Every visit of one request. The root comes first. */
+export type TracedRequest = readonly [Visit, ...Visit[]];
+
+/** Splits each tree of spans into visits. */
+export function splitVisits(roots: readonly SpanNode[]): readonly TracedRequest[] {
+  const nodes = [...roots];
+  for (const { children } of nodes) for (const child of children) nodes.push(child);
+  const splitter = new VisitSplitter(nodes);
+  return roots.map((root) => splitter.split(root));
+}
+
+/** How directly a span shows a call's target. If spans nest, as a driver does in an ORM, the most direct one counts. */
+const evidence = { none: 0, address: 1, product: 2, remoteSpan: 3 } as const;
+
+class VisitSplitter {
+  private readonly components: TracedComponents;
+  /** The spans that stand for a call to a peer. */
+  private readonly peers = new Map<SpanNode, Peer>();
+  private visits: Visit[] = [];
+  private pending: { readonly entry: SpanNode; readonly visit: Visit }[] = [];
+
+  /** `nodes` must list parents before their children. */
+  constructor(nodes: readonly SpanNode[]) {
+    this.components = new TracedComponents(nodes);
+    const evidenceBelow = new Map<SpanNode | null, number>();
+    for (const node of nodes.toReversed()) {
+      // Some tracers report a database as a service of its own, with client spans that name that service as the peer.
+      const peer = node.parent !== null && isEntry(node) ? null : peerOf(node.span);
+      const own = peer === null ? evidence.none : peer.isTyped ? evidence.product : evidence.address;
+      const below = evidenceBelow.get(node) ?? evidence.none;
+      if (peer !== null && own > below) this.peers.set(node, peer);
+      // A consumer is behind the broker, so it doesn't replace the broker as the target.
+      const remote = node.span.kind === "consumer" ? evidence.none : evidence.remoteSpan;
+      const total = isEntry(node) ? remote : Math.max(own, below);
+      evidenceBelow.set(node.parent, Math.max(total, evidenceBelow.get(node.parent) ?? evidence.none));
+    }
+  }
+
+  split(root: SpanNode): TracedRequest {
+    [this.visits, this.pending] = [[], []];
+    const first = this.deliver(root, null) ?? this.enter(root);
+    // Use a work list, because a trace can be deeper than the call stack.
+    for (const { entry, visit } of this.pending) this.findCalls(entry, visit);
+    return [first, ...this.visits.filter((visit) => visit !== first)];
+  }
+
+  private add(component: TracedComponent, span: Span, selfMs: number | null, isError: boolean): Visit {
+    const visit = { component, span, selfMs, isError, calls: [] };
+    this.visits.push(visit);
+    return visit;
+  }
+
+  private enter(entry: SpanNode): Visit {
+    const { span } = entry;
+    const visit = this.add(this.components.service(span.service, span), span, null, span.isError);
+    this.pending.push({ entry, visit });
+    return visit;
+  }
+
+  /** Adds a consumer behind the broker that its producer or its own span names. Null if neither names one. */
+  private deliver(consumer: SpanNode, sentTo: Visit | null): Visit | null {
+    const { span } = consumer;
+    const peer = span.kind === "consumer" ? brokerOf(span) : null;
+    const broker = sentTo ?? (peer === null ? null : this.add(this.components.peer(peer, span), span, null, false));
+    broker?.calls.push({ ...callAt(span, this.enter(consumer)), isAsync: true, topic: topicOf(span) });
+    return broker;
+  }
+
+  private findCalls(entry: SpanNode, visit: Visit): void {
+    const steps = [{ node: entry, isDetached: false, sentTo: null as Visit | null }];
+    for (const step of steps) {
+      const { node, isDetached } = step;
+      const { span } = node;
+      const peer = this.peers.get(node);
+      const isAsync = isDetached || (node !== entry && outlasts(span, entry.span));
+      let { sentTo } = step;
+      const component = peer === undefined ? undefined : this.components.peer(peer, span);
+      if (peer !== undefined && component !== undefined && component !== visit.component) {
+        // A service's own spans measure it better than a call whose server span is missing.
+        const target = this.add(component, span, component.peer === null ? null : span.durationMs, span.isError);
+        const isMessage = brokerOf(span) !== null;
+        if (isMessage) sentTo = target;
+        const operation = isMessage ? "write" : peer.isTyped ? statedOperation(span) : null;
+        visit.calls.push({ ...callAt(span, target), isAsync, operation, topic: topicOf(span) });
+      }
+      for (const child of node.children) {
+        if (!isEntry(child)) steps.push({ node: child, isDetached: isAsync || child.span.isFollower, sentTo });
+        else if (child.span.kind === "consumer" && sentTo !== null) this.deliver(child, sentTo);
+        else visit.calls.push(this.callRemote(node, child, isAsync));
+      }
+    }
+    const waits = visit.calls.flatMap(({ isAsync, startMs, endMs }) =>
+      isAsync ? [] : { startMs: Math.max(startMs, entry.span.startMs), endMs: Math.min(endMs, endOf(entry.span)) },
+    );
+    visit.selfMs = Math.max(0, entry.span.durationMs - coveredMs(waits));
+  }
+
+  /** Compares only durations across processes, and never timestamps, so clock skew has no effect. */
+  private callRemote(parent: SpanNode, child: SpanNode, isDetached: boolean): Call {
+    const [caller, callee] = [parent.span, child.span];
+    const broker = this.deliver(child, null);
+    if (broker !== null)
+      return {
+        ...callAt(caller, broker),
+        endMs: caller.startMs,
+        isError: false,
+        operation: "write",
+        topic: topicOf(callee),
+      };
+    const call = callAt(callee, this.enter(child));
+    const isAsync =
+      isDetached ||
+      callee.isFollower ||
+      callee.kind === "consumer" ||
+      caller.kind === "producer" ||
+      (!caller.isError && callee.durationMs > maxOverrun * caller.durationMs + timerResolutionMs);
+    if (caller.kind === "client" && parent.children.length === 1) {
+      const networkMs = isAsync && !isDetached ? 0 : Math.max(0, caller.durationMs - callee.durationMs);
+      return { ...callAt(caller, call.target), networkMs, isAsync, isError: caller.isError || callee.isError };
+    }
+    const startMs = Math.max(caller.startMs, Math.min(callee.startMs, endOf(caller) - callee.durationMs));
+    return { ...call, startMs, endMs: startMs + callee.durationMs, isAsync };
+  }
+}
+
+/** A callee that takes more than this multiple of its caller's time continues after the response. */
+const maxOverrun = 1.5;
+/** Some tracers round times to whole milliseconds. */
+const timerResolutionMs = 1;
+
+/** Whether a span starts a visit. Nested server or consumer spans of one service are layers of one handler. */
+function isEntry({ span, parent }: SpanNode): boolean {
+  if (parent === null || parent.span.service !== span.service) return true;
+  return span.kind === "consumer" && (parent.span.kind === "producer" || parent.span.traceId !== span.traceId);
+}
+
+/** Whether most of a span runs after the response that its own process sent. */
+function outlasts(span: Span, entry: Span): boolean {
+  return endOf(span) - endOf(entry) > span.durationMs / 2 + timerResolutionMs;
+}
+
+function callAt(span: Span, target: Visit): Call {
+  const { startMs, isError } = span;
+  return { target, startMs, endMs: endOf(span), networkMs: 0, isAsync: false, isError, operation: null, topic: "" };
+}
+
+function topicOf({ attributes }: Span): string {
+  if (attributes.get("messaging.destination.temporary") === "true") return "";
+  const keys = ["messaging.destination.name", "messaging.destination", "message_bus.destination"];
+  const topic = cleanName(attributeOf(attributes, ...keys) ?? "");
+  return /\d{3}/.test(topic) ? "" : topic;
+}

@@ -1,0 +1,158 @@
+import type { SourceLocation } from "#src/io/import/imported-graph.ts";
+import type { TracedJourney } from "./group-journeys.ts";
+import { areParallel, peakOverlap } from "./intervals.ts";
+import type { Operation } from "./operations.ts";
+import type { Span } from "./span.ts";
+import type { Call, Visit } from "./split-visits.ts";
+import type { TracedComponent } from "./traced-components.ts";
+
+/** The self times of a set of visits. */
+export interface Times {
+  count: number;
+  sum: number;
+  sumOfSquares: number;
+}
+
+export interface ComponentTally {
+  readonly component: TracedComponent;
+  readonly entries: Span[];
+  readonly visits: Map<TracedJourney, number>;
+  /** One item for each journey and each way that it reaches the component. */
+  readonly times: Times[];
+  /** The items of `times` for the journeys that begin here. */
+  readonly rootTimes: Map<TracedJourney, Times>;
+  /** Failures that start here and that no retry repairs. */
+  errors: number;
+  readonly outgoing: Map<TracedComponent, ConnectionTally>;
+}
+
+export interface ConnectionTally {
+  readonly target: ComponentTally;
+  readonly at: SourceLocation | undefined;
+  readonly byJourney: Map<TracedJourney, { calls: number; readonly times: Times }>;
+  calls: number;
+  asyncCalls: number;
+  networkMs: number;
+  /** For each visit that calls the target: the position of its first call, the call count, and their peak overlap. */
+  readonly uses: { readonly position: number; readonly calls: number; readonly overlap: number }[];
+  /** Visits in which this connection ran in parallel with another one, minus those in which it ran in sequence. */
+  readonly parallelVotes: Map<ConnectionTally, number>;
+  /** Failed calls that the caller survived, minus those that failed it. */
+  optionalVotes: number;
+  readonly operations: Set<Operation>;
+  readonly topics: Set<string>;
+}
+
+/** Comparing every pair of targets is quadratic, so the calls of a wider visit count as sequential. */
+const maxComparedTargets = 30;
+
+/** Adds up the visits of all journeys, by component in order of appearance. */
+export function tallyVisits(journeys: readonly TracedJourney[]): ReadonlyMap<TracedComponent, ComponentTally> {
+  const tallies = new Map<TracedComponent, ComponentTally>();
+  const tallyOf = (component: TracedComponent): ComponentTally => {
+    const known = tallies.get(component);
+    const tally = known ?? {
+      component,
+      entries: [],
+      visits: new Map(),
+      times: [],
+      rootTimes: new Map(),
+      errors: 0,
+      outgoing: new Map(),
+    };
+    tallies.set(component, tally);
+    return tally;
+  };
+  for (const journey of journeys) {
+    const rootTimes = addTimes(tallyOf(journey.root));
+    tallyOf(journey.root).rootTimes.set(journey, rootTimes);
+    for (const request of journey.requests) {
+      const [root] = request;
+      record(rootTimes, root);
+      if (root.isError && !hasFailedCall(root)) tallyOf(root.component).errors++;
+      for (const visit of request) {
+        const tally = tallyOf(visit.component);
+        if (visit.span.service === visit.component.name && visit.component.peer === null)
+          tally.entries.push(visit.span);
+        tally.visits.set(journey, (tally.visits.get(journey) ?? 0) + 1);
+        tallyCalls(visit, journey, tally, tallyOf);
+      }
+    }
+  }
+  return tallies;
+}
+
+function tallyCalls(
+  visit: Visit,
+  journey: TracedJourney,
+  { outgoing }: ComponentTally,
+  tallyOf: (component: TracedComponent) => ComponentTally,
+): void {
+  const callsByConnection = new Map<ConnectionTally, Call[]>();
+  for (const call of visit.calls.toSorted((a, b) => a.startMs - b.startMs)) {
+    const { component, span } = call.target;
+    const connection = outgoing.get(component) ?? createConnection(tallyOf(component), span.at);
+    outgoing.set(component, connection);
+    const calls = callsByConnection.get(connection) ?? [];
+    callsByConnection.set(connection, calls);
+    calls.push(call);
+  }
+  const used = [...callsByConnection];
+  for (const [position, [connection, calls]] of used.entries()) {
+    const share = connection.byJourney.get(journey) ?? { calls: 0, times: addTimes(connection.target) };
+    connection.byJourney.set(journey, share);
+    share.calls += calls.length;
+    connection.calls += calls.length;
+    connection.uses.push({ position, calls: calls.length, overlap: calls.length > 1 ? peakOverlap(calls) : 1 });
+    const lastSuccess = calls.findLastIndex(({ isError }) => !isError);
+    for (const [index, call] of calls.entries()) {
+      record(share.times, call.target);
+      connection.networkMs += call.networkMs;
+      if (call.isAsync) connection.asyncCalls++;
+      if (call.operation !== null) connection.operations.add(call.operation);
+      if (call.topic !== "") connection.topics.add(call.topic);
+      // The call counts already include retries, so a failure that a retry repairs must not fail requests too.
+      if (!call.isError || (index < lastSuccess && !visit.isError)) continue;
+      if (!hasFailedCall(call.target)) connection.target.errors++;
+      if (!call.isAsync) connection.optionalVotes += visit.isError ? -1 : 1;
+    }
+    for (const [other, otherCalls] of used.length > maxComparedTargets ? [] : used.slice(0, position)) {
+      const votes = (connection.parallelVotes.get(other) ?? 0) + (areParallel(calls, otherCalls) ? 1 : -1);
+      connection.parallelVotes.set(other, votes);
+      other.parallelVotes.set(connection, votes);
+    }
+  }
+}
+
+function createConnection(target: ComponentTally, at: SourceLocation | undefined): ConnectionTally {
+  return {
+    target,
+    at,
+    byJourney: new Map(),
+    calls: 0,
+    asyncCalls: 0,
+    networkMs: 0,
+    uses: [],
+    parallelVotes: new Map(),
+    optionalVotes: 0,
+    operations: new Set(),
+    topics: new Set(),
+  };
+}
+
+function hasFailedCall({ calls }: Visit): boolean {
+  return calls.some(({ isError, isAsync }) => isError && !isAsync);
+}
+
+function addTimes({ times }: ComponentTally): Times {
+  const added = { count: 0, sum: 0, sumOfSquares: 0 };
+  times.push(added);
+  return added;
+}
+
+function record(times: Times, { selfMs }: Visit): void {
+  if (selfMs === null) return;
+  times.count++;
+  times.sum += selfMs;
+  times.sumOfSquares += selfMs * selfMs;
+}

@@ -1,0 +1,206 @@
+import { catalog } from "#library/catalog.ts";
+import { type PreparedAnalysis, prepareAnalysis } from "#src/core/compile/analyze.ts";
+import { offeredUtilizations } from "#src/core/compile/auto-size-counts.ts";
+import { meanCalls } from "#src/core/compile/call-plan.ts";
+import { cpuThrottlingFactor } from "#src/core/component-api/cpu-settings.ts";
+import { serviceTimeMs } from "#src/core/component-api/serving-settings.ts";
+import type { Design, DesignEdge, DesignNode, Scenario, Settings } from "#src/core/design/document.ts";
+import { edgeSettingsOf } from "#src/core/design/edge-settings.ts";
+import { confirmGuesses, userSettings } from "#src/core/design/guesses.ts";
+import { limits } from "#src/core/design/limits.ts";
+import { solveWithinBudget } from "#src/core/engine/solve/solver-budget.ts";
+import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
+import { roleOf } from "#src/core/inference/sketch.ts";
+import { utilizationTarget } from "#src/core/results/analysis-report.ts";
+import type { Measured } from "./imported-graph.ts";
+
+/** Settings that add to a component's base latency, with the values that add nothing. A trace includes those times. */
+const neutralSettings: Readonly<Record<string, number>> = { writeWork: 1, queryWork: 1, commitWaitMs: 0, coldRatio: 0 };
+const errorScenario = { id: "measured-errors", name: "Measured errors" };
+/** A modeled wait below this fraction of the latency is within the error of the measurement. */
+const negligibleWait = 0.01;
+
+const round = (value: number): number => Number(value.toPrecision(4));
+
+/**
+ * Sets each measured component's latency, and adds a scenario with the measured error rates. Traces don't measure
+ * capacity, so a component keeps the capacity that it has, however slow its spans are.
+ * @param isMeasuredLoad true if the journeys have the rates at which the latencies were measured
+ */
+export function applyMeasurements(
+  design: Design,
+  measured: ReadonlyMap<string, Measured>,
+  isMeasuredLoad: boolean,
+): Design {
+  const routed = withErrorScenario(withRoutingWeights(design), measured);
+  const withTimes = (base: Design, timeOf: (id: string, measurement: Measured) => Timing): Design => {
+    const nodes = [...routed.nodes].map(([id, node]) => {
+      const measurement = measured.get(id);
+      return [id, measurement === undefined ? node : withTiming(node, timeOf(id, measurement))] as const;
+    });
+    return inferTraffic({ ...base, nodes: new Map(nodes) });
+  };
+  const timed = withTimes(routed, (_, measurement) => measurement);
+  if (!isMeasuredLoad || measured.size === 0) return timed;
+
+  // The system did serve this load, so an assumed capacity that can't serve it is wrong.
+  const utilizations = valuesByNode(timed, ({ prepared }) => offeredUtilizations(prepared));
+  const scaleOf = (id: string): number => Math.max(1, (utilizations.get(id) ?? 0) / utilizationTarget);
+  const sized = withTimes(routed, (id, measurement) => ({ ...measurement, capacityScale: scaleOf(id) }));
+
+  // The measured times include queueing, and the analysis adds it again. A request queues before its span starts, so
+  // remove the modeled wait from the network time first.
+  const waits = valuesByNode(sized, ({ prepared }) =>
+    solveWithinBudget(prepared, 1).solution.stations.map(({ meanWaitMs }) => meanWaitMs ?? 0),
+  );
+  const edges = new Map(routed.edges);
+  const remainingWaits = new Map<string, number>();
+  for (const [id, waitMs] of waits) {
+    const latencyMs = measured.get(id)?.latencyMs;
+    if (latencyMs === undefined || !Number.isFinite(waitMs) || waitMs < negligibleWait * latencyMs) continue;
+    const incoming = [...edges.values()].filter((edge) => edge.target === id && isMeasuredEdge(edge));
+    const networkMsOf = (edge: DesignEdge): number => edgeSettingsOf(edge).networkMs ?? 0;
+    const removedMs = incoming.length === 0 ? 0 : Math.min(waitMs, ...incoming.map(networkMsOf));
+    for (const edge of incoming)
+      edges.set(edge.id, withSettings(edge, { networkMs: round(networkMsOf(edge) - removedMs) }));
+    remainingWaits.set(id, waitMs - removedMs);
+  }
+  return withTimes({ ...routed, edges }, (id, measurement) => ({
+    ...measurement,
+    capacityScale: scaleOf(id),
+    waitMs: remainingWaits.get(id) ?? 0,
+  }));
+}
+
+interface Timing extends Measured {
+  /** The factor by which to raise a capacity that the user didn't set. */
+  readonly capacityScale?: number;
+  /** The part of the latency that the analysis adds as queueing delay. */
+  readonly waitMs?: number;
+}
+
+/**
+ * Makes the latency the service time, because variability and per-journey work apply only to that. By Little's law,
+ * the capacity stays the same if the concurrency is capacity × latency.
+ */
+function withTiming(node: DesignNode, timing: Timing): DesignNode {
+  const kind = catalog.get(node.kind);
+  if (kind === undefined || kind.check(node.settings).length > 0 || kind.serving(node.settings) === null) return node;
+  const { variability, capacityScale = 1, waitMs = 0 } = timing;
+  const own = userSettings(node);
+  const resolved = kind.resolve(node.settings);
+  const numberOf = (key: string): number | undefined => (typeof resolved[key] === "number" ? resolved[key] : undefined);
+  const [slots = 1, capacityPerSecond = 1, cpusPerInstance, cpuLimit] = [
+    "concurrency",
+    "capacityPerSecond",
+    "cpusPerInstance",
+    "cpuLimit",
+  ].map(numberOf);
+  const [hasSlots, hasCapacity] = [own["concurrency"] !== undefined, own["capacityPerSecond"] !== undefined];
+  const slowdown = cpuThrottlingFactor({
+    concurrency: slots,
+    cpusPerInstance: cpusPerInstance ?? 0,
+    cpuLimit: cpuLimit ?? null,
+  });
+  // If the capacity follows the latency, a shorter latency also shortens the wait, so the correction is proportional.
+  const servedMs = hasCapacity ? timing.latencyMs - waitMs : timing.latencyMs ** 2 / (timing.latencyMs + waitMs);
+  const busySlots = (capacityPerSecond * servedMs) / slowdown / 1000;
+  const concurrency = hasSlots
+    ? slots
+    : hasCapacity
+      ? Math.max(1, Math.floor(busySlots))
+      : Math.ceil(Math.max(slots, busySlots) * capacityScale);
+  const serviceMs = hasCapacity ? serviceTimeMs({ concurrency, capacityPerSecond }) : servedMs / slowdown;
+  const values: Settings = {
+    ...Object.fromEntries(
+      Object.entries(neutralSettings).filter(
+        ([key, value]) => own[key] === undefined && (numberOf(key) ?? value) !== value,
+      ),
+    ),
+    latencyMs: round(Math.max(serviceMs, servedMs - (slowdown - 1) * serviceMs)),
+    ...(variability !== undefined && { variability }),
+    ...(concurrency !== slots && { concurrency: Math.min(concurrency, maxConcurrency) }),
+    // Some types are priced by their concurrency, and requests that wait need no more cores.
+    ...(concurrency !== slots && pricedByConcurrency(node, slots) && { cpusPerInstance: cpusPerInstance ?? slots }),
+  };
+  const settings = { ...own, ...values };
+  if (kind.check(settings).length > 0) return node;
+  // Inference restores the guessed settings that still fit.
+  const guessedSettings = Object.keys(node.settings ?? {});
+  return { ...confirmGuesses(node, guessedSettings), settings };
+}
+
+const maxConcurrency = 1_000_000;
+
+function pricedByConcurrency({ kind, settings }: DesignNode, slots: number): boolean {
+  const cpusAt = (concurrency: number): unknown => catalog.get(kind)?.resolve({ concurrency })["cpusPerInstance"];
+  return settings?.["cpusPerInstance"] === undefined && cpusAt(slots) !== cpusAt(slots > 1 ? slots - 1 : 2);
+}
+
+/** Converts values by station to values by node ID. The result is empty if the design doesn't compile. */
+function valuesByNode(
+  design: Design,
+  compute: (analysis: PreparedAnalysis) => readonly number[],
+): ReadonlyMap<string, number> {
+  const analysis = prepareAnalysis(design, catalog);
+  if (!analysis.ok) return new Map();
+  const values = compute(analysis.value);
+  const { resolved, stationOfNode } = analysis.value.compiled;
+  return new Map(resolved.nodes.map(({ node, index }) => [node.id, values[stationOfNode[index] ?? -1] ?? 0]));
+}
+
+function isMeasuredEdge({ guessed, settings }: DesignEdge): boolean {
+  return guessed === undefined && settings?.["calls"] !== undefined && settings["condition"] === "always";
+}
+
+function withSettings(edge: DesignEdge, values: Settings): DesignEdge {
+  return { ...edge, settings: { ...edge.settings, ...values } };
+}
+
+/** A router or a queue first picks one connection by weight, so measured fractions of its calls must become weights. */
+function withRoutingWeights(design: Design): Design {
+  const edges = new Map(design.edges);
+  const journeys = design.journeys.size > 0 ? [...design.journeys.values()] : [{ id: "", ratePerSecond: 1 }];
+  const routes = new Map<string, DesignEdge[]>();
+  for (const edge of design.edges.values()) {
+    const [source, target] = [design.nodes.get(edge.source), design.nodes.get(edge.target)];
+    if (source === undefined || target === undefined || !isMeasuredEdge(edge)) continue;
+    // A router passes the work on to its target instead of doing it.
+    if (roleOf(target.kind) === "router") {
+      const { work: _, ...settings } = edge.settings ?? {};
+      edges.set(edge.id, { ...edge, settings });
+    }
+    const isSideCall = target.kind === "authentication-service" || edge.settings?.["mode"] === "asynchronous";
+    const forwardsToAll = (source.settings?.["passesTo"] ?? "one") !== "one";
+    if (source.kind === "queue" || (roleOf(source.kind) === "router" && !isSideCall && !forwardsToAll))
+      routes.set(source.id, [...(routes.get(source.id) ?? []), edges.get(edge.id) ?? edge]);
+  }
+  const callsOf = (edge: DesignEdge, id: string): number => meanCalls({ calls: edgeSettingsOf(edge).calls ?? 1 }, id);
+  const sum = (amounts: readonly number[]): number => amounts.reduce((total, amount) => total + amount, 0);
+  for (const options of routes.values()) {
+    if (journeys.every(({ id }) => options.filter((edge) => callsOf(edge, id) > 0).length < 2)) continue;
+    const totals = new Map(journeys.map(({ id }) => [id, round(sum(options.map((edge) => callsOf(edge, id))))]));
+    const rates = options.map((edge) =>
+      sum(journeys.map(({ id, ratePerSecond }) => (ratePerSecond || 1) * callsOf(edge, id))),
+    );
+    const isUniform = options.every((edge) => typeof edge.settings?.["calls"] === "number");
+    for (const [index, edge] of options.entries()) {
+      const used = [...totals].filter(([id]) => callsOf(edge, id) > 0);
+      const calls = isUniform ? (used[0]?.[1] ?? 1) : Object.fromEntries(used);
+      edges.set(edge.id, withSettings(edge, { calls, weight: round((100 * (rates[index] ?? 0)) / sum(rates)) }));
+    }
+  }
+  return { ...design, edges };
+}
+
+function withErrorScenario(design: Design, measured: ReadonlyMap<string, Measured>): Design {
+  if (measured.size === 0) return design;
+  const effects: Scenario["effects"] = [...measured]
+    .filter(([id, { errorRate }]) => errorRate > 0 && design.nodes.has(id))
+    .map(([target, { errorRate }]) => ({ type: "errors" as const, target, amount: Math.min(1, errorRate) }))
+    .slice(0, limits.effectsPerScenario);
+  const scenarios = new Map(design.scenarios);
+  if (effects.length === 0) scenarios.delete(errorScenario.id);
+  else scenarios.set(errorScenario.id, { ...errorScenario, effects });
+  return { ...design, scenarios };
+}
