@@ -1,0 +1,172 @@
+import { formatNameList, formatQuantity } from "#src/core/findings/rules/rule-helpers.ts";
+import type { ImportedComponent, ImportedConnection, ImportedGraph } from "#src/io/import/imported-graph.ts";
+import { addReferenceLinks, type Link, Links, selectLinks } from "./find-links.ts";
+import { addFirewallLinks } from "./firewall-rules.ts";
+import { type Component, type FoldedResources, foldResources } from "./fold-resources.ts";
+import { locateComponent } from "./locate-components.ts";
+import { nameResources } from "./name-components.ts";
+import { readSizes } from "./read-sizes.ts";
+import { addTo, type References, textOf } from "./resource.ts";
+import { tiers } from "./resource-types.ts";
+
+type NameOf = (component: Component) => string;
+
+const databaseKinds: ReadonlySet<string> = new Set(["relational-database", "document-store", "cache"]);
+/** Types that are on no request's path unless something connects to them. */
+const skippedIfUnconnected: ReadonlyMap<string, string> = new Map([
+  ["dns", "No record points to a component"],
+  ["secrets-store", "No component refers to it"],
+]);
+
+export function buildGraph(references: References): ImportedGraph {
+  const resources = [...references.keys()];
+  const folded = foldResources(resources, references);
+  const found = new Links();
+  addReferenceLinks(folded, found);
+  const exposed = addFirewallLinks(folded, found);
+  const links = selectLinks(found.all, folded);
+  const [incoming, outgoing] = [new Map<Component, Link[]>(), new Map<Component, Link[]>()];
+  for (const link of links.filter(({ role }) => role !== "administration")) {
+    addTo(incoming, link.target, link);
+    addTo(outgoing, link.source, link);
+  }
+  const names = nameResources(folded.components.map(({ resource }) => resource));
+  const nameOf: NameOf = ({ resource }) => names.get(resource) ?? resource.address;
+
+  const groups = new Map<string, ImportedComponent>();
+  const components = folded.components.map((component): ImportedComponent => {
+    const { resource, type } = component;
+    const callers = incoming.get(component) ?? [];
+    const sizes = readSizes(component);
+    const parent = addGroups(component, folded, (sizes.standbys ?? 0) > 0, groups);
+    const skipped = callers.length > 0 || outgoing.has(component) ? undefined : skipReason(component);
+    const entryPoint =
+      skipped === undefined && callers.length === 0 ? describeEntry(component, exposed.has(component)) : undefined;
+    const engine = /postgres|mysql|mariadb|redis|valkey|memcached|sqlserver|oracle/i.exec(
+      textOf([resource], "engine", "database_version") ?? "",
+    );
+    const product =
+      resource.type === "aws_lb" && textOf([resource], "load_balancer_type") === "network" ? "NLB" : type.product;
+    return {
+      key: resource.address,
+      name: nameOf(component),
+      kind: kindOf(component, callers),
+      hints: [product, engine?.[0] ?? ""].filter((hint) => hint !== ""),
+      caption: sizes.instanceClass ?? resource.type,
+      sizes,
+      ...(parent !== undefined && { parent }),
+      ...(skipped !== undefined && { skipped }),
+      ...(entryPoint !== undefined && { entryPoint: `${nameOf(component)} ${entryPoint}` }),
+      ...(resource.at && { at: resource.at }),
+    };
+  });
+  const unread = resources.filter(
+    (resource) => !resource.type.startsWith("data.") && folded.ownersOf(resource).length === 0,
+  );
+  const unreadTypes = [...new Set(unread.map(({ type }) => type))].filter(
+    (type) => !plumbingType.test(type) && /^\w{1,80}$/.test(type),
+  );
+  const message = `Left out ${formatQuantity(unreadTypes.length, "resource type")} with no matching component type: ${formatNameList(unreadTypes)}.`;
+  return {
+    components: [...groups.values(), ...components],
+    connections: [
+      ...links.map((link) => toConnection(link, nameOf)),
+      ...guessConnections(folded.components, incoming, outgoing, nameOf),
+    ],
+    warnings: unreadTypes.length === 0 ? [] : [{ message }],
+  };
+}
+
+/** Resources that nobody expects in an architecture diagram, so leaving them out needs no warning. */
+const plumbingType =
+  /^(?:random|null|local|tls|time|terraform|template|archive)_|iam|role|polic|acl|rule|route|subnet|vpc|network|firewall|security|secgroup|_ip$|eip|address|dhcp|group|log|alarm|monitor|insights|kms|key|cert|acm|ssm|ecr|registry|association|attachment|mapping|permission|subscription|notification|target|config|s3_|object|api_?gateway|ecs_cluster|project|origin_access|identity|probe|health/;
+
+/** Some types depend on how the resource is used. */
+function kindOf({ resource, type }: Component, callers: readonly Link[]): string {
+  if (type.kind === "queue" && callers.some(({ role }) => role === "dead letters")) return "dead-letter-queue";
+  if (type.kind === "relational-database" && callers.some(({ role }) => role === "replication")) return "read-replica";
+  if (textOf([resource], "protocol_type") === "WEBSOCKET") return "websocket-gateway";
+  return textOf([resource], "schedule_expression") === undefined ? type.kind : "task-scheduler";
+}
+
+function skipReason({ resource, type }: Component): string | undefined {
+  if (textOf([resource], "default_url_redirect.https_redirect") === "true") return "Only redirects to HTTPS";
+  return skippedIfUnconnected.get(type.kind);
+}
+
+/** Completes a sentence that starts with the component's name, if traffic from outside arrives there. */
+function describeEntry({ resource, resources, tier }: Component, isExposed: boolean): string | undefined {
+  const isInternal =
+    textOf([resource], "internal") === "true" ||
+    textOf(resources, "load_balancing_scheme")?.startsWith("INTERNAL") === true;
+  if (tier < tiers.compute) return isInternal ? undefined : "takes traffic from the internet";
+  if (tier !== tiers.compute) return undefined;
+  if (isExposed) return "allows web traffic from any address";
+  const hasUrl = resources.some(({ type }) =>
+    /function_url|_web_app$|_app_service$|apprunner|cloud_run_(?:v2_)?service$|beanstalk|app_engine/.test(type),
+  );
+  return hasUrl || textOf([resource], "ingress.external_enabled", "trigger_http") === "true"
+    ? "has a public URL"
+    : undefined;
+}
+
+/** Adds the component's network and zone to `groups`, and returns the key of the inner one. */
+function addGroups(
+  component: Component,
+  folded: FoldedResources,
+  isReplicated: boolean,
+  groups: Map<string, ImportedComponent>,
+): string | undefined {
+  const { network, zone } = locateComponent(component, folded, isReplicated);
+  if (network !== undefined && !groups.has(network.address)) {
+    const name = nameResources([network]).get(network) ?? network.name;
+    const group = { key: network.address, name, kind: "network", isGroup: true };
+    groups.set(network.address, { ...group, ...(network.at && { at: network.at }) });
+  }
+  if (zone === undefined) return network?.address;
+  const key = `${network?.address ?? ""} zone ${zone}`;
+  const name = /^\d+$/.test(zone) ? `Zone ${zone}` : zone;
+  groups.set(key, { key, name, kind: "availability-zone", isGroup: true, ...(network && { parent: network.address }) });
+  return key;
+}
+
+function toConnection({ source, target, evidence, via, role }: Link, nameOf: NameOf): ImportedConnection {
+  const isGuess = evidence === "permissions" || (evidence === "dependencies" && source.tier === tiers.compute);
+  const reason =
+    evidence === "permissions"
+      ? `${nameOf(source)} has permission to use ${nameOf(target)}`
+      : "Terraform creates one after the other";
+  const isEvent = evidence === "event sources" && source.type.kind.match(/storage|store/) !== null;
+  return {
+    ...endsOf(source, target),
+    evidence,
+    ...(isGuess && { guess: reason }),
+    ...(role === "administration" && { skipped: "Only SSH or remote desktop is allowed" }),
+    ...(role === "replication" && { settings: { mode: "replication" } }),
+    ...(role === "dead letters" && { settings: { condition: "fallback" } }),
+    ...(isEvent && role === undefined && { settings: { mode: "asynchronous", condition: "write" } }),
+    ...(via.at && { at: via.at }),
+  };
+}
+
+function endsOf({ resource: source }: Component, { resource: target }: Component) {
+  return { key: `${source.address} -> ${target.address}`, source: source.address, target: target.address };
+}
+
+/** With only one application, a database or a balancer that nothing links to can only be for that application. */
+function guessConnections(
+  components: readonly Component[],
+  incoming: ReadonlyMap<Component, readonly Link[]>,
+  outgoing: ReadonlyMap<Component, readonly Link[]>,
+  nameOf: NameOf,
+): readonly ImportedConnection[] {
+  const [application, another] = components.filter(({ tier }) => tier === tiers.compute);
+  if (application === undefined || another !== undefined) return [];
+  const guess = `${nameOf(application)} is the only application in the file`;
+  return components.flatMap((component) => {
+    if (databaseKinds.has(component.type.kind) && !incoming.has(component))
+      return { ...endsOf(application, component), guess };
+    const isIdle = component.tier === tiers.balancer && !outgoing.has(component) && !incoming.has(application);
+    return isIdle && skipReason(component) === undefined ? { ...endsOf(component, application), guess } : [];
+  });
+}

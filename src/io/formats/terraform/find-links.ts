@@ -1,0 +1,170 @@
+import { callPath } from "./find-references.ts";
+import { type Component, type FoldedResources, isGrant, isIncidental, isPermission } from "./fold-resources.ts";
+import { addTo, type Reference, type Resource } from "./resource.ts";
+import { tiers } from "./resource-types.ts";
+
+/** The sources of connections, most reliable first. */
+export const evidenceOrder = [
+  "event sources",
+  "references",
+  "variables",
+  "security groups",
+  "permissions",
+  "dependencies",
+] as const;
+
+/** A connection in the direction of traffic. */
+export interface Link {
+  readonly source: Component;
+  readonly target: Component;
+  readonly evidence: (typeof evidenceOrder)[number];
+  /** The resource that shows the connection. */
+  readonly via: Resource;
+  readonly role?: "dead letters" | "replication" | "administration";
+}
+
+/** Resources that only connect others, each with the attribute that names where the traffic comes from. */
+const pipeSources: ReadonlyMap<string, RegExp> = new Map([
+  ["aws_lambda_event_source_mapping", /^event_source_arn/],
+  ["aws_lambda_permission", /^source_arn/],
+  ["aws_lambda_function_event_invoke_config", /^function_name/],
+  ["aws_sns_topic_subscription", /^topic_arn/],
+  ["aws_sqs_queue_redrive_policy", /^queue_url/],
+  ["aws_s3_bucket_notification", /^bucket/],
+  ["aws_s3_bucket_replication_configuration", /^bucket/],
+  ["aws_dynamodb_kinesis_streaming_destination", /^table_name/],
+  ["aws_cloudwatch_event_target", /^(?:rule|event_bus_name)/],
+  ["aws_pipes_pipe", /^source$/],
+  ["google_pubsub_subscription", /^topic/],
+  ["google_storage_notification", /^bucket/],
+  ["google_eventarc_trigger", /^(?:transport|matching_criteria)/],
+  ["azurerm_servicebus_subscription", /^topic_/],
+  ["azurerm_eventgrid_event_subscription", /^scope/],
+  ["azurerm_eventgrid_system_topic_event_subscription", /^system_topic/],
+]);
+/** A component's attributes that name where its traffic comes from. */
+const triggerPath = /^(?:event_trigger|event_pattern|(?:kinesis|msk)_source_configuration|source_arm_resource_id)/;
+const primaryPath =
+  /^(?:replicate_source_db|replication_source_identifier|master_instance_name|(?:creation_)?source_(?:server|database)_id)$/;
+const deadLetterPath = /redrive_policy|dead_letter|on_failure/;
+/** A bound on the connections before duplicates merge, for shared resources that link many components to many others. */
+const maxLinks = 200_000;
+
+/** Collects links, and ignores those beyond the limit. */
+export class Links {
+  readonly all: Link[] = [];
+
+  add(sources: readonly Component[], targets: readonly Component[], fields: Omit<Link, "source" | "target">): void {
+    for (const source of sources) {
+      if (this.all.length >= maxLinks) return;
+      for (const target of targets) if (source !== target) this.all.push({ source, target, ...fields });
+    }
+  }
+}
+
+/** Adds the connections that references show. A reference can run against the traffic, as a service's to its balancer. */
+export function addReferenceLinks(folded: FoldedResources, links: Links): void {
+  for (const [from, references] of folded.references) {
+    const sourcePath = pipeSources.get(from.type);
+    const relevant = references.filter((reference) => !isIncidental(reference));
+    if (sourcePath === undefined) for (const reference of relevant) addReference(from, reference, folded, links);
+    else addPipe(from, sourcePath, relevant, folded, links);
+  }
+}
+
+function addPipe(
+  via: Resource,
+  sourcePath: RegExp,
+  references: readonly Reference[],
+  folded: FoldedResources,
+  links: Links,
+): void {
+  const ends = references.filter(({ target }) => !isPermission(target));
+  const isSource = ({ path, target }: Reference): boolean =>
+    path === null ? folded.typeOf(target)?.tier !== tiers.compute : sourcePath.test(path);
+  const stated = ends.filter(({ path }) => path !== null);
+  const known = stated.some(isSource) && !stated.every(isSource) ? stated : ends;
+  const sources = known.filter(isSource).flatMap(({ target }) => folded.ownersOf(target));
+  for (const reference of known.filter((each) => !isSource(each))) {
+    const evidence = sources.every(({ tier }) => tier === tiers.data) ? "event sources" : "references";
+    const role = deadLetterPath.test(reference.path ?? "") ? ({ role: "dead letters" } as const) : {};
+    links.add(sources, folded.ownersOf(reference.target), { evidence, via, ...role });
+  }
+}
+
+function addReference(via: Resource, reference: Reference, folded: FoldedResources, links: Links): void {
+  const { target, path } = reference;
+  const [own, other] = [folded.ownersOf(via), folded.ownersOf(target)];
+  const [from, to] = [folded.typeOf(via), folded.typeOf(target)];
+  // Code that names a subscription consumes its topic.
+  if (target.type === "google_pubsub_subscription" && from?.tier === tiers.compute && !isPermission(via)) {
+    const topics = (folded.references.get(target) ?? []).filter((each) => each.path === "topic");
+    links.add(
+      topics.flatMap((topic) => folded.ownersOf(topic.target)),
+      own,
+      { evidence: "event sources", via },
+    );
+  }
+  if (from === undefined || to === undefined || isPermission(target) || target.type.startsWith("data.")) return;
+  if (isPermission(via)) {
+    if (isGrant(via, reference) && to.tier >= tiers.compute) links.add(own, other, { evidence: "permissions", via });
+  } else if (path === null) {
+    const [callers, callees] = from.tier < to.tier ? [own, other] : [other, own];
+    const [upper, lower] = [Math.min(from.tier, to.tier), Math.max(from.tier, to.tier)];
+    // A balancer depends on a bucket only for its logs, and a machine on a NAT gateway only to start after it.
+    const isPlausible = lower === tiers.data ? upper === tiers.compute || upper === tiers.cdn : lower <= tiers.compute;
+    if (upper !== lower && isPlausible) links.add(callers, callees, { evidence: "dependencies", via });
+  } else if (primaryPath.test(path)) links.add(other, own, { evidence: "references", via, role: "replication" });
+  else if (triggerPath.test(path)) links.add(other, own, { evidence: "event sources", via });
+  else if (deadLetterPath.test(path)) links.add(own, other, { evidence: "references", via, role: "dead letters" });
+  else if (callPath.test(path)) {
+    const evidence =
+      from.tier === tiers.compute && !/^(?:definition|source_contents)/.test(path) ? "variables" : "references";
+    if (to.tier !== tiers.dns) links.add(own, other, { evidence, via });
+  } else if (from.tier === tiers.data && own[0]?.resource === via) {
+    // A resource policy names the callers that it allows, and a storage queue names the account that contains it.
+    if (!/policy|policies|^storage_account/.test(path) && !other.includes(own[0]) && to.depth === 0)
+      links.add(own, other, { evidence: "references", via });
+  } else if (from.tier !== to.tier) {
+    const [callers, callees] = from.tier < to.tier ? [own, other] : [other, own];
+    if (!callees.some(({ type }) => type.kind.endsWith("t-gateway")))
+      links.add(callers, callees, { evidence: "references", via });
+  }
+}
+
+/** Keeps the best evidence for each pair, and drops the links that better evidence contradicts. */
+export function selectLinks(links: readonly Link[], folded: FoldedResources): readonly Link[] {
+  const rankOf = ({ evidence, role }: Link): number =>
+    role === "administration" ? evidenceOrder.length : evidenceOrder.indexOf(evidence);
+  const kept = new Map<string, Link>();
+  const callers = new Map<Component, Link[]>();
+  const keyOf = (source: Component, target: Component): string =>
+    `${source.resource.address} ${target.resource.address}`;
+  for (const link of links.toSorted((a, b) => rankOf(a) - rankOf(b))) {
+    const { source, target, evidence, via } = link;
+    if (kept.has(keyOf(source, target))) continue;
+    const isStated = evidence === "event sources" || evidence === "references";
+    // A consumer also has its queue's URL and permissions, and a service often has its own public URL.
+    const isStoreLookup = evidence === "variables" && target.tier === tiers.data && !isBroker(target);
+    if (!isStated && !isStoreLookup && kept.has(keyOf(target, source))) continue;
+    if (evidence === "variables" && target.tier < tiers.compute && reaches(target, source, callers)) continue;
+    // A shared role allows more than each of its users needs.
+    const isShared = evidence === "permissions" && folded.ownersOf(via).length > 1;
+    if (isShared && callers.get(target)?.[0]?.evidence === "variables") continue;
+    kept.set(keyOf(source, target), link);
+    addTo(callers, target, link);
+  }
+  return [...kept.values()];
+}
+
+function isBroker({ type }: Component): boolean {
+  return type.kind === "queue" || type.kind === "stream" || type.kind === "pub-sub";
+}
+
+/** Whether a chain of routers leads from `router` to `component`. */
+function reaches(router: Component, component: Component, callers: ReadonlyMap<Component, readonly Link[]>): boolean {
+  const upstream = new Set([component]);
+  for (const each of upstream)
+    for (const { source } of callers.get(each) ?? []) if (source.tier < tiers.compute) upstream.add(source);
+  return upstream.has(router);
+}

@@ -1,0 +1,71 @@
+import { type Resource, textOf, withoutIndexes } from "./resource.ts";
+
+/** Resource names that modules use for their only resource of a type. */
+const placeholder = /^(?:this|main|default|example|test|self|resource|_)(?:_\w+)?$/;
+const cloudNamePaths = [
+  "name",
+  "function_name",
+  "identifier",
+  "cluster_identifier",
+  "replication_group_id",
+  "cluster_id",
+  "bucket",
+  "domain_name",
+  "cluster_name",
+  "tags.Name",
+];
+
+/** Gives each resource the most readable name that no other resource has. */
+export function nameResources(resources: readonly Resource[]): ReadonlyMap<Resource, string> {
+  const names = new Map<Resource, string>();
+  const taken = new Set<string>();
+  const instanceCounts = countBy(resources.map(({ address }) => withoutIndexes(address)));
+  const candidates = new Map(
+    resources.map((resource) => [
+      resource,
+      candidatesOf(resource, instanceCounts.get(withoutIndexes(resource.address)) === 1),
+    ]),
+  );
+  for (let round = 0; names.size < resources.length; round++) {
+    const unnamed = resources.filter((resource) => !names.has(resource));
+    const proposed = unnamed.map((resource) => candidates.get(resource)?.[round]);
+    const counts = countBy(proposed);
+    for (const [index, resource] of unnamed.entries()) {
+      const name = proposed[index];
+      const isFree = name !== undefined && name !== "" && counts.get(name) === 1 && !taken.has(name);
+      if (name !== undefined && !isFree) continue;
+      names.set(resource, name ?? resource.address);
+      taken.add(name ?? resource.address);
+    }
+  }
+  return names;
+}
+
+/** An empty candidate doesn't apply. */
+function candidatesOf(resource: Resource, isOnlyInstance: boolean): readonly string[] {
+  const { name, index, type, modulePrefix } = resource;
+  const [, moduleName = "", moduleIndex = ""] =
+    /module\.([\w-]+)(?:\["?([^"\]]*)"?\])?\.$/.exec(modulePrefix.slice(-300)) ?? [];
+  const key = isOnlyInstance && !/\D/.test(index) ? "" : index || moduleIndex;
+  const isPlaceholder = placeholder.test(name);
+  const cloudName = textOf([resource], ...cloudNamePaths) ?? "";
+  // Terraform generates a name from the time if the configuration sets none.
+  const isReadable =
+    cloudName.length <= 64 && /^[\p{L}\p{N}][\p{L}\p{N}_./ -]*$/u.test(cloudName) && !/\d{14}/.test(cloudName);
+  const join = (...words: readonly string[]): string => words.filter((word) => word !== "").join(" ");
+  const base = isPlaceholder ? (placeholder.test(moduleName) ? "" : moduleName) : name;
+  return [
+    isPlaceholder || key !== "" ? "" : name,
+    isReadable ? cloudName : "",
+    base === "" ? "" : join(base, key),
+    isPlaceholder || moduleName === "" ? "" : join(moduleName, name, key),
+    join(`${type}.${name}`, key),
+    join(base, `${type.slice(type.indexOf("_") + 1)}`, key),
+  ];
+}
+
+function countBy<Key>(keys: readonly Key[]): ReadonlyMap<Key, number> {
+  const counts = new Map<Key, number>();
+  for (const key of keys) counts.set(key, (counts.get(key) ?? 0) + 1);
+  return counts;
+}

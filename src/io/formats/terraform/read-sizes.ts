@@ -1,0 +1,136 @@
+import type { ImportedSizes } from "#src/io/import/imported-graph.ts";
+import type { Component } from "./fold-resources.ts";
+import { numberOf, type Resource, textOf, valuesOf } from "./resource.ts";
+import { tiers } from "./resource-types.ts";
+
+const paths = (text: string): readonly string[] => text.split(/\s+/);
+
+const classPaths = paths(`instance_class node_type instance_type machine_type instance_types vm_size settings.tier
+  node_config.machine_type default_node_pool.vm_size cluster_config.instance_type broker_node_group_info.instance_type
+  host_instance_type flavor_name server_type size sku sku.name sku_name`);
+const countPaths =
+  paths(`desired_count desired_capacity scaling_config.desired_size target_size instances num_cache_nodes
+  num_cache_clusters number_cache_clusters number_of_broker_nodes number_of_nodes cluster_config.instance_count node_count
+  default_node_pool.node_count initial_node_count num_nodes cluster.num_nodes worker_count sku.capacity replica_count`);
+const minPaths =
+  paths(`min_size min_capacity scaling_config.min_size autoscaling_policy.min_replicas autoscaling.min_node_count
+  default_node_pool.min_count min_count profile.capacity.minimum template.min_replicas autoscale_configuration.min_capacity`);
+const maxPaths =
+  paths(`max_size max_capacity scaling_config.max_size autoscaling_policy.max_replicas autoscaling.max_node_count
+  default_node_pool.max_count max_count profile.capacity.maximum template.max_replicas autoscale_configuration.max_capacity`);
+const timeoutPaths = paths(
+  "timeout idle_timeout timeout_sec service_config.timeout_seconds template.spec.timeout_seconds backend_http_settings.request_timeout",
+);
+const [mebibyte, gibibyte] = [2 ** 20, 2 ** 30];
+
+type OptionalSizes = { readonly [Key in keyof ImportedSizes]?: ImportedSizes[Key] | undefined };
+
+/** Returns the sizes that a component's resources state. */
+export function readSizes(component: Component): ImportedSizes {
+  const { resource, resources, tier, type } = component;
+  const scaled = (value: number | undefined, factor: number) => (value === undefined ? undefined : value * factor);
+  const [min, max] = [numberOf(resources, ...minPaths) ?? 1, numberOf(resources, ...maxPaths)];
+  const isFunction = type.kind === "serverless-function";
+  const count = resource.copies > 1 ? resource.copies : countInstances(component);
+  const isMachine = /_(?:instance|virtual_machine|droplet)$/.test(resource.type) && tier === tiers.compute;
+  const targetUtilization = readTargetUtilization(resources);
+  const sizes: OptionalSizes = {
+    instances: isFunction ? undefined : (count ?? (max === undefined ? (isMachine ? 1 : undefined) : min)),
+    instanceClass: classPaths
+      .map((path) => textOf(resources, path))
+      .find((text) => text !== undefined && isClassName(text)),
+    autoscaling:
+      max === undefined || max <= min ? undefined : { min, max, ...(targetUtilization && { targetUtilization }) },
+    cpuLimit:
+      resource.type === "aws_ecs_service"
+        ? scaled(numberOf(resources, "cpu"), 1 / 1024)
+        : numberOf(resources, "template.container.cpu"),
+    memoryBytes:
+      scaled(numberOf(resources, "memory_size", "memory", "available_memory_mb"), mebibyte) ??
+      scaled(numberOf(resources, "memory_size_gb"), gibibyte),
+    storageBytes:
+      tier === tiers.data
+        ? scaled(
+            numberOf([resource], "allocated_storage", "settings.disk_size", "max_size_gb", "disk_size_gb", "size"),
+            gibibyte,
+          )
+        : undefined,
+    timeoutMs: numberOf(resources, "timeout_milliseconds") ?? scaled(numberOf(resources, ...timeoutPaths), 1000),
+    healthCheck: tier === tiers.balancer ? readHealthCheck(resources) : undefined,
+    ...readTopology(component),
+  };
+  return Object.fromEntries(Object.entries(sizes).filter(([, value]) => value !== undefined));
+}
+
+/** A class has a letter and a size, as in "db.t3.micro" or "P1v3". A path such as `sku` can also hold a plan's name. */
+function isClassName(text: string): boolean {
+  return text.length <= 50 && /^[a-z][\w.-]*$/i.test(text) && /\d/.test(text);
+}
+
+/** The node pools of a cluster add up. Other components have one count, whichever of their resources sets it. */
+function countInstances({ resources, type }: Component): number | undefined {
+  if (type.kind === "relational-database") return undefined;
+  const pools = resources.filter(({ type: poolType }) =>
+    /_node_(?:group|pool)$|azurerm_kubernetes_cluster$/.test(poolType),
+  );
+  const nodes = pools.reduce((sum, pool) => sum + (numberOf([pool], ...countPaths) ?? 0), 0);
+  return nodes > 0 ? nodes : numberOf(resources, ...countPaths);
+}
+
+function readTargetUtilization(resources: readonly Resource[]): number | undefined {
+  const fraction = numberOf(resources, "autoscaling_policy.cpu_utilization.target");
+  const percentages = ["target_tracking_configuration", "target_tracking_scaling_policy_configuration"].flatMap(
+    (block) =>
+      resources.flatMap((policy) =>
+        /CPU/.test(textOf([policy], `${block}.predefined_metric_specification.predefined_metric_type`) ?? "")
+          ? (numberOf([policy], `${block}.target_value`) ?? [])
+          : [],
+      ),
+  );
+  return fraction ?? percentages.map((percentage) => percentage / 100)[0];
+}
+
+function readHealthCheck(resources: readonly Resource[]): ImportedSizes["healthCheck"] {
+  const seconds = numberOf(
+    resources,
+    "health_check.interval",
+    "check_interval_sec",
+    "interval_in_seconds",
+    "probe.interval",
+  );
+  const failures = numberOf(
+    resources,
+    "health_check.unhealthy_threshold",
+    "unhealthy_threshold",
+    "number_of_probes",
+    "probe.unhealthy_threshold",
+  );
+  return seconds === undefined ? undefined : { intervalMs: 1000 * seconds, failureThreshold: failures ?? 2 };
+}
+
+function readTopology({ resource, resources, type }: Component): OptionalSizes {
+  const has = (path: string, ...values: readonly string[]) =>
+    valuesOf(resource, path).some((value) => values.includes(value));
+  if (type.kind === "cache") {
+    const shards = numberOf([resource], "num_node_groups", "cluster_mode.num_node_groups", "shard_count") ?? 1;
+    const replicas = numberOf(
+      [resource],
+      "replicas_per_node_group",
+      "cluster_mode.replicas_per_node_group",
+      "replica_count",
+    );
+    const copies = replicas === undefined ? (has("tier", "STANDARD_HA") ? 2 : undefined) : replicas + 1;
+    return shards > 1 || copies !== undefined ? { instances: shards * (copies ?? 1) } : {};
+  }
+  const members = resources.reduce((sum, part) => sum + (/_cluster_instance$/.test(part.type) ? part.copies : 0), 0);
+  const hasStandby =
+    has("multi_az", "true") ||
+    has("zone_redundant", "true") ||
+    has("settings.availability_type", "REGIONAL") ||
+    has("high_availability.mode", "ZoneRedundant", "SameZone");
+  if (members > 1) return { readReplicas: members - 1 };
+  if (type.kind !== "relational-database") return {};
+  return {
+    standbys: hasStandby ? 1 : has("multi_az", "false") || has("settings.availability_type", "ZONAL") ? 0 : undefined,
+  };
+}
