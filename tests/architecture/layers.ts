@@ -74,7 +74,7 @@ export const layers: readonly Layer[] = [
     name: "io",
     files: /^src\/io\//,
     mayImport: core,
-    packages: ["@fontsource/inter", "@rgrove/parse-xml", "fflate", "jsonc-parser", "valibot"],
+    packages: ["@fontsource/inter", "@rgrove/parse-xml", "fflate", "jsonc-parser", "valibot", "yaml"],
     isPure: true,
   },
 
