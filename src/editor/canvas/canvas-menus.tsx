@@ -23,6 +23,8 @@ const nodeActions = [
   "-",
   "fit-selection",
   "expand-shards",
+  "collapse-group",
+  "expand-group",
   "show-findings",
   "-",
   "suppose-down",
@@ -66,10 +68,12 @@ const canvasActions = [
   "suppose-nothing",
   "-",
   "arrange",
+  "collapse-groups",
+  "expand-groups",
 ];
 /** Menu actions that are hidden, instead of disabled, when they're unavailable. */
 const hiddenIfUnavailable =
-  /^break-|^toggle-journey-connection$|^expand-shards$|^unwrap$|^suppose-nothing$|^show-findings$|^free-route$|^join-call$|^part-call$/;
+  /^break-|^toggle-journey-connection$|^expand-|^collapse-|^unwrap$|^suppose-nothing$|^show-findings$|^free-route$|^join-call$|^part-call$/;
 
 export function CanvasMenus() {
   return (

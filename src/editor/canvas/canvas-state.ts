@@ -1,4 +1,6 @@
-import type { Position } from "#src/core/design/document.ts";
+import { type CollapsedView, collapsedViewOf } from "#src/core/design/collapse/collapsed-view.ts";
+import type { DesignNode, Position } from "#src/core/design/document.ts";
+import { emptyDesign } from "#src/core/design/empty-design.ts";
 import type { ChipShape } from "#src/core/design/geometry/chip-shapes.ts";
 import type { Box } from "#src/core/design/geometry/edge-routing.ts";
 import type { LabelPlacement } from "#src/core/design/geometry/place-labels.ts";
@@ -34,9 +36,18 @@ export interface NextNodeRequest {
   readonly insertEdgeId?: string;
 }
 
+/** State of the picker that chooses the other end of a connection. */
+export interface TargetRequest extends Pick<PendingConnection, "from" | "edge"> {
+  readonly type: "target";
+  /** Limits the choices, such as to the members of the collapsed group that the connection was dropped on. */
+  readonly among?: readonly DesignNode[];
+}
+
 export interface CanvasState {
   readonly nodes: FlowNode[];
   readonly edges: FlowEdge[];
+  /** The part of the design that `nodes` and `edges` show. */
+  readonly groups: CollapsedView;
   /** Absolute boxes of all nodes, in canvas units. */
   readonly boxes: ReadonlyMap<string, Box>;
   /** Absolute boxes of the removed items that a version comparison shows. */
@@ -78,12 +89,13 @@ export interface CanvasState {
   /** If true, the active tool stays selected after use. */
   readonly isToolLocked: boolean;
   /** The open picker, which selects either a connection target or a parent container for the selection. */
-  readonly picker: { readonly type: "target"; readonly from: string } | { readonly type: "container" } | null;
+  readonly picker: TargetRequest | { readonly type: "container" } | null;
 }
 
 export const emptyCanvas: CanvasState = {
   nodes: [],
   edges: [],
+  groups: collapsedViewOf(emptyDesign()),
   boxes: new Map(),
   removedBoxes: new Map(),
   expansion: null,

@@ -2,18 +2,20 @@ import { applyNodeChanges, type EdgeSelectionChange, type NodeChange, type NodeP
 import { createStore, type StoreApi } from "zustand/vanilla";
 import { kindDirectory } from "#library/catalog.ts";
 import { annotationLabels } from "#src/core/design/annotations.ts";
+import { collapsedViewOf } from "#src/core/design/collapse/collapsed-view.ts";
 import { dropItems } from "#src/core/design/commands/drop-items.ts";
-import type { Design, Position } from "#src/core/design/document.ts";
+import type { Design, DesignNode, Position } from "#src/core/design/document.ts";
 import type { Box } from "#src/core/design/geometry/edge-routing.ts";
 import { isObstacle, sceneOf } from "#src/core/design/geometry/scene.ts";
 import { needsLayout } from "#src/core/design/queries.ts";
 import { layoutShardDiagram } from "#src/core/metrics/shard-diagram-layout.ts";
 import { describeItems } from "#src/editor/session/describe-items.ts";
 import type { Session } from "#src/editor/session/session.ts";
+import { displayedDesign, unsavedGroupsSlice, withMergedEdges } from "#src/editor/shared/displayed-groups.ts";
 import { expandedNodeSlice, topologyIn } from "#src/editor/shared/shard-view.ts";
 import { uiStore } from "#src/editor/ui-store/ui-store.ts";
 import { type CanvasState, emptyCanvas } from "./canvas-state.ts";
-import { containerAt, outermost, withDescendants } from "./containers.ts";
+import { collapsedGroupAt, containerAt, outermost, withDescendants } from "./containers.ts";
 import { storedPositionAfterMove, withArrowBoxes } from "./edges/arrow-nodes.ts";
 import {
   avoidNodeOverlap,
@@ -72,6 +74,9 @@ export interface CanvasStore extends StoreApi<CanvasState> {
 
 export const isContainerKind = (kind: string): boolean => kindDirectory.isContainer(kind);
 
+/** Returns true for a component or a collapsed group. */
+export const isCard = ({ kind, collapsed }: DesignNode): boolean => collapsed === true || !isContainerKind(kind);
+
 export function createCanvasStore(session: Session): CanvasStore {
   const store = createStore<CanvasState>(() => emptyCanvas);
   const { getState, setState } = store;
@@ -80,6 +85,7 @@ export function createCanvasStore(session: Session): CanvasStore {
   let derived = new Map<string, FlowNode>();
   let derivedEdges = new Map<string, FlowEdge>();
   let syncedDesign: Design | null = null;
+  let { groups } = emptyCanvas;
   /** IDs of the nodes being dragged. React Flow owns their positions until the drop. */
   let dragged: ReadonlySet<string> = new Set();
   /** IDs of the items inside the frame annotations being dragged. `frameDescendants` adds their descendants. */
@@ -98,20 +104,21 @@ export function createCanvasStore(session: Session): CanvasStore {
 
   /** Returns the boxes that edges are routed around. */
   function getObstacles(boxes: ReadonlyMap<string, Box>): ReadonlyMap<string, Box> {
-    const { nodes, annotations } = session.store.getState().design;
+    const { nodes, annotations } = groups.design;
     const obstacles = new Map<string, Box>();
     for (const [id, box] of boxes) {
       const [node, annotation] = [nodes.get(id), annotations.get(id)];
-      const blocksRoutes =
-        node === undefined ? annotation !== undefined && isObstacle(annotation) : !isContainerKind(node.kind);
+      const blocksRoutes = node === undefined ? annotation !== undefined && isObstacle(annotation) : isCard(node);
       if (blocksRoutes) obstacles.set(id, box);
     }
     return obstacles;
   }
 
   function sync(): void {
-    const { design, selectedNodes, selectedEdges } = session.store.getState();
-    const positioned = needsLayout(design) ? sceneOf(design, isContainerKind).design : design;
+    const { selectedNodes, selectedEdges } = session.store.getState();
+    const design = displayedDesign(session);
+    groups = collapsedViewOf(needsLayout(design) ? sceneOf(design, isContainerKind).design : design);
+    const positioned = groups.design;
     const storedNodes = flowNodesOf(positioned, isContainerKind, selectedNodes, stored);
     stored = new Map(storedNodes.map((node) => [node.id, node]));
     const expandedId = uiStore(session).get(expandedNodeSlice) ?? "";
@@ -120,7 +127,7 @@ export function createCanvasStore(session: Session): CanvasStore {
       topology && planExpansion(storedNodes, expandedId, layoutShardDiagram(topology), getState().expansion);
     const latestNodes = withArrowBoxes(expansion ? expandNodes(storedNodes, expansion, derived) : storedNodes, derived);
     derived = new Map(latestNodes.map((node) => [node.id, node]));
-    const edges = flowEdgesOf(positioned, selectedEdges, derivedEdges);
+    const edges = flowEdgesOf(positioned, selectedEdges, derivedEdges, groups.merged);
     derivedEdges = new Map(edges.map((edge) => [edge.id, edge]));
     const draggedNodes = new Map(
       getState().nodes.flatMap((node) => (dragged.has(node.id) ? [[node.id, node] as const] : [])),
@@ -135,12 +142,13 @@ export function createCanvasStore(session: Session): CanvasStore {
       syncedDesign.annotations === positioned.annotations &&
       sameGeometry(syncedDesign, positioned);
     if (isGeometryUnchanged && dragged.size === 0) {
-      setState({ nodes, edges });
+      setState({ nodes, edges, groups });
     } else {
       const boxes = boxesOf(nodes);
       setState({
         nodes,
         edges,
+        groups,
         boxes,
         expansion,
         routes: routeAll(positioned.edges.values(), getObstacles(boxes), getState().routes),
@@ -161,10 +169,9 @@ export function createCanvasStore(session: Session): CanvasStore {
     const all = [...changes, ...moveFrameContents(changes, frameContents, before.nodes)];
     const nodes = all.length === 0 ? before.nodes : applyNodeChanges(all, before.nodes);
     const boxes = boxesOf(nodes, before.boxes);
-    const { design } = session.store.getState();
     const routes = isCopying
       ? before.routes
-      : routeMoved(design, getObstacles(boxes), before.boxes, before.routes, before.detail === "far");
+      : routeMoved(groups.design, getObstacles(boxes), before.boxes, before.routes, before.detail === "far");
     const [first = ""] = dragged;
     const box = boxes.get(first);
     setState({
@@ -212,11 +219,10 @@ export function createCanvasStore(session: Session): CanvasStore {
   function setDuplicateDrag(isDuplicating: boolean): void {
     if (isDuplicating === isCopying || dragged.size === 0) return;
     isCopying = isDuplicating;
-    const { design } = session.store.getState();
     const realNodes = getState().nodes.filter(({ id }) => !isPlaceholderId(id));
     const nodes = [...originals(), ...realNodes];
     const obstacleBoxes = getObstacles(boxesOf(isDuplicating ? [...derived.values()] : realNodes));
-    setState({ nodes, routes: routeAll(design.edges.values(), obstacleBoxes, getState().routes) });
+    setState({ nodes, routes: routeAll(groups.design.edges.values(), obstacleBoxes, getState().routes) });
   }
 
   /** Returns the drop targets at a point: the container and, for an unconnected node, the edge to insert it into. */
@@ -224,9 +230,13 @@ export function createCanvasStore(session: Session): CanvasStore {
     const { design } = session.store.getState();
     const [only, ...others] = dragged;
     const canInsert = only === undefined || (!isCopying && others.length === 0 && canInsertIntoEdge(design, only));
+    const canEnterCard = only === undefined || (!isCopying && stored.get(only)?.type === "component");
+    const card = canEnterCard ? collapsedGroupAt(groups, boxes, center) : null;
+    const edge = canInsert && card === null ? findEdgeAt(routes, center) : null;
     return {
-      dropTarget: containerAt(design, boxes, isContainerKind, center, dragged),
-      insertInto: canInsert ? findEdgeAt(routes, center) : null,
+      dropTarget: card ?? containerAt(design, boxes, isContainerKind, center, dragged),
+      // A line that stands for several connections doesn't say which one to split.
+      insertInto: (groups.merged.get(edge ?? "")?.length ?? 1) > 1 ? null : edge,
     };
   }
 
@@ -247,6 +257,7 @@ export function createCanvasStore(session: Session): CanvasStore {
     subscribeToSession() {
       sync();
       const stopExpanding = uiStore(session).subscribe(expandedNodeSlice, sync);
+      const stopToggling = uiStore(session).subscribe(unsavedGroupsSlice, sync);
       const stopSyncing = session.store.subscribe((state, before) => {
         if (
           state.design !== before.design ||
@@ -257,6 +268,7 @@ export function createCanvasStore(session: Session): CanvasStore {
       });
       return () => {
         stopExpanding();
+        stopToggling();
         stopSyncing();
       };
     },
@@ -265,7 +277,8 @@ export function createCanvasStore(session: Session): CanvasStore {
     changeEdgeSelection(changes) {
       if (changes.length === 0) return;
       const { selectedNodes, selectedEdges } = session.store.getState();
-      session.select(selectedNodes, applySelectionChanges(selectedEdges, changes));
+      const all = changes.flatMap((change) => withMergedEdges(session, [change.id]).map((id) => ({ ...change, id })));
+      session.select(selectedNodes, applySelectionChanges(selectedEdges, all));
     },
     startDrag(nodes, offset, isAlone) {
       const ids = nodes.map(({ id }) => id);

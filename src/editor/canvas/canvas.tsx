@@ -71,7 +71,7 @@ function CanvasContent({ Overlay }: CanvasProps) {
   useLayoutEffect(() => syncJourneyHighlight(session), [session]);
   useEffect(() => syncCardDecorations(canvas, session), [canvas, session]);
   useEffect(() => syncEdgeLabels(canvas, session), [canvas, session]);
-  useEffect(() => syncContainerTitles(canvas, session), [canvas, session]);
+  useEffect(() => syncContainerTitles(canvas), [canvas]);
   useEffect(() => focusDuplicates(session), [session]);
   useDetailLevel(canvas, frame);
   usePublish(

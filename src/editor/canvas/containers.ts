@@ -1,9 +1,10 @@
+import type { CollapsedView } from "#src/core/design/collapse/collapsed-view.ts";
 import type { Design, Position } from "#src/core/design/document.ts";
 import type { Box } from "#src/core/design/geometry/edge-routing.ts";
 import { ancestorsOf, anchorIdOf } from "#src/core/design/queries.ts";
 
 /**
- * Returns the innermost container at a point, ignoring `excluded` and their descendants. Returns null for the top
+ * Returns the innermost expanded container at a point, ignoring `excluded` and their descendants. Returns null for the top
  * level.
  */
 export function containerAt(
@@ -17,7 +18,7 @@ export function containerAt(
   let found: string | null = null;
   let deepest = -1;
   for (const node of design.nodes.values()) {
-    if (!isContainer(node.kind)) continue;
+    if (!isContainer(node.kind) || node.collapsed === true) continue;
     const box = boxes.get(node.id);
     if (box === undefined || !contains(box, point)) continue;
     const ancestors = ancestorsOf(design, node.id);
@@ -30,6 +31,18 @@ export function containerAt(
     }
   }
   return found;
+}
+
+export function collapsedGroupAt(
+  { members }: CollapsedView,
+  boxes: ReadonlyMap<string, Box>,
+  point: Position,
+): string | null {
+  for (const id of members.keys()) {
+    const box = boxes.get(id);
+    if (box !== undefined && contains(box, point)) return id;
+  }
+  return null;
 }
 
 function contains(box: Box, { x, y }: Position): boolean {

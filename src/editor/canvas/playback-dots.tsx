@@ -1,4 +1,5 @@
 import { useEffect, useRef } from "react";
+import type { CollapsedView } from "#src/core/design/collapse/collapsed-view.ts";
 import { createEdgeLookup, RequestAnimator } from "#src/core/metrics/simulation/request-animator.ts";
 import type { RequestDot } from "#src/core/metrics/simulation/request-dot-position.ts";
 import { findRun, playbackSlice, usePlaybackCommands } from "#src/editor/ui-store/playback.ts";
@@ -41,7 +42,7 @@ function Dots() {
       const { atMs, speed } = playback.getState();
       const { x, y, zoom } = tools.view.viewport();
       const { clientWidth: width, clientHeight: height } = canvas;
-      const { routes, boxes } = tools.canvas.getState();
+      const { routes, boxes, groups } = tools.canvas.getState();
       const frameKey = `${atMs} ${speed} ${x} ${y} ${zoom} ${width} ${height}`;
       if (frameKey === lastFrameKey) return;
       lastFrameKey = frameKey;
@@ -51,7 +52,7 @@ function Dots() {
       context.setTransform(pixelRatio, 0, 0, pixelRatio, 0, 0);
       context.clearRect(0, 0, width, height);
       const radius = Math.min(5, Math.max(2.5, 3.75 * zoom));
-      for (const dot of paths.dotsAt(atMs, speed, routes, boxes)) {
+      for (const dot of paths.dotsAt(atMs, speed, withHidden(routes, groups), withHidden(boxes, groups))) {
         drawDot(context, dot, { x: dot.x * zoom + x, y: dot.y * zoom + y }, radius, colors);
       }
     });
@@ -62,6 +63,17 @@ function Dots() {
       <canvas ref={element} />
     </div>
   );
+}
+
+/** Gives each hidden item the geometry of the card or line that stands for it. */
+function withHidden<Value>(drawn: ReadonlyMap<string, Value>, { shownAs }: CollapsedView): ReadonlyMap<string, Value> {
+  if (shownAs.size === 0) return drawn;
+  const all = new Map(drawn);
+  for (const [id, shown] of shownAs) {
+    const value = drawn.get(shown);
+    if (value !== undefined) all.set(id, value);
+  }
+  return all;
 }
 
 /** A solid dot is a request in transit or in service. A hollow dot is queued, and a crossed dot has failed. */

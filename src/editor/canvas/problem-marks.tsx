@@ -27,8 +27,9 @@ export function ProblemMarks(): JSX.Element[] {
   return [...marks.values()];
 }
 
-function anchorOf({ boxes, routes }: CanvasState, { table, id }: ProblemLocation) {
-  if (table === "edges") return routes.get(id)?.label;
+function anchorOf({ boxes, routes, groups }: CanvasState, location: ProblemLocation) {
+  const id = groups.shownAs.get(location.id) ?? location.id;
+  if (routes.has(id)) return routes.get(id)?.label;
   const box = boxes.get(id);
   return box && { x: box.x + box.width / 2, y: box.y + box.height };
 }

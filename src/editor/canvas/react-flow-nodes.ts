@@ -1,4 +1,5 @@
 import { type Edge, type Node, Position } from "@xyflow/react";
+import { collapsedSize } from "#src/core/design/collapse/collapsed-view.ts";
 import type { Annotation, Design, DesignEdge, DesignNode } from "#src/core/design/document.ts";
 import type { Box } from "#src/core/design/geometry/edge-routing.ts";
 import { annotationSize } from "#src/core/design/geometry/scene.ts";
@@ -10,10 +11,10 @@ type NodeData = { readonly record: DesignNode };
 type AnnotationData = { readonly record: Annotation };
 type EdgeData = { readonly record: DesignEdge };
 
-export type DesignFlowNode = Node<NodeData, "component" | "container">;
+export type DesignFlowNode = Node<NodeData, "component" | "container" | "collapsed">;
 export type AnnotationNode = Node<AnnotationData, "annotation" | "arrow">;
 export type FlowNode = DesignFlowNode | AnnotationNode;
-export type FlowEdge = Edge<EdgeData, "connection">;
+export type FlowEdge = Edge<EdgeData, "connection" | "merged">;
 
 /** Z-order from back to front, regardless of nesting: containers, frames, images, edges, components, and notes. */
 const frameLayer = 400;
@@ -37,10 +38,12 @@ export function flowNodesOf(
   const containers: { readonly node: DesignNode; readonly depth: number }[] = [];
   const components: FlowNode[] = [];
   for (const node of design.nodes.values()) {
-    if (isContainer(node.kind)) containers.push({ node, depth: ancestorsOf(design, node.id).length });
+    const isGroup = isContainer(node.kind);
+    if (isGroup && node.collapsed !== true) containers.push({ node, depth: ancestorsOf(design, node.id).length });
     else
       components.push(
-        reuseIfUnchanged(previous, node, selected.has(node.id)) ?? componentNode(node, selected.has(node.id)),
+        reuseIfUnchanged(previous, node, selected.has(node.id)) ??
+          (isGroup ? collapsedNode : componentNode)(node, selected.has(node.id)),
       );
   }
   containers.sort((first, second) => first.depth - second.depth);
@@ -77,6 +80,17 @@ function componentNode(record: DesignNode, selected: boolean): FlowNode {
     ...baseNodeProps(record, selected, nodeSize),
     data: { record },
     type: "component",
+    zIndex: componentLayer,
+  };
+}
+
+function collapsedNode(record: DesignNode, selected: boolean): FlowNode {
+  return {
+    ...baseNodeProps(record, selected, collapsedSize),
+    data: { record },
+    type: "collapsed",
+    // Focus handling and hit tests find cards by this class.
+    className: "react-flow__node-component",
     zIndex: componentLayer,
   };
 }
@@ -182,20 +196,22 @@ export function flowEdgesOf(
   design: Design,
   selected: ReadonlySet<string>,
   previous: ReadonlyMap<string, FlowEdge>,
+  merged?: ReadonlyMap<string, unknown>,
 ): FlowEdge[] {
   const edges: FlowEdge[] = [];
   for (const record of design.edges.values()) {
     const isSelected = selected.has(record.id);
     const before = previous.get(record.id);
-    edges.push(before?.data?.record === record && before.selected === isSelected ? before : edgeOf(record, isSelected));
+    const isSame = before?.data?.record === record && before.selected === isSelected;
+    edges.push(isSame ? before : edgeOf(record, isSelected, merged?.has(record.id) ? "merged" : "connection"));
   }
   return edges;
 }
 
-function edgeOf(record: DesignEdge, selected: boolean): FlowEdge {
+function edgeOf(record: DesignEdge, selected: boolean, type: "connection" | "merged"): FlowEdge {
   return {
     id: record.id,
-    type: "connection",
+    type,
     source: record.source,
     target: record.target,
     data: { record },

@@ -12,6 +12,7 @@ import { fitContainer } from "#src/core/design/commands/fit-container.ts";
 import type { Position } from "#src/core/design/document.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
 import { nodeName } from "#src/core/design/names.ts";
+import { withMergedEdges } from "#src/editor/shared/displayed-groups.ts";
 import { componentDragType, draggedKindOf, parseDragData, pendingComponent } from "#src/editor/shared/node-creation.ts";
 import { useIsReadOnly, useSession } from "#src/editor/ui-store/use-session.ts";
 import { classNames } from "#src/editor/widgets/class-names.ts";
@@ -31,6 +32,7 @@ import { EdgeHeads } from "./edges/edge-line.tsx";
 import { FreeArrowNode } from "./edges/free-arrow.tsx";
 import { findBundledEdgeAt, selectBundledEdges, useEdgeBundling } from "./edges/use-edge-bundling.ts";
 import { focusItem } from "./focus.ts";
+import { CollapsedEdge, CollapsedNode, GroupsHost } from "./groups/lazy-groups.tsx";
 import { clearDropPreview, dropComponent, dropOnDatabase, previewDrop } from "./insert/drop-component.ts";
 import { GhostPreview } from "./insert/ghost-preview.tsx";
 import { addAnnotationAt, placeNode } from "./insert/place-node.ts";
@@ -51,10 +53,11 @@ import { RatePrompt } from "./text/rate-prompt.tsx";
 const nodeTypes: NodeTypes = {
   component: ComponentNode,
   container: ContainerNode,
+  collapsed: CollapsedNode,
   annotation: AnnotationNode,
   arrow: FreeArrowNode,
 };
-const edgeTypes: EdgeTypes = { connection: ConnectionEdge };
+const edgeTypes: EdgeTypes = { connection: ConnectionEdge, merged: CollapsedEdge };
 const multiSelectKeys = ["Shift", "Meta", "Control"];
 const middleButton = [1];
 const bothButtons = [0, 1];
@@ -135,6 +138,7 @@ const layers = (
     <RatePrompt />
     <GhostPreview />
     <ShardOverlays />
+    <GroupsHost />
     <ProblemMarks />
     <ComparisonLayer />
   </>
@@ -170,7 +174,7 @@ function useHandlers(setIsAutoPanEnabled: (isAutoPanEnabled: boolean) => void) {
       event.preventDefault();
       const { selectedNodes, selectedEdges } = session.store.getState();
       if (!selectedNodes.has(on.id) && !selectedEdges.has(on.id))
-        session.select(on.type === "node" ? [on.id] : [], on.type === "edge" ? [on.id] : []);
+        session.select(on.type === "node" ? [on.id] : [], on.type === "edge" ? withMergedEdges(session, [on.id]) : []);
       canvas.setState({ menu: { point: clientPoint(event), on } });
     };
     return {
@@ -242,12 +246,12 @@ function useHandlers(setIsAutoPanEnabled: (isAutoPanEnabled: boolean) => void) {
         canvas.setState({ menu: { point: clientPoint(event), on: { type: "canvas" } } });
       },
       onPaneClick: (event: MouseEvent) => {
-        const { design } = session.store.getState();
+        const { design } = canvas.getState().groups;
         const point = view.toCanvas(clientPoint(event));
         if (applyToolAt(tools, point, event.shiftKey)) return;
         const edge = findBundledEdgeAt(tools, point);
         // React Flow clears the selection after this handler, so select in a microtask.
-        if (edge !== null) return queueMicrotask(() => session.select([], [edge]));
+        if (edge !== null) return queueMicrotask(() => session.select([], withMergedEdges(session, [edge])));
         const container = containerAt(design, canvas.getState().boxes, isContainerKind, point);
         session.select(container === null ? [] : [container], []);
       },

@@ -4,10 +4,10 @@ import type { CanvasTools } from "./canvas-context.ts";
 import { withCardOverhang } from "./fit-area.ts";
 import type { FitOptions } from "./react-flow-viewport.ts";
 
-/** Returns the bounding box of the items, or null if none of them is on the canvas. */
+/** Returns the bounding box of the items, or null if none of them is on the canvas. A hidden item counts as its card. */
 export function boundsOfItems({ canvas }: CanvasTools, ids: Iterable<string>): Box | null {
-  const { boxes, removedBoxes } = canvas.getState();
-  const found = [...ids].flatMap((id) => boxes.get(id) ?? removedBoxes.get(id) ?? []);
+  const { boxes, removedBoxes, groups } = canvas.getState();
+  const found = [...ids].flatMap((id) => boxes.get(groups.shownAs.get(id) ?? id) ?? removedBoxes.get(id) ?? []);
   return found.length === 0 ? null : boundingBoxOf(found);
 }
 

@@ -147,7 +147,7 @@ function componentBoxes({ nodes, boxes }: CanvasState): ReadonlyMap<string, Box>
   const result = new Map<string, Box>();
   for (const { id, type } of nodes) {
     const box = boxes.get(id);
-    if (type === "component" && box !== undefined) result.set(id, box);
+    if ((type === "component" || type === "collapsed") && box !== undefined) result.set(id, box);
   }
   return result;
 }

@@ -1,10 +1,13 @@
+import { Maximize2, Minimize2 } from "lucide-react";
 import type { JSX } from "react";
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { childrenOf, descendantsOf } from "#src/core/design/queries.ts";
 import { formatCount } from "#src/core/util/format.ts";
+import { unsavedGroupsSlice } from "#src/editor/shared/displayed-groups.ts";
 import { useInstances } from "#src/editor/shared/use-instances.ts";
-import { useIsReadOnly, useSession } from "#src/editor/ui-store/use-session.ts";
+import { useUi } from "#src/editor/ui-store/ui-store.ts";
+import { useAction, useIsReadOnly, useSession } from "#src/editor/ui-store/use-session.ts";
 import { ClientJourneys } from "./client-journeys.tsx";
 import styles from "./inspector.module.css";
 import { InspectorSection } from "./inspector-group.tsx";
@@ -81,8 +84,17 @@ function InstancesInput({ node, form }: Pick<KeySettingsProps, "node" | "form">)
 function Contents({ design, node }: Pick<KeySettingsProps, "design" | "node">): JSX.Element {
   const children = childrenOf(design, node.id);
   const nestedCount = descendantsOf(design, node.id).length - children.length;
+  const displayed = useUi(unsavedGroupsSlice)?.(design) ?? design;
+  const isCollapsed = displayed.nodes.get(node.id)?.collapsed === true;
+  const toggle = useAction(isCollapsed ? "expand-group" : "collapse-group")?.action;
+  const toggleButton = toggle && (
+    <button type="button" className={styles["link"]} aria-keyshortcuts="Shift+E" onClick={toggle.run}>
+      {isCollapsed ? <Maximize2 size={12} aria-hidden="true" /> : <Minimize2 size={12} aria-hidden="true" />}
+      {toggle.name}
+    </button>
+  );
   return (
-    <InspectorSection title="Contents">
+    <InspectorSection title="Contents" action={toggleButton}>
       <NodeList nodes={children} />
       {children.length === 0 ? (
         <p className={styles["quiet"]}>This group is empty. Components that you drag into it move and fail with it.</p>

@@ -35,7 +35,7 @@ import {
   stateOfEdgesInto,
   strokeStyleOf,
 } from "#src/core/metrics/appearance/edge-appearance.ts";
-import { edgeTextOf } from "#src/core/metrics/appearance/edge-text.ts";
+import { type EdgeText, edgeTextOf } from "#src/core/metrics/appearance/edge-text.ts";
 import {
   enteringRate,
   groupAppearance,
@@ -86,6 +86,8 @@ export interface RenderOptions {
   readonly withSource: boolean;
   /** Draws compact cards and omits connection labels and annotations, for diagrams that are scaled far down. */
   readonly isOverview?: boolean;
+  /** Replaces the text of these connections, by ID. */
+  readonly edgeTexts?: ReadonlyMap<string, EdgeText>;
   /** Draws every component, even those in collapsed groups. */
   readonly isExpanded?: boolean;
   /** The IDs of components that are down. */
@@ -176,7 +178,8 @@ export function renderDiagram(
       const hasWrites = journey?.isWrite === true && journey.path.edgeIds.has(id);
       const text =
         merged === undefined
-          ? edgeTextOf(scene.design, edge, index.edges.get(id), { ...textOptions, hasWrites })
+          ? (options.edgeTexts?.get(id) ??
+            edgeTextOf(scene.design, edge, index.edges.get(id), { ...textOptions, hasWrites }))
           : { chip: "", label: mergedEdgeLabel(design, catalog, merged, rateOf) };
       const state = worstEdgeState((merged ?? [edge]).map(stateOf));
       return [id, { strokeStyle: strokeStyleOf(edge, index.edges.get(id)), state, text }] as const;

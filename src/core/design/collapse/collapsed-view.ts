@@ -15,7 +15,7 @@ export interface CollapsedView {
   readonly merged: ReadonlyMap<string, readonly DesignEdge[]>;
 }
 
-export const nothingCollapsed: Omit<CollapsedView, "design"> = {
+const nothingCollapsed: Omit<CollapsedView, "design"> = {
   shownAs: new Map(),
   members: new Map(),
   merged: new Map(),

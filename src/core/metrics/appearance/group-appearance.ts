@@ -163,5 +163,5 @@ export function groupStep(path: JourneySteps | null | undefined, ids: readonly s
   if (first === undefined || steps.length === 1) return first;
   const isBounded = steps.every(({ addedMs }) => addedMs !== null);
   const addedMs = isBounded ? steps.reduce((sum, step) => sum + (step.addedMs ?? 0), 0) : null;
-  return { ...first, addedMs, hiddenMs: addedMs === 0 ? first.hiddenMs : null };
+  return { ...first, visits: null, addedMs, hiddenMs: addedMs === 0 ? first.hiddenMs : null };
 }

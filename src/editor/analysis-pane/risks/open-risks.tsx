@@ -4,9 +4,10 @@ import { catalog } from "#library/catalog.ts";
 import { findingKey } from "#src/core/design/accepted-findings.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
-import { formatRiskCount, openRisks, openRisksOf, riskSections } from "#src/core/findings/open-risks.ts";
+import { formatRiskCount, openRisks, openRisksOfCard, riskSections } from "#src/core/findings/open-risks.ts";
 import type { Risk } from "#src/core/results/analysis-report.ts";
 import { categoryTitles } from "#src/editor/shared/category-titles.ts";
+import { displayedGroups } from "#src/editor/shared/displayed-groups.ts";
 import { findingsSlice } from "#src/editor/shared/use-risks.ts";
 import { findingsNodeSlice, showFindingsOf, toggledRiskSlice } from "#src/editor/ui-store/pane-slices.ts";
 import { uiStore, useUi } from "#src/editor/ui-store/ui-store.ts";
@@ -35,11 +36,15 @@ export function OpenRisks() {
   const [search, setSearch] = useState("");
   useEffect(() => {
     const ui = uiStore(session);
-    const [worst] = nodeFilter === null ? [] : openRisksOf(ui.get(findingsSlice), nodeFilter.id);
+    const [worst] =
+      nodeFilter === null ? [] : openRisksOfCard(ui.get(findingsSlice), displayedGroups(session), nodeFilter.id);
     if (worst !== undefined) ui.set(toggledRiskSlice, { key: findingKey(worst), isExpanded: true });
   }, [session, nodeFilter]);
   const all = openRisks(findings);
-  const candidates = nodeFilter === null || filterName === null ? all : openRisksOf(findings, nodeFilter.id);
+  const candidates =
+    nodeFilter === null || filterName === null
+      ? all
+      : openRisksOfCard(findings, displayedGroups(session), nodeFilter.id);
   const isSearchable = candidates.length >= minRisksForSearch;
   const query = isSearchable ? search.trim().toLowerCase() : "";
   const { design } = session.store.getState();

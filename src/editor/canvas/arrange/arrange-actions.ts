@@ -68,6 +68,9 @@ export function arrangeActions(session: Session, onWrap: () => void): readonly A
       disabledReason: (current) =>
         requireAny(current) ??
         ([...current.selectedNodes].every((id) => isContainer(current.design, id)) ? null : "Select a group first.") ??
+        ([...current.selectedNodes].some((id) => current.design.nodes.get(id)?.collapsed)
+          ? "Expand the group first."
+          : null) ??
         ([...current.selectedNodes].some((id) => isLocked(current.design, id)) ? "Unlock the group first." : null),
       run() {
         const { ids } = selection();

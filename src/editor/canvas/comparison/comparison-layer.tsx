@@ -1,4 +1,5 @@
 import { useEffect, useLayoutEffect, useMemo, useRef } from "react";
+import { collapsedViewOf } from "#src/core/design/collapse/collapsed-view.ts";
 import type { Box } from "#src/core/design/geometry/edge-routing.ts";
 import { kindIcons } from "#src/editor/shared/kind-assets.ts";
 import { type CanvasComparison, comparisonFocusSlice, comparisonSlice } from "#src/editor/ui-store/canvas-slices.ts";
@@ -34,12 +35,19 @@ function ComparisonMarkers({ comparison }: { readonly comparison: CanvasComparis
         return type === nodeType && box !== undefined && !isFrame ? [[id, box] as const] : [];
       });
     const notes = boxesOf("annotation").map(([, box]) => box);
-    return layoutRemovedItems(comparison, new Map(boxesOf("component")), notes);
+    return layoutRemovedItems(comparison, new Map([...boxesOf("component"), ...boxesOf("collapsed")]), notes);
   }, [comparison, nodes, boxes]);
   usePublishRemovedBoxes(removed);
   useFitOnce(removed.items.length > 0 && (boxes.size === 0 || removed.isMovedBelow));
   const highlightedIds = useRevealHighlighted(comparison);
+  const { shownAs, members } = useCanvas((state) => state.groups);
+  const earlierShownAs = collapsedViewOf(comparison.earlier).shownAs;
+  const changedCards = new Set([...comparison.markers.keys()].map((id) => shownAs.get(id) ?? earlierShownAs.get(id)));
   const marked = [
+    ...[...members.keys()].flatMap((id) => {
+      const box = changedCards.has(id) && !comparison.markers.has(id) ? boxes.get(id) : undefined;
+      return box === undefined ? [] : [{ id, sign: "changed", text: "Changed inside", box } as const];
+    }),
     ...[...comparison.markers].flatMap(([id, { changeType, text }]) => {
       const box = boxes.get(id);
       return box === undefined || changeType === "gone" ? [] : [{ id, sign: changeType, text, box }];
@@ -67,7 +75,7 @@ function ComparisonMarkers({ comparison }: { readonly comparison: CanvasComparis
           </div>
         ))}
         {highlightedIds.map((id) => {
-          const box = boxes.get(id) ?? removed.items.find((item) => item.id === id)?.box;
+          const box = boxes.get(shownAs.get(id) ?? id) ?? removed.items.find((item) => item.id === id)?.box;
           return box === undefined ? null : <div key={id} className={styles["pointed"]} style={boxStyle(box)} />;
         })}
       </div>

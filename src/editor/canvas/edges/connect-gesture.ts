@@ -4,6 +4,7 @@ import { connectNodes } from "#src/core/design/commands/connect-nodes.ts";
 import { reconnectEdge } from "#src/core/design/commands/reconnect-edge.ts";
 import { nodeSize } from "#src/core/design/quick-layout.ts";
 import type { Session } from "#src/editor/session/session.ts";
+import { withMergedEdges } from "#src/editor/shared/displayed-groups.ts";
 import { newEdge } from "#src/editor/shared/node-creation.ts";
 import type { CanvasTools } from "../canvas-context.ts";
 import type { PendingConnection } from "../canvas-state.ts";
@@ -47,7 +48,9 @@ export function startConnection(
   function finish(pointer: PointerPosition): void {
     stop();
     const over = componentIdAt(toPoint(pointer));
-    if (over !== null) {
+    const members = canvas.getState().groups.members.get(over ?? "");
+    if (members !== undefined) canvas.setState({ picker: { ...start, type: "target", among: members } });
+    else if (over !== null) {
       connect(session, start, over);
       if (start.edge === undefined) deselectOnReturn(tools, start.from);
     } else if (start.edge === undefined) {
@@ -113,7 +116,7 @@ export function connect(session: Session, { from, edge }: Pick<PendingConnection
   const added = newEdge(design, from, to);
   const label = `Connect ${nameOf(design, from)} to ${nameOf(design, to)}`;
   if (!session.runOrNotify(label, connectNodes, { edge: added, kinds: kindDirectory })) return;
-  session.select([], [added.id]);
+  session.select([], withMergedEdges(session, [added.id]));
   notifyIfDrawnOnly(session, added.id);
 }
 

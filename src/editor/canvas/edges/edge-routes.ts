@@ -132,7 +132,7 @@ export function sameGeometry(before: Design, after: Design): boolean {
   for (const [id, node] of after.nodes) {
     const other = before.nodes.get(id);
     if (other === node) continue;
-    if (other?.parent !== node.parent || other?.kind !== node.kind) return false;
+    if (other?.parent !== node.parent || other?.kind !== node.kind || other.collapsed !== node.collapsed) return false;
     if (other?.position?.x !== node.position?.x || other?.position?.y !== node.position?.y) return false;
     if (other?.size?.width !== node.size?.width || other?.size?.height !== node.size?.height) return false;
   }

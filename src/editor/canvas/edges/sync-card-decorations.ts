@@ -1,10 +1,11 @@
 import { catalog } from "#library/catalog.ts";
-import type { CardDecorations } from "#src/core/design/geometry/card-decorations.ts";
+import { type CardDecorations, noDecorations } from "#src/core/design/geometry/card-decorations.ts";
 import { liveStateOfEdgesInto, stateOfEdgesInto } from "#src/core/metrics/appearance/edge-appearance.ts";
 import { machineCount, sheetCount } from "#src/core/metrics/appearance/node-appearance.ts";
 import { bottleneckOf } from "#src/core/metrics/headline-metrics.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
 import type { Session } from "#src/editor/session/session.ts";
+import { displayedGroups, unsavedGroupsSlice } from "#src/editor/shared/displayed-groups.ts";
 import { journeyHighlightSlice } from "#src/editor/shared/journey-highlight.ts";
 import { expandedNodeSlice } from "#src/editor/shared/shard-view.ts";
 import { playbackSlice } from "#src/editor/ui-store/playback.ts";
@@ -55,6 +56,7 @@ export function syncCardDecorations(canvas: CanvasStore, session: Session): () =
     }),
     ui.subscribe(journeyHighlightSlice, update),
     ui.subscribe(expandedNodeSlice, update),
+    ui.subscribe(unsavedGroupsSlice, update),
     ui.subscribe(playbackSlice, (state, before) => {
       if (state.live !== before.live) update();
     }),
@@ -73,6 +75,7 @@ function collectDecorations(session: Session, size: ScreenSize): DecorationsByNo
   const bottleneck = live === null ? report && bottleneckOf(report) : live.bottleneck;
   const expandedId = uiStore(session).get(expandedNodeSlice);
   const decorations = new Map<string, CardDecorations>();
+  const { shownAs, members } = displayedGroups(session);
   for (const node of state.design.nodes.values()) {
     const [metrics, liveNode] = [nodeReport(report, node.id), live?.nodes.get(node.id)];
     const status = liveNode === undefined ? stateOfEdgesInto(metrics) : liveStateOfEdgesInto(liveNode);
@@ -82,7 +85,12 @@ function collectDecorations(session: Session, size: ScreenSize): DecorationsByNo
         ? 0
         : sheetCount(machineCount(node, kind, metrics?.instances));
     const [hasStep, hasTag] = [steps?.has(node.id) === true, node.id === bottleneck || status !== "normal"];
-    if (sheets > 0 || hasStep || hasTag) decorations.set(node.id, intern(sheets, hasStep, hasTag, size));
+    const card = shownAs.get(node.id);
+    if (card !== undefined) {
+      const others = decorations.get(card) ?? noDecorations;
+      const stack = sheetCount(members.get(card)?.length ?? 0);
+      decorations.set(card, intern(stack, hasStep || others.hasStep, hasTag || others.hasTag, size));
+    } else if (sheets > 0 || hasStep || hasTag) decorations.set(node.id, intern(sheets, hasStep, hasTag, size));
   }
   return decorations;
 }

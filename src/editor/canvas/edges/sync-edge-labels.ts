@@ -10,11 +10,12 @@ import { edgeTextOf } from "#src/core/metrics/appearance/edge-text.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
 import type { Session } from "#src/editor/session/session.ts";
+import { displayedGroups } from "#src/editor/shared/displayed-groups.ts";
 import { journeyHighlightSlice, writesOver } from "#src/editor/shared/journey-highlight.ts";
 import { presentationSlice } from "#src/editor/ui-store/canvas-slices.ts";
 import { playbackSlice } from "#src/editor/ui-store/playback.ts";
 import { uiStore } from "#src/editor/ui-store/ui-store.ts";
-import { type CanvasStore, isContainerKind } from "../canvas-store.ts";
+import { type CanvasStore, isCard } from "../canvas-store.ts";
 import { edgeReport } from "../nodes/report-by-id.ts";
 import { computeTitleBoxes } from "../text/sync-container-titles.ts";
 import { findRouteTranslation, type Routes } from "./edge-routes.ts";
@@ -44,7 +45,7 @@ export function syncEdgeLabels(canvas: CanvasStore, session: Session): () => voi
     boxes: ReadonlyMap<string, Box>,
     extraObstacles: readonly Box[] = [],
   ) => {
-    const obstacles = [...obstaclesOf(session.store.getState().design, boxes), ...extraObstacles];
+    const obstacles = [...obstaclesOf(canvas.getState().groups.design, boxes), ...extraObstacles];
     const positions = placeLabels(points, labelShapesById, obstacles, scale === 1 ? "cover" : "leave-out");
     const hidden = [...labelShapesById].filter(([id, [shape]]) => shape?.chip !== undefined && !positions.has(id));
     if (hidden.length === 0) return positions;
@@ -114,6 +115,7 @@ export function syncEdgeLabels(canvas: CanvasStore, session: Session): () => voi
   });
   const stopDecorations = uiStore(session).subscribe(cardDecorationsSlice, update);
   const stopCanvas = canvas.subscribe((current, before) => {
+    if (current.groups.merged !== before.groups.merged && refreshLabelTexts()) update();
     if (current.unitsPerPixel !== before.unitsPerPixel) {
       resize(current.unitsPerPixel);
       update();
@@ -170,7 +172,15 @@ function collectLabelTexts(session: Session): ReadonlyMap<string, string> {
   const { live } = uiStore(session).get(playbackSlice);
   const highlight = uiStore(session).get(journeyHighlightSlice);
   const labelTexts = new Map<string, string>();
-  for (const edge of design.edges.values()) {
+  const groups = displayedGroups(session);
+  for (const edge of groups.design.edges.values()) {
+    const mergedCount = groups.merged.get(edge.id)?.length ?? 0;
+    const hasRate = hasMetrics && edge.drawnOnly !== true;
+    if (mergedCount > (hasRate ? 0 : 1)) {
+      // These only reserve the space for one line.
+      labelTexts.set(edge.id, hasRate ? "\n0,000_req_s" : "\n0_connections");
+      continue;
+    }
     const metrics = edgeReport(report, edge.id);
     const [hitRatio, isCut] = [disturbedHitRatio(metrics, live), live?.cutEdges.has(edge.id) === true];
     const hasWrites = writesOver(highlight, edge.id);
@@ -183,16 +193,16 @@ function collectLabelTexts(session: Session): ReadonlyMap<string, string> {
 /** Returns the boxes that labels must avoid. Containers and frames are excluded, because labels fit inside them. */
 function obstaclesOf({ nodes, annotations }: Design, boxes: ReadonlyMap<string, Box>): readonly Box[] {
   return [...boxes].flatMap(([id, box]) => {
-    const kind = nodes.get(id)?.kind;
+    const node = nodes.get(id);
     const type = annotations.get(id)?.type;
-    return (kind !== undefined && !isContainerKind(kind)) || type === "note" || type === "text" ? [box] : [];
+    return (node !== undefined && isCard(node)) || type === "note" || type === "text" ? [box] : [];
   });
 }
 
 /** Returns the boxes of container titles, and of the cards' stacks and tags. */
 function titleAndDecorationBoxes(canvas: CanvasStore, session: Session): readonly Box[] {
   const { boxes } = canvas.getState();
-  const obstacles = [...computeTitleBoxes(canvas, session.store.getState().design).values()].map(withBadge);
+  const obstacles = [...computeTitleBoxes(canvas).values()].map(withBadge);
   for (const [id, decorations] of uiStore(session).get(cardDecorationsSlice)) {
     const box = boxes.get(id);
     if (box !== undefined) obstacles.push(...decorationBoxes(box, decorations));

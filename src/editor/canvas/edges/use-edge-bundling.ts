@@ -1,5 +1,6 @@
 import { useMemo } from "react";
 import type { Position } from "#src/core/design/document.ts";
+import { withMergedEdges } from "#src/editor/shared/displayed-groups.ts";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
 import { type CanvasTools, useCanvas } from "../canvas-context.ts";
 import type { CanvasState } from "../canvas-state.ts";
@@ -46,6 +47,9 @@ export function selectBundledEdges({ canvas, session }: CanvasTools): void {
   const touched = state.edges.filter(({ source, target }) => selectedNodes.has(source) || selectedNodes.has(target));
   session.select(
     selectedNodes,
-    touched.map(({ id }) => id),
+    withMergedEdges(
+      session,
+      touched.map(({ id }) => id),
+    ),
   );
 }

@@ -23,7 +23,9 @@ export function createArrowTool(tools: CanvasTools, line: SVGPathElement, tool: 
   /** Returns the nodes that the drag would connect, or null if it would create an annotation. */
   function findConnectedNodes(): { readonly source: string; readonly target: string } | null {
     const [source, target] = tool === "line" ? [null, null] : [componentIdAt(from), componentIdAt(to)];
-    return source === null || target === null || source === target ? null : { source, target };
+    if (source === null || target === null || source === target) return null;
+    const { members } = canvas.getState().groups;
+    return members.has(source) || members.has(target) ? null : { source, target };
   }
 
   function updatePreview(): void {

@@ -2,6 +2,7 @@ import { removeItems } from "#src/core/design/commands/remove-items.ts";
 import type { Design, Position } from "#src/core/design/document.ts";
 import { undeletableItems } from "#src/core/design/locked-items.ts";
 import { describeItems } from "#src/editor/session/describe-items.ts";
+import { withMergedEdges } from "#src/editor/shared/displayed-groups.ts";
 import type { CanvasTools } from "../canvas-context.ts";
 import type { GestureHandler } from "./pointer-gesture.ts";
 
@@ -71,7 +72,7 @@ export function createEraserTool({ session }: CanvasTools): GestureHandler {
     end(isCommitted) {
       if (clickedNode !== null) touched.set(clickedNode.id, clickedNode.element);
       clickedNode = null;
-      const ids = [...touched.keys()];
+      const ids = withMergedEdges(session, [...touched.keys()]);
       for (const element of touched.values()) element.removeAttribute(erasedAttribute);
       touched.clear();
       if (!isCommitted || ids.length === 0) return;

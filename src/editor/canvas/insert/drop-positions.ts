@@ -3,7 +3,7 @@ import type { Position } from "#src/core/design/document.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
 import type { InsertionPoint } from "#src/editor/session/session.ts";
 import type { CanvasTools } from "../canvas-context.ts";
-import { isContainerKind } from "../canvas-store.ts";
+import { isCard, isContainerKind } from "../canvas-store.ts";
 import { containerAt } from "../containers.ts";
 import { findFreePositionNextTo } from "../keyboard/directional-navigation.ts";
 import { toStored } from "../shards/canvas-stretch.ts";
@@ -83,9 +83,10 @@ export function moveBelowText({ canvas, session }: CanvasTools, center: Position
 /** Returns the boxes that a new item must not cover. Containers and frames don't count. */
 export function getObstacleBoxes({ canvas, session }: CanvasTools): readonly Box[] {
   const { design } = session.store.getState();
-  return [...canvas.getState().boxes].flatMap(([id, box]) =>
-    isContainerKind(design.nodes.get(id)?.kind ?? "") || design.annotations.get(id)?.type === "frame" ? [] : [box],
-  );
+  return [...canvas.getState().boxes].flatMap(([id, box]) => {
+    const node = design.nodes.get(id);
+    return (node === undefined ? design.annotations.get(id)?.type !== "frame" : isCard(node)) ? [box] : [];
+  });
 }
 
 /**

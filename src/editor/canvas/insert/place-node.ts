@@ -2,6 +2,7 @@ import { kindDirectory } from "#library/catalog.ts";
 import type { ComponentChoice } from "#src/core/component-api/component-search.ts";
 import { annotationLabels } from "#src/core/design/annotations.ts";
 import { addAnnotation } from "#src/core/design/commands/add-annotation.ts";
+import { belowMembers } from "#src/core/design/commands/reparent-item.ts";
 import { addNodeAndAdopt } from "#src/core/design/commands/update-containment.ts";
 import type { Annotation, Color, DesignNode, Position } from "#src/core/design/document.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
@@ -11,6 +12,7 @@ import { addConnectedNode, createNode, initialNodeSize } from "#src/editor/share
 import { gridStep } from "../alignment.ts";
 import type { CanvasTools } from "../canvas-context.ts";
 import { nameOf } from "../canvas-store.ts";
+import { collapsedGroupAt } from "../containers.ts";
 import { focusItem } from "../focus.ts";
 import { type Direction, findFreePositionNextTo } from "../keyboard/directional-navigation.ts";
 import { boundsOfItems, revealWithDiagram } from "../reveal-items.ts";
@@ -22,7 +24,13 @@ import { dropLocationAt, findFreeCenter, findSpaceForText, getObstacleBoxes } fr
 export function placeNode(tools: CanvasTools, nodeSpec: ComponentChoice, center: Position): void {
   const size = initialNodeSize(nodeSpec);
   const topLeft = { x: center.x - size.width / 2, y: center.y - size.height / 2 };
-  const node = createNodeAt(tools, nodeSpec, { ...snapToGrid(topLeft), ...size });
+  const { design } = tools.session.store.getState();
+  const { groups, boxes } = tools.canvas.getState();
+  const card = collapsedGroupAt(groups, boxes, center);
+  const node =
+    card === null
+      ? createNodeAt(tools, nodeSpec, { ...snapToGrid(topLeft), ...size })
+      : createNode(design, nodeSpec, belowMembers(design, card), card);
   addAndRename(tools, `Add ${node.name ?? node.id}`, node);
 }
 

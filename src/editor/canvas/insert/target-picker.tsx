@@ -9,6 +9,7 @@ import { useSession } from "#src/editor/ui-store/use-session.ts";
 import { CommandPalette, type PaletteCommand } from "#src/editor/widgets/command-palette.tsx";
 import { rankCommands } from "#src/editor/widgets/rank-commands.ts";
 import { useCanvas, useCanvasTools } from "../canvas-context.ts";
+import type { TargetRequest } from "../canvas-state.ts";
 import { isContainerKind, nameOf } from "../canvas-store.ts";
 import { outermost } from "../containers.ts";
 import { connect } from "../edges/connect-gesture.ts";
@@ -28,7 +29,7 @@ export function TargetPicker() {
   };
   const { placeholder, heading, commands } =
     choosing.type === "target"
-      ? connectionOptions(session, design, choosing.from)
+      ? connectionOptions(session, design, choosing)
       : containerOptions(session, design, selectedNodes);
   const closingCommands = commands.map((command) => ({
     ...command,
@@ -53,14 +54,15 @@ interface PickerOptions {
   readonly commands: readonly PaletteCommand[];
 }
 
-function connectionOptions(session: Session, design: Design, from: string): PickerOptions {
+function connectionOptions(session: Session, design: Design, request: TargetRequest): PickerOptions {
+  const { from, edge, among = design.nodes.values() } = request;
   const name = nameOf(design, from);
   return {
     placeholder: `Connect ${name} to`,
-    heading: `${name} calls`,
-    commands: [...design.nodes.values()]
+    heading: edge?.end === "source" ? `${name} is called by` : `${name} calls`,
+    commands: [...among]
       .filter((node) => node.id !== from && !isContainerKind(node.kind))
-      .map((node) => ({ ...commandFor(node), onRun: () => connect(session, { from }, node.id) })),
+      .map((node) => ({ ...commandFor(node), onRun: () => connect(session, request, node.id) })),
   };
 }
 

@@ -1,5 +1,5 @@
 import { useShallow } from "zustand/react/shallow";
-import { describeStep, formatStepLatency } from "#src/core/metrics/journey-steps.ts";
+import { describeStep, formatStepLatency, type JourneyStep } from "#src/core/metrics/journey-steps.ts";
 import { type JourneyHighlight, journeyHighlightSlice } from "#src/editor/shared/journey-highlight.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useCanvas } from "../canvas-context.ts";
@@ -13,8 +13,7 @@ interface BadgeText {
   readonly isHidden: boolean;
 }
 
-function badgeTextOf(highlight: JourneyHighlight | null, id: string): BadgeText | null {
-  const step = highlight?.path?.stepByNode.get(id);
+export function badgeTextOf(step: JourneyStep | undefined): BadgeText | null {
   if (step === undefined) return null;
   const { label, hiddenMs } = step;
   return { label, latency: formatStepLatency(step), description: describeStep(step), isHidden: hiddenMs !== null };
@@ -24,12 +23,12 @@ function badgeTextOf(highlight: JourneyHighlight | null, id: string): BadgeText 
 export function StepBadge({ id }: { readonly id: string }) {
   const text = useUi(
     journeyHighlightSlice,
-    useShallow((highlight: JourneyHighlight | null) => badgeTextOf(highlight, id)),
+    useShallow((highlight: JourneyHighlight | null) => badgeTextOf(highlight?.path?.stepByNode.get(id))),
   );
   return text === null ? null : <Badge {...text} />;
 }
 
-function Badge({ label, latency, description, isHidden }: BadgeText) {
+export function Badge({ label, latency, description, isHidden }: BadgeText) {
   const size = useCanvas((state) => state.size);
   const hasLatency = latency !== "" && size !== "least" && size !== "far";
   return (

@@ -2,7 +2,7 @@ import { moveNodes } from "#src/core/design/commands/move-nodes.ts";
 import type { Position } from "#src/core/design/document.ts";
 import { gridStep } from "../alignment.ts";
 import type { CanvasTools } from "../canvas-context.ts";
-import { isContainerKind, nameOf } from "../canvas-store.ts";
+import { isCard, isContainerKind, nameOf } from "../canvas-store.ts";
 import { outermost } from "../containers.ts";
 import { storedPositionAfterMove } from "../edges/arrow-nodes.ts";
 import { focusItem } from "../focus.ts";
@@ -33,12 +33,12 @@ export function handleArrowKey(
 }
 
 function selectNeighbor({ canvas, session, view }: CanvasTools, from: string, direction: Direction): void {
-  const { design } = session.store.getState();
-  const { boxes } = canvas.getState();
+  const { boxes, groups } = canvas.getState();
+  const { design } = groups;
   const candidates = new Map(
     [...boxes].filter(([id]) => {
       const node = design.nodes.get(id);
-      return id === from || (node !== undefined && !isContainerKind(node.kind));
+      return id === from || (node !== undefined && isCard(node));
     }),
   );
   const next = findNeighborInDirection(design, candidates, from, direction);

@@ -1,4 +1,5 @@
 import { useMemo } from "react";
+import { openRisksOfCard } from "#src/core/findings/open-risks.ts";
 import { type Action, alwaysEnabled } from "#src/editor/session/actions.ts";
 import type { SessionState } from "#src/editor/session/session.ts";
 import { isCallable, pendingComponent, selectedCaller } from "#src/editor/shared/node-creation.ts";
@@ -7,10 +8,10 @@ import { showFindingsOf } from "#src/editor/ui-store/pane-slices.ts";
 import { useRegisteredActions } from "#src/editor/ui-store/use-session.ts";
 import type { CanvasTools } from "../canvas-context.ts";
 import { focusItem } from "../focus.ts";
+import { groupActions } from "../groups/group-actions.ts";
 import { copyToClipboard, cutToClipboard, pasteFromClipboard, pasteTextFromClipboard } from "../insert/clipboard.ts";
 import { placeConnectedNode, placeNodeInView } from "../insert/place-node.ts";
 import { chooseNextDirection } from "../insert/placement-area.ts";
-import { hasFindings } from "../nodes/report-by-id.ts";
 import { allItemIds, boundsOfItems, fitToItems } from "../reveal-items.ts";
 import { startEditing } from "../text/start-editing.ts";
 import { grid, snapping, wheelZooms } from "./canvas-preferences.ts";
@@ -181,7 +182,8 @@ function canvasActions(tools: CanvasTools): readonly Action[] {
         const [only, ...others] = current.selectedNodes;
         if (only === undefined || others.length > 0 || !current.design.nodes.has(only))
           return "Select one component first.";
-        return hasFindings(current.report, only) ? null : "This component has no risks.";
+        const risks = openRisksOfCard(current.report?.risks, canvas.getState().groups, only);
+        return risks.length > 0 ? null : "This component has no risks.";
       },
       run: () => showFindingsOf(session, firstSelectedNode()),
     },
@@ -224,6 +226,7 @@ function canvasActions(tools: CanvasTools): readonly Action[] {
     },
     ...focusedCanvasActions(tools),
     ...toolActions(tools),
+    ...groupActions(session),
     {
       id: "place-armed",
       name: "Add chosen component at center",

@@ -1,4 +1,5 @@
 import { useLayoutEffect } from "react";
+import { withMergedEdges } from "#src/editor/shared/displayed-groups.ts";
 import { pendingComponent } from "#src/editor/shared/node-creation.ts";
 import { isComposing } from "#src/editor/widgets/is-composing.ts";
 import type { CanvasTools } from "../canvas-context.ts";
@@ -124,7 +125,7 @@ function handleEnter(tools: CanvasTools, event: KeyboardEvent): boolean {
     const add = event.shiftKey;
     session.select(
       [...(add ? selectedNodes : []), ...(isNode ? [focused] : [])],
-      [...(add ? selectedEdges : []), ...(isNode ? [] : [focused])],
+      [...(add ? selectedEdges : []), ...(isNode ? [] : withMergedEdges(session, [focused]))],
     );
     return true;
   }

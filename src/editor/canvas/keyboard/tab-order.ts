@@ -44,7 +44,7 @@ export function revealAndFocusItem(tools: CanvasTools, id: string): void {
 export function useTabOrder(tools: CanvasTools, frame: HTMLElement | null): void {
   useLayoutEffect(() => {
     if (frame === null) return;
-    const order = () => readingOrder(tools.session.store.getState().design, tools.canvas.getState().boxes);
+    const order = () => readingOrder(tools.canvas.getState().groups.design, tools.canvas.getState().boxes);
     /** Direction of the current Tab keystroke: 1 for forward and -1 for backward. */
     let step = 0;
 

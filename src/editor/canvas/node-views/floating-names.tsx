@@ -7,7 +7,7 @@ import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
 import { useCanvas, useCanvasTools } from "../canvas-context.ts";
-import { isContainerKind, nameOf } from "../canvas-store.ts";
+import { isCard, isContainerKind, nameOf } from "../canvas-store.ts";
 import { hasFindings } from "../nodes/report-by-id.ts";
 import { CanvasPortal } from "../portals.tsx";
 import { useUnitsPerPixel } from "../react-flow-viewport.ts";
@@ -39,7 +39,7 @@ function FullNameIfTruncated() {
   const name = useSession((state) => {
     const [id, ...others] = state.selectedNodes;
     const node = state.design.nodes.get(id ?? "");
-    if (node?.name === undefined || others.length > 0 || size === "far" || isContainerKind(node.kind)) return null;
+    if (node?.name === undefined || others.length > 0 || size === "far" || !isCard(node)) return null;
     const options = { level: size, isSketch: !shouldShowMetrics(state), hasRisk: hasFindings(state.report, node.id) };
     return layoutName(node.name, options).isTruncated ? node.name : null;
   });
@@ -65,7 +65,7 @@ function SelectedNodeName({ name }: { readonly name: string }) {
 }
 
 function ZoomedOutNames() {
-  const design = useSession((state) => state.design);
+  const design = useCanvas((state) => state.groups.design);
   const report = useSession((state) => (shouldShowMetrics(state) ? state.report : null));
   const selected = useSession((state) => state.selectedNodes);
   const hovered = useSettledHover();
@@ -132,8 +132,13 @@ function useSettledHover(): string | null {
 }
 
 function createLabelRequest(design: Design, id: string, isRequired: boolean): NameLabelRequest {
-  const isContainer = isContainerKind(design.nodes.get(id)?.kind ?? "");
-  return { id, name: nameOf(design, id), anchor: isContainer ? "container" : "card", isRequired };
+  const node = design.nodes.get(id);
+  return {
+    id,
+    name: nameOf(design, id),
+    anchor: node === undefined || isCard(node) ? "card" : "container",
+    isRequired,
+  };
 }
 
 /** Lists containers outermost first, because outer names are more useful if not all labels fit. */

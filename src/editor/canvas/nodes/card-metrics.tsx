@@ -39,7 +39,7 @@ export function CardMetrics({ card, level, hasRisk }: CardMetricsProps): ReactEl
   );
 }
 
-function renderMetric(metric: CardMetric | null): ReactElement | null {
+export function renderMetric(metric: CardMetric | null): ReactElement | null {
   if (metric === null) return null;
   const { prefix = "", value, label, state = "ok" } = metric;
   return (
@@ -51,7 +51,7 @@ function renderMetric(metric: CardMetric | null): ReactElement | null {
   );
 }
 
-function renderBar({ fill, state }: Bar): ReactElement {
+export function renderBar({ fill, state }: Bar): ReactElement {
   return (
     <span className={styles["track"]}>
       {fill === 0 ? null : (

@@ -12,6 +12,8 @@ import { classNames } from "#src/editor/widgets/class-names.ts";
 import { gridStep } from "../alignment.ts";
 import { useCanvas, useCanvasTools } from "../canvas-context.ts";
 import { EdgeAnchor } from "../edges/edge-anchor.tsx";
+import { requestToggle } from "../groups/group-actions.ts";
+import { ToggleButton } from "../groups/toggle-button.tsx";
 import { type DesignFlowNode, descriptionId } from "../react-flow-nodes.ts";
 import { NameEditor } from "../text/name-editor.tsx";
 import { describeContainerForScreenReader } from "../text/screen-reader-text.ts";
@@ -68,6 +70,9 @@ export const ContainerNode = memo(function ContainerNode({ data, selected, width
           )}
           {severity === null ? null : <RiskIcon id={id} severity={severity} />}
         </div>
+        {isFar || descendantCount === 0 || (hasNoTitle && !selected) ? null : (
+          <ToggleButton id={id} isCollapsed={false} onToggle={() => requestToggle(session, [id], true)} />
+        )}
       </div>
       {selected && !isFar && !isReadOnly ? (
         <NodeResizer

@@ -36,7 +36,9 @@ export function slidesOf(design: Design, boxes: ReadonlyMap<string, Box>): reado
       }));
   }
   const overview: Slide = { name: design.name, fitIds: [...boxes.keys()], shown: null };
-  const journeys = [...design.journeys.values()].filter(({ source }) => boxes.has(source));
+  const journeys = [...design.journeys.values()].filter(({ source }) =>
+    [source, ...ancestorsOf(design, source)].some((id) => boxes.has(id)),
+  );
   if (journeys.length < 2) return [overview];
   return [
     overview,

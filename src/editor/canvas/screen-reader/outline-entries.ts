@@ -1,5 +1,6 @@
 import { catalog } from "#library/catalog.ts";
 import { annotationLabels, attachedItemId } from "#src/core/design/annotations.ts";
+import { collapsedViewOf } from "#src/core/design/collapse/collapsed-view.ts";
 import type { Annotation, Design, DesignNode } from "#src/core/design/document.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
 import { sketchAppearance } from "#src/core/metrics/appearance/card-appearance.ts";
@@ -21,16 +22,20 @@ export interface OutlineEntry {
  * Describes all items in reading order, including offscreen ones. Omits metrics so that the list is stable while they
  * change.
  */
-export function listOutlineEntries(design: Design, boxes: ReadonlyMap<string, Box>): readonly OutlineEntry[] {
+export function listOutlineEntries(whole: Design, boxes: ReadonlyMap<string, Box>): readonly OutlineEntry[] {
+  const { design, merged } = collapsedViewOf(whole);
   const childCounts = new Map<string, number>();
-  for (const { parent } of design.nodes.values()) {
+  for (const { parent } of whole.nodes.values()) {
     if (parent !== undefined) childCounts.set(parent, (childCounts.get(parent) ?? 0) + 1);
   }
   return readingOrder(design, boxes).flatMap((id): readonly OutlineEntry[] => {
     const [node, edge, item] = [design.nodes.get(id), design.edges.get(id), design.annotations.get(id)];
     if (node !== undefined) return [{ id, description: describeNode(design, node, childCounts.get(id) ?? 0) }];
-    if (edge !== undefined)
-      return [{ id, description: describeEdgeForScreenReader(design, edge, edge.name ?? "", null) }];
+    if (edge !== undefined) {
+      const count = merged.get(id)?.length ?? 1;
+      const label = count > 1 ? `${count} connections` : (edge.name ?? "");
+      return [{ id, description: describeEdgeForScreenReader(design, edge, label, null) }];
+    }
     return item === undefined ? [] : [{ id, description: describeAnnotation(design, item) }];
   });
 }

@@ -1,5 +1,6 @@
 import { memo, useCallback, useEffect, useMemo, useState } from "react";
 import type { Design } from "#src/core/design/document.ts";
+import { displayedDesign, withMergedEdges } from "#src/editor/shared/displayed-groups.ts";
 import hiddenStyles from "#src/editor/widgets/visually-hidden.module.css";
 import { useCanvasTools } from "../canvas-context.ts";
 import { revealAndFocusItem } from "../keyboard/tab-order.ts";
@@ -21,10 +22,10 @@ export function ScreenReaderOutline() {
   const [design, setDesign] = useState<Design | null>(null);
   const [isRequested, setIsRequested] = useState(false);
   useEffect(() => {
-    const refresh = () => setDesign(session.store.getState().design);
+    const refresh = () => setDesign(displayedDesign(session));
     let timer = setTimeout(refresh, debounceMs);
-    const stop = session.store.subscribe((state, before) => {
-      if (state.design === before.design) return;
+    const stop = canvas.subscribe((state, before) => {
+      if (state.groups === before.groups) return;
       clearTimeout(timer);
       timer = setTimeout(refresh, debounceMs);
     });
@@ -32,7 +33,7 @@ export function ScreenReaderOutline() {
       clearTimeout(timer);
       stop();
     };
-  }, [session]);
+  }, [session, canvas]);
   const count = design === null ? 0 : design.nodes.size + design.edges.size + design.annotations.size;
   const isListed = count <= maxAutoListed || isRequested;
   const entries = useMemo(
@@ -42,7 +43,7 @@ export function ScreenReaderOutline() {
   const show = useCallback(
     (id: string) => {
       const isEdge = session.store.getState().design.edges.has(id);
-      session.select(isEdge ? [] : [id], isEdge ? [id] : []);
+      session.select(isEdge ? [] : [id], isEdge ? withMergedEdges(session, [id]) : []);
       revealAndFocusItem(tools, id);
     },
     [session, tools],

@@ -40,6 +40,8 @@ function expandAction(session: Session): Action {
     name: "Expand or collapse shards",
     group: "view",
     shortcuts: ["Shift+E"],
+    // A selected group takes the shortcut, even while a database is expanded.
+    isLowPriority: true,
     keywords: ["shard", "hot shard", "replicas", "partitions", "database", "split"],
     disabledReason: (state) => (targetOf(state) === null ? "Select a database that has shards or replicas." : null),
     run() {

@@ -51,7 +51,7 @@ export function describeContainerForScreenReader(
   severity: Severity | null,
 ): string {
   const kind = catalog.get(node.kind)?.title ?? node.kind;
-  const summary = `${kind.toLowerCase()} with ${childCount === 1 ? "1 component" : `${childCount} components`}`;
+  const summary = `${node.collapsed === true ? "collapsed " : ""}${kind.toLowerCase()} with ${childCount === 1 ? "1 component" : `${childCount} components`}`;
   return [node.name ?? kind, summary, ...riskPhrases(severity)].join(", ");
 }
 

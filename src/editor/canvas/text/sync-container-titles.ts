@@ -1,22 +1,20 @@
 import { catalog } from "#library/catalog.ts";
-import type { Design } from "#src/core/design/document.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
 import { titleBox, titleInset, titleSizes } from "#src/core/design/geometry/container-title.ts";
 import { isGroup } from "#src/core/metrics/appearance/is-group.ts";
-import type { Session } from "#src/editor/session/session.ts";
-import { type CanvasStore, isContainerKind } from "../canvas-store.ts";
+import { type CanvasStore, isCard } from "../canvas-store.ts";
 
 const settleMs = 200;
 
 /** Returns the boxes of container titles at the current zoom, shifted to avoid crossing edges. */
-export function computeTitleBoxes(canvas: CanvasStore, { nodes }: Design): ReadonlyMap<string, Box> {
-  const { routes, boxes, size } = canvas.getState();
+export function computeTitleBoxes(canvas: CanvasStore): ReadonlyMap<string, Box> {
+  const { routes, boxes, size, groups } = canvas.getState();
   const polylines = [...routes.values()].map(({ points }) => points);
   const fontSize = titleSizes[size === "far" ? "least" : size];
   const titles = new Map<string, Box>();
-  for (const node of nodes.values()) {
+  for (const node of groups.design.nodes.values()) {
     const box = boxes.get(node.id);
-    if (box === undefined || !isContainerKind(node.kind) || isGroup(node)) continue;
+    if (box === undefined || isCard(node) || isGroup(node)) continue;
     titles.set(node.id, titleBox(box, node.name ?? catalog.get(node.kind)?.title ?? node.id, fontSize, polylines));
   }
   return titles;
@@ -25,12 +23,12 @@ export function computeTitleBoxes(canvas: CanvasStore, { nodes }: Design): Reado
 /**
  * Keeps container titles clear of crossing edges, updating after nodes stop moving. Returns an unsubscribe function.
  */
-export function syncContainerTitles(canvas: CanvasStore, session: Session): () => void {
+export function syncContainerTitles(canvas: CanvasStore): () => void {
   let settleTimer: ReturnType<typeof setTimeout> | undefined;
   const updateShifts = () => {
     const { boxes } = canvas.getState();
     const shifts = new Map<string, number>();
-    for (const [id, { x }] of computeTitleBoxes(canvas, session.store.getState().design)) {
+    for (const [id, { x }] of computeTitleBoxes(canvas)) {
       const shift = x - titleInset.x - (boxes.get(id)?.x ?? x);
       if (shift > 0) shifts.set(id, shift);
     }

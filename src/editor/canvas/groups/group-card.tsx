@@ -1,0 +1,172 @@
+import { type JSX, memo, useMemo } from "react";
+import { useShallow } from "zustand/react/shallow";
+import type { DesignNode } from "#src/core/design/document.ts";
+import { openRisksOfCard } from "#src/core/findings/open-risks.ts";
+import { formatCardMetric, tagOf } from "#src/core/metrics/appearance/card-appearance.ts";
+import { type GroupAppearance, groupStep } from "#src/core/metrics/appearance/group-appearance.ts";
+import { sheetCount } from "#src/core/metrics/appearance/node-appearance.ts";
+import { farTileSize } from "#src/core/metrics/appearance/tile-shapes.ts";
+import type { Severity } from "#src/core/results/finding.ts";
+import { formatCount } from "#src/core/util/format.ts";
+import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
+import { ComponentTile } from "#src/editor/shared/component-tile.tsx";
+import { type JourneyHighlight, journeyHighlightSlice } from "#src/editor/shared/journey-highlight.ts";
+import { findingsSlice } from "#src/editor/shared/use-risks.ts";
+import {
+  blastRadiusSlice,
+  comparisonSlice,
+  outlinesSlice,
+  presentationSlice,
+} from "#src/editor/ui-store/canvas-slices.ts";
+import { useUi } from "#src/editor/ui-store/ui-store.ts";
+import { useSession } from "#src/editor/ui-store/use-session.ts";
+import { classNames } from "#src/editor/widgets/class-names.ts";
+import { useCanvas, useCanvasTools } from "../canvas-context.ts";
+import { Badge, badgeTextOf } from "../journey/step-badge.tsx";
+import cardStyles from "../nodes/card.module.css";
+import { CardHeader } from "../nodes/card-header.tsx";
+import metricStyles from "../nodes/card-metrics.module.css";
+import { renderBar, renderMetric } from "../nodes/card-metrics.tsx";
+import { CardTagLabel } from "../nodes/card-tag.tsx";
+import { descriptionId } from "../react-flow-nodes.ts";
+import styles from "./group-card.module.css";
+import { ToggleButton } from "./toggle-button.tsx";
+import { toggleGroups } from "./toggle-groups.ts";
+import { useGroupAppearance } from "./use-group-appearance.ts";
+
+interface GroupCardProps {
+  readonly record: DesignNode;
+  readonly selected: boolean;
+}
+
+/** The card of a collapsed group. It takes on every highlight and state of the components that it hides. */
+export const GroupCard = memo(function GroupCard({ record, selected }: GroupCardProps): JSX.Element {
+  const { id } = record;
+  const { session } = useCanvasTools();
+  const groups = useCanvas((state) => state.groups);
+  const ids = useMemo(() => [id, ...(groups.members.get(id) ?? []).map((node) => node.id)], [groups, id]);
+  const appearance = useGroupAppearance(record);
+  const hasMetrics = useSession(shouldShowMetrics);
+  const worstSeverity = useUi(findingsSlice, (findings) => openRisksOfCard(findings, groups, id)[0]?.severity ?? null);
+  const severity = hasMetrics ? worstSeverity : null;
+  const isOutlined = useUi(outlinesSlice, (lists) => lists.at(-1)?.some((other) => ids.includes(other)) ?? false);
+  const isUnaffected = useUi(blastRadiusSlice, (blast) => blast !== null && !ids.some((one) => blast.nodes.has(one)));
+  const isUnchanged = useUi(comparisonSlice, (diff) => diff !== null && !ids.some((one) => diff.markers.has(one)));
+  const isOffSlide = useUi(presentationSlice, (slide) => slide?.visibleIds?.has(id) === false);
+  const isOnPath = useUi(journeyHighlightSlice, (highlight) =>
+    highlight?.path ? ids.some((one) => highlight.path?.nodeIds.has(one)) : null,
+  );
+  const step = useUi(
+    journeyHighlightSlice,
+    useShallow((highlight: JourneyHighlight | null) => badgeTextOf(groupStep(highlight?.path, ids))),
+  );
+  const isTarget = useCanvas(({ connection, dropTarget }) => connection?.hoveredNodeId === id || dropTarget === id);
+  const isRenaming = useCanvas(({ renaming }) => renaming === id);
+  const size = useCanvas((state) => (state.size === "far" && isRenaming ? "least" : state.size));
+  const { card } = appearance;
+  const tag = tagOf(card);
+  return (
+    <div
+      className={classNames(
+        cardStyles["card"],
+        cardStyles[size],
+        cardStyles[card.state],
+        styles["card"],
+        isOnPath !== null && cardStyles[isOnPath ? "onPath" : "offPath"],
+        selected && cardStyles["selected"],
+        (isTarget || isOutlined) && cardStyles["target"],
+        (isUnaffected || isUnchanged || isOffSlide) && cardStyles["dimmed"],
+      )}
+      data-category={card.category}
+      data-sheets={size === "far" || card.state === "down" ? 0 : sheetCount(card.machineCount)}
+      data-level={size}
+    >
+      <span id={descriptionId(id)} hidden>
+        {describeGroup(appearance, severity)}
+      </span>
+      {size === "far" ? (
+        <ComponentTile kind={record.kind} size={farTileSize} className={cardStyles["farTile"]} />
+      ) : (
+        <div className={cardStyles["face"]}>
+          <CardHeader
+            node={record.name === undefined ? { ...record, name: card.name } : record}
+            caption={card.caption}
+            machineCount={size === "whole" ? 1 : card.machineCount}
+            level={size}
+            isSketch={false}
+            hasNote={false}
+            severity={severity}
+            isRenaming={isRenaming}
+          />
+          <GroupBody appearance={appearance} isWhole={size === "whole"} hasRisk={severity !== null} />
+          <ToggleButton
+            id={id}
+            isCollapsed
+            className={styles["toggle"]}
+            onToggle={() => toggleGroups(session, [id], false)}
+          />
+        </div>
+      )}
+      {size === "far" || step === null ? null : <Badge {...step} />}
+      {tag === null || (size === "far" && tag !== "Bottleneck") ? null : (
+        <CardTagLabel tag={tag} isNear={card.state === "near"} isIconOnly={size === "far"} />
+      )}
+    </div>
+  );
+});
+
+interface GroupBodyProps {
+  readonly appearance: GroupAppearance;
+  readonly isWhole: boolean;
+  readonly hasRisk: boolean;
+}
+
+function GroupBody({ appearance, isWhole, hasRisk }: GroupBodyProps): JSX.Element {
+  const { card, contents, inventory, worstName } = appearance;
+  const { throughput, status, bar } = card;
+  const hasMetrics = throughput !== null || status !== null;
+  return (
+    <div className={classNames(metricStyles["metrics"], styles["body"])}>
+      {isWhole || !hasMetrics ? (
+        <span className={styles["contents"]} title={inventory}>
+          {contents.map(({ category, kind, count }) => (
+            <span key={category}>
+              <ComponentTile kind={kind} size={18} />
+              {formatCount(count)}
+            </span>
+          ))}
+        </span>
+      ) : null}
+      {hasMetrics ? (
+        <>
+          <span className={styles["traffic"]}>{renderMetric(throughput)}</span>
+          <span className={classNames(styles["worst"], hasRisk && styles["besideRisk"])}>
+            <span className={styles["name"]} dir="auto" title={worstName}>
+              {worstName}
+            </span>
+            {renderMetric(status && !isWhole && status.label === "util" ? { ...status, label: "" } : status)}
+          </span>
+          {bar === null || !isWhole ? null : renderBar(bar)}
+        </>
+      ) : null}
+    </div>
+  );
+}
+
+/** Returns text such as "Payments, collapsed group, 5 components, …, 300 per second in, Ledger 63% utilization". */
+function describeGroup({ card, inventory, worstName }: GroupAppearance, severity: Severity | null): string {
+  const { name, caption, throughput, status } = card;
+  const worst = status === null ? "" : `${worstName} ${formatCardMetric(status)}`.replace(/ util$/, " utilization");
+  return [
+    name,
+    "collapsed group",
+    caption,
+    inventory,
+    throughput === null ? "" : formatCardMetric(throughput).replace(/\w+\/s\b/, "per second"),
+    worst.trim(),
+    tagOf(card)?.toLowerCase() ?? "",
+    severity === null ? "" : `${severity} risk`,
+  ]
+    .filter((phrase) => phrase !== "")
+    .join(", ");
+}

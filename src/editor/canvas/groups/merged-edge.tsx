@@ -1,0 +1,131 @@
+import { type JSX, memo, useEffect, useMemo, useState } from "react";
+import { catalog } from "#library/catalog.ts";
+import { formatUnits } from "#src/core/component-api/captions.ts";
+import type { DesignEdge } from "#src/core/design/document.ts";
+import { endBeforeCard, noDecorations } from "#src/core/design/geometry/card-decorations.ts";
+import { roundedPath } from "#src/core/design/geometry/edge-routing.ts";
+import { stateOfEdgesInto, strokeStyleOf } from "#src/core/metrics/appearance/edge-appearance.ts";
+import { mergedEdgeLabel, worstEdgeState } from "#src/core/metrics/appearance/group-appearance.ts";
+import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
+import { displayedDesign } from "#src/editor/shared/displayed-groups.ts";
+import { journeyHighlightSlice } from "#src/editor/shared/journey-highlight.ts";
+import { blastRadiusSlice, comparisonSlice, presentationSlice } from "#src/editor/ui-store/canvas-slices.ts";
+import { playbackSlice } from "#src/editor/ui-store/playback.ts";
+import { useUi } from "#src/editor/ui-store/ui-store.ts";
+import { useSession } from "#src/editor/ui-store/use-session.ts";
+import { classNames } from "#src/editor/widgets/class-names.ts";
+import { useCanvas, useCanvasTools } from "../canvas-context.ts";
+import { nameOf } from "../canvas-store.ts";
+import {
+  blastEdgeState,
+  displayedEdgeState,
+  isEdgeOffSlide,
+  isUnchangedEdge,
+  liveEdgeState,
+} from "../edges/canvas-edge-appearance.ts";
+import styles from "../edges/edge.module.css";
+import { EdgeLabels } from "../edges/edge-labels.tsx";
+import { EdgeLine, stateProps } from "../edges/edge-line.tsx";
+import { cardDecorationsSlice } from "../edges/sync-card-decorations.ts";
+import { edgeReport, nodeReport } from "../nodes/report-by-id.ts";
+import { descriptionId } from "../react-flow-nodes.ts";
+import { groupsHiding } from "./hidden-selection.ts";
+import { setGroupsCollapsed } from "./toggle-groups.ts";
+
+interface MergedEdgeProps {
+  /** The connection as drawn, with a card at one or both ends. */
+  readonly record: DesignEdge;
+  readonly selected: boolean;
+}
+
+const ignore = (): void => {};
+
+/** Renders the connections between a collapsed group and one other card as one line with their summed rate. */
+export const MergedEdge = memo(function MergedEdge({ record, selected }: MergedEdgeProps): JSX.Element | null {
+  const { id, source, target } = record;
+  const { session, canvas } = useCanvasTools();
+  const edges = useCanvas(({ groups }) => groups.merged.get(id)) ?? [record];
+  const route = useCanvas(({ routes }) => routes.get(id));
+  const placement = useCanvas(({ labels }) => labels.get(id));
+  const isFar = useCanvas(({ detail }) => detail !== "full");
+  const isEditing = useCanvas(({ renaming }) => renaming === id);
+  const report = useSession((state) => state.report);
+  const hasMetrics = useSession(shouldShowMetrics);
+  const live = useUi(playbackSlice, (state) => state.live);
+  const blast = useUi(blastRadiusSlice);
+  const journeyEdges = useUi(journeyHighlightSlice, (highlight) => highlight?.path?.edgeIds);
+  const isUnchanged = useUi(comparisonSlice, (comparison) =>
+    edges.every((edge) => isUnchangedEdge(comparison, edge.id, edge.target)),
+  );
+  const isOffSlide = useUi(presentationSlice, (slide) => isEdgeOffSlide(slide, source, target));
+  const decorations = useUi(cardDecorationsSlice, (byNode) => byNode.get(target) ?? noDecorations);
+  const [isHovered, setIsHovered] = useState(false);
+  // A label belongs to one connection, so editing it first shows which.
+  useEffect(() => {
+    if (isEditing) setGroupsCollapsed(session, groupsHiding(displayedDesign(session), [id]), false);
+  }, [isEditing, session, id]);
+  const points = useMemo(
+    () => endBeforeCard(route?.points ?? [], canvas.getState().boxes.get(target), decorations),
+    [route, canvas, target, decorations],
+  );
+  if (route === undefined) return null;
+
+  const { design } = session.store.getState();
+  const visibleReport = hasMetrics ? report : null;
+  const state = worstEdgeState(
+    edges.map((edge) => {
+      const analyzed = stateOfEdgesInto(nodeReport(visibleReport, edge.target));
+      const targetState = blastEdgeState(blast, edge) ?? liveEdgeState(live, edge) ?? analyzed;
+      return displayedEdgeState(edge, targetState, journeyEdges?.has(edge.id) === true);
+    }),
+  );
+  const rateOf = (edge: string) => live?.edgeRates.get(edge) ?? edgeReport(visibleReport, edge)?.callsPerSecond;
+  const label = mergedEdgeLabel(design, catalog, edges, rateOf);
+  const count = edges.length > 1 ? formatUnits(edges.length, "connection") : "";
+  const details = [...new Set([count, label])].filter((text) => text !== "").join(", ");
+  const isExpanded = selected || isHovered;
+  const isDimmed = isUnchanged || isOffSlide;
+  const path = roundedPath(points);
+  // The space for a rate is reserved with a placeholder, so that the load slider doesn't move labels.
+  const lines = label === record.name ? placement?.shape.lines : [label].filter((line) => line !== "");
+  return (
+    <>
+      <desc id={descriptionId(id)}>
+        {`${nameOf(design, source)} to ${nameOf(design, target)}, ${details.replace(/req\/s$|msg\/s$/, "per second")}`}
+      </desc>
+      <g
+        className={classNames(styles["edge"], selected && styles["selected"], isDimmed && styles["dimmed"])}
+        {...stateProps(state)}
+      >
+        <path className={styles["halo"]} d={path} />
+        <EdgeLine
+          points={points}
+          strokeStyle={strokeStyleOf(record, edgeReport(report, id))}
+          state={state}
+          isLive={live !== null}
+        />
+        <path
+          className={styles["hit"]}
+          d={path}
+          onPointerEnter={() => setIsHovered(true)}
+          onPointerLeave={() => setIsHovered(false)}
+        />
+      </g>
+      {isFar ? null : (
+        <EdgeLabels
+          id={id}
+          subject=""
+          text={{ chip: "", label: isExpanded ? details : label }}
+          placement={placement && { ...placement, shape: { ...placement.shape, lines: lines ?? [] } }}
+          midpoint={route.label}
+          isExpanded={isExpanded}
+          hasRate={false}
+          isChipPinned={false}
+          isAlert={state === "over"}
+          isDimmed={isDimmed}
+          onChipOpenChange={ignore}
+        />
+      )}
+    </>
+  );
+});
