@@ -6,13 +6,13 @@ import { readDesignValue } from "#src/core/design/file/read-design-file.ts";
 import { simulationResultsJson } from "#src/core/metrics/simulation/simulation-results-json.ts";
 import { computeInstancePlan } from "#src/core/planning/instances/plan-instances.ts";
 import { whatIf as consequencesOf } from "#src/core/what-if/what-if.ts";
-import { openFile } from "#src/io/open-file.ts";
 import { buildReport } from "#src/io/report/build-report.ts";
 import { writeHtml } from "#src/io/report/write-html.ts";
 import { writeMarkdown } from "#src/io/report/write-markdown.ts";
 import { templates as allTemplates } from "#src/io/templates/templates.ts";
 import { DesignError as Refusal, throwInvalidValue, unwrapOrThrow } from "./design-error.ts";
 import { drawDesign } from "./draw-design.ts";
+import { openWithOptions } from "./open-with-options.ts";
 import { checkOptions, isIsoDate } from "./options.ts";
 import { analyzeInputRanges, prepareWithScenario } from "./prepare.ts";
 import { planFormat, reportContextOf, solvedStateOf, whatIfFormat } from "./results.ts";
@@ -28,9 +28,15 @@ function validateInput(design: Promised.Design, options: object) {
 
 export const DesignError: new (...faults: never[]) => Promised.DesignError = Refusal;
 
-export const readDesign: typeof Promised.readDesign = (content) => {
-  const bytes = typeof content === "string" ? new TextEncoder().encode(content) : content;
-  return JSON.parse(printDesignFile(unwrapOrThrow(openFile("-", bytes, kindDirectory))));
+export const readDesign: typeof Promised.readDesign = (content, { files: others = {}, update, ...options } = {}) => {
+  checkOptions(options);
+  const files = [["-", content] as const, ...Object.entries(others)].map(([path, data]) => ({
+    path,
+    bytes: typeof data === "string" ? new TextEncoder().encode(data) : data,
+  }));
+  const opened = openWithOptions({ files }, options, update && validateInput(update, {}));
+  if (!opened.ok) throw new Refusal(opened.problem.problems);
+  return JSON.parse(printDesignFile(opened.value.design));
 };
 
 export const analyze: typeof Promised.analyze = (file, options = {}) => {

@@ -7,6 +7,12 @@ export interface NumberRule {
 
 const positive: NumberRule = { expected: "a number greater than 0", isValid: (value) => value > 0 };
 
+const requestRate: NumberRule = { expected: "a number from 0 to 1e9", isValid: (rate) => rate >= 0 && rate <= 1e9 };
+const ordinal: NumberRule = {
+  expected: "an integer of at least 1",
+  isValid: (count) => Number.isInteger(count) && count >= 1,
+};
+
 /** Validation rules for numeric options, shared by the library, the MCP server, and the CLI. */
 export const numberRules = {
   load: positive,
@@ -14,7 +20,15 @@ export const numberRules = {
   headroom: { expected: "a number from 0 to 0.95", isValid: (fraction) => fraction >= 0 && fraction <= 0.95 },
   warmup: { expected: "a number of at least 0", isValid: (seconds) => seconds >= 0 },
   seed: { expected: "an integer", isValid: Number.isSafeInteger },
-  first: { expected: "an integer of at least 1", isValid: (count) => Number.isInteger(count) && count >= 1 },
+  first: ordinal,
+  page: ordinal,
+  rate: requestRate,
+  reads: requestRate,
+  writes: requestRate,
+  samplingRate: {
+    expected: "a number greater than 0 and at most 1, such as 0.01 for 1%",
+    isValid: (fraction) => fraction > 0 && fraction <= 1,
+  },
   replications: {
     expected: "an integer from 1 to 1,000",
     isValid: (count) => Number.isInteger(count) && count >= 1 && count <= 1000,

@@ -1,10 +1,10 @@
 // The package's public API. This file ships as the type declarations, so it has no imports. api.ts implements it.
 
 /**
- * Reads a design file, an image with an embedded design, or a diagram from another tool. Throws a `DesignError` if the
- * content is invalid.
+ * Reads a design file or an image with an embedded design, or imports another tool's file, such as a Compose file, a
+ * diagram, or traces. Throws a `DesignError` if the content is invalid.
  */
-export declare function readDesign(content: string | Uint8Array): Design;
+export declare function readDesign(content: string | Uint8Array, options?: ImportOptions): Design;
 /** Analyzes a design. Returns the same result as `analyze --json`. */
 export declare function analyze(design: Design, options?: Circumstances): Analysis;
 /** Simulates a design. Returns the same result as `simulate --json`. */
@@ -41,6 +41,25 @@ export interface Design {
   nodes?: { id: string; kind: string; settings?: Record<string, unknown>; [key: string]: unknown }[];
   edges?: { source: string; target: string; settings?: Record<string, unknown>; [key: string]: unknown }[];
   [key: string]: unknown;
+}
+
+/** Options for a file in another tool's format. Without a rate or traces, the design has no traffic. */
+export interface ImportOptions {
+  /** Peak requests per second. Inference splits them into reads and writes. */
+  readonly rate?: number;
+  /** Peak reads and writes per second, as an alternative to `rate`. */
+  readonly reads?: number;
+  readonly writes?: number;
+  /** The fraction of requests that the traces contain. Defaults to 1. */
+  readonly samplingRate?: number;
+  /** The page, diagram, or view, starting at 1. Defaults to the one that shows the architecture. */
+  readonly page?: number;
+  /** The Compose profiles to enable. */
+  readonly profiles?: readonly string[];
+  /** More files by relative path, such as ".env", an override, or traces. */
+  readonly files?: Readonly<Record<string, string | Uint8Array>>;
+  /** A design to apply the import to. The result keeps its edits and positions. */
+  readonly update?: Design;
 }
 
 export interface Circumstances {

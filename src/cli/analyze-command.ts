@@ -27,11 +27,12 @@ import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
 import { exitCodes, formatErrorLine, InvalidInputError } from "./cli-errors.ts";
 import { formatKeyAssumptionLines, formatRiskChangeLines } from "./explanation-lines.ts";
 import { formatFindingLines } from "./finding-lines.ts";
+import type { ImportFlags } from "./import-options.ts";
 import { streamJsonLines } from "./json-lines.ts";
 import { prepareDesign, readDesign } from "./read-design.ts";
 import { formatTextTable } from "./table.ts";
 
-export interface AnalyzeOptions {
+export interface AnalyzeOptions extends ImportFlags {
   readonly load: number;
   readonly scenario?: string;
   readonly check?: boolean;
@@ -41,7 +42,7 @@ export interface AnalyzeOptions {
 
 /** Prints the analysis of a file. Returns exit code 1 if `check` is set and the design fails the check. */
 export function analyze(file: string, options: AnalyzeOptions, print: (text: string) => void): number {
-  const design = readDesign(file);
+  const design = readDesign(file, options);
   const analysis = prepareDesign(file, design, options.scenario);
   const report = fullReportAt(analysis, catalog, options.load, {
     // Only the JSON report needs request paths and the full set of metrics.

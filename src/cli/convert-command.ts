@@ -11,12 +11,13 @@ import { buildReport } from "#src/io/report/build-report.ts";
 import { writeHtml } from "#src/io/report/write-html.ts";
 import { writeMarkdown } from "#src/io/report/write-markdown.ts";
 import { writeTextSyntax } from "#src/io/text-syntax/write-text-syntax.ts";
+import type { ImportFlags } from "./import-options.ts";
 import { withDesign } from "./read-design.ts";
 import { writePdf } from "./render/pdf.ts";
 import { renderImage } from "./render-command.ts";
 import { requireExtension, writeOutput } from "./write-output.ts";
 
-interface ConvertOptions {
+interface ConvertOptions extends ImportFlags {
   readonly to?: string;
   readonly table: TableName;
   readonly force?: boolean;
@@ -59,10 +60,10 @@ const writers: Readonly<Record<string, Writer>> = {
 export async function convert(
   input: string,
   output: string,
-  { to, table, force = false }: ConvertOptions,
+  { to, table, force = false, ...flags }: ConvertOptions,
 ): Promise<void> {
   const write =
     writers[requireExtension(to === undefined ? output.replace(/\.yml$/i, ".yaml") : `.${to}`, Object.keys(writers))] ??
     printDesignFile;
-  writeOutput(output, await withDesign(input, (design) => write(design, table)), force);
+  writeOutput(output, await withDesign(input, flags, (design) => write(design, table)), force);
 }

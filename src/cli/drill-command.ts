@@ -16,10 +16,11 @@ import { formatOutageName } from "#src/core/what-if/format-what-if.ts";
 import { isNodeOutage, type Outage } from "#src/core/what-if/outage.ts";
 import { assessOutages } from "#src/core/what-if/what-if.ts";
 import { InvalidInputError } from "./cli-errors.ts";
+import type { ImportFlags } from "./import-options.ts";
 import { withProgress } from "./progress.ts";
 import { prepareDesign, readDesign } from "./read-design.ts";
 
-interface DrillCommandOptions {
+interface DrillCommandOptions extends ImportFlags {
   readonly load: number;
   readonly json?: boolean;
 }
@@ -37,10 +38,10 @@ interface PrintedDrill extends Drill {
 export function printDrills(
   file: string,
   onlyId: string | undefined,
-  { load, json }: DrillCommandOptions,
+  { load, json, ...flags }: DrillCommandOptions,
   print: (text: string) => void,
 ): void {
-  const design = readDesign(file);
+  const design = readDesign(file, flags);
   if (onlyId !== undefined && !design.nodes.has(onlyId)) {
     throw new InvalidInputError([
       `${file}: $.nodes: component "${onlyId}" not found; expected the ID of a component, zone, or region`,

@@ -1,7 +1,8 @@
 import { type Command, Option } from "commander";
-import { formats, tableNames } from "#src/io/formats/formats.ts";
+import { formats, readableFormats, tableNames } from "#src/io/formats/formats.ts";
 import { imageBackgrounds, imageThemes } from "#src/io/svg/image-options.ts";
 import { defaultPort, isPort } from "#src/server/startup.mjs";
+import { importedInput } from "./import-options.ts";
 import { createNumberParser, fontOption, loadOption, parseDateOption } from "./option-values.ts";
 import { print } from "./standard-streams.ts";
 
@@ -10,7 +11,7 @@ export function addExportCommands(root: Command): void {
   root
     .command("report")
     .description("write a report with a summary and assumptions")
-    .argument("<file>", "design file")
+    .argument("<file>", `design file, ${importedInput}`)
     .requiredOption(
       "--out <file>",
       "output file: .md (with a separate SVG), .html, .pdf, or - for Markdown on standard output",
@@ -24,7 +25,7 @@ export function addExportCommands(root: Command): void {
   root
     .command("render")
     .description("render a design as an image")
-    .argument("<file>", "design file")
+    .argument("<file>", `design file, ${importedInput}`)
     .requiredOption("--out <file>", "output file: .svg, .png, or - for SVG on standard output")
     .addOption(loadOption())
     .addOption(new Option("--theme <theme>", "color theme").choices(imageThemes).default("light"))
@@ -44,7 +45,7 @@ export function addExportCommands(root: Command): void {
     .description("convert a file to another format")
     .argument(
       "<in>",
-      "design file, text syntax (.line.txt), Mermaid, draw.io, Excalidraw, or an SVG or PNG with an embedded design",
+      `design file, image with an embedded design, text syntax (.line.txt), or a file or folder to import: ${readableFormats.map(({ title }) => title).join(", ")}`,
     )
     .argument(
       "<out>",
@@ -68,8 +69,8 @@ export function addExportCommands(root: Command): void {
   root
     .command("compare")
     .description("compare the SLOs, max throughput, downtime, cost, and risks of two designs")
-    .argument("<old>", "design file before the change")
-    .argument("<new>", "design file after the change")
+    .argument("<old>", "design, or file or folder to import, before the change")
+    .argument("<new>", "design, or file or folder to import, after the change")
     .option("--out <file>", "output file: .md, .html, .pdf, or - for Markdown on standard output", "-")
     .option("--check", "exit with 1 if the change breaks an SLO that was met")
     .option("--force", "overwrite an existing file")
@@ -87,7 +88,7 @@ export function addExportCommands(root: Command): void {
   root
     .command("open")
     .description("serve the editor locally (the default command)")
-    .argument("[file]", "design file to include in the printed link")
+    .argument("[file]", `design file to include in the printed link, ${importedInput}`)
     .option(
       "--port <number>",
       "port to listen on (browsers store designs separately for each port)",

@@ -70,7 +70,7 @@ async function evaluateDesign(
   const spec = await loadSpec(question);
   // Any .txt file is a sketch in the text syntax.
   const name = basename(file).replace(/(?<!\.line)\.txt$/i, ".line.txt");
-  const design = adoptJourneys(readDesign(file, name), spec);
+  const design = adoptJourneys(readDesign(file, {}, name), spec);
   const analyzed = analyzeRequest({ design, question, spec });
   // This throws with the errors that prevent the analysis, if there are any.
   if (analyzed === null) prepareDesign(file, design, undefined);

@@ -4,12 +4,13 @@ import { sharedHash } from "#src/io/share-link/shared-hash.ts";
 import { serve } from "#src/server/serve.mjs";
 import { exitWithParent } from "#src/server/startup.mjs";
 import { InvalidInputError } from "./cli-errors.ts";
+import type { ImportFlags } from "./import-options.ts";
 import { readDesign } from "./read-design.ts";
 
 /** Browsers don't open URLs that are much longer than this. */
 const MAX_URL_LENGTH = 1_000_000;
 
-interface OpenOptions {
+interface OpenOptions extends ImportFlags {
   readonly port: number;
   readonly rooms?: boolean;
   readonly origin?: string;
@@ -19,7 +20,7 @@ interface OpenOptions {
 export async function open(file: string | undefined, options: OpenOptions, log: (line: string) => void): Promise<void> {
   const checkout = process.env["PLIMSOLL_CHECKOUT"];
   const folder = checkout === undefined ? join(import.meta.dirname, "../editor") : join(checkout, "dist");
-  const fragment = file === undefined ? "" : sharedHash + packDesign(readDesign(file));
+  const fragment = file === undefined ? "" : sharedHash + packDesign(readDesign(file, options));
   if (fragment.length > MAX_URL_LENGTH)
     throw new InvalidInputError([
       `${file}: $: too large for a link; expected a smaller design (or drag the file into the editor)`,

@@ -13,6 +13,7 @@ import manifest from "../../package.json" with { type: "json" };
 import { type AnalyzeOptions, analyze } from "./analyze-command.ts";
 import { exitCodes, InvalidInputError } from "./cli-errors.ts";
 import { addExportCommands } from "./export-commands.ts";
+import { addImportOptions, importedInput } from "./import-options.ts";
 import type { EvaluateOptions } from "./interview-command.ts";
 import { createNumberParser, fontOption, loadOption } from "./option-values.ts";
 import { reportCliError } from "./report-error.ts";
@@ -46,7 +47,7 @@ export function createProgram(): Command {
   root
     .command("analyze")
     .description("analyze a design with the analytic model")
-    .argument("<files...>", "design files (.plimsoll.json), or images with an embedded design")
+    .argument("<files...>", `design files (.plimsoll.json), ${importedInput}`)
     .addOption(loadOption())
     .option("--scenario <id>", "ID of a scenario in the file")
     .option("--check", "exit with 1 if the design misses an SLO or its budget, or is overloaded")
@@ -58,7 +59,7 @@ export function createProgram(): Command {
   root
     .command("simulate")
     .description("run a discrete-event simulation and compare it with the analytic model")
-    .argument("<file>", "design file (.plimsoll.json), or an image with an embedded design")
+    .argument("<file>", `design file, ${importedInput}`)
     .addOption(loadOption())
     .option(
       "--seed <number>",
@@ -88,7 +89,7 @@ export function createProgram(): Command {
   root
     .command("plan")
     .description("find the minimum instance counts that meet the headroom and latency SLOs")
-    .argument("<file>", "design file")
+    .argument("<file>", `design file, ${importedInput}`)
     .addOption(loadOption())
     .option(
       "--headroom <fraction>",
@@ -105,7 +106,7 @@ export function createProgram(): Command {
   root
     .command("what-if")
     .description("show the impact of each component, zone, and connection failure")
-    .argument("<file>", "design file")
+    .argument("<file>", `design file, ${importedInput}`)
     .addOption(loadOption())
     .option("--scenario <id>", "ID of a scenario in the file to apply first")
     .option(
@@ -121,7 +122,7 @@ export function createProgram(): Command {
   root
     .command("drill")
     .description("run a six-step failure drill for each component and list unanswered questions")
-    .argument("<file>", "design file")
+    .argument("<file>", `design file, ${importedInput}`)
     .argument("[component]", "ID of a component, zone, or region (default: all, highest impact first)")
     .addOption(loadOption())
     .option("--json", "print the results as one JSON object")
@@ -137,6 +138,7 @@ export function createProgram(): Command {
       (await import("./numbers-command.ts")).printEstimates(file, options.json === true, print),
     );
   addExportCommands(root);
+  addImportOptions(root);
   const interview = root
     .command("interview")
     .description("browse system design interview questions and evaluate answers");

@@ -1,12 +1,14 @@
 import { readFileSync } from "node:fs";
-import { basename } from "node:path";
-import { kindDirectory } from "#library/catalog.ts";
+import { dirname, join } from "node:path";
 import { DesignError } from "#src/api/design-error.ts";
+import { openWithOptions } from "#src/api/open-with-options.ts";
 import { prepareWithScenario } from "#src/api/prepare.ts";
 import type { PreparedAnalysis } from "#src/core/compile/analyze.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { openFile } from "#src/io/open-file.ts";
+import { summarizeImport } from "#src/io/import/summarize-import.ts";
+import { findInputFiles } from "#src/mcp/find-input-files.ts";
 import { formatErrorLine, formatWarningLine, InvalidInputError } from "./cli-errors.ts";
+import type { ImportFlags } from "./import-options.ts";
 import { printToStderr, readStandardInput, STDIO_PATH } from "./standard-streams.ts";
 
 /** Reads a file, or standard input for `-`. Throws `InvalidInputError` if the read fails. */
@@ -19,15 +21,41 @@ export function readBytes(file: string): Uint8Array {
   }
 }
 
+const maxSummaryRows = 5;
+
 /**
- * Reads a design file or an image with an embedded design. Prints parser warnings to standard error, one per line.
- * @param name the file name whose extension determines the format
+ * Reads a design, or imports a file or folder in another tool's format. Prints warnings and a summary of the import to
+ * standard error.
+ * @param name the file name to assume, because only its extension identifies the text syntax
  */
-export function readDesign(file: string, name: string = basename(file)): Design {
-  const result = openFile(name, readBytes(file), kindDirectory);
-  if (!result.ok) throw new InvalidInputError(result.problem.map((problem) => formatErrorLine(file, problem)));
-  for (const note of result.notes ?? []) printToStderr(formatWarningLine(file, note));
-  return result.value;
+export function readDesign(file: string, flags: ImportFlags = {}, name?: string): Design {
+  const { with: others = [], profile: profiles = [], update } = flags;
+  const found = findInputFiles([file, ...others], readBytes);
+  const [first] = found.files;
+  const isNamed = first !== undefined && first.isFromFolder !== true;
+  const files = found.files.map((input) =>
+    isNamed && input === first ? { ...input, path: name ?? input.path } : input,
+  );
+  const displayPath = (path: string): string =>
+    path === "" || (isNamed && path === files[0]?.path) ? file : join(isNamed ? dirname(file) : file, path);
+  const current = update === undefined ? undefined : readDesign(update);
+  const opened = openWithOptions({ ...found, files }, { ...flags, profiles }, current);
+  if (!opened.ok) {
+    const { file: path, problems } = opened.problem;
+    throw new InvalidInputError(problems.map((problem) => formatErrorLine(displayPath(path), problem)));
+  }
+  const { design, notes, imported } = opened.value;
+  if (imported !== undefined) {
+    const hasTraffic = [...design.journeys.values()].some(({ ratePerSecond, users }) => ratePerSecond ?? users);
+    const hint = hasTraffic ? [] : ["  No traffic is set. To compute metrics, add a rate, such as --rate 1000"];
+    printToStderr(
+      `${file}: ${[...summarizeImport(imported.source, imported.preview, maxSummaryRows), ...hint].join("\n")}`,
+    );
+  } else if ((flags.rate ?? flags.reads ?? flags.writes ?? flags.samplingRate) !== undefined) {
+    printToStderr(`${file}: The rate options apply only to imported files, so this design keeps its own traffic`);
+  }
+  for (const note of notes) printToStderr(formatWarningLine(displayPath(note.file), note));
+  return design;
 }
 
 /** Prepares a design for analysis, and applies the scenario if `scenarioId` is given. */
@@ -40,10 +68,11 @@ export function prepareDesign(file: string, design: Design, scenarioId: string |
 /** Runs `work` on the design in a file, and adds the file name to any `DesignError`. */
 export async function withDesign<Output>(
   file: string,
+  flags: ImportFlags,
   work: (design: Design) => Output | Promise<Output>,
 ): Promise<Output> {
   try {
-    return await work(readDesign(file));
+    return await work(readDesign(file, flags));
   } catch (error) {
     throw error instanceof DesignError
       ? new InvalidInputError(error.faults.map((problem) => formatErrorLine(file, problem)))

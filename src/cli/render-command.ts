@@ -4,6 +4,7 @@ import type { Design } from "#src/core/design/document.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { embedInPng } from "#src/io/png-design.ts";
 import { embedFont } from "#src/io/svg/embed-font.ts";
+import type { ImportFlags } from "./import-options.ts";
 import { withDesign } from "./read-design.ts";
 import { writePng } from "./render/png.ts";
 import { requireExtension, writeOutput } from "./write-output.ts";
@@ -16,12 +17,12 @@ interface RenderOptions extends DrawOptions {
 
 export async function render(
   file: string,
-  options: RenderOptions & { readonly out: string; readonly force?: boolean },
+  options: RenderOptions & ImportFlags & { readonly out: string; readonly force?: boolean },
 ): Promise<void> {
   const extension = requireExtension(options.out, [".svg", ".png"]);
   writeOutput(
     options.out,
-    await withDesign(file, (design) => renderImage(design, extension, options)),
+    await withDesign(file, options, (design) => renderImage(design, extension, options)),
     options.force === true,
   );
 }

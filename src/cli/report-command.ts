@@ -2,12 +2,13 @@ import { reportContextOf } from "#src/api/results.ts";
 import { today } from "#src/api/today.ts";
 import type { Circumstances } from "#src/api/types.ts";
 import { buildReport } from "#src/io/report/build-report.ts";
+import type { ImportFlags } from "./import-options.ts";
 import { withProgress } from "./progress.ts";
 import { withDesign } from "./read-design.ts";
 import { type DocumentOptions, documentExtensions, writeDocument } from "./write-document.ts";
 import { requireExtension } from "./write-output.ts";
 
-interface ReportOptions extends Circumstances, DocumentOptions {
+interface ReportOptions extends Circumstances, DocumentOptions, ImportFlags {
   readonly out: string;
   readonly date?: string;
 }
@@ -15,7 +16,7 @@ interface ReportOptions extends Circumstances, DocumentOptions {
 export async function writeReport(file: string, options: ReportOptions): Promise<void> {
   // Validate the file extension before the slow outage analysis.
   requireExtension(options.out, documentExtensions);
-  const context = await withDesign(file, (design) =>
+  const context = await withDesign(file, options, (design) =>
     reportContextOf(design, { date: today(), ...options }, (outages) => withProgress("Analyzing outages", outages)),
   );
   await writeDocument(options.out, buildReport(context), options);

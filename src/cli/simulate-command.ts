@@ -2,6 +2,7 @@ import { formatMillions, simulateDesign } from "#src/api/simulate-design.ts";
 import type { SimulateOptions } from "#src/api/types.ts";
 import { simulationResultsJson } from "#src/core/metrics/simulation/simulation-results-json.ts";
 import { formatPercent } from "#src/core/util/format.ts";
+import type { ImportFlags } from "./import-options.ts";
 import { withDesign } from "./read-design.ts";
 import { formatSimulationSummary } from "./simulation-summary.ts";
 
@@ -12,10 +13,10 @@ const LOG_EVERY_CPU_MS = 10_000;
 
 export function simulate(
   file: string,
-  options: SimulateOptions & { readonly json?: boolean },
+  options: SimulateOptions & ImportFlags & { readonly json?: boolean },
   print: (text: string) => void,
 ): Promise<void> {
-  return withDesign(file, async (design) => {
+  return withDesign(file, options, async (design) => {
     const progress = createProgressReporter(performance.now());
     const result = await simulateDesign(design, options, progress.show).finally(progress.end);
     print(

@@ -16,11 +16,12 @@ import {
 } from "#src/core/what-if/format-what-if.ts";
 import { assessOutages, type WhatIf } from "#src/core/what-if/what-if.ts";
 import { exitCodes } from "./cli-errors.ts";
+import type { ImportFlags } from "./import-options.ts";
 import { withProgress } from "./progress.ts";
 import { prepareDesign, readDesign } from "./read-design.ts";
 import { formatTextTable } from "./table.ts";
 
-export interface WhatIfCommandOptions {
+export interface WhatIfCommandOptions extends ImportFlags {
   readonly load: number;
   readonly scenario?: string;
   readonly check?: boolean;
@@ -32,7 +33,7 @@ export interface WhatIfCommandOptions {
  * Prints the impact of each component failure. Returns exit code 1 if `check` is set and the design can't survive one.
  */
 export function printWhatIf(file: string, options: WhatIfCommandOptions, print: (text: string) => void): number {
-  const design = readDesign(file);
+  const design = readDesign(file, options);
   const outages = assessOutages(prepareDesign(file, design, options.scenario), catalog, {
     load: options.load,
     withSpared: true,

@@ -1,11 +1,15 @@
 import { lstatSync, readFileSync, realpathSync } from "node:fs";
 import { basename, dirname, isAbsolute, join, relative, resolve, sep } from "node:path";
 import { kindDirectory } from "#library/catalog.ts";
-import { throwInvalidValue, unwrapOrThrow } from "#src/api/design-error.ts";
+import { DesignError, throwInvalidValue, unwrapOrThrow } from "#src/api/design-error.ts";
+import { openWithOptions } from "#src/api/open-with-options.ts";
+import type { ImportOptions } from "#src/api/types.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { readDesignValue } from "#src/core/design/file/read-design-file.ts";
 import { checksum } from "#src/core/util/checksum.ts";
-import { openFile } from "#src/io/open-file.ts";
+import { detectFormat } from "#src/io/import/detect-format.ts";
+import { summarizeImport } from "#src/io/import/summarize-import.ts";
+import { findInputFiles } from "./find-input-files.ts";
 
 /** Services that the host program provides to the MCP tools. */
 export interface McpEnvironment {
@@ -22,10 +26,14 @@ const pathExists = (path: string): boolean => lstatSync(path, { throwIfNoEntry: 
 const realPath = (path: string): string =>
   pathExists(path) || dirname(path) === path ? realpathSync(path) : join(realPath(dirname(path)), basename(path));
 
+function isWithin(folder: string, resolvedPath: string): boolean {
+  const relativePath = relative(realpathSync(folder), resolvedPath);
+  return !isAbsolute(relativePath) && relativePath.split(sep)[0] !== "..";
+}
+
 export function pathWithin(folder: string, file: string): string {
   const path = realPath(resolve(folder, file));
-  const relativePath = relative(realpathSync(folder), path);
-  return isAbsolute(relativePath) || relativePath.split(sep)[0] === ".."
+  return !isWithin(folder, path)
     ? throwInvalidValue(
         "file",
         "is outside the server's working directory",
@@ -38,34 +46,48 @@ export function pathWithin(folder: string, file: string): string {
 export const fingerprintOf = (path: string): string | null =>
   pathExists(path) ? checksum(readFileSync(path, "utf8")).slice(-8) : null;
 
-export interface DesignArguments {
+export interface DesignArguments extends Pick<ImportOptions, "rate" | "samplingRate"> {
   readonly design?: object | string;
   readonly file?: string;
 }
 
+const maxSummaryRows = 3;
+
 /** Loads the design from a tool call's `design` or `file` argument, along with notes to include in the response. */
 export function loadDesignArgument(
-  { design, file }: DesignArguments,
+  { design, file, ...options }: DesignArguments,
   folder: string,
 ): { readonly design: Design; readonly messages: readonly string[] } {
-  const parse = (name: string, bytes: Uint8Array, ...messages: string[]) => {
-    const result = openFile(name, bytes, kindDirectory);
+  const open = (input: Parameters<typeof openWithOptions>[0], ...messages: string[]) => {
+    const opened = openWithOptions(input, options);
+    if (!opened.ok) throw new DesignError(opened.problem.problems);
+    const { notes, imported } = opened.value;
+    const summary = imported === undefined ? [] : summarizeImport(imported.source, imported.preview, maxSummaryRows);
+    const hint =
+      imported && opened.value.design.journeys.size === 0 ? ['No traffic is set. Pass "rate" to compute metrics.'] : [];
     return {
-      design: unwrapOrThrow(result),
-      messages: [
-        ...messages,
-        ...((result.ok && result.notes) || []).slice(0, 5).map(({ message }) => `Note: ${message}`),
-      ],
+      design: opened.value.design,
+      messages: [...messages, ...summary, ...hint, ...notes.slice(0, 5).map(({ message }) => `Note: ${message}`)],
     };
   };
   if (typeof design === "object")
     return { design: unwrapOrThrow(readDesignValue(design, kindDirectory)), messages: [] };
-  if (design !== undefined) return parse(/^\s*\{/.test(design) ? "-" : "-.line.txt", Buffer.from(design));
+  if (design !== undefined) {
+    // The text syntax has the same arrows as D2, and takes priority.
+    const isTextSyntax =
+      !/^\s*\{/.test(design) && (detectFormat(design.replace(/\r\n?/g, "\n"))?.folder ?? "d2") === "d2";
+    return open({ files: [{ path: isTextSyntax ? "-.line.txt" : "-", bytes: Buffer.from(design) }] });
+  }
   const path = pathWithin(
     folder,
     file ?? throwInvalidValue("$", "no design was provided", 'a "design" or "file" argument'),
   );
-  if (lstatSync(path, { throwIfNoEntry: false })?.isFile() !== true)
-    throwInvalidValue("file", "not found", "a design file");
-  return parse(basename(path), readFileSync(path), `File fingerprint: ${fingerprintOf(path)}`);
+  const stats = lstatSync(path, { throwIfNoEntry: false });
+  if (!stats?.isFile() && !stats?.isDirectory()) throwInvalidValue("file", "not found", "a design file");
+  const input = findInputFiles(
+    [path],
+    (named) => readFileSync(named),
+    (other) => isWithin(folder, realPath(other)),
+  );
+  return open(input, ...(stats.isFile() ? [`File fingerprint: ${fingerprintOf(path)}`] : []));
 }

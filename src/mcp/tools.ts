@@ -34,9 +34,15 @@ export const inputs = {
   design: {
     anyOf: [{ type: "object" }, { type: "string" }],
     description:
-      "A design as JSON (see the plimsoll://format resource) or in text syntax, such as: web 1k/s -> lb -> api x4 -> redis, pg",
+      "A design as JSON (see the plimsoll://format resource), the content of a file to import, or text syntax, such as: web 1k/s -> lb -> api x4 -> redis, pg",
   },
-  file: { type: "string", description: "Path to a design file inside the server's working directory" },
+  file: {
+    type: "string",
+    description:
+      "Path inside the server's working directory to a design file, or to a file or folder to import (Compose, Kubernetes, Terraform JSON, traces, or a diagram)",
+  },
+  rate: { type: "number", description: "Peak requests per second for an imported file" },
+  samplingRate: { type: "number", description: "Fraction of requests that imported traces contain (default: 1)" },
   load: { type: "number", description: "Multiple of the peak load (default: 1)" },
   scenario: { type: "string", description: "ID of a scenario in the design" },
   detail: {
@@ -62,6 +68,8 @@ export const inputs = {
     description: "Fingerprint of the file to overwrite. Every response that reads a file includes its fingerprint.",
   },
 };
+
+const designArguments = ["design", "file", "rate", "samplingRate"] as const;
 
 export interface ToolArguments
   extends DesignArguments,
@@ -100,13 +108,13 @@ export const tools: Readonly<Record<string, Tool>> = {
   analyze_design: {
     description:
       "Analyzes a design. Returns SLO results, max throughput, bottlenecks, downtime, cost, and the top three risks with fixes.",
-    argumentNames: ["design", "file", "load", "scenario", "detail"],
+    argumentNames: [...designArguments, "load", "scenario", "detail"],
     handler: createDesignHandler((design, args) => formatAnalysisResponse(design, args, args.detail === "parts")),
   },
   simulate_design: {
     description:
       "Runs a discrete-event simulation. Returns metrics with confidence intervals and the analytic model's predictions.",
-    argumentNames: ["design", "file", "load", "scenario", "seed", "seconds"],
+    argumentNames: [...designArguments, "load", "scenario", "seed", "seconds"],
     handler: createDesignHandler(async (design, args) =>
       formatSimulationResponse(design, await simulateDesign(design, args)),
     ),
@@ -114,12 +122,12 @@ export const tools: Readonly<Record<string, Tool>> = {
   what_if: {
     description:
       "Analyzes the failure of a component, zone, or region. Returns the affected journeys, the saturated components, and the duration.",
-    argumentNames: ["design", "file", "load", "scenario", "without"],
+    argumentNames: [...designArguments, "load", "scenario", "without"],
     handler: createDesignHandler((design, args) => formatWhatIfResponse(design, args, args.without)),
   },
   plan_instances: {
     description: "Finds the minimum instance counts that meet the headroom and latency SLOs, and their cost.",
-    argumentNames: ["design", "file", "load", "headroom"],
+    argumentNames: [...designArguments, "load", "headroom"],
     handler: createDesignHandler((design, args) => [
       analyticModelNote,
       ...formatPlanSummary(design, unwrapOrThrow(computeInstancePlan(design, catalog, args))).split("\n"),
@@ -128,7 +136,7 @@ export const tools: Readonly<Record<string, Tool>> = {
   save_design: {
     description:
       'Validates a design, lays it out, saves it as a *.plimsoll.json file, and returns an image of it. To overwrite a file, pass its fingerprint in "replaces".',
-    argumentNames: ["design", "file", "replaces"],
+    argumentNames: [...designArguments, "replaces"],
     writes: true,
     async handler(args, { folder, write, rasterize }) {
       const path = pathWithin(folder, args.file ?? "");

@@ -1,6 +1,7 @@
 import { kindDirectory } from "#library/catalog.ts";
 import type { ParseWarning, Problem } from "#src/core/design/document.ts";
 import { type DesignReadResult, readDesignFile } from "#src/core/design/file/read-design-file.ts";
+import type { KindDirectory } from "#src/core/design/kind-directory.ts";
 import { fail } from "#src/core/util/result.ts";
 import { decodeFileText } from "../decode-file-text.ts";
 import { readFromSvg } from "../embedded-design.ts";
@@ -38,7 +39,7 @@ export const maxFileBytes = 50_000_000;
 export const baseName = (path: string): string => path.slice(path.lastIndexOf("/") + 1);
 
 /** Decodes a file and detects its format from the content. Only text syntax needs a file name, as any text matches it. */
-export function identifyFile({ bytes, ...file }: InputFile): IdentifiedFile {
+export function identifyFile({ bytes, ...file }: InputFile, kinds: KindDirectory = kindDirectory): IdentifiedFile {
   const name = baseName(file.path);
   const binary = (read: DesignReadResult): IdentifiedFile => ({
     ...file,
@@ -52,16 +53,21 @@ export function identifyFile({ bytes, ...file }: InputFile): IdentifiedFile {
     return binary(reject("too-large", `"${name}" is too large (${bytes.length} bytes).`, "a file of at most 50 MB"));
   }
   const extracted = pngReader.extractText?.(bytes) ?? null;
-  if (extracted !== null) return identifyText(file, extracted, []);
-  const image = pngReader.readBytes?.(name, bytes, kindDirectory);
+  if (extracted !== null) return identifyText(file, extracted, [], kinds);
+  const image = pngReader.readBytes?.(name, bytes, kinds);
   if (image) return binary(image);
   const decoded = decodeFileText(bytes);
   if (!decoded.ok) return binary(reject("syntax", `"${name}" ${decoded.problem.message}`, decoded.problem.expected));
   const { text, note } = decoded.value;
-  return identifyText(file, text, note === null ? [] : [{ path: "$", message: note }]);
+  return identifyText(file, text, note === null ? [] : [{ path: "$", message: note }], kinds);
 }
 
-function identifyText(file: Omit<InputFile, "bytes">, raw: string, notes: readonly ParseWarning[]): IdentifiedFile {
+function identifyText(
+  file: Omit<InputFile, "bytes">,
+  raw: string,
+  notes: readonly ParseWarning[],
+  kinds: KindDirectory,
+): IdentifiedFile {
   const name = baseName(file.path);
   const text = raw.replace(/\r\n?/g, "\n");
   const isImageOfDesign = /^\s*</.test(text) && readFromSvg(text) !== null;
@@ -69,8 +75,8 @@ function identifyText(file: Omit<InputFile, "bytes">, raw: string, notes: readon
   const format = isImageOfDesign || isTextSyntax ? null : detectFormat(text);
   const isDesign = format === null && (isImageOfDesign || isTextSyntax || resemblesDesign(text));
   const open = (): DesignReadResult =>
-    (isTextSyntax ? openText(name, raw) : svgReader.readText?.(name, raw, kindDirectory)) ??
-    (isDesign ? readDesignFile(raw, kindDirectory) : fail([explainUnsupported(name, text)]));
+    (isTextSyntax ? openText(name, raw) : svgReader.readText?.(name, raw, kinds)) ??
+    (isDesign ? readDesignFile(raw, kinds) : fail([explainUnsupported(name, text)]));
   return { ...file, source: { path: file.path, text }, format, notes, isDesign, open };
 }
 

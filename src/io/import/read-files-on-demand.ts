@@ -13,7 +13,7 @@ export async function readFilesOnDemand(
   inputs: readonly InputFile[],
   options: Omit<ReadContext, "readersOf"> = {},
 ): Promise<readonly ReadOutcome[]> {
-  const files = inputs.map(identifyFile);
+  const files = inputs.map((input) => identifyFile(input));
   const folders = new Set(files.flatMap(({ format }) => format?.folder ?? []));
   const loaded = await Promise.all(
     [...folders].map(async (folder) => {

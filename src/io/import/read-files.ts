@@ -6,7 +6,7 @@ import { limits } from "#src/core/design/limits.ts";
 import type { FormatReader } from "../formats/format-reader.ts";
 import type { ReadableFormat } from "../formats/formats.ts";
 import type { GraphReader, GraphResult, ReadInput, ReadOptions, SourceFile } from "./graph-reader.ts";
-import { baseName, type IdentifiedFile, reject } from "./identify-file.ts";
+import { baseName, type IdentifiedFile, identifyFile, reject } from "./identify-file.ts";
 import type { ImportedGraph } from "./imported-graph.ts";
 import { selectFiles } from "./select-files.ts";
 
@@ -32,8 +32,8 @@ export interface Readers {
 
 export interface ReadContext extends ReadOptions {
   readonly readersOf: (format: ReadableFormat) => Readers;
-  /** Looks up a referenced file that the user didn't provide. */
-  readonly findNearby?: (path: string) => SourceFile | undefined;
+  /** Reads a referenced file that the user didn't provide. */
+  readonly readNearby?: (path: string) => Uint8Array | undefined;
 }
 
 /** Input shorter than this can't exceed the length limit when saved, because saving expands a design by at most 40×. */
@@ -76,15 +76,20 @@ function toOutcome({ path, source, notes }: IdentifiedFile, result: DesignReadRe
 function readGraphs(
   byFormat: ReadonlyMap<ReadableFormat, readonly IdentifiedFile[]>,
   all: readonly IdentifiedFile[],
-  { readersOf, findNearby, ...options }: ReadContext,
+  { readersOf, readNearby, page, profiles = [] }: ReadContext,
 ): ReadOutcome {
-  const provided = new Map(all.flatMap(({ source }) => (source === null ? [] : [[source.path, source] as const])));
+  const provided = new Map(all.map(({ path, source }) => [path, source ?? undefined]));
   const used = new Set([...byFormat.values()].flat().flatMap(({ source }) => source ?? []));
   const findFile = (path: string): SourceFile | undefined => {
-    const file = provided.get(path) ?? findNearby?.(path);
-    if (file !== undefined) used.add(provided.set(path, file).get(path) ?? file);
+    if (!provided.has(path)) {
+      const bytes = readNearby?.(path);
+      provided.set(path, (bytes && identifyFile({ path, bytes }).source) ?? undefined);
+    }
+    const file = provided.get(path);
+    if (file !== undefined) used.add(file);
     return file;
   };
+  const options = { profiles, ...(page !== undefined && { page }) };
   const graphs: ImportedGraph[] = [];
   for (const [format, identified] of byFormat) {
     const [first, ...others] = identified.flatMap(({ source }) => source ?? []);

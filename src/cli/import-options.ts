@@ -1,0 +1,46 @@
+import { type Command, Option } from "commander";
+import { numberRules } from "#src/api/options.ts";
+import { createNumberParser } from "./option-values.ts";
+
+/** The options of every command that reads a design. They apply only to files in another tool's format. */
+export interface ImportFlags {
+  readonly rate?: number;
+  readonly reads?: number;
+  readonly writes?: number;
+  readonly samplingRate?: number;
+  readonly page?: number;
+  readonly profile?: readonly string[];
+  readonly with?: readonly string[];
+  readonly update?: string;
+}
+
+export const importedInput = "or a file or folder to import (convert lists the options)";
+
+const collect = (value: string, values: readonly string[] = []): readonly string[] => [...values, value];
+
+const createOptions = (): readonly Option[] => [
+  new Option("--rate <req/s>", "peak request rate, which inference splits into reads and writes")
+    .argParser(createNumberParser(numberRules.rate))
+    .conflicts(["reads", "writes"]),
+  new Option("--reads <req/s>", "peak rate of reads").argParser(createNumberParser(numberRules.reads)),
+  new Option("--writes <req/s>", "peak rate of writes").argParser(createNumberParser(numberRules.writes)),
+  new Option("--sampling-rate <fraction>", "fraction of requests that the traces contain (default: 1)").argParser(
+    createNumberParser(numberRules.samplingRate),
+  ),
+  new Option("--page <number>", "page, diagram, or view to import (default: the one with the architecture)").argParser(
+    createNumberParser(numberRules.page),
+  ),
+  new Option("--profile <name>", "Compose profile to enable (repeatable)").argParser(collect),
+  new Option("--with <file>", "another file to merge, such as an override or traces (repeatable)").argParser(collect),
+  new Option("--update <design>", "apply the import to this design, and keep its edits and positions"),
+];
+
+/** Adds the import options to the commands that read a design. To keep the help short, only two of them list the options. */
+export function addImportOptions({ commands }: Command): void {
+  for (const command of commands) {
+    const isListed = ["convert", "compare"].includes(command.name());
+    if (!isListed && !command.registeredArguments.some(({ description }) => description.endsWith(importedInput)))
+      continue;
+    for (const option of createOptions()) command.addOption(option.helpGroup("Import options:").hideHelp(!isListed));
+  }
+}

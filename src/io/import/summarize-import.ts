@@ -1,0 +1,37 @@
+import { formatQuantity } from "#src/core/findings/rules/rule-helpers.ts";
+import { capitalize } from "#src/core/util/format.ts";
+import type { ChoiceRow, ImportPreview, ToggleRow } from "./import-preview.ts";
+import type { ImportSource } from "./read-files.ts";
+
+/** Returns the preview as a few lines of text, with at most `maxRows` rows for each list. */
+export function summarizeImport({ graph, formats }: ImportSource, preview: ImportPreview, maxRows: number): string[] {
+  const { found, connectionSummary, guessed, skipped, changes } = preview;
+  const list = (label: string, rows: readonly (ToggleRow | ChoiceRow)[]): readonly string[] => [
+    ...rows.slice(0, maxRows).map((row) => `  ${label}: ${formatRow(row)}`),
+    ...(rows.length > maxRows ? [`  ${label}: ${rows.length - maxRows} more`] : []),
+  ];
+  const count = formatQuantity(found.filter(({ isGuess }) => !isGuess).length, "component");
+  const { names = [], selected = 0 } = graph.pages ?? {};
+  const pages = names
+    .slice(0, 20)
+    .map((name, index) => `${index + 1} ${name}${index === selected ? " (imported)" : ""}`);
+  return [
+    `Found ${count} and ${connectionSummary} (${formats.map(({ title }) => title).join(", ")})`,
+    ...(pages.length > 1 ? [`  Pages: ${pages.join(", ")}`] : []),
+    ...list("Guessed", guessed),
+    ...list(
+      "Skipped",
+      skipped.filter(({ isOn }) => !isOn),
+    ),
+    ...["added", "changed", "removed"].flatMap((type) =>
+      list(capitalize(type), changes?.filter(({ change, isOn }) => isOn && change === type) ?? []),
+    ),
+    ...list("Not applied", changes?.filter(({ isOn }) => !isOn) ?? []),
+    ...(changes?.length === 0 ? ["  The design is up to date"] : []),
+  ];
+}
+
+function formatRow(row: ToggleRow | ChoiceRow): string {
+  const line = row.at === undefined ? "" : `, line ${row.at.line}`;
+  return `${row.title}${row.type === "choice" ? `: ${row.selected}` : ""} (${row.reason}${line})`;
+}

@@ -1,0 +1,93 @@
+import { readdirSync, readFileSync, statSync } from "node:fs";
+import { dirname, isAbsolute, join, relative, resolve, sep } from "node:path";
+import { readableFileTypes } from "#src/io/formats/formats.ts";
+import { type InputFile, maxFileBytes } from "#src/io/import/identify-file.ts";
+
+/** Limits on the files that the user didn't name. */
+const limits = { depth: 5, entries: 20_000, files: 2000, totalBytes: 100_000_000, referencedBytes: 5_000_000 };
+
+/** Dependencies and build output don't describe the system. */
+const ignoredFolder = /^(?:\..*|node_modules|vendor|dist|build|target|__pycache__|venv)$/;
+/** Most images and pages embed no diagram, and reading them all would be slow. */
+const plainMedia = /(?<!\.(?:drawio|dio|excalidraw))\.(?:png|svg|html)$/i;
+
+interface FoundInput {
+  /** Paths are relative to the first folder, or to the folder of the first file. */
+  readonly files: readonly InputFile[];
+  /** Reads a file that another one refers to, such as ".env". */
+  readonly readNearby: (path: string) => Uint8Array | undefined;
+}
+
+/**
+ * Collects the named files and the readable files in the named folders. Symbolic links in a folder are skipped.
+ * @param readNamed reads a file that the user named, which may be a pipe, or throws
+ * @param isAllowed limits the files that a file can refer to
+ */
+export function findInputFiles(
+  paths: readonly [string, ...string[]],
+  readNamed: (path: string) => Uint8Array,
+  isAllowed: (absolutePath: string) => boolean = () => true,
+): FoundInput {
+  const root = resolve(isFolder(paths[0]) ? paths[0] : dirname(paths[0]));
+  const toInputPath = (path: string): string => relative(root, resolve(path)).replaceAll(sep, "/");
+  const budget = { entries: limits.entries, files: limits.files, bytes: limits.totalBytes };
+  const readRegular = (path: string, maxBytes: number): Uint8Array | undefined => {
+    try {
+      const stats = budget.files > 0 && isAllowed(path) ? statSync(path) : null;
+      if (!stats?.isFile() || stats.size > Math.min(maxBytes, budget.bytes)) return undefined;
+      budget.files -= 1;
+      budget.bytes -= stats.size;
+      return readFileSync(path);
+    } catch {
+      return undefined;
+    }
+  };
+  const readFolder = (top: string): InputFile[] => {
+    const files: InputFile[] = [];
+    // Breadth first, so that the limits cut off the most deeply nested files.
+    const folders = [{ folder: resolve(top), depth: 0 }];
+    for (const { folder, depth } of folders) {
+      const entries = budget.entries > 0 ? listFolder(folder).slice(0, budget.entries) : [];
+      budget.entries -= entries.length;
+      for (const entry of entries) {
+        const path = join(folder, entry.name);
+        if (entry.isDirectory() && depth < limits.depth && !ignoredFolder.test(entry.name))
+          folders.push({ folder: path, depth: depth + 1 });
+        const bytes = entry.isFile() && isCandidate(entry.name) ? readRegular(path, maxFileBytes) : undefined;
+        if (bytes !== undefined) files.push({ path: toInputPath(path), bytes, isFromFolder: true });
+      }
+    }
+    return files;
+  };
+  const files = paths.flatMap((path) =>
+    isFolder(path) ? readFolder(path) : [{ path: path === "-" ? path : toInputPath(path), bytes: readNamed(path) }],
+  );
+  // The files in a large folder must not use up the allowance of those that they refer to.
+  Object.assign(budget, { files: limits.files, bytes: limits.totalBytes });
+  return {
+    files,
+    readNearby: (path) => (isAbsolute(path) ? undefined : readRegular(resolve(root, path), limits.referencedBytes)),
+  };
+}
+
+function isCandidate(name: string): boolean {
+  const lowercase = name.toLowerCase();
+  // Terraform source isn't readable, but it gets an error that says what to run.
+  return [...readableFileTypes, ".tf"].some((type) => lowercase.endsWith(type)) && !plainMedia.test(name);
+}
+
+function isFolder(path: string): boolean {
+  try {
+    return path !== "-" && statSync(path).isDirectory();
+  } catch {
+    return false;
+  }
+}
+
+function listFolder(folder: string) {
+  try {
+    return readdirSync(folder, { withFileTypes: true }).sort((a, b) => (a.name < b.name ? -1 : 1));
+  } catch {
+    return [];
+  }
+}
