@@ -4,18 +4,21 @@ import { upsertRecords } from "#src/core/design/commands/upsert-records.ts";
 import type { Design, Problem } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
 import { limits } from "#src/core/design/limits.ts";
+import { nodeName } from "#src/core/design/names.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
-import { formatCount } from "#src/core/util/format.ts";
+import { formatCount, formatDurationMs, formatPercent } from "#src/core/util/format.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
 import { titleFromFileName } from "../text-syntax/open-text.ts";
 import { withLayout } from "../with-layout.ts";
-import { addTraffic } from "./add-traffic.ts";
+import { addTraffic, typedRates } from "./add-traffic.ts";
 import { type AppliedLayer, applyLayer } from "./apply-layer.ts";
-import { toLabel } from "./build-nodes.ts";
+import { applyMeasurements } from "./apply-measurements.ts";
+import { type BuiltNode, toLabel } from "./build-nodes.ts";
 import { describeImport } from "./describe-import.ts";
 import { baseName } from "./identify-file.ts";
 import type { ImportChoices, ImportPreview } from "./import-preview.ts";
 import { ImportRows } from "./import-rows.ts";
+import { isMeasuredGraph, type Measured } from "./imported-graph.ts";
 import { matchComponents } from "./match-components.ts";
 import type { ImportSource } from "./read-files.ts";
 import { reviewGuesses } from "./review-guesses.ts";
@@ -46,7 +49,10 @@ export function buildImport(
     rows.prefix = index === 0 ? "" : `${index}:`;
     for (const warning of layerGraph.warnings) rows.warn(warning);
     const matches = matchComponents(layerGraph, design, mainFile);
-    const layer = applyLayer({ graph: layerGraph, current: design, matches, mainFile, rows }, choices);
+    const layer = applyLayer(
+      { graph: layerGraph, current: design, matches, mainFile, rows, isMeasured: isMeasuredGraph(layerGraph) },
+      choices,
+    );
     layers.push(layer);
     design = layer.design;
   }
@@ -64,13 +70,37 @@ export function buildImport(
   const isNew = (id: string) => !start.nodes.has(id) && !start.edges.has(id);
   const locate = (id: string) => (components.get(id) ?? links.get(id)?.connection)?.at;
   design = reviewGuesses(inferTraffic(valid.value), { isNew, locate, rows });
-  const sourceBoxes = new Map([...added].flatMap(([id, { box }]) => (box ? [[id, box] as const] : [])));
-  if (current === undefined) design = collapseLargeDesign(design, kindDirectory.isContainer);
-  design = withLayout(design, sourceBoxes);
   const isMeasured = graphs.some(({ journeys = [] }) =>
     journeys.some(({ ratePerSecond }) => ratePerSecond !== undefined),
   );
+  if (graphs.some(isMeasuredGraph)) {
+    const measured = chooseMeasurements(built, start, rows);
+    design = applyMeasurements(design, measured, isMeasured && typedRates(choices).length === 0);
+  }
+  const sourceBoxes = new Map([...added].flatMap(([id, { box }]) => (box ? [[id, box] as const] : [])));
+  const collapse = (open: Design) => (current ? open : collapseLargeDesign(open, kindDirectory.isContainer));
+  design = sourceBoxes.size > 0 ? collapse(withLayout(design, sourceBoxes)) : withLayout(collapse(design));
   return succeed({ design, preview: { ...describeImport(design, current, components, links, rows), isMeasured } });
+}
+
+/** Returns the measurements to apply, by node ID. The user can decline those of an existing component. */
+function chooseMeasurements(
+  built: readonly BuiltNode[],
+  start: Design,
+  rows: ImportRows,
+): ReadonlyMap<string, Measured> {
+  const chosen = new Map<string, Measured>();
+  for (const {
+    node: { id },
+    component: { measured, at },
+  } of built) {
+    if (measured === undefined) continue;
+    const errors = measured.errorRate > 0 ? `, ${formatPercent(measured.errorRate)} errors` : "";
+    const reason = `Measured latency ${formatDurationMs(measured.latencyMs)}${errors}`;
+    const row = { id: `measure:${id}`, title: nodeName(start, id), reason, nodeId: id, ...(at && { at }) };
+    if (!start.nodes.has(id) || rows.change({ ...row, change: "changed" }, true)) chosen.set(id, measured);
+  }
+  return chosen;
 }
 
 /** Checks every record that the import added or changed, because a reader's values come from untrusted input. */

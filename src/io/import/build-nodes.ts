@@ -1,8 +1,6 @@
-import { catalog } from "#library/catalog.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { nextId, toIdSlug } from "#src/core/design/ids.ts";
 import { limits } from "#src/core/design/limits.ts";
-import { inSentence } from "#src/core/util/format.ts";
 import { toSingleLine } from "../formats/export-outline.ts";
 import { applySizes } from "./apply-sizes.ts";
 import type { ImportRows } from "./import-rows.ts";
@@ -22,6 +20,8 @@ export interface Layer {
   /** The node that each component already has in `current`, by key. */
   readonly matches: ReadonlyMap<string, DesignNode>;
   readonly mainFile: string;
+  /** True for traces, which add and measure but never remove. */
+  readonly isMeasured: boolean;
   readonly rows: ImportRows;
 }
 
@@ -67,7 +67,12 @@ function assignIds(components: readonly ImportedComponent[], { current, matches 
 function isKept({ key, name, at, guess, skipped }: ImportedComponent, nodeId: string, layer: Layer): boolean {
   const row = { id: `component:${key}`, title: toLabel(name), nodeId, ...(at && { at }) };
   if (skipped !== undefined) return layer.rows.toggle("skipped", { ...row, reason: skipped }, layer.matches.has(key));
-  return guess === undefined || layer.rows.toggle("guessed", { ...row, reason: guess }, true);
+  if (guess === undefined) return true;
+  const { components, connections } = layer.graph;
+  const callerKey = connections.find((connection) => connection.target === key && connection.guess === guess)?.source;
+  const caller = callerKey === undefined ? undefined : components.find((component) => component.key === callerKey);
+  const title = caller === undefined ? row.title : `${toLabel(caller.name)} calls ${row.title}`;
+  return layer.rows.toggle("guessed", { ...row, title, reason: guess }, true);
 }
 
 /** Returns the enclosing groups, innermost first. The list ends at a cycle or at the depth limit. */
@@ -86,8 +91,7 @@ function groupsAround(
 
 export const toLabel = (text: string): string => toSingleLine(text.slice(0, limits.labelLength));
 
-function toNode(stated: ImportedComponent, id: string, parent: string | undefined, layer: Layer): DesignNode {
-  const component = withChosenKind(stated, id, layer);
+function toNode(component: ImportedComponent, id: string, parent: string | undefined, layer: Layer): DesignNode {
   const { kind, product, isGuessed } = resolveKind(component);
   const { key, at, description, isGroup } = component;
   const node: DesignNode = {
@@ -104,22 +108,4 @@ function toNode(stated: ImportedComponent, id: string, parent: string | undefine
   // A generic box has no settings, so a component with a size is at least a service.
   const isSized = kind === "undecided" && component.sizes !== undefined;
   return applySizes(isSized ? { ...node, kind: "service" } : node, component);
-}
-
-/** Offers alternatives to a type that the reader guessed: the type without that guess, and the types that run code. */
-function withChosenKind(component: ImportedComponent, nodeId: string, { rows, matches }: Layer): ImportedComponent {
-  const { kind, kindGuess, ...unguessed } = component;
-  if (kind === undefined || kindGuess === undefined || matches.has(component.key)) return component;
-  const others = [resolveKind(unguessed).kind, ...(catalog.get(kind)?.role === "server" ? ["service", "worker"] : [])];
-  const kinds = [...new Set([kind, ...others])].filter((id) => id !== "undecided");
-  if (kinds.length < 2) return component;
-  const index = rows.choose({
-    id: `kind:${component.key}`,
-    title: `Type of ${toLabel(component.name)}`,
-    reason: kindGuess,
-    options: kinds.map((id) => inSentence(catalog.get(id)?.title ?? id)),
-    nodeId,
-    ...(component.at && { at: component.at }),
-  });
-  return { ...component, kind: kinds[index] ?? kind };
 }

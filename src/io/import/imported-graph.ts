@@ -53,8 +53,6 @@ export interface ImportedComponent extends ImportedItem {
   readonly isGroup?: boolean;
   /** The component type, if the source states it. It overrides the name and the hints. */
   readonly kind?: string;
-  /** Set if `kind` is only a guess. It gives the evidence, such as "indexer runs a Celery worker". */
-  readonly kindGuess?: string;
   /** Words to look up in the name table, most reliable first: an image, resource type, technology, or icon name. */
   readonly hints?: readonly string[];
   /** The type to use if neither the hints nor the name give one. */
@@ -81,8 +79,8 @@ export interface ImportedConnection extends ImportedItem {
   readonly evidence?: string;
   /** True if the source gives no direction, so the component types decide it. */
   readonly isUndirected?: boolean;
-  /** Set if a broker delivers to the target, but the target might publish instead. It gives the evidence. */
-  readonly directionGuess?: string;
+  /** Set if the caller seems to consume from this broker. It gives the evidence, such as "indexer runs Celery". */
+  readonly consumerEvidence?: string;
   /** True for a dashed or dotted line, which is async unless it's a reply or replication. */
   readonly isDashed?: boolean;
   /** True if the connection only illustrates a flow, such as a push or a reply. */
@@ -122,4 +120,9 @@ export interface ImportedGraph {
   readonly warnings: readonly ImportWarning[];
   /** Set if the source has several pages, diagrams, or views. `ReadOptions.page` selects another one. */
   readonly pages?: { readonly names: readonly string[]; readonly selected: number };
+}
+
+/** Returns true if the graph comes from traces. They're only a sample, so an item that they lack may still exist. */
+export function isMeasuredGraph({ journeys, connections }: ImportedGraph): boolean {
+  return journeys !== undefined || connections.some(({ isMeasured }) => isMeasured === true);
 }

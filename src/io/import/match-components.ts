@@ -2,7 +2,7 @@ import { kindDirectory } from "#library/catalog.ts";
 import { splitWords } from "#src/core/component-api/names/name-table.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { parseName } from "#src/core/inference/names/parse-name.ts";
-import type { ImportedComponent, ImportedGraph } from "./imported-graph.ts";
+import { type ImportedComponent, type ImportedGraph, isMeasuredGraph } from "./imported-graph.ts";
 import { formatOrigin, importedFactsOf, parseOrigin } from "./provenance.ts";
 import { resolveKind } from "./resolve-kind.ts";
 
@@ -29,7 +29,7 @@ interface Rule {
 
 /** Returns the node that each of the graph's components describes, by key. A component that has none is new. */
 export function matchComponents(
-  { components, journeys = [] }: ImportedGraph,
+  graph: ImportedGraph,
   { nodes }: Design,
   mainFile: string,
 ): ReadonlyMap<string, DesignNode> {
@@ -43,13 +43,13 @@ export function matchComponents(
     { ofComponent: ({ name }) => plainName(name), ofNode: ({ id, name = id }) => plainName(name) },
     { ofComponent: ({ name }) => plainName(name), ofNode: (node) => plainName(importedName(node)) },
     { ofComponent: ({ name }) => stemOf(name), ofNode: ({ id, name = id }) => stemOf(name), needsUnique: true },
-    ...(journeys.length === 0 ? [] : traceRules),
+    ...(isMeasuredGraph(graph) ? traceRules : []),
   ];
   const matches = new Map<string, DesignNode>();
   const freeNodes = new Set(nodes.values());
   for (const { ofComponent, ofNode, needsUnique } of nodes.size === 0 ? [] : rules) {
     const candidates = groupByText(freeNodes, ofNode, ({ kind }) => kindDirectory.isContainer(kind));
-    const unmatched = components.filter(({ key }) => !matches.has(key));
+    const unmatched = graph.components.filter(({ key }) => !matches.has(key));
     for (const [text, alike] of groupByText(unmatched, ofComponent, ({ isGroup }) => isGroup === true)) {
       const found = candidates.get(text) ?? [];
       if (needsUnique && (found.length > 1 || alike.length > 1)) continue;

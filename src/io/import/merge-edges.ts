@@ -24,7 +24,7 @@ export interface BuiltEdge {
 export function mergeEdges(
   design: Design,
   built: readonly BuiltEdge[],
-  { current, graph, rows }: Layer,
+  { current, rows, isMeasured: isSample }: Layer,
   isOwn: IsOwn,
 ): { readonly design: Design; readonly links: ReadonlyMap<string, Link> } {
   const edges = new Map(design.edges);
@@ -59,7 +59,7 @@ export function mergeEdges(
     }
     links.set(id, link);
   }
-  if (graph.journeys !== undefined) return { design: merged, links };
+  if (isSample) return { design: merged, links };
 
   const builtKeys = new Set(usable.map(({ link }) => link.connection.key));
   const ids = [...design.edges.values()].flatMap((edge) => {

@@ -14,7 +14,7 @@ export type IsOwn = (record: Provenance) => boolean;
 
 /** Adds, changes, and removes the design's components as the source requires. */
 export function mergeNodes(layer: Layer, built: ReadonlyMap<string, BuiltNode>, isOwn: IsOwn): Design {
-  const { graph, current, matches, rows } = layer;
+  const { current, matches, rows, isMeasured } = layer;
   const nodes = new Map(current.nodes);
   const design = { ...current, nodes };
   const knownKeys = new Set([...current.nodes.values()].filter(isOwn).flatMap(linkedKeysOf));
@@ -40,11 +40,10 @@ export function mergeNodes(layer: Layer, built: ReadonlyMap<string, BuiltNode>, 
     const base = isOwn(mine) ? importedFactsOf(mine) : null;
     const merged = mergeFacts(mine, node, { base, row, rows, repair: (changed) => repairNode(changed, mine, design) });
     // Traces only measure a component, and another file's component keeps following that file.
-    const follows = base !== null || (mine.from === undefined && graph.journeys === undefined);
+    const follows = base !== null || (mine.from === undefined && !isMeasured);
     nodes.set(mine.id, follows ? { ...merged, ...provenance } : merged);
   }
-  // Traces show only a sample, so a component that they lack may still exist.
-  return graph.journeys === undefined ? removeMissing(design, built, layer, isOwn) : design;
+  return isMeasured ? design : removeMissing(design, built, layer, isOwn);
 }
 
 function linkedKeys({ graph: { components, connections } }: Layer): ReadonlyMap<string, ReadonlySet<string>> {

@@ -28,6 +28,7 @@ export function orientConnections(links: readonly Link[], rows: ImportRows): rea
   const evidenceOf = ({ connection, source, target }: Link): string | null => {
     const { label = "", isMeasured, isDisplayOnly } = connection;
     const { kind, name = "" } = source.node;
+    if (connection.consumerEvidence !== undefined) return connection.consumerEvidence;
     if (isMeasured || isDisplayOnly || roleOf(target.node.kind) !== "broker" || roleOf(kind) !== "server") return null;
     const incoming = callers.get(source) ?? new Set();
     if (target.node.kind === "log-pipeline" || producingText.test(label)) return null;
@@ -42,17 +43,17 @@ export function orientConnections(links: readonly Link[], rows: ImportRows): rea
 
   return directed.map((link) => {
     const { connection } = link;
-    const reason = connection.directionGuess ?? (hasProducer.has(link.target) ? evidence.get(link) : null) ?? null;
+    const isFed = hasProducer.has(link.target) || connection.consumerEvidence !== undefined;
+    const reason = isFed ? (evidence.get(link) ?? null) : null;
     if (reason === null) return link;
-    const delivery = connection.directionGuess === undefined ? reversed(link) : link;
     const choice = rows.choose({
       id: `direction:${connection.key}`,
-      title: `Direction between ${delivery.source.node.name} and ${delivery.target.node.name}`,
+      title: `Direction between ${link.target.node.name} and ${link.source.node.name}`,
       reason,
       options: ["consumer", "producer"],
       ...(connection.at && { at: connection.at }),
     });
-    return choice === 0 ? delivery : reversed(delivery);
+    return choice === 0 ? reversed(link) : link;
   });
 }
 

@@ -8,10 +8,12 @@ type Item = DesignNode | DesignEdge;
 /** The fields that an import sets. Every other fact is a setting. */
 export const importedFields: readonly string[] = ["name", "kind", "product", "parent", "drawnOnly"];
 
-/** Returns the value of `from`. Only a file name remains of a path that leads out of the imported folder. */
+/** Returns the value of `from`. A path outside the imported folder is shortened, because it can name the user. */
 export function formatOrigin(key: string, at: SourceLocation | undefined, mainFile: string): string {
-  const file = (at?.file ?? mainFile).replace(/^(?:[/\\]|[a-z]:).*[/\\]/i, "").replaceAll("#", "%23");
-  return `${file}#${key}`.slice(0, limits.textFieldLength);
+  const path = at?.file ?? mainFile;
+  const isOutside = /^(?:[/\\]|[a-z]:|\.\.\/.*\/.*\/)/i.test(path);
+  const file = isOutside ? path.replace(/.*[/\\]/s, "") : path;
+  return `${file.replaceAll("#", "%23")}#${key}`.slice(0, limits.textFieldLength);
 }
 
 export function parseOrigin({ from }: Provenance): { readonly file: string; readonly key: string } | null {

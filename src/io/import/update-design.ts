@@ -1,4 +1,5 @@
 import type { Design } from "#src/core/design/document.ts";
+import { isMeasuredGraph } from "./imported-graph.ts";
 import { matchComponents } from "./match-components.ts";
 import type { ImportSource } from "./read-files.ts";
 
@@ -8,6 +9,6 @@ export function matchesDesign({ graph, files }: ImportSource, design: Design): b
   const components = graph.components.filter(({ isGroup, skipped, kind }) => !isGroup && !skipped && kind !== "client");
   const matched = components.filter(({ key }) => matches.has(key)).length;
   // Traces often cover only part of a design, or services that it doesn't show yet.
-  const needed = graph.journeys === undefined ? Math.min(components.length, design.nodes.size) / 2 : 1;
+  const needed = isMeasuredGraph(graph) ? 1 : Math.min(components.length, design.nodes.size) / 2;
   return matched > 0 && matched >= needed;
 }
