@@ -37,21 +37,25 @@ export function embedInPng(png: Uint8Array, designFile: string): Uint8Array {
 
 /** Extracts the design file from a PNG. Returns null if it's missing or corrupt. */
 export function readFromPng(png: Uint8Array): string | null {
-  if (!isPng(png)) return null;
-  const view = new DataView(png.buffer, png.byteOffset, png.byteLength);
-  for (let offset = 8; offset + 12 <= png.length; ) {
-    const size = view.getUint32(offset);
-    if (offset + 12 + size > png.length) return null;
-    const type = String.fromCharCode(...png.subarray(offset + 4, offset + 8));
-    if (type === "iTXt") {
-      const isCrcValid = view.getUint32(offset + 8 + size) === crc32(png.subarray(offset + 4, offset + 8 + size));
-      const found = isCrcValid ? embeddedText(png.subarray(offset + 8, offset + 8 + size)) : null;
-      if (found !== null) return found;
-    }
-    if (type === "IEND") return null;
-    offset += 12 + size;
+  for (const { type, data, isIntact } of readChunks(png)) {
+    const found = type === "iTXt" && isIntact() ? embeddedText(data) : null;
+    if (found !== null) return found;
   }
   return null;
+}
+
+/** Yields the chunks of a PNG until one is truncated. Yields nothing for any other file. */
+export function* readChunks(png: Uint8Array): Generator<{ type: string; data: Uint8Array; isIntact: () => boolean }> {
+  if (!isPng(png)) return;
+  const view = new DataView(png.buffer, png.byteOffset, png.byteLength);
+  for (let offset = 8; offset + 12 <= png.length; ) {
+    const [start, end] = [offset + 8, offset + 8 + view.getUint32(offset)];
+    const type = String.fromCharCode(...png.subarray(start - 4, start));
+    if (end + 4 > png.length || type === "IEND") return;
+    const isIntact = () => view.getUint32(end) === crc32(png.subarray(start - 4, end));
+    yield { type, data: png.subarray(start, end), isIntact };
+    offset = end + 4;
+  }
 }
 
 function embeddedText(data: Uint8Array): string | null {

@@ -6,11 +6,17 @@ import type { KindDirectory } from "#src/core/design/kind-directory.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { optionalLinks } from "#src/core/design/optional-links.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
-import { recognizeName } from "#src/core/inference/names/recognize-name.ts";
-import { fail } from "#src/core/util/result.ts";
+import { WorkBudget } from "#src/core/util/work-budget.ts";
+import { resolveKind } from "../import/resolve-kind.ts";
 import { GroupResolver } from "../text-syntax/group-resolver.ts";
 import { joinLabelLines } from "../text-syntax/name-qualifiers.ts";
+import { type Drawing, maxSteps, tooDenseMessage } from "./drawing/drawing.ts";
+import { toComponent } from "./drawing/drawing-to-graph.ts";
+import { isExported } from "./drawing/figure.ts";
+import { interpretDrawing } from "./drawing/interpret-drawing.ts";
+import { asRecord, asRecords, asString, type Fields } from "./drawing/json-fields.ts";
 import { createUniqueNamer } from "./export-outline.ts";
+import { syntaxFailure } from "./syntax-failure.ts";
 
 interface ImportedElement {
   readonly key: string;
@@ -19,59 +25,66 @@ interface ImportedElement {
   readonly record: unknown;
 }
 
-export interface ImportedShape extends ImportedElement {
-  readonly parent: string | undefined;
-  /** In absolute canvas coordinates. */
-  readonly box: Box;
-  readonly isNote: boolean;
-}
-
-export interface ImportedArrow extends ImportedElement {
-  readonly source: string;
-  readonly target: string;
-}
-
-export interface ImportedCanvas {
+export interface ExportedDrawing extends Drawing {
   readonly title: string;
-  readonly shapes: readonly ImportedShape[];
-  readonly arrows: readonly ImportedArrow[];
+  /** The rest of the design file. */
   readonly rest: unknown;
-  readonly warnings?: readonly string[];
+  /** True if the format stores each shape's parent. Otherwise, the parent is the zone that the shape is drawn in. */
+  readonly hasOwners: boolean;
+  readonly warnings: readonly string[];
 }
 
-type Fields = Readonly<Record<string, unknown>>;
+export const isExport = ({ shapes, rest }: Pick<ExportedDrawing, "shapes" | "rest">): boolean =>
+  isPlainRecord(rest) || shapes.some(({ record }) => isPlainRecord(record));
 
-export const asRecord = (value: unknown): Fields => (isPlainRecord(value) ? value : {});
-export const asRecords = (value: unknown): readonly Fields[] => (Array.isArray(value) ? value.map(asRecord) : []);
-export const asString = (value: unknown): string => (typeof value === "string" ? value : "");
+/** Zones can be nested 5,000 deep, and then each one overlaps all the others. */
+const maxExportSteps = 4 * maxSteps;
 
-export function tryParseJson(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return undefined;
-  }
+/** Returns the shapes and arrows to convert. Those that were added in the other tool are read like any drawing. */
+function findElements(drawing: ExportedDrawing) {
+  const { figures, links, looseWires } = interpretDrawing(drawing);
+  const linked = new Set(links.flatMap(({ source, target }) => [source, target]));
+  const groupKeys = new Set(figures.filter(({ role }) => role === "group").map(({ shape }) => shape.key));
+  const shapes = figures
+    .filter((figure) => figure.label !== "" || isExported(figure) || linked.has(figure) || figure.role === "group")
+    .map((figure) => {
+      const { key, box, record, owner = "" } = figure.shape;
+      const hasOwner = drawing.hasOwners && isExported(figure) && groupKeys.has(owner);
+      const isOutsideZone = drawing.hasOwners && isExported(figure) && figure.parent && isExported(figure.parent);
+      const component = toComponent(figure, undefined, "");
+      const isNote = figure.role !== "component" && figure.role !== "group";
+      return {
+        key,
+        box,
+        record,
+        component,
+        isNote,
+        name: isNote || isExported(figure) ? figure.label : component.name,
+        parent: hasOwner ? owner : isOutsideZone ? undefined : component.parent,
+      };
+    });
+  const arrows = links.map(({ wire: { line, label }, source, target }, index) => ({
+    key: links[index - 1]?.wire.line === line ? `${line.key}:${index}` : line.key,
+    name: label,
+    record: line.record,
+    source: source.shape.key,
+    target: target.shape.key,
+  }));
+  return { shapes, arrows, looseCount: looseWires.length };
 }
-
-export const maxElements = 2 * (limits.nodes + limits.edges);
-
-export const syntaxFailure = (message: string, expected: string): DesignReadResult =>
-  fail([{ code: "syntax", path: "$", message, expected }]);
 
 /**
- * Converts a diagram from another tool to a design. The diagram supplies names, positions, and endpoints, and the
- * embedded Plimsoll data supplies everything else. A shape added in the other tool gets its type from its name. A
- * diagram with no Plimsoll data gets auto layout, because its shapes have different sizes.
+ * Restores the design that Plimsoll exported to another tool. The diagram supplies names, positions, and endpoints, and
+ * the embedded data supplies everything else.
  */
-export function importCanvas(
-  { title, shapes, arrows, rest, warnings = [] }: ImportedCanvas,
-  kinds: KindDirectory,
-): DesignReadResult {
+export function importCanvas(drawing: ExportedDrawing, kinds: KindDirectory): DesignReadResult {
+  const elements = new WorkBudget(maxExportSteps).run(() => findElements(drawing));
+  if (elements === undefined) return syntaxFailure(tooDenseMessage, "a smaller diagram");
+  const { shapes, arrows } = elements;
+  const { title, rest, warnings } = drawing;
   const { order, ...file } = asRecord(rest);
   const ids = assignIds([...shapes, ...arrows]);
   const byId = new Map(shapes.map((shape) => [ids.get(shape.key), shape]));
-  const parentKeys = new Set(shapes.flatMap(({ parent, isNote }) => (isNote ? [] : [parent])));
-  const isPlimsollExport = shapes.some(({ record }) => isPlainRecord(record));
   const relativePosition = (parentId: string | undefined, { x, y }: Box) => {
     const origin = byId.get(parentId)?.box ?? { x: 0, y: 0 };
     return { x: x - origin.x, y: y - origin.y };
@@ -80,19 +93,20 @@ export function importCanvas(
     .filter(({ isNote }) => !isNote)
     .map((shape) => {
       const { parent: _, ...record } = withDisplayedName(shape, asRecord(shape.record)["id"]);
-      const kind = asString(record["kind"]) || kindOf(asString(record["name"]), parentKeys.has(shape.key), kinds);
+      const added = isForeign(shape) ? resolveKind(shape.component) : undefined;
+      const kind = added?.kind ?? asString(record["kind"]);
       const parent = ids.get(shape.parent ?? "");
       const { width, height } = shape.box;
       return {
         ...record,
         id: ids.get(shape.key) ?? "",
         kind,
-        ...(isForeign(shape) && { guessed: kinds.isContainer(kind) ? {} : { kind: "name" } }),
+        ...(added && { guessed: added.isGuessed ? { kind: "name" } : {} }),
+        ...(added?.product !== undefined && { product: added.product }),
+        ...(added && shape.component.description && { reason: shape.component.description }),
         ...(parent !== undefined && { parent }),
-        ...(isPlimsollExport && {
-          position: relativePosition(parent, shape.box),
-          ...(kinds.isContainer(kind) && { size: { width, height } }),
-        }),
+        position: relativePosition(parent, shape.box),
+        ...(kinds.isContainer(kind) && { size: { width, height } }),
       };
     });
   const kindsById = new Map(nodes.map(({ id, kind }) => [id, kind]));
@@ -103,7 +117,7 @@ export function importCanvas(
   const freeId = createUniqueNamer("-");
   for (const id of ids.values()) freeId(id);
   const edges: Fields[] = [];
-  let danglingCount = 0;
+  let danglingCount = elements.looseCount;
   for (const [index, arrow] of arrows.entries()) {
     const link = links[index] ?? { source: "", target: "" };
     const [sources = [], targets = []] = (["source", "target"] as const).map((end) => {
@@ -123,7 +137,7 @@ export function importCanvas(
   }
   const notes = shapes
     .filter(({ isNote }) => isNote)
-    .map(({ key, name, box, record }, index) => {
+    .map(({ key, name, box, record }) => {
       const { parent, pinnedTo, ...note } = asRecord(record);
       const parentId = asString(pinnedTo ?? parent);
       return {
@@ -132,7 +146,7 @@ export function importCanvas(
         ...(byId.has(parentId) && (pinnedTo === undefined ? { parent } : { pinnedTo })),
         ...(!isSameLabel(name, note["text"]) && { text: name.slice(0, limits.textFieldLength) }),
         id: ids.get(key),
-        position: isPlimsollExport ? relativePosition(parentId, box) : { x: -280, y: index * 130 },
+        position: relativePosition(parentId, box),
       };
     });
   const orderById = new Map((Array.isArray(order) ? order : []).map((id, index) => [id, index]));
@@ -241,10 +255,4 @@ function withDisplayedName({ name, record }: ImportedElement, fallbackName: unkn
     .split("\n")
     .map((row) => row.replace(/\s+/g, " ").trim());
   return { ...fields, name: joinLabelLines(rows.filter((row) => row !== "")).slice(0, limits.labelLength) };
-}
-
-function kindOf(name: string, isGroup: boolean, kinds: KindDirectory): string {
-  const { kind } = recognizeName(name, isGroup);
-  if (kind !== null && kinds.isContainer(kind) === isGroup) return kind;
-  return isGroup ? "boundary" : "undecided";
 }

@@ -1,7 +1,28 @@
 import { titleFromFileName } from "../../text-syntax/open-text.ts";
 import type { FormatReader } from "../format-reader.ts";
-import { readExcalidraw } from "./read.ts";
+import { importCanvas, isExport } from "../import-canvas.ts";
+import { parseElements } from "./parse-elements.ts";
+import { customDataOf, readDrawing } from "./read-drawing.ts";
 
+/** Restores the design from a file that Plimsoll exported. A broken file is left to `readGraph`, which explains it. */
 export const reader: FormatReader = {
-  readText: (fileName, text, kinds) => readExcalidraw(titleFromFileName(fileName), text, kinds),
+  readText(fileName, text, kinds) {
+    const parsed = text.includes('"plimsoll"') || /^\s*</.test(text) ? parseElements(text) : null;
+    if (!parsed?.ok) return null;
+    const rest = parsed.value
+      .map((element) => customDataOf(element)["plimsollFile"])
+      .find((file) => file !== undefined);
+    const drawing = { ...readDrawing(parsed.value), rest };
+    if (!isExport(drawing)) return null;
+    const hasArtwork = parsed.value.some(({ type }) => ["image", "freedraw", "line"].includes(type));
+    const warnings = [
+      ...(hasArtwork ? ["Skipped the images, freehand strokes, and plain lines that show no component or connection."] : []),
+      ...(rest === undefined
+        ? [
+            "Journeys, requirements, and scenarios are missing. They were stored on the first client, which was deleted.",
+          ]
+        : []),
+    ];
+    return importCanvas({ ...drawing, title: titleFromFileName(fileName), hasOwners: false, warnings }, kinds);
+  },
 };

@@ -1,0 +1,44 @@
+import type { Box } from "#src/core/design/geometry/box.ts";
+import { absorb, type Figure, isExported } from "./figure.ts";
+import { areaOf, boxAt, centerOf, distanceBetween, gapX, gapY, indexByBox } from "./geometry.ts";
+import { isSentence } from "./split-label.ts";
+
+/** The largest gap between a shape and its caption, in pixels. */
+const reach = 36;
+
+/** Names each shape that has no text of its own after the text beside it. The closest pairs are matched first. */
+export function attachCaptions(figures: readonly Figure[]): void {
+  const hasText = new Set<Figure | undefined>([undefined]);
+  for (const figure of figures) {
+    if (figure.label === "" || figure.role === "decoration") continue;
+    for (let next: Figure | undefined = figure; !hasText.has(next); next = next?.parent) hasText.add(next);
+  }
+  const findBlank = indexByBox(
+    figures.filter((figure) => figure.role === "component" && !hasText.has(figure) && !isExported(figure)),
+  );
+  const hasShapes = new Set(figures.filter(({ role }) => role === "component").map(({ parent }) => parent));
+  const pairs = figures
+    .filter(({ role, parent, label }) => role === "text" && hasShapes.has(parent) && !isSentence(label))
+    .filter((text) => !isExported(text))
+    .flatMap((text) => findBlank(text.box, reach).map((blank) => ({ text, blank, cost: costOf(text.box, blank) })))
+    .filter(({ cost }) => Number.isFinite(cost))
+    .sort((a, b) => a.cost - b.cost);
+  for (const { text, blank } of pairs) {
+    if (text.absorbedBy !== undefined || blank.label !== "") continue;
+    blank.label = text.label;
+    absorb(blank, text);
+  }
+}
+
+/** A caption is most likely on the shape, then below it, then above it, and then beside it. */
+function costOf(text: Box, { box, shape, isConnected }: Figure): number {
+  const [textCenter, center] = [centerOf(text), centerOf(box)];
+  const [dx, dy] = [Math.abs(textCenter.x - center.x), Math.abs(textCenter.y - center.y)];
+  const extra = isConnected || shape.form === "icon" ? 0 : reach / 2;
+  if (distanceBetween(boxAt(textCenter), box) === 0 && areaOf(box) > 0) return extra + (dx + dy) / 10;
+  if (dx <= Math.max(box.width, text.width) / 2 && dy >= box.height / 2)
+    return extra + Math.max(0, gapY(text, box)) + dx / 4 + (textCenter.y > center.y ? 0 : 15);
+  if (dy <= Math.max(box.height, text.height) / 2)
+    return extra + Math.max(0, gapX(text, box)) + dy / 4 + (textCenter.x > center.x ? 15 : 25);
+  return Number.POSITIVE_INFINITY;
+}

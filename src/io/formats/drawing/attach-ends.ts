@@ -1,0 +1,111 @@
+import type { Position } from "#src/core/design/document.ts";
+import type { Box } from "#src/core/design/geometry/box.ts";
+import { boundingBoxOf } from "#src/core/design/geometry/scene.ts";
+import type { Line, LineEnd } from "./drawing.ts";
+import type { Figure } from "./figure.ts";
+import { boxAt, closestOnSegment, distanceBetween, distanceToBorder, findCheapest, indexByBox } from "./geometry.ts";
+
+export interface Attachment {
+  readonly figure?: Figure;
+  /** Set if the end is on another line. */
+  readonly wire?: Wire;
+  /** True if the end isn't attached in the file, and only lies close. */
+  readonly isSnapped: boolean;
+}
+
+/** A line with what its ends touch. If it has one arrowhead, that's at the target. */
+export interface Wire {
+  readonly line: Line;
+  readonly arrowheads: number;
+  label: string;
+  source: Attachment | undefined;
+  target: Attachment | undefined;
+}
+
+export interface Segment {
+  readonly wire: Wire;
+  readonly from: Position;
+  readonly to: Position;
+  readonly box: Box;
+}
+
+/** How far from a shape a loose end can stop, in pixels. */
+const reach = 32;
+/** A plain line that's attached to nothing is often a divider or an underline, so it has to touch. */
+const plainLineReach = 12;
+const junctionReach = 8;
+/** Added to the distance, so that a nearby component wins over a frame's border or some text. */
+const penalty = 8;
+
+/** Finds what each line connects. Returns the lines, and a search for their segments. */
+export function attachEnds(
+  lines: readonly Line[],
+  figures: readonly Figure[],
+): { readonly wires: readonly Wire[]; readonly findSegments: (box: Box, reach: number) => Segment[] } {
+  const wires = lines.map((line): Wire => {
+    const arrowheads = Number(line.start.hasArrowhead) + Number(line.end.hasArrowhead);
+    return { line, arrowheads, label: line.label, source: undefined, target: undefined };
+  });
+  const bound = new Map<string | undefined, Attachment>([
+    ...wires.map((wire) => [wire.line.key, { wire, isSnapped: false }] as const),
+    ...figures.map((figure) => [figure.shape.key, { figure, isSnapped: false }] as const),
+  ]);
+  const frames = new Set(figures.filter(({ children }) => children.some(({ role }) => role !== "text")));
+  const findFigures = indexByBox(figures.filter(({ role }) => role !== "decoration"));
+  const findSegments = indexByBox(wires.flatMap(segmentsOf));
+
+  const snap = (wire: Wire, { point }: LineEnd, other: Attachment | undefined): Attachment | undefined => {
+    if (point === undefined || wire.line.record !== undefined) return undefined;
+    const isPlain = wire.arrowheads === 0 && !bound.has(wire.line.start.key) && !bound.has(wire.line.end.key);
+    const limit = isPlain ? plainLineReach : reach;
+    const figureCost = (figure: Figure): number => {
+      const isFrame = frames.has(figure) || figure.shape.form === "frame";
+      const distance = isFrame ? distanceToBorder(point, figure.shape.box) : distanceBetween(boxAt(point), figure.box);
+      if (distance > limit || figure === other?.figure) return Number.POSITIVE_INFINITY;
+      return distance + (isFrame ? penalty : figure.role === "text" ? 2 * penalty : 0);
+    };
+    const segmentCost = ({ wire: near, from, to }: Segment): number => {
+      const distance = distanceBetween(boxAt(point), boxAt(closestOnSegment(point, from, to)));
+      if (distance > junctionReach || near === wire) return Number.POSITIVE_INFINITY;
+      // Arrows that meet at a shape end there. Arrows that leave a trunk at one point belong to the trunk.
+      return distance + (near.arrowheads === 0 ? penalty : 2 * penalty);
+    };
+    const figure = findCheapest(findFigures(boxAt(point), limit), figureCost);
+    const segment = findCheapest(findSegments(boxAt(point), junctionReach), segmentCost);
+    // Lines that end at the same shape touch each other, but aren't joined.
+    const isAtShape =
+      figure !== undefined && figure.role !== "text" && figureCost(figure) <= plainLineReach + penalty / 2;
+    if (segment === undefined || isAtShape) return figure && { figure, isSnapped: true };
+    const isSharedEnd = [segment.wire.line.start, segment.wire.line.end].some(
+      (end) => end.hasArrowhead && end.point && distanceBetween(boxAt(end.point), boxAt(point)) <= junctionReach,
+    );
+    return figure !== undefined && (isSharedEnd || figureCost(figure) < segmentCost(segment))
+      ? { figure, isSnapped: true }
+      : { wire: segment.wire, isSnapped: true };
+  };
+
+  for (const wire of wires) {
+    const { start, end } = wire.line;
+    const [tail, head] = start.hasArrowhead && !end.hasArrowhead ? [end, start] : [start, end];
+    wire.source = bound.get(tail.key) ?? snap(wire, tail, bound.get(head.key));
+    wire.target = bound.get(head.key) ?? snap(wire, head, wire.source);
+  }
+  return { wires, findSegments };
+}
+
+function segmentsOf(wire: Wire): Segment[] {
+  const { start, waypoints, end, isAutoRouted, record } = wire.line;
+  const points = record === undefined ? [start.point ?? [], waypoints, end.point ?? []].flat() : [];
+  return points.slice(1).flatMap((to, index) => {
+    const from = points[index] ?? to;
+    const bounds = boundingBoxOf([boxAt(from), boxAt(to)]);
+    if (!isAutoRouted || bounds.width === 0 || bounds.height === 0) return [{ wire, from, to, box: bounds }];
+    // The route is unknown, but it follows the sides or the center lines of this box.
+    return [0, 0.5, 1]
+      .flatMap((fraction) => [
+        { ...bounds, x: bounds.x + fraction * bounds.width, width: 0 },
+        { ...bounds, y: bounds.y + fraction * bounds.height, height: 0 },
+      ])
+      .map((box) => ({ wire, from: box, to: { x: box.x + box.width, y: box.y + box.height }, box }));
+  });
+}

@@ -1,0 +1,188 @@
+import { limits } from "#src/core/design/limits.ts";
+import { formatQuantity } from "#src/core/findings/rules/rule-helpers.ts";
+import { parseName } from "#src/core/inference/names/parse-name.ts";
+import { normalizeSpelling } from "#src/core/inference/names/recognize-name.ts";
+import { capitalize } from "#src/core/util/format.ts";
+import { spend } from "#src/core/util/work-budget.ts";
+import type { ReadInput } from "../../import/graph-reader.ts";
+import type {
+  ImportedComponent,
+  ImportedConnection,
+  ImportedGraph,
+  ImportWarning,
+} from "../../import/imported-graph.ts";
+import type { Drawing } from "./drawing.ts";
+import type { Figure } from "./figure.ts";
+import { findCheapest } from "./geometry.ts";
+import { interpretDrawing } from "./interpret-drawing.ts";
+import { isMarker, isSentence, splitLabel } from "./split-label.ts";
+import type { Link } from "./trace-links.ts";
+import { findClues, namesGroup } from "./type-clues.ts";
+
+/** Converts one page of a drawing to a graph. Call it inside a work budget. */
+export function drawingToGraph(drawing: Drawing, file: string): ImportedGraph {
+  const { figures, links: allLinks, looseWires } = interpretDrawing(drawing);
+  const links = withoutDuplicates(
+    allLinks.filter(({ source, target }) => !isIn(source, target) && !isIn(target, source)),
+  );
+  const linked = new Set(links.flatMap(({ source, target }) => [source, target]));
+  const title = findTitle(figures, linked);
+  const isNote = (figure: Figure) =>
+    figure.role === "note" ||
+    ((figure.role === "text" || (figure.role === "component" && !linked.has(figure) && figure.icon === undefined)) &&
+      isSentence(figure.label));
+  const rest = figures.filter((figure) => figure !== title);
+  const items = rest.filter(
+    (figure) =>
+      !isNote(figure) &&
+      figure.role !== "decoration" &&
+      figure.role !== "junction" &&
+      (figure.label !== "" || figure.icon !== undefined || linked.has(figure)),
+  );
+  const reasons = new Map(items.map((figure) => [figure, findSkipReason(figure, linked)]));
+  // A group is needed only if it has a member. Deeper figures come first, so each group's members are settled.
+  for (const figure of items.toSorted((a, b) => b.depth - a.depth)) {
+    if (figure.parent !== undefined && reasons.get(figure) === undefined) reasons.set(figure.parent, undefined);
+  }
+  // If every line is dashed, that's the drawing's style and doesn't mean async.
+  const hasSolidLines = links.some(({ wire }) => !wire.line.isDashed);
+  const [loose] = looseWires;
+  const keys = new Set<string>();
+  return {
+    ...(title !== undefined && { title: splitLabel(title.label).name }),
+    components: items.map((figure) => toComponent(figure, reasons.get(figure), file)),
+    connections: links.map((link): ImportedConnection => {
+      const { wire, source, target } = link;
+      const ends = { source: source.shape.key, target: target.shape.key };
+      const key = keys.has(wire.line.key) ? `${wire.line.key}:${ends.source}:${ends.target}` : wire.line.key;
+      keys.add(key);
+      const label = labelOf(link);
+      return {
+        key,
+        ...ends,
+        at: { file, line: wire.line.line },
+        evidence: wire.arrowheads === 0 ? "lines" : "arrows",
+        ...(label !== "" && { label }),
+        ...(link.evidence !== "attached" && { guess: describeGuess(link) }),
+        ...(wire.arrowheads !== 1 && { isUndirected: true }),
+        ...(wire.line.isDashed && hasSolidLines && { isDashed: true }),
+      };
+    }),
+    notes: rest
+      .filter((figure) => isNote(figure) && figure.label !== "")
+      .map(({ label, box }) => ({ text: label.slice(0, limits.textFieldLength), box })),
+    warnings:
+      loose === undefined
+        ? []
+        : [
+            {
+              message: `Skipped ${formatQuantity(looseWires.length, "arrow")} with an end that isn't at a shape.`,
+              at: { file, line: loose.line.line },
+            },
+          ],
+  };
+}
+
+function isIn(figure: Figure, outer: Figure): boolean {
+  spend(figure.depth);
+  let next: Figure | undefined = figure;
+  while (next !== undefined && next !== outer) next = next.parent;
+  return next === outer;
+}
+
+function labelOf({ wire: { label } }: Link): string {
+  const text = label
+    .slice(0, limits.labelLength)
+    .replace(/\[\s*\]/g, "")
+    .replace(/\s+/g, " ")
+    .trim();
+  return isMarker(text) ? "" : text;
+}
+
+/** Lines between the same figures are one connection, unless their labels differ. */
+function withoutDuplicates(links: readonly Link[]): Link[] {
+  const pairOf = ({ source, target }: Link) => JSON.stringify([source.shape.key, target.shape.key]);
+  const directed = new Set(links.filter(({ wire }) => wire.arrowheads === 1).map(pairOf));
+  const labeled = new Set(links.filter((link) => labelOf(link) !== "").map(pairOf));
+  const seen = new Set<string>();
+  return links.filter((link) => {
+    const [pair, reverse] = [pairOf(link), pairOf({ ...link, source: link.target, target: link.source })];
+    const label = labelOf(link);
+    const isReverseOfOther =
+      link.wire.arrowheads !== 1 && (seen.has(reverse + label) || (label === "" && directed.has(reverse)));
+    if (seen.has(pair + label) || (label === "" && labeled.has(pair)) || isReverseOfOther) return false;
+    seen.add(pair + label);
+    return true;
+  });
+}
+
+function nameOf({ label, icon, role }: Figure): string {
+  if (label !== "") return splitLabel(label).name;
+  if (icon !== undefined) return capitalize(normalizeSpelling(icon));
+  return role === "group" ? "Group" : "Unlabeled shape";
+}
+
+function describeGuess({ wire, source, target, evidence }: Link): string {
+  if (evidence === "joined") return `Lines that touch each other lead from ${nameOf(source)} to ${nameOf(target)}`;
+  const names = [wire.source?.isSnapped ? [source] : [], wire.target?.isSnapped ? [target] : []].flat().map(nameOf);
+  return `The line ends near ${names.join(" and ")}, but isn't attached`;
+}
+
+function findSkipReason(figure: Figure, linked: ReadonlySet<Figure>): string | undefined {
+  if (figure.role === "legend") return "Explains the diagram's symbols";
+  if (figure.role === "text") return "Text with no shape or connection";
+  if (figure.role === "group")
+    return figure.isAroundOthers ? "Its contents are skipped or belong to another group" : "An empty frame";
+  if (linked.has(figure)) return undefined;
+  if (namesGroup(figure.icon ?? "") && parseName(figure.label).kind === null) return "Marks a network or a cloud";
+  if (figure.label === "") return linked.size === 0 ? undefined : "An icon with no label or connection";
+  return namesGroup(nameOf(figure)) && figure.icon === undefined ? "An empty frame" : undefined;
+}
+
+export function toComponent(figure: Figure, skipped: string | undefined, file: string): ImportedComponent {
+  const { shape, label, icon, parent } = figure;
+  const name = nameOf(figure);
+  const { details } = splitLabel(label);
+  const isGroup = figure.role === "group";
+  const clues = isGroup ? { hints: [name, icon ?? []].flat() } : findClues(name, details, icon);
+  const instances = Number(
+    /(?:^|[\s(])(?:[x×] ?(\d{1,3})|(\d{1,3}) ?(?:×|instances|pods))(?:$|[\s)])/.exec(label)?.slice(1).join(""),
+  );
+  return {
+    key: shape.key,
+    name,
+    at: { file, line: shape.line },
+    box: shape.box,
+    ...(parent !== undefined && { parent: parent.shape.key }),
+    ...(isGroup && { isGroup }),
+    ...clues,
+    ...(details.length > 0 && { description: details.join("\n") }),
+    ...(instances > 1 && !isGroup && { sizes: { instances } }),
+    ...(skipped !== undefined && { skipped }),
+  };
+}
+
+/** The title is the only heading above every component: a text in a larger font, or a banner. */
+function findTitle(figures: readonly Figure[], linked: ReadonlySet<Figure>): Figure | undefined {
+  const isBanner = (figure: Figure) =>
+    figure.role === "component" && !linked.has(figure) && figure.box.width > 9 * figure.box.height;
+  const components = figures.filter((figure) => figure.role === "component" && !isBanner(figure));
+  const top = findCheapest(components, ({ box }) => box.y)?.box.y ?? Number.NEGATIVE_INFINITY;
+  const sizes = components.map(({ shape }) => shape.fontSize).sort((a, b) => a - b);
+  const headings = figures
+    .filter((figure) => figure.label !== "" && figure.box.y + figure.box.height / 2 < top)
+    .filter(
+      (one) => isBanner(one) || (one.role === "text" && one.shape.fontSize > 1.1 * (sizes[sizes.length >> 1] ?? 0)),
+    )
+    .sort((a, b) => b.shape.fontSize - a.shape.fontSize);
+  const [first, second] = headings;
+  return first?.shape.fontSize === second?.shape.fontSize ? undefined : first;
+}
+
+/** Drawings share no coordinates, so only one is imported at a time. */
+export function warnOfOtherFiles([first, ...others]: ReadInput["files"]): ImportWarning[] {
+  return others.map(({ path }) => ({
+    message: `Only ${first.path} was imported. Import ${path} separately.`,
+    at: { file: path, line: 1 },
+  }));
+}

@@ -1,0 +1,72 @@
+import type { Position } from "#src/core/design/document.ts";
+import type { Box } from "#src/core/design/geometry/box.ts";
+import { limits } from "#src/core/design/limits.ts";
+
+interface DrawnElement {
+  readonly key: string;
+  /** The line of the file that defines the element. */
+  readonly line: number;
+  /** Plain text. An empty line separates paragraphs, such as a name and its description. */
+  readonly label: string;
+  /** The design data that Plimsoll exported with the element, if any. */
+  readonly record?: unknown;
+}
+
+export interface Shape extends DrawnElement {
+  /** A `box` can be a component or a group. A `frame` is made to be a group, and a `junction` only joins lines. */
+  readonly form: "box" | "frame" | "icon" | "text" | "note" | "junction";
+  /** In absolute coordinates. */
+  readonly box: Box;
+  /** The area of a label that's drawn outside the shape. */
+  readonly labelBox?: Box | undefined;
+  readonly fontSize: number;
+  /** The words for what the shape depicts, such as "Amazon SQS", or "database" for a cylinder. */
+  readonly icon?: string | undefined;
+  /** The key of the shape that the file gives as the parent. */
+  readonly owner?: string | undefined;
+}
+
+export interface LineEnd {
+  /** The key of the shape or line that the end is attached to. */
+  readonly key: string | undefined;
+  readonly point: Position | undefined;
+  readonly hasArrowhead: boolean;
+}
+
+export interface Line extends DrawnElement {
+  readonly start: LineEnd;
+  readonly end: LineEnd;
+  readonly waypoints: readonly Position[];
+  /** True if the drawing tool adds right-angle bends that the file doesn't store. */
+  readonly isAutoRouted: boolean;
+  readonly isDashed: boolean;
+}
+
+/** One page of a drawing tool's file, in back-to-front order. */
+export interface Drawing {
+  readonly shapes: readonly Shape[];
+  readonly lines: readonly Line[];
+}
+
+/** The most shapes and lines in one file. */
+export const maxElements = 2 * (limits.nodes + limits.edges);
+
+/** The work budget for interpreting one file. 5,000 separate components with captions need a tenth of it. */
+export const maxSteps = 20_000_000;
+export const tooDenseMessage = "The diagram has too many overlapping shapes or joined lines to import.";
+
+/** Returns the number if it's a usable coordinate or length, and otherwise 0. */
+export function toCoordinate(value: unknown): number {
+  const number = typeof value === "string" || typeof value === "number" ? Number(value) : 0;
+  return Math.abs(number) <= 2 * limits.coordinate ? number : 0;
+}
+
+/** Returns a function that converts offsets in `text` to line numbers. The offsets must not decrease. */
+export function createLineCounter(text: string): (offset: number) => number {
+  let line = 1;
+  let next = text.indexOf("\n");
+  return (offset) => {
+    for (; next >= 0 && next < offset; next = text.indexOf("\n", next + 1)) line += 1;
+    return line;
+  };
+}

@@ -1,0 +1,81 @@
+import type { Position } from "#src/core/design/document.ts";
+import type { Box } from "#src/core/design/geometry/box.ts";
+import { boundingBoxOf } from "#src/core/design/geometry/scene.ts";
+import { spend } from "#src/core/util/work-budget.ts";
+
+export const areaOf = ({ width, height }: Box): number => width * height;
+export const centerOf = ({ x, y, width, height }: Box): Position => ({ x: x + width / 2, y: y + height / 2 });
+export const boxAt = ({ x, y }: Position): Box => ({ x, y, width: 0, height: 0 });
+
+/** Returns the horizontal distance between two boxes, or the negated width of their overlap. */
+export const gapX = (a: Box, b: Box): number => Math.max(a.x, b.x) - Math.min(a.x + a.width, b.x + b.width);
+export const gapY = (a: Box, b: Box): number => Math.max(a.y, b.y) - Math.min(a.y + a.height, b.y + b.height);
+
+export const distanceBetween = (a: Box, b: Box): number => Math.hypot(Math.max(0, gapX(a, b)), Math.max(0, gapY(a, b)));
+
+export function distanceToBorder(point: Position, box: Box): number {
+  const inset = Math.min(point.x - box.x, box.x + box.width - point.x, point.y - box.y, box.y + box.height - point.y);
+  return inset > 0 ? inset : distanceBetween(boxAt(point), box);
+}
+
+export function closestOnSegment(point: Position, from: Position, to: Position): Position {
+  const [dx, dy] = [to.x - from.x, to.y - from.y];
+  const along = ((point.x - from.x) * dx + (point.y - from.y) * dy) / (dx * dx + dy * dy || 1);
+  const fraction = Math.min(1, Math.max(0, along));
+  return { x: from.x + fraction * dx, y: from.y + fraction * dy };
+}
+
+export function rotate({ x, y }: Position, center: Position, radians: number): Position {
+  const [dx, dy, cos, sin] = [x - center.x, y - center.y, Math.cos(radians), Math.sin(radians)];
+  return { x: center.x + dx * cos - dy * sin, y: center.y + dx * sin + dy * cos };
+}
+
+/** Returns the first item with the lowest cost. An infinite cost excludes an item. */
+export function findCheapest<Item>(items: Iterable<Item>, costOf: (item: Item) => number): Item | undefined {
+  let [best, lowest]: [Item | undefined, number] = [undefined, Number.POSITIVE_INFINITY];
+  for (const item of items) {
+    const cost = costOf(item);
+    if (cost < lowest) [best, lowest] = [item, cost];
+  }
+  return best;
+}
+
+interface Branch<Item> {
+  readonly box: Box;
+  readonly items: readonly Item[];
+  readonly branches: readonly Branch<Item>[];
+}
+
+const leafSize = 8;
+
+/**
+ * Returns a function that finds the items within `reach` of a box, along each axis. It searches a tree of bounding
+ * boxes, because a grid needs a known scale. Searches are charged to the work budget, which limits the time for a
+ * drawing in which everything overlaps.
+ */
+export function indexByBox<Item extends { readonly box: Box }>(
+  items: readonly Item[],
+): (box: Box, reach: number) => Item[] {
+  const root = buildBranch(items);
+  return (box, reach) => {
+    const isNear = (other: { readonly box: Box }) => gapX(box, other.box) <= reach && gapY(box, other.box) <= reach;
+    const found: Item[] = [];
+    const visit = (branch: Branch<Item>): void => {
+      if (!isNear(branch)) return;
+      spend(1 + branch.items.length);
+      for (const item of branch.items) if (isNear(item)) found.push(item);
+      for (const child of branch.branches) visit(child);
+    };
+    visit(root);
+    return found;
+  };
+}
+
+function buildBranch<Item extends { readonly box: Box }>(items: readonly Item[]): Branch<Item> {
+  const box = boundingBoxOf(items.map((item) => item.box));
+  if (items.length <= leafSize) return { box, items, branches: [] };
+  const [axis, length] = box.width > box.height ? (["x", "width"] as const) : (["y", "height"] as const);
+  const sorted = items.toSorted((a, b) => a.box[axis] - b.box[axis] + (a.box[length] - b.box[length]) / 2);
+  const half = items.length >> 1;
+  return { box, items: [], branches: [buildBranch(sorted.slice(0, half)), buildBranch(sorted.slice(half))] };
+}

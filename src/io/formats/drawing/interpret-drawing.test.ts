@@ -1,0 +1,167 @@
+import { describe, expect, test } from "vitest";
+import { mxEdge, mxModel, mxVertex, readOrThrow, summarize, tryRead } from "#tests/support/io/drawing-fixtures.ts";
+import { readGraph } from "../drawio/read-graph.ts";
+import { splitLabel } from "./split-label.ts";
+
+const graphOf = (...cells: string[]) => readOrThrow(readGraph, mxModel(cells));
+const read = (...cells: string[]) => summarize(graphOf(...cells));
+const text = (id: string, label: string, box: number[], style = "") =>
+  mxVertex(id, label, box, `text;align=center;verticalAlign=middle;${style}`);
+const aws = (id: string) => `shape=mxgraph.aws4.${id};verticalLabelPosition=bottom;`;
+const plain = "endArrow=none;";
+const [api, redis] = [mxVertex("api", "API", [0, 0]), mxVertex("redis", "Redis", [300, 0])];
+
+describe("shapes", () => {
+  test("gives each icon the caption below it, even if another caption is as close above", () => {
+    expect(
+      read(
+        mxVertex("a", "", [0, 0, 40, 40], aws("lambda")),
+        text("ta", "Resize", [-20, 45, 80, 20]),
+        mxVertex("b", "", [0, 70, 40, 40], aws("dynamodb")),
+        text("tb", "Users", [-20, 115, 80, 20]),
+        mxEdge("e", "ta", "b"),
+      ),
+    ).toEqual({ nodes: ["Resize: serverless-function", "Users: key-value-store"], edges: ["Resize -> Users"] });
+  });
+
+  test("merges a card's box, icon, and texts into one component", () => {
+    const graph = graphOf(
+      api,
+      mxVertex("card", "", [300, 0, 200, 70]),
+      mxVertex("icon", "Sessions", [10, 10, 30, 30], "shape=mxgraph.gcp2.cloud_memorystore;labelPosition=right", "card"),
+      text("more", "Expires after a day, unless renewed", [300, 45, 200, 20]),
+      mxEdge("e", "api", "card"),
+    );
+    expect(summarize(graph)).toEqual({ nodes: ["API: service", "Sessions: cache"], edges: ["API -> Sessions"] });
+    expect(graph.components[1]?.description).toBe("Expires after a day, unless renewed");
+  });
+
+  test("merges stacked copies of a shape", () => {
+    const copies = [0, 5, 10].map((offset) => mxVertex(`w${offset}`, offset ? "Worker" : "", [300 + offset, offset]));
+    expect(read(api, ...copies, mxEdge("e", "api", "w0")).edges).toEqual(["API -> Worker"]);
+  });
+
+  test("treats the modules inside a connected service as its description", () => {
+    const inner = ["Routing", "Validation"].map((name, row) => mxVertex(name, name, [310, 40 + 50 * row, 100, 40]));
+    const service = mxVertex("s", "Order service", [300, 0, 160, 160]);
+    expect(read(api, service, ...inner, mxEdge("e", "api", "s")).nodes).toEqual(["API: service", "Order service: service"]);
+  });
+
+  test("names a frame after the text at its border, and ignores a frame with no name", () => {
+    const frames = [mxVertex("page", "", [-200, -200, 900, 500]), mxVertex("f", "", [-20, -20, 460, 100])];
+    expect(read(...frames, text("t", "Private subnet", [-20, -45, 100, 20]), api, redis).nodes).toEqual([
+      "Private subnet: network",
+      "API: service in Private subnet",
+      "Redis: cache in Private subnet",
+    ]);
+  });
+
+  test("prefers the more deeply nested of two frames that cross", () => {
+    const zone = mxVertex("zone", "Zone A", [-40, -300, 240, 700]);
+    const subnet = mxVertex("subnet", "Subnet", [-20, -280, 200, 660]);
+    const tier = mxVertex("tier", "App tier", [-30, -20, 470, 100]);
+    expect(read(zone, subnet, tier, api).nodes).toEqual([
+      "Zone A: availability-zone",
+      "Subnet: network in Zone A",
+      "API: service in Subnet",
+    ]);
+  });
+
+  test("separates the title, legend, step numbers, and notes from the components", () => {
+    const graph = graphOf(
+      ...[api, redis, mxEdge("e", "api", "redis")],
+      text("title", "Checkout", [0, -100, 200, 40], "fontSize=24"),
+      mxVertex("step", "1", [200, 0, 24, 24], "ellipse"),
+      text("note", "The cache is warmed every night by a job.", [0, 150, 300, 20]),
+      mxVertex("legend", "", [600, 0, 200, 200]),
+      text("caption", "Legend", [600, 0, 80, 20]),
+      mxVertex("sample", "Database", [620, 60], "shape=cylinder3"),
+    );
+    expect(summarize(graph).nodes).toEqual(["API: service", "Redis: cache"]);
+    expect(graph.title).toBe("Checkout");
+    expect(graph.notes).toMatchObject([{ text: "The cache is warmed every night by a job." }]);
+    expect(graph.components.filter(({ skipped }) => skipped)).toMatchObject([{ name: "Legend" }]);
+  });
+});
+
+describe("lines", () => {
+  test("snaps a loose end to a nearby shape as a guess, and warns about one that's far away", () => {
+    const graph = graphOf(api, redis, mxEdge("near", "api", [285, 30]), mxEdge("far", "api", [60, 300]));
+    expect(graph.connections).toMatchObject([{ guess: "The line ends near Redis, but isn't attached" }]);
+    expect(graph.warnings).toEqual([
+      { message: "Skipped 1 arrow with an end that isn't at a shape.", at: { file: "a", line: 5 } },
+    ]);
+  });
+
+  test.each([
+    ["", "API -> Redis"],
+    ["startArrow=classic;endArrow=none", "Redis -> API"],
+    ["startArrow=classic", "API -- Redis"],
+    ["startArrow=oval", "API -> Redis"],
+    [plain, "API -- Redis"],
+  ])("reads the direction of the style %j", (style, edge) => {
+    expect(read(api, redis, mxEdge("e", "api", "redis", style)).edges).toEqual([edge]);
+  });
+
+  test("merges duplicate lines unless their labels differ", () => {
+    const lines = ["", "2", "get", "get", "set"].map((label, index) => mxEdge(`e${index}`, "api", "redis", "", label));
+    expect(read(api, redis, ...lines).edges).toEqual(["API -> Redis (get)", "API -> Redis (set)"]);
+  });
+
+  test("labels a line with the text beside it", () => {
+    const label = text("t", "on miss", [170, 8, 80, 20]);
+    expect(read(api, redis, label, mxEdge("e", "api", "redis")).edges).toEqual(["API -> Redis (on miss)"]);
+  });
+
+  const kafka = mxVertex("kafka", "Kafka", [300, 200]);
+  test.each([
+    ["an arrow", [mxEdge("a", "api", "redis"), mxEdge("b", [200, 30], "kafka")]],
+    ["a trunk", [mxEdge("t", "api", [200, 30], plain), mxEdge("a", [200, 30], "redis"), mxEdge("b", [200, 30], "kafka")]],
+    [
+      "a waypoint",
+      [
+        mxVertex("w", "", [190, 20, 20, 20], "shape=waypoint"),
+        ...[mxEdge("t", "api", "w"), mxEdge("a", "w", "redis"), mxEdge("b", "w", "kafka")],
+      ],
+    ],
+  ])("follows arrows that branch from %s", (_, lines) => {
+    const edges = read(api, redis, kafka, ...lines).edges.map((edge) => edge.replace("?", ""));
+    expect(edges).toEqual(["API -> Redis", "API -> Kafka"]);
+  });
+
+  test("makes a text a component if an arrow is attached to it, but not if it's a callout", () => {
+    const texts = [text("u", "Billing", [0, 200, 120, 20]), text("c", "Hot spot", [300, 200, 120, 20])];
+    expect(read(api, redis, ...texts, mxEdge("a", "u", "api"), mxEdge("b", [360, 198], "redis")).edges).toEqual([
+      "Billing -> API",
+    ]);
+  });
+});
+
+test.each([
+  ["Amazon\nAPI\nGateway", "Amazon API Gateway", []],
+  ["SQS /\nRabbitMQ", "SQS / RabbitMQ", []],
+  ["Orders\n\nCloud SQL", "Orders (Cloud SQL)", []],
+  ["«service»\nBilling", "Billing", []],
+  ["Web app\n[Container: React]\n\nShows the catalog", "Web app", ["[Container: React]", "Shows the catalog"]],
+  ["user-service\nroles, sessions\nJWT", "user-service", ["roles, sessions", "JWT"]],
+])("splits the label %j", (label, name, details) => {
+  expect(splitLabel(label)).toEqual({ name, details });
+});
+
+test("reads 2,000 captioned icons with loose arrows within the work budget", () => {
+  const cells = Array.from({ length: 2000 }, (_, index) => {
+    const [x, y] = [200 * (index % 50), 200 * Math.floor(index / 50)];
+    return [
+      mxVertex(`i${index}`, "", [x, y, 40, 40], aws("lambda")),
+      text(`t${index}`, `Job ${index}`, [x - 20, y + 45, 80, 20]),
+      mxEdge(`e${index}`, [x + 45, y + 20], [x + 195, y + 20]),
+    ].join("");
+  });
+  const { components, connections } = readOrThrow(readGraph, mxModel(cells));
+  expect([components.length, connections.length]).toEqual([2000, 49 * 40]);
+});
+
+test("rejects a drawing in which thousands of shapes overlap", () => {
+  const cells = Array.from({ length: 6000 }, (_, index) => mxVertex(`s${index}`, "Box", [0, 0]));
+  expect(tryRead(readGraph, mxModel(cells))).toMatchObject({ problem: { message: expect.stringMatching(/too many overlapping/) } });
+});

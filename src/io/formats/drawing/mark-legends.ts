@@ -1,0 +1,49 @@
+import { spend } from "#src/core/util/work-budget.ts";
+import { absorb, type Figure, isExported } from "./figure.ts";
+import { indexByBox } from "./geometry.ts";
+
+const legendTitle =
+  /^(?:(?:diagram |colou?r )?(?:legend[ae]?|key)|légende|leyenda|легенда|图例|凡例|범례)\s*(?::|\n|$)/i;
+/** The largest gap between the entries of a legend that has no frame, in pixels. */
+const entryGap = 30;
+
+/**
+ * Merges each legend into one figure. A legend is a frame with that title, the unconnected shapes that follow such a
+ * title, or a color swatch.
+ */
+export function markLegends(figures: readonly Figure[]): void {
+  const isLoose = (figure: Figure) => !figure.isConnected && !isExported(figure) && figure.absorbedBy === undefined;
+  const findNear = indexByBox(figures);
+  for (const title of figures) {
+    if (!legendTitle.test(title.label) || title.shape.form === "icon" || !isLoose(title)) continue;
+    const { parent } = title;
+    const isFramed = title.children.length === 0 && parent?.label === "" && title.box.y - parent.box.y < 2 * entryGap;
+    const framed = withDescendants(isFramed ? parent : title);
+    // Sample arrows can be attached to sample shapes, but a frame in which most shapes are connected is the diagram.
+    const isLegend = framed.filter(isLoose).length > framed.length * (isFramed ? 0.7 : 0) && !framed.some(isExported);
+    const entries = new Set(isLegend ? framed : [title]);
+    if (entries.size === 1) {
+      for (const entry of entries) {
+        for (const near of findNear(entry.box, entryGap)) {
+          const isEntry = near.parent === parent && near.children.length === 0;
+          if (isEntry && isLoose(near) && near.box.y + near.box.height > title.box.y) entries.add(near);
+        }
+      }
+    }
+    title.role = "legend";
+    for (const entry of entries) if (entry !== title && entry.absorbedBy === undefined) absorb(title, entry);
+  }
+  for (const swatch of figures) {
+    const { form, box } = swatch.shape;
+    const isSmall = box.width > 0 && box.width <= 40 && box.height <= 24;
+    if (form !== "box" || !isSmall || swatch.icon !== undefined || !isLoose(swatch)) continue;
+    swatch.role = "decoration";
+  }
+}
+
+function withDescendants(figure: Figure): Figure[] {
+  const all = [figure];
+  for (const { children } of all) for (const child of children) all.push(child);
+  spend(all.length);
+  return all;
+}

@@ -1,0 +1,58 @@
+import { limits } from "#src/core/design/limits.ts";
+import { joinLabelLines } from "../../text-syntax/name-qualifiers.ts";
+
+export interface SplitLabel {
+  readonly name: string;
+  /** The remaining lines, such as a technology or a description. */
+  readonly details: readonly string[];
+}
+
+/** A name with a qualifier still fits on a card at this length. */
+const maxQualifiedLength = 44;
+const maxNameWords = 5;
+const maxLines = 40;
+
+const countWords = (text: string): number => text.match(/[\p{L}\p{N}]\S*/gu)?.length ?? 0;
+const endsOpen = /(?:[&/+-]|\b(?:and|for|of|to)|^(?:amazon|aws|azure|google|apache|cloud|microsoft)|\([^)]*)$/i;
+const startsOpen = /^(?:[&/+] |(?:and|for|of) )/;
+const isPlain = (line: string): boolean => /^[\p{L}\p{N}][\p{L}\p{N} &/+.'’_-]*$/u.test(line);
+
+/** Separates a shape's name, which can be wrapped over several lines, from the text below it. */
+export function splitLabel(label: string): SplitLabel {
+  const lines: string[] = [];
+  let firstParagraph = Number.POSITIVE_INFINITY;
+  for (const row of label.trim().split("\n", maxLines)) {
+    const line = row.slice(0, limits.labelLength).replace(/\s+/g, " ").trim();
+    const previous = lines.at(-1) ?? "";
+    if (line === "") firstParagraph = Math.min(firstParagraph, lines.length);
+    // A UML stereotype, such as «service», precedes the name.
+    else if (lines.length === 0 && /^(?:«.*»|<<.*>>)$/.test(line) && label.trim() !== row.trim()) continue;
+    else if (previous !== "" && !/^[[(•*-]/.test(line) && (endsOpen.test(previous) || startsOpen.test(line))) {
+      lines[lines.length - 1] = `${previous}${/\S-$/.test(previous) ? "" : " "}${line}`.slice(0, limits.labelLength);
+      if (firstParagraph === lines.length) firstParagraph = Number.POSITIVE_INFINITY;
+    } else lines.push(line);
+  }
+  if (firstParagraph === 0) firstParagraph = Number.POSITIVE_INFINITY;
+  const end = lines.findIndex((line, index) => index > 0 && (index >= firstParagraph || !isPlain(line)));
+  const leading = end < 0 ? lines : lines.slice(0, end);
+  const count = countWords(leading.join(" ")) <= maxNameWords ? leading.length : 1;
+  const name = joinLabelLines(lines.slice(0, count)).replace(/:$/, "").slice(0, limits.labelLength);
+  const details = lines.slice(count);
+  const qualifier = details[0]?.replace(/^\((.*)\)$/, "$1") ?? "";
+  const isQualifier = details.length === 1 && isPlain(qualifier) && !name.includes("(");
+  return isQualifier && name.length + qualifier.length + 3 <= maxQualifiedLength
+    ? { name: `${name} (${qualifier})`, details: [] }
+    : { name, details };
+}
+
+/** Returns true if the text explains something instead of naming it. */
+export function isSentence(label: string): boolean {
+  const { name } = splitLabel(label);
+  const words = countWords(name.replace(/\(.*/, ""));
+  return words > 6 || (words > 3 && /[.!?]$|[.,:] /.test(name)) || /^(?:[•*-] |\d+[.)] |(?:note|todo)\b:)/i.test(name);
+}
+
+/** Returns true for a step number, a single letter, or a symbol. */
+export function isMarker(label: string): boolean {
+  return /^(?:(?:step )?\(?\d{1,2}(?:\.\d|[a-z])?[.)]?|[a-z]|[^\p{L}\p{Nd}]{1,4})$/iu.test(label.trim());
+}

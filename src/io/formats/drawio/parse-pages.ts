@@ -1,0 +1,109 @@
+import { parseXml, XmlElement, XmlError } from "@rgrove/parse-xml";
+import { Inflate } from "fflate";
+import { limits } from "#src/core/design/limits.ts";
+import { fromBase64 } from "#src/core/util/base64.ts";
+import { fail, type Result, succeed } from "#src/core/util/result.ts";
+import { decompress } from "../../png-design.ts";
+import { createLineCounter, maxElements } from "../drawing/drawing.ts";
+import { asRecord, asString, tryParseJson } from "../drawing/json-fields.ts";
+import { decodeEntities } from "./html-to-text.ts";
+
+export interface Page {
+  readonly name: string;
+  readonly cells: readonly { readonly element: XmlElement; readonly line: number }[];
+}
+
+interface Failure {
+  readonly message: string;
+  readonly line: number;
+}
+
+/** A parsed tag takes about 500 bytes of memory. The largest design exports to about half as many. */
+const maxTags = 300_000;
+
+export const childrenOf = (element: XmlElement | undefined, name?: string): readonly XmlElement[] =>
+  element?.children.filter(
+    (child): child is XmlElement => child instanceof XmlElement && (name === undefined || child.name === name),
+  ) ?? [];
+
+/** Parses every page of a draw.io file. The size limits apply to all pages together, after decompression. */
+export function parsePages(text: string): Result<readonly Page[], Failure> {
+  const embedded = findEmbeddedXml(text);
+  const budget = { chars: Number(limits.textLength), tags: maxTags, cells: maxElements };
+  const xml = withoutImages(embedded?.xml ?? text);
+  const countLines = createLineCounter(xml);
+  const indent = xml.search(/\S/);
+  const lineOf = (element: XmlElement) => embedded?.line ?? countLines(indent + element.start);
+  const file = parse(xml, budget, embedded?.line);
+  if (!file.ok) return file;
+  const pages: Page[] = [];
+  for (const diagram of file.value.name === "mxGraphModel" ? [undefined] : childrenOf(file.value, "diagram")) {
+    const name = diagram?.attributes["name"]?.slice(0, limits.labelLength) || `Page ${pages.length + 1}`;
+    const line = lineOf(diagram ?? file.value);
+    const [plain] = diagram === undefined ? [file.value] : childrenOf(diagram, "mxGraphModel");
+    const model = plain === undefined ? inflate(diagram?.text ?? "", budget, line) : succeed(plain);
+    if (!model.ok) return model;
+    const elements = childrenOf(childrenOf(model.value, "root")[0]);
+    budget.cells -= elements.length + 1;
+    if (budget.cells < 0) return fail({ message: tooLargeMessage, line });
+    pages.push({ name, cells: elements.map((element) => ({ element, line: plain ? lineOf(element) : line })) });
+  }
+  return pages.length > 0 ? succeed(pages) : fail({ message: "The file contains no draw.io diagram.", line: 1 });
+}
+
+const tooLargeMessage = "The diagram is too large to import, so export the page that you need as its own file.";
+
+/** An SVG image has the diagram in its `content` attribute, and an HTML page has it in JSON in `data-mxgraph`. */
+function findEmbeddedXml(text: string): { readonly xml: string; readonly line: number } | null {
+  if (/^\s*%3C/.test(text)) return { xml: decodePercents(text), line: 1 };
+  const match = /\s(?:content=(?=.(?:&lt;|%3C)mxfile)|(data-mxgraph)=)(["'])/.exec(text);
+  if (match === null || /<mx(?:file|GraphModel)\b/.test(text.slice(0, match.index))) return null;
+  const start = match.index + match[0].length;
+  const end = text.indexOf(match[2] ?? '"', start);
+  const value = decodeEntities(text.slice(start, end < 0 ? text.length : end));
+  const xml = match[1] === undefined ? value : asString(asRecord(tryParseJson(value))["xml"]);
+  return { xml: xml.startsWith("%3C") ? decodePercents(xml) : xml, line: createLineCounter(text)(start) };
+}
+
+function decodePercents(text: string): string {
+  try {
+    return decodeURIComponent(text);
+  } catch {
+    return text;
+  }
+}
+
+/** Embedded images can be most of a file, and parsing them is slow. */
+const withoutImages = (xml: string): string =>
+  xml.replace(/image=data:image\/[a-z+]+,[\w+/=%]{200}[\w+/=%]*/g, "image=data:");
+
+function inflate(
+  base64: string,
+  budget: { chars: number; tags: number },
+  line: number,
+): Result<XmlElement | undefined, Failure> {
+  const content = base64.trim();
+  if (content === "") return succeed(undefined);
+  if (content.startsWith("<")) return parse(content, budget, line);
+  const bytes = decompress(fromBase64(content.replace(/\s+/g, "")) ?? new Uint8Array(), budget.chars, Inflate);
+  if (bytes === null) return fail({ message: "A compressed page is corrupt or expands to more than 20 MB.", line });
+  budget.chars -= bytes.length;
+  return parse(withoutImages(decodePercents(new TextDecoder().decode(bytes))), budget, line);
+}
+
+/** @param line the line to report if the XML is embedded in the file, so that its own lines mean nothing */
+function parse(xml: string, budget: { tags: number }, line: number | undefined): Result<XmlElement, Failure> {
+  for (let index = xml.indexOf("<"); index >= 0; index = xml.indexOf("<", index + 1)) budget.tags -= 1;
+  if (budget.tags < 0) return fail({ message: tooLargeMessage, line: line ?? 1 });
+  try {
+    const { root } = parseXml(xml.trimStart(), { includeOffsets: true, ignoreUndefinedEntities: true });
+    return root === null ? fail({ message: "The file contains no draw.io diagram.", line: 1 }) : succeed(root);
+  } catch (error) {
+    if (!(error instanceof XmlError))
+      return fail({ message: "The draw.io XML is nested too deeply.", line: line ?? 1 });
+    // The rest of the parser's message quotes the file.
+    const cause = error.message.split(/ \(line |: /, 1)[0]?.slice(0, 80) ?? "";
+    const message = `The draw.io XML is invalid: ${cause.charAt(0).toLowerCase()}${cause.slice(1)}.`;
+    return fail({ message, line: line ?? error.line + createLineCounter(xml)(xml.search(/\S/)) - 1 });
+  }
+}

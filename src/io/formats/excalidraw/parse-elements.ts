@@ -1,0 +1,105 @@
+import { visit } from "jsonc-parser";
+import type { Position } from "#src/core/design/document.ts";
+import type { Box } from "#src/core/design/geometry/box.ts";
+import { boundingBoxOf } from "#src/core/design/geometry/scene.ts";
+import { fromBase64 } from "#src/core/util/base64.ts";
+import { fail, type Result, succeed } from "#src/core/util/result.ts";
+import { createLineCounter, maxElements, toCoordinate } from "../drawing/drawing.ts";
+import { boxAt, centerOf, rotate } from "../drawing/geometry.ts";
+import { asRecord, asRecords, asString, type Fields, tryParseJson } from "../drawing/json-fields.ts";
+import { decodeScene } from "./decode-scene.ts";
+
+export interface Element {
+  readonly key: string;
+  readonly line: number;
+  readonly type: string;
+  readonly text: string;
+  readonly box: Box;
+  /** The points of a line or an arrow, in absolute coordinates. */
+  readonly points: readonly Position[];
+  /** Innermost first. */
+  readonly groups: readonly string[];
+  /** The keys of the elements that a line's start and end are bound to. */
+  readonly ends: readonly [string | undefined, string | undefined];
+  readonly fields: Fields;
+}
+
+const maxPoints = 100;
+const maxGroups = 32;
+
+/** Returns the elements of a scene, without the deleted ones. */
+export function parseElements(text: string): Result<readonly Element[], { message: string; line: number }> {
+  const isImage = /^\s*</.test(text);
+  const json = isImage ? decodeScene(fromBase64(payloadOf(text)) ?? new Uint8Array()) : text;
+  const scene = tryParseJson(json ?? "");
+  if (scene === undefined) {
+    return isImage
+      ? fail({ message: "The Excalidraw scene in the image is corrupt or expands to more than 20 MB.", line: 1 })
+      : fail({ message: "The Excalidraw file isn't valid JSON.", line: findErrorLine(text) });
+  }
+  const { elements } = asRecord(scene);
+  if (!Array.isArray(elements)) return fail({ message: 'The Excalidraw file has no "elements" list.', line: 1 });
+  const all = asRecords(elements).filter(({ isDeleted }) => isDeleted !== true);
+  if (all.length > maxElements)
+    return fail({ message: `The diagram has ${all.length} elements, but the limit is ${maxElements}.`, line: 1 });
+  const lines = new Map<unknown, number>();
+  const lineAt = createLineCounter(text);
+  // An entry in `boundElements` has an ID too, but at most a type follows it.
+  for (const { 1: id, index } of text.matchAll(/"id"\s*:\s*"([^"]{0,100})"(?!\s*(?:,\s*"type"\s*:\s*"\w+"\s*)?\})/g))
+    if (!lines.has(id)) lines.set(id, lineAt(index));
+  const parsed = all.map((fields, index) => parseElement(fields, index, lines.get(fields["id"]) ?? 1));
+  return succeed([...new Map(parsed.map((element) => [element.key, element])).values()]);
+}
+
+function payloadOf(svg: string): string {
+  const start = svg.indexOf("payload-start");
+  return /^payload-start\s*-->([^<]*)/.exec(svg.slice(start))?.[1]?.replace(/\s+/g, "") ?? "";
+}
+
+function findErrorLine(text: string): number {
+  let line = 0;
+  try {
+    visit(
+      text,
+      { onError: (_error, _offset, _length, startLine) => (line ||= startLine + 1) },
+      { disallowComments: true },
+    );
+  } catch {
+    // Extreme nesting overflows the parser's stack.
+  }
+  return line || 1;
+}
+
+function parseElement(fields: Fields, index: number, line: number): Element {
+  const { id, type, originalText, text, name, label, points, groupIds, startBinding, endBinding, start, end } = fields;
+  const [x = 0, y = 0, width = 0, height = 0, angle = 0] = ["x", "y", "width", "height", "angle"].map((key) =>
+    toCoordinate(fields[key]),
+  );
+  const stated: readonly unknown[] =
+    Array.isArray(points) && points.length > 1
+      ? points
+      : [
+          [0, 0],
+          [width, height],
+        ];
+  const unrotated = [...stated.slice(0, Math.min(maxPoints, stated.length - 1)), stated.at(-1)].map((point) => {
+    const [dx, dy]: readonly unknown[] = Array.isArray(point) ? point : [];
+    return { x: x + toCoordinate(dx), y: y + toCoordinate(dy) };
+  });
+  const isPath = Array.isArray(points) || width < 0 || height < 0;
+  const box = isPath ? boundingBoxOf(unrotated.map(boxAt)) : { x, y, width, height };
+  // Scenes that a program generates use `label`, `start`, and `end` instead of bound elements.
+  const keyOf = (binding: unknown, skeleton: unknown) =>
+    asString(asRecord(binding)["elementId"] ?? asRecord(skeleton)["id"]) || undefined;
+  return {
+    key: asString(id) || `#${index}`,
+    line,
+    type: asString(type),
+    text: asString(originalText) || asString(text ?? name ?? asRecord(label)["text"]),
+    box,
+    points: angle === 0 ? unrotated : unrotated.map((point) => rotate(point, centerOf(box), angle)),
+    groups: Array.isArray(groupIds) ? groupIds.slice(0, maxGroups).map(asString) : [],
+    ends: [keyOf(startBinding, start), keyOf(endBinding, end)],
+    fields,
+  };
+}

@@ -1,0 +1,135 @@
+import { kindDirectory } from "#library/catalog.ts";
+import { boundingBoxOf } from "#src/core/design/geometry/scene.ts";
+import { type Drawing, type Line, type Shape, toCoordinate } from "../drawing/drawing.ts";
+import { boxAt, distanceBetween } from "../drawing/geometry.ts";
+import { asRecord, asRecords, asString } from "../drawing/json-fields.ts";
+import type { Element } from "./parse-elements.ts";
+
+const forms: ReadonlyMap<string, Shape["form"]> = new Map([
+  ["rectangle", "box"],
+  ["ellipse", "box"],
+  ["diamond", "box"],
+  ["frame", "frame"],
+  ["magicframe", "frame"],
+  ["image", "icon"],
+  ["text", "text"],
+]);
+
+/** A group of strokes with a longer side is a section of the diagram, and not an icon. */
+const maxIconSide = 260;
+/** An icon this small can have letters in it, in addition to its caption. */
+const maxLetteredIconSide = 160;
+
+export const customDataOf = ({ fields }: Element) => asRecord(fields["customData"]);
+
+/** Converts the elements of a scene to shapes and lines. A library icon, which is a group of strokes, becomes one shape. */
+export function readDrawing(elements: readonly Element[]): Drawing {
+  const byKey = new Map(elements.map((element) => [element.key, element]));
+  const containers = new Map<string, string>();
+  for (const { key, fields } of elements) {
+    for (const { id, type } of asRecords(fields["boundElements"]))
+      if (type === "text") containers.set(asString(id), key);
+  }
+  const labels = new Map<string, Element>();
+  const wholeKeys = new Map<string | undefined, string>();
+  for (const text of elements.filter(({ type }) => type === "text")) {
+    const container = byKey.get(asString(text.fields["containerId"]) || (containers.get(text.key) ?? ""));
+    if (container === undefined || container.type === "text" || labels.has(container.key)) continue;
+    labels.set(container.key, text);
+    wholeKeys.set(text.key, container.key);
+  }
+  const labeled = elements
+    .filter(({ key }) => !wholeKeys.has(key))
+    .map((element) => ({ ...element, text: labels.get(element.key)?.text ?? element.text }));
+  const fontSizeOf = (element: Element) => toCoordinate((labels.get(element.key) ?? element).fields["fontSize"]) || 20;
+
+  const shapes: Shape[] = [];
+  const icons = findIcons(labeled);
+  for (const [key, pieces] of icons) {
+    const caption = pieces.filter(({ text }) => text !== "").sort((a, b) => b.box.y - a.box.y)[0];
+    shapes.push({
+      key,
+      line: pieces[0]?.line ?? 1,
+      label: caption?.text.trim() ?? "",
+      form: "icon",
+      box: boundingBoxOf(pieces.map(({ box }) => box)),
+      fontSize: caption === undefined ? 20 : fontSizeOf(caption),
+      icon: isStickFigure(pieces) ? "user" : undefined,
+    });
+    for (const piece of pieces) wholeKeys.set(piece.key, key);
+  }
+  const resolve = (key: string | undefined) => wholeKeys.get(wholeKeys.get(key)) ?? wholeKeys.get(key) ?? key;
+  const lines: Line[] = [];
+  for (const element of labeled.filter(({ key }) => !wholeKeys.has(key))) {
+    const { key, line, type, text, box, points, ends, fields } = element;
+    const record = customDataOf(element)["plimsoll"];
+    const common = { key, line, label: record === undefined ? text.trim() : text, record };
+    const form = record === undefined ? (isPolygon(element) ? "box" : forms.get(type)) : formOfRecord(type, record);
+    if (form !== undefined) shapes.push({ ...common, form, box, fontSize: fontSizeOf(element) });
+    else if (type === "arrow" || type === "line") {
+      const { startArrowhead, endArrowhead = type === "arrow" ? "arrow" : null, strokeStyle } = fields;
+      const isArrowhead = (value: unknown) => /^(?:arrow|triangle)/.test(asString(value));
+      lines.push({
+        ...common,
+        start: { key: resolve(ends[0]), point: points[0], hasArrowhead: isArrowhead(startArrowhead) },
+        end: { key: resolve(ends[1]), point: points.at(-1), hasArrowhead: isArrowhead(endArrowhead) },
+        waypoints: points.slice(1, -1),
+        isAutoRouted: false,
+        isDashed: strokeStyle === "dashed" || strokeStyle === "dotted",
+      });
+    }
+  }
+  return { shapes, lines };
+}
+
+function formOfRecord(type: string, record: unknown): Shape["form"] | undefined {
+  if (!forms.has(type)) return undefined;
+  const fields = asRecord(record);
+  return "type" in fields ? "note" : kindDirectory.isContainer(asString(fields["kind"])) ? "frame" : "box";
+}
+
+function isPolygon({ type, points, box }: Element): boolean {
+  const [first, last] = [points[0], points.at(-1)];
+  if (type !== "line" || points.length < 4 || first === undefined || last === undefined) return false;
+  return distanceBetween(boxAt(first), boxAt(last)) < 8 && Math.min(box.width, box.height) > 20;
+}
+
+/** Returns the pieces of each outermost group that is one icon, by the group's key. */
+function findIcons(elements: readonly Element[]): ReadonlyMap<string, readonly Element[]> {
+  const groups = new Map<string, Element[]>();
+  for (const element of elements) {
+    for (const id of element.groups) {
+      if (!groups.has(id)) groups.set(id, []);
+      groups.get(id)?.push(element);
+    }
+  }
+  const iconGroups = new Set([...groups].filter(([, pieces]) => isIcon(pieces)).map(([id]) => id));
+  const icons = new Map<string, Element[]>();
+  for (const element of elements) {
+    const id = element.groups.findLast((group) => iconGroups.has(group));
+    if (id === undefined) continue;
+    const key = `group:${id}`;
+    if (!icons.has(key)) icons.set(key, []);
+    icons.get(key)?.push(element);
+  }
+  return icons;
+}
+
+function isIcon(pieces: readonly Element[]): boolean {
+  const strokes = pieces.filter(({ type }) => type !== "text");
+  const keys = new Set(pieces.map(({ key }) => key));
+  const isConnection = ({ ends }: Element) => ends.some((key) => key !== undefined && !keys.has(key));
+  if (strokes.length < 2 || strokes.every(({ type }) => type === "arrow") || strokes.some(isConnection)) return false;
+  if (pieces.some((piece) => customDataOf(piece)["plimsoll"] !== undefined)) return false;
+  const { width, height } = boundingBoxOf(strokes.map(({ box }) => box));
+  const texts = pieces.filter(({ text }) => text !== "");
+  const isLettered = texts.length <= 3 && strokes.every(({ text }) => text === "");
+  return Math.max(width, height) <= (texts.length <= 1 ? maxIconSide : isLettered ? maxLetteredIconSide : 0);
+}
+
+/** A stick figure has a round head above a few lines. */
+function isStickFigure(pieces: readonly Element[]): boolean {
+  const [head, ...body] = pieces.filter(({ type }) => type !== "text").sort((a, b) => a.box.y - b.box.y);
+  if (head?.type !== "ellipse" || head.box.width > 1.4 * head.box.height) return false;
+  return body.every(({ type, box }) => type === "line" && box.y >= head.box.y + 0.7 * head.box.height);
+}

@@ -1,0 +1,133 @@
+import { deflateSync } from "node:zlib";
+import fc from "fast-check";
+import { expect, test } from "vitest";
+import { kindDirectory } from "#library/catalog.ts";
+import { pngWithChunk, readOrThrow, summarize, tryRead } from "#tests/support/io/drawing-fixtures.ts";
+import { manyScriptsDesign } from "#tests/support/io/sample-designs.ts";
+import { openFile } from "../../open-file.ts";
+import { readGraph } from "./read-graph.ts";
+import { writeExcalidraw } from "./write.ts";
+
+const element = (id: string, type: string, [x, y, width = 120, height = 60]: number[], fields = {}) => ({
+  ...{ id, type, x, y, width, height },
+  ...fields,
+});
+const text = (content: string, x: number, y: number, fields = {}) =>
+  element(`${content} text`, "text", [x, y, 80, 20], { text: content, ...fields });
+const stroke = (id: string, type: string, [x = 0, y = 0, toX = 0, toY = 0]: number[], fields = {}) =>
+  element(id, type, [x, y], { points: [[0, 0], [toX - x, toY - y]], ...fields });
+const sceneOf = (elements: readonly unknown[], indent = 0) => JSON.stringify({ type: "excalidraw", elements }, null, indent);
+const read = (...elements: unknown[]) => summarize(readOrThrow(readGraph, sceneOf(elements)));
+
+const api = [element("api", "rectangle", [0, 0]), text("API", 20, 20, { containerId: "api" })];
+const redis = [element("redis", "ellipse", [300, 0]), text("Redis", 320, 20)];
+const scene = sceneOf([...api, ...redis, stroke("call", "arrow", [125, 30, 290, 30])]);
+const payloadOf = (json: string | Buffer) =>
+  Buffer.from(JSON.stringify({ compressed: true, encoded: deflateSync(json).toString("latin1") }), "latin1");
+const svgOf = (payload: Buffer) =>
+  `<svg><!-- payload-type:application/vnd.excalidraw+json --><!-- payload-start -->${payload.toString("base64")}<!-- payload-end --></svg>`;
+
+test.each([
+  ["a scene", Buffer.from(scene)],
+  ["other indentation and key order", Buffer.from(JSON.stringify(JSON.parse(scene), ["elements", "points", "text", "containerId", "type", "x", "y", "width", "height", "id"], "\t"))],
+  ["the clipboard", Buffer.from(scene.replace("excalidraw", "excalidraw/clipboard"))],
+  ["an SVG image", Buffer.from(svgOf(payloadOf(scene)))],
+  ["a PNG image", pngWithChunk("tEXt", "application/vnd.excalidraw+json\0", payloadOf(scene))],
+])("reads bound and unbound text and an unbound arrow from %s", (_, bytes) => {
+  const opened = openFile("a", bytes, kindDirectory);
+  expect(opened.ok && [...opened.value.edges.values()]).toContainEqual(
+    expect.objectContaining({ source: "api", target: "redis" }),
+  );
+});
+
+test("gives the line of each element, and not of a reference to it", () => {
+  const elements = [element("a", "rectangle", [0, 0], { text: "API", boundElements: [{ id: "e", type: "arrow" }] })];
+  const json = sceneOf([...elements, ...redis, stroke("e", "arrow", [120, 30, 300, 30])], 2);
+  const line = json.split("\n").findLastIndex((row) => row.includes('"id": "e"')) + 1;
+  expect(readOrThrow(readGraph, json).connections[0]?.at).toEqual({ file: "a", line });
+});
+
+test("reads a group of strokes and an image as icons with captions", () => {
+  const grouped = { groupIds: ["person"] };
+  const { nodes, edges } = read(
+    element("head", "ellipse", [-200, 0, 20, 20], grouped),
+    stroke("body", "line", [-190, 20, -190, 60], grouped),
+    stroke("arms", "line", [-205, 35, -175, 35], grouped),
+    text("Alice", -230, 65, grouped),
+    ...api,
+    element("logo", "image", [300, 0, 60, 60]),
+    text("Kafka", 290, 65),
+    stroke("a", "arrow", [-170, 30, 0, 30], { startBinding: { elementId: "head" }, endBinding: { elementId: "API text" } }),
+    stroke("b", "arrow", [120, 30, 300, 30], { startBinding: { elementId: "api" }, endBinding: { elementId: "logo" } }),
+    element("gone", "rectangle", [0, 300], { text: "MySQL", isDeleted: true }),
+  );
+  expect(nodes).toEqual(["Alice: client", "API: service", "Kafka: stream"]);
+  expect(edges).toEqual(["Alice -> API", "API -> Kafka"]);
+});
+
+test("nests a titled rectangle in a frame", () => {
+  const frame = element("frame", "frame", [-100, -100, 700, 300], { name: "AWS" });
+  const vpc = [element("vpc", "rectangle", [-20, -50, 460, 130]), text("VPC", -10, -45)];
+  expect(read(frame, ...vpc, ...api, ...redis).nodes).toEqual([
+    "AWS: provider",
+    "VPC: network in AWS",
+    "API: service in VPC",
+    "Redis: cache in VPC",
+  ]);
+});
+
+test("follows arrows between lifelines to the shapes above them", () => {
+  const lifelines = [60, 360].map((x) => stroke(`line${x}`, "line", [x, 60, x, 400]));
+  expect(read(...api, ...redis, ...lifelines, stroke("e", "arrow", [62, 200, 357, 200])).edges).toEqual(["API -> Redis?"]);
+});
+
+test("restores an export to which the user added a shape with unbound text", () => {
+  const design = manyScriptsDesign();
+  const { elements } = JSON.parse(writeExcalidraw({ design, report: null }));
+  const added = [
+    element("new", "rectangle", [5000, 0]),
+    text("Kafka", 5020, 20),
+    stroke("call", "arrow", [4000, 30, 4995, 30], { startBinding: { elementId: "n1" } }),
+  ];
+  const opened = openFile("a", Buffer.from(sceneOf([...elements, ...added])), kindDirectory);
+  if (!opened.ok) throw new Error(opened.problem[0]?.message);
+  expect([...opened.value.journeys.keys()]).toEqual([...design.journeys.keys()]);
+  expect(opened.value.nodes.get("kafka")?.kind).toBe("stream");
+  expect([...opened.value.edges.values()].at(-1)).toMatchObject({ source: "api", target: "kafka" });
+});
+
+test.each([
+  ["broken JSON", '{"type": "excalidraw",\n"elements": [\n{"id" 1}]}', /isn't valid JSON/, 3],
+  ["deep nesting", `{"type": "excalidraw", "elements": ${"[".repeat(100_000)}`, /isn't valid JSON/, 1],
+  ["a scene with no elements list", '{"type": "excalidraw"}', /no "elements" list/, 1],
+  ["a compression bomb", svgOf(payloadOf(Buffer.alloc(21_000_000, " "))), /expands to more than 20 MB/, 1],
+])("rejects %s with its line and cause", (_, content, message, line) => {
+  expect(tryRead(readGraph, content)).toEqual({
+    ok: false,
+    problem: { message: expect.stringMatching(message), at: { file: "a", line } },
+  });
+});
+
+test("connects only its own components for any elements", () => {
+  const id = fc.constantFrom("a", "b", "c", "d", "__proto__", "constructor");
+  const any = <Value>(usual: fc.Arbitrary<Value>) => fc.oneof({ arbitrary: usual, weight: 8 }, { arbitrary: fc.jsonValue({ maxDepth: 2 }), weight: 1 });
+  const number = any(fc.constantFrom(0, 20, 100, 400, -50, 1e308));
+  const binding = any(fc.record({ elementId: id }));
+  const fields = fc.record({
+    id: any(id),
+    type: fc.constantFrom("rectangle", "ellipse", "text", "arrow", "line", "frame", "image"),
+    ...{ x: number, y: number, width: number, height: number, startBinding: binding, endBinding: binding },
+    text: any(fc.constantFrom("", "API", "Legend")),
+    containerId: any(id),
+    groupIds: any(fc.array(id, { maxLength: 2 })),
+    points: any(fc.array(fc.tuple(number, number), { maxLength: 4 })),
+  });
+  fc.assert(
+    fc.property(fc.array(any(fields), { maxLength: 10 }), (elements) => {
+      const { components, connections } = readOrThrow(readGraph, sceneOf(elements));
+      const keys = components.map(({ key }) => key);
+      expect(new Set([...keys, ...connections.flatMap(({ source, target }) => [source, target])]).size).toBe(keys.length);
+    }),
+    { seed: 1, numRuns: 300 },
+  );
+});
