@@ -79,7 +79,7 @@ export function nestShapes(shapes: readonly Shape[]): Figure[] {
     const outers = findNear(boxAt(centerOf(box)), 4).filter(
       (outer) => outer.depth >= 0 && encloses(outer.shape.box, box),
     );
-    
+
     const stated = byKey.get(owner);
     if (stated !== undefined && stated.depth >= 0 && stated.role === "component") outers.push(stated);
     // The second term is below 1, so the area only breaks ties.

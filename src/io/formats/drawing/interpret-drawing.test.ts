@@ -28,7 +28,13 @@ describe("shapes", () => {
     const graph = graphOf(
       api,
       mxVertex("card", "", [300, 0, 200, 70]),
-      mxVertex("icon", "Sessions", [10, 10, 30, 30], "shape=mxgraph.gcp2.cloud_memorystore;labelPosition=right", "card"),
+      mxVertex(
+        "icon",
+        "Sessions",
+        [10, 10, 30, 30],
+        "shape=mxgraph.gcp2.cloud_memorystore;labelPosition=right",
+        "card",
+      ),
       text("more", "Expires after a day, unless renewed", [300, 45, 200, 20]),
       mxEdge("e", "api", "card"),
     );
@@ -44,7 +50,10 @@ describe("shapes", () => {
   test("treats the modules inside a connected service as its description", () => {
     const inner = ["Routing", "Validation"].map((name, row) => mxVertex(name, name, [310, 40 + 50 * row, 100, 40]));
     const service = mxVertex("s", "Order service", [300, 0, 160, 160]);
-    expect(read(api, service, ...inner, mxEdge("e", "api", "s")).nodes).toEqual(["API: service", "Order service: service"]);
+    expect(read(api, service, ...inner, mxEdge("e", "api", "s")).nodes).toEqual([
+      "API: service",
+      "Order service: service",
+    ]);
   });
 
   test("names a frame after the text at its border, and ignores a frame with no name", () => {
@@ -116,7 +125,10 @@ describe("lines", () => {
   const kafka = mxVertex("kafka", "Kafka", [300, 200]);
   test.each([
     ["an arrow", [mxEdge("a", "api", "redis"), mxEdge("b", [200, 30], "kafka")]],
-    ["a trunk", [mxEdge("t", "api", [200, 30], plain), mxEdge("a", [200, 30], "redis"), mxEdge("b", [200, 30], "kafka")]],
+    [
+      "a trunk",
+      [mxEdge("t", "api", [200, 30], plain), mxEdge("a", [200, 30], "redis"), mxEdge("b", [200, 30], "kafka")],
+    ],
     [
       "a waypoint",
       [
@@ -163,5 +175,7 @@ test("reads 2,000 captioned icons with loose arrows within the work budget", () 
 
 test("rejects a drawing in which thousands of shapes overlap", () => {
   const cells = Array.from({ length: 6000 }, (_, index) => mxVertex(`s${index}`, "Box", [0, 0]));
-  expect(tryRead(readGraph, mxModel(cells))).toMatchObject({ problem: { message: expect.stringMatching(/too many overlapping/) } });
+  expect(tryRead(readGraph, mxModel(cells))).toMatchObject({
+    problem: { message: expect.stringMatching(/too many overlapping/) },
+  });
 });

@@ -247,7 +247,7 @@ function toShape(cell: Cell, box: Box): Shape {
     labelBox: isOutside && form !== "text" ? labelBox : undefined,
     fontSize,
     icon: cell.c4Type === "Person" ? "user" : findIconWords(style),
-    };
+  };
 }
 
 function toBlockArrow({ key, line, label, style, shape }: Cell, box: Box): Line {

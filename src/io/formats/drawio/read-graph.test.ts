@@ -2,9 +2,16 @@ import { deflateRawSync, deflateSync } from "node:zlib";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { kindDirectory } from "#library/catalog.ts";
-import { mxEdge, mxModel, mxVertex, readOrThrow, summarize, tryRead } from "#tests/support/io/drawing-fixtures.ts";
+import {
+  mxEdge,
+  mxModel,
+  mxVertex,
+  pngWithChunk,
+  readOrThrow,
+  summarize,
+  tryRead,
+} from "#tests/support/io/drawing-fixtures.ts";
 import { manyScriptsDesign } from "#tests/support/io/sample-designs.ts";
-import { pngWithChunk } from "#tests/support/io/drawing-fixtures.ts";
 import { openFile } from "../../open-file.ts";
 import { readGraph } from "./read-graph.ts";
 import { writeDrawio } from "./write.ts";
@@ -12,7 +19,9 @@ import { writeDrawio } from "./write.ts";
 const read = (...cells: string[]) => summarize(readOrThrow(readGraph, mxModel(cells)));
 const compress = (xml: string) => deflateRawSync(encodeURIComponent(xml)).toString("base64");
 const fileOf = (pages: Record<string, string>) =>
-  `<mxfile>${Object.entries(pages).map(([name, page]) => `\n<diagram name="${name}">${page}</diagram>`).join("")}</mxfile>`;
+  `<mxfile>${Object.entries(pages)
+    .map(([name, page]) => `\n<diagram name="${name}">${page}</diagram>`)
+    .join("")}</mxfile>`;
 const escapeXml = (xml: string) => xml.replaceAll("&", "&amp;").replaceAll("<", "&lt;").replaceAll('"', "&quot;");
 const model = mxModel([mxVertex("a", "Köln API", [0, 0]), mxVertex("b", "Redis", [300, 0]), mxEdge("e", "a", "b")]);
 const file = fileOf({ Page: compress(model) });
@@ -49,7 +58,12 @@ test("selects the page that shows the architecture, unless another is requested"
 
 test("skips a hidden layer with a warning", () => {
   const layer = '<mxCell id="old" value="Last year" parent="0" visible="0"/>';
-  const cells = [layer, mxVertex("a", "API", [0, 0]), mxVertex("b", "MySQL", [300, 0], "", "old"), mxEdge("e", "a", "b")];
+  const cells = [
+    layer,
+    mxVertex("a", "API", [0, 0]),
+    mxVertex("b", "MySQL", [300, 0], "", "old"),
+    mxEdge("e", "a", "b"),
+  ];
   const graph = readOrThrow(readGraph, mxModel(cells));
   expect(summarize(graph)).toEqual({ nodes: ["API: service"], edges: [] });
   expect(graph.warnings).toMatchObject([{ message: expect.stringContaining("“Last year”"), at: { line: 2 } }]);
@@ -135,7 +149,16 @@ describe("bad input", () => {
     const id = fc.constantFrom("0", "1", "a", "b", "c", "d", "e", "__proto__", "constructor");
     const number = fc.constantFrom(0, 10, 20, 40, 120, 400, -50, 1e308, Number.NaN);
     const label = fc.constantFrom("", "API", "Legend", "1", "VPC", "<b>a</b><br>%id%", "\n\n");
-    const style = fc.constantFrom("", "text", "group", "html=1", "shape=waypoint", "endArrow=none", "grIcon=a", "image=a");
+    const style = fc.constantFrom(
+      "",
+      "text",
+      "group",
+      "html=1",
+      "shape=waypoint",
+      "endArrow=none",
+      "grIcon=a",
+      "image=a",
+    );
     const end = fc.oneof(id, fc.tuple(number, number));
     const cell = fc.oneof(
       fc.tuple(id, label, fc.array(number, { maxLength: 4 }), style, id).map((values) => mxVertex(...values)),
@@ -145,7 +168,10 @@ describe("bad input", () => {
       fc.property(fc.array(cell, { maxLength: 16, size: "max" }), (cells) => {
         const { components, connections } = readOrThrow(readGraph, mxModel(cells));
         const keys = components.map(({ key }) => key);
-        const used = [...components.flatMap(({ parent }) => parent ?? []), ...connections.flatMap((one) => [one.source, one.target])];
+        const used = [
+          ...components.flatMap(({ parent }) => parent ?? []),
+          ...connections.flatMap((one) => [one.source, one.target]),
+        ];
         expect(new Set([...keys, ...used]).size).toBe(keys.length);
       }),
       { seed: 1, numRuns: 500 },

@@ -15,8 +15,15 @@ const element = (id: string, type: string, [x, y, width = 120, height = 60]: num
 const text = (content: string, x: number, y: number, fields = {}) =>
   element(`${content} text`, "text", [x, y, 80, 20], { text: content, ...fields });
 const stroke = (id: string, type: string, [x = 0, y = 0, toX = 0, toY = 0]: number[], fields = {}) =>
-  element(id, type, [x, y], { points: [[0, 0], [toX - x, toY - y]], ...fields });
-const sceneOf = (elements: readonly unknown[], indent = 0) => JSON.stringify({ type: "excalidraw", elements }, null, indent);
+  element(id, type, [x, y], {
+    points: [
+      [0, 0],
+      [toX - x, toY - y],
+    ],
+    ...fields,
+  });
+const sceneOf = (elements: readonly unknown[], indent = 0) =>
+  JSON.stringify({ type: "excalidraw", elements }, null, indent);
 const read = (...elements: unknown[]) => summarize(readOrThrow(readGraph, sceneOf(elements)));
 
 const api = [element("api", "rectangle", [0, 0]), text("API", 20, 20, { containerId: "api" })];
@@ -29,7 +36,16 @@ const svgOf = (payload: Buffer) =>
 
 test.each([
   ["a scene", Buffer.from(scene)],
-  ["other indentation and key order", Buffer.from(JSON.stringify(JSON.parse(scene), ["elements", "points", "text", "containerId", "type", "x", "y", "width", "height", "id"], "\t"))],
+  [
+    "other indentation and key order",
+    Buffer.from(
+      JSON.stringify(
+        JSON.parse(scene),
+        ["elements", "points", "text", "containerId", "type", "x", "y", "width", "height", "id"],
+        "\t",
+      ),
+    ),
+  ],
   ["the clipboard", Buffer.from(scene.replace("excalidraw", "excalidraw/clipboard"))],
   ["an SVG image", Buffer.from(svgOf(payloadOf(scene)))],
   ["a PNG image", pngWithChunk("tEXt", "application/vnd.excalidraw+json\0", payloadOf(scene))],
@@ -57,7 +73,10 @@ test("reads a group of strokes and an image as icons with captions", () => {
     ...api,
     element("logo", "image", [300, 0, 60, 60]),
     text("Kafka", 290, 65),
-    stroke("a", "arrow", [-170, 30, 0, 30], { startBinding: { elementId: "head" }, endBinding: { elementId: "API text" } }),
+    stroke("a", "arrow", [-170, 30, 0, 30], {
+      startBinding: { elementId: "head" },
+      endBinding: { elementId: "API text" },
+    }),
     stroke("b", "arrow", [120, 30, 300, 30], { startBinding: { elementId: "api" }, endBinding: { elementId: "logo" } }),
     element("gone", "rectangle", [0, 300], { text: "MySQL", isDeleted: true }),
   );
@@ -78,7 +97,9 @@ test("nests a titled rectangle in a frame", () => {
 
 test("follows arrows between lifelines to the shapes above them", () => {
   const lifelines = [60, 360].map((x) => stroke(`line${x}`, "line", [x, 60, x, 400]));
-  expect(read(...api, ...redis, ...lifelines, stroke("e", "arrow", [62, 200, 357, 200])).edges).toEqual(["API -> Redis?"]);
+  expect(read(...api, ...redis, ...lifelines, stroke("e", "arrow", [62, 200, 357, 200])).edges).toEqual([
+    "API -> Redis?",
+  ]);
 });
 
 test("restores an export to which the user added a shape with unbound text", () => {
@@ -110,7 +131,8 @@ test.each([
 
 test("connects only its own components for any elements", () => {
   const id = fc.constantFrom("a", "b", "c", "d", "__proto__", "constructor");
-  const any = <Value>(usual: fc.Arbitrary<Value>) => fc.oneof({ arbitrary: usual, weight: 8 }, { arbitrary: fc.jsonValue({ maxDepth: 2 }), weight: 1 });
+  const any = <Value>(usual: fc.Arbitrary<Value>) =>
+    fc.oneof({ arbitrary: usual, weight: 8 }, { arbitrary: fc.jsonValue({ maxDepth: 2 }), weight: 1 });
   const number = any(fc.constantFrom(0, 20, 100, 400, -50, 1e308));
   const binding = any(fc.record({ elementId: id }));
   const fields = fc.record({
@@ -126,7 +148,9 @@ test("connects only its own components for any elements", () => {
     fc.property(fc.array(any(fields), { maxLength: 10 }), (elements) => {
       const { components, connections } = readOrThrow(readGraph, sceneOf(elements));
       const keys = components.map(({ key }) => key);
-      expect(new Set([...keys, ...connections.flatMap(({ source, target }) => [source, target])]).size).toBe(keys.length);
+      expect(new Set([...keys, ...connections.flatMap(({ source, target }) => [source, target])]).size).toBe(
+        keys.length,
+      );
     }),
     { seed: 1, numRuns: 300 },
   );

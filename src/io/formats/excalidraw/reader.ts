@@ -16,7 +16,9 @@ export const reader: FormatReader = {
     if (!isExport(drawing)) return null;
     const hasArtwork = parsed.value.some(({ type }) => ["image", "freedraw", "line"].includes(type));
     const warnings = [
-      ...(hasArtwork ? ["Skipped the images, freehand strokes, and plain lines that show no component or connection."] : []),
+      ...(hasArtwork
+        ? ["Skipped the images, freehand strokes, and plain lines that show no component or connection."]
+        : []),
       ...(rest === undefined
         ? [
             "Journeys, requirements, and scenarios are missing. They were stored on the first client, which was deleted.",
