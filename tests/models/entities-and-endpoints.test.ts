@@ -151,7 +151,8 @@ describe("files and sharing", () => {
   });
 
   test("deleting the components in another diagram editor leaves the records unassigned", () => {
-    const read = importCanvas({ title: "", shapes: [], arrows: [], rest: designToValue(links) }, kinds);
+    const empty = { title: "", shapes: [], lines: [], hasOwners: true, warnings: [] };
+    const read = importCanvas({ ...empty, rest: designToValue(links) }, kinds);
     expect(read.ok && [read.value.entities.get("link"), read.value.endpoints.get("create")]).toEqual([
       link,
       { ...create, entity: "link" },

@@ -15,6 +15,7 @@ const maxLines = 40;
 const countWords = (text: string): number => text.match(/[\p{L}\p{N}]\S*/gu)?.length ?? 0;
 const endsOpen = /(?:[&/+-]|\b(?:and|for|of|to)|^(?:amazon|aws|azure|google|apache|cloud|microsoft)|\([^)]*)$/i;
 const startsOpen = /^(?:[&/+] |(?:and|for|of) )/;
+const typeNoun = /^(?:api|service|server|function|module|gateway|worker|queue|cluster)s?$/i;
 const isPlain = (line: string): boolean => /^[\p{L}\p{N}][\p{L}\p{N} &/+.'’_-]*$/u.test(line);
 
 /** Separates a shape's name, which can be wrapped over several lines, from the text below it. */
@@ -27,7 +28,11 @@ export function splitLabel(label: string): SplitLabel {
     if (line === "") firstParagraph = Math.min(firstParagraph, lines.length);
     // A UML stereotype, such as «service», precedes the name.
     else if (lines.length === 0 && /^(?:«.*»|<<.*>>)$/.test(line) && label.trim() !== row.trim()) continue;
-    else if (previous !== "" && !/^[[(•*-]/.test(line) && (endsOpen.test(previous) || startsOpen.test(line))) {
+    else if (
+      previous !== "" &&
+      !/^[[(•*-]/.test(line) &&
+      (endsOpen.test(previous) || startsOpen.test(line) || typeNoun.test(line))
+    ) {
       lines[lines.length - 1] = `${previous}${/\S-$/.test(previous) ? "" : " "}${line}`.slice(0, limits.labelLength);
       if (firstParagraph === lines.length) firstParagraph = Number.POSITIVE_INFINITY;
     } else lines.push(line);
