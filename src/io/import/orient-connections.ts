@@ -23,6 +23,7 @@ export function orientConnections(links: readonly Link[], rows: ImportRows): rea
   const callers = new Map<BuiltNode, Set<BuiltNode>>();
   for (const { source, target } of calls)
     callers.set(target, (callers.get(target) ?? new Set<BuiltNode>()).add(source));
+  const deliverers = new Set(calls.map(({ source }) => source));
   const hasEntryPoints = links.some(({ source, target }) => source.component.entryPoint ?? target.component.entryPoint);
 
   const evidenceOf = ({ connection, source, target }: Link): string | null => {
@@ -34,6 +35,8 @@ export function orientConnections(links: readonly Link[], rows: ImportRows): rea
     if (target.node.kind === "log-pipeline" || producingText.test(label)) return null;
     if (incoming.has(target)) return null;
     if (consumingLabel.test(label)) return `The connection is labeled “${label}”`;
+    // A source that draws an arrow out of the broker shows the flow of messages, so an arrow into it is a publish.
+    if (deliverers.has(target)) return null;
     if (incoming.size > 0 || source.component.entryPoint !== undefined || producingText.test(name)) return null;
     if (consumerKinds.has(kind)) return `${name} is a worker, and nothing else gives it work`;
     return hasEntryPoints ? `Nothing else calls ${name}` : null;

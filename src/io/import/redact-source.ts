@@ -46,7 +46,7 @@ function redactJsonLine(line: string): string {
 
 function redactLines(lines: readonly string[], isEnvFile: boolean, isSecretManifest: boolean): string {
   /** Lines that are indented more than this are variables. */
-  let block: { readonly indent: number; readonly isSecret: boolean } | null = null;
+  let block = null as { readonly indent: number; readonly isSecret: boolean } | null;
   /** A hidden value continues on the lines that are indented more than this, or until this quote closes. */
   let continued: { readonly indent: number; readonly quote: string } | null = null;
   let serviceIndent: number | null = null;
