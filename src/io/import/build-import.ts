@@ -41,6 +41,10 @@ export function buildImport(
     const message = `The file has ${formatCount(count)} components.`;
     return fail({ code: "too-large", path: "$", message, expected: `at most ${formatCount(limits.nodes)}` });
   }
+  if (count === 0 && (graph.notes ?? []).length === 0 && (graph.pages?.names.length ?? 0) < 2) {
+    const message = graph.warnings[0]?.message ?? "The file has no components.";
+    return fail({ code: "shape", path: "$", message, expected: "a file with at least one component" });
+  }
   const start = current ?? emptyDesign(toLabel(graph.title ?? "") || titleFromFileName(baseName(mainFile)));
   const rows = new ImportRows(choices);
   const layers: AppliedLayer[] = [];

@@ -66,7 +66,8 @@ function assignIds(components: readonly ImportedComponent[], { current, matches 
 
 function isKept({ key, name, at, guess, skipped }: ImportedComponent, nodeId: string, layer: Layer): boolean {
   const row = { id: `component:${key}`, title: toLabel(name), nodeId, ...(at && { at }) };
-  if (skipped !== undefined) return layer.rows.toggle("skipped", { ...row, reason: skipped }, layer.matches.has(key));
+  if (skipped !== undefined)
+    return layer.rows.toggle("skipped", { ...row, reason: skipped }, layer.matches.get(key)?.from !== undefined);
   if (guess === undefined) return true;
   const { components, connections } = layer.graph;
   const callerKey = connections.find((connection) => connection.target === key && connection.guess === guess)?.source;

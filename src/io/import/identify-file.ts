@@ -36,7 +36,8 @@ export interface IdentifiedFile extends Omit<InputFile, "bytes"> {
 
 export const maxFileBytes = 50_000_000;
 
-export const baseName = (path: string): string => path.slice(path.lastIndexOf("/") + 1);
+export const baseName = (path: string): string =>
+  path.slice(Math.max(path.lastIndexOf("/"), path.lastIndexOf("\\")) + 1);
 
 /** Decodes a file and detects its format from the content. Only text syntax needs a file name, as any text matches it. */
 export function identifyFile({ bytes, ...file }: InputFile, kinds: KindDirectory = kindDirectory): IdentifiedFile {

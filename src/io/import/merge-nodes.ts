@@ -37,7 +37,7 @@ export function mergeNodes(layer: Layer, built: ReadonlyMap<string, BuiltNode>, 
         nodes.set(node.id, { ...node, ...provenance });
       continue;
     }
-    const base = isOwn(mine) ? importedFactsOf(mine) : null;
+    const base = isOwn(mine) && (!isMeasured || parseOrigin(mine)?.key === key) ? importedFactsOf(mine) : null;
     const merged = mergeFacts(mine, node, { base, row, rows, repair: (changed) => repairNode(changed, mine, design) });
     // Traces only measure a component, and another file's component keeps following that file.
     const follows = base !== null || (mine.from === undefined && !isMeasured);

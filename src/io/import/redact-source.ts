@@ -110,7 +110,7 @@ function hideValue(value: string): string {
 /** Hides credentials inside other text: after a secret's name, in URLs, and in comments that mention one. */
 function hideInline(text: string): string {
   const named = [...text.matchAll(/(?<![\w.-])([\w.-]+)\\?["']? *(?:=|:(?!\/\/)) */g)].find(
-    ([, key = ""]) => isSecretName(key) || (variablesKey.test(key) && key !== "value" && /[a-z_]/.test(key)),
+    ([pair, key = ""]) => isSecretName(key) || (variablesKey.test(key) && pair !== "value=" && /[a-z_]/.test(key)),
   );
   const visible = named === undefined ? text : `${text.slice(0, named.index + named[0].length)}${hidden}`;
   return hideRandomText(

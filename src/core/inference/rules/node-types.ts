@@ -27,11 +27,18 @@ export function guessTypesByName({ nodes }: Sketch): void {
   }
 }
 
-/** Guesses types from connections for nodes with unrecognized names. A generic box with no traffic stays generic. */
+/**
+ * Guesses types from connections for nodes with unrecognized names. A generic box with no traffic stays generic, unless
+ * it's imported with connections, because an import often has no traffic yet.
+ */
 export function guessTypesByPosition({ nodes }: Sketch): void {
   const reached = depthsFrom([...nodes.values()].filter(({ hasJourney }) => hasJourney));
   const guessable = [...reached.keys()].filter(({ record }) => isGuessed(record, "kind"));
-  for (const node of guessable) {
+  const imported = [...nodes.values()].filter(
+    ({ record, incoming, outgoing }) =>
+      record.from !== undefined && isGuessed(record, "kind") && incoming.length + outgoing.length > 0,
+  );
+  for (const node of new Set([...guessable, ...imported])) {
     if (
       node.kind === unknown ||
       (node.isTypedByPosition && namedKind(node.record) === null && node.kind === "service")
