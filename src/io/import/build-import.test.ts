@@ -1,0 +1,213 @@
+import fc from "fast-check";
+import { describe, expect, test } from "vitest";
+import { catalog, kindDirectory } from "#library/catalog.ts";
+import { prepareAnalysis } from "#src/core/compile/analyze.ts";
+import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
+import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
+import { graphOf, importGraph, listEdges, sourceOf } from "#tests/support/io/import-graph.ts";
+import { buildImport } from "./build-import.ts";
+import type { ImportedComponent, ImportedSizes } from "./imported-graph.ts";
+import { cpusOfInstanceClass } from "./instance-classes.ts";
+
+const code = { fallbackKind: "service" };
+const stripeKey = "api has a variable named STRIPE_KEY";
+const shop = graphOf(
+  {
+    proxy: { hints: ["nginx:1"], entryPoint: "proxy publishes port 443" },
+    api: { ...code, entryPoint: "api publishes port 8080", sizes: { instances: 4 } },
+    cache: { hints: ["redis:7"] },
+    db: { hints: ["postgres:16"] },
+    broker: { hints: ["rabbitmq:4"] },
+    indexer: code,
+    Stripe: { guess: stripeKey },
+    migrate: { ...code, skipped: "Runs once and exits" },
+  },
+  ...["proxy > api", "api > cache", "api > db", "api > broker", "indexer > broker", "migrate > db"],
+  ["api > Stripe", { guess: stripeKey }],
+);
+const traffic = { readsPerSecond: 1000, writesPerSecond: 100 };
+
+describe("the preview", () => {
+  test("lists each guess with its choice, and a client at the outermost entry point", () => {
+    const { design, preview } = importGraph(shop, traffic);
+    const rows = preview.guessed.map((row) => (row.type === "choice" ? `${row.title}: ${row.selected}` : row.title));
+    expect(rows).toEqual(
+      expect.arrayContaining([
+        "Users call proxy",
+        "api calls Stripe",
+        "Direction between broker and indexer: consumer",
+        "Traffic from api to db: on cache miss",
+        "Traffic from api to broker: writes only",
+      ]),
+    );
+    expect(preview.skipped).toMatchObject([{ title: "migrate", isOn: false }]);
+    expect(listEdges(design)).toEqual(expect.arrayContaining(["users > proxy", "broker > indexer"]));
+    expect([...design.journeys.values()].map(({ ratePerSecond }) => ratePerSecond)).toEqual([1000, 100]);
+    expect(design.nodes.get("db")).toMatchObject({ product: "PostgreSQL", from: "compose.yaml#db" });
+    expect(Object.values(design.nodes.get("db")?.guessed ?? {})).toContain("product");
+  });
+
+  test("applies the answers and keeps their rows", () => {
+    const answers = {
+      "component:Stripe": false,
+      "component:migrate": true,
+      "direction:indexer > broker": "producer",
+      "traffic:api-to-broker": "every request",
+    };
+    const { design, preview } = importGraph(shop, { ...traffic, answers });
+    expect([design.nodes.has("stripe"), design.nodes.has("migrate")]).toEqual([false, true]);
+    expect(listEdges(design)).toContain("indexer > broker");
+    expect(design.edges.get("api-to-broker")?.settings?.["condition"]).toBe("always");
+    expect([...preview.guessed, ...preview.skipped].map(({ id }) => id)).toEqual(
+      expect.arrayContaining(Object.keys(answers)),
+    );
+  });
+});
+
+describe("traffic", () => {
+  const chain = graphOf({ api: {}, db: {}, island: {} }, "api > db");
+
+  test("imports only the diagram if there's no rate", () => {
+    const { design } = importGraph(chain);
+    expect([design.nodes.size, design.journeys.size]).toEqual([3, 0]);
+  });
+
+  test("adds a client at what nothing calls if there's a rate", () => {
+    expect(listEdges(importGraph(chain, { ratePerSecond: 10 }).design)).toEqual(["api > db", "users > api"]);
+  });
+
+  test("starts at the entry point if the user drops the client", () => {
+    const { design } = importGraph(chain, { readsPerSecond: 10, answers: { client: false } });
+    expect([...design.journeys.values()]).toMatchObject([{ source: "api", ratePerSecond: 10 }]);
+  });
+
+  test("scales measured journeys by the sampling rate, unless a rate is typed", () => {
+    const journeys = [3, 1].map((requests) => ({
+      key: `j${requests}`,
+      source: "api",
+      requests,
+      ratePerSecond: requests,
+    }));
+    const ratesOf = (choices: object) =>
+      [...importGraph({ ...chain, journeys }, choices).design.journeys.values()].map(
+        (journey) => journey.ratePerSecond,
+      );
+    expect(ratesOf({ samplingRate: 0.01 })).toEqual([300, 100]);
+    expect(ratesOf({ samplingRate: 0.01, ratePerSecond: 40 })).toEqual([30, 10]);
+  });
+});
+
+describe("connections", () => {
+  test("an undirected line runs from the caller to the data store, and from a queue to its worker", () => {
+    const lines = ["db > api", "api > users", "worker > queue"].map((key) => [key, { isUndirected: true }] as const);
+    const { design } = importGraph(graphOf({ users: {}, api: {}, db: {}, queue: {}, worker: {} }, ...lines));
+    expect(listEdges(design)).toEqual(["api > db", "users > api", "queue > worker"]);
+  });
+
+  test("a connection to a group reaches all its like members, and says so", () => {
+    const member = { parent: "pool", kind: "service" };
+    const { design, preview } = importGraph(
+      graphOf({ lb: {}, pool: { isGroup: true }, a: member, b: member }, "lb > pool"),
+    );
+    expect(listEdges(design)).toEqual(["lb > a", "lb > b"]);
+    expect(preview.warnings[0]?.message).toContain("2 members");
+  });
+
+  test("keeps a display-only connection next to the call", () => {
+    const { design } = importGraph(graphOf({ api: {}, db: {} }, "api > db", ["db > api", { isDisplayOnly: true }]));
+    expect([...design.edges.values()].map(({ drawnOnly }) => drawnOnly)).toEqual([undefined, true]);
+  });
+});
+
+describe("sizes", () => {
+  function settingsOf(component: Partial<ImportedComponent>) {
+    return importGraph(graphOf({ a: component })).design.nodes.get("a")?.settings ?? {};
+  }
+  function capacityOf(kind: string, sizes: ImportedSizes): number {
+    return catalog.get(kind)?.serving(settingsOf({ kind, sizes }))?.capacityPerSecond ?? 0;
+  }
+
+  test("capacity is proportional to the CPU limit", () => {
+    const [small, one, large] = [0.2, 1, 16].map((cpuLimit) => capacityOf("service", { cpuLimit }));
+    expect(small).toBeCloseTo(0.2 * Number(one));
+    expect(large).toBeCloseTo(16 * Number(one));
+  });
+
+  test("capacity is proportional to the vCPUs of the instance class", () => {
+    const [small, large] = ["db.r6g.large", "db.r6g.4xlarge"].map((instanceClass) =>
+      capacityOf("relational-database", { instanceClass }),
+    );
+    expect(large).toBeCloseTo(8 * Number(small));
+    expect(["n2-standard-8", "GP_Standard_D4s_v3", "m5.metal"].map(cpusOfInstanceClass)).toEqual([8, 4, null]);
+  });
+
+  test.each(["kafka:3", "cassandra:5", "mongo:8", "elasticsearch:8", "etcd:3", "minio/minio:1", "cockroach:24"])(
+    "one container of %s is one instance, although its preset has more",
+    (image) => expect(settingsOf({ hints: [image], sizes: { instances: 1 } })["instances"]).toBe(1),
+  );
+
+  test("a probe applies to the router in front, and a timeout to the call", () => {
+    const sizes = { healthCheck: { intervalMs: 5000, failureThreshold: 2 }, timeoutMs: 300 };
+    const { design } = importGraph(graphOf({ lb: {}, api: { sizes } }, "lb > api"));
+    expect(design.nodes.get("lb")?.settings).toMatchObject({ healthCheckIntervalMs: 5000, failedChecks: 2 });
+    expect(design.edges.get("lb-to-api")?.settings).toMatchObject({ timeoutMs: 300 });
+  });
+
+  test("every type accepts every size and still computes", () => {
+    const sizes: ImportedSizes = {
+      ...{ instances: 2, cpuLimit: 0.2, memoryBytes: 5e8, storageBytes: 1e10, instanceClass: "t3.medium" },
+      ...{ autoscaling: { min: 0, max: 9, targetUtilization: 2 }, readReplicas: 1, standbys: 1, shards: 2 },
+    };
+    for (const { id: kind } of [...catalog.values()].filter(({ isContainer }) => !isContainer)) {
+      const { design } = importGraph(graphOf({ users: {}, a: { kind, sizes } }, "users > a"), traffic);
+      expect(readDesignFile(printDesignFile(design), kindDirectory).ok, kind).toBe(true);
+      expect(prepareAnalysis(design, catalog).ok, kind).toBe(true);
+    }
+  });
+});
+
+test("types a connected box by its position even without traffic, and offers other types", () => {
+  const { design, preview } = importGraph(graphOf({ kafka: {}, ratings: {}, loose: {} }, "kafka > ratings"));
+  expect([...design.nodes.values()].map(({ kind }) => kind)).toEqual(["stream", "worker", "undecided"]);
+  expect(preview.guessed).toMatchObject([{ title: "Type of ratings", options: ["worker", "service", "external API"] }]);
+});
+
+test("rejects a source with no components, so that an update can't empty a design", () => {
+  expect(buildImport(sourceOf(graphOf({})), {})).toMatchObject({ problem: { message: "The file has no components." } });
+});
+
+test("rejects more components than a design can have", () => {
+  const components = Object.fromEntries(Array.from({ length: 5001 }, (_, index) => [`n${index}`, {}]));
+  expect(buildImport(sourceOf(graphOf(components)), {})).toMatchObject({ problem: { code: "too-large" } });
+});
+
+test("any graph gives a design that reopens, and importing it again changes nothing", () => {
+  const key = fc.constantFrom("a", "b", "c", "d", "__proto__", "constructor", "");
+  const name = fc.constantFrom("users", "lb", "api", "db", "kafka", "worker", "__proto__", "", "x".repeat(300));
+  const sizes = fc.record(
+    { instances: fc.double(), cpuLimit: fc.double(), timeoutMs: fc.double() },
+    { requiredKeys: [] },
+  );
+  const component = fc.record(
+    { key, name, parent: key, isGroup: fc.boolean(), kind: name, entryPoint: name, skipped: name, sizes },
+    { requiredKeys: ["key", "name"] },
+  );
+  const connection = fc.record(
+    { key, source: key, target: key, label: name, isUndirected: fc.boolean(), isDashed: fc.boolean() },
+    { requiredKeys: ["key", "source", "target"] },
+  );
+  fc.assert(
+    fc.property(
+      fc.uniqueArray(component, { minLength: 1, selector: (item) => item.key }),
+      fc.array(connection),
+      (components, connections) => {
+        const graph = { components, connections, warnings: [] };
+        const { design } = importGraph(graph, traffic);
+        const text = printDesignFile(design);
+        expect(readDesignFile(text, kindDirectory)).toMatchObject({ ok: true });
+        expect(printDesignFile(importGraph(graph, {}, design).design)).toBe(text);
+      },
+    ),
+    { seed: 31, numRuns: 150 },
+  );
+});

@@ -1,0 +1,110 @@
+import { expect, test } from "vitest";
+import { kindDirectory } from "#library/catalog.ts";
+import { removeItems } from "#src/core/design/commands/remove-items.ts";
+import type { Design, DesignNode } from "#src/core/design/document.ts";
+import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
+import { graphOf, importGraph, listEdges, sourceOf } from "#tests/support/io/import-graph.ts";
+import { openFile } from "../open-file.ts";
+import type { ImportPreview } from "./import-preview.ts";
+import type { ImportedGraph } from "./imported-graph.ts";
+import { matchesDesign } from "./update-design.ts";
+
+const api = (instances: number) => ({ entryPoint: "port 80", sizes: { instances } });
+const shop = (instances: number) => graphOf({ api: api(instances), db: {}, cache: {} }, "api > db", "api > cache");
+const imported = importGraph(shop(2), { readsPerSecond: 100 }).design;
+
+const listChanges = ({ changes = [] }: ImportPreview) =>
+  changes.map(({ change, title, reason, isOn }) => `${isOn ? "" : "not "}${change} ${title}: ${reason}`);
+
+function edit(design: Design, id: string, fields: Partial<DesignNode>): Design {
+  const node = { id, kind: "service", ...design.nodes.get(id), ...fields };
+  return { ...design, nodes: new Map(design.nodes).set(id, node) };
+}
+
+function sketch(text: string): Design {
+  const read = openFile("a.line.txt", new TextEncoder().encode(text), kindDirectory);
+  if (!read.ok) throw new Error(JSON.stringify(read.problem));
+  return read.value;
+}
+
+test("applies the source's changes and keeps the user's names, positions, settings, and components", () => {
+  const own = { name: "Shop API", position: { x: 900, y: 900 }, settings: { instances: 2, latencyMs: 50 } };
+  const edited = edit(edit(imported, "api", own), "mine", { position: { x: -500, y: -500 } });
+  const next = graphOf({ api: api(4), db: {}, queue: {} }, "api > db", "api > queue");
+  const { design, preview } = importGraph(next, {}, edited);
+  expect(design.nodes.get("api")).toMatchObject({ ...own, settings: { instances: 4, latencyMs: 50 } });
+  expect([...design.nodes.keys()]).toEqual(["api", "db", "users", "mine", "queue"]);
+  expect(design.nodes.get("queue")?.position).toBeDefined();
+  expect(design.journeys).toEqual(imported.journeys);
+  expect(listChanges(preview)).toEqual([
+    "added queue: Queue",
+    "changed Shop API: 2 → 4 instances",
+    "removed cache: No longer in the source",
+  ]);
+});
+
+test("keeps the user's value if both changed it, unless the user turns the change on", () => {
+  const edited = edit(imported, "api", { settings: { instances: 6 } });
+  const instancesAfter = (answers: Record<string, boolean>) =>
+    importGraph(shop(4), { answers }, edited).design.nodes.get("api")?.settings?.["instances"];
+  expect([instancesAfter({}), instancesAfter({ "conflict:api": true })]).toEqual([6, 4]);
+});
+
+test("doesn't restore a component or connection that the user deleted", () => {
+  const removed = removeItems(imported, { ids: ["cache", "api-to-db"] });
+  const { design, preview } = importGraph(shop(2), {}, removed.ok ? removed.value : imported);
+  expect(listEdges(design)).toEqual(["users > api"]);
+  expect(listChanges(preview)).toEqual([
+    "not added cache: You left it out earlier",
+    "not added api → db: You left it out earlier",
+  ]);
+});
+
+test("keeps a removed component that the user changed, with its connection", () => {
+  const edited = edit(imported, "cache", { settings: { hitRatio: 0.5 } });
+  const { design } = importGraph(graphOf({ api: api(2), db: {} }, "api > db"), {}, edited);
+  expect(listEdges(design)).toContain("api > cache");
+});
+
+test("follows a renamed file, and leaves another source's components alone", () => {
+  const renamed = importGraph(sourceOf(graphOf({ api: api(3), db: {} }, "api > db"), "new.yaml"), {}, imported).design;
+  expect([renamed.nodes.get("api")?.settings?.["instances"], renamed.nodes.has("cache")]).toEqual([3, false]);
+  const other = sourceOf(graphOf({ search: {} }), "other.mmd");
+  expect(importGraph(other, {}, imported).design.nodes.size).toBe(imported.nodes.size + 1);
+  expect([matchesDesign(other, imported), matchesDesign(sourceOf(shop(9)), imported)]).toEqual([false, true]);
+});
+
+test.each(["/home/ann/compose.yaml", "../../../home/ann/compose.yaml", "C:\\Users\\ann\\compose.yaml"])(
+  "stores only the file name of %s",
+  (path) => expect(printDesignFile(importGraph(sourceOf(shop(1), path)).design)).not.toContain("ann"),
+);
+
+const measured = (calls: number) => ({ isMeasured: true, settings: { calls: { get: calls }, condition: "always" } });
+const traces: ImportedGraph = {
+  ...graphOf(
+    {
+      Clients: { kind: "client" },
+      "booking-service": { measured: { latencyMs: 42, errorRate: 0 } },
+      postgresql: { hints: ["postgresql"] },
+    },
+    ["Clients > booking-service", measured(1)],
+    ["booking-service > postgresql", measured(3)],
+  ),
+  journeys: [{ key: "get", name: "GET /seats", source: "Clients", requests: 10 }],
+};
+
+test("traces set the numbers of a hand-drawn design, and don't bypass its load balancer", () => {
+  const drawn = sketch("fans 200/s -> lb -> booking api -> seats (postgres), redis");
+  const { design } = importGraph(traces, {}, drawn);
+  expect([[...design.nodes.keys()], listEdges(design)]).toEqual([[...drawn.nodes.keys()], listEdges(drawn)]);
+  expect([...design.journeys.values()]).toMatchObject([{ name: "GET /seats", source: "fans", ratePerSecond: 200 }]);
+  expect(design.nodes.get("booking-api")?.settings?.["latencyMs"]).toBe(42);
+  expect(design.edges.get("booking-api-to-seats")?.settings?.["calls"]).toEqual({ "get-seats": 3 });
+});
+
+test("traces merge with a deployment in one import", () => {
+  const deployment = graphOf({ booking: api(3), db: { hints: ["postgres:16"] } }, "booking > db");
+  const { design } = importGraph({ ...sourceOf(deployment), overlays: [traces] }, { ratePerSecond: 5 });
+  expect(listEdges(design)).toEqual(["booking > db", "clients > booking"]);
+  expect(design.nodes.get("booking")?.settings).toMatchObject({ instances: 3, latencyMs: 42 });
+});
