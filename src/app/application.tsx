@@ -18,16 +18,7 @@ import { FailureScreen } from "./failure-screen.tsx";
 import { PastInterviewsHost } from "./interview/past-interviews-host.tsx";
 import { LoadFailureNotice } from "./load-failure-notice.tsx";
 import { hashOf, navigate, useRoute } from "./route.ts";
-import {
-  analyze,
-  currentSession,
-  flushWhenHidden,
-  health,
-  lock,
-  openAsNew,
-  snoozeBackupReminder,
-  storage,
-} from "./services.ts";
+import { analyze, flushWhenHidden, health, lock, openAsNew, snoozeBackupReminder, storage } from "./services.ts";
 import { useBackups } from "./use-backups.tsx";
 import { useFileImport } from "./use-file-import.tsx";
 import { useOffline } from "./use-offline.ts";
@@ -106,7 +97,7 @@ function Application() {
     if (route.screen === "home") updateBackupFile();
   }, [route.screen]);
   useWhenIdle(route.screen === "home", preloadEditor);
-  const { chooseFiles, element } = useFileImport(add, backups.add, currentSession);
+  const { chooseFiles, element } = useFileImport(add, backups.add, route.screen === "home");
   return (
     <>
       {route.screen === "home" && (

@@ -15,6 +15,7 @@ import { withEscapeFallback } from "#src/editor/session/escape-fallback.ts";
 import { highlightActions } from "#src/editor/session/highlight-actions.ts";
 import type { StorageError } from "#src/editor/session/ports.ts";
 import type { Session } from "#src/editor/session/session.ts";
+import { mainImportFormats } from "#src/editor/shared/import-request.ts";
 import { SessionFieldProvider } from "#src/editor/shared/session-field-provider.tsx";
 import { closeSettings } from "#src/editor/shared/show-settings.ts";
 import { StorageNotices } from "#src/editor/shared/storage-notices.tsx";
@@ -90,6 +91,7 @@ export function EditorScreen({ id, overlay, onAdd, onOpenFile, onSaveBackup }: E
         {
           id: "open-file",
           name: "Import file",
+          hint: mainImportFormats,
           group: "design",
           shortcuts: ["Ctrl+O"],
           disabledReason: alwaysEnabled,

@@ -111,7 +111,7 @@ function subscribe(listener: () => void): () => void {
 
 let cached: { readonly hash: string; readonly route: Route } | null = null;
 
-function currentRoute(): Route {
+export function currentRoute(): Route {
   if (cached?.hash !== location.hash) cached = { hash: location.hash, route: parseRoute(location.hash) };
   return cached.route;
 }

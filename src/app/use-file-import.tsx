@@ -1,160 +1,135 @@
-import { useCallback, useEffect, useRef, useState } from "react";
-import { kindDirectory } from "#library/catalog.ts";
-import type { Design, ParseWarning, Position, Problem } from "#src/core/design/document.ts";
-import { ImportErrorsDialog } from "#src/editor/home/import-errors-dialog.tsx";
-import { ImportNotesDialog } from "#src/editor/home/import-notes-dialog.tsx";
-import type { Session } from "#src/editor/session/session.ts";
-import { type ImageDropHandler, imageDropSlice, isImageFile } from "#src/editor/shared/image-drop.ts";
-import { uiStore } from "#src/editor/ui-store/ui-store.ts";
+import { Fragment, type ReactElement, type ReactNode, useCallback, useEffect, useMemo, useState } from "react";
+import type { Design } from "#src/core/design/document.ts";
+import { imageDropHandlerOf } from "#src/editor/shared/image-drop.ts";
+import { importTextEvent, mainImportFormats } from "#src/editor/shared/import-request.ts";
 import { useToast } from "#src/editor/widgets/toast.tsx";
-import { readableFileTypes } from "#src/io/formats/formats.ts";
 import styles from "./application.module.css";
+import type { ImportHost, ImportInput } from "./import/import-host.ts";
+import { currentSession } from "./services.ts";
 
 interface FileImport {
-  /** Opens the file picker and imports each selected file as a new design. */
   readonly chooseFiles: () => void;
-  /** The import error dialog, the import notes dialog, and the drop hint. */
-  readonly element: React.ReactNode;
+  /** The drop hint and the dialogs of running imports. */
+  readonly element: ReactNode;
 }
 
-interface ImportFailure {
-  readonly file: string;
-  readonly problems: readonly Problem[];
+const hasFiles = (event: DragEvent): boolean => event.dataTransfer?.types.includes("Files") === true;
+
+/** The browser clears `items` when the event ends, so this must run in the handler. */
+function droppedInput({ dataTransfer, clientX: x, clientY: y }: DragEvent): ImportInput {
+  const files: File[] = [];
+  const folders: FileSystemDirectoryEntry[] = [];
+  for (const item of dataTransfer?.items ?? []) {
+    const [entry, file] = [item.webkitGetAsEntry(), item.getAsFile()];
+    if (entry?.isDirectory === true) folders.push(entry as FileSystemDirectoryEntry);
+    else if (file !== null) files.push(file);
+  }
+  return { files, folders, position: { x, y } };
 }
 
-interface ImportNotes {
-  readonly file: string;
-  readonly notes: readonly ParseWarning[];
+/** Returns the pasted text, unless it's meant for a text field or a dialog. Several lines never fit in quick add. */
+function pastedText({ clipboardData, target }: ClipboardEvent): string {
+  const text = clipboardData?.getData("text/plain").trim() ?? "";
+  const field = target instanceof Element ? target.closest("input, textarea, dialog") : null;
+  return field === null || (field.hasAttribute("data-imports-pasted-files") && text.includes("\n")) ? text : "";
 }
 
-function imageDropHandlerOf(session: Session | null): ImageDropHandler | null {
-  return session === null ? null : uiStore(session).get(imageDropSlice);
+function startImport(input: ImportInput, host: ImportHost): void {
+  if (host.mergeIntoPreview !== null) host.mergeIntoPreview(input);
+  else void import("./import/run-import.tsx").then(({ runImport }) => runImport(input, host));
 }
 
-function hasFiles(event: DragEvent): boolean {
-  return event.dataTransfer?.types.includes("Files") === true;
+function describeDrop({ dataTransfer }: DragEvent, host: ImportHost): string {
+  if (host.mergeIntoPreview !== null) return "Drop to merge into this import";
+  const areImages = [...(dataTransfer?.items ?? [])].every(({ type }) => type.startsWith("image/"));
+  return areImages && imageDropHandlerOf(currentSession()) !== null
+    ? "Drop to add the image"
+    : `Drop to import ${mainImportFormats}, or a Plimsoll file`;
 }
 
-/** Returns the pasted files except images, which the canvas handles. */
-function pastedFiles(event: ClipboardEvent): readonly File[] {
-  return [...(event.clipboardData?.files ?? [])].filter((file) => !file.type.startsWith("image/"));
-}
+let overlayCount = 0;
 
 /**
- * Imports files that the user selects, pastes, or drops on the window. Designs and backups are added and never
- * overwrite existing data. A dropped image with no embedded design goes on the canvas of `currentSession()`.
+ * Imports the files that the user selects, pastes, or drops on the window, and text that's pasted on the home page.
+ * The importer loads on first use.
  */
 export function useFileImport(
   onAdd: (design: Design) => void,
   onAddBackup: (file: File) => Promise<void>,
-  currentSession: () => Session | null,
+  isHome: boolean,
 ): FileImport {
-  const [failure, setFailure] = useState<ImportFailure | null>(null);
-  const [importNotes, setImportNotes] = useState<ImportNotes | null>(null);
+  const [overlays, setOverlays] = useState<readonly ReactElement[]>([]);
+  const [dropHint, setDropHint] = useState<string | null>(null);
   const showToast = useToast();
-  const [dragKind, setDragKind] = useState<"picture" | "file" | null>(null);
-  const dragDepth = useRef(0);
-
-  const importFiles = useCallback(
-    async (files: readonly File[], position: Position | null = null) => {
-      const images: File[] = [];
-      for (const file of files) {
-        const { isBackup } = await import("#src/features/backup/model/read-backup.ts");
-        if (isBackup(new Uint8Array(await file.slice(0, 100).arrayBuffer()))) {
-          await onAddBackup(file);
-          continue;
-        }
-        const bytes = new Uint8Array(await file.arrayBuffer());
-        if ((await import("#src/io/interview-format.ts")).detectInterviewFormat(bytes) !== null) {
-          const problems = await (await import("./interview/import-interview.ts")).importInterviewFile(bytes);
-          if (problems.length > 0) setFailure({ file: file.name, problems });
-          continue;
-        }
-        const { openFile } = await import("#src/io/open-file.ts");
-        const read = openFile(file.name, bytes, kindDirectory);
-        if (!read.ok && position !== null && imageDropHandlerOf(currentSession()) !== null && isImageFile(file)) {
-          images.push(file);
-          continue;
-        }
-        if (!read.ok) {
-          setFailure({ file: file.name, problems: read.problem });
-          continue;
-        }
-        onAdd(read.value);
-        const { notes = [] } = read;
-        const [note, ...others] = notes;
-        if (note === undefined) continue;
-        showToast({
-          message: others.length === 0 ? note.message : `Imported "${file.name}" with ${notes.length} notes.`,
-          actionLabel: "Show details",
-          onAction: () => setImportNotes({ file: file.name, notes }),
-        });
-      }
-      if (position !== null && images.length > 0) imageDropHandlerOf(currentSession())?.(images, position);
-    },
-    [onAdd, onAddBackup, currentSession, showToast],
-  );
+  const host = useMemo((): ImportHost => {
+    const self: ImportHost = {
+      onAdd,
+      onAddBackup,
+      showToast,
+      mergeIntoPreview: null,
+      chooseFiles() {
+        // Any file can be selected, because formats are detected from the content.
+        const input = Object.assign(document.createElement("input"), { type: "file", multiple: true });
+        input.addEventListener("change", () => startImport({ files: [...(input.files ?? [])] }, self));
+        input.click();
+      },
+      show(content) {
+        overlayCount += 1;
+        const overlay = <Fragment key={overlayCount}>{content}</Fragment>;
+        setOverlays((shown) => [...shown, overlay]);
+        return () => setOverlays((shown) => shown.filter((other) => other !== overlay));
+      },
+    };
+    return self;
+  }, [onAdd, onAddBackup, showToast]);
 
   useEffect(() => {
-    const onDragEnter = (event: DragEvent) => {
-      if (!hasFiles(event)) return;
-      dragDepth.current += 1;
-      const items = [...(event.dataTransfer?.items ?? [])];
-      const areImages =
-        imageDropHandlerOf(currentSession()) !== null && items.every(({ type }) => type.startsWith("image/"));
-      setDragKind(areImages ? "picture" : "file");
-    };
-    const onDragLeave = (event: DragEvent) => {
-      if (!hasFiles(event)) return;
-      dragDepth.current -= 1;
-      if (dragDepth.current <= 0) setDragKind(null);
-    };
+    const abort = new AbortController();
+    const { signal } = abort;
+    let dragDepth = 0;
+    const onDrag = (type: `drag${"enter" | "leave" | "over"}` | "drop", listener: (event: DragEvent) => void) =>
+      window.addEventListener(type, (event) => hasFiles(event) && listener(event), { signal });
+    onDrag("dragenter", (event) => {
+      dragDepth += 1;
+      setDropHint(describeDrop(event, host));
+    });
+    onDrag("dragleave", () => {
+      dragDepth = Math.max(0, dragDepth - 1);
+      if (dragDepth === 0) setDropHint(null);
+    });
     // Prevent the browser from navigating to the dropped file.
-    const onDragOver = (event: DragEvent) => hasFiles(event) && event.preventDefault();
-    const onDrop = (event: DragEvent) => {
-      if (!hasFiles(event)) return;
+    onDrag("dragover", (event) => event.preventDefault());
+    onDrag("drop", (event) => {
       event.preventDefault();
-      dragDepth.current = 0;
-      setDragKind(null);
-      void importFiles([...(event.dataTransfer?.files ?? [])], { x: event.clientX, y: event.clientY });
+      dragDepth = 0;
+      setDropHint(null);
+      startImport(droppedInput(event), host);
+    });
+    const onPaste = (event: ClipboardEvent) => {
+      // The canvas handles images.
+      const files = [...(event.clipboardData?.files ?? [])].filter((file) => !file.type.startsWith("image/"));
+      const text = isHome ? pastedText(event) : "";
+      if (files.length === 0 && text === "") return;
+      event.preventDefault();
+      startImport(files.length > 0 ? { files } : { text }, host);
     };
-    const onPaste = (event: ClipboardEvent) => void importFiles(pastedFiles(event));
-    window.addEventListener("dragenter", onDragEnter);
-    window.addEventListener("dragleave", onDragLeave);
-    window.addEventListener("dragover", onDragOver);
-    window.addEventListener("drop", onDrop);
-    window.addEventListener("paste", onPaste);
-    return () => {
-      window.removeEventListener("dragenter", onDragEnter);
-      window.removeEventListener("dragleave", onDragLeave);
-      window.removeEventListener("dragover", onDragOver);
-      window.removeEventListener("drop", onDrop);
-      window.removeEventListener("paste", onPaste);
-    };
-  }, [importFiles, currentSession]);
+    window.addEventListener("paste", onPaste, { signal });
+    const onText = (event: Event) => event instanceof CustomEvent && startImport({ text: event.detail }, host);
+    window.addEventListener(importTextEvent, onText, { signal });
+    return () => abort.abort();
+  }, [host, isHome]);
 
-  const chooseFiles = useCallback(() => {
-    const input = document.createElement("input");
-    input.type = "file";
-    input.multiple = true;
-    // Backups are ZIP files.
-    input.accept = [...readableFileTypes, ".zip", "application/zip"].join(",");
-    input.addEventListener("change", () => void importFiles([...(input.files ?? [])]));
-    input.click();
-  }, [importFiles]);
-
+  // A popover appears above an open dialog.
+  const showAboveDialogs = useCallback((hint: HTMLElement | null) => hint?.showPopover?.(), []);
   const element = (
     <>
-      {dragKind !== null && (
-        <div className={styles["drop"]}>
-          {dragKind === "picture"
-            ? "Drop to add the image"
-            : "Drop to import the file. Your existing designs don't change."}
+      {overlays}
+      {dropHint !== null && (
+        <div ref={showAboveDialogs} popover="manual" className={styles["drop"]}>
+          {dropHint}
         </div>
       )}
-      {importNotes !== null && <ImportNotesDialog {...importNotes} onClose={() => setImportNotes(null)} />}
-      {failure !== null && <ImportErrorsDialog {...failure} onClose={() => setFailure(null)} />}
     </>
   );
-  return { chooseFiles, element };
+  return { chooseFiles: host.chooseFiles, element };
 }

@@ -2,7 +2,7 @@
  * The number of bytes at each end of the file to search for the `format` key. It's near the end if a tool sorted the
  * JSON keys: after the events, and before the question and initial design.
  */
-const scannedBytes = 500_000;
+export const scannedBytes = 500_000;
 
 /** Detects whether a file declares itself as an interview recording or a question. Works for any encoding. */
 export function detectInterviewFormat(bytes: Uint8Array): "recording" | "question" | null {

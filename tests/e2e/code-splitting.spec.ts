@@ -8,6 +8,8 @@ const lazyFeatures = [
   { what: "the chart", words: "u-over" },
   { what: "the canvas", words: "react-flow__" },
   { what: "the report exporter", words: "Max throughput, as a multiple of peak load" },
+  { what: "the import preview", words: "Nothing is saved until you import" },
+  { what: "the import pipeline", words: "isn't in a supported format" },
   { what: "the SVG exporter", words: "patternUnits" },
   { what: "the interview review", words: "Playback position" },
   { what: "follow-up questions", words: "Follow-up question" },

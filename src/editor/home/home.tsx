@@ -8,6 +8,7 @@ import type { BackupFileControls } from "#src/editor/session/backup-file.ts";
 import type { DesignStorage, WriterLock } from "#src/editor/session/ports.ts";
 import type { StorageHealth } from "#src/editor/session/storage-health.ts";
 import { CommandPaletteButton } from "#src/editor/shared/command-palette-button.tsx";
+import { mainImportFormats } from "#src/editor/shared/import-request.ts";
 import { StorageNotices } from "#src/editor/shared/storage-notices.tsx";
 import { startFromTemplate } from "#src/editor/shared/template-design.ts";
 import { chooseTheme, useThemeChoice } from "#src/editor/shared/theme-choice.ts";
@@ -116,7 +117,13 @@ export function Home(props: HomeProps) {
         {isFirstRun && shownView === "designs" && (
           <section className={styles["welcome"]}>
             <h1>Design a system. See throughput, latency and failure risks.</h1>
-            <p>Drag components, type them, or open a template. Your designs stay in this browser.</p>
+            <p>
+              Drag components, type them, open a template, or{" "}
+              <button type="button" onClick={onOpenFile}>
+                import Compose, Kubernetes, traces, or a diagram
+              </button>
+              . Your designs stay in this browser.
+            </p>
             <QuickAddField onAdd={onAdd} />
           </section>
         )}
@@ -201,7 +208,13 @@ export function Home(props: HomeProps) {
           loadQuestionSearch={props.loadQuestionSearch}
           actions={[
             { id: "new", label: "New design", keywords: ["empty", "create"], onRun: () => onAdd(emptyDesign()) },
-            { id: "open-file", label: "Import file", keywords: ["open", "load", "upload"], onRun: onOpenFile },
+            {
+              id: "open-file",
+              label: "Import file",
+              hint: mainImportFormats,
+              keywords: ["open", "load", "upload", ...mainImportFormats.split(", ")],
+              onRun: onOpenFile,
+            },
             { id: "interview", label: "Practice an interview", keywords: ["mock", "recordings"], onRun: onInterview },
             {
               id: "practise",

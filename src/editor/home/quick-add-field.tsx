@@ -17,6 +17,7 @@ export function QuickAddField({ onAdd }: { readonly onAdd: (design: Design) => v
         <input
           aria-label="Type components to start a new design"
           placeholder="users 1k/s -> api -> redis"
+          data-imports-pasted-files
           autoComplete="off"
           spellCheck={false}
           value={text}

@@ -15,6 +15,8 @@ export interface Action {
   readonly id: string;
   /** The label, in the imperative: "Select all". */
   readonly name: string;
+  /** Shown next to the name in the command palette. */
+  readonly hint?: string;
   readonly group: ActionGroup;
   /** Shortcuts such as "Ctrl+Z". Ctrl means Command on macOS. The UI shows the first shortcut. */
   readonly shortcuts: readonly string[];

@@ -124,7 +124,7 @@ function commandOf(action: Action, state: SessionState) {
     group: action.group,
     label: action.name,
     keywords: action.keywords ?? [],
-    hint: action.isOn === undefined ? undefined : action.isOn() ? "on" : "off",
+    hint: action.isOn === undefined ? action.hint : action.isOn() ? "on" : "off",
     shortcut: action.shortcuts[0] ?? action.browserShortcuts?.[0],
     disabledReason: action.disabledReason(state) ?? undefined,
     onRun: action.run,

@@ -140,7 +140,7 @@ export const standardTerms: readonly { readonly id: string; readonly synonyms: s
   {
     id: "open-file",
     synonyms:
-      "import, open, open file, upload, load file, restore backup, import Mermaid, import draw.io, import Excalidraw, import JSON, import PNG, import SVG, load design, open design",
+      "import, open, open file, upload, load file, restore backup, import Mermaid, import draw.io, import Excalidraw, import Docker Compose, import Kubernetes, import Terraform, import traces, import Jaeger, import OpenTelemetry, import PlantUML, import Structurizr, import D2, import JSON, import PNG, import SVG, load design, open design",
   },
   {
     id: "share-tools",

@@ -10,7 +10,13 @@ export interface DialogProps {
   readonly onClose: () => void;
   readonly title: string;
   readonly description?: ReactNode;
+  /** Shown before the title. */
+  readonly icon?: ReactNode;
+  /** Controls between the title and the close button. */
+  readonly actions?: ReactNode;
   readonly footer?: ReactNode;
+  /** For a custom layout. The head, body, and foot have a `data-part` attribute. */
+  readonly className?: string | undefined;
   readonly width?: "small" | "medium" | "large" | "full";
   readonly role?: "dialog" | "alertdialog";
   readonly children?: ReactNode;
@@ -41,7 +47,10 @@ function OpenDialog({
   onClose,
   title,
   description,
+  icon,
+  actions,
   footer,
+  className,
   width = "medium",
   role = "dialog",
   children,
@@ -60,7 +69,7 @@ function OpenDialog({
     <dialog
       ref={setElement}
       role={role === "alertdialog" ? role : undefined}
-      className={classNames(styles["dialog"], styles[width])}
+      className={classNames(styles["dialog"], styles[width], className)}
       aria-labelledby={titleId}
       aria-describedby={description === undefined ? undefined : descriptionId}
       onCancel={(event) => {
@@ -77,7 +86,8 @@ function OpenDialog({
       onKeyDown={(event) => event.stopPropagation()}
     >
       <PortalContainer value={element}>
-        <div className={styles["head"]}>
+        <div className={styles["head"]} data-part="head">
+          {icon}
           <div className={styles["words"]}>
             <h2 id={titleId} className={styles["title"]}>
               {title}
@@ -88,6 +98,7 @@ function OpenDialog({
               </p>
             )}
           </div>
+          {actions}
           <IconButton label="Close" icon={<X />} size="small" onClick={onClose} />
         </div>
         <div className={styles["body"]} data-part="body">

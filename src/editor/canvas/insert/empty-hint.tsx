@@ -82,7 +82,8 @@ function StarterExamples() {
       </div>
       <p>
         You can also <ActionLink id="home">start from a template</ActionLink>,{" "}
-        <ActionLink id="open-file">import a file</ActionLink>, or paste Mermaid or an image. Double-click to add text.
+        <ActionLink id="open-file">import a file</ActionLink> such as Compose, Kubernetes, or draw.io, or paste Mermaid
+        or an image. Double-click to add text.
       </p>
     </div>
   );

@@ -1,0 +1,68 @@
+import type { ChosenFile } from "#src/editor/import/import-engine.ts";
+import { pastedTextPath } from "#src/editor/import/import-text.ts";
+import type { ImportInput } from "./import-host.ts";
+
+/** Folders that hold dependencies, build output, or tool state, and so never describe the system itself. */
+const ignoredFolders = /^(?:\..*|node_modules|vendor|venv|__pycache__|target|dist)$/;
+/** Only these files in a folder are read: importable formats, and the files that they refer to. */
+const relevantFiles =
+  /\.(?:ya?ml|json|jsonl|ndjson|tfstate|tf|xml|drawio|drawio\.(?:svg|png)|excalidraw|mmd|mdx?|d2|dsl|puml|plantuml|pu|iuml|conf|template|env)$|^\.env\b|^Caddyfile$/i;
+const ignoredFiles = /^(?:package(?:-lock)?\.json|pnpm-lock\.yaml|tsconfig.*\.json|CHANGELOG\.md)$/;
+
+const maxFolderFiles = 2000;
+const maxFolderBytes = 100_000_000;
+const truncationNotice =
+  "Only the top levels of the folder were read, because it has over 2,000 files or 100 MB. If something is missing, drop its subfolder.";
+
+export interface InputFiles {
+  readonly files: readonly ChosenFile[];
+  /** Set if the folders have more files than an import reads. */
+  readonly notice: string | null;
+}
+
+export async function listInputFiles(input: ImportInput, signal?: AbortSignal): Promise<InputFiles> {
+  const { files = [], folders = [], text } = input;
+  const pasted = text === undefined ? [] : [{ path: pastedTextPath, file: new File([text], pastedTextPath) }];
+  const inFolders = await listFolders(folders, signal);
+  return { ...inFolders, files: [...files.map((file) => ({ path: file.name, file })), ...pasted, ...inFolders.files] };
+}
+
+/** Lists the relevant files, shallowest first. Paths start below the folder, unless there are several folders. */
+async function listFolders(folders: readonly FileSystemDirectoryEntry[], signal?: AbortSignal): Promise<InputFiles> {
+  const files: ChosenFile[] = [];
+  const pending = folders.map((folder) => ({ folder, prefix: folders.length > 1 ? `${folder.name}/` : "" }));
+  let bytes = 0;
+  for (const { folder, prefix } of pending) {
+    for (const entry of signal?.aborted === true ? [] : await listEntries(folder)) {
+      const path = prefix + entry.name;
+      if (isFolder(entry)) {
+        if (!ignoredFolders.test(entry.name)) pending.push({ folder: entry, prefix: `${path}/` });
+        continue;
+      }
+      const file = relevantFiles.test(entry.name) && !ignoredFiles.test(entry.name) ? await openEntry(entry) : null;
+      if (file === null) continue;
+      bytes += file.size;
+      if (files.length === maxFolderFiles || bytes > maxFolderBytes) return { files, notice: truncationNotice };
+      files.push({ path, file, isFromFolder: true });
+    }
+  }
+  return { files, notice: null };
+}
+
+const isFolder = (entry: FileSystemEntry): entry is FileSystemDirectoryEntry => entry.isDirectory;
+
+/** Returns a folder's entries by name. An unreadable folder counts as empty. */
+async function listEntries(folder: FileSystemDirectoryEntry): Promise<readonly FileSystemEntry[]> {
+  const reader = folder.createReader();
+  const entries: FileSystemEntry[] = [];
+  // Chromium returns at most 100 entries per call.
+  for (;;) {
+    const batch = await new Promise<FileSystemEntry[]>((resolve) => reader.readEntries(resolve, () => resolve([])));
+    if (batch.length === 0) return entries.sort((first, second) => (first.name < second.name ? -1 : 1));
+    entries.push(...batch);
+  }
+}
+
+function openEntry(entry: FileSystemEntry): Promise<File | null> {
+  return new Promise((resolve) => (entry as FileSystemFileEntry).file(resolve, () => resolve(null)));
+}

@@ -1,0 +1,92 @@
+import { hasTraffic } from "#src/core/compile/has-traffic.ts";
+import type { Command, Design } from "#src/core/design/document.ts";
+import { defaultDesignName } from "#src/core/design/empty-design.ts";
+import { succeed } from "#src/core/util/result.ts";
+import { ImportDialog, type UpdateOffer } from "#src/editor/import/import-dialog.tsx";
+import { createImportDraft, type ImportDraftOptions } from "#src/editor/import/import-draft.ts";
+import { fileNameOf } from "#src/editor/import/import-text.ts";
+import type { Session } from "#src/editor/session/session.ts";
+import { refitDiagram } from "#src/editor/shared/refit-diagram.ts";
+import { readHostedRoom } from "../collaboration/hosted-rooms.ts";
+import type { UpdateTarget } from "./find-update-target.ts";
+import type { ImportHost } from "./import-host.ts";
+import { listInputFiles } from "./list-input-files.ts";
+
+interface PreviewOptions extends Omit<ImportDraftOptions, "openDesign"> {
+  readonly target: UpdateTarget | null;
+}
+
+/** Opens the preview, which then owns the engine. Returns the reason if the files give no design. */
+export async function openPreview(host: ImportHost, { target, ...options }: PreviewOptions): Promise<string | null> {
+  const draft = createImportDraft({ ...options, openDesign: () => target?.editableDesign() ?? null });
+  if ((await draft.finish()) === null) return draft.store.getState().error;
+
+  const canFill = (): boolean => isEmpty(target?.editableDesign() ?? null);
+  let isOpen = true;
+  function close(): void {
+    isOpen = false;
+    host.mergeIntoPreview = null;
+    removeEventListener("hashchange", close);
+    hide();
+    draft.close();
+  }
+
+  async function confirm(): Promise<void> {
+    const built = await draft.finish();
+    if (built === null || !isOpen) return;
+    const { isUpdate, summary } = draft.store.getState();
+    const name = fileNameOf(summary.paths[0] ?? "");
+    close();
+    if (target === null || !(isUpdate || canFill())) host.onAdd(built.design);
+    else if (!applyToOpenDesign(target.session, `${isUpdate ? "Update from" : "Import"} ${name}`, built.design)) return;
+    else if (isUpdate) target.session.notify("info", `Updated the design from ${name}.`, undoAction(target.session));
+  }
+
+  const hide = host.show(
+    <ImportDialog
+      draft={draft}
+      offer={target === null || canFill() ? null : offerOf(target)}
+      onChooseFiles={host.chooseFiles}
+      onConfirm={() => void confirm()}
+      onCancel={close}
+    />,
+  );
+  host.mergeIntoPreview = (input) =>
+    void listInputFiles(input).then(({ files, notice }) => draft.addFiles(files, notice));
+  // The Back button closes the open design.
+  if (target !== null) addEventListener("hashchange", close);
+  return null;
+}
+
+/** An import fills an empty design, which would otherwise be left behind. */
+function isEmpty(design: Design | null): boolean {
+  if (design === null) return false;
+  const { requirements, ...others } = design;
+  const hasRecords = Object.values(others).some((value) => value instanceof Map && value.size > 0);
+  return !hasRecords && Object.keys(requirements).length === 0;
+}
+
+function offerOf({ session, refusal }: UpdateTarget): UpdateOffer {
+  const { design, designId, saveState } = session.store.getState();
+  return refusal !== null
+    ? { refusal }
+    : { design, isShared: saveState.state === "lent" || readHostedRoom(designId) !== null };
+}
+
+const replaceDesign: Command<Design> = (current, imported) =>
+  succeed({ ...current, ...imported, name: current.name === defaultDesignName ? imported.name : current.name });
+
+function applyToOpenDesign(session: Session, label: string, design: Design): boolean {
+  const hadTraffic = hasTraffic(session.store.getState().design);
+  // The first rate opens the analysis pane only if metrics aren't hidden.
+  if (!hadTraffic && hasTraffic(design)) session.setMetricsVisibility("auto");
+  const isApplied = session.runOrNotify(label, replaceDesign, design);
+  if (isApplied) refitDiagram(session);
+  return isApplied;
+}
+
+function undoAction(session: Session): { readonly label: string; readonly run: () => void } {
+  const { revision } = session.store.getState();
+  // After another edit, Undo would revert that edit instead.
+  return { label: "Undo", run: () => session.store.getState().revision === revision && session.undo() };
+}

@@ -1,0 +1,164 @@
+import type { ReactNode } from "react";
+import type { Position } from "#src/core/design/document.ts";
+import { formatQuantity } from "#src/core/findings/rules/rule-helpers.ts";
+import type { ChosenFile, FileOutcome, ImportEngine } from "#src/editor/import/import-engine.ts";
+import { describeWorkerFailure, fileNameOf, pastedTextPath } from "#src/editor/import/import-text.ts";
+import { ProblemsDialog } from "#src/editor/import/problems-dialog.tsx";
+import { imageDropHandlerOf, isImageFile } from "#src/editor/shared/image-drop.ts";
+import { ProblemList } from "#src/editor/shared/problem-list.tsx";
+import { createRpcWorker } from "#src/editor/workers/client/rpc-worker.ts";
+import { isBackup } from "#src/features/backup/model/read-backup.ts";
+import { detectInterviewFormat, scannedBytes } from "#src/io/interview-format.ts";
+import { currentSession } from "../services.ts";
+import workerUrl from "../workers/import.worker.ts?worker&url";
+import { findUpdateTarget } from "./find-update-target.ts";
+import type { ImportHost, ImportInput } from "./import-host.ts";
+import { ImportProgress } from "./import-progress.tsx";
+import { listInputFiles } from "./list-input-files.ts";
+
+/** A design file opens sooner than this, so its import shows no progress. */
+const progressDelayMs = 600;
+
+/**
+ * Imports everything that the user provides at one time. Designs, backups, and recordings open directly and never
+ * overwrite existing data, and the files of other tools open one preview.
+ */
+export async function runImport(input: ImportInput, host: ImportHost): Promise<void> {
+  const others: File[] = [];
+  for (const file of input.files ?? []) if (!(await importArchive(file, host))) others.push(file);
+  const name = describeInput({ ...input, files: others });
+  if (name === null) return;
+
+  const engine: ImportEngine = createRpcWorker(workerUrl, "import");
+  const abort = new AbortController();
+  const cancel = (): void => {
+    abort.abort();
+    engine.dispose();
+    hideProgress();
+  };
+  let hideProgress = (): void => clearTimeout(timer);
+  const timer = setTimeout(() => {
+    hideProgress = host.show(<ImportProgress text={`Reading ${name}…`} onCancel={cancel} />);
+  }, progressDelayMs);
+  const showError = (title: string, content: ReactNode): void => {
+    if (!abort.signal.aborted) showDialog(host, `Can't import ${title}`, content);
+  };
+
+  let isEngineInUse = false;
+  try {
+    const [{ files, notice }, target] = await Promise.all([
+      listInputFiles({ ...input, files: others }, abort.signal),
+      findUpdateTarget(),
+    ]);
+    if (abort.signal.aborted) return;
+    if (files.length === 0) return showError(name, <p>It has no design, diagram, deployment, or trace files.</p>);
+    const read = await engine.call("read", { files, openDesign: target?.editableDesign() ?? null });
+    if (!read.ok) return showError(name, <p>{describeWorkerFailure(read.problem)}</p>);
+
+    if (abort.signal.aborted) return;
+
+    const openedPaths = new Set(read.value.flatMap((outcome) => (outcome.type === "design" ? [outcome.path] : [])));
+    for (const outcome of read.value) if (outcome.type === "design") openDesign(outcome, host);
+    const errors = read.value.filter((outcome) => outcome.type === "error");
+    const [error] = addImagesToCanvas(errors, files, input.position);
+    if (error !== undefined && !(error.path === pastedTextPath && (await importTextSyntax(input.text ?? "", host))))
+      showError(quoteFileName(error.path), <ProblemList problems={error.problems} />);
+
+    const graph = read.value.find((outcome) => outcome.type === "graph");
+    if (graph === undefined) return;
+    const { openPreview } = await import("./open-preview.tsx");
+    if (abort.signal.aborted) return;
+    const problem = await openPreview(host, {
+      engine,
+      summary: graph.summary,
+      files: files.filter(({ path }) => !openedPaths.has(path)),
+      notice,
+      // Opening a design closes the one that the import could have updated.
+      target: openedPaths.size === 0 ? target : null,
+    });
+    isEngineInUse = problem === null;
+    if (problem !== null) showError(name, <p>{problem}</p>);
+  } finally {
+    hideProgress();
+    if (!isEngineInUse) engine.dispose();
+  }
+}
+
+const quoteFileName = (path: string): string => (path === pastedTextPath ? "the pasted text" : `"${fileNameOf(path)}"`);
+
+/** Returns null if there's nothing to import. */
+function describeInput({ files = [], folders = [], text }: ImportInput): string | null {
+  const [first, ...others] = [...folders, ...files];
+  if (first === undefined) return text === undefined ? null : quoteFileName(pastedTextPath);
+  return others.length === 0 ? `"${first.name}"` : formatQuantity(others.length + 1, "file");
+}
+
+function showDialog(host: ImportHost, title: string, content: ReactNode): void {
+  const close = host.show(
+    <ProblemsDialog title={title} onClose={() => close()}>
+      {content}
+    </ProblemsDialog>,
+  );
+}
+
+/** Imports a backup, an interview recording, or an interview question. Returns false for any other file. */
+async function importArchive(file: File, host: ImportHost): Promise<boolean> {
+  const bytesOf = async (blob: Blob) => new Uint8Array(await blob.arrayBuffer());
+  if (isBackup(await bytesOf(file.slice(0, 100)))) {
+    await host.onAddBackup(file);
+    return true;
+  }
+  const ends =
+    file.size <= 2 * scannedBytes ? file : new Blob([file.slice(0, scannedBytes), file.slice(-scannedBytes)]);
+  if (detectInterviewFormat(await bytesOf(ends)) === null) return false;
+  const { importInterviewFile } = await import("../interview/import-interview.ts");
+  const problems = await importInterviewFile(await bytesOf(file));
+  if (problems.length > 0) showDialog(host, `Can't import "${file.name}"`, <ProblemList problems={problems} />);
+  return true;
+}
+
+type OutcomeOf<Type> = Extract<FileOutcome, { readonly type: Type }>;
+
+function openDesign({ path, design, notes }: OutcomeOf<"design">, host: ImportHost): void {
+  host.onAdd(design);
+  const [note, ...others] = notes;
+  if (note === undefined) return;
+  const name = quoteFileName(path);
+  host.showToast({
+    message: others.length === 0 ? note.message : `Imported ${name} with ${notes.length} notes.`,
+    actionLabel: "Show details",
+    onAction: () => showDialog(host, `Import notes for ${name}`, <ProblemList problems={notes} />),
+  });
+}
+
+/** Adds dropped images that contain no design to the open canvas. Returns the errors of the other files. */
+function addImagesToCanvas(
+  errors: readonly OutcomeOf<"error">[],
+  files: readonly ChosenFile[],
+  position: Position | undefined,
+): readonly OutcomeOf<"error">[] {
+  const addImages = imageDropHandlerOf(currentSession());
+  if (addImages === null || position === undefined) return errors;
+  const images = files.filter(
+    ({ path, file, isFromFolder }) =>
+      isFromFolder !== true && isImageFile(file) && errors.some((error) => error.path === path),
+  );
+  if (images.length > 0)
+    addImages(
+      images.map(({ file }) => file),
+      position,
+    );
+  return errors.filter((error) => !images.some(({ path }) => path === error.path));
+}
+
+/** Text syntax has no marker, so it's the last resort for pasted text. Returns false if the text isn't a diagram. */
+async function importTextSyntax(text: string, host: ImportHost): Promise<boolean> {
+  const [{ parsePastedText }, { detectFormat }, { designFromText }] = await Promise.all([
+    import("#src/io/text-syntax/parse-pasted-text.ts"),
+    import("#src/io/import/detect-format.ts"),
+    import("#src/editor/home/design-from-text.ts"),
+  ]);
+  if (/^\s*[{[<]/.test(text) || detectFormat(text) !== null || parsePastedText(text) === null) return false;
+  host.onAdd(designFromText(text));
+  return true;
+}

@@ -1,0 +1,48 @@
+import type { FileOutcome, ImportRequests } from "#src/editor/import/import-engine.ts";
+import { serveRequests } from "#src/editor/workers/client/serve-requests.ts";
+import { baseName } from "#src/io/import/identify-file.ts";
+import type { ImportSource } from "#src/io/import/read-files.ts";
+import { readFilesOnDemand } from "#src/io/import/read-files-on-demand.ts";
+
+type Handlers = {
+  readonly [Name in keyof ImportRequests]: (
+    request: Parameters<ImportRequests[Name]>[0],
+  ) => Promise<ReturnType<ImportRequests[Name]>>;
+};
+
+/** A design file opens without the code of the preview. */
+const loadPreview = () => import("./import-preview-tasks.ts");
+
+let lastSource: ImportSource | null = null;
+
+function currentSource(): ImportSource {
+  if (lastSource === null) throw new Error("no file has been read");
+  return lastSource;
+}
+
+const handlers: Handlers = {
+  async read({ files, openDesign, ...options }) {
+    const inputs = await Promise.all(
+      files.map(async ({ file, ...input }) => ({ ...input, bytes: new Uint8Array(await file.arrayBuffer()) })),
+    );
+    // A file that's chosen on its own has no folder, so only its name can match a reference to it.
+    const readNearby = (path: string) =>
+      inputs.find((input) => input.isFromFolder !== true && input.path === baseName(path))?.bytes;
+    const outcomes: FileOutcome[] = [];
+    for (const outcome of await readFilesOnDemand(inputs, { ...options, readNearby })) {
+      if (outcome.type === "graph") {
+        lastSource = outcome.source;
+        outcomes.push({ type: "graph", summary: (await loadPreview()).summarizeSource(outcome.source, openDesign) });
+      } else outcomes.push(outcome);
+    }
+    return outcomes;
+  },
+  build: async ({ choices, base }) => (await loadPreview()).buildPreview(currentSource(), choices, base),
+  async draw({ hasLogos, built, ...options }) {
+    const logos = hasLogos ? await import("#src/io/logos/logo-of.ts").catch(() => null) : null;
+    return (await loadPreview()).drawPreview(built, { ...options, logos: logos?.allLogos });
+  },
+  readLines: async (request) => (await loadPreview()).readRedactedLines(currentSource(), request),
+};
+
+serveRequests(handlers);

@@ -1,0 +1,191 @@
+import { FileCode2, FilePlus2 } from "lucide-react";
+import { useId, useMemo, useState } from "react";
+import { useStore } from "zustand";
+import { catalog } from "#library/catalog.ts";
+import { hasTraffic } from "#src/core/compile/has-traffic.ts";
+import type { Design, DesignNode } from "#src/core/design/document.ts";
+import { formatNameList, formatQuantity } from "#src/core/findings/rules/rule-helpers.ts";
+import { formatCount } from "#src/core/util/format.ts";
+import { useLogoUrl } from "#src/editor/shared/use-logo.ts";
+import { Banner } from "#src/editor/widgets/banner.tsx";
+import { Button } from "#src/editor/widgets/button.tsx";
+import { Dialog } from "#src/editor/widgets/dialog.tsx";
+import { FieldScope } from "#src/editor/widgets/field-store.ts";
+import { ProgressBar } from "#src/editor/widgets/progress-bar.tsx";
+import { SegmentedControl } from "#src/editor/widgets/segmented-control.tsx";
+import { SelectField } from "#src/editor/widgets/select-field.tsx";
+import type { ImportPreview } from "#src/io/import/import-preview.ts";
+import styles from "./import-dialog.module.css";
+import type { ImportDraft } from "./import-draft.ts";
+import type { SourceSummary } from "./import-engine.ts";
+import { fileNameOf } from "./import-text.ts";
+import { PreviewDiagram } from "./preview-diagram.tsx";
+import { PreviewLists } from "./preview-lists.tsx";
+import { listItems } from "./selected-item.ts";
+import { SourceView } from "./source-lines.tsx";
+import { TrafficForm } from "./traffic-form.tsx";
+
+/** The design that's open behind the dialog. `refusal` explains why the import can't update it. */
+export type UpdateOffer = { readonly design: Design; readonly isShared: boolean } | { readonly refusal: string };
+
+interface ImportDialogProps {
+  readonly draft: ImportDraft;
+  readonly offer: UpdateOffer | null;
+  readonly onChooseFiles: () => void;
+  readonly onConfirm: () => void;
+  readonly onCancel: () => void;
+}
+
+const views = [
+  { value: "diagram", label: "Diagram" },
+  { value: "source", label: "Source" },
+] as const;
+
+const targets = [
+  { value: "update", label: "Update this design" },
+  { value: "new", label: "New design" },
+] as const;
+
+export function ImportDialog({ draft, offer, onChooseFiles, onConfirm, onCancel }: ImportDialogProps) {
+  const { summary, choices, isUpdate, built, isBusy, error, notice } = useStore(draft.store);
+  const [view, setView] = useState<(typeof views)[number]["value"]>("diagram");
+  const [selectedId, setSelectedId] = useState<string | null>(null);
+  const scope = useId();
+  const items = useMemo(() => (built === null ? [] : listItems(built.preview)), [built]);
+  if (built === null) return null;
+  const { preview } = built;
+  const { engine } = draft;
+  const { paths, pages } = summary;
+  const selected = items.find(({ id }) => id === selectedId) ?? null;
+  const keepsTraffic = isUpdate && offer !== null && "design" in offer && hasTraffic(offer.design);
+  const otherFiles = paths.length > 1 ? ` and ${formatQuantity(paths.length - 1, "more file")}` : "";
+  return (
+    <Dialog
+      open
+      onClose={onCancel}
+      className={styles["dialog"]}
+      icon={<FormatIcon folder={summary.formats[0]?.folder ?? ""} />}
+      title={`Import ${fileNameOf(paths[0] ?? "")}${otherFiles}`}
+      description={describeImport(summary, preview)}
+      actions={
+        <div className={styles["actions"]}>
+          {pages !== undefined && pages.names.length > 1 && (
+            <div className={styles["pages"]}>
+              <SelectField
+                label="Page"
+                value={String(pages.selected)}
+                options={pages.names.map((label, index) => ({ value: String(index), label }))}
+                onChange={(index) => draft.selectPage(Number(index))}
+              />
+            </div>
+          )}
+          <SegmentedControl label="View" value={view} options={views} onChange={setView} />
+        </div>
+      }
+      footer={
+        <FieldScope value={scope}>
+          <TrafficForm
+            traffic={preview.isMeasured ? "measured" : keepsTraffic ? "kept" : "unknown"}
+            choices={choices}
+            onChange={draft.setAmount}
+            onSubmit={onConfirm}
+          >
+            <Button onClick={onCancel}>Cancel</Button>
+            <Button type="submit" variant="primary" aria-disabled={error !== null}>
+              {isUpdate ? "Update design" : `Import ${formatQuantity(preview.componentCount, "component")}`}
+            </Button>
+          </TrafficForm>
+        </FieldScope>
+      }
+    >
+      <div className={styles["main"]} aria-busy={isBusy}>
+        <div className={styles["progress"]}>
+          {isBusy && <ProgressBar label="Updating the preview" value={null} delayMs={400} />}
+        </div>
+        {view === "source" ? (
+          <SourceView key={selectedId} engine={engine} summary={summary} at={selected?.at} />
+        ) : (
+          <PreviewDiagram
+            key={`${pages?.selected} ${isUpdate}`}
+            engine={engine}
+            summary={summary}
+            built={built}
+            selected={selected}
+            onSelect={setSelectedId}
+          >
+            <p className={styles["merge"]}>
+              <FilePlus2 size={14} aria-hidden="true" />
+              <span>
+                Drop or{" "}
+                <button type="button" onClick={onChooseFiles}>
+                  choose more files
+                </button>{" "}
+                to merge them{mergeExamples[summary.formats[0]?.folder ?? ""]}
+              </span>
+            </p>
+          </PreviewDiagram>
+        )}
+      </div>
+      <div className={styles["side"]}>
+        {error !== null && <Banner tone="over">{error}</Banner>}
+        {notice !== null && <Banner tone="near">{notice}</Banner>}
+        {offer !== null && (
+          <div className={styles["target"]}>
+            {"design" in offer && (
+              <SegmentedControl
+                label="Import into"
+                value={isUpdate ? "update" : "new"}
+                options={targets}
+                onChange={(target) => draft.setUpdate(target === "update")}
+              />
+            )}
+            <p>{describeTarget(offer, isUpdate)}</p>
+          </div>
+        )}
+        <PreviewLists
+          built={built}
+          answers={choices.answers}
+          mainPath={paths[0]}
+          selectedId={selectedId}
+          onSelect={setSelectedId}
+          onAnswer={draft.answer}
+        />
+      </div>
+    </Dialog>
+  );
+}
+
+const mergeExamples: Readonly<Record<string, string>> = {
+  compose: ": Compose overrides, .env, or includes",
+  kubernetes: ": other manifests or ConfigMaps",
+  traces: ". More traces give better estimates.",
+};
+
+function describeImport({ formats }: SourceSummary, { found, guessed, skipped }: ImportPreview): string {
+  const counts = [
+    `${formatQuantity(found.filter(({ isGuess }) => !isGuess).length, "component")} found`,
+    ...(guessed.length === 0 ? [] : [formatQuantity(guessed.length, "guess", "guesses")]),
+    ...(skipped.length === 0 ? [] : [`${formatCount(skipped.length)} skipped`]),
+  ];
+  return `${formatNameList(formats.map(({ title }) => title))}: ${counts.join(", ")}. Nothing is saved until you import.`;
+}
+
+function describeTarget(offer: UpdateOffer, isUpdate: boolean): string {
+  if ("refusal" in offer) return `${offer.refusal}, so this import creates a new design.`;
+  if (!isUpdate) return `“${offer.design.name}” doesn't change.`;
+  return `Applies the changes below to “${offer.design.name}”${offer.isShared ? " for everyone in the room" : ""}.`;
+}
+
+const logoNodes: ReadonlyMap<string, DesignNode> = new Map([
+  ["compose", { id: "format", kind: "service", name: "Docker" }],
+  ["kubernetes", { id: "format", kind: "service", name: "Kubernetes" }],
+]);
+
+function FormatIcon({ folder }: { readonly folder: string }) {
+  const url = useLogoUrl(logoNodes.get(folder), catalog.get("service"));
+  return (
+    <span className={styles["icon"]}>
+      {url === null ? <FileCode2 size={22} aria-hidden="true" /> : <img src={url} alt="" width={27} height={27} />}
+    </span>
+  );
+}

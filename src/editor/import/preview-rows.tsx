@@ -1,0 +1,94 @@
+import { ChevronDown } from "lucide-react";
+import { type ReactNode, useEffect, useRef } from "react";
+import chipStyles from "#src/editor/shared/guess-chip.module.css";
+import { GuessMark } from "#src/editor/shared/guess-mark.tsx";
+import { classNames } from "#src/editor/widgets/class-names.ts";
+import { Menu } from "#src/editor/widgets/menu.tsx";
+import { SegmentedControl } from "#src/editor/widgets/segmented-control.tsx";
+import type { ChoiceRow } from "#src/io/import/import-preview.ts";
+import styles from "./preview-lists.module.css";
+
+interface RowProps {
+  readonly title?: ReactNode;
+  readonly reason: string;
+  /** Such as "line 6". */
+  readonly location: string | null;
+  readonly isSelected: boolean;
+  readonly onSelect: () => void;
+  /** Puts the title and the reason on one line. */
+  readonly isCompact?: boolean;
+  /** The control that answers the row. */
+  readonly children?: ReactNode;
+}
+
+export function Row({ title, reason, location, isSelected, onSelect, isCompact = false, children }: RowProps) {
+  const element = useRef<HTMLLIElement>(null);
+  // A click in the diagram can select a row that's scrolled out of view.
+  useEffect(() => {
+    if (isSelected) element.current?.scrollIntoView({ block: "nearest" });
+  }, [isSelected]);
+  return (
+    <li ref={element} className={classNames(styles["row"], isCompact && styles["compact"])}>
+      <button type="button" className={styles["subject"]} aria-current={isSelected} onClick={onSelect}>
+        {title !== undefined && <span className={styles["title"]}>{title}</span>}{" "}
+        <span className={styles["reason"]}>
+          {location === null ? reason : reason === "" ? location : `${reason.replace(/\.$/, "")} (${location})`}
+        </span>
+      </button>
+      {children}
+    </li>
+  );
+}
+
+interface ToggleProps {
+  readonly label: string;
+  readonly words: readonly [on: string, off: string];
+  readonly isOn: boolean;
+  readonly onChange: (isOn: boolean) => void;
+}
+
+export function Toggle({ label, words: [on, off], isOn, onChange }: ToggleProps) {
+  return (
+    <SegmentedControl
+      label={label}
+      value={isOn ? on : off}
+      options={[on, off].map((value) => ({ value, label: value }))}
+      onChange={(value) => onChange(value === on)}
+    />
+  );
+}
+
+interface ChoiceMenuProps {
+  readonly row: ChoiceRow;
+  readonly isHighlighted: boolean;
+  readonly onChange: (option: string) => void;
+}
+
+/** A dashed chip while the value is a guess, as on the canvas, and a solid one after the user changes it. */
+export function ChoiceMenu({ row: { title, options, selected }, isHighlighted, onChange }: ChoiceMenuProps) {
+  const isGuess = selected === options[0];
+  return (
+    <Menu
+      align="end"
+      items={options.map((label) => ({
+        id: label,
+        label,
+        checked: label === selected,
+        onSelect: () => onChange(label),
+      }))}
+      trigger={
+        <button
+          type="button"
+          className={classNames(chipStyles["chip"], styles["choice"])}
+          aria-label={`${title}: ${selected}`}
+          data-guess={isGuess}
+          data-highlighted={isHighlighted || undefined}
+        >
+          {isGuess && <GuessMark />}
+          <span className={chipStyles["text"]}>{selected}</span>
+          <ChevronDown size={12} aria-hidden="true" />
+        </button>
+      }
+    />
+  );
+}

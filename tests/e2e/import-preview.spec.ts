@@ -1,0 +1,229 @@
+import { mkdirSync, writeFileSync } from "node:fs";
+import { dirname } from "node:path";
+import type { Locator, Page } from "@playwright/test";
+import { expectNoViolations } from "./support/accessibility.ts";
+import { paneSection } from "./support/analysis-pane.ts";
+import { componentNodes, drag, openEmptyDesign, pasteText } from "./support/canvas.ts";
+import { dumpStorage } from "./support/dump-storage.ts";
+import { componentNode, dropFile, openHome, savedIndicator, storedDesigns } from "./support/editor.ts";
+import { compose, secrets, traces } from "./support/import-samples.ts";
+import { expect, test } from "./support/test.ts";
+
+const preview = (page: Page): Locator => page.getByRole("dialog", { name: /^Import / });
+const list = (page: Page, name: string): Locator => preview(page).getByRole("region", { name, exact: true });
+
+interface StoredFile {
+  readonly nodes: readonly { readonly id: string; readonly name: string; readonly position: unknown }[];
+  readonly journeys?: readonly { readonly ratePerSecond: number }[];
+}
+
+async function onlyDesign(page: Page): Promise<StoredFile> {
+  await expect(savedIndicator(page)).toBeVisible();
+  const designs = await storedDesigns(page);
+  expect(designs).toHaveLength(1);
+  return JSON.parse(designs[0]?.text ?? "");
+}
+
+async function importCompose(page: Page): Promise<void> {
+  await openHome(page);
+  await dropFile(page, "compose.yaml", compose);
+  await preview(page).getByRole("button", { name: "Import 9 components" }).click();
+  await expect(componentNodes(page)).toHaveCount(9);
+}
+
+async function expectNoSecrets(page: Page): Promise<void> {
+  const everything = (await page.content()) + (await dumpStorage(page));
+  for (const secret of secrets) expect(everything).not.toContain(secret);
+}
+
+test.describe("on a first visit", () => {
+  test.use({ storageState: { cookies: [], origins: [] } });
+
+  test("a dropped Compose file shows its bottleneck after one typed rate and one click", async ({ page }) => {
+    await openHome(page);
+
+    await test.step("Cancel stores nothing, and no view shows a secret", async () => {
+      const before = await dumpStorage(page);
+      await dropFile(page, "compose.yaml", compose);
+      await list(page, "Guessed")
+        .getByRole("button", { name: /^api calls Stripe/ })
+        .click();
+      await expect(list(page, "Source lines").locator("mark")).toContainText("STRIPE_KEY");
+      await expectNoSecrets(page);
+      await preview(page).getByRole("radio", { name: "Source" }).check();
+      await expect(list(page, "Text of compose.yaml")).toContainText("POSTGRES_PASSWORD");
+      await expectNoSecrets(page);
+      await preview(page).getByRole("button", { name: "Cancel" }).click();
+      await expect(preview(page)).toHaveCount(0);
+      expect(await dumpStorage(page)).toBe(before);
+    });
+
+    await dropFile(page, "compose.yaml", compose);
+    await expect(page.getByLabel("Peak reads per second")).toBeFocused();
+    await page.keyboard.type("1000");
+    await preview(page).getByRole("button", { name: "Import 9 components" }).click();
+    await expect(paneSection(page, "Bottlenecks").getByRole("listitem").first()).toContainText(/\d%/);
+    await expect(
+      componentNodes(page)
+        .getByText(/^(Bottleneck|Overloaded)$/)
+        .first(),
+    ).toBeInViewport();
+    expect((await onlyDesign(page)).journeys).toMatchObject([{ ratePerSecond: 1000 }]);
+    await expectNoSecrets(page);
+  });
+});
+
+test("traces update the open design in one undo step", async ({ page }) => {
+  await importCompose(page);
+  const before = await onlyDesign(page);
+  await dropFile(page, "traces.json", traces);
+  await expect(preview(page).getByRole("radio", { name: "Update this design" })).toBeChecked();
+  await expect(list(page, "Changes").getByRole("listitem").first()).toBeVisible();
+  await page.getByLabel("Sampling rate").fill("10");
+  await page.keyboard.press("Enter");
+  await expect(componentNode(page, "api")).toHaveAccessibleName(/ 10[01] per second/);
+  const placement = ({ nodes }: StoredFile) => nodes.map(({ name, position }) => ({ name, position }));
+  expect(placement(await onlyDesign(page))).toEqual(placement(before));
+  await page.keyboard.press("Control+z");
+  await expect.poll(() => onlyDesign(page)).toEqual(before);
+});
+
+test("importing a changed file again keeps the user's edits", { tag: "@prove" }, async ({ page }) => {
+  await importCompose(page);
+  await drag(page, componentNode(page, "db"), { by: { x: 0, y: 40 } });
+  await page.keyboard.press("F2");
+  await page.keyboard.type("Orders");
+  await page.keyboard.press("Enter");
+  await expect(componentNode(page, "Orders")).toBeVisible();
+  const findOrders = async () => (await onlyDesign(page)).nodes.find(({ name }) => name === "Orders");
+  await expect.poll(findOrders).toBeDefined();
+  const edited = await findOrders();
+
+  const changed = compose
+    .replace("replicas: 4", "replicas: 6")
+    .replace("[broker, search]", "[broker, files]")
+    .replace("search:\n    image: elasticsearch:8", "files:\n    image: minio/minio");
+  await dropFile(page, "compose.yaml", changed);
+  for (const change of [/^Added files/, /^Changed .*api/, /^Removed search/])
+    await expect(list(page, "Changes").getByRole("button", { name: change }).first()).toBeVisible();
+  await expectNoViolations(page, "an update", "dialog");
+  await preview(page).getByRole("button", { name: "Update design" }).click();
+  await expect(componentNode(page, "api")).toHaveAccessibleName(/6 instances/);
+  await expect(componentNode(page, "files")).toBeVisible();
+  await expect(componentNode(page, "search")).toHaveCount(0);
+  expect(await findOrders()).toEqual(edited);
+});
+
+test("pasted Compose text can be reviewed with only the keyboard", { tag: "@prove" }, async ({ page }) => {
+  const tabTo = async (target: Locator, key = "Tab") => {
+    for (let presses = 0; presses < 40 && !(await target.evaluate((element) => element.matches(":focus"))); presses++)
+      await page.keyboard.press(key);
+    await expect(target).toBeFocused();
+  };
+  await openEmptyDesign(page);
+  await pasteText(page, compose);
+  const reads = page.getByLabel("Peak reads per second");
+  await expect(reads).toBeFocused();
+  await page.keyboard.type("many");
+  await page.keyboard.press("Enter");
+  await expect(reads).toHaveAttribute("aria-invalid", "true");
+  await page.keyboard.press("Control+a");
+  await page.keyboard.type("2k");
+
+  await tabTo(preview(page).getByRole("button", { name: "Include adminer" }), "Shift+Tab");
+  await page.keyboard.press("Enter");
+  await expect(preview(page).getByRole("button", { name: "Import 10 components" })).toBeVisible();
+  await tabTo(preview(page).getByRole("button", { name: "Traffic from api to db: on cache miss" }), "Shift+Tab");
+  await page.keyboard.press("Enter");
+  await page.keyboard.press("ArrowDown");
+  await expect(page.getByRole("menuitemcheckbox", { name: "every request" })).toBeFocused();
+  await page.keyboard.press("Enter");
+  await expect(preview(page).getByRole("button", { name: "Traffic from api to db: every request" })).toBeFocused();
+  await tabTo(preview(page).getByRole("group", { name: "api calls Stripe" }).getByLabel("Keep"), "Shift+Tab");
+  await page.keyboard.press("ArrowRight");
+  await expect(preview(page).getByRole("button", { name: "Import 9 components" })).toBeVisible();
+  await tabTo(list(page, "Found").getByRole("button", { name: "db" }), "Shift+Tab");
+  await page.keyboard.press("Enter");
+  await expect(list(page, "Source lines")).toContainText("postgres:16");
+  await expectNoViolations(page, "the diagram view", "dialog");
+
+  await tabTo(preview(page).getByRole("img", { name: /^Diagram of 9 components/ }), "Shift+Tab");
+  const zoom = preview(page).getByRole("toolbar", { name: "Zoom" });
+  const fitted = await zoom.innerText();
+  await page.keyboard.press("+");
+  await expect(zoom).not.toHaveText(fitted);
+  await tabTo(preview(page).getByRole("radio", { name: "Diagram" }), "Shift+Tab");
+  await page.keyboard.press("ArrowRight");
+  await expect(list(page, "Text of pasted text").locator("mark").first()).toContainText("db:");
+  await expectNoViolations(page, "the source view", "dialog");
+
+  await tabTo(reads);
+  await page.keyboard.press("Enter");
+  await expect(componentNode(page, "db")).toHaveAccessibleName(/2,000 per second/);
+  // The import fills the empty design instead of adding another.
+  await expect.poll(async () => (await onlyDesign(page)).nodes?.length).toBe(9);
+  await expect(componentNode(page, "adminer")).toBeInViewport();
+  await expect(componentNode(page, "Stripe")).toHaveCount(0);
+});
+
+test("a folder, added files, and pages change the preview", { tag: "@prove" }, async ({ page }, testInfo) => {
+  await openHome(page);
+
+  await test.step("a dropped folder is read without its dependencies", async () => {
+    const files = {
+      "compose.yaml": "services:\n  web:\n    image: node:22\n    env_file: .env\n  db:\n    image: postgres:16\n",
+      "README.md": "# Shop",
+      "node_modules/tool/compose.yaml": "services:\n  stray:\n    image: redis\n",
+    };
+    for (const [path, text] of Object.entries(files)) {
+      mkdirSync(dirname(testInfo.outputPath("shop", path)), { recursive: true });
+      writeFileSync(testInfo.outputPath("shop", path), text);
+    }
+    // A script can't create a folder entry, so the browser performs the drop.
+    const browser = await page.context().newCDPSession(page);
+    const data = { items: [], files: [testInfo.outputPath("shop")], dragOperationsMask: 1 };
+    for (const type of ["dragEnter", "dragOver", "drop"] as const)
+      await browser.send("Input.dispatchDragEvent", { type, x: 300, y: 300, data });
+    await expect(list(page, "Found").getByRole("listitem")).toHaveText([/web/, /db/]);
+    await expect(list(page, "Warnings")).toContainText(".env");
+  });
+
+  await test.step("the missing file adds its connection", async () => {
+    const pendingChooser = page.waitForEvent("filechooser");
+    await preview(page).getByRole("button", { name: "choose more files" }).click();
+    const buffer = Buffer.from(`DB_HOST=db\nAPP_TOKEN=${secrets[2]}\n`);
+    await (await pendingChooser).setFiles({ name: ".env", mimeType: "text/plain", buffer });
+    await expect(list(page, "Found")).toContainText("1 connection");
+    await expect(list(page, "Warnings")).toHaveCount(0);
+    await preview(page).getByRole("radio", { name: "Source" }).check();
+    await preview(page).getByLabel("File", { exact: true }).selectOption(".env");
+    await expect(list(page, "Text of .env")).toContainText("APP_TOKEN");
+    await expectNoSecrets(page);
+  });
+
+  await test.step("a broken file names its line and changes nothing", async () => {
+    await dropFile(page, "compose.override.yaml", "services:\n  web:\n    image: node:22\n    ports: [80\n");
+    await expect(preview(page).getByRole("status")).toContainText(/^compose\.override\.yaml, line \d: /);
+    await expect(list(page, "Found").getByRole("listitem")).toHaveCount(2);
+    await page.keyboard.press("Escape");
+  });
+
+  await test.step("text that's pasted on the home page offers each of its diagrams", async () => {
+    const chart = (title: string, body: string) => `## ${title}\n\n\`\`\`mermaid\nflowchart LR\n${body}\n\`\`\`\n`;
+    await pasteText(page, chart("Shop", "web --> api --> postgres") + chart("Search", "indexer --> elasticsearch"));
+    await expect(list(page, "Found")).toContainText("postgres");
+    await preview(page).getByLabel("Page").selectOption({ index: 1 });
+    await expect(list(page, "Found").getByRole("listitem")).toHaveText([/indexer/i, /elasticsearch/i]);
+    await page.keyboard.press("Escape");
+  });
+
+  await test.step("a slow import can be canceled", async () => {
+    await page.context().route(/\/import\.worker-[\w-]+\.js$/, () => {});
+    await dropFile(page, "compose.yaml", compose);
+    const progress = page.getByRole("region", { name: "Import progress" });
+    await progress.getByRole("button", { name: "Cancel" }).click();
+    await expect(progress).toHaveCount(0);
+    await expect(page.getByRole("dialog")).toHaveCount(0);
+    expect(await storedDesigns(page)).toEqual([]);
+  });
+});
