@@ -8,6 +8,7 @@ import { type LabelPlacement, placeLabels } from "#src/core/design/geometry/plac
 import { disturbedHitRatio } from "#src/core/metrics/appearance/edge-appearance.ts";
 import { edgeTextOf } from "#src/core/metrics/appearance/edge-text.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
+import { formatRateOf } from "#src/core/util/format.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { displayedGroups } from "#src/editor/shared/displayed-groups.ts";
@@ -174,11 +175,12 @@ function collectLabelTexts(session: Session): ReadonlyMap<string, string> {
   const labelTexts = new Map<string, string>();
   const groups = displayedGroups(session);
   for (const edge of groups.design.edges.values()) {
-    const mergedCount = groups.merged.get(edge.id)?.length ?? 0;
+    const merged = groups.merged.get(edge.id) ?? [];
     const hasRate = hasMetrics && edge.drawnOnly !== true;
-    if (mergedCount > (hasRate ? 0 : 1)) {
-      // These only reserve the space for one line.
-      labelTexts.set(edge.id, hasRate ? "\n0,000_req_s" : "\n0_connections");
+    if (merged.length > (hasRate ? 0 : 1)) {
+      const rate = merged.reduce((sum, { id }) => sum + (edgeReport(report, id)?.callsPerSecond ?? 0), 0);
+      // This text only reserves the space for one line, so it has nothing to wrap at.
+      labelTexts.set(edge.id, `\n${(hasRate ? formatRateOf(rate) : "0 connections").replace(/\W/g, "t")}`);
       continue;
     }
     const metrics = edgeReport(report, edge.id);

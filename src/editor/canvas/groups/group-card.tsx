@@ -3,6 +3,7 @@ import { useShallow } from "zustand/react/shallow";
 import type { DesignNode } from "#src/core/design/document.ts";
 import { openRisksOfCard } from "#src/core/findings/open-risks.ts";
 import { formatCardMetric, tagOf } from "#src/core/metrics/appearance/card-appearance.ts";
+import type { NodeDetailLevel } from "#src/core/metrics/appearance/card-layout.ts";
 import { type GroupAppearance, groupStep } from "#src/core/metrics/appearance/group-appearance.ts";
 import { sheetCount } from "#src/core/metrics/appearance/node-appearance.ts";
 import { farTileSize } from "#src/core/metrics/appearance/tile-shapes.ts";
@@ -26,7 +27,7 @@ import { Badge, badgeTextOf } from "../journey/step-badge.tsx";
 import cardStyles from "../nodes/card.module.css";
 import { CardHeader } from "../nodes/card-header.tsx";
 import metricStyles from "../nodes/card-metrics.module.css";
-import { renderBar, renderMetric } from "../nodes/card-metrics.tsx";
+import { CardMetrics, renderBar, renderMetric } from "../nodes/card-metrics.tsx";
 import { CardTagLabel } from "../nodes/card-tag.tsx";
 import { descriptionId } from "../react-flow-nodes.ts";
 import styles from "./group-card.module.css";
@@ -98,7 +99,7 @@ export const GroupCard = memo(function GroupCard({ record, selected }: GroupCard
             severity={severity}
             isRenaming={isRenaming}
           />
-          <GroupBody appearance={appearance} isWhole={size === "whole"} hasRisk={severity !== null} />
+          <GroupBody appearance={appearance} level={size} hasRisk={severity !== null} />
           <ToggleButton
             id={id}
             isCollapsed
@@ -117,39 +118,48 @@ export const GroupCard = memo(function GroupCard({ record, selected }: GroupCard
 
 interface GroupBodyProps {
   readonly appearance: GroupAppearance;
-  readonly isWhole: boolean;
+  readonly level: NodeDetailLevel;
   readonly hasRisk: boolean;
 }
 
-function GroupBody({ appearance, isWhole, hasRisk }: GroupBodyProps): JSX.Element {
+/** A compact card has no space for both its contents and its metrics. Its last row is that of a component's card. */
+function GroupBody({ appearance, level, hasRisk }: GroupBodyProps): JSX.Element {
   const { card, contents, inventory, worstName } = appearance;
   const { throughput, status, bar } = card;
+  const isWhole = level === "whole";
   const hasMetrics = throughput !== null || status !== null;
   return (
-    <div className={classNames(metricStyles["metrics"], styles["body"])}>
-      {isWhole || !hasMetrics ? (
-        <span className={styles["contents"]} title={inventory}>
-          {contents.map(({ category, kind, count }) => (
-            <span key={category}>
-              <ComponentTile kind={kind} size={18} />
-              {formatCount(count)}
-            </span>
-          ))}
-        </span>
-      ) : null}
-      {hasMetrics ? (
-        <>
-          <span className={styles["traffic"]}>{renderMetric(throughput)}</span>
-          <span className={classNames(styles["worst"], hasRisk && styles["besideRisk"])}>
-            <span className={styles["name"]} dir="auto" title={worstName}>
-              {worstName}
-            </span>
-            {renderMetric(status && !isWhole && status.label === "util" ? { ...status, label: "" } : status)}
+    <>
+      <div className={classNames(metricStyles["metrics"], styles["body"])}>
+        {isWhole || !hasMetrics ? (
+          <span className={styles["contents"]} title={inventory}>
+            {contents.map(({ category, kind, count }) => (
+              <span key={category}>
+                <ComponentTile kind={kind} size={18} />
+                {formatCount(count)}
+              </span>
+            ))}
           </span>
-          {bar === null || !isWhole ? null : renderBar(bar)}
-        </>
-      ) : null}
-    </div>
+        ) : null}
+        {hasMetrics ? (
+          <>
+            <span className={styles["traffic"]}>{renderMetric(throughput)}</span>
+            <span className={styles["worst"]}>
+              <span className={styles["name"]} dir="auto" title={worstName}>
+                {worstName}
+              </span>
+              {isWhole ? renderMetric(status) : null}
+            </span>
+            {bar === null || !isWhole ? null : renderBar(bar)}
+          </>
+        ) : null}
+      </div>
+      {isWhole || !hasMetrics ? null : (
+        <div className={styles["lastRow"]}>
+          <CardMetrics card={{ ...card, throughput: null }} level={level} hasRisk={hasRisk} />
+        </div>
+      )}
+    </>
   );
 }
 
