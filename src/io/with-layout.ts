@@ -1,10 +1,70 @@
+import { kindDirectory } from "#library/catalog.ts";
 import { moveNodes } from "#src/core/design/commands/move-nodes.ts";
-import type { Design } from "#src/core/design/document.ts";
+import type { Design, DesignEdge, Position } from "#src/core/design/document.ts";
+import { annotationTextHeight } from "#src/core/design/geometry/annotation-text.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
-import { placeMissing } from "#src/core/design/quick-layout.ts";
+import { chipShapes } from "#src/core/design/geometry/chip-shapes.ts";
+import type { LabelShape } from "#src/core/design/geometry/label-shapes.ts";
+import { defaultAnnotationSize, sceneOf } from "#src/core/design/geometry/scene.ts";
+import { searchLayout } from "#src/core/design/layout/search-layout.ts";
+import { rowGap, type Size } from "#src/core/design/node-sizes.ts";
+import { placeNewNodes } from "#src/core/design/place-new-nodes.ts";
+import type { Placement } from "#src/core/design/quick-layout.ts";
+import { strokeStyleOf } from "#src/core/metrics/appearance/edge-appearance.ts";
+import { edgeTextOf } from "#src/core/metrics/appearance/edge-text.ts";
 
-/** Positions every node and note that has no position, and sizes the containers. */
-export function withLayout(design: Design, _sourceBoxes?: ReadonlyMap<string, Box>): Design {
-  const moved = moveNodes(design, placeMissing(design));
+const { isContainer } = kindDirectory;
+const noteGap = 24;
+
+/**
+ * Positions every node and note that has no position, and sizes the containers. If some nodes have positions, they move
+ * only to make space for a container that grows.
+ * @param sourceBoxes the nodes' boxes in the drawing that they were imported from, whose arrangement is preserved
+ */
+export function withLayout(design: Design, sourceBoxes?: ReadonlyMap<string, Box>): Design {
+  const placed = withPlacement(design, placeNodes(design, sourceBoxes));
+  return withPlacement(placed, placeNotes(placed));
+}
+
+function placeNodes(design: Design, sourceBoxes: ReadonlyMap<string, Box> | undefined): Placement {
+  const missing = new Set([...design.nodes.values()].flatMap(({ id, position }) => (position ? [] : [id])));
+  if (missing.size < design.nodes.size) {
+    const isAsync = (edge: DesignEdge): boolean => strokeStyleOf(edge, undefined) === "dashed";
+    return placeNewNodes(design, missing, { isContainer, isAsync });
+  }
+  const labelShapesOf = (edge: DesignEdge): readonly LabelShape[] => {
+    const options = { hasMetrics: true, hasChips: true, hitRatio: null, isCut: false };
+    const { chip, label } = edgeTextOf(design, edge, undefined, options);
+    return chipShapes(chip, label, 1);
+  };
+  return searchLayout(design, { isContainer, labelShapesOf, sourceBoxes });
+}
+
+/** Places free notes in rows below the diagram. */
+function placeNotes(design: Design): Placement {
+  const [positions, sizes] = [new Map<string, Position>(), new Map<string, Size>()];
+  const notes = [...design.annotations.values()].filter(
+    ({ type, position, parent, pinnedTo }) => type === "note" && (position ?? parent ?? pinnedTo) === undefined,
+  );
+  if (notes.length === 0) return { positions, sizes };
+  const { bounds } = sceneOf(design, isContainer);
+  const { width } = defaultAnnotationSize.note;
+  const perRow = Math.max(Math.floor((bounds.width + noteGap) / (width + noteGap)), Math.ceil(Math.sqrt(notes.length)));
+  let y = bounds.y + bounds.height + rowGap;
+  for (let start = 0; start < notes.length; start += perRow) {
+    const row = notes.slice(start, start + perRow);
+    const height = Math.ceil(Math.max(...row.map((note) => annotationTextHeight(note, width))));
+    for (const [index, { id }] of row.entries()) {
+      positions.set(id, { x: bounds.x + index * (width + noteGap), y });
+      sizes.set(id, { width, height });
+    }
+    y += height + noteGap;
+  }
+  return { positions, sizes };
+}
+
+function withPlacement(design: Design, placement: Placement): Design {
+  if (placement.positions.size === 0) return design;
+  const moved = moveNodes(design, placement);
   return moved.ok ? moved.value : design;
 }

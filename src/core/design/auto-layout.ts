@@ -2,9 +2,12 @@ import { moveNodes } from "./commands/move-nodes.ts";
 import type { Design, DesignNode, Position, Table } from "./document.ts";
 import type { Box } from "./geometry/box.ts";
 import { boundingBoxOf, sceneOf } from "./geometry/scene.ts";
+import { groupBy } from "./layout/grid-graph.ts";
+import { shownSize } from "./layout/shown-size.ts";
 import { withAnnotationMoves, withMarksPinned } from "./layout-annotations.ts";
+import { growContainers } from "./place-new-nodes.ts";
 import { absolutePosition, ancestorsOf, descendantsOf } from "./queries.ts";
-import { nodeSize, type Placement } from "./quick-layout.ts";
+import type { Placement } from "./quick-layout.ts";
 
 /** In practice, repeated layouts converge within this many iterations. */
 const maxIterations = 6;
@@ -39,13 +42,28 @@ async function layOutNodes(
     const repeated = seen.find((earlier) => earlier.signature === signature);
     if (repeated !== undefined) return repeated.placement;
     seen.push({ signature, placement });
-    const { subgraph, toPlacement } = prepareLayout(current, selected, isContainer);
-    placement = toPlacement(await layOut(subgraph));
-    const moved = moveNodes(current, placement);
-    if (!moved.ok) throw new Error(moved.problem.message);
-    current = moved.value;
+    // Nodes in different containers get separate layouts, so that each stays in its container.
+    for (const roots of groupBy(
+      rootsOf(design, selected, isContainer),
+      (id) => design.nodes.get(id)?.parent,
+    ).values()) {
+      const { subgraph, toPlacement } = prepareLayout(current, roots, isContainer);
+      current = withPlacement(current, toPlacement(await layOut(subgraph)));
+      current = withPlacement(current, growContainers(current, roots, isContainer));
+    }
+    const changed = [...current.nodes.values()].filter((node) => node !== design.nodes.get(node.id));
+    placement = {
+      positions: new Map(changed.flatMap(({ id, position }) => (position ? [[id, position]] : []))),
+      sizes: new Map(changed.flatMap(({ id, size }) => (size ? [[id, size]] : []))),
+    };
   }
   return placement;
+}
+
+function withPlacement(design: Design, placement: Placement): Design {
+  const moved = moveNodes(design, placement);
+  if (!moved.ok) throw new Error(moved.problem.message);
+  return moved.value;
 }
 
 /** The subgraph to pass to the layout engine, and a function that maps the result back into the diagram. */
@@ -58,18 +76,13 @@ interface LayoutTask {
 const clearance = 24;
 
 /**
- * Prepares to lay out the selection, or the whole design if fewer than two items are selected. Preserves the row order
- * and the top-left corner. Locked nodes, unpinned notes, and unconnected nodes stay fixed, and the result shifts as a
- * block to avoid them.
+ * Prepares to lay out sibling nodes. Preserves the row order and the top-left corner. The other siblings and unpinned
+ * notes stay fixed, and the result shifts as a block to avoid them.
  */
-function prepareLayout(
-  design: Design,
-  selected: ReadonlySet<string>,
-  isContainer: (kind: string) => boolean,
-): LayoutTask {
+function prepareLayout(design: Design, roots: readonly string[], isContainer: (kind: string) => boolean): LayoutTask {
   const { nodeBoxes, containers, annotations } = sceneOf(design, isContainer);
   const boxes = new Map([...nodeBoxes, ...containers.map(({ id, box }) => [id, box] as const)]);
-  const roots = rootsOf(design, selected, isContainer);
+  const parent = design.nodes.get(roots[0] ?? "")?.parent;
   const included = new Set([...roots, ...roots.flatMap((id) => descendantsOf(design, id))]);
   const isRoot = new Set(roots);
   const yOf = (id: string) => boxes.get(id)?.y ?? 0;
@@ -88,7 +101,7 @@ function prepareLayout(
   const pinned = [...design.annotations.values()].filter(({ pinnedTo }) => included.has(pinnedTo ?? ""));
   const before = boundingBoxOf(roots.flatMap((id) => boxes.get(id) ?? []));
   const fixedBoxes = [
-    ...[...nodeBoxes].flatMap(([id, box]) => (included.has(id) ? [] : [box])),
+    ...[...boxes].flatMap(([id, box]) => (included.has(id) || design.nodes.get(id)?.parent !== parent ? [] : [box])),
     ...annotations.flatMap(({ annotation: { type, pinnedTo, parent }, box }) =>
       type === "frame" || type === "arrow" || included.has(pinnedTo ?? parent ?? "") ? [] : [box],
     ),
@@ -98,20 +111,21 @@ function prepareLayout(
     subgraph: { ...design, nodes: tableOf(nodes), edges: tableOf(edges), annotations: tableOf(pinned) },
     toPlacement({ positions, sizes }) {
       const laidOut = roots.flatMap((id): readonly Box[] => {
-        const at = positions.get(id);
-        return at === undefined ? [] : [{ ...at, ...(sizes.get(id) ?? nodeSize) }];
+        const [at, node] = [positions.get(id), design.nodes.get(id)];
+        return at && node ? [{ ...at, ...(sizes.get(id) ?? shownSize(node, isContainer)) }] : [];
       });
       const { x, y } = boundingBoxOf(laidOut);
       const shift = { x: before.x - x, y: before.y - y };
       const clear = findClearShift(
         laidOut.map((box) => moved(box, shift)),
         fixedBoxes,
+        // A container grows only right and down.
+        parent === undefined ? [1, -1] : [1],
       );
+      const origin = (parent === undefined ? null : absolutePosition(design, parent)) ?? { x: 0, y: 0 };
       const finalPositions = new Map(positions);
       for (const id of roots) {
         const at = positions.get(id);
-        const parent = design.nodes.get(id)?.parent;
-        const origin = (parent === undefined ? null : absolutePosition(design, parent)) ?? { x: 0, y: 0 };
         if (at === undefined) continue;
         finalPositions.set(id, { x: at.x + shift.x + clear.x - origin.x, y: at.y + shift.y + clear.y - origin.y });
       }
@@ -124,7 +138,10 @@ function tableOf<Item extends { readonly id: string }>(items: readonly Item[]): 
   return new Map(items.map((item) => [item.id, item]));
 }
 
-/** Returns the outermost nodes to lay out. */
+/**
+ * Returns the outermost nodes to lay out: the selection, the members of one selected container, or else all connected
+ * nodes. Locked nodes stay fixed.
+ */
 function rootsOf(
   design: Design,
   selected: ReadonlySet<string>,
@@ -134,7 +151,8 @@ function rootsOf(
     (id) => design.nodes.has(id) && !ancestorsOf(design, id).some((ancestor) => selected.has(ancestor)),
   );
   const [only = ""] = chosen;
-  const isOneContainer = chosen.length === 1 && isContainer(design.nodes.get(only)?.kind ?? "");
+  const { kind = "", collapsed = false } = design.nodes.get(only) ?? {};
+  const isOneContainer = chosen.length === 1 && isContainer(kind) && !collapsed;
   const isUnlocked = (id: string) => design.nodes.get(id)?.locked !== true;
   if (isOneContainer)
     return [...design.nodes.values()].flatMap(({ id, parent }) => (parent === only && isUnlocked(id) ? [id] : []));
@@ -153,9 +171,9 @@ function rootsOf(
 const moved = (box: Box, by: Position): Box => ({ ...box, x: box.x + by.x, y: box.y + by.y });
 
 /** Returns the shortest single-axis shift that moves the boxes clear of the fixed items. */
-function findClearShift(boxes: readonly Box[], fixedBoxes: readonly Box[]): Position {
+function findClearShift(boxes: readonly Box[], fixedBoxes: readonly Box[], signs: readonly (1 | -1)[]): Position {
   const shifts = (["x", "y"] as const).flatMap((axis) =>
-    ([1, -1] as const).map((sign): Position => {
+    signs.map((sign): Position => {
       const distance = distanceToClear(boxes, fixedBoxes, axis, sign);
       return axis === "x" ? { x: distance * sign, y: 0 } : { x: 0, y: distance * sign };
     }),

@@ -1,9 +1,12 @@
 import type { Annotation, Design, DesignEdge, DesignNode, Position } from "./document.ts";
 import type { Box } from "./geometry/box.ts";
 import { annotationSize, boundingBoxOf } from "./geometry/scene.ts";
+import { noteOverhangs } from "./layout/note-overhangs.ts";
+import { type IsContainer, shownSize } from "./layout/shown-size.ts";
+import { containerPadding, emptyContainerSize, type Size } from "./node-sizes.ts";
 import { type LevelLink, placeInLevel } from "./place-in-container.ts";
 import { defaultViewport, type ViewportSize } from "./placement-cost.ts";
-import { containerPadding, emptyContainerSize, nodeSize, type Placement, quickLayout } from "./quick-layout.ts";
+import { type Placement, quickLayout, sizeAround, subtreesOf } from "./quick-layout.ts";
 import { resolveOverlaps } from "./resolve-overlaps.ts";
 
 export interface PlacementArea {
@@ -28,10 +31,13 @@ const maxIndividualPlacements = 12;
  * a container grows right or down and pushes them by the minimum distance.
  */
 export function placeNewNodes(design: Design, added: ReadonlySet<string>, options: PlaceNewOptions): Placement {
-  return new NodePlacer(design, added, options).all();
+  return new NodePlacer(design, added, options).placeAround(added);
 }
 
-type Size = Pick<Box, "width" | "height">;
+/** Grows the containers around nodes that have moved, and pushes aside the nodes that they would cover. */
+export function growContainers(design: Design, moved: Iterable<string>, isContainer: IsContainer): Placement {
+  return new NodePlacer(design, new Set(), { isContainer, isAsync: () => false }).placeAround(moved);
+}
 
 class NodePlacer {
   private readonly positions = new Map<string, Position>();
@@ -53,17 +59,18 @@ class NodePlacer {
     }
   }
 
-  all(): Placement {
+  placeAround(ids: Iterable<string>): Placement {
     const links = this.linksByLevel();
-    for (const parentId of this.levels()) this.placeLevel(parentId, links.get(parentId) ?? []);
+    for (const parentId of this.levelsAround(ids)) this.placeLevel(parentId, links.get(parentId) ?? []);
     return { positions: this.positions, sizes: this.sizes };
   }
 
-  /** Returns the containers that gain nodes, innermost first, followed by null for the top level. */
-  private levels(): readonly (string | null)[] {
+  /** Returns the containers that are new or hold the nodes, innermost first, followed by null for the top level. */
+  private levelsAround(ids: Iterable<string>): readonly (string | null)[] {
     const depths = new Map<string | null, number>();
-    for (const id of this.added) {
-      const chain = this.parentChainOf(id);
+    for (const id of ids) {
+      const isNewContainer = this.added.has(id) && this.options.isContainer(this.design.nodes.get(id)?.kind ?? "");
+      const chain = [...(isNewContainer ? [id] : []), ...this.parentChainOf(id)];
       for (const [index, parentId] of chain.entries()) depths.set(parentId, chain.length - index);
     }
     return [...depths].sort(([, first], [, second]) => second - first).map(([parentId]) => parentId);
@@ -103,8 +110,8 @@ class NodePlacer {
   }
 
   private sizeOf(node: DesignNode): Size {
-    const explicitSize = this.sizes.get(node.id) ?? node.size;
-    return explicitSize ?? (this.options.isContainer(node.kind) ? emptyContainerSize : nodeSize);
+    const size = this.sizes.get(node.id);
+    return shownSize(size === undefined ? node : { ...node, size }, this.options.isContainer);
   }
 
   /** Returns a node's size, including its pinned notes. */
@@ -129,7 +136,9 @@ class NodePlacer {
       const { id, position, pinnedTo, parent = null } = item;
       if (pinnedTo === undefined && parent === parentId) boxes.set(id, { ...position, ...annotationSize(item) });
     }
-    const grown = nodes.filter(({ id, size }) => boxes.has(id) && this.sizes.has(id) && size !== undefined);
+    const grown = nodes
+      .filter(({ id }) => boxes.has(id) && this.sizes.has(id))
+      .map((node) => ({ id: node.id, size: shownSize(node, this.options.isContainer) }));
     for (const [id, box] of resolveOverlaps(boxes, grown)) {
       boxes.set(id, box);
       this.positions.set(id, { x: box.x, y: box.y });
@@ -184,15 +193,11 @@ class NodePlacer {
     return { x: x - all.x - all.width / 2, y: y - all.y - all.height / 2 };
   }
 
-  /** Grows a container to fit its contents. Never shrinks it. */
+  /** Grows a container to fit its title and contents. Never shrinks it. */
   private fit(parentId: string, boxes: readonly Box[]): void {
     const node = this.design.nodes.get(parentId);
     if (node === undefined) return;
-    const before = this.sizeOf(node);
-    const size = {
-      width: Math.max(before.width, ...boxes.map(({ x, width }) => x + width + containerPadding.side)),
-      height: Math.max(before.height, ...boxes.map(({ y, height }) => y + height + containerPadding.bottom)),
-    };
+    const size = sizeAround(node, boxes, node.size ?? emptyContainerSize);
     const isSame = node.size?.width === size.width && node.size.height === size.height;
     if (!isSame) this.sizes.set(parentId, size);
   }
@@ -203,19 +208,10 @@ class NodePlacer {
     boxes: ReadonlyMap<string, Box>,
     corner: Position | null,
   ): ReadonlyMap<string, Box> {
-    const nodes = new Map<string, DesignNode>();
-    const stack = [...newNodes].reverse();
-    for (let node = stack.pop(); node !== undefined; node = stack.pop()) {
-      const { parent, ...root } = node;
-      nodes.set(node.id, parent !== undefined && nodes.has(parent) ? node : root);
-      stack.push(...[...(this.childrenByParent.get(node.id) ?? [])].reverse());
-    }
-    const edges = new Map(
-      [...this.design.edges].filter(([, { source, target }]) => nodes.has(source) && nodes.has(target)),
-    );
-    const { positions, sizes } = quickLayout({ ...this.design, nodes, edges, annotations: new Map() });
-    for (const [id, position] of positions)
-      this.positions.set(id, { x: Math.round(position.x), y: Math.round(position.y) });
+    const { isContainer } = this.options;
+    const overhangs = noteOverhangs(this.design, isContainer);
+    const { positions, sizes } = quickLayout(subtreesOf(this.design, newNodes), { isContainer, overhangs });
+    for (const [id, position] of positions) this.positions.set(id, position);
     for (const [id, size] of sizes) this.sizes.set(id, size);
     const before = boundingBoxOf([...boxes.values()]);
     const start =

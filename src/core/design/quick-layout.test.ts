@@ -2,8 +2,9 @@ import { describe, expect, test } from "vitest";
 import { moveNodes } from "./commands/move-nodes.ts";
 import type { Design, DesignNode } from "./document.ts";
 import { emptyDesign } from "./empty-design.ts";
+import { containerPadding, nodeSize } from "./node-sizes.ts";
 import { needsLayout } from "./queries.ts";
-import { containerPadding, nodeSize, placeMissing, quickLayout } from "./quick-layout.ts";
+import { placeMissing, quickLayout } from "./quick-layout.ts";
 
 function designOf(nodes: readonly DesignNode[], edges: readonly (readonly [string, string])[]): Design {
   return {

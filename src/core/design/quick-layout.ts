@@ -1,211 +1,134 @@
 import type { Design, DesignNode, Position } from "./document.ts";
-import { labelShapes } from "./geometry/label-shapes.ts";
-import { endpointsInLayoutOrder } from "./queries.ts";
+import type { Box } from "./geometry/box.ts";
+import { type Block, type GridSizing, gridBoxes, removeEmptyTracks } from "./layout/grid-boxes.ts";
+import { connectedParts, type GridGraph, gridGraphsOf, groupBy, isCard } from "./layout/grid-graph.ts";
+import { assignLayeredCells } from "./layout/layered-cells.ts";
+import { packBlocks } from "./layout/pack-blocks.ts";
+import { type IsContainer, minContainerWidth, shownSize } from "./layout/shown-size.ts";
+import { containerPadding, emptyContainerSize, rowGap, type Size } from "./node-sizes.ts";
+import { needsLayout } from "./queries.ts";
+import { resolveOverlaps } from "./resolve-overlaps.ts";
+
+export { containerPadding, emptyContainerSize, nodeSize, rowGap } from "./node-sizes.ts";
 
 /** A layout result: parent-relative positions and container sizes. `moveNodes` applies it. */
 export interface Placement {
   readonly positions: ReadonlyMap<string, Position>;
-  readonly sizes: ReadonlyMap<string, { readonly width: number; readonly height: number }>;
+  readonly sizes: ReadonlyMap<string, Size>;
 }
 
-/** Size of a node on the canvas, in canvas units. */
-export const nodeSize = { width: 194, height: 76 } as const;
-
-/** The top padding includes the container's title. */
-export const containerPadding = { top: 40, side: 24, bottom: 24 } as const;
-
-/** Leaves space between rows for the lower card's tags and one connection label. */
-export const rowGap = 52;
-/** The gap between columns leaves space for edge turns, and widens up to the maximum to fit edge labels. */
-const layerGap = { least: 100, most: 160 } as const;
-/** Total padding at both ends of an edge label, including the arrowhead. */
-const labelPadding = 28;
-export const emptyContainerSize = { width: 260, height: 140 } as const;
-
-/** The nodes directly inside each container. The key of the top level is null. */
-type Children = ReadonlyMap<string | null, readonly DesignNode[]>;
-
-interface Box {
-  readonly width: number;
-  readonly height: number;
-}
-
-/** Computes the column gap required to fit the edge labels. */
-export function columnGapForLabels(design: Design, minGap: number): number {
-  let widest = minGap;
-  for (const name of new Set([...design.edges.values()].map((edge) => edge.name ?? ""))) {
-    if (name !== "") widest = Math.max(widest, Math.min(...labelShapes(name).map(({ width }) => width)) + labelPadding);
-  }
-  return Math.min(layerGap.most, Math.ceil(widest / 4) * 4);
+interface QuickLayoutOptions extends GridSizing {
+  /** Lays out one graph as unconnected blocks. Defaults to left-to-right layers. */
+  readonly arrange?: (graph: GridGraph) => readonly Block[];
 }
 
 /**
- * Computes a left-to-right layered layout without a layout engine. Assigns columns by longest path, ignores back edges,
- * and lays out the innermost containers first. The result is deterministic and takes linear time.
+ * Lays out a design on a grid, without a layout engine, and ignores its current positions. A collapsed container takes
+ * one cell, and its members get their own grid. The result is deterministic.
  */
-export function quickLayout(design: Design): Placement {
+export function quickLayout(design: Design, options: QuickLayoutOptions = { isContainer: () => false }): Placement {
+  const { isContainer, arrange = (graph) => connectedParts(graph).map((part) => layeredBlock(part, options)) } =
+    options;
   const positions = new Map<string, Position>();
-  const sizes = new Map<string, Box>();
-  const isContainer = containersOf(design);
-  const columnGap = columnGapForLabels(design, layerGap.least);
-  const childrenById = new Map<string | null, DesignNode[]>();
-  for (const node of design.nodes.values()) {
-    const siblings = childrenById.get(node.parent ?? null);
-    if (siblings === undefined) childrenById.set(node.parent ?? null, [node]);
-    else siblings.push(node);
-  }
-
-  function arrange(container: string | null, children: readonly DesignNode[]): void {
-    const boxes = new Map(children.map((child): [string, Box] => [child.id, sizes.get(child.id) ?? nodeSize]));
-    const padding = container === null ? { top: 0, side: 0, bottom: 0 } : containerPadding;
-    const columns = assignColumns(design, children, childrenById);
-    const heights = columns.map((column) => column.reduce((sum, id) => sum + boxOf(boxes, id).height, 0));
-    const stacked = heights.map((height, index) => height + rowGap * Math.max(0, (columns[index]?.length ?? 1) - 1));
-    const tallest = Math.max(0, ...stacked);
-    let x = padding.side;
-    columns.forEach((column, index) => {
-      let y = padding.top + (tallest - (stacked[index] ?? 0)) / 2;
-      let widest = 0;
-      for (const id of column) {
-        const box = boxOf(boxes, id);
-        positions.set(id, { x, y });
-        y += box.height + rowGap;
-        widest = Math.max(widest, box.width);
+  const sizes = new Map<string, Size>();
+  for (const [owner, graph] of gridGraphsOf(design)) {
+    const { corners, size } = packBlocks(arrange(graph));
+    const origin = originIn(owner);
+    for (const [{ boxes }, corner] of corners) {
+      for (const [item, { x, y, width, height }] of boxes) {
+        const { node, parent } = item;
+        const from = (parent && boxes.get(parent)) ?? { x: -origin.x - corner.x, y: -origin.y - corner.y };
+        positions.set(node.id, { x: x - from.x, y: y - from.y });
+        if (!isCard(item) || isContainer(node.kind) || node.size !== undefined) sizes.set(node.id, { width, height });
       }
-      x += widest + columnGap;
-    });
-    const width = x - (columns.length > 0 ? columnGap : 0) + padding.side;
-    const size = {
-      width: Math.max(width, container === null ? 0 : emptyContainerSize.width),
-      height: Math.max(padding.top + tallest + padding.bottom, container === null ? 0 : emptyContainerSize.height),
+    }
+    if (owner !== null) sizes.set(owner.id, sizeAround(owner, [{ ...origin, ...size }], emptyContainerSize));
+  }
+  return { positions, sizes };
+}
+
+function layeredBlock(graph: GridGraph, sizing: GridSizing): Block {
+  assignLayeredCells(graph);
+  removeEmptyTracks(graph);
+  return gridBoxes(graph, sizing);
+}
+
+function originIn(container: DesignNode | null): Position {
+  return container === null ? { x: 0, y: 0 } : { x: containerPadding.side, y: containerPadding.top };
+}
+
+/** Returns the size at which a container fits its title and the boxes inside it. It's never below `minSize`. */
+export function sizeAround(container: DesignNode, boxes: readonly Box[], minSize: Size): Size {
+  const { side, bottom } = containerPadding;
+  return {
+    width: Math.max(minSize.width, minContainerWidth(container), ...boxes.map(({ x, width }) => x + width + side)),
+    height: Math.max(minSize.height, ...boxes.map(({ y, height }) => y + height + bottom)),
+  };
+}
+
+/** Returns a design with only the given nodes, which move to the top level, and their descendants. */
+export function subtreesOf(design: Design, roots: readonly DesignNode[]): Design {
+  const childrenById = groupBy(design.nodes.values(), ({ parent }) => parent);
+  const nodes = new Map<string, DesignNode>(roots.map(({ parent: _, ...root }) => [root.id, root]));
+  for (const id of nodes.keys()) for (const child of childrenById.get(id) ?? []) nodes.set(child.id, child);
+  return { ...design, nodes };
+}
+
+/**
+ * Places only the nodes that have no position, as a block below their positioned siblings. Their containers grow, and
+ * push aside the nodes that they would cover.
+ */
+export function placeMissing(design: Design, isContainer: IsContainer = () => false): Placement {
+  const positions = new Map<string, Position>();
+  const sizes = new Map<string, Size>();
+  if (!needsLayout(design)) return { positions, sizes };
+  const childrenById = groupBy(design.nodes.values(), ({ parent }) => parent);
+  // The nodes that have a position, or contain one that does.
+  const anchored = new Set<string>();
+  for (const { id, position } of design.nodes.values()) if (position !== undefined) anchored.add(id);
+  for (const id of anchored) anchored.add(design.nodes.get(id)?.parent ?? id);
+  const levels: (DesignNode | null)[] = [null];
+  for (const level of levels) levels.push(...(childrenById.get(level?.id) ?? []).filter(({ id }) => anchored.has(id)));
+  const sizeOf = (node: DesignNode): Size => {
+    const size = sizes.get(node.id);
+    return shownSize(size === undefined ? node : { ...node, size }, isContainer);
+  };
+
+  for (const level of levels.reverse()) {
+    const children = childrenById.get(level?.id) ?? [];
+    const grown = children.filter(({ id }) => sizes.has(id));
+    const missing = children.filter(({ position }) => position === undefined);
+    if (grown.length + missing.length === 0 && (level === null || level.position !== undefined)) continue;
+    const boxes = new Map<string, Box>();
+    for (const child of children) if (child.position) boxes.set(child.id, { ...child.position, ...sizeOf(child) });
+    const place = (node: DesignNode, { x, y }: Position): void => {
+      positions.set(node.id, { x, y });
+      boxes.set(node.id, { x, y, ...sizeOf(node) });
     };
-    if (container !== null) sizes.set(container, size);
-  }
-
-  // Inner containers come first. Recursion would overflow the stack on deep nesting.
-  const levels: [string | null, readonly DesignNode[]][] = [[null, childrenById.get(null) ?? []]];
-  for (const [, children] of levels)
-    for (const { id } of children) if (isContainer.has(id)) levels.push([id, childrenById.get(id) ?? []]);
-  for (const [container, children] of levels.reverse()) arrange(container, children);
-  return { positions, sizes };
-}
-
-/** Places only the nodes that have no position, in a row below their positioned siblings. */
-export function placeMissing(design: Design): Placement {
-  const quick = quickLayout(design);
-  const positions = new Map<string, Position>();
-  const sizes = new Map<string, Box>();
-  const nextX = new Map<string | null, number>();
-  const placed = new Map<string | null, { readonly left: number; readonly bottom: number }>();
-  const sizeOf = (node: DesignNode) => node.size ?? quick.sizes.get(node.id) ?? nodeSize;
-  for (const node of design.nodes.values()) {
-    if (node.position === undefined) continue;
-    const { left, bottom } = placed.get(node.parent ?? null) ?? { left: Infinity, bottom: -Infinity };
-    placed.set(node.parent ?? null, {
-      left: Math.min(left, node.position.x),
-      bottom: Math.max(bottom, node.position.y + sizeOf(node).height),
-    });
-  }
-  for (const node of design.nodes.values()) {
-    if (node.position !== undefined) continue;
-    const parent = node.parent ?? null;
-    const siblings = placed.get(parent);
-    if (siblings === undefined) {
-      positions.set(node.id, quick.positions.get(node.id) ?? { x: 0, y: 0 });
-    } else {
-      const x = nextX.get(parent) ?? siblings.left;
-      positions.set(node.id, { x, y: siblings.bottom + rowGap });
-      nextX.set(parent, x + sizeOf(node).width + rowGap);
+    const sizesBefore = grown.map((node) => ({ id: node.id, size: shownSize(node, isContainer) }));
+    const moved = resolveOverlaps(boxes, sizesBefore);
+    for (const child of children) {
+      const box = moved.get(child.id);
+      if (box !== undefined) place(child, box);
     }
-    const size = quick.sizes.get(node.id);
-    if (node.size === undefined && size !== undefined) sizes.set(node.id, size);
-  }
-  return { positions, sizes };
-}
-
-/** Returns the IDs of the nodes that have children or an explicit size. */
-function containersOf(design: Design): ReadonlySet<string> {
-  const containers = new Set<string>();
-  for (const node of design.nodes.values()) {
-    if (node.parent !== undefined) containers.add(node.parent);
-    if (node.size !== undefined) containers.add(node.id);
-  }
-  return containers;
-}
-
-function boxOf(boxes: ReadonlyMap<string, Box>, id: string): Box {
-  return boxes.get(id) ?? nodeSize;
-}
-
-/** Groups child IDs by column. An edge between descendants counts as an edge between the children that contain them. */
-function assignColumns(design: Design, children: readonly DesignNode[], childrenById: Children): string[][] {
-  if (children.length === 1) return [children.map(({ id }) => id)];
-  const owner = ownersAmong(children, childrenById);
-  const next = new Map<string, string[]>(children.map((child) => [child.id, []]));
-  for (const edge of design.edges.values()) {
-    const [source, target] = endpointsInLayoutOrder(edge).map((id) => owner.get(id));
-    if (source === undefined || target === undefined || source === target) continue;
-    next.get(source)?.push(target);
-  }
-  const order = topologicalSort(children, next);
-  const column = new Map<string, number>(children.map((child) => [child.id, 0]));
-  for (const id of order.sorted) {
-    for (const target of order.forward.get(id) ?? []) {
-      column.set(target, Math.max(column.get(target) ?? 0, (column.get(id) ?? 0) + 1));
-    }
-  }
-  const columns: string[][] = [];
-  for (const child of children) {
-    const index = column.get(child.id) ?? 0;
-    while (columns.length <= index) columns.push([]);
-    columns[index]?.push(child.id);
-  }
-  return columns;
-}
-
-/** Maps each descendant to its ancestor in `children`, and each child to itself. */
-function ownersAmong(children: readonly DesignNode[], childrenById: Children): ReadonlyMap<string, string> {
-  const owner = new Map<string, string>(children.map((child) => [child.id, child.id]));
-  const pending = [...children.map((child) => child.id)];
-  for (let id = pending.pop(); id !== undefined; id = pending.pop()) {
-    const ownerId = owner.get(id);
-    if (ownerId === undefined) continue;
-    for (const { id: inner } of childrenById.get(id) ?? []) {
-      if (owner.has(inner)) continue;
-      owner.set(inner, ownerId);
-      pending.push(inner);
-    }
-  }
-  return owner;
-}
-
-/** Sorts nodes topologically with a depth-first search in file order, skipping edges that close a cycle. */
-function topologicalSort(
-  children: readonly DesignNode[],
-  next: ReadonlyMap<string, readonly string[]>,
-): { readonly sorted: readonly string[]; readonly forward: ReadonlyMap<string, readonly string[]> } {
-  const state = new Map<string, "open" | "done">();
-  const finished: string[] = [];
-  const forward = new Map<string, string[]>(children.map((child) => [child.id, []]));
-  for (const root of children) {
-    if (state.has(root.id)) continue;
-    state.set(root.id, "open");
-    const path = [{ id: root.id, index: 0 }];
-    for (let top = path.at(-1); top !== undefined; top = path.at(-1)) {
-      const target = next.get(top.id)?.[top.index];
-      top.index += 1;
-      if (target === undefined) {
-        state.set(top.id, "done");
-        finished.push(top.id);
-        path.pop();
-      } else if (state.get(target) !== "open") {
-        forward.get(top.id)?.push(target);
-        if (!state.has(target)) {
-          state.set(target, "open");
-          path.push({ id: target, index: 0 });
-        }
+    for (const child of missing) if (anchored.has(child.id)) place(child, cornerBelow([...boxes.values()], level));
+    const roots = missing.filter(({ id }) => !anchored.has(id));
+    if (roots.length > 0) {
+      const corner = cornerBelow([...boxes.values()], level);
+      const block = quickLayout(subtreesOf(design, roots), { isContainer });
+      for (const [id, position] of block.positions) positions.set(id, position);
+      for (const [id, size] of block.sizes) sizes.set(id, size);
+      for (const root of roots) {
+        const { x = 0, y = 0 } = block.positions.get(root.id) ?? {};
+        place(root, { x: corner.x + x, y: corner.y + y });
       }
     }
+    if (level !== null) sizes.set(level.id, sizeAround(level, [...boxes.values()], level.size ?? emptyContainerSize));
   }
-  return { sorted: finished.reverse(), forward };
+  return { positions, sizes };
+}
+
+function cornerBelow(boxes: readonly Box[], container: DesignNode | null): Position {
+  if (boxes.length === 0) return originIn(container);
+  return { x: Math.min(...boxes.map(({ x }) => x)), y: Math.max(...boxes.map(({ y, height }) => y + height)) + rowGap };
 }

@@ -1,7 +1,7 @@
 import { computeAutoLayout } from "#src/core/design/auto-layout.ts";
 import { moveNodes } from "#src/core/design/commands/move-nodes.ts";
 import { needsLayout } from "#src/core/design/queries.ts";
-import { placeMissing, quickLayout } from "#src/core/design/quick-layout.ts";
+import { placeMissing } from "#src/core/design/quick-layout.ts";
 import type { EditController } from "./edit-controller.ts";
 import type { LayoutResult } from "./ports.ts";
 import type { Session, SessionState } from "./session.ts";
@@ -50,12 +50,14 @@ export function createLayoutController(options: LayoutControllerOptions): Layout
     const { design } = getState();
     if (!needsLayout(design)) return;
     const isPartlyPlaced = [...design.nodes.values()].some((node) => node.position !== undefined);
-    const placement = isPartlyPlaced
-      ? placeMissing(design)
-      : await options.layout.layout(design, new AbortController().signal).catch(() => quickLayout(design));
+    const { signal } = new AbortController();
+    const placement = isPartlyPlaced ? null : await options.layout.layout(design, signal).catch(() => null);
     if (isClosed()) return;
-    const now = getState();
-    const placed = moveNodes(now.design, now.design === design ? placement : placeMissing(now.design));
+    const now = getState().design;
+    const moved = placement !== null && now === design ? moveNodes(now, placement) : null;
+    const laidOut = moved?.ok === true ? moved.value : now;
+    // The engine skips the members of collapsed containers.
+    const placed = moveNodes(laidOut, placeMissing(laidOut, options.kinds.isContainer));
     if (placed.ok) edits.change(placed.value, "load");
   }
 

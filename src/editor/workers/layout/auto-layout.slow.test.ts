@@ -1,13 +1,18 @@
 import { createRequire } from "node:module";
+import fc from "fast-check";
 import { expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
 import { computeAutoLayout } from "#src/core/design/auto-layout.ts";
+import { withAllExpanded } from "#src/core/design/collapse/set-collapsed.ts";
 import { moveNodes } from "#src/core/design/commands/move-nodes.ts";
 import type { Annotation, Design } from "#src/core/design/document.ts";
 import { sceneOf } from "#src/core/design/geometry/scene.ts";
 import { templates } from "#src/io/templates/templates.ts";
+import { withLayout } from "#src/io/with-layout.ts";
+import { findContainmentErrors } from "#tests/support/design/containment-errors.ts";
+import { nestedDesigns } from "#tests/support/design/nested-designs.ts";
 import { templateDesign } from "#tests/support/io/sample-designs.ts";
-import { sampleOf } from "#tests/support/sample-size.ts";
+import { bySize, sampleOf } from "#tests/support/sample-size.ts";
 import { createLayoutEngine } from "./layout-engine.ts";
 
 const elk: { readonly Worker: new () => Worker } = createRequire(import.meta.url)("elkjs/lib/elk-worker.min.js");
@@ -37,6 +42,22 @@ test("auto layout is idempotent on the templates", async () => {
     if (JSON.stringify(boxesById(twice)) !== JSON.stringify(boxesById(once))) moved.push(id);
   }
   expect(moved).toEqual([]);
+}, 120_000);
+
+test("after auto layout of any selection, containers enclose only their members and nothing overlaps", async () => {
+  const property = fc.asyncProperty(
+    nestedDesigns(12),
+    fc.array(fc.nat(11), { maxLength: 4 }),
+    async (design, picks) => {
+      const after = await autoLayout(
+        withLayout(design),
+        picks.map((index) => `n${index}`),
+      );
+      expect(findContainmentErrors(after)).toEqual([]);
+      expect(findContainmentErrors(withAllExpanded(after, isContainer))).toEqual([]);
+    },
+  );
+  await fc.assert(property, { numRuns: bySize({ small: 25, full: 300 }) });
 }, 120_000);
 
 test("auto layout of a selection leaves the other nodes unchanged", async () => {

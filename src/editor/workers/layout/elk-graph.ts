@@ -1,11 +1,18 @@
 import type { ElkExtendedEdge, ElkNode } from "elkjs/lib/elk-api.js";
+import { kindDirectory } from "#library/catalog.ts";
+import { collapsedViewOf } from "#src/core/design/collapse/collapsed-view.ts";
 import type { Design, DesignNode, Position } from "#src/core/design/document.ts";
-import { annotationSize } from "#src/core/design/geometry/scene.ts";
+import { labelShapes } from "#src/core/design/geometry/label-shapes.ts";
+import { noteOverhangs } from "#src/core/design/layout/note-overhangs.ts";
+import { minContainerWidth, shownSize } from "#src/core/design/layout/shown-size.ts";
+import { columnGap, containerPadding, emptyContainerSize } from "#src/core/design/node-sizes.ts";
 import { childrenOf, endpointsInLayoutOrder } from "#src/core/design/queries.ts";
-import { columnGapForLabels, containerPadding, nodeSize, type Placement } from "#src/core/design/quick-layout.ts";
+import type { Placement } from "#src/core/design/quick-layout.ts";
 
-/** The gap between columns, which leaves space for edge bends and a short label. */
-const columnGap = 100;
+/** The gap between columns widens up to this maximum to fit edge labels. */
+const maxColumnGap = 160;
+/** Total padding at both ends of an edge label, including the arrowhead. */
+const labelPadding = 28;
 const spacing: Readonly<Record<string, string>> = {
   "elk.layered.spacing.edgeNodeBetweenLayers": "24",
   "elk.spacing.nodeNode": "52",
@@ -30,25 +37,23 @@ const containerOptions: Readonly<Record<string, string>> = {
   ...spacing,
   "elk.padding": `[top=${top},left=${side},bottom=${bottom},right=${side}]`,
   "elk.nodeSize.constraints": "MINIMUM_SIZE",
-  "elk.nodeSize.minimum": "(260,140)",
 };
 
-export function toElkGraph(design: Design): ElkNode {
-  const columns = { "elk.layered.spacing.nodeNodeBetweenLayers": String(columnGapForLabels(design, columnGap)) };
-  const parents = new Set<string>();
-  for (const node of design.nodes.values()) {
-    if (node.parent !== undefined) parents.add(node.parent);
-  }
-  const noteOverhangs = computeNoteOverhangs(design);
-  const isContainer = (node: DesignNode) => parents.has(node.id) || node.size !== undefined;
-  const toElk = (node: DesignNode): ElkNode =>
-    isContainer(node)
-      ? {
-          id: node.id,
-          layoutOptions: { ...containerOptions, ...columns },
-          children: childrenOf(design, node.id).map(toElk),
-        }
-      : { id: node.id, ...nodeSize, height: nodeSize.height + (noteOverhangs.get(node.id) ?? 0) };
+/** A collapsed container is one card, and its members aren't laid out. */
+export function toElkGraph(whole: Design): ElkNode {
+  const { design } = collapsedViewOf(whole);
+  const { isContainer } = kindDirectory;
+  const columns = { "elk.layered.spacing.nodeNodeBetweenLayers": String(columnGapForLabels(design)) };
+  const overhangs = noteOverhangs(design, isContainer);
+  const toElk = (node: DesignNode): ElkNode => {
+    const children = childrenOf(design, node.id).map(toElk);
+    if (node.collapsed === true || (children.length === 0 && node.size === undefined && !isContainer(node.kind))) {
+      const { width, height } = shownSize(node, isContainer);
+      return { id: node.id, width, height: height + (overhangs.get(node.id)?.y.after ?? 0) };
+    }
+    const minimum = { "elk.nodeSize.minimum": `(${minContainerWidth(node)},${emptyContainerSize.height})` };
+    return { id: node.id, layoutOptions: { ...containerOptions, ...columns, ...minimum }, children };
+  };
   const edges: ElkExtendedEdge[] = [];
   for (const edge of design.edges.values()) {
     const [from, to] = endpointsInLayoutOrder(edge);
@@ -62,16 +67,12 @@ export function toElkGraph(design: Design): ElkNode {
   };
 }
 
-/** Returns how far each node's pinned notes extend below it. */
-function computeNoteOverhangs({ annotations }: Design): ReadonlyMap<string, number> {
-  const overhangs = new Map<string, number>();
-  for (const annotation of annotations.values()) {
-    const { pinnedTo, position } = annotation;
-    if (pinnedTo === undefined || position === undefined) continue;
-    const overhang = position.y + annotationSize(annotation).height - nodeSize.height;
-    overhangs.set(pinnedTo, Math.max(overhangs.get(pinnedTo) ?? 0, overhang));
+function columnGapForLabels(design: Design): number {
+  let widest = columnGap;
+  for (const name of new Set([...design.edges.values()].map((edge) => edge.name ?? ""))) {
+    if (name !== "") widest = Math.max(widest, Math.min(...labelShapes(name).map(({ width }) => width)) + labelPadding);
   }
-  return overhangs;
+  return Math.min(maxColumnGap, Math.ceil(widest / 4) * 4);
 }
 
 /** Extracts ELK's positions, which are relative to the parent, and rounds them to whole canvas units. */

@@ -3,7 +3,9 @@ import { withAllExpanded } from "#src/core/design/collapse/set-collapsed.ts";
 import type { Design, Position } from "#src/core/design/document.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
 import { sceneOf } from "#src/core/design/geometry/scene.ts";
-import { nodeSize, quickLayout } from "#src/core/design/quick-layout.ts";
+import { assignLayers } from "#src/core/design/layout/assign-layers.ts";
+import { nodeSize } from "#src/core/design/node-sizes.ts";
+import { endpointsInLayoutOrder } from "#src/core/design/queries.ts";
 import type { Logos } from "#src/io/logos/find-logo.ts";
 import { renderSvg } from "#src/io/svg/render-svg.ts";
 
@@ -61,8 +63,6 @@ function fitDesign(original: Design): Design {
 }
 
 function placeInRows(design: Design): ReadonlyMap<string, Position> {
-  const layers = new Map<number, string[]>();
-  for (const [id, { x }] of quickLayout(design).positions) layers.set(x, [...(layers.get(x) ?? []), id]);
   /** `y` is the row until the number of rows is known. */
   const positions = new Map<string, Position>();
   const callerX = (id: string): number => {
@@ -72,7 +72,7 @@ function placeInRows(design: Design): ReadonlyMap<string, Position> {
   const setPosition = (id: string, column: number, row: number) =>
     positions.set(id, { x: column * (nodeSize.width + grid.columnGap), y: row });
   const center = (grid.columns - 1) / 2;
-  const ordered = [...layers.values()];
+  const ordered = [...assignLayers([...design.nodes.keys()], [...design.edges.values()].map(endpointsInLayoutOrder))];
   // The chain from the client to the first branch shares the top row, which saves most of the height.
   const branchIndex = ordered.findIndex((layer) => layer.length > 1);
   const chain = ordered.splice(0, Math.min(grid.columns - 1, branchIndex < 0 ? ordered.length : branchIndex)).flat();

@@ -1,0 +1,51 @@
+/**
+ * Groups items into layers by longest path, so that each item comes after its predecessors. Skips the arcs that close a
+ * cycle. Each layer retains the input order. Takes linear time.
+ */
+export function assignLayers<Item>(items: readonly Item[], arcs: Iterable<readonly [Item, Item]>): readonly Item[][] {
+  const next = new Map(items.map((item): [Item, Item[]] => [item, []]));
+  const targets = new Set<Item>();
+  for (const [source, target] of arcs) {
+    next.get(source)?.push(target);
+    targets.add(target);
+  }
+  // Start from the items that nothing calls, so that a cycle breaks at the arc that leads back to its entry.
+  const order = reversePostorder([...items.filter((item) => !targets.has(item)), ...items], next);
+  const visited = new Set<Item>();
+  const layerOf = new Map<Item, number>();
+  for (const item of order) {
+    visited.add(item);
+    for (const target of next.get(item) ?? [])
+      if (!visited.has(target)) layerOf.set(target, Math.max(layerOf.get(target) ?? 0, (layerOf.get(item) ?? 0) + 1));
+  }
+  const layers: Item[][] = [];
+  for (const item of items) {
+    const index = layerOf.get(item) ?? 0;
+    while (layers.length <= index) layers.push([]);
+    layers[index]?.push(item);
+  }
+  return layers;
+}
+
+/** Uses an explicit stack, because recursion would overflow on a long chain. */
+function reversePostorder<Item>(roots: readonly Item[], next: ReadonlyMap<Item, readonly Item[]>): readonly Item[] {
+  const seen = new Set<Item>();
+  const finished: Item[] = [];
+  for (const root of roots) {
+    if (seen.has(root)) continue;
+    seen.add(root);
+    const path = [{ item: root, index: 0 }];
+    for (let top = path.at(-1); top !== undefined; top = path.at(-1)) {
+      const target = next.get(top.item)?.[top.index];
+      top.index += 1;
+      if (target === undefined) {
+        finished.push(top.item);
+        path.pop();
+      } else if (!seen.has(target)) {
+        seen.add(target);
+        path.push({ item: target, index: 0 });
+      }
+    }
+  }
+  return finished.reverse();
+}

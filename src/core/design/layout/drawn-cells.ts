@@ -1,0 +1,75 @@
+import type { Position } from "../document.ts";
+import type { Box } from "../geometry/box.ts";
+import type { Axis } from "../geometry/box-sides.ts";
+import { type GridGraph, type GridItem, isCard } from "./grid-graph.ts";
+import { flowPreferences, type GridPreferences, type PairPreference } from "./grid-preferences.ts";
+
+/** Each card tries to stay on the same side of this many of its nearest neighbors. */
+const neighborCount = 6;
+/** The cost if two neighbors swap sides, become level, or stop being level. */
+const costs = { swapped: 110, merged: 25, split: 30 } as const;
+
+/**
+ * Snaps the cards to the columns and rows of the drawing that they were imported from, and returns preferences that
+ * preserve that arrangement. Cards that aren't in the drawing go on its left. Returns null if most cards aren't.
+ */
+export function assignDrawnCells(graph: GridGraph, sourceBoxes: ReadonlyMap<string, Box>): GridPreferences | null {
+  const cards = graph.items.filter(isCard);
+  const drawn = cards.flatMap((card): readonly DrawnCard[] => {
+    const box = sourceBoxes.get(card.node.id);
+    return box === undefined ? [] : [{ card, box, x: box.x + box.width / 2, y: box.y + box.height / 2 }];
+  });
+  if (drawn.length < 2 || drawn.length <= cards.length / 2) return null;
+  const tolerance = { x: snap(drawn, "x", "width"), y: snap(drawn, "y", "height") };
+  const isDrawn = new Set(drawn.map(({ card }) => card));
+  const taken = new Set<string>();
+  for (const card of cards) {
+    const { low } = card;
+    if (!isDrawn.has(card)) Object.assign(low, { x: -1, y: 0 });
+    while (taken.has(`${low.x} ${low.y}`)) low.y += 1;
+    taken.add(`${low.x} ${low.y}`);
+  }
+  const pairs = drawn.flatMap((one) =>
+    drawn
+      .filter((other) => other !== one)
+      .sort((first, second) => distance(one, first) - distance(one, second))
+      .slice(0, neighborCount)
+      .flatMap((other) => (["x", "y"] as const).map((axis) => preserveOrder(one, other, axis, tolerance[axis]))),
+  );
+  const { entries, directionWeightOf } = flowPreferences(graph);
+  return {
+    pairs,
+    entries: entries.filter((cell) => !drawn.some(({ card }) => card.low === cell)),
+    directionWeightOf: (link) => (isDrawn.has(link.source) && isDrawn.has(link.target) ? 0 : directionWeightOf(link)),
+  };
+}
+
+/** A card with its box and center in the drawing. */
+interface DrawnCard extends Position {
+  readonly card: GridItem;
+  readonly box: Box;
+}
+
+/** Gives the cards whose centers are nearly level the same track, and returns the tolerance. */
+function snap(drawn: readonly DrawnCard[], axis: Axis, length: "width" | "height"): number {
+  const lengths = drawn.map(({ box }) => box[length]).sort((one, other) => one - other);
+  const tolerance = (lengths[lengths.length >> 1] ?? 0) / 2;
+  let [track, start] = [-1, Number.NEGATIVE_INFINITY];
+  for (const next of drawn.toSorted((one, other) => one[axis] - other[axis])) {
+    if (next[axis] - start > tolerance) [track, start] = [track + 1, next[axis]];
+    next.card.low[axis] = track;
+  }
+  return tolerance;
+}
+
+function preserveOrder(one: DrawnCard, other: DrawnCard, axis: Axis, tolerance: number): PairPreference {
+  const [first, second] = one[axis] <= other[axis] ? [one, other] : [other, one];
+  const cells = { first: first.card.low, second: second.card.low, axis };
+  return second[axis] - first[axis] <= tolerance
+    ? { ...cells, before: costs.split, level: 0, after: costs.split }
+    : { ...cells, before: costs.swapped, level: costs.merged, after: 0 };
+}
+
+function distance(one: Position, other: Position): number {
+  return Math.abs(one.x - other.x) + Math.abs(one.y - other.y);
+}

@@ -1,0 +1,143 @@
+import type { Design, DesignEdge, DesignNode } from "../document.ts";
+import { endpointsInLayoutOrder } from "../queries.ts";
+
+/**
+ * A column and a row. Layout steps change cells in place. It's a class so that V8 stores the fields as integers, which
+ * it can't for object literals that share their shape with positions.
+ */
+export class Cell {
+  x = 0;
+  y = 0;
+}
+
+/** A card, which takes one cell, or a group, which spans the cells of its members. */
+export interface GridItem {
+  readonly node: DesignNode;
+  readonly parent: GridItem | null;
+  /** Empty for a card. A collapsed or empty container counts as a card. */
+  readonly children: GridItem[];
+  readonly depth: number;
+  /** The top left and bottom right cells. For a card, they're the same object. */
+  readonly low: Cell;
+  readonly high: Cell;
+}
+
+/** All edges between two cards, in either direction. */
+export interface GridLink {
+  readonly source: GridItem;
+  readonly target: GridItem;
+  readonly edges: DesignEdge[];
+}
+
+export interface GridGraph {
+  /** Each item comes before its members. */
+  readonly items: readonly GridItem[];
+  readonly links: readonly GridLink[];
+}
+
+/** Beyond any column or row. Unlike infinity, it's an integer. */
+export const farCell = 1_000_000;
+
+export const isCard = ({ children }: GridItem): boolean => children.length === 0;
+
+/** Returns one graph for the top level, whose key is null, and one for the inside of each collapsed container. */
+export function gridGraphsOf(design: Design): ReadonlyMap<DesignNode | null, GridGraph> {
+  const childrenById = groupBy(design.nodes.values(), (node) => node.parent);
+  const graphs = new Map<DesignNode | null, { items: GridItem[]; links: GridLink[] }>();
+  const itemsById = new Map<string, GridItem>();
+  const ownerOf = new Map<GridItem, GridItem | null>();
+  const owners: (GridItem | null)[] = [null];
+  for (const owner of owners) {
+    const items: GridItem[] = [];
+    graphs.set(owner?.node ?? null, { items, links: [] });
+    const add = (parent: GridItem | null, id: string | undefined): void => {
+      for (const node of childrenById.get(id) ?? []) {
+        const low = new Cell();
+        const high = node.collapsed !== true && childrenById.has(node.id) ? new Cell() : low;
+        const item = { node, parent, children: [], depth: (parent?.depth ?? -1) + 1, low, high };
+        parent?.children.push(item);
+        items.push(item);
+        itemsById.set(node.id, item);
+        ownerOf.set(item, owner);
+      }
+    };
+    add(null, owner?.node.id);
+    for (const item of items) {
+      if (item.node.collapsed === true) owners.push(item);
+      else add(item, item.node.id);
+    }
+  }
+
+  /** Maps each enclosing graph's owner to the card that represents a node in that graph. */
+  const cardsFor = (id: string): ReadonlyMap<GridItem | null, GridItem> => {
+    const cards = new Map<GridItem | null, GridItem>();
+    for (let item = itemsById.get(id) ?? null; item !== null; item = ownerOf.get(item) ?? null)
+      cards.set(ownerOf.get(item) ?? null, item);
+    return cards;
+  };
+  const linksByEnds = new Map<string, GridLink>();
+  // A call decides the direction of a link, even if its reply comes first in the file.
+  const edges = [...design.edges.values()].sort((one, other) => Number(!!one.drawnOnly) - Number(!!other.drawnOnly));
+  for (const edge of edges) {
+    const [from, to] = endpointsInLayoutOrder(edge);
+    const targets = cardsFor(to);
+    const [owner = null, source] = [...cardsFor(from)].find(([shared]) => targets.has(shared)) ?? [];
+    const target = targets.get(owner);
+    if (source === undefined || target === undefined || source === target) continue;
+    if (!isCard(source) || !isCard(target)) continue;
+    const key = [source.node.id, target.node.id].sort().join(" ");
+    const link = linksByEnds.get(key) ?? { source, target, edges: [] };
+    if (link.edges.push(edge) > 1) continue;
+    linksByEnds.set(key, link);
+    graphs.get(owner?.node ?? null)?.links.push(link);
+  }
+  return graphs;
+}
+
+/** Splits a graph into parts that share no link or group, in file order. */
+export function connectedParts({ items, links }: GridGraph): readonly GridGraph[] {
+  const leaders = new Map<GridItem, GridItem>();
+  const leaderOf = (item: GridItem): GridItem => {
+    let leader = item;
+    for (let next = leaders.get(leader); next !== undefined; next = leaders.get(leader)) leader = next;
+    if (leader !== item) leaders.set(item, leader);
+    return leader;
+  };
+  for (const item of items) if (item.parent !== null) leaders.set(item, leaderOf(item.parent));
+  for (const { source, target } of links) {
+    const [one, other] = [leaderOf(source), leaderOf(target)];
+    if (one !== other) leaders.set(other, one);
+  }
+  const linksByPart = groupBy(links, ({ source }) => leaderOf(source));
+  return [...groupBy(items, leaderOf)].map(([leader, part]) => ({ items: part, links: linksByPart.get(leader) ?? [] }));
+}
+
+/** Recomputes the span of each group from its members. Inner groups must come first. */
+export function fitGroups(groups: readonly GridItem[]): void {
+  for (const { low, high, children } of groups) {
+    low.x = low.y = farCell;
+    high.x = high.y = -farCell;
+    for (const child of children) {
+      low.x = Math.min(low.x, child.low.x);
+      low.y = Math.min(low.y, child.low.y);
+      high.x = Math.max(high.x, child.high.x);
+      high.y = Math.max(high.y, child.high.y);
+    }
+  }
+}
+
+/** Returns the groups, innermost first. */
+export function groupsOf({ items }: GridGraph): readonly GridItem[] {
+  return items.filter((item) => !isCard(item)).reverse();
+}
+
+export function groupBy<Item, Key>(items: Iterable<Item>, keyOf: (item: Item) => Key): ReadonlyMap<Key, Item[]> {
+  const groups = new Map<Key, Item[]>();
+  for (const item of items) {
+    const key = keyOf(item);
+    const group = groups.get(key);
+    if (group === undefined) groups.set(key, [item]);
+    else group.push(item);
+  }
+  return groups;
+}

@@ -1,0 +1,58 @@
+import type { Position } from "../document.ts";
+import { nodeSize, rowGap, type Size } from "../node-sizes.ts";
+
+/** A diagram of this size, in canvas units, is readable as a whole on a laptop. */
+const screen: Size = { width: 1400, height: 800 };
+
+/** Returns a diagram's size as a multiple of the screen size, or 1 if it fits. */
+export function screenRatio(width: number, height: number): number {
+  return Math.max(1, width / screen.width, height / screen.height);
+}
+
+export interface Packing<Block> {
+  readonly corners: ReadonlyMap<Block, Position>;
+  readonly size: Size;
+}
+
+/** Packs unconnected blocks so that the result fits the screen best. Taller blocks come first. */
+export function packBlocks<Block extends { readonly size: Size }>(blocks: readonly Block[]): Packing<Block> {
+  const isLone = ({ size }: Block): number => Number(size.width === nodeSize.width && size.height === nodeSize.height);
+  const sorted = blocks.toSorted((one, other) => other.size.height - one.size.height || isLone(one) - isLone(other));
+  const widest = Math.max(0, ...blocks.map(({ size }) => size.width));
+  const area = blocks.reduce((sum, { size }) => sum + (size.width + rowGap) * (size.height + rowGap), 0);
+  const step = Math.max(nodeSize.width + rowGap, Math.sqrt(area) / 5);
+  const costOf = ({ size: { width, height } }: Packing<Block>): number =>
+    screenRatio(width, height) + (width * height) / (20 * area);
+  return Array.from({ length: 9 }, (_, index) => packShelves(sorted, widest + index * step)).reduce((best, packing) =>
+    costOf(packing) < costOf(best) ? packing : best,
+  );
+}
+
+/** Fills shelves from left to right. Within a shelf, blocks stack for as long as they fit its height. */
+function packShelves<Block extends { readonly size: Size }>(
+  blocks: readonly Block[],
+  maxWidth: number,
+): Packing<Block> {
+  const corners = new Map<Block, Position>();
+  const shelf = { top: 0, bottom: -rowGap, right: Number.POSITIVE_INFINITY };
+  const stack = { left: 0, bottom: Number.POSITIVE_INFINITY };
+  let totalWidth = 0;
+  for (const block of blocks) {
+    const { width, height } = block.size;
+    let y = stack.bottom + rowGap;
+    if (y + height > shelf.bottom || stack.left + width > maxWidth) {
+      stack.left = shelf.right + rowGap;
+      if (stack.left + width > maxWidth) {
+        shelf.top = shelf.bottom + rowGap;
+        shelf.bottom = shelf.top + height;
+        shelf.right = stack.left = 0;
+      }
+      y = shelf.top;
+    }
+    corners.set(block, { x: stack.left, y });
+    stack.bottom = y + height;
+    shelf.right = Math.max(shelf.right, stack.left + width);
+    totalWidth = Math.max(totalWidth, shelf.right);
+  }
+  return { corners, size: { width: totalWidth, height: Math.max(0, shelf.bottom) } };
+}

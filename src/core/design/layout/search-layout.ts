@@ -1,0 +1,95 @@
+import { seededRandom } from "#src/core/util/random.ts";
+import type { Design } from "../document.ts";
+import type { Box } from "../geometry/box.ts";
+import { type Placement, quickLayout } from "../quick-layout.ts";
+import { type Arrangement, annealCells } from "./anneal-cells.ts";
+import { assignDrawnCells } from "./drawn-cells.ts";
+import { type Block, type GridSizing, gridBoxes, removeEmptyTracks } from "./grid-boxes.ts";
+import { connectedParts, type GridGraph, isCard } from "./grid-graph.ts";
+import { flowPreferences, type GridPreferences, interchangeableCards } from "./grid-preferences.ts";
+import { assignLayeredCells } from "./layered-cells.ts";
+import { noteOverhangs } from "./note-overhangs.ts";
+import { type LabelShapesOf, widenCrowdedGaps } from "./widen-crowded-gaps.ts";
+
+export interface SearchOptions extends Pick<GridSizing, "isContainer"> {
+  readonly labelShapesOf: LabelShapesOf;
+  /** The boxes of the nodes in the drawing that they were imported from, by ID. */
+  readonly sourceBoxes?: ReadonlyMap<string, Box> | undefined;
+}
+
+/**
+ * The work for a whole design, in moves times the size of the graph that each move evaluates. A count instead of a time
+ * limit makes the result the same on every machine.
+ */
+const totalWork = 2_400_000;
+/** A larger graph retains its layers, because the search couldn't try enough moves per card. */
+const maxSearchSize = 700;
+const maxRuns = 3;
+const temperatures = { fresh: 260, drawn: 90, refining: 50 } as const;
+
+/**
+ * Improves the quick layout with a search for few crossings, short connections, and the shape of a screen. Then widens
+ * the gaps until the labels fit. The result is deterministic, and the search takes bounded time.
+ */
+export function searchLayout(design: Design, { isContainer, labelShapesOf, sourceBoxes }: SearchOptions): Placement {
+  const sizing = { isContainer, overhangs: noteOverhangs(design, isContainer) };
+  const workFor = ({ items }: GridGraph): number => (totalWork * items.length) / design.nodes.size;
+  const toBlock = (graph: GridGraph): Block => {
+    removeEmptyTracks(graph);
+    return sizeOf(graph) > maxSearchSize ? gridBoxes(graph, sizing) : widenCrowdedGaps(graph, sizing, labelShapesOf);
+  };
+
+  function followDrawing(graph: GridGraph): boolean {
+    if (sourceBoxes === undefined || sizeOf(graph) > maxSearchSize) return false;
+    const restart = (): GridPreferences | null => assignDrawnCells(graph, sourceBoxes);
+    return search(graph, restart, temperatures.drawn, workFor(graph));
+  }
+
+  function layOutPart(part: GridGraph): Block {
+    const restart = (): GridPreferences => {
+      assignLayeredCells(part);
+      return flowPreferences(part);
+    };
+    if (part.items.length === 1 || sizeOf(part) > maxSearchSize) assignLayeredCells(part);
+    else search(part, restart, temperatures.fresh, workFor(part));
+    sortInterchangeableCards(part);
+    return toBlock(part);
+  }
+
+  const arrange = (graph: GridGraph): readonly Block[] =>
+    followDrawing(graph) ? [toBlock(graph)] : connectedParts(graph).map(layOutPart);
+  return quickLayout(design, { ...sizing, arrange });
+}
+
+function sizeOf({ items, links }: GridGraph): number {
+  return items.length + links.length;
+}
+
+/** Leaves the cards in the best cells of several runs. Returns false if no run finds cells without overlaps. */
+function search(graph: GridGraph, restart: () => GridPreferences | null, temperature: number, work: number): boolean {
+  const cards = graph.items.filter(isCard);
+  const affordable = Math.floor(work / (sizeOf(graph) + 20));
+  const needed = Math.min(80 * cards.length, 900) * cards.length;
+  const runs = Math.max(1, Math.min(maxRuns, Math.floor(affordable / needed)));
+  const moves = Math.min(affordable, needed);
+  // A short run can't recover from a hot start.
+  const schedule = { moves, temperature: moves < needed / 5 ? temperatures.refining : temperature };
+  const random = seededRandom(1);
+  let best: Arrangement | null = null;
+  for (let run = 0; run < runs; run++) {
+    const preferences = restart();
+    if (preferences === null) return false;
+    const found = annealCells(graph, preferences, schedule, random);
+    if (found !== null && (best === null || found.cost < best.cost)) best = found;
+  }
+  for (const [index, { low }] of cards.entries()) Object.assign(low, best?.cells[index]);
+  return best !== null;
+}
+
+/** Puts cards such as web1, web2, and web3 in file order. */
+function sortInterchangeableCards(graph: GridGraph): void {
+  for (const cards of interchangeableCards(graph)) {
+    const cells = cards.map(({ low }) => ({ ...low })).sort((one, other) => one.x - other.x || one.y - other.y);
+    for (const [index, { low }] of cards.entries()) Object.assign(low, cells[index]);
+  }
+}
