@@ -1,5 +1,11 @@
 import { toIdSlug } from "#src/core/design/ids.ts";
-import { buildSizedOutline, createUniqueNamer, toSingleLine } from "../export-outline.ts";
+import {
+  buildSizedOutline,
+  createUniqueNamer,
+  type OutlineEdge,
+  type OutlineNode,
+  toSingleLine,
+} from "../export-outline.ts";
 import type { ExportInput } from "../formats.ts";
 
 /** Official Docker images for running a component type locally. Other types get a placeholder image. */
@@ -22,22 +28,26 @@ const nonContainerKinds = new Set(["dns", "cdn", "client-side-cache", "internet-
 /** Escapes `$`, because Compose would substitute `$x` from the environment. */
 const quote = (text: string): string => JSON.stringify(toSingleLine(text).replaceAll("$", "$$$$"));
 
-/** Writes a Docker Compose skeleton. Omits dependencies that would form a cycle, because Compose rejects them. */
+/**
+ * Writes a Docker Compose skeleton. Omits dependencies that would form a cycle, because Compose rejects them. The key
+ * `x-plimsoll`, which Compose ignores, has the components and connections that services and `depends_on` can't express.
+ */
 export function writeCompose(input: ExportInput): string {
   const { nodes, edges } = buildSizedOutline(input);
   const uniqueId = createUniqueNamer("-");
-  const runnableNodes = nodes.filter(
-    ({ form, node }) => !["person", "external", "zone"].includes(form) && !nonContainerKinds.has(node.kind),
+  const isRunnable = ({ form, node }: OutlineNode): boolean =>
+    !["person", "external", "zone"].includes(form) && !nonContainerKinds.has(node.kind);
+  const [runnable, others] = [nodes.filter(isRunnable), nodes.filter((node) => !isRunnable(node))];
+  const ids = new Map(
+    [...runnable, ...others].map(({ key, node }) => [
+      key,
+      uniqueId(toIdSlug(node.id.replace(/[_.:]/g, " ")).replace(/-+$/, "")),
+    ]),
   );
   const services = new Map(
-    runnableNodes.map((outlineNode) => [
+    runnable.map((outlineNode) => [
       outlineNode.key,
-      {
-        ...outlineNode,
-        id: uniqueId(toIdSlug(outlineNode.node.id.replace(/[_.:]/g, " ")).replace(/-+$/, "")),
-        needs: new Set<string>(),
-        leftOut: new Set<string>(),
-      },
+      { ...outlineNode, needs: new Set<string>(), leftOut: new Set<string>() },
     ]),
   );
   const reaches = (from: string, to: string) => {
@@ -52,24 +62,53 @@ export function writeCompose(input: ExportInput): string {
     if (edge.drawnOnly !== true && services.has(to))
       services.get(from)?.[reaches(to, from) ? "leftOut" : "needs"].add(to);
   }
-  const formatIds = (keys: ReadonlySet<string>) => [...keys].map((key) => `"${services.get(key)?.id}"`).join(", ");
-  const lines = [...services.values()].flatMap(({ id, name, node, needs, leftOut }) => [
-    `  "${id}":`,
-    `    image: "${images.get(node.kind) ?? `example/${id}`}:latest"`,
-    "    deploy:",
-    `      replicas: ${node.settings?.["instances"] ?? 1}`,
-    ...(needs.size === 0 ? [] : [`    depends_on: [${formatIds(needs)}]`]),
-    ...(leftOut.size === 0
-      ? []
-      : [`    # Also depends on ${formatIds(leftOut)} (omitted to avoid a dependency cycle).`]),
-    "    labels:",
-    `      plimsoll.name: ${quote(name)}`,
-    `      plimsoll.kind: "${node.kind}"`,
-  ]);
+  const formatId = (key: string): string => `"${ids.get(key)}"`;
+  const formatIds = (keys: ReadonlySet<string>) => [...keys].map(formatId).join(", ");
+  const describe = ({ name, node, parent }: OutlineNode): string[] => [
+    `name: ${quote(name)}`,
+    `kind: "${node.kind}"`,
+    ...(node.product === undefined ? [] : [`product: ${quote(node.product)}`]),
+    ...(parent === undefined ? [] : [`parent: ${formatId(parent)}`]),
+  ];
+  const lines = [...services.values()].flatMap((service) => {
+    const { key, node, needs, leftOut } = service;
+    return [
+      `  ${formatId(key)}:`,
+      `    image: "${images.get(node.kind) ?? `example/${ids.get(key)}`}:latest"`,
+      "    deploy:",
+      `      replicas: ${node.settings?.["instances"] ?? 1}`,
+      ...(needs.size === 0 ? [] : [`    depends_on: [${formatIds(needs)}]`]),
+      ...(leftOut.size === 0
+        ? []
+        : [`    # Also depends on ${formatIds(leftOut)} (omitted to avoid a dependency cycle).`]),
+      "    labels:",
+      ...describe(service).map((field) => `      plimsoll.${field}`),
+    ];
+  });
+
+  // On import, a listed connection replaces the dependencies between its ends, so a pair is listed whole or not at all.
+  const pairOf = ({ source, target }: OutlineEdge): string => [source, target].sort().join(" ");
+  const isDependency = ({ source, target, edge }: OutlineEdge): boolean =>
+    services.get(source)?.needs.has(target) === true && edge.drawnOnly !== true && edge.label === undefined;
+  const listedPairs = new Set(edges.filter((edge) => !isDependency(edge)).map(pairOf));
+  const connections = edges
+    .filter((edge) => listedPairs.has(pairOf(edge)))
+    .map(({ source, target, edge }) => [
+      `from: ${formatId(source)}, to: ${formatId(target)}`,
+      ...(edge.label === undefined ? [] : [`label: ${quote(edge.label)}`]),
+      ...(edge.drawnOnly === true ? ["displayOnly: true"] : []),
+    ]);
   return [
     "# This is a skeleton. Fill in images, ports, volumes, and settings before you run it.",
     lines.length === 0 ? "services: {}" : "services:",
     ...lines,
+    "# Compose ignores this section. Plimsoll reads it when you import the file.",
+    "x-plimsoll:",
+    `  name: ${quote(input.design.name)}`,
+    ...(others.length === 0 ? [] : ["  components:"]),
+    ...others.map((other) => `    ${formatId(other.key)}: { ${describe(other).join(", ")} }`),
+    ...(connections.length === 0 ? [] : ["  connections:"]),
+    ...connections.map((fields) => `    - { ${fields.join(", ")} }`),
     "",
   ].join("\n");
 }

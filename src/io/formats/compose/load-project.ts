@@ -1,0 +1,213 @@
+import type { ReadInput, SourceFile } from "#src/io/import/graph-reader.ts";
+import type { ImportWarning, SourceLocation } from "#src/io/import/imported-graph.ts";
+import { type MergeRules, mergeYaml } from "../workloads/merge-yaml.ts";
+import { parseYaml } from "../workloads/parse-yaml.ts";
+import { ReadBudget } from "../workloads/read-budget.ts";
+import { ReadError } from "../workloads/read-error.ts";
+import { fieldsAt, itemsAt, nodeAt, type OptionalNode, textAt, type YamlNode } from "../workloads/yaml-node.ts";
+import { type Environment, interpolate, parseEnvFile } from "./interpolate.ts";
+import { baseNameOf, folderOf, joinPath } from "./paths.ts";
+
+/** The tag of a scalar that refers to a variable with no value. */
+export const unsetTag = "!unset";
+
+const maxLoads = 500;
+const maxExtendsDepth = 20;
+
+const replacedSequences = /^(?:command|entrypoint|test)$/;
+const mergeItems: MergeRules["mergeItems"] = (base, override, key) => {
+  if (replacedSequences.test(key)) return override;
+  const texts = new Set(override.map(({ text }) => text));
+  return [...base.filter(({ text }) => text === undefined || !texts.has(text)), ...override];
+};
+const noVariables: Environment = new Map();
+
+/** Reads Compose files as `docker compose config` does: it interpolates, extends, includes, and merges them. */
+export class ProjectLoader {
+  readonly warnings: ImportWarning[] = [];
+  /** The paths of the files that other files include or extend. */
+  readonly referenced = new Set<string>();
+  readonly #findFile: ReadInput["findFile"];
+  readonly budget = new ReadBudget();
+  readonly #documents = new Map<string, readonly YamlNode[]>();
+  readonly #envFiles = new Map<string, Environment>();
+  readonly #interpolated = new Map<Environment, Map<string, YamlNode>>();
+  #loads = 0;
+
+  constructor(findFile: ReadInput["findFile"]) {
+    this.#findFile = findFile;
+  }
+
+  /** Returns the variables of the `.env` file in a folder. */
+  environmentOf(folder: string): Environment {
+    return this.readEnvFile(".env", { file: `${folder}/`, line: 1 }, noVariables, false) ?? noVariables;
+  }
+
+  /** Finds a file by its path relative to the file that refers to it. */
+  find(path: string, from: SourceLocation): SourceFile | undefined {
+    const joined = joinPath(folderOf(from.file), path);
+    return joined === undefined ? undefined : this.#findFile(joined);
+  }
+
+  /** Reads a file of variables. Such a file is rarely committed, so its example stands in for it. */
+  readEnvFile(path: string, at: SourceLocation, outer: Environment, isRequired: boolean): Environment | undefined {
+    const exact = this.find(path, at);
+    const file = exact ?? this.find(`${path}.example`, at) ?? this.find(`${path}.sample`, at);
+    if (file === undefined) {
+      if (isRequired) this.#warnMissing(path, at, "connections");
+      return undefined;
+    }
+    const known = this.#envFiles.get(file.path);
+    if (known !== undefined) return known;
+    if (exact === undefined)
+      this.warnings.push({
+        message: `${baseNameOf(path)} is missing, so the variables come from ${baseNameOf(file.path)}.`,
+      });
+    const variables = parseEnvFile(file, outer, this.budget);
+    this.#envFiles.set(file.path, variables);
+    return variables;
+  }
+
+  /** Merges files in order, so that later ones override earlier ones. */
+  load(files: readonly SourceFile[], environment: Environment, ancestors: readonly string[] = []): OptionalNode {
+    let project: OptionalNode;
+    for (const file of files) {
+      const root = this.#read(file, environment);
+      if (root === undefined) continue;
+      for (const include of itemsAt(root, "include")) {
+        const included = this.#include(include, environment, [...ancestors, file.path]);
+        // The including file names the project.
+        const fields = new Map(fieldsAt(included).filter(([key]) => key !== "name"));
+        if (included !== undefined) project = this.#merge(project, { at: included.at, fields });
+      }
+      const services = nodeAt(root, "services");
+      const extended = fieldsAt(services).map(
+        ([name, service]) => [name, this.#extend(service, root, environment, 0)] as const,
+      );
+      const fields = new Map(root.fields);
+      if (services !== undefined) fields.set("services", { at: services.at, fields: new Map(extended) });
+      project = this.#merge(project, { at: root.at, fields });
+    }
+    return project;
+  }
+
+  #include(include: YamlNode, outer: Environment, ancestors: readonly string[]): OptionalNode {
+    const paths = include.fields === undefined ? [include] : itemsAt(include, "path");
+    const files = paths.flatMap((path) => this.#follow(path) ?? []);
+    const [first] = files;
+    if (first === undefined) return undefined;
+    if (files.some(({ path }) => ancestors.includes(path)))
+      throw new ReadError("The Compose files include each other in a cycle.", include.at);
+    this.#loads += files.length;
+    if (this.#loads > maxLoads)
+      throw new ReadError(`The Compose files have more than ${maxLoads} includes.`, include.at);
+    const envFiles = itemsAt(include, "env_file").map(({ text = "", at }) => this.readEnvFile(text, at, outer, true));
+    const own = (envFiles.length > 0 ? envFiles : [this.environmentOf(folderOf(first.path))]).flatMap((variables) => [
+      ...(variables ?? []),
+    ]);
+    this.budget.spend(own.length + outer.size, 0, include.at);
+    const isNew = own.some(([name]) => !outer.has(name));
+    return this.load(files, isNew ? new Map([...own, ...outer]) : outer, ancestors);
+  }
+
+  #extend(service: YamlNode, root: YamlNode, environment: Environment, depth: number): YamlNode {
+    const reference = nodeAt(service, "extends");
+    if (reference === undefined) return service;
+    if (depth > maxExtendsDepth) throw new ReadError("The services extend each other in a cycle.", reference.at);
+    const path = nodeAt(reference, "file");
+    const file = path && this.#follow(path);
+    const baseRoot = path === undefined ? root : file && this.#read(file, environment);
+    if (baseRoot === undefined) return service;
+    const base = nodeAt(baseRoot, "services", reference.text ?? textAt(reference, "service") ?? "");
+    if (base === undefined) throw new ReadError("A service extends a service that isn't defined.", reference.at);
+    return { ...this.#merge(this.#extend(base, baseRoot, environment, depth + 1), service), at: service.at };
+  }
+
+  #merge(base: OptionalNode, override: YamlNode): YamlNode {
+    return mergeYaml(base, override, { budget: this.budget, mergeItems });
+  }
+
+  #follow({ text = "", at }: YamlNode): SourceFile | undefined {
+    const file = this.find(text, at);
+    if (file === undefined) this.#warnMissing(text, at, "services");
+    else this.referenced.add(file.path);
+    return file;
+  }
+
+  #warnMissing(path: string, at: SourceLocation, content: string): void {
+    // The URL of a remote file can contain a token.
+    const name = path.includes(":") ? "A remote file" : path.slice(0, 200);
+    this.warnings.push({ message: `${name} wasn't provided, so some ${content} might be missing.`, at });
+  }
+
+  /** Returns a file's content with its variables substituted, and with one syntax for the keys that have two. */
+  #read(file: SourceFile, environment: Environment): OptionalNode {
+    const cache = this.#interpolated.get(environment) ?? new Map<string, YamlNode>();
+    this.#interpolated.set(environment, cache);
+    if (cache.has(file.path)) return cache.get(file.path);
+    const documents = this.#documents.get(file.path) ?? parseYaml(file, this.budget);
+    this.#documents.set(file.path, documents);
+    let root: OptionalNode;
+    for (const document of documents) {
+      if (document.fields !== undefined) root = this.#merge(root, normalize(this.#substitute(document, environment)));
+    }
+    if (root !== undefined) cache.set(file.path, root);
+    return root;
+  }
+
+  #substitute(node: YamlNode, environment: Environment): YamlNode {
+    const { text, items, fields, at } = node;
+    this.budget.spend(1, 0, at);
+    if (items !== undefined) return { ...node, items: items.map((item) => this.#substitute(item, environment)) };
+    if (fields !== undefined)
+      return {
+        ...node,
+        fields: new Map([...fields].map(([key, value]) => [key, this.#substitute(value, environment)])),
+      };
+    if (text === undefined || !text.includes("$")) return node;
+    const result = interpolate(text, (name) => environment.get(name)?.text);
+    this.budget.spend(0, result.text.length, at);
+    return { ...(result.isUnset && { tag: unsetTag }), ...node, text: result.text };
+  }
+}
+
+/** Keys that take either a mapping or a list of `name=value` items. */
+const mappingKeys = /^(?:environment|labels|depends_on|networks|args)$/;
+
+function normalize(root: YamlNode): YamlNode {
+  const isVersion1 = !["services", "include", "version"].some((key) => root.fields?.has(key));
+  const declared = isVersion1 ? root : nodeAt(root, "services");
+  if (declared?.items !== undefined || declared?.text !== undefined)
+    throw new ReadError("The key services must map each service's name to its settings.", declared.at);
+  if (declared === undefined) return root;
+  const services = fieldsAt(declared)
+    .filter(
+      ([name, service]) =>
+        !isVersion1 ||
+        (!name.startsWith("x-") && ["image", "build", "extends"].some((key) => service.fields?.has(key))),
+    )
+    .map(([name, service]) => [name, normalizeKeys(service)] as const);
+  return {
+    at: root.at,
+    fields: new Map([
+      ...(isVersion1 ? [] : fieldsAt(root)),
+      ["services", { at: declared.at, fields: new Map(services) }],
+    ]),
+  };
+}
+
+function normalizeKeys(parent: YamlNode): YamlNode {
+  const fields = fieldsAt(parent).map(([key, node]): [string, YamlNode] => {
+    if (key === "build" && node.text !== undefined) return [key, { at: node.at, fields: new Map([["context", node]]) }];
+    if (key === "env_file" && node.text !== undefined) return [key, { ...node, items: [node] }];
+    if (key === "deploy" || key === "build") return [key, normalizeKeys(node)];
+    if (!mappingKeys.test(key) || node.items === undefined) return [key, node];
+    const entries = node.items.map(({ text = "", ...item }): [string, YamlNode] => {
+      const index = text.indexOf("=");
+      return index < 0 ? [text, item] : [text.slice(0, index), { ...item, text: text.slice(index + 1) }];
+    });
+    const { items: _items, ...rest } = node;
+    return [key, { ...rest, fields: new Map(entries) }];
+  });
+  return { ...parent, fields: new Map(fields) };
+}

@@ -1,0 +1,236 @@
+import type { GraphReader, ReadInput, SourceFile } from "#src/io/import/graph-reader.ts";
+import type { ImportedComponent, ImportedGraph, ImportWarning } from "#src/io/import/imported-graph.ts";
+import { buildGraph, checkWorkloadCount } from "../workloads/build-graph.ts";
+import { indexBy, omitUndefined, onlyItem } from "../workloads/collections.ts";
+import { isUnsetAddress } from "../workloads/guess-calls.ts";
+import { catchReadError, ReadError } from "../workloads/read-error.ts";
+import type { AddressResolver, Workload } from "../workloads/workload.ts";
+import { countAt, fieldsAt, itemsAt, nodeAt, textAt, textsAt, type YamlNode } from "../workloads/yaml-node.ts";
+import { addExported } from "./exported-graph.ts";
+import { ProjectLoader } from "./load-project.ts";
+import { baseNameOf, folderOf } from "./paths.ts";
+import { type Project, readPorts, readService, serviceKey } from "./read-service.ts";
+
+export const readGraph: GraphReader = (input) => catchReadError(() => readProject(input));
+
+interface Service {
+  /** The key in `services`. */
+  readonly id: string;
+  readonly node: YamlNode;
+  readonly workload: Workload;
+}
+
+function readProject(input: ReadInput): ImportedGraph {
+  const loader = new ProjectLoader(input.findFile);
+  const projects = findProjects(input.files, loader);
+  const selected = projects[input.page ?? 0] === undefined ? 0 : (input.page ?? 0);
+  const files = projects[selected] ?? input.files;
+  const main = files[0] ?? input.files[0];
+  // Only the selected project's warnings apply.
+  loader.warnings.length = 0;
+  const environment = loader.environmentOf(folderOf(main.path));
+  const root = loader.load(files, environment);
+  const definitions = fieldsAt(root, "services").filter(([, node]) => node.tag !== "!reset");
+  if (root === undefined || (definitions.length === 0 && nodeAt(root, "x-plimsoll") === undefined)) {
+    const [missing] = loader.warnings.filter(({ at }) => at !== undefined);
+    const message = missing
+      ? "The Compose file has no services of its own, so import it with the files that it includes."
+      : "The Compose file has no services.";
+    throw new ReadError(message, missing?.at ?? nodeAt(root, "services")?.at ?? { file: main.path, line: 1 });
+  }
+  checkWorkloadCount(definitions.map(([, node]) => node));
+  const project = { root, environment, loader };
+  const skipReasonOf = createSkipRule(
+    definitions.map(([, node]) => node),
+    project,
+    input.profiles,
+  );
+  const groupOf = findNetworkGroups(definitions.map(([, node]) => node));
+  const services = definitions.map(([id, node]): Service => {
+    const zone = textAt(node, "labels", "plimsoll.parent");
+    const parent = zone === undefined ? groupOf(node)?.key : serviceKey(zone);
+    return {
+      id,
+      node,
+      workload: { ...readService(id, node, project), ...omitUndefined({ parent, skipped: skipReasonOf(id, node) }) },
+    };
+  });
+  addLinks(services);
+  const workloads = services.map(({ workload }) => workload);
+  const { components, connections } = buildGraph(workloads, createResolver(services), loader.budget);
+  const groups = new Set(services.flatMap(({ node }) => groupOf(node) ?? []));
+  const merged = `These files were merged, and later ones override earlier ones: ${files.map(({ path }) => path).join(", ")}.`;
+  return {
+    ...addExported({ components: [...groups, ...components], connections }, root),
+    warnings: [
+      ...(files.length > 2 ? [{ message: merged }] : []),
+      ...loader.warnings,
+      ...(environment.size > 0 ? [] : warnUnset(workloads)),
+    ],
+    ...omitUndefined({
+      title: textAt(root, "x-plimsoll", "name") ?? textAt(root, "name"),
+      pages: projects.length > 1 ? { names: projects.map(([first]) => first?.path ?? ""), selected } : undefined,
+    }),
+  };
+}
+
+const isBaseFile = ({ path }: SourceFile): boolean => /^(?:docker-)?compose(?:\.base)?\.ya?ml$/.test(baseNameOf(path));
+
+/**
+ * Returns the lists of files to merge. That's all the files that no other includes, unless folders define the same
+ * service, which makes them separate projects.
+ */
+function findProjects(files: readonly SourceFile[], loader: ProjectLoader): readonly (readonly SourceFile[])[] {
+  if (files.length === 1) return [files];
+  const names = new Map(
+    files.map((file) => [
+      file,
+      fieldsAt(loader.load([file], loader.environmentOf(folderOf(file.path))), "services").map(([name]) => name),
+    ]),
+  );
+  const unreferenced = files.filter((file) => !loader.referenced.has(file.path));
+  const depthOf = ({ path }: SourceFile): number => path.split("/").length;
+  const bases = (unreferenced.length > 0 ? unreferenced : files)
+    .filter(isBaseFile)
+    .sort((a, b) => depthOf(a) - depthOf(b));
+  const roots = [...new Set([...bases, ...(unreferenced.length > 0 ? unreferenced : files)])];
+  const definers = indexBy(bases, (file) => names.get(file) ?? []);
+  const hasConflict = [...definers.values()].some((group) => new Set(group.map(({ path }) => folderOf(path))).size > 1);
+  return hasConflict ? [...indexBy(roots, ({ path }) => [folderOf(path)]).values()] : [roots];
+}
+
+function createSkipRule(
+  nodes: readonly YamlNode[],
+  { environment }: Project,
+  requested: readonly string[] | undefined,
+): (id: string, node: YamlNode) => string | undefined {
+  const enabled = new Set(
+    requested ??
+      environment
+        .get("COMPOSE_PROFILES")
+        ?.text.split(",")
+        .map((name) => name.trim()),
+  );
+  const isEnabled = (node: YamlNode): boolean => {
+    const profiles = textsAt(node, "profiles");
+    return profiles.length === 0 || profiles.some((profile) => enabled.has(profile));
+  };
+  // If every service needs a profile, skipping them would leave nothing to import.
+  const enablesAll = enabled.has("*") || !nodes.some(isEnabled);
+  const awaited = new Set(
+    nodes
+      .flatMap((node) => fieldsAt(node, "depends_on"))
+      .filter(([, dependency]) => textAt(dependency, "condition") === "service_completed_successfully")
+      .map(([id]) => id),
+  );
+  return (id, node) => {
+    const profiles = textsAt(node, "profiles").slice(0, 3);
+    if (!enablesAll && !isEnabled(node)) return `Only in the ${profiles.join(" or ")} profile`;
+    if (awaited.has(id) || /-job$/.test(textAt(node, "deploy", "mode") ?? "")) return "Runs once and exits";
+    const count = countAt(node, "deploy", "replicas") ?? countAt(node, "scale");
+    return count === 0 ? "Has 0 replicas" : undefined;
+  };
+}
+
+/** A network is a group if it isolates several services from the others. */
+function findNetworkGroups(nodes: readonly YamlNode[]): (node: YamlNode) => ImportedComponent | undefined {
+  const networkOf = (node: YamlNode): string => onlyItem(fieldsAt(node, "networks"))?.[0] ?? "default";
+  const groups = new Map<string, ImportedComponent>();
+  for (const [name, members] of indexBy(nodes, (node) => [networkOf(node)])) {
+    const attached = members.length > 1 && nodes.every((node) => nodeAt(node, "networks", name) !== undefined);
+    if (name !== "default" && members.length > 1 && !attached)
+      groups.set(name, { key: `networks.${name}`, name, isGroup: true, kind: "network" });
+  }
+  return (node) => groups.get(networkOf(node));
+}
+
+/** Proxies that find their routes in the labels or variables of the other services. */
+const discoveringProxies: readonly (readonly [image: RegExp, routeKey: RegExp, evidence: string])[] = [
+  [/traefik(?::|@|$)/, /^traefik\.(?:enable|(?:http|tcp)\.|frontend\.|port)/, "Traefik labels"],
+  [/caddy-docker-proxy/, /^caddy(?:_\d+)?\.reverse_proxy/, "Caddy labels"],
+  [/nginx-proxy(?::|@|$)/, /^VIRTUAL_HOST$/, "VIRTUAL_HOST"],
+];
+
+function addLinks(services: readonly Service[]): void {
+  const byId = new Map(services.map(({ id, workload }) => [id, workload]));
+  for (const { node, workload } of services) {
+    const declared = [
+      ...fieldsAt(node, "depends_on").map(([id, { at }]) => ({
+        id,
+        at,
+        type: "dependency" as const,
+        evidence: "depends_on",
+      })),
+      ...itemsAt(node, "links").map(({ text = "", at }) => ({
+        id: text.split(":")[0] ?? "",
+        at,
+        type: "route" as const,
+        evidence: "links",
+      })),
+    ];
+    for (const { id, ...link } of declared) {
+      const target = byId.get(id);
+      if (target !== undefined) workload.links.push({ ...link, target });
+    }
+  }
+  for (const [image, routeKey, evidence] of discoveringProxies) {
+    const proxy = services.find(
+      ({ id, workload }) => workload.skipped === undefined && image.test(workload.image ?? id),
+    );
+    for (const { node, workload } of proxy === undefined ? [] : services) {
+      const settings = new Map([
+        ...fieldsAt(node, "labels"),
+        ...fieldsAt(node, "deploy", "labels"),
+        ...fieldsAt(node, "environment"),
+      ]);
+      const [, route] = [...settings].find(([key]) => routeKey.test(key)) ?? [];
+      if (route !== undefined && settings.get("traefik.enable")?.text !== "false")
+        proxy?.workload.links.push({ type: "route", target: workload, evidence, at: route.at });
+    }
+  }
+}
+
+/** Resolves a host as Docker's DNS does. A port on localhost leads to the service that publishes it. */
+function createResolver(services: readonly Service[]): AddressResolver {
+  const byId = indexBy(services, ({ id }) => [id.toLowerCase(), `tasks.${id.toLowerCase()}`]);
+  const byAlias = indexBy(services, ({ node }) =>
+    [
+      ...["container_name", "hostname"].flatMap((key) => textAt(node, key) ?? []),
+      ...fieldsAt(node, "networks").flatMap(([, network]) => [
+        ...textsAt(network, "aliases"),
+        ...textsAt(network, "ipv4_address"),
+      ]),
+    ].map((alias) => alias.toLowerCase()),
+  );
+  const byPort = indexBy(services, ({ node }) => readPorts(node).flatMap(({ published }) => published ?? []));
+  const linkAliases = new Map(
+    services.map(({ node, workload }) => [
+      workload,
+      new Map(
+        textsAt(node, "links")
+          .map((link) => link.toLowerCase().split(":"))
+          .map(([id = "", alias = id]) => [alias, id]),
+      ),
+    ]),
+  );
+  return ({ host, port }, caller) => {
+    const id = linkAliases.get(caller)?.get(host) ?? host;
+    const matches = (host === "localhost" ? byPort.get(port ?? 80) : (byId.get(id) ?? byAlias.get(host))) ?? [];
+    // Services that share a host name are usually a copy-and-paste error, or alternatives in different profiles.
+    const match = onlyItem(matches) ?? onlyItem(matches.filter(({ workload }) => workload.skipped === undefined));
+    return match === undefined ? [] : [match.workload];
+  };
+}
+
+function warnUnset(workloads: readonly Workload[]): ImportWarning[] {
+  const variable = workloads.flatMap(({ variables, skipped }) =>
+    skipped ? [] : (variables.find(isUnsetAddress) ?? []),
+  )[0];
+  if (variable === undefined) return [];
+  return [
+    {
+      message: `${variable.name} has no value, so some connections might be missing. Import the .env file too.`,
+      at: variable.at,
+    },
+  ];
+}

@@ -1,0 +1,111 @@
+import type { SourceFile } from "#src/io/import/graph-reader.ts";
+import type { ImportWarning } from "#src/io/import/imported-graph.ts";
+import { indexBy, onlyItem } from "../workloads/collections.ts";
+import { type MergeRules, mergeYaml } from "../workloads/merge-yaml.ts";
+import { parseYaml } from "../workloads/parse-yaml.ts";
+import { ReadBudget } from "../workloads/read-budget.ts";
+import { itemsAt, nodeAt, textAt, type YamlNode } from "../workloads/yaml-node.ts";
+
+export interface Resource {
+  readonly kind: string;
+  /** The API group, such as "apps". It's empty for the core group. */
+  readonly group: string;
+  readonly name: string;
+  readonly namespace: string;
+  readonly node: YamlNode;
+}
+
+export interface Manifests {
+  readonly all: readonly Resource[];
+  readonly budget: ReadBudget;
+  readonly warnings: readonly ImportWarning[];
+  readonly ofKind: (...kinds: readonly string[]) => readonly Resource[];
+  readonly find: (kind: string, namespace: string, name: string | undefined) => Resource | undefined;
+}
+
+/** These kinds say nothing about the architecture, and their definitions are most of a large file. */
+const irrelevantKinds = /^kind: *(?:CustomResourceDefinition|(?:Cluster)?Role|PrometheusRule)$/m;
+
+/** Replaces the irrelevant documents with empty lines, so that they need no parsing and the line numbers stay. */
+function blankIrrelevant({ path, text }: SourceFile): SourceFile {
+  const documents = text.split(/^(?=---(?: |$))/m);
+  return {
+    path,
+    text: documents
+      .map((document) => (irrelevantKinds.test(document) ? document.replace(/.+/g, "") : document))
+      .join(""),
+  };
+}
+
+/** Merges lists by the name of their items, as a strategic merge patch does, and replaces other lists. */
+function createPatchRules(budget: ReadBudget): MergeRules {
+  const rules: MergeRules = {
+    budget,
+    mergeItems(base, patch) {
+      if (![...base, ...patch].every((item) => textAt(item, "name") !== undefined)) return patch;
+      const items = new Map(base.map((item) => [textAt(item, "name"), item]));
+      for (const item of patch)
+        items.set(textAt(item, "name"), mergeYaml(items.get(textAt(item, "name")), item, rules));
+      return [...items.values()];
+    },
+  };
+  return rules;
+}
+
+function unwrapLists(node: YamlNode): readonly YamlNode[] {
+  const isList = /List$/.test(textAt(node, "kind") ?? "") || textAt(node, "kind") === "Template";
+  const items = node.items ?? (isList ? [...itemsAt(node, "items"), ...itemsAt(node, "objects")] : undefined);
+  return items?.flatMap(unwrapLists) ?? [node];
+}
+
+export function readManifests(files: readonly SourceFile[]): Manifests {
+  const budget = new ReadBudget();
+  const nodes = files.flatMap((file) => parseYaml(blankIrrelevant(file), budget)).flatMap(unwrapLists);
+  // Helm omits the namespace from some resources of a release. They belong with the others if there's only one.
+  const named = new Set(
+    nodes
+      .filter((node) => nodeAt(node, "spec") !== undefined)
+      .flatMap((node) => textAt(node, "metadata", "namespace") ?? []),
+  );
+  const defaultNamespace = onlyItem([...named].filter((name) => !/-system$|^monitoring$/.test(name))) ?? "default";
+  const resources = new Map<string, Resource>();
+  const warnings: ImportWarning[] = [];
+  for (const node of nodes) {
+    const [kind, name] = [
+      textAt(node, "kind"),
+      textAt(node, "metadata", "name") ?? textAt(node, "metadata", "generateName"),
+    ];
+    if (kind === undefined || name === undefined) continue;
+    const group = /^(.*)\//.exec(textAt(node, "apiVersion") ?? "")?.[1] ?? "";
+    const namespace = textAt(node, "metadata", "namespace") ?? defaultNamespace;
+    // Knative and Istio reuse the kinds Service and Gateway.
+    const uniqueKind = /^serving\.knative/.test(group)
+      ? `Knative${kind}`
+      : /istio\.io$/.test(group)
+        ? `Istio${kind}`
+        : kind;
+    const id = `${uniqueKind} ${namespace} ${name}`;
+    const earlier = resources.get(id)?.node;
+    if (earlier !== undefined && nodeAt(node, "spec", "template") !== undefined)
+      warnings.push({
+        message: `${kind} ${name} is defined more than once, so the definitions were merged.`,
+        at: node.at,
+      });
+    resources.set(id, {
+      kind: uniqueKind,
+      group,
+      name,
+      namespace,
+      node: earlier === undefined ? node : mergeYaml(earlier, node, createPatchRules(budget)),
+    });
+  }
+  const all = [...resources.values()];
+  const byKind = indexBy(all, ({ kind }) => [kind]);
+  return {
+    all,
+    budget,
+    warnings,
+    ofKind: (...kinds) => kinds.flatMap((kind) => byKind.get(kind) ?? []),
+    find: (kind, namespace, name) => resources.get(`${kind} ${namespace} ${name}`),
+  };
+}

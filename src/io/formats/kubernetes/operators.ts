@@ -1,0 +1,72 @@
+import type { ImportedSizes } from "#src/io/import/imported-graph.ts";
+import { omitUndefined } from "../workloads/collections.ts";
+import { parseBytes } from "../workloads/quantities.ts";
+import { collect, countAt, itemsAt, nodeAt, textAt } from "../workloads/yaml-node.ts";
+import type { Manifests, Resource } from "./manifests.ts";
+import { readResources } from "./read-pod.ts";
+
+/**
+ * The custom resources of common operators: the kind, part of the API group, the product, and the path of the instance
+ * count in `spec`. The counts in a list add up.
+ */
+const operators: readonly (readonly [kind: string, group: string, product: string, countPath: string])[] = [
+  ["Cluster", "cnpg.io", "PostgreSQL", "instances"],
+  ["Pooler", "cnpg.io", "PgBouncer", "instances"],
+  ["postgresql", "zalan.do", "PostgreSQL", "numberOfInstances"],
+  ["PostgresCluster", "crunchydata", "PostgreSQL", "instances.replicas"],
+  ["PerconaPGCluster", "percona", "PostgreSQL", "instances.replicas"],
+  ["InnoDBCluster", "mysql", "MySQL", "instances"],
+  ["PerconaXtraDBCluster", "percona", "MySQL", "pxc.size"],
+  ["MariaDB", "mariadb", "MariaDB", "replicas"],
+  ["CrdbCluster", "cockroachlabs", "CockroachDB", "nodes"],
+  ["MongoDBCommunity", "mongodb", "MongoDB", "members"],
+  ["PerconaServerMongoDB", "percona", "MongoDB", "replsets.size"],
+  ["CassandraDatacenter", "datastax", "Cassandra", "size"],
+  ["ScyllaCluster", "scylladb", "ScyllaDB", "datacenter.racks.members"],
+  ["ClickHouseInstallation", "altinity", "ClickHouse", "configuration.clusters.layout.shardsCount"],
+  ["Elasticsearch", "elastic.co", "Elasticsearch", "nodeSets.count"],
+  ["Kibana", "elastic.co", "Kibana", "count"],
+  ["OpenSearchCluster", "opensearch", "OpenSearch", "nodePools.replicas"],
+  ["Redis", "redis", "Redis", "size"],
+  ["RedisCluster", "redis", "Redis", "clusterSize"],
+  ["RedisReplication", "redis", "Redis", "clusterSize"],
+  ["RedisFailover", "spotahome", "Redis", "redis.replicas"],
+  ["Dragonfly", "dragonflydb", "Dragonfly", "replicas"],
+  ["Kafka", "strimzi", "Kafka", "kafka.replicas"],
+  ["KafkaConnect", "strimzi", "Kafka Connect", "replicas"],
+  ["Kafka", "confluent", "Kafka", "replicas"],
+  ["Redpanda", "redpanda", "Redpanda", "clusterSpec.statefulset.replicas"],
+  ["RabbitmqCluster", "rabbitmq", "RabbitMQ", "replicas"],
+  ["Tenant", "min.io", "MinIO", "pools.servers"],
+  ["Keycloak", "keycloak", "Keycloak", "instances"],
+  ["Prometheus", "coreos", "Prometheus", "replicas"],
+  ["OpenTelemetryCollector", "opentelemetry", "OpenTelemetry collector", "replicas"],
+];
+
+/** These products run one primary, and their other instances follow it. */
+const singlePrimary =
+  /^(?:Cluster|postgresql|PostgresCluster|PerconaPGCluster|InnoDBCluster|MariaDB|RedisReplication|RedisFailover|Dragonfly)$/;
+
+/** Returns the product and sizes that a custom resource describes, or undefined if it's not a known one. */
+export function readOperatorResource(
+  { kind, group, name, node }: Resource,
+  manifests: Manifests,
+): { readonly product: string; readonly sizes: ImportedSizes } | undefined {
+  const [, , product, countPath = ""] = operators.find((row) => row[0] === kind && group.includes(row[1])) ?? [];
+  if (product === undefined) return undefined;
+  const spec = nodeAt(node, "spec");
+  const pools = (kind === "Kafka" ? manifests.ofKind("KafkaNodePool") : [])
+    .filter((pool) => textAt(pool.node, "metadata", "labels", "strimzi.io/cluster") === name)
+    .filter((pool) => itemsAt(pool.node, "spec", "roles").some(({ text }) => text === "broker"))
+    .flatMap((pool) => itemsAt(pool.node, "spec", "replicas"));
+  const stated = collect(spec, countPath);
+  const count = (pools.length > 0 ? pools : stated).reduce((sum, item) => sum + (countAt(item) ?? 0), 0) || 1;
+  const storage =
+    textAt(spec, "storage", "size") ?? textAt(spec, "volume", "size") ?? textAt(spec, "persistence", "storage");
+  const sizes = {
+    ...(singlePrimary.test(kind) && count > 1 ? { standbys: count - 1 } : { instances: count }),
+    ...readResources(nodeAt(spec, "resources") ?? nodeAt(spec, "kafka", "resources")),
+    ...omitUndefined({ storageBytes: parseBytes(storage, 1000) }),
+  };
+  return { product, sizes };
+}

@@ -1,0 +1,137 @@
+import type { GraphReader, ReadInput } from "#src/io/import/graph-reader.ts";
+import type { ImportedComponent, ImportedGraph, ImportWarning } from "#src/io/import/imported-graph.ts";
+import { buildGraph } from "../workloads/build-graph.ts";
+import { indexBy } from "../workloads/collections.ts";
+import { findAddresses } from "../workloads/find-addresses.ts";
+import { catchReadError, ReadError } from "../workloads/read-error.ts";
+import { type AddressResolver, emptySettings, type Link, type Workload } from "../workloads/workload.ts";
+import { collect, itemsAt, nodeAt, textAt } from "../workloads/yaml-node.ts";
+import { type ClusterDns, createClusterDns } from "./cluster-dns.ts";
+import { type Manifests, readManifests } from "./manifests.ts";
+import { addRoutes } from "./read-routes.ts";
+import { type Deployed, readWorkloads } from "./read-workloads.ts";
+
+export const readGraph: GraphReader = (input) => catchReadError(() => readCluster(input));
+
+function readCluster({ files }: ReadInput): ImportedGraph {
+  const manifests = readManifests(files);
+  const deployed = readWorkloads(manifests);
+  if (deployed.length === 0) {
+    const at = manifests.all[0]?.node.at ?? { file: files[0].path, line: 1 };
+    throw new ReadError("The manifests have no workload, such as a Deployment or a StatefulSet.", at);
+  }
+  const dns = createClusterDns(deployed, manifests);
+  for (const item of deployed) for (const link of findLinks(item, dns)) item.workload.links.push(link);
+  markExposed(deployed, manifests, dns);
+  const gateways = addRoutes(deployed, manifests, dns);
+  const groups = groupByNamespace(deployed);
+  const namespaces = new Map(
+    [...gateways, ...deployed].map(({ workload, resource }) => [workload, resource.namespace]),
+  );
+  const resolve: AddressResolver = ({ host }, caller) =>
+    dns.resolve(host, namespaces.get(caller) ?? "").map(({ workload }) => workload);
+  const { components, connections } = buildGraph(
+    [...namespaces.keys(), ...addCloudSql(deployed)],
+    resolve,
+    manifests.budget,
+  );
+  const [namespace] = groups.length === 0 ? namespaces.values() : [];
+  return {
+    ...(namespace !== undefined && namespace !== "default" && { title: namespace }),
+    components: [...groups, ...components],
+    connections,
+    warnings: [...manifests.warnings, ...warnMissingConfigMaps(deployed, manifests)],
+  };
+}
+
+/** Finds the connections that aren't addresses in a running container's settings. */
+function findLinks({ resource, template }: Deployed, dns: ClusterDns): Link[] {
+  const { node, namespace } = resource;
+  const waits = collect(template, "spec.initContainers").flatMap((container) => {
+    const command = [...itemsAt(container, "command"), ...itemsAt(container, "args")].map(({ text }) => text).join(" ");
+    // Tools such as nc and nslookup take the host as an argument of its own.
+    const addresses = findAddresses("", command.replace(/\b(?:nslookup|nc(?: -\w+(?: \d+)?){0,4}) /g, "--host "));
+    return addresses
+      .flatMap(({ host }) => dns.resolve(host, namespace))
+      .map(
+        ({ workload }): Link => ({
+          type: "dependency",
+          target: workload,
+          evidence: "init containers",
+          at: container.at,
+        }),
+      );
+  });
+  // An operator puts the address of its database in a Secret that's named after it.
+  const references = [
+    ...["env.valueFrom.secretKeyRef.name", "envFrom.secretRef.name"].flatMap((path) =>
+      collect(template, `spec.containers.${path}`),
+    ),
+    ...(template === undefined
+      ? ["cluster.name", "elasticsearchRef.name", "bootstrapServers", "db.host"].flatMap((path) =>
+          collect(nodeAt(node, "spec"), path),
+        )
+      : []),
+  ];
+  const owned = references.flatMap(({ text = "", at }): Link[] => {
+    const owner = dns.findOwner(text.split(/[.:]/)[0] ?? "", namespace);
+    return owner === undefined ? [] : [{ type: "route", target: owner.workload, evidence: "references", at }];
+  });
+  return [...owned, ...waits];
+}
+
+function markExposed(deployed: readonly Deployed[], manifests: Manifests, dns: ClusterDns): void {
+  for (const type of ["NodePort", "LoadBalancer"]) {
+    for (const service of manifests.ofKind("Service").filter(({ node }) => textAt(node, "spec", "type") === type))
+      for (const { workload } of dns.select(service))
+        workload.exposure = `Service ${service.name} has the type ${type}`;
+  }
+  for (const { resource, workload } of deployed) {
+    const visibility = textAt(resource.node, "metadata", "labels", "networking.knative.dev/visibility");
+    if (resource.kind === "KnativeService" && visibility !== "cluster-local")
+      workload.exposure = `${resource.name} is a public Knative service`;
+  }
+}
+
+/** Namespaces become groups if they divide the workloads. */
+function groupByNamespace(deployed: readonly Deployed[]): ImportedComponent[] {
+  const namespaces = indexBy(deployed, ({ resource }) => [resource.namespace]);
+  if (namespaces.size < 2) return [];
+  return [...namespaces].map(([name, members]) => {
+    const key = `namespaces/${name}/`;
+    for (const { workload } of members) workload.parent = key;
+    return { key, name, isGroup: true, kind: "boundary" };
+  });
+}
+
+/** A pod reaches Cloud SQL through a sidecar on localhost, so no address names it. */
+function addCloudSql(deployed: readonly Deployed[]): Workload[] {
+  let database: Workload | undefined;
+  for (const { template, workload } of deployed) {
+    const images = ["containers", "initContainers"].flatMap((key) => collect(template, `spec.${key}.image`));
+    const proxy = images.find(({ text = "" }) => /cloud-sql-proxy|cloudsql-docker/.test(text));
+    if (proxy === undefined) continue;
+    database ??= {
+      ...emptySettings(),
+      key: "(cloud-sql)",
+      name: "Cloud SQL",
+      product: "Cloud SQL",
+      caption: "sidecar",
+      at: proxy.at,
+    };
+    workload.links.push({ type: "route", target: database, evidence: "sidecars", at: proxy.at });
+  }
+  return database === undefined ? [] : [database];
+}
+
+function warnMissingConfigMaps(deployed: readonly Deployed[], manifests: Manifests): ImportWarning[] {
+  const missing = deployed.flatMap(({ template, resource }) =>
+    collect(template, "spec.containers.envFrom.configMapRef.name").filter(
+      ({ text }) => !manifests.find("ConfigMap", resource.namespace, text),
+    ),
+  );
+  return missing.map(({ text, at }) => ({
+    message: `ConfigMap ${text} isn't in these files, so some connections might be missing.`,
+    at,
+  }));
+}

@@ -1,0 +1,164 @@
+import type { ImportedSizes } from "#src/io/import/imported-graph.ts";
+import { omitUndefined } from "../workloads/collections.ts";
+import { parseBytes, parseCores } from "../workloads/quantities.ts";
+import type { SourceText, Variable, Workload } from "../workloads/workload.ts";
+import {
+  countAt,
+  fieldsAt,
+  itemsAt,
+  nodeAt,
+  type OptionalNode,
+  textAt,
+  type YamlNode,
+} from "../workloads/yaml-node.ts";
+import type { Manifests, Resource } from "./manifests.ts";
+
+export type PodSettings = Pick<Workload, "image" | "command" | "variables" | "configs" | "ports" | "sizes">;
+
+const sidecars =
+  /istio|linkerd|envoy|sidecar|sql-proxy|auth-?proxy|oauth2?-proxy|rbac-proxy|daprd|vault-agent|fluent|filebeat|promtail|otel|exporter|reloader|config-reload|-agent\b/;
+
+/** Reads a pod template. The main container gives the image and sizes, and all containers give addresses. */
+export function readPod(pod: OptionalNode, owner: Resource, manifests: Manifests): PodSettings {
+  const containers = itemsAt(pod, "containers");
+  const isSidecar = (container: YamlNode): boolean =>
+    sidecars.test(`${textAt(container, "name")} ${textAt(container, "image")}`);
+  const main =
+    containers.find((container) => textAt(container, "name") === owner.name) ??
+    containers.find((container) => !isSidecar(container)) ??
+    containers[0];
+  const running = [
+    ...containers,
+    ...itemsAt(pod, "initContainers").filter((container) => textAt(container, "restartPolicy") === "Always"),
+  ];
+  const variables = new Map<OptionalNode, ReadonlyMap<string, Variable>>(
+    running.map((container) => [container, readVariables(container, owner.namespace, manifests)]),
+  );
+  const commandOf = (container: OptionalNode): SourceText[] =>
+    [...itemsAt(container, "command"), ...itemsAt(container, "args")].map(({ text = "", at }) => {
+      const expanded = expand(text, variables.get(container));
+      manifests.budget.spend(0, expanded.length, at);
+      return { text: expanded, at };
+    });
+  // A sidecar's arguments can name its upstream, but they don't describe the workload.
+  const sidecarCommands = running.filter((container) => container !== main).flatMap(commandOf);
+  return {
+    ...omitUndefined({ image: textAt(main, "image") }),
+    command: commandOf(main),
+    variables: [...variables.values()].flatMap((values) => [...values.values()]),
+    configs: [...readConfigs(pod, owner.namespace, manifests), ...sidecarCommands],
+    ports: running.flatMap((container) =>
+      itemsAt(container, "ports").flatMap((port) => countAt(port, "containerPort") ?? []),
+    ),
+    sizes: readSizes(main),
+  };
+}
+
+const maxValueLength = 4000;
+const reference = /\$\(([\w.-]+)\)/g;
+
+/** Substitutes `$(NAME)`. Kubernetes also defines NAME_SERVICE_HOST for each Service. */
+function expand(text: string, variables: ReadonlyMap<string, Variable> | undefined): string {
+  return text
+    .slice(0, maxValueLength)
+    .replace(reference, (_, name: string) => {
+      const service = /^(\w+)_SERVICE_HOST$/.exec(name)?.[1]?.toLowerCase().replaceAll("_", "-");
+      return variables?.get(name)?.text.slice(0, 300) ?? service ?? "";
+    })
+    .slice(0, maxValueLength);
+}
+
+function readVariables(container: YamlNode, namespace: string, manifests: Manifests): Map<string, Variable> {
+  const variables = new Map<string, Variable>();
+  const find = (kind: string, source: OptionalNode) => manifests.find(kind, namespace, textAt(source, "name"));
+  for (const source of itemsAt(container, "envFrom")) {
+    const resource = find("ConfigMap", nodeAt(source, "configMapRef")) ?? find("Secret", nodeAt(source, "secretRef"));
+    const data = readData(resource);
+    manifests.budget.spend(data.size, 0, source.at);
+    for (const [key, value] of data) {
+      const name = `${textAt(source, "prefix") ?? ""}${key}`;
+      variables.set(name, { name, ...value });
+    }
+  }
+  for (const entry of itemsAt(container, "env")) {
+    const name = textAt(entry, "name") ?? "";
+    const [fromConfig, fromSecret] = ["configMapKeyRef", "secretKeyRef"].map((key) => nodeAt(entry, "valueFrom", key));
+    const source = fromConfig ?? fromSecret;
+    const raw = textAt(entry, "value") ?? "";
+    const value = readData(find(fromConfig ? "ConfigMap" : "Secret", source)).get(textAt(source, "key") ?? "");
+    const isSecret =
+      value?.isSecret ?? [...raw.matchAll(reference)].some(([, other = ""]) => variables.get(other)?.isSecret);
+    const text = value?.text ?? expand(raw, variables);
+    manifests.budget.spend(0, text.length, entry.at);
+    variables.set(name, { name, text, at: entry.at, isSecret, isUnset: source !== undefined && value === undefined });
+  }
+  for (const name of variables.keys()) if (!/^[\w.-]{1,200}$/.test(name)) variables.delete(name);
+  return variables;
+}
+
+type DataValue = SourceText & { readonly isSecret: boolean };
+
+const dataCache = new WeakMap<Resource, ReadonlyMap<string, DataValue>>();
+
+/** Returns the entries of a ConfigMap or Secret. A Secret's values are decoded only to find the Services that they name. */
+function readData(resource: Resource | undefined): ReadonlyMap<string, DataValue> {
+  if (resource === undefined) return new Map();
+  const isSecret = resource.kind === "Secret";
+  const entriesOf = (key: string, isEncoded: boolean) =>
+    fieldsAt(resource.node, key).map(
+      ([name, { text = "", at }]) => [name, { text: isEncoded ? decodeBase64(text) : text, at, isSecret }] as const,
+    );
+  const data = dataCache.get(resource) ?? new Map([...entriesOf("data", isSecret), ...entriesOf("stringData", false)]);
+  dataCache.set(resource, data);
+  return data;
+}
+
+function decodeBase64(text: string): string {
+  try {
+    return atob(text).trim();
+  } catch {
+    // A placeholder such as "<password>" isn't Base64.
+    return "";
+  }
+}
+
+function readConfigs(pod: OptionalNode, namespace: string, manifests: Manifests): SourceText[] {
+  const sources = itemsAt(pod, "volumes").flatMap((volume) => [volume, ...itemsAt(volume, "projected", "sources")]);
+  const resources = new Set(
+    sources.flatMap(
+      (source) =>
+        manifests.find("ConfigMap", namespace, textAt(source, "configMap", "name")) ??
+        manifests.find(
+          "Secret",
+          namespace,
+          textAt(source, "secret", "secretName") ?? textAt(source, "secret", "name"),
+        ) ??
+        [],
+    ),
+  );
+  for (const resource of resources) manifests.budget.spend(readData(resource).size, 0, resource.node.at);
+  return [...resources].flatMap((resource) =>
+    [...readData(resource)]
+      .filter(([name]) => !/\.(?:sql|html?|md|crt|pem|key)$|dashboard/.test(name))
+      .map(([, { text, at }]) => ({ text, at: { file: at.file, line: Math.min(at.line + 1, at.endLine ?? at.line) } })),
+  );
+}
+
+export function readResources(resources: OptionalNode): ImportedSizes {
+  return omitUndefined({
+    cpuRequest: parseCores(textAt(resources, "requests", "cpu")),
+    cpuLimit: parseCores(textAt(resources, "limits", "cpu")),
+    memoryBytes: parseBytes(textAt(resources, "limits", "memory") ?? textAt(resources, "requests", "memory"), 1000),
+  });
+}
+
+function readSizes(container: OptionalNode): ImportedSizes {
+  // The readiness probe is the one that takes a pod out of its Service. The defaults are those of Kubernetes.
+  const probe = nodeAt(container, "readinessProbe") ?? nodeAt(container, "livenessProbe");
+  const healthCheck = probe?.fields && {
+    intervalMs: 1000 * (countAt(probe, "periodSeconds") || 10),
+    timeoutMs: 1000 * (countAt(probe, "timeoutSeconds") || 1),
+    failureThreshold: countAt(probe, "failureThreshold") || 3,
+  };
+  return { ...readResources(nodeAt(container, "resources")), ...omitUndefined({ healthCheck }) };
+}

@@ -1,0 +1,101 @@
+import { indexBy, omitUndefined } from "./collections.ts";
+import { findAddresses, isIdentityName, splitConfig } from "./find-addresses.ts";
+import type { ReadBudget } from "./read-budget.ts";
+import { type Address, type AddressResolver, joinCommand, type Variable, type Workload } from "./workload.ts";
+import { addCall, type Call, hasTier, isApplication, isBackingService, type Member } from "./workload-graph.ts";
+
+/** An address that leads to no workload in the files. */
+export interface UnresolvedAddress {
+  readonly caller: Member;
+  readonly variable: Variable;
+  readonly address: Address;
+}
+
+/** A call takes about as much time and memory as this many values. */
+const valuesPerCall = 5;
+
+const localHosts = /^(?:localhost|127\.0\.0\.1|0\.0\.0\.0|host\.docker\.internal)$/;
+/** Build tools expose variables with these prefixes to the browser. */
+const browserVariables = /^(?:VITE|NEXT_PUBLIC|NUXT_PUBLIC|REACT_APP|VUE_APP|GATSBY)_/;
+
+/** Adds the calls that links, variables, commands, and configuration files give. */
+export function findCalls(
+  members: ReadonlyMap<Workload, Member>,
+  resolve: AddressResolver,
+  budget: ReadBudget,
+): UnresolvedAddress[] {
+  const unresolved: UnresolvedAddress[] = [];
+  const usersOf = indexBy(members.values(), ({ workload }) => workload.variables.map(({ at }) => at));
+  const ownLocations = new Map(
+    [...members].map(([{ variables }, member]) => [member, new Set(variables.map(({ at }) => at))]),
+  );
+
+  for (const [workload, caller] of members) {
+    // Searching text costs more than storing it.
+    const spend = (text: string, calls: number): void =>
+      budget.spend(valuesPerCall * calls, 5 * text.length, workload.at);
+    const targetsOf = (address: Address): Member[] => {
+      const targets = resolve(address, workload).flatMap((target) => members.get(target) ?? []);
+      spend("", targets.length);
+      return targets;
+    };
+    const connect = (targets: readonly Member[], call: Call): void => {
+      if (targets.includes(caller)) return;
+      const countOf = (target: Member): number => target.workload.sizes.instances ?? 1;
+      const total = targets.reduce((sum, target) => sum + countOf(target), 0);
+      const isSplit = targets.length > 1 && targets.every(isApplication) && caller.tier !== "router";
+      for (const target of targets)
+        addCall(caller, target, isSplit ? { ...call, fraction: countOf(target) / total } : call);
+    };
+
+    spend("", workload.links.length);
+    for (const { type, target, evidence, at } of workload.links) {
+      const member = members.get(target);
+      if (member !== undefined) addCall(caller, member, { evidence, at, isDependency: type === "dependency" });
+    }
+    for (const variable of workload.variables) {
+      const { name, text, at } = variable;
+      spend(name + text.slice(0, 4000), 0);
+      const isShared = (usersOf.get(at)?.length ?? 0) > 1;
+      // A database that gets the application's variables doesn't use them.
+      const isInfrastructure = isBackingService(caller) || hasTier(caller, "platform", "telemetry");
+      if (isShared && isInfrastructure && usersOf.get(at)?.some(isApplication)) continue;
+      const call = { evidence: "URLs", at, variables: [name] };
+      const addresses = findAddresses(name, text);
+      for (const address of addresses) {
+        const isLocal = localHosts.test(address.host);
+        const isFromHost = address.host === "host.docker.internal" || browserVariables.test(name);
+        if (isLocal && !isFromHost && caller.tier !== "frontend") continue;
+        const targets = targetsOf(isLocal ? { ...address, host: "localhost" } : address);
+        if (targets.length === 0 && !isLocal && address === addresses[0])
+          unresolved.push({ caller, variable, address });
+        // A list of every service's address, which every service gets, doesn't say who calls whom.
+        const isDirectory = (target: Member): boolean =>
+          isShared &&
+          hasTier(target, "app", "frontend", "router", "worker") &&
+          ownLocations.get(target)?.has(at) === true;
+        const guess = isLocal ? `${name} points to a published port` : undefined;
+        const used = hasTier(caller, "frontend", "router", "client")
+          ? targets
+          : targets.filter((target) => !isDirectory(target));
+        connect(used, { ...call, ...omitUndefined({ guess }) });
+      }
+      // A value such as CACHE_DRIVER=redis is good evidence only for a backing service.
+      if (addresses.length === 0 && isApplication(caller) && /^[\w-]{1,63}$/.test(text) && !isIdentityName(name))
+        connect(targetsOf({ host: text.toLowerCase() }).filter(isBackingService), call);
+    }
+    const [start] = workload.command;
+    const sources = [
+      ...(start === undefined ? [] : [{ text: joinCommand(workload), at: start.at, evidence: "commands" }]),
+      ...workload.configs.flatMap((config) => {
+        spend(config.text.slice(0, 100_000), 0);
+        return splitConfig(config).map((line) => ({ ...line, evidence: "configuration files" }));
+      }),
+    ];
+    for (const { text, at, evidence } of sources) {
+      for (const address of findAddresses("", text))
+        if (!localHosts.test(address.host)) connect(targetsOf(address), { evidence, at });
+    }
+  }
+  return unresolved;
+}

@@ -1,0 +1,120 @@
+import { findEntries, splitWords } from "#src/core/component-api/names/name-table.ts";
+import type { SourceLocation } from "#src/io/import/imported-graph.ts";
+import { resolveKind } from "#src/io/import/resolve-kind.ts";
+import { productOfPort, tierOfKind } from "./classify-workload.ts";
+import { indexBy, omitUndefined } from "./collections.ts";
+import { isAddressName } from "./find-addresses.ts";
+import type { UnresolvedAddress } from "./find-calls.ts";
+import { type Address, emptySettings } from "./workload.ts";
+import { activeTargets, addCall, isActive, isApplication, type Member } from "./workload-graph.ts";
+
+const productsByScheme: readonly (readonly [RegExp, string])[] = [
+  [/^postg/, "PostgreSQL"],
+  [/^mysql/, "MySQL"],
+  [/^mariadb/, "MariaDB"],
+  [/^(?:sqlserver|mssql)/, "SQL Server"],
+  [/^mongodb/, "MongoDB"],
+  [/^rediss?$/, "Redis"],
+  [/^amqps?$/, "RabbitMQ"],
+  [/^kafka$/, "Kafka"],
+  [/^nats$/, "NATS"],
+];
+const productsByDomain: readonly (readonly [RegExp, string])[] = [
+  [/\.rds\.amazonaws\.com$/, "Amazon RDS"],
+  [/\.cache\.amazonaws\.com$/, "ElastiCache"],
+  [/^sqs\..*\.amazonaws\.com$/, "Amazon SQS"],
+  [/\.database\.windows\.net$/, "Azure SQL"],
+  [/\.servicebus\.windows\.net$/, "Azure Service Bus"],
+  [/\.mongodb\.net$/, "MongoDB Atlas"],
+];
+
+/** Returns the data store or broker that an address outside the deployment belongs to. */
+export function productOfAddress({ host, port, scheme = "" }: Address): string | undefined {
+  const find = (table: typeof productsByScheme, text: string) => table.find(([pattern]) => pattern.test(text))?.[1];
+  return find(productsByDomain, host) ?? find(productsByScheme, scheme) ?? productOfPort(port);
+}
+
+/** Returns the payment, messaging, or AI provider that a variable such as STRIPE_SECRET_KEY is for. */
+function findProvider(name: string): string | undefined {
+  if (!/_(?:KEY|TOKEN|SECRET|SID|ENDPOINT|URL|CLIENT_ID)$/i.test(name)) return undefined;
+  const words = splitWords(name).slice(0, 8);
+  const phrases = words.flatMap((word, index) => [[word, words[index + 1] ?? ""], [word]]);
+  return phrases.flatMap(findEntries).find(({ kind, nameClass, scope, preset }) => {
+    // Products without a preset, such as GitHub and Slack, are rarely on a request path.
+    const isProvider =
+      kind === "payment-provider" || (preset !== null && /^(?:external-api|notification-provider)$/.test(kind));
+    return isProvider && nameClass === "product" && scope === "last-word";
+  })?.spelling;
+}
+
+/** An application that has keys for more providers than this supports them all, but uses few. */
+const maxProviders = 3;
+const maxExternals = 100;
+
+/** Adds the components that the workloads call but the files don't define, and returns them. */
+export function findExternals(members: readonly Member[], unresolved: readonly UnresolvedAddress[]): Member[] {
+  const externals = new Map<string, Member>();
+  const add = (
+    caller: Member,
+    name: string,
+    at: SourceLocation,
+    caption: string,
+    details: { product?: string; guess?: string; skipped?: string },
+  ): void => {
+    const { product, guess, skipped } = details;
+    const hints = product === undefined ? [] : [product];
+    const key = `external.${name}`;
+    if (!externals.has(key) && externals.size < maxExternals) {
+      const { kind } = resolveKind({ key, name, hints, fallbackKind: "service" });
+      const workload = { key, name, at, caption, ...emptySettings() };
+      const links = { calls: new Map(), callers: new Set<Member>() };
+      externals.set(key, {
+        workload,
+        kind,
+        tier: tierOfKind(kind),
+        hints,
+        ...links,
+        ...omitUndefined({ product, guess, skipped }),
+      });
+    }
+    const external = externals.get(key);
+    if (external !== undefined)
+      addCall(caller, external, { at, evidence: "URLs", ...omitUndefined({ guess: external.guess }) });
+  };
+
+  for (const { caller, variable, address } of unresolved) {
+    if (!isActive(caller) || !(isApplication(caller) || caller.tier === "router")) continue;
+    const product = productOfAddress(address);
+    const { name, at } = variable;
+    if (address.scheme === undefined && !isAddressName(name)) continue;
+    // Text before an "@" can be part of a password that only looks like a host.
+    const text = variable.text.toLowerCase();
+    const isSecret = variable.isSecret === true || text.includes("@", text.indexOf(address.host));
+    if (product !== undefined) {
+      // The address can be a default that the files override in a way that can't be read here.
+      if (activeTargets(caller).some((target) => target.product === product && target.guess === undefined)) continue;
+      const guess = `${caller.workload.name} has a ${product} address in ${name}`.replace(/ a ([AE])/, " an $1");
+      const isNamed = !isSecret && /^[a-z]/.test(address.host) && !/^sqs\./.test(address.host);
+      add(caller, isNamed ? (address.host.split(".")[0] ?? product) : product, at, name, { product, guess });
+    } else if (
+      !isSecret &&
+      /^[a-z][^.]*(?:\..*\.svc(?:\..*)?)?$/.test(address.host) &&
+      (address.port ?? address.scheme)
+    ) {
+      add(caller, address.host.split(".")[0] ?? "", at, name, { skipped: "Not defined in these files" });
+    }
+  }
+
+  const callers = members.filter((member) => isActive(member) && isApplication(member) && member.tier !== "frontend");
+  for (const caller of callers) {
+    const candidates = caller.workload.variables.filter(({ text, isUnset }) => text !== "" || isUnset === true);
+    const providers = indexBy(candidates, ({ name }) => [findProvider(name) ?? []].flat());
+    if (providers.size > maxProviders) continue;
+    for (const [product, [variable]] of providers) {
+      if (variable === undefined) continue;
+      const guess = `${caller.workload.name} has a variable named ${variable.name}`;
+      add(caller, product, variable.at, variable.name, { product, guess });
+    }
+  }
+  return [...externals.values()];
+}

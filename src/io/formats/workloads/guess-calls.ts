@@ -1,0 +1,131 @@
+import { splitWords } from "#src/core/component-api/names/name-table.ts";
+import { indexBy, onlyItem } from "./collections.ts";
+import { isAddressName } from "./find-addresses.ts";
+import type { Variable } from "./workload.ts";
+import {
+  activeCallers,
+  activeTargets,
+  addCall,
+  hasTier,
+  isActive,
+  isApplication,
+  isBackingService,
+  type Member,
+  updateCall,
+} from "./workload-graph.ts";
+
+const genericWords = /^(?:service|svc|server|api|app|v\d+|db|database|cache|host|url|uri|addr|address|endpoint)$/;
+
+const isGuessable = (member: Member): boolean => isActive(member) && member.workload.isExported !== true;
+
+/** Returns the words of a name that say what it's for, such as "order" for both "orders-db" and "order-service". */
+function subjectOf(name: string, product = ""): string {
+  const productName = splitWords(product).join("");
+  const isProduct = (word: string): boolean => word.length > 3 && productName.startsWith(word);
+  const words = splitWords(name.slice(0, 200)).filter((word) => !genericWords.test(word) && !isProduct(word));
+  return words.map((word) => word.replace(/s$/, "")).join("");
+}
+
+/** Returns true if a variable such as DATABASE_URL gets its value from a file or Secret that wasn't provided. */
+export const isUnsetAddress = ({ name, text, isUnset }: Variable): boolean =>
+  isUnset === true && text === "" && isAddressName(name);
+
+/** Adds the calls that the source implies but doesn't state, such as those that are set in the application's code. */
+export function guessCalls(all: readonly Member[]): void {
+  const members = all.filter(isGuessable);
+  const applications = members.filter(isApplication);
+  const backing = members.filter(isBackingService);
+  guessFromVariableNames(applications, members);
+
+  const bySubject = indexBy(applications, ({ workload }) => [subjectOf(workload.name)]);
+  const servers = applications.filter(({ tier }) => tier === "app");
+  for (const store of backing) {
+    if (activeCallers(store).length > 0) continue;
+    const { name, at } = store.workload;
+    const subject = subjectOf(name, store.product);
+    const namesake = subject === "" ? undefined : onlyItem(bySubject.get(subject) ?? []);
+    const caller = namesake ?? onlyItem(servers.length > 0 ? servers : applications);
+    const guess = namesake ? `${name} is named after ${namesake.workload.name}` : `Nothing else uses ${name}`;
+    if (caller !== undefined) addCall(caller, store, { at, guess });
+  }
+
+  const routers = members.filter((member) => member.tier === "router");
+  const idle = onlyItem(
+    routers.filter((router) => !activeTargets(router).some((target) => hasTier(target, "app", "frontend", "router"))),
+  );
+  if (idle === undefined || idle.workload.kind !== undefined) return;
+  const uncalled = applications.filter(
+    (member) =>
+      member.tier !== "worker" &&
+      !member.calls.has(idle) &&
+      activeCallers(member).every(({ tier }) => tier === "client"),
+  );
+  const frontends = uncalled.filter(({ tier }) => tier === "frontend");
+  for (const target of frontends.length > 0 && idle.kind !== "api-gateway" ? frontends : uncalled) {
+    const guess = `${idle.workload.name} has no routes in these files, and nothing else calls ${target.workload.name}`;
+    addCall(idle, target, { at: idle.workload.at, guess });
+  }
+}
+
+/** Connects a variable that has no value, such as REDIS_URL, to the only component that its name can mean. */
+function guessFromVariableNames(callers: readonly Member[], members: readonly Member[]): void {
+  const targets = members.filter((member) => isBackingService(member) || member.tier === "app");
+  const byWord = indexBy(targets, ({ workload, product, kind, tier }) => [
+    subjectOf(workload.name),
+    ...(tier === "app" ? [] : [subjectOf(product ?? ""), subjectOf(product ?? "").replace(/(?:sql|db)$/, "")]),
+    ...(/^(?:relational-database|document-store)$/.test(kind) ? ["(database)"] : []),
+  ]);
+  for (const caller of callers) {
+    for (const { name, at } of caller.workload.variables.filter(isUnsetAddress)) {
+      const subject = subjectOf(name.replace(/CONNECTION_?STRING|BOOTSTRAP|BROKERS|SERVERS/i, ""));
+      const key = /^(?:DB|DATABASE|SPRING_DATASOURCE)_/i.test(name) ? "(database)" : subject;
+      const target = key === "" ? undefined : onlyItem(byWord.get(key) ?? []);
+      const guess = `${caller.workload.name} has a variable named ${name}`;
+      if (target !== undefined && !caller.calls.has(target)) addCall(caller, target, { at, guess, variables: [name] });
+    }
+  }
+}
+
+const queueWords = /broker|queue|celery|bull|sidekiq|job|task/i;
+
+/** Marks the calls that take messages from a broker. Redis becomes a queue if it's the only source of a worker's jobs. */
+export function guessConsumers(all: readonly Member[]): void {
+  const members = all.filter(isGuessable);
+  for (const member of members) {
+    const { consumerEvidence } = member;
+    if (consumerEvidence === undefined) continue;
+    const targets = activeTargets(member);
+    const redis = targets.some(({ tier }) => tier === "broker") ? undefined : findJobQueue(member, targets);
+    if (redis !== undefined) Object.assign(redis, { kind: "queue", tier: "broker" });
+    for (const broker of targets.filter(({ tier }) => tier === "broker"))
+      updateCall(member, broker, { consumerEvidence });
+  }
+  for (const broker of members.filter(({ tier }) => tier === "broker")) {
+    const users = activeCallers(broker).filter(isApplication);
+    const isIdle = (user: Member): boolean => user.workload.exposure === undefined && activeCallers(user).length === 0;
+    if (users.length !== 2 || users.some((user) => user.consumerEvidence !== undefined || isIdle(user))) continue;
+    // Of two services that share a broker, the one that stores the result is usually the consumer.
+    const hasDatabase = (user: Member) =>
+      activeTargets(user).some(({ tier, kind }) => tier === "store" && kind !== "cache");
+    const consumer = onlyItem(users.filter(hasDatabase));
+    if (consumer === undefined) continue;
+    const { name, at } = consumer.workload;
+    const text = `Of the two services that use ${broker.workload.name}, only ${name} has a database`;
+    updateCall(consumer, broker, { consumerEvidence: { text, at } });
+  }
+}
+
+function findJobQueue(worker: Member, targets: readonly Member[]): Member | undefined {
+  const candidates = targets.filter(
+    (target) =>
+      isGuessable(target) &&
+      target.kind === "cache" &&
+      /redis|valkey|keydb|dragonfly/i.test(`${target.product} ${target.workload.name}`) &&
+      activeCallers(target).some((caller) => caller.consumerEvidence === undefined),
+  );
+  const namesOf = (target: Member): string =>
+    [target.workload.name, ...(worker.calls.get(target)?.variables ?? [])].join(" ");
+  const named = candidates.find((target) => queueWords.test(namesOf(target)));
+  if (named !== undefined || activeCallers(worker).length > 0) return named;
+  return onlyItem(candidates.filter(({ workload }) => !/cache|session/i.test(workload.name)));
+}

@@ -1,0 +1,47 @@
+export interface ImageName {
+  /** The last path segment, such as "server" in "mcr.microsoft.com/mssql/server:2022". */
+  readonly name: string;
+  /** The name with its owner, such as "mssql/server". */
+  readonly path: string;
+  readonly caption: string;
+}
+
+export function parseImageName(image: string): ImageName {
+  const segments = image
+    .slice(0, 300)
+    .replace(/@sha\d+:.*/, "")
+    .split("/");
+  const [name = "", tag = ""] = (segments.at(-1) ?? "").toLowerCase().split(":");
+  const owner = segments.at(-2)?.toLowerCase() ?? "";
+  return { name, path: `${owner}/${name}`, caption: tag === "" || tag === "latest" ? name : `${name}:${tag}` };
+}
+
+/** Images whose names differ from their product's name in the name table. The patterns match `ImageName.path`. */
+const imageProducts: readonly (readonly [RegExp, string])[] = [
+  [/\/node$/, "Node.js"],
+  [/\/(?:openjdk|eclipse-temurin|amazoncorretto|maven|gradle)$/, "Java"],
+  [/^dotnet\//, "ASP.NET"],
+  [/^mssql\/|\/(?:azure-sql-edge|mssql-server.*)$/, "SQL Server"],
+  [/\/(?:pgvector|pgvecto-rs|spilo.*|pgautoupgrade|paradedb|postgres(?:ql)?-(?:\d+|repmgr|ha).*)$/, "PostgreSQL"],
+  [/\/(?:redismod|redis-stack.*)$/, "Redis"],
+  [/\/(?:cp-server|confluent-local|cp-enterprise-kafka)$/, "Kafka"],
+  [/^debezium\/(?:.*connect|server)$/, "Debezium"],
+  [/^jaegertracing\//, "Jaeger"],
+  [/\/(?:opentelemetry-collector.*|otel-lgtm)$/, "OpenTelemetry collector"],
+  [/^temporalio\/(?:auto-setup|server|temporal)$/, "Temporal"],
+  [/\/(?:azurite)$/, "Azure Blob Storage"],
+  [/\/fake-gcs-server$/, "Google Cloud Storage"],
+  [/\/(?:elasticmq.*)$/, "Amazon SQS"],
+  [/\/(?:eventstore)$/, "EventStoreDB"],
+  [/\/(?:oracle-(?:xe|free))$/, "Oracle Database"],
+  [/\/(?:nginx-proxy.*|swag|nginx-unprivileged)$/, "NGINX"],
+  [/^ingress-nginx\/controller|\/nginx-ingress.*$/, "ingress-nginx"],
+  [/^(?:timberio|vectordotdev)\/vector$/, "Vector"],
+  [/^oryd\//, "Ory"],
+  [/^vllm\//, "vLLM"],
+  [/^tensorflow\/serving$/, "TensorFlow Serving"],
+];
+
+export function productOfImage({ path }: ImageName): string | undefined {
+  return imageProducts.find(([pattern]) => pattern.test(path))?.[1];
+}

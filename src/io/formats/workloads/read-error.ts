@@ -1,0 +1,22 @@
+import { fail, succeed } from "#src/core/util/result.ts";
+import type { GraphResult } from "#src/io/import/graph-reader.ts";
+import type { ImportedGraph, SourceLocation } from "#src/io/import/imported-graph.ts";
+
+/** Stops a reader from inside nested parsing, includes, or merges. The message must not quote a value. */
+export class ReadError extends Error {
+  readonly at: SourceLocation;
+
+  constructor(message: string, at: SourceLocation) {
+    super(message);
+    this.at = { file: at.file, line: at.line };
+  }
+}
+
+export function catchReadError(read: () => ImportedGraph): GraphResult {
+  try {
+    return succeed(read());
+  } catch (error) {
+    if (error instanceof ReadError) return fail({ message: error.message, at: error.at });
+    throw error;
+  }
+}

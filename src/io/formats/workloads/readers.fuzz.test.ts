@@ -1,0 +1,77 @@
+import fc from "fast-check";
+import { expect, test } from "vitest";
+import type { GraphResult } from "#src/io/import/graph-reader.ts";
+import { tryRead } from "#tests/support/io/read-deployment.ts";
+import { readGraph as readCompose } from "../compose/read-graph.ts";
+import { readGraph as readKubernetes } from "../kubernetes/read-graph.ts";
+
+const words = (text: string) => fc.constantFrom(...text.split(/\s+/));
+const names = words("__proto__ constructor db redis worker nginx");
+const keys =
+  words(`__proto__ name image build command environment env envFrom value depends_on extends links ports labels
+  networks deploy replicas selector template metadata spec containers volumes rules backend serviceName externalName
+  scaleTargetRef triggers type data DB_HOST plimsoll.kind plimsoll.parent`);
+const { value } = fc.letrec<{ value: unknown }>((tie) => ({
+  value: fc.oneof(
+    { maxDepth: 4 },
+    names,
+    words("http://db:80 redis:6379 $A $(A) -1 1e999 0"),
+    fc.constant(null),
+    fc.array(tie("value"), { maxLength: 3 }),
+    fc.dictionary(keys, tie("value"), { maxKeys: 5 }),
+  ),
+}));
+
+function expectValid(result: GraphResult): void {
+  if (!result.ok) {
+    expect(result.problem.at?.line).toBeGreaterThan(0);
+    return;
+  }
+  const { components, connections } = result.value;
+  const defined = new Set(components.map(({ key }) => key));
+  expect(defined.size).toBe(components.length);
+  expect(connections.filter(({ source, target }) => !defined.has(source) || !defined.has(target))).toEqual([]);
+}
+
+test("any Compose structure gives a consistent graph or an error with a line", () => {
+  const services = fc.dictionary(names, fc.oneof(value, fc.dictionary(keys, value)), { minKeys: 1 });
+  fc.assert(fc.property(services, (all) => expectValid(tryRead(readCompose, JSON.stringify({ services: all })))));
+});
+
+test("any Kubernetes structure gives a consistent graph or an error with a line", () => {
+  const template = fc.record({ metadata: value, spec: fc.record({ containers: fc.array(value, { maxLength: 2 }) }) });
+  const resource = fc.record({
+    kind: words("Deployment StatefulSet Pod Service Ingress ConfigMap Secret ScaledObject HTTPRoute List"),
+    metadata: fc.record({ name: names, namespace: names }, { requiredKeys: ["name"] }),
+    spec: fc.oneof(value, fc.record({ template })),
+  });
+  fc.assert(fc.property(fc.array(resource), (items) => expectValid(tryRead(readKubernetes, JSON.stringify(items)))));
+});
+
+test("any sequence of YAML tokens gives a consistent graph or an error with a line", () => {
+  const syntax = words(
+    `: : - ? , [ ] { } &a *a <<: !reset !override !!omap !!set !!binary !!timestamp | " ' # --- %YAML`,
+  );
+  const tokens = fc.array(fc.oneof(names, keys, syntax, fc.constantFrom("\n", "\n  ", "\n    ")), { maxLength: 12 });
+  fc.assert(
+    fc.property(tokens, (body) => {
+      for (const reader of [readCompose, readKubernetes])
+        expectValid(tryRead(reader, `services:\n  a: ${body.join(" ")}`));
+    }),
+    { numRuns: 500 },
+  );
+});
+
+const repeat = (count: number, line: (index: number) => string) =>
+  Array.from({ length: count }, (_, index) => line(index)).join("\n");
+
+test("variables that double each other stay small", () => {
+  const env = `V0=ab\n${repeat(100, (index) => `V${index + 1}=$V${index}$V${index}`)}`;
+  expect(tryRead(readCompose, { "compose.yaml": "services: {a: {command: $V100}}", ".env": env }).ok).toBe(true);
+});
+
+test("rejects a large file of variables that many services share", () => {
+  const text = `services:\n${repeat(600, (index) => `  s${index}: {env_file: a.env}`)}`;
+  const result = tryRead(readCompose, { "compose.yaml": text, "a.env": repeat(2000, (index) => `V${index}=1`) });
+  expect(result).toMatchObject({ ok: false, problem: { message: expect.stringContaining("too large") } });
+});

@@ -1,0 +1,105 @@
+import {
+  activeCallers,
+  activeTargets,
+  addCall,
+  type Call,
+  hasTier,
+  isActive,
+  isApplication,
+  isBackingService,
+  type Member,
+  removeCall,
+  updateCall,
+} from "./workload-graph.ts";
+
+const replicaNames = /replica|slave|follower|standby|secondary/i;
+const telemetryStores = /^(?:search-index|time-series-database|data-warehouse|object-storage)$/;
+/** With more senders than this, the connections to a telemetry backend hide the request paths. */
+const maxTelemetrySenders = 3;
+
+/** Removes or skips the calls that aren't on a request path, and turns those that point backward. */
+export function reviewCalls(members: readonly Member[]): void {
+  const reviewed = members.filter(({ workload }) => workload.isExported !== true);
+  for (const source of reviewed) inheritFromJobs(source);
+  for (const source of reviewed) {
+    const backing = activeTargets(source).filter(isBackingService).slice(0, 20);
+    for (const [target, call] of [...source.calls]) {
+      if (!isActive(source) || !isActive(target)) continue;
+      const verdict = judgeCall(source, target, call, backing);
+      if (verdict === "remove" || verdict === "reverse") removeCall(source, target);
+      if (verdict === "reverse") {
+        const guess = `${source.workload.name} starts after ${target.workload.name}`;
+        addCall(target, source, source.tier === "store" ? call : { at: call.at, guess });
+      }
+      if (verdict === "start-order") updateCall(source, target, { skipped: "Only sets the start order" });
+    }
+  }
+  for (const backend of reviewed.filter((member) => member.tier === "telemetry")) {
+    const senders = activeCallers(backend).filter((sender) => sender.tier !== "telemetry");
+    if (senders.length > maxTelemetrySenders) for (const sender of senders) removeCall(sender, backend);
+  }
+}
+
+/** A service that waits for a migration uses the database that the migration waits for. */
+function inheritFromJobs(source: Member): void {
+  if (!isApplication(source) || activeTargets(source).some(isBackingService)) return;
+  for (const [job, call] of [...source.calls].slice(0, 20)) {
+    if (isActive(job) || call.isDependency !== true || !/once/.test(job.skipped ?? "")) continue;
+    for (const store of activeTargets(job).filter(isBackingService)) addCall(source, store, call);
+  }
+}
+
+function judgeCall(
+  source: Member,
+  target: Member,
+  call: Call,
+  backing: readonly Member[],
+): "keep" | "remove" | "reverse" | "start-order" {
+  if (target.tier === "client") return "remove";
+  if (source.tier === "telemetry") {
+    // The remaining calls scrape metrics or read logs.
+    const isOwnStore = isBackingService(target) && call.evidence !== "configuration files";
+    return target.tier === "telemetry" || telemetryStores.test(target.kind) || isOwnStore ? "keep" : "remove";
+  }
+  if (isBackingService(source) || source.tier === "platform") {
+    if (source.kind === "shard-router") return isBackingService(target) ? "keep" : "remove";
+    const isPeer = source.tier === target.tier && (source.product ?? source.kind) === (target.product ?? target.kind);
+    const isReplica = (member: Member): boolean => replicaNames.test(member.workload.name);
+    if (
+      source.tier === "store" &&
+      (isPeer || source.kind === "read-replica") &&
+      isReplica(source) &&
+      !isReplica(target)
+    )
+      return "reverse";
+    if (isPeer) return source.tier === "store" && isReplica(target) && !isReplica(source) ? "keep" : "remove";
+    return isBackingService(target) || hasTier(target, "platform", "telemetry") ? "keep" : "remove";
+  }
+  if (source.tier === "client" || source.tier === "router") return "keep";
+  if (call.isDependency !== true) {
+    // A backend has its frontend's URL for links and CORS.
+    const isBackLink = target.calls.has(source) || call.variables?.every((name) => /FRONT|CLIENT|APP_URL/i.test(name));
+    return target.tier === "frontend" && source.tier === "app" && call.evidence === "URLs" && isBackLink
+      ? "remove"
+      : "keep";
+  }
+  if (target.tier === "router") {
+    if (target.calls.has(source)) return "remove";
+    if (source.tier === "frontend" && target.kind === "api-gateway") return "keep";
+    return source.tier !== "worker" && /proxy|balancer/.test(target.kind) && !hasRoutes(target)
+      ? "reverse"
+      : "start-order";
+  }
+  if (!isApplication(target)) return "keep";
+  if (target.calls.get(source)?.isDependency === false) return "remove";
+  const sharesBackingService = backing.some((service) => target.calls.has(service));
+  const isBackground = source.tier === "worker" || target.tier === "worker";
+  const isSameImage = source.workload.image !== undefined && source.workload.image === target.workload.image;
+  const isBackward = target.tier === "frontend" && source.tier !== "frontend";
+  return isBackward || (isBackground && (sharesBackingService || isSameImage)) ? "start-order" : "keep";
+}
+
+/** Returns true if the router states its own routes, so a component that waits for it is one of its clients. */
+function hasRoutes(router: Member): boolean {
+  return [...router.calls].some(([target, call]) => isApplication(target) && call.guess === undefined);
+}

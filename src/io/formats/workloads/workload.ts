@@ -1,0 +1,70 @@
+import type { ImportedSizes, SourceLocation } from "#src/io/import/imported-graph.ts";
+
+/** Text that might contain an address. It might also contain a secret, so it must never be copied to the graph. */
+export interface SourceText {
+  readonly text: string;
+  readonly at: SourceLocation;
+}
+
+/** An environment variable. Workloads that get it from one anchor, file, or ConfigMap share the `at` object. */
+export interface Variable extends SourceText {
+  readonly name: string;
+  /** True if the value comes from a file or Secret that wasn't provided. */
+  readonly isUnset?: boolean;
+  /** True if not even a host name in the value may be shown. */
+  readonly isSecret?: boolean;
+}
+
+/** A connection that the source declares. A route carries traffic, but a dependency might only set the start order. */
+export interface Link {
+  readonly type: "route" | "dependency";
+  readonly target: Workload;
+  readonly evidence: string;
+  readonly at: SourceLocation;
+}
+
+/** A Compose service or a Kubernetes workload, in the terms that both formats share. */
+export interface Workload {
+  readonly key: string;
+  readonly name: string;
+  readonly at: SourceLocation;
+  parent?: string;
+  readonly image?: string;
+  /** The name of the build context's folder, if the image is built from source. */
+  readonly buildName?: string;
+  /** The component type, if the source states it. */
+  readonly kind?: string;
+  /** A name from the name table, for a resource that has no image. */
+  readonly product?: string;
+  readonly caption?: string;
+  readonly command: readonly SourceText[];
+  readonly variables: readonly Variable[];
+  /** Mounted configuration files. `at` is the first line of the content. */
+  readonly configs: readonly SourceText[];
+  readonly ports: readonly number[];
+  readonly links: Link[];
+  readonly sizes: ImportedSizes;
+  /** The evidence that outside traffic can reach the workload, such as "proxy publishes port 443". */
+  exposure?: string;
+  /** Set if an autoscaler shows that the workload takes messages from a broker. */
+  readonly consumerEvidence?: SourceText;
+  readonly skipped?: string;
+  /** True for a service that Plimsoll exported, which needs no guesses. */
+  readonly isExported?: boolean;
+}
+
+export const joinCommand = ({ command }: Workload): string => command.map(({ text }) => text).join(" ");
+
+export interface Address {
+  /** In lowercase. */
+  readonly host: string;
+  readonly port?: number;
+  readonly scheme?: string;
+}
+
+/** Returns the workloads that receive the traffic that `caller` sends to an address. */
+export type AddressResolver = (address: Address, caller: Workload) => readonly Workload[];
+
+export function emptySettings(): Pick<Workload, "command" | "variables" | "configs" | "ports" | "links" | "sizes"> {
+  return { command: [], variables: [], configs: [], ports: [], links: [], sizes: {} };
+}

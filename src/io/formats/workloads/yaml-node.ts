@@ -1,0 +1,50 @@
+import type { SourceLocation } from "#src/io/import/imported-graph.ts";
+
+/**
+ * A scalar, sequence, or mapping, or null if it's none of these. Scalars stay text, so `22:22` and `no` keep their
+ * spelling. An alias shares the children of its anchor.
+ */
+export interface YamlNode {
+  /** For a mapping's value, the range starts at its key. */
+  readonly at: SourceLocation;
+  readonly tag?: string;
+  readonly text?: string;
+  readonly items?: readonly YamlNode[];
+  readonly fields?: ReadonlyMap<string, YamlNode>;
+}
+
+export type OptionalNode = YamlNode | undefined;
+
+export function nodeAt(node: OptionalNode, ...path: readonly string[]): OptionalNode {
+  return path.reduce<OptionalNode>((parent, key) => parent?.fields?.get(key), node);
+}
+
+export function textAt(node: OptionalNode, ...path: readonly string[]): string | undefined {
+  return nodeAt(node, ...path)?.text;
+}
+
+/** Returns a whole number, or undefined if the value is missing or isn't one. */
+export function countAt(node: OptionalNode, ...path: readonly string[]): number | undefined {
+  const text = textAt(node, ...path) ?? "";
+  return /^\d{1,9}$/.test(text) ? Number(text) : undefined;
+}
+
+/** Returns a sequence's items. Any other value counts as a sequence of one, which many Compose keys allow. */
+export function itemsAt(node: OptionalNode, ...path: readonly string[]): readonly YamlNode[] {
+  const found = nodeAt(node, ...path);
+  if (found?.items !== undefined) return found.items;
+  return found?.text === undefined && found?.fields === undefined ? [] : [found];
+}
+
+export function fieldsAt(node: OptionalNode, ...path: readonly string[]): [string, YamlNode][] {
+  return [...(nodeAt(node, ...path)?.fields ?? [])];
+}
+
+export function textsAt(node: OptionalNode, ...path: readonly string[]): string[] {
+  return itemsAt(node, ...path).flatMap(({ text }) => text ?? []);
+}
+
+/** Follows a path such as "rules.paths.backend" through any sequences on the way. */
+export function collect(node: OptionalNode, path: string): readonly YamlNode[] {
+  return path.split(".").reduce((nodes, key) => nodes.flatMap((parent) => itemsAt(parent, key)), itemsAt(node));
+}
