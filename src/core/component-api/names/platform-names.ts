@@ -58,7 +58,7 @@ export const platformNames: NameRows = {
   "configuration-store": [
     nouns(`configuration store, config store, config server, config service, configuration service, config,
       feature flag, feature flag service, feature toggle`),
-    products("Unleash, Flagsmith, Flipt, GrowthBook"),
+    products("Unleash, Flagsmith, Flipt, GrowthBook, flagd"),
     products("Spring Cloud Config", "Spring Cloud Config server"),
     products("(AWS) AppConfig", "AWS AppConfig"),
     products("Parameter Store, SSM", "AWS Parameter Store, standard"),

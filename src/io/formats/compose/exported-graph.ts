@@ -1,12 +1,14 @@
 import { kindDirectory } from "#library/catalog.ts";
-import type { ImportedComponent, ImportedConnection } from "#src/io/import/imported-graph.ts";
-import type { WorkloadGraph } from "../workloads/build-graph.ts";
+import type { ImportedComponent, ImportedConnection, ImportedGraph } from "#src/io/import/imported-graph.ts";
+
 import { omitUndefined } from "../workloads/collections.ts";
 import { fieldsAt, itemsAt, textAt, type YamlNode } from "../workloads/yaml-node.ts";
 import { serviceKey } from "./read-service.ts";
 
+type Items = Pick<ImportedGraph, "components" | "connections">;
+
 /** Adds the components and connections that `writeCompose` lists under `x-plimsoll`. */
-export function addExported({ components, connections }: WorkloadGraph, root: YamlNode): WorkloadGraph {
+export function addExported({ components, connections }: Items, root: YamlNode): Items {
   const others = fieldsAt(root, "x-plimsoll", "components").map(([id, node]): ImportedComponent => {
     const [kind, parent, product] = ["kind", "parent", "product"].map((key) => textAt(node, key));
     return {

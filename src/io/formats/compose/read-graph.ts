@@ -57,7 +57,7 @@ function readProject(input: ReadInput): ImportedGraph {
   });
   addLinks(services);
   const workloads = services.map(({ workload }) => workload);
-  const { components, connections } = buildGraph(workloads, createResolver(services), loader.budget);
+  const { components, connections, warnings } = buildGraph(workloads, createResolver(services), loader.budget);
   const groups = new Set(services.flatMap(({ node }) => groupOf(node) ?? []));
   const merged = `These files were merged, and later ones override earlier ones: ${files.map(({ path }) => path).join(", ")}.`;
   return {
@@ -65,7 +65,7 @@ function readProject(input: ReadInput): ImportedGraph {
     warnings: [
       ...(files.length > 2 ? [{ message: merged }] : []),
       ...loader.warnings,
-      ...(environment.size > 0 ? [] : warnUnset(workloads)),
+      ...(environment.size > 0 ? [] : warnUnset(workloads)), ...warnings,
     ],
     ...omitUndefined({
       title: textAt(root, "x-plimsoll", "name") ?? textAt(root, "name"),
@@ -137,8 +137,8 @@ function findNetworkGroups(nodes: readonly YamlNode[]): (node: YamlNode) => Impo
   const networkOf = (node: YamlNode): string => onlyItem(fieldsAt(node, "networks"))?.[0] ?? "default";
   const groups = new Map<string, ImportedComponent>();
   for (const [name, members] of indexBy(nodes, (node) => [networkOf(node)])) {
-    const attached = members.length > 1 && nodes.every((node) => nodeAt(node, "networks", name) !== undefined);
-    if (name !== "default" && members.length > 1 && !attached)
+    const isolatesSeveral = members.length > 1 && members.length <= 0.75 * nodes.length;
+    if (name !== "default" && isolatesSeveral && !nodes.every((node) => nodeAt(node, "networks", name) !== undefined))
       groups.set(name, { key: `networks.${name}`, name, isGroup: true, kind: "network" });
   }
   return (node) => groups.get(networkOf(node));

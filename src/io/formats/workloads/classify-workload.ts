@@ -1,7 +1,7 @@
 import { catalog } from "#library/catalog.ts";
-import { splitWords } from "#src/core/component-api/names/name-table.ts";
+import { findEntries, splitWords } from "#src/core/component-api/names/name-table.ts";
 import { parseName } from "#src/core/inference/names/parse-name.ts";
-import { resolveKind } from "#src/io/import/resolve-kind.ts";
+import { type ResolvedKind, resolveKind } from "#src/io/import/resolve-kind.ts";
 import { omitUndefined } from "./collections.ts";
 import { parseImageName, productOfImage } from "./image-name.ts";
 import { findSkipReason } from "./skip-reason.ts";
@@ -16,7 +16,7 @@ export interface Classification {
   readonly product?: string;
   readonly hints: readonly string[];
   /** Set if the workload takes messages from a broker. */
-  readonly consumerEvidence?: SourceText;
+  consumerEvidence?: SourceText;
   readonly skipped?: string;
 }
 
@@ -35,8 +35,10 @@ export function tierOfKind(kind: string): Tier {
   return category === "data" || kind === "cache" ? "store" : "platform";
 }
 
+type BackgroundCommand = readonly [pattern: RegExp, kind: string, process: string, product?: string];
+
 /** Commands that run a background process from the same image as the application. */
-const backgroundCommands: readonly (readonly [pattern: RegExp, kind: string, process: string, product?: string])[] = [
+const backgroundCommands: readonly BackgroundCommand[] = [
   [/\bcelery\b.* worker\b|celery-?worker/, "worker", "a Celery worker", "Celery"],
   [/\bcelery\b.* beat\b|celery-?beat/, "task-scheduler", "Celery beat", "Celery beat"],
   [/\bsidekiq\b/, "worker", "Sidekiq", "Sidekiq"],
@@ -53,9 +55,15 @@ const backgroundCommands: readonly (readonly [pattern: RegExp, kind: string, pro
 const loadGenerators =
   /\b(?:load ?(?:gen|generator|test|tester|testing)|traffic(?: gen| generator)?$|locust|k6|jmeter|gatling|vegeta|artillery|fortio|wrk|(?:virtual|synthetic|simulated|fake) (?:customer|user|worker|client)s?|(?:user|traffic|client) sim(?:ulator)?)\b|^load$/;
 const frontends =
-  /(?:^| )(?:front ?(?:end)?|storefront|ui|webui|www|website|dashboard|client|spa|web ?app)(?: (?:app|web|v?\d+|service|server|dev|prod|react|vue))*$/;
+  /^(?:ui|frontend) (?!.*(?:proxy|gateway|api|db|cache|redis))|(?:^| )(?:front ?(?:end)?|storefront|ui|webui|www|website|dashboard|client|spa|web ?app)(?: (?:app|web|v?\d+|service|server|dev|prod|react|vue|nginx))*$/;
 /** Words that name a data store or a broker even if the image is unknown. "ledger" and "store" don't. */
-const storeWords = /(?:db|database|sql|cache|queue|broker|mq|bus)\d*\b/;
+const storeWords = /(?:db|database|sql)\d*\b|(?:cache|queue|broker|mq|bus) ?\d*$/;
+/** Names that have a fixed meaning in a deployment, but not in a sketch. */
+const kindsByName: readonly (readonly [RegExp, string])[] = [
+  [/^(?:discovery|naming)(?: server| service)?$/, "service-registry"],
+  [/\b(?:beat|housekeeping)$/, "task-scheduler"],
+  [/event ?handler$/, "worker"],
+];
 
 const consumerVariables = /CONSUMER_?GROUP|(?:KAFKA|STREAM)\w{0,40}GROUP/i;
 
@@ -74,64 +82,63 @@ const productsByPort: ReadonlyMap<number, string> = new Map([
 
 export const productOfPort = (port: number | undefined): string | undefined => productsByPort.get(port ?? 0);
 
-/** Chooses a workload's type. Its command and its role in a deployment can override its image and name. */
-export function classifyWorkload(workload: Workload): Classification {
-  const { key, name, at, command } = workload;
+/** Returns the image and the build folder as hints. The slash marks them as images, which count most if they're products. */
+function hintsOf(workload: Workload): string[] {
+  const { name, buildName, product } = workload;
   const image = parseImageName(workload.image ?? "");
+  // An application's image, such as "etl-kafka", can be named after a product that it only uses.
+  const isOwnCode = buildName !== undefined || tierOfKind(parseName(name).kind ?? "service") === "worker";
+  const isUsable = !isOwnCode || findEntries(splitWords(image.name)).length > 0 || image.name === name;
+  const hints = [product, productOfImage(image), isUsable && image.name && image.path, buildName && `/${buildName}`];
+  return hints.filter((hint): hint is string => Boolean(hint));
+}
+
+function resolve({ key, name }: Workload, hints: readonly string[], kind?: string): ResolvedKind {
+  return resolveKind({ key, name, hints, fallbackKind: "service", ...omitUndefined({ kind }) });
+}
+
+/** Chooses a workload's type. Its command and its role in a deployment can override its image and name. */
+function chooseKind(workload: Workload, nameWords: string, background: BackgroundCommand | undefined): Pick<Classification, "kind" | "hints"> {
+  const hints = hintsOf(workload);
+  const { kind, product } = resolve(workload, hints, workload.kind);
+  if (workload.kind === kind) return { kind, hints };
+  const imageWords = splitWords(parseImageName(workload.image ?? "").name).join(" ");
+  if (loadGenerators.test(nameWords) || loadGenerators.test(imageWords)) return { kind: "client", hints };
+  const tier = tierOfKind(kind);
+  const isCode = product === undefined || tier === "app" || tier === "worker";
+  if (background !== undefined && isCode && kind !== "stream-processor")
+    return { kind: background[1], hints: [...hints, background[3] ?? []].flat() };
+  const isPlainService = kind === "service" && product === undefined;
+  if (frontends.test(nameWords) && (kind === "reverse-proxy" || isPlainService)) return { kind: "web-server", hints };
+  if (kind === "service") return { kind: kindsByName.find(([pattern]) => pattern.test(nameWords))?.[1] ?? kind, hints };
+  const namesProduct = parseName(workload.name).entries.some((entry) => entry.nameClass === "product" && entry.kind === kind);
+  if (product !== undefined || namesProduct || (tier !== "store" && tier !== "broker")) return { kind, hints };
+  const byPort = workload.ports.map(productOfPort).find(Boolean);
+  if (byPort !== undefined) return { kind: resolve(workload, [byPort]).kind, hints: [byPort] };
+  return { kind: storeWords.test(nameWords) ? kind : "service", hints };
+}
+
+export function classifyWorkload(workload: Workload): Classification {
+  const { name, at, command, variables } = workload;
   const nameWords = splitWords(name.slice(0, 200)).join(" ");
   const commandLine = joinCommand(workload).slice(0, 1000);
   const background = backgroundCommands.find(([pattern]) => pattern.test(commandLine));
-  // The slash marks a hint as an image, whose name counts only if it's a product.
-  const hints = [
-    workload.product,
-    productOfImage(image),
-    image.name && image.path,
-    workload.buildName && `/${workload.buildName}`,
-  ].filter((hint): hint is string => Boolean(hint));
-  const resolve = (kind?: string) =>
-    resolveKind({ key, name, hints, fallbackKind: "service", ...omitUndefined({ kind }) });
-  const byName = resolve(workload.kind);
-  const tierByName = tierOfKind(byName.kind);
-  const isFrontend = frontends.test(nameWords);
-
-  let kind = byName.kind;
-  if (workload.kind === kind) {
-    // The source states the type.
-  } else if ([nameWords, splitWords(image.name).join(" ")].some((text) => loadGenerators.test(text))) kind = "client";
-  else if (
-    background !== undefined &&
-    (byName.product === undefined || ["app", "worker"].includes(tierByName)) &&
-    kind !== "stream-processor"
-  ) {
-    kind = background[1];
-    if (background[3] !== undefined) hints.unshift(background[3]);
-  } else if (isFrontend && (tierByName === "router" || (kind === "service" && byName.product === undefined)))
-    kind = "web-server";
-  else if (byName.product === undefined && ["store", "broker"].includes(tierByName)) {
-    const product = workload.ports.map(productOfPort).find(Boolean);
-    const isProduct = parseName(name).entries.some((entry) => entry.nameClass === "product" && entry.kind === kind);
-    if (product !== undefined && !isProduct) {
-      hints.unshift(product);
-      kind = resolve().kind;
-    } else if (!isProduct && !storeWords.test(nameWords)) kind = "service";
-  }
-
+  const { kind, hints } = chooseKind(workload, nameWords, background);
   const tier = tierOfKind(kind);
-  const group = workload.variables.find((variable) => consumerVariables.test(variable.name));
-  const workerEvidence = background
-    ? { text: `${name} runs ${background[2]}`, at: command[0]?.at ?? at }
-    : { text: `${name} is named like a worker`, at };
-  const groupEvidence = group && { text: `${name} has a variable named ${group.name}`, at: group.at };
-  const isConsumer =
-    tier === "worker" && kind !== "task-scheduler" && !/produc|publish|outbox|crawl|scrap/.test(nameWords);
+  const findConsumerEvidence = (): SourceText | undefined => {
+    if (kind === "task-scheduler" || /produc[ei]|publish|outbox|crawl|scrap/.test(nameWords)) return undefined;
+    if (tier === "worker" && background !== undefined) return { text: `${name} runs ${background[2]}`, at: command[0]?.at ?? at };
+    if (tier === "worker") return { text: `${name} is a worker`, at };
+    const group = tier === "app" ? variables.find((variable) => consumerVariables.test(variable.name)) : undefined;
+    return group && { text: `${name} has a variable named ${group.name}`, at: group.at };
+  };
   return {
     kind,
-    tier: tier === "app" && isFrontend ? "frontend" : tier,
+    tier: tier === "app" && frontends.test(nameWords) ? "frontend" : tier,
     hints,
     ...omitUndefined({
-      product: resolve(kind).product,
-      consumerEvidence:
-        workload.consumerEvidence ?? (isConsumer ? workerEvidence : tier === "app" ? groupEvidence : undefined),
+      product: resolve(workload, hints, kind).product,
+      consumerEvidence: workload.consumerEvidence ?? findConsumerEvidence(),
       skipped: findSkipReason(workload),
     }),
   };

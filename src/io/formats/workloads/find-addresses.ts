@@ -4,7 +4,7 @@ import type { Address, SourceText } from "./workload.ts";
 const maxTextLength = 4000;
 
 const addressWords =
-  /(?:host|hostname|addr|address|addresse|url|uri|endpoint|server|broker|dsn|seed|node|upstream|target|backend|connect|connection|connectionstring|conn|bootstrap|contactpoint|point|site|svc|service|api|master|primary|source|pass|proxy|zone)s?\d*$/;
+  /(?:host|hostname|addr|address|addresse|url|uri|endpoint|server|broker|dsn|seed|node|upstream|target|backend|connect|connection|connectionstring|conn|bootstrap|contact_?point|site|svc|service|api|master|primary|source|proxy|(?:proxy|cgi|grpc)_pass)s?\d*$/;
 /** Settings that give a workload's own address, or the addresses of its callers. */
 const inboundNames =
   /advertis|listen|cors|origins?(?:$|[^a-z])|allowed|trusted|whitelist|no_?proxy|redirect|callback|virtual_host|letsencrypt|issuer|server_name|(?:^|[^a-z])bind/i;

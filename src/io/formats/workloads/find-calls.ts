@@ -26,9 +26,7 @@ export function findCalls(
 ): UnresolvedAddress[] {
   const unresolved: UnresolvedAddress[] = [];
   const usersOf = indexBy(members.values(), ({ workload }) => workload.variables.map(({ at }) => at));
-  const ownLocations = new Map(
-    [...members].map(([{ variables }, member]) => [member, new Set(variables.map(({ at }) => at))]),
-  );
+  const isShared = ({ at }: Variable): boolean => (usersOf.get(at)?.length ?? 0) > 1;
 
   for (const [workload, caller] of members) {
     // Searching text costs more than storing it.
@@ -53,13 +51,17 @@ export function findCalls(
       const member = members.get(target);
       if (member !== undefined) addCall(caller, member, { evidence, at, isDependency: type === "dependency" });
     }
+    // A shared list that has the caller's own address is a directory of every service, and doesn't say who calls whom.
+    const isOwnAddress = ({ name, text }: Variable): boolean =>
+      findAddresses(name, text).some((address) => !localHosts.test(address.host) && targetsOf(address).includes(caller));
+    const hasDirectory = caller.tier === "app" && workload.variables.some((variable) => isShared(variable) && isOwnAddress(variable));
     for (const variable of workload.variables) {
       const { name, text, at } = variable;
       spend(name + text.slice(0, 4000), 0);
-      const isShared = (usersOf.get(at)?.length ?? 0) > 1;
+      
       // A database that gets the application's variables doesn't use them.
       const isInfrastructure = isBackingService(caller) || hasTier(caller, "platform", "telemetry");
-      if (isShared && isInfrastructure && usersOf.get(at)?.some(isApplication)) continue;
+      if (isInfrastructure && isShared(variable) && usersOf.get(at)?.some(isApplication)) continue;
       const call = { evidence: "URLs", at, variables: [name] };
       const addresses = findAddresses(name, text);
       for (const address of addresses) {
@@ -69,15 +71,12 @@ export function findCalls(
         const targets = targetsOf(isLocal ? { ...address, host: "localhost" } : address);
         if (targets.length === 0 && !isLocal && address === addresses[0])
           unresolved.push({ caller, variable, address });
-        // A list of every service's address, which every service gets, doesn't say who calls whom.
-        const isDirectory = (target: Member): boolean =>
-          isShared &&
+        const isListedOnly = (target: Member): boolean =>
           hasTier(target, "app", "frontend", "router", "worker") &&
-          ownLocations.get(target)?.has(at) === true;
+          isShared(variable) &&
+          (hasDirectory || (caller.tier === "worker" && usersOf.get(at)?.includes(target) === true));
         const guess = isLocal ? `${name} points to a published port` : undefined;
-        const used = hasTier(caller, "frontend", "router", "client")
-          ? targets
-          : targets.filter((target) => !isDirectory(target));
+        const used = targets.filter((target) => !isListedOnly(target));
         connect(used, { ...call, ...omitUndefined({ guess }) });
       }
       // A value such as CACHE_DRIVER=redis is good evidence only for a backing service.

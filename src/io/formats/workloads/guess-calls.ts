@@ -9,8 +9,7 @@ import {
   hasTier,
   isActive,
   isApplication,
-  isBackingService,
-  type Member,
+  isBackingService, isReplica, type Member,
   updateCall,
 } from "./workload-graph.ts";
 
@@ -28,7 +27,7 @@ function subjectOf(name: string, product = ""): string {
 
 /** Returns true if a variable such as DATABASE_URL gets its value from a file or Secret that wasn't provided. */
 export const isUnsetAddress = ({ name, text, isUnset }: Variable): boolean =>
-  isUnset === true && text === "" && isAddressName(name);
+  isUnset === true && text === "" && /[a-z]_[a-z]/i.test(name) && isAddressName(name);
 
 /** Adds the calls that the source implies but doesn't state, such as those that are set in the application's code. */
 export function guessCalls(all: readonly Member[]): void {
@@ -49,9 +48,27 @@ export function guessCalls(all: readonly Member[]): void {
     if (caller !== undefined) addCall(caller, store, { at, guess });
   }
 
+  const primaries = indexBy(backing.filter((store) => !isReplica(store)), ({ product, kind }) => [product ?? kind]);
+  for (const replica of backing.filter(isReplica)) {
+    const { name, at } = replica.workload;
+    const kind = replica.kind === "read-replica" ? "relational-database" : replica.kind;
+    const primary = onlyItem(primaries.get(replica.product ?? kind) ?? []);
+    if (primary !== undefined) addCall(primary, replica, { at, guess: `${name} is named like a replica` });
+  }
+
+  const backend = onlyItem(servers);
+  for (const frontend of applications.filter((member) => member.tier === "frontend" && activeTargets(member).length === 0)) {
+    if (backend === undefined || activeCallers(backend).length > 0 || backend.calls.has(frontend)) break;
+    addCall(frontend, backend, { at: frontend.workload.at, guess: `${backend.workload.name} is the only backend` });
+  }
+  guessRoutes(members, applications);
+}
+
+/** A proxy's routes are often built into its image. */
+function guessRoutes(members: readonly Member[], applications: readonly Member[]): void {
   const routers = members.filter((member) => member.tier === "router");
   const idle = onlyItem(
-    routers.filter((router) => !activeTargets(router).some((target) => hasTier(target, "app", "frontend", "router"))),
+    routers.filter((router) => activeTargets(router).every((target) => hasTier(target, "platform", "telemetry") || (target.kind === "cache" && router.kind === "api-gateway"))),
   );
   if (idle === undefined || idle.workload.kind !== undefined) return;
   const uncalled = applications.filter(
@@ -86,13 +103,23 @@ function guessFromVariableNames(callers: readonly Member[], members: readonly Me
   }
 }
 
+const producerNames = /produc[ei]|publish|api|server|web|^app$|backend/i;
 const queueWords = /broker|queue|celery|bull|sidekiq|job|task/i;
 
 /** Marks the calls that take messages from a broker. Redis becomes a queue if it's the only source of a worker's jobs. */
 export function guessConsumers(all: readonly Member[]): void {
   const members = all.filter(isGuessable);
-  for (const member of members) {
-    const { consumerEvidence } = member;
+  const takesRequests = (member: Member): boolean => member.workload.ports.length > 0 || activeCallers(member).length > 0;
+  for (const broker of members.filter(({ tier }) => tier === "broker")) {
+    const users = activeCallers(broker).filter(({ tier }) => tier === "app");
+    if (!users.some(takesRequests)) continue;
+    for (const user of users.filter((user) => user.kind === "service" && !takesRequests(user) && !producerNames.test(user.workload.name))) {
+      const { name, at } = user.workload;
+      Object.assign(user, { kind: "worker", tier: "worker" });
+      user.consumerEvidence ??= { text: `${name} has no ports, and nothing calls it`, at };
+    }
+  }
+  for (const member of members) { const { consumerEvidence } = member;
     if (consumerEvidence === undefined) continue;
     const targets = activeTargets(member);
     const redis = targets.some(({ tier }) => tier === "broker") ? undefined : findJobQueue(member, targets);
@@ -100,15 +127,14 @@ export function guessConsumers(all: readonly Member[]): void {
     for (const broker of targets.filter(({ tier }) => tier === "broker"))
       updateCall(member, broker, { consumerEvidence });
   }
-  for (const broker of members.filter(({ tier }) => tier === "broker")) {
-    const users = activeCallers(broker).filter(isApplication);
+  for (const broker of members.filter(({ kind }) => kind === "queue")) { const users = activeCallers(broker).filter(isApplication);
     const isIdle = (user: Member): boolean => user.workload.exposure === undefined && activeCallers(user).length === 0;
     if (users.length !== 2 || users.some((user) => user.consumerEvidence !== undefined || isIdle(user))) continue;
     // Of two services that share a broker, the one that stores the result is usually the consumer.
     const hasDatabase = (user: Member) =>
       activeTargets(user).some(({ tier, kind }) => tier === "store" && kind !== "cache");
     const consumer = onlyItem(users.filter(hasDatabase));
-    if (consumer === undefined) continue;
+    if (consumer === undefined || activeTargets(consumer).some(isApplication)) continue;
     const { name, at } = consumer.workload;
     const text = `Of the two services that use ${broker.workload.name}, only ${name} has a database`;
     updateCall(consumer, broker, { consumerEvidence: { text, at } });

@@ -17,6 +17,11 @@ test("gives a mapping's own keys and earlier merges priority", () => {
   expect(["x", "y", "z"].map((key) => textAt(root, "c", key))).toEqual(["c", "a", "b"]);
 });
 
+test("accepts a quoted value whose last line isn't indented, as Docker and Kubernetes do", () => {
+  const [root] = parse("a:\n  b: '[\n    1\n  ]'\nc: 2");
+  expect([textAt(root, "a", "b"), nodeAt(root, "c")?.at.line]).toEqual(["[ 1 ]", 5]);
+});
+
 test("accepts hundreds of aliases to one anchor", () => {
   const services = Array.from({ length: 300 }, (_, index) => `s${index}: {<<: *a}`);
   expect(textAt(parse(`a: &a {image: x}\n${services.join("\n")}`)[0], "s299", "image")).toBe("x");

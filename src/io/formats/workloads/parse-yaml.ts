@@ -20,6 +20,24 @@ const causes: Readonly<Record<string, string>> = {
 
 /** Parses the documents of a YAML or JSON file, and applies merge keys. Throws a `ReadError` if it can't. */
 export function parseYaml(file: SourceFile, budget: ReadBudget): YamlNode[] {
+  try {
+    return parseDocuments(file, budget);
+  } catch (error) {
+    const text = file.text.length > maxRepairedLength ? file.text : file.text.replace(quotedValue, (value) => value.replaceAll("\n", `\n${" ".repeat(40)}`));
+    if (text === file.text) throw error;
+    try {
+      return parseDocuments({ path: file.path, text }, budget);
+    } catch {
+      throw error;
+    }
+  }
+}
+
+/** YAML requires the later lines of a quoted value to be indented. Docker and Kubernetes don't, so a retry indents them. */
+const quotedValue = /(?<=[:-] )(?:'[^']*'(?:'[^']*')*|"[^"\\]*(?:\\[\s\S][^"\\]*)*")/g;
+const maxRepairedLength = 500_000;
+
+function parseDocuments(file: SourceFile, budget: ReadBudget): YamlNode[] {
   const lines = new LineCounter();
   const locate = (start: number, end = start): Required<SourceLocation> => {
     while (end > start && " \n".includes(file.text.charAt(end))) end -= 1;

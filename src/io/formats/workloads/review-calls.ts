@@ -6,13 +6,12 @@ import {
   hasTier,
   isActive,
   isApplication,
-  isBackingService,
-  type Member,
+  isBackingService, isReplica, type Member,
   removeCall,
   updateCall,
 } from "./workload-graph.ts";
 
-const replicaNames = /replica|slave|follower|standby|secondary/i;
+
 const telemetryStores = /^(?:search-index|time-series-database|data-warehouse|object-storage)$/;
 /** With more senders than this, the connections to a telemetry backend hide the request paths. */
 const maxTelemetrySenders = 3;
@@ -55,16 +54,16 @@ function judgeCall(
   call: Call,
   backing: readonly Member[],
 ): "keep" | "remove" | "reverse" | "start-order" {
-  if (target.tier === "client") return "remove";
+  if (target.tier === "client" || (call.guess !== undefined && target.calls.has(source))) return "remove";
   if (source.tier === "telemetry") {
     // The remaining calls scrape metrics or read logs.
-    const isOwnStore = isBackingService(target) && call.evidence !== "configuration files";
+    const isOwnStore = isBackingService(target) && call.evidence !== "configuration files" && !/OpenTelemetry|Prometheus/.test(source.product ?? "");
     return target.tier === "telemetry" || telemetryStores.test(target.kind) || isOwnStore ? "keep" : "remove";
   }
   if (isBackingService(source) || source.tier === "platform") {
     if (source.kind === "shard-router") return isBackingService(target) ? "keep" : "remove";
     const isPeer = source.tier === target.tier && (source.product ?? source.kind) === (target.product ?? target.kind);
-    const isReplica = (member: Member): boolean => replicaNames.test(member.workload.name);
+    
     if (
       source.tier === "store" &&
       (isPeer || source.kind === "read-replica") &&
