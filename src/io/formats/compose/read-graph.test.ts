@@ -120,6 +120,7 @@ describe("several files", () => {
     ]);
     expect(read(files).graph.warnings).toMatchObject([
       { message: expect.stringMatching(/^api.env wasn't provided/), at: { line: 2 } },
+      { message: expect.stringMatching(/^The files give no connections for a and other/) },
     ]);
   });
 
@@ -198,7 +199,7 @@ describe("connections", () => {
     const { calls, kinds } = read(text);
     expect([calls, kinds]).toEqual([
       ["jobs -> redis", "web -> redis"],
-      { web: "service", jobs: "worker", redis: "queue" },
+      { web: "web-server", jobs: "worker", redis: "queue" },
     ]);
   });
 

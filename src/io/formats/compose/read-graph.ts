@@ -65,7 +65,8 @@ function readProject(input: ReadInput): ImportedGraph {
     warnings: [
       ...(files.length > 2 ? [{ message: merged }] : []),
       ...loader.warnings,
-      ...(environment.size > 0 ? [] : warnUnset(workloads)), ...warnings,
+      ...(environment.size > 0 ? [] : warnUnset(workloads)),
+      ...warnings,
     ],
     ...omitUndefined({
       title: textAt(root, "x-plimsoll", "name") ?? textAt(root, "name"),

@@ -89,13 +89,13 @@ export function writeCompose(input: ExportInput): string {
   // On import, a listed connection replaces the dependencies between its ends, so a pair is listed whole or not at all.
   const pairOf = ({ source, target }: OutlineEdge): string => [source, target].sort().join(" ");
   const isDependency = ({ source, target, edge }: OutlineEdge): boolean =>
-    services.get(source)?.needs.has(target) === true && edge.drawnOnly !== true && edge.label === undefined;
+    services.get(source)?.needs.has(target) === true && edge.drawnOnly !== true && edge.name === undefined;
   const listedPairs = new Set(edges.filter((edge) => !isDependency(edge)).map(pairOf));
   const connections = edges
     .filter((edge) => listedPairs.has(pairOf(edge)))
     .map(({ source, target, edge }) => [
       `from: ${formatId(source)}, to: ${formatId(target)}`,
-      ...(edge.label === undefined ? [] : [`label: ${quote(edge.label)}`]),
+      ...(edge.name === undefined ? [] : [`label: ${quote(edge.name)}`]),
       ...(edge.drawnOnly === true ? ["displayOnly: true"] : []),
     ]);
   return [

@@ -1,5 +1,5 @@
-import { formatNameList } from "#src/core/findings/rules/rule-helpers.ts";
 import { limits } from "#src/core/design/limits.ts";
+import { formatNameList } from "#src/core/findings/rules/rule-helpers.ts";
 import type { ImportedComponent, ImportedConnection, ImportWarning } from "#src/io/import/imported-graph.ts";
 import { classifyWorkload } from "./classify-workload.ts";
 import { omitUndefined } from "./collections.ts";
@@ -17,7 +17,7 @@ import { activeCallers, activeTargets, hasTier, isActive, type Member } from "./
 export interface WorkloadGraph {
   readonly components: readonly ImportedComponent[];
   readonly connections: readonly ImportedConnection[];
-readonly warnings: readonly ImportWarning[];
+  readonly warnings: readonly ImportWarning[];
 }
 
 /** Classifies the workloads and finds the connections between them. */
@@ -39,15 +39,23 @@ export function buildGraph(
   return {
     components: members.map((member) => toComponent(member, entries.get(member))),
     connections: members.flatMap(toConnections),
-warnings: warnUnconnected(defined),
+    warnings: warnUnconnected(defined),
   };
 }
 
 function warnUnconnected(members: readonly Member[]): ImportWarning[] {
-  const active = members.filter((member) => isActive(member) && member.tier !== "telemetry" && !member.workload.isExported);
-  const names = active.filter(({ calls, callers }) => calls.size + callers.size === 0).map(({ workload }) => workload.name);
+  const active = members.filter(
+    (member) => isActive(member) && member.tier !== "telemetry" && !member.workload.isExported,
+  );
+  const names = active
+    .filter(({ calls, callers }) => calls.size + callers.size === 0)
+    .map(({ workload }) => workload.name);
   if (names.length === 0 || active.length === 1) return [];
-  return [{ message: `The files give no connections for ${formatNameList(names)}. If the addresses are in the code, draw them after you import.` }];
+  return [
+    {
+      message: `The files give no connections for ${formatNameList(names)}. If the addresses are in the code, draw them after you import.`,
+    },
+  ];
 }
 
 /** Throws if there are more workloads than a design can contain, before any work that grows with their number. */
@@ -65,13 +73,16 @@ function findEntryPoints(members: readonly Member[]): ReadonlyMap<Member, string
   const serving = members.filter((member) => isActive(member) && hasTier(member, "router", "frontend", "app"));
   const exposed = serving.filter(({ workload }) => workload.exposure !== undefined);
   if (exposed.length === 0) {
-    const isExternal = (member: Member): boolean => !member.workload.isExported && !activeCallers(member).some(({ tier }) => tier === "router");
+    const isExternal = (member: Member): boolean =>
+      !member.workload.isExported && !activeCallers(member).some(({ tier }) => tier === "router");
     const frontends = serving.filter((member) => member.kind === "web-server" && isExternal(member));
     return new Map(frontends.map((member) => [member, `${member.workload.name} is a web frontend`]));
   }
   // Files for development publish the port of every service. If a router fronts some of them, only it takes traffic.
   const isOuter = (member: Member): boolean => activeCallers(member).every(({ tier }) => tier === "client");
-  const routers = exposed.filter((member) => member.tier === "router" && isOuter(member) && activeTargets(member).length > 0);
+  const routers = exposed.filter(
+    (member) => member.tier === "router" && isOuter(member) && activeTargets(member).length > 0,
+  );
   return new Map((routers.length > 0 ? routers : exposed).map((member) => [member, member.workload.exposure]));
 }
 

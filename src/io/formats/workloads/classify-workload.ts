@@ -98,7 +98,11 @@ function resolve({ key, name }: Workload, hints: readonly string[], kind?: strin
 }
 
 /** Chooses a workload's type. Its command and its role in a deployment can override its image and name. */
-function chooseKind(workload: Workload, nameWords: string, background: BackgroundCommand | undefined): Pick<Classification, "kind" | "hints"> {
+function chooseKind(
+  workload: Workload,
+  nameWords: string,
+  background: BackgroundCommand | undefined,
+): Pick<Classification, "kind" | "hints"> {
   const hints = hintsOf(workload);
   const { kind, product } = resolve(workload, hints, workload.kind);
   if (workload.kind === kind) return { kind, hints };
@@ -108,10 +112,14 @@ function chooseKind(workload: Workload, nameWords: string, background: Backgroun
   const isCode = product === undefined || tier === "app" || tier === "worker";
   if (background !== undefined && isCode && kind !== "stream-processor")
     return { kind: background[1], hints: [...hints, background[3] ?? []].flat() };
+  if (kind === "service" && workload.consumerEvidence !== undefined && workload.ports.length === 0)
+    return { kind: "worker", hints };
   const isPlainService = kind === "service" && product === undefined;
   if (frontends.test(nameWords) && (kind === "reverse-proxy" || isPlainService)) return { kind: "web-server", hints };
   if (kind === "service") return { kind: kindsByName.find(([pattern]) => pattern.test(nameWords))?.[1] ?? kind, hints };
-  const namesProduct = parseName(workload.name).entries.some((entry) => entry.nameClass === "product" && entry.kind === kind);
+  const namesProduct = parseName(workload.name).entries.some(
+    (entry) => entry.nameClass === "product" && entry.kind === kind,
+  );
   if (product !== undefined || namesProduct || (tier !== "store" && tier !== "broker")) return { kind, hints };
   const byPort = workload.ports.map(productOfPort).find(Boolean);
   if (byPort !== undefined) return { kind: resolve(workload, [byPort]).kind, hints: [byPort] };
@@ -127,7 +135,8 @@ export function classifyWorkload(workload: Workload): Classification {
   const tier = tierOfKind(kind);
   const findConsumerEvidence = (): SourceText | undefined => {
     if (kind === "task-scheduler" || /produc[ei]|publish|outbox|crawl|scrap/.test(nameWords)) return undefined;
-    if (tier === "worker" && background !== undefined) return { text: `${name} runs ${background[2]}`, at: command[0]?.at ?? at };
+    if (tier === "worker" && background !== undefined)
+      return { text: `${name} runs ${background[2]}`, at: command[0]?.at ?? at };
     if (tier === "worker") return { text: `${name} is a worker`, at };
     const group = tier === "app" ? variables.find((variable) => consumerVariables.test(variable.name)) : undefined;
     return group && { text: `${name} has a variable named ${group.name}`, at: group.at };

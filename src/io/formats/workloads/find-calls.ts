@@ -53,12 +53,15 @@ export function findCalls(
     }
     // A shared list that has the caller's own address is a directory of every service, and doesn't say who calls whom.
     const isOwnAddress = ({ name, text }: Variable): boolean =>
-      findAddresses(name, text).some((address) => !localHosts.test(address.host) && targetsOf(address).includes(caller));
-    const hasDirectory = caller.tier === "app" && workload.variables.some((variable) => isShared(variable) && isOwnAddress(variable));
+      findAddresses(name, text).some(
+        (address) => !localHosts.test(address.host) && targetsOf(address).includes(caller),
+      );
+    const hasDirectory =
+      caller.tier === "app" && workload.variables.some((variable) => isShared(variable) && isOwnAddress(variable));
     for (const variable of workload.variables) {
       const { name, text, at } = variable;
       spend(name + text.slice(0, 4000), 0);
-      
+
       // A database that gets the application's variables doesn't use them.
       const isInfrastructure = isBackingService(caller) || hasTier(caller, "platform", "telemetry");
       if (isInfrastructure && isShared(variable) && usersOf.get(at)?.some(isApplication)) continue;

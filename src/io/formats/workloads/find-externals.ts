@@ -38,8 +38,8 @@ export function productOfAddress({ host, port, scheme = "" }: Address): string |
 function findProvider(name: string): string | undefined {
   if (!/_(?:KEY|TOKEN|SECRET|SID|ENDPOINT|URL|CLIENT_ID)$/i.test(name)) return undefined;
   // This token downloads models.
-if (/^HUGGING/i.test(name)) return undefined;
-const words = splitWords(name).slice(0, 8);
+  if (/^HUGGING/i.test(name)) return undefined;
+  const words = splitWords(name).slice(0, 8);
   const phrases = words.flatMap((word, index) => [[word, words[index + 1] ?? ""], [word]]);
   return phrases.flatMap(findEntries).find(({ kind, nameClass, scope, preset }) => {
     // Products without a preset, such as GitHub and Slack, are rarely on a request path.

@@ -9,13 +9,19 @@ import {
   hasTier,
   isActive,
   isApplication,
-  isBackingService, isReplica, type Member,
+  isBackingService,
+  isReplica,
+  type Member,
   updateCall,
 } from "./workload-graph.ts";
 
 const genericWords = /^(?:service|svc|server|api|app|v\d+|db|database|cache|host|url|uri|addr|address|endpoint)$/;
 
 const isGuessable = (member: Member): boolean => isActive(member) && member.workload.isExported !== true;
+
+/** A workload rarely uses a data store in another namespace, but often one in another network. */
+const isNear = (caller: Member, store: Member): boolean =>
+  caller.workload.parent === undefined || caller.workload.parent === store.workload.parent;
 
 /** Returns the words of a name that say what it's for, such as "order" for both "orders-db" and "order-service". */
 function subjectOf(name: string, product = ""): string {
@@ -45,10 +51,13 @@ export function guessCalls(all: readonly Member[]): void {
     const namesake = subject === "" ? undefined : onlyItem(bySubject.get(subject) ?? []);
     const caller = namesake ?? onlyItem(servers.length > 0 ? servers : applications);
     const guess = namesake ? `${name} is named after ${namesake.workload.name}` : `Nothing else uses ${name}`;
-    if (caller !== undefined) addCall(caller, store, { at, guess });
+    if (caller !== undefined && isNear(caller, store)) addCall(caller, store, { at, guess });
   }
 
-  const primaries = indexBy(backing.filter((store) => !isReplica(store)), ({ product, kind }) => [product ?? kind]);
+  const primaries = indexBy(
+    backing.filter((store) => !isReplica(store)),
+    ({ product, kind }) => [product ?? kind],
+  );
   for (const replica of backing.filter(isReplica)) {
     const { name, at } = replica.workload;
     const kind = replica.kind === "read-replica" ? "relational-database" : replica.kind;
@@ -57,7 +66,9 @@ export function guessCalls(all: readonly Member[]): void {
   }
 
   const backend = onlyItem(servers);
-  for (const frontend of applications.filter((member) => member.tier === "frontend" && activeTargets(member).length === 0)) {
+  for (const frontend of applications.filter(
+    (member) => member.tier === "frontend" && activeTargets(member).length === 0,
+  )) {
     if (backend === undefined || activeCallers(backend).length > 0 || backend.calls.has(frontend)) break;
     addCall(frontend, backend, { at: frontend.workload.at, guess: `${backend.workload.name} is the only backend` });
   }
@@ -68,7 +79,12 @@ export function guessCalls(all: readonly Member[]): void {
 function guessRoutes(members: readonly Member[], applications: readonly Member[]): void {
   const routers = members.filter((member) => member.tier === "router");
   const idle = onlyItem(
-    routers.filter((router) => activeTargets(router).every((target) => hasTier(target, "platform", "telemetry") || (target.kind === "cache" && router.kind === "api-gateway"))),
+    routers.filter((router) =>
+      activeTargets(router).every(
+        (target) =>
+          hasTier(target, "platform", "telemetry") || (target.kind === "cache" && router.kind === "api-gateway"),
+      ),
+    ),
   );
   if (idle === undefined || idle.workload.kind !== undefined) return;
   const uncalled = applications.filter(
@@ -109,17 +125,21 @@ const queueWords = /broker|queue|celery|bull|sidekiq|job|task/i;
 /** Marks the calls that take messages from a broker. Redis becomes a queue if it's the only source of a worker's jobs. */
 export function guessConsumers(all: readonly Member[]): void {
   const members = all.filter(isGuessable);
-  const takesRequests = (member: Member): boolean => member.workload.ports.length > 0 || activeCallers(member).length > 0;
+  const takesRequests = (member: Member): boolean =>
+    member.workload.ports.length > 0 || activeCallers(member).length > 0;
   for (const broker of members.filter(({ tier }) => tier === "broker")) {
     const users = activeCallers(broker).filter(({ tier }) => tier === "app");
     if (!users.some(takesRequests)) continue;
-    for (const user of users.filter((user) => user.kind === "service" && !takesRequests(user) && !producerNames.test(user.workload.name))) {
+    for (const user of users.filter(
+      (user) => user.kind === "service" && !takesRequests(user) && !producerNames.test(user.workload.name),
+    )) {
       const { name, at } = user.workload;
       Object.assign(user, { kind: "worker", tier: "worker" });
       user.consumerEvidence ??= { text: `${name} has no ports, and nothing calls it`, at };
     }
   }
-  for (const member of members) { const { consumerEvidence } = member;
+  for (const member of members) {
+    const { consumerEvidence } = member;
     if (consumerEvidence === undefined) continue;
     const targets = activeTargets(member);
     const redis = targets.some(({ tier }) => tier === "broker") ? undefined : findJobQueue(member, targets);
@@ -127,7 +147,8 @@ export function guessConsumers(all: readonly Member[]): void {
     for (const broker of targets.filter(({ tier }) => tier === "broker"))
       updateCall(member, broker, { consumerEvidence });
   }
-  for (const broker of members.filter(({ kind }) => kind === "queue")) { const users = activeCallers(broker).filter(isApplication);
+  for (const broker of members.filter(({ kind }) => kind === "queue")) {
+    const users = activeCallers(broker).filter(isApplication);
     const isIdle = (user: Member): boolean => user.workload.exposure === undefined && activeCallers(user).length === 0;
     if (users.length !== 2 || users.some((user) => user.consumerEvidence !== undefined || isIdle(user))) continue;
     // Of two services that share a broker, the one that stores the result is usually the consumer.

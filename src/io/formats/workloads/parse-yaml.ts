@@ -23,7 +23,10 @@ export function parseYaml(file: SourceFile, budget: ReadBudget): YamlNode[] {
   try {
     return parseDocuments(file, budget);
   } catch (error) {
-    const text = file.text.length > maxRepairedLength ? file.text : file.text.replace(quotedValue, (value) => value.replaceAll("\n", `\n${" ".repeat(40)}`));
+    const text =
+      file.text.length > maxRepairedLength
+        ? file.text
+        : file.text.replace(quotedValue, (value) => value.replaceAll("\n", `\n${" ".repeat(40)}`));
     if (text === file.text) throw error;
     try {
       return parseDocuments({ path: file.path, text }, budget);

@@ -6,11 +6,12 @@ import {
   hasTier,
   isActive,
   isApplication,
-  isBackingService, isReplica, type Member,
+  isBackingService,
+  isReplica,
+  type Member,
   removeCall,
   updateCall,
 } from "./workload-graph.ts";
-
 
 const telemetryStores = /^(?:search-index|time-series-database|data-warehouse|object-storage)$/;
 /** With more senders than this, the connections to a telemetry backend hide the request paths. */
@@ -54,16 +55,20 @@ function judgeCall(
   call: Call,
   backing: readonly Member[],
 ): "keep" | "remove" | "reverse" | "start-order" {
-  if (target.tier === "client" || (call.guess !== undefined && target.calls.has(source))) return "remove";
+  if (target.tier === "client" || (call.guess !== undefined && target.tier === "router" && target.calls.has(source)))
+    return "remove";
   if (source.tier === "telemetry") {
     // The remaining calls scrape metrics or read logs.
-    const isOwnStore = isBackingService(target) && call.evidence !== "configuration files" && !/OpenTelemetry|Prometheus/.test(source.product ?? "");
+    const isOwnStore =
+      isBackingService(target) &&
+      call.evidence !== "configuration files" &&
+      !/OpenTelemetry|Prometheus/.test(source.product ?? "");
     return target.tier === "telemetry" || telemetryStores.test(target.kind) || isOwnStore ? "keep" : "remove";
   }
   if (isBackingService(source) || source.tier === "platform") {
     if (source.kind === "shard-router") return isBackingService(target) ? "keep" : "remove";
     const isPeer = source.tier === target.tier && (source.product ?? source.kind) === (target.product ?? target.kind);
-    
+
     if (
       source.tier === "store" &&
       (isPeer || source.kind === "read-replica") &&

@@ -32,7 +32,8 @@ export const isApplication = (member: Member): boolean => hasTier(member, "front
 
 export const isBackingService = (member: Member): boolean => hasTier(member, "store", "broker");
 
-export const isReplica = ({ workload }: Member): boolean => /replica|slave|follower|standby|secondary/i.test(workload.name);
+export const isReplica = ({ workload }: Member): boolean =>
+  /replica|slave|follower|standby|secondary/i.test(workload.name);
 
 export const isActive = (member: Member): boolean => member.skipped === undefined;
 
