@@ -54,6 +54,7 @@ export function buildGraph(references: References): ImportedGraph {
       hints: [product, engine?.[0] ?? ""].filter((hint) => hint !== ""),
       caption: sizes.instanceClass ?? resource.type,
       sizes,
+      ...(callsInOrder(outgoing.get(component) ?? []) && { settings: { passesTo: "in-order" } }),
       ...(parent !== undefined && { parent }),
       ...(skipped !== undefined && { skipped }),
       ...(entryPoint !== undefined && { entryPoint: `${nameOf(component)} ${entryPoint}` }),
@@ -72,6 +73,7 @@ export function buildGraph(references: References): ImportedGraph {
     connections: [
       ...links.map((link) => toConnection(link, nameOf)),
       ...guessConnections(folded.components, incoming, outgoing, nameOf),
+      ...guessOrigin(folded.components, outgoing, nameOf),
     ],
     warnings: unreadTypes.length === 0 ? [] : [{ message }],
   };
@@ -79,7 +81,7 @@ export function buildGraph(references: References): ImportedGraph {
 
 /** Resources that nobody expects in an architecture diagram, so leaving them out needs no warning. */
 const plumbingType =
-  /^(?:random|null|local|tls|time|terraform|template|archive)_|iam|role|polic|acl|rule|route|subnet|vpc|network|firewall|security|secgroup|_ip$|eip|address|dhcp|group|log|alarm|monitor|insights|kms|key|cert|acm|ssm|ecr|registry|association|attachment|mapping|permission|subscription|notification|target|config|s3_|object|api_?gateway|ecs_cluster|project|origin_access|identity|probe|health/;
+  /^(?:random|null|local|tls|time|terraform|template|archive)_|iam|role|polic|acl|rule|route|subnet|vpc|network|firewall|security|secgroup|_ip$|eip|address|dhcp|group|log|alarm|monitor|insights|kms|key|cert|acm|ssm|ecr|registry|association|attachment|mapping|permission|subscription|notification|target|config|s3_|object|api_?gateway|ecs_cluster|project|origin_access|identity|probe|health|backend|attach/;
 
 /** Some types depend on how the resource is used. */
 function kindOf({ resource, type }: Component, callers: readonly Link[]): string {
@@ -87,6 +89,15 @@ function kindOf({ resource, type }: Component, callers: readonly Link[]): string
   if (type.kind === "relational-database" && callers.some(({ role }) => role === "replication")) return "read-replica";
   if (textOf([resource], "protocol_type") === "WEBSOCKET") return "websocket-gateway";
   return textOf([resource], "schedule_expression") === undefined ? type.kind : "task-scheduler";
+}
+
+/** A gateway calls its authorizer before its backend, instead of splitting the requests between them. */
+function callsInOrder(links: readonly Link[]): boolean {
+  return links.length === 2 && links.some(({ target }) => isAuthorizer(target));
+}
+
+function isAuthorizer({ resource, type }: Component): boolean {
+  return type.kind === "serverless-function" && /authori[sz]er/i.test(resource.address);
 }
 
 function skipReason({ resource, type }: Component): string | undefined {
@@ -169,4 +180,20 @@ function guessConnections(
     const isIdle = component.tier === tiers.balancer && !outgoing.has(component) && !incoming.has(application);
     return isIdle && skipReason(component) === undefined ? { ...endsOf(component, application), guess } : [];
   });
+}
+
+/** A CDN module usually lists its origins in a dynamic block, which a plan omits. */
+function guessOrigin(
+  components: readonly Component[],
+  outgoing: ReadonlyMap<Component, readonly Link[]>,
+  nameOf: NameOf,
+): readonly ImportedConnection[] {
+  const [origin, another] = components.filter(
+    ({ tier, type }) => tier === tiers.balancer || tier === tiers.gateway || type.kind === "object-storage",
+  );
+  if (origin === undefined || another !== undefined) return [];
+  const guess = `${nameOf(origin)} is the only possible origin in the file`;
+  return components.flatMap((cdn) =>
+    cdn.type.kind === "cdn" && !outgoing.has(cdn) ? { ...endsOf(cdn, origin), guess } : [],
+  );
 }

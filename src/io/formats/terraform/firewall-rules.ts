@@ -115,9 +115,13 @@ function inlineRules(via: Resource, { references }: FoldedResources, membersOf: 
 
 function separateRule(via: Resource, { references }: FoldedResources, membersOf: MembersOf): Rule {
   const groupsAt = (pattern: RegExp) =>
-    membersOf((references.get(via) ?? []).flatMap(({ target, path }) => (pattern.test(path ?? "") ? target : [])));
+    membersOf(
+      (references.get(via) ?? []).flatMap(({ target, path }) =>
+        isGroup(target) && pattern.test(path ?? "") ? target : [],
+      ),
+    );
   const [own, others] = [
-    groupsAt(/^security_group_id$/),
+    groupsAt(/^(?:security_group_id)?$/),
     groupsAt(/^(?:(?:source|referenced)_security|remote)_group_id$/),
   ];
   const isEgress = via.type.includes("egress") || textOf([via], "type", "direction") === "egress";

@@ -21,7 +21,7 @@ export interface FoldedResources {
 
 /** Attributes that refer to a resource for some reason other than traffic, such as logs, code, or encryption. */
 const incidentalPath =
-  /^(?:tags|tags_all|labels|description|comment|triggers|availability_zone|zone|location|region|s3_(?:bucket|key|object_version)|script_location|command|source_archive_\w+|build_config|code|storage_account_(?:name|access_key)|secret_string|secret_data|value|assume_role_policy|redrive_allow_policy|cors_\w+|aliases|(?:\w+_)?(?:password|username))(?:\.|$)|(?:^|[._])(?:logs?|logging|kms|encryption|diagnostics|monitoring)(?:[._]|$)/;
+  /^(?:tags|tags_all|labels|description|comment|triggers|availability_zone|zone|location|region|s3_(?:bucket|key|object_version)|script_location|command|source_archive_\w+|build_config|\w+\.data_format_conversion_configuration|code|storage_account_(?:name|access_key)|secret_string|secret_data|value|assume_role_policy|redrive_allow_policy|cors_\w+|aliases|(?:\w+_)?(?:password|username))(?:\.|$)|(?:^|[._])(?:logs?|logging|kms|encryption|diagnostics|monitoring)(?:[._]|$)/;
 
 export function isIncidental({ path }: Reference): boolean {
   return path !== null && !callPath.test(path) && incidentalPath.test(path);
@@ -61,14 +61,22 @@ export function foldResources(resources: readonly Resource[], references: Refere
     }
 
   const owners = new Map<Resource, readonly Component[]>();
+  const byModule = new Map<string, Resource[]>();
+  // A plan omits references through local values. In a module with one component, the parts can only serve that one.
+  const neighborsInModule = ({ modulePrefix }: Resource, { tier, depth }: ResourceType): readonly Resource[] => {
+    const others =
+      modulePrefix === "" || depth === 0 ? [] : (byModule.get(`${modulePrefix} ${tier}`) ?? []).slice(0, maxOwners);
+    return new Set(others.flatMap((other) => owners.get(other) ?? [])).size === 1 ? others : [];
+  };
   for (const resource of resources.toSorted((a, b) => (typeOf(a)?.depth ?? 0) - (typeOf(b)?.depth ?? 0))) {
     const type = typeOf(resource);
     if (type === undefined) continue;
     const { component, foldsInto, tier } = type;
-    const neighbors = byAttribute.get(resource) ?? byDependency.get(resource) ?? [];
+    const neighbors = byAttribute.get(resource) ?? byDependency.get(resource) ?? neighborsInModule(resource, type);
     const users = neighbors.filter((neighbor) => foldsInto?.test(neighbor.type) ?? true);
     const served = [...new Set(users.flatMap((user) => owners.get(user) ?? []))].slice(0, maxOwners);
     for (const { resources: parts } of served) parts.push(resource);
+    addTo(byModule, `${resource.modulePrefix} ${tier}`, resource);
     const isComponent = component !== undefined && served.length === 0;
     owners.set(resource, isComponent ? [{ resource, type: component, tier, resources: [resource] }] : served);
   }

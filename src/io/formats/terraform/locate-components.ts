@@ -29,10 +29,15 @@ export function locateComponent(
       if (networkType.test(target.type)) networks.add(target);
       else if (networkPartType.test(target.type)) reached.add(target);
     }
+  // A network module refers to its own network through a local value, which a plan omits.
+  const [{ modulePrefix = "", type = "" } = {}] = resources;
+  if (networks.size === 0 && /_(?:nat|internet)_gateway$/.test(type))
+    for (const other of references.keys())
+      if (networkType.test(other.type) && other.modulePrefix === modulePrefix) networks.add(other);
   const zonesOf = (list: readonly Resource[]): ReadonlySet<string> =>
     new Set(list.flatMap((resource) => zonePaths.flatMap((path) => valuesOf(resource, path))));
   const stated = zonesOf(own);
-  const subnets = [...reached].filter(({ type }) => type.endsWith("_subnet"));
+  const subnets = [...reached].filter((each) => each.type.endsWith("_subnet"));
   const isKnown = subnets.every((subnet) => zonesOf([subnet]).size > 0);
   const zones = [...(stated.size > 0 ? stated : isKnown ? zonesOf(subnets) : [])];
   const [zone = ""] = zones;

@@ -1,7 +1,11 @@
 import { type Resource, textOf, withoutIndexes } from "./resource.ts";
 
 /** Resource names that modules use for their only resource of a type. */
-const placeholder = /^(?:this|main|default|example|test|self|resource|_)(?:_\w+)?$/;
+const placeholder = /^(?:this(?:_\w+)?|main|default|example|test|self|resource|_)$/;
+const typeNames: ReadonlyMap<string, string> = new Map([
+  ["aws_internet_gateway", "Internet gateway"],
+  ["aws_nat_gateway", "NAT gateway"],
+]);
 const cloudNamePaths = [
   "name",
   "function_name",
@@ -54,13 +58,18 @@ function candidatesOf(resource: Resource, isOnlyInstance: boolean): readonly str
     cloudName.length <= 64 && /^[\p{L}\p{N}][\p{L}\p{N}_./ -]*$/u.test(cloudName) && !/\d{14}/.test(cloudName);
   const join = (...words: readonly string[]): string => words.filter((word) => word !== "").join(" ");
   const base = isPlaceholder ? (placeholder.test(moduleName) ? "" : moduleName) : name;
+  const modules = withoutIndexes(modulePrefix)
+    .split(".")
+    .filter((word) => word !== "module");
+  // A network's gateways usually have the same name as the network.
+  const typeName = isPlaceholder ? typeNames.get(type) : undefined;
   return [
-    isPlaceholder || key !== "" ? "" : name,
+    typeName ?? (isPlaceholder || key !== "" ? "" : name),
     isReadable ? cloudName : "",
     base === "" ? "" : join(base, key),
     isPlaceholder || moduleName === "" ? "" : join(moduleName, name, key),
     join(`${type}.${name}`, key),
-    join(base, `${type.slice(type.indexOf("_") + 1)}`, key),
+    modules.length < 2 ? "" : join(...modules, isPlaceholder ? "" : name, key),
   ];
 }
 

@@ -29,7 +29,11 @@ type OptionalSizes = { readonly [Key in keyof ImportedSizes]?: ImportedSizes[Key
 export function readSizes(component: Component): ImportedSizes {
   const { resource, resources, tier, type } = component;
   const scaled = (value: number | undefined, factor: number) => (value === undefined ? undefined : value * factor);
-  const [min, max] = [numberOf(resources, ...minPaths) ?? 1, numberOf(resources, ...maxPaths)];
+  const scales = numberOf(resources, ...maxPaths) !== undefined;
+  const min = countNodes(resources, [...minPaths, ...countPaths]) ?? numberOf(resources, ...minPaths) ?? 1;
+  const max = scales
+    ? (countNodes(resources, [...maxPaths, ...countPaths]) ?? numberOf(resources, ...maxPaths))
+    : undefined;
   const isFunction = type.kind === "serverless-function";
   const count = resource.copies > 1 ? resource.copies : countInstances(component);
   const isMachine = /_(?:instance|virtual_machine|droplet)$/.test(resource.type) && tier === tiers.compute;
@@ -67,14 +71,15 @@ function isClassName(text: string): boolean {
   return text.length <= 50 && /^[a-z][\w.-]*$/i.test(text) && /\d/.test(text);
 }
 
-/** The node pools of a cluster add up. Other components have one count, whichever of their resources sets it. */
 function countInstances({ resources, type }: Component): number | undefined {
   if (type.kind === "relational-database") return undefined;
-  const pools = resources.filter(({ type: poolType }) =>
-    /_node_(?:group|pool)$|azurerm_kubernetes_cluster$/.test(poolType),
-  );
-  const nodes = pools.reduce((sum, pool) => sum + (numberOf([pool], ...countPaths) ?? 0), 0);
-  return nodes > 0 ? nodes : numberOf(resources, ...countPaths);
+  return countNodes(resources, [...countPaths, ...minPaths]) ?? numberOf(resources, ...countPaths);
+}
+
+/** Adds up a count over the node pools of a cluster. Undefined if the component has none. */
+function countNodes(resources: readonly Resource[], countAt: readonly string[]): number | undefined {
+  const pools = resources.filter(({ type }) => /_node_(?:group|pool)$|azurerm_kubernetes_cluster$/.test(type));
+  return pools.reduce((sum, pool) => sum + (numberOf([pool], ...countAt) ?? 0), 0) || undefined;
 }
 
 function readTargetUtilization(resources: readonly Resource[]): number | undefined {

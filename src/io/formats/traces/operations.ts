@@ -30,7 +30,7 @@ export function operationName(span: Span): string {
         : path !== undefined
           ? `${method ?? ""} ${routeTemplate(path)}`
           : (sqlVerb.exec(name)?.[1] ?? withoutValues(name));
-  return text.trim().slice(0, maxNameLength) || "Request";
+  return /[\p{L}/]/u.test(text) ? text.trim().slice(0, maxNameLength) : "Request";
 }
 
 /** Whether the name says no more than the HTTP method or the direction, as in "HTTP GET" or "ingress". */

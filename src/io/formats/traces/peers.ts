@@ -1,3 +1,4 @@
+import { parseName } from "#src/core/inference/names/parse-name.ts";
 import { recognizeName } from "#src/core/inference/names/recognize-name.ts";
 import { roleOf } from "#src/core/inference/sketch.ts";
 import { urlOf } from "./operations.ts";
@@ -107,7 +108,11 @@ function addressedPeer(service: string, address: string): Peer {
     return { ...typedPeer(hint, hint === "S3" ? ["store"] : [], "external-api"), name: host, isTyped: false };
   }
   const name = cleanName(service) || (isAnonymous(host) ? address : (labels[0] ?? host));
-  return { ...typedPeer(name, ["store", "cache", "broker"], "service"), isTyped: false };
+  // A host named "ledger" or "events" is a service, unless it also names a product or a kind of data store.
+  const isData =
+    /db|database|cache/i.test(name) || parseName(name).entries.some(({ nameClass }) => nameClass === "product");
+  const peer = typedPeer(name, ["store", "cache", "broker"], "service");
+  return { ...peer, ...(!isData && { kind: "service" }), isTyped: false };
 }
 
 function productName(system: string): string {

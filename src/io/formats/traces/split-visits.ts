@@ -98,11 +98,11 @@ class VisitSplitter {
   }
 
   private findCalls(entry: SpanNode, visit: Visit): void {
-    const steps = [{ node: entry, isDetached: false, sentTo: null as Visit | null }];
+    const steps = [{ node: entry, isDetached: false, isInPeer: false, sentTo: null as Visit | null }];
     for (const step of steps) {
-      const { node, isDetached } = step;
+      const { node, isDetached, isInPeer } = step;
       const { span } = node;
-      const peer = this.peers.get(node);
+      const peer = isInPeer ? undefined : this.peers.get(node);
       const isAsync = isDetached || (node !== entry && outlasts(span, entry.span));
       let { sentTo } = step;
       const component = peer === undefined ? undefined : this.components.peer(peer, span);
@@ -114,8 +114,9 @@ class VisitSplitter {
         const operation = isMessage ? "write" : peer.isTyped ? statedOperation(span) : null;
         visit.calls.push({ ...callAt(span, target), isAsync, operation, topic: topicOf(span) });
       }
+      const below = { isInPeer: isInPeer || peer !== undefined, sentTo };
       for (const child of node.children) {
-        if (!isEntry(child)) steps.push({ node: child, isDetached: isAsync || child.span.isFollower, sentTo });
+        if (!isEntry(child)) steps.push({ node: child, isDetached: isAsync || child.span.isFollower, ...below });
         else if (child.span.kind === "consumer" && sentTo !== null) this.deliver(child, sentTo);
         else visit.calls.push(this.callRemote(node, child, isAsync));
       }
