@@ -1,3 +1,4 @@
+import { collapsedViewOf } from "./collapse/collapsed-view.ts";
 import { moveNodes } from "./commands/move-nodes.ts";
 import type { Design, DesignNode, Position, Table } from "./document.ts";
 import type { Box } from "./geometry/box.ts";
@@ -147,8 +148,9 @@ function rootsOf(
   selected: ReadonlySet<string>,
   isContainer: (kind: string) => boolean,
 ): readonly string[] {
+  const shown = collapsedViewOf(design).design.nodes;
   const chosen = [...selected].filter(
-    (id) => design.nodes.has(id) && !ancestorsOf(design, id).some((ancestor) => selected.has(ancestor)),
+    (id) => shown.has(id) && !ancestorsOf(design, id).some((ancestor) => selected.has(ancestor)),
   );
   const [only = ""] = chosen;
   const { kind = "", collapsed = false } = design.nodes.get(only) ?? {};

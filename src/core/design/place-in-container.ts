@@ -9,7 +9,7 @@ import {
   placementCost,
   type ViewportSize,
 } from "./placement-cost.ts";
-import { nodeSize, rowGap } from "./quick-layout.ts";
+import { nodeSize, rowGap } from "./node-sizes.ts";
 
 /** An edge between two sibling nodes. */
 export interface LevelLink {

@@ -7,7 +7,7 @@ import type { Command, Design, DesignEdge, DesignNode, Position, Settings } from
 import { nextId } from "#src/core/design/ids.ts";
 import { isPlainRecord } from "#src/core/design/json-value.ts";
 import { uniqueNodeName } from "#src/core/design/names.ts";
-import { emptyContainerSize, nodeSize } from "#src/core/design/quick-layout.ts";
+import { emptyContainerSize, nodeSize } from "#src/core/design/node-sizes.ts";
 import { productOfPreset } from "#src/core/metrics/appearance/products-of.ts";
 import type { SessionState, Tool } from "#src/editor/session/session.ts";
 

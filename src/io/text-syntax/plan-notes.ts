@@ -7,7 +7,7 @@ import type { LineSegment } from "#src/core/design/geometry/free-arrow.ts";
 import { noteLeaderLine } from "#src/core/design/geometry/note-leader-line.ts";
 import { defaultAnnotationSize, sceneOf } from "#src/core/design/geometry/scene.ts";
 import { limits } from "#src/core/design/limits.ts";
-import { nodeSize } from "#src/core/design/quick-layout.ts";
+import { nodeSize } from "#src/core/design/node-sizes.ts";
 import type { Draft } from "./design-draft.ts";
 import type { ParsedNote, ParsedText } from "./parsed-text.ts";
 

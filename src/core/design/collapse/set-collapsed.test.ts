@@ -8,7 +8,7 @@ import type { Annotation, Design, DesignNode } from "../document.ts";
 import { emptyDesign } from "../empty-design.ts";
 import { itemBoxesOf } from "../frame-contents.ts";
 import { type Box, overlaps } from "../geometry/box.ts";
-import { nodeSize } from "../quick-layout.ts";
+import { nodeSize } from "../node-sizes.ts";
 import { type ArrangementMemory, setCollapsed, withAllExpanded } from "./set-collapsed.ts";
 
 const { isContainer } = kinds;

@@ -3,7 +3,7 @@ import type { Annotation, Design, DesignNode } from "../document.ts";
 import type { Box } from "../geometry/box.ts";
 import { annotationSize } from "../geometry/scene.ts";
 import { ancestorsOf, needsLayout } from "../queries.ts";
-import { containerPadding, emptyContainerSize, nodeSize } from "../quick-layout.ts";
+import { containerPadding, emptyContainerSize, nodeSize } from "../node-sizes.ts";
 import { collapsedSize } from "./collapsed-view.ts";
 import {
   type Arrangement,

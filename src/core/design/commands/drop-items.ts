@@ -2,7 +2,7 @@ import { fail } from "#src/core/util/result.ts";
 import type { Annotation, Command, Position } from "../document.ts";
 import { annotationSize } from "../geometry/scene.ts";
 import type { KindDirectory } from "../kind-directory.ts";
-import { nodeSize } from "../quick-layout.ts";
+import { nodeSize } from "../node-sizes.ts";
 import { omit, put } from "./command-result.ts";
 import { moveNodes } from "./move-nodes.ts";
 import { updateContainment } from "./update-containment.ts";

@@ -4,7 +4,7 @@ import type { Box } from "../geometry/box.ts";
 import { boundingBoxOf, sceneOf } from "../geometry/scene.ts";
 import type { KindDirectory } from "../kind-directory.ts";
 import { absolutePosition, ancestorsOf, childrenOf, descendantsOf } from "../queries.ts";
-import { containerPadding } from "../quick-layout.ts";
+import { containerPadding } from "../node-sizes.ts";
 import { addNode } from "./add-node.ts";
 import { put } from "./command-result.ts";
 import { reparentItem } from "./reparent-item.ts";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { nodeSize } from "../quick-layout.ts";
+import { nodeSize } from "../node-sizes.ts";
 import type { Box } from "./box.ts";
 import { routeEdges } from "./edge-routing.ts";
 

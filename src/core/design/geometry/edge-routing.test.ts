@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import type { Position } from "../document.ts";
-import { nodeSize } from "../quick-layout.ts";
+import { nodeSize } from "../node-sizes.ts";
 import type { Box } from "./box.ts";
 import type { EdgeEnds } from "./edge-ports.ts";
 import { roundedPath, routeEdges } from "./edge-routing.ts";

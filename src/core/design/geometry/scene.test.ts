@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import type { Annotation, Design, DesignNode, Position } from "../document.ts";
 import { emptyDesign } from "../empty-design.ts";
-import { nodeSize } from "../quick-layout.ts";
+import { nodeSize } from "../node-sizes.ts";
 import { type Box, overlaps } from "./box.ts";
 import { routeEdges } from "./edge-routing.ts";
 import { boundingBoxOf, sceneOf } from "./scene.ts";

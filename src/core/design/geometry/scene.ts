@@ -2,7 +2,8 @@ import { collapsedSize, collapsedViewOf } from "../collapse/collapsed-view.ts";
 import { moveNodes } from "../commands/move-nodes.ts";
 import type { Annotation, Design, DesignImage, DesignNode, Position } from "../document.ts";
 import { absolutePosition } from "../queries.ts";
-import { emptyContainerSize, nodeSize, placeMissing } from "../quick-layout.ts";
+import { emptyContainerSize, nodeSize } from "../node-sizes.ts";
+import { placeMissing } from "../quick-layout.ts";
 import { annotationTextHeight } from "./annotation-text.ts";
 import type { Box } from "./box.ts";
 import { arrowSegment, type LineSegment } from "./free-arrow.ts";
@@ -34,7 +35,7 @@ export interface SceneAnnotation {
 
 /** Computes the absolute bounds of all nodes and annotations. Nodes without a position get a quick layout. */
 export function sceneOf(design: Design, isContainer: (kind: string) => boolean): Scene {
-  const whole = withAllPositions(design);
+  const whole = withAllPositions(design, isContainer);
   const placed = collapsedViewOf(whole).design;
   const nodeBoxes = new Map<string, Box>();
   const containers: { id: string; box: Box; depth: number }[] = [];
@@ -125,8 +126,8 @@ function annotationBox(annotation: Annotation, at: Position): Box {
   return { x: at.x + left, y: at.y + top, width: right - left, height: bottom - top };
 }
 
-function withAllPositions(design: Design): Design {
-  const moved = moveNodes(design, placeMissing(design));
+function withAllPositions(design: Design, isContainer: (kind: string) => boolean): Design {
+  const moved = moveNodes(design, placeMissing(design, isContainer));
   return moved.ok ? moved.value : design;
 }
 

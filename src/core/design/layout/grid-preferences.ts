@@ -47,7 +47,7 @@ export function flowPreferences(graph: GridGraph): GridPreferences {
     entries: entries.map(({ low }) => low),
     // A connection that's only drawn can be a reply or a push, which point left.
     directionWeightOf: ({ edges: [edge], source }) =>
-      edge?.drawnOnly !== true ? 1 : source.node.kind === "client" ? 0 : 0.5,
+      edge?.drawnOnly !== true ? 1 : source.node.kind === "client" ? 0 : 0.25,
   };
 }
 

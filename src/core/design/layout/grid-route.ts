@@ -88,9 +88,20 @@ export class GridRoute {
     return false;
   }
 
+  /** Returns true if the first segment lies on the other route's last one, so that the two look like one line. */
+  private runsInto({ points: theirs, isVertical }: GridRoute): boolean {
+    const own = this.points;
+    const u = isVertical ? 1 : 0;
+    if (isVertical !== this.isVertical || Math.abs((own[1 - u] ?? 0) - (theirs[7 - u] ?? 0)) > 0.01) return false;
+    const start = Math.max(Math.min(own[u] ?? 0, own[2 + u] ?? 0), Math.min(theirs[4 + u] ?? 0, theirs[6 + u] ?? 0));
+    const end = Math.min(Math.max(own[u] ?? 0, own[2 + u] ?? 0), Math.max(theirs[4 + u] ?? 0, theirs[6 + u] ?? 0));
+    return end - start > 0.5;
+  }
+
   crosses(other: GridRoute): boolean {
     if (this.left >= other.right || other.left >= this.right) return false;
     if (this.top >= other.bottom || other.top >= this.bottom) return false;
+    if (this.runsInto(other) || other.runsInto(this)) return true;
     const own = this.points;
     const theirs = other.points;
     for (let index = 0; index < 6; index += 2) {

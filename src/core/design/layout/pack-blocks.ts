@@ -14,10 +14,9 @@ export interface Packing<Block> {
   readonly size: Size;
 }
 
-/** Packs unconnected blocks so that the result fits the screen best. Taller blocks come first. */
+/** Packs unconnected blocks so that the result fits the screen best. Larger blocks come first. */
 export function packBlocks<Block extends { readonly size: Size }>(blocks: readonly Block[]): Packing<Block> {
-  const isLone = ({ size }: Block): number => Number(size.width === nodeSize.width && size.height === nodeSize.height);
-  const sorted = blocks.toSorted((one, other) => other.size.height - one.size.height || isLone(one) - isLone(other));
+  const sorted = blocks.toSorted(({ size: one }, { size: other }) => other.width * other.height - one.width * one.height);
   const widest = Math.max(0, ...blocks.map(({ size }) => size.width));
   const area = blocks.reduce((sum, { size }) => sum + (size.width + rowGap) * (size.height + rowGap), 0);
   const step = Math.max(nodeSize.width + rowGap, Math.sqrt(area) / 5);
@@ -44,10 +43,10 @@ function packShelves<Block extends { readonly size: Size }>(
       stack.left = shelf.right + rowGap;
       if (stack.left + width > maxWidth) {
         shelf.top = shelf.bottom + rowGap;
-        shelf.bottom = shelf.top + height;
         shelf.right = stack.left = 0;
       }
       y = shelf.top;
+      shelf.bottom = Math.max(shelf.bottom, y + height);
     }
     corners.set(block, { x: stack.left, y });
     stack.bottom = y + height;

@@ -2,7 +2,7 @@ import { kindDirectory } from "#library/catalog.ts";
 import { invalidCallReason } from "#src/core/design/commands/call-validation.ts";
 import { connectNodes } from "#src/core/design/commands/connect-nodes.ts";
 import { reconnectEdge } from "#src/core/design/commands/reconnect-edge.ts";
-import { nodeSize } from "#src/core/design/quick-layout.ts";
+import { nodeSize } from "#src/core/design/node-sizes.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { withMergedEdges } from "#src/editor/shared/displayed-groups.ts";
 import { newEdge } from "#src/editor/shared/node-creation.ts";

@@ -5,7 +5,7 @@ import type { Command, Design, DesignNode, Position } from "#src/core/design/doc
 import type { Box } from "#src/core/design/geometry/box.ts";
 import { nextId } from "#src/core/design/ids.ts";
 import { nodeName } from "#src/core/design/names.ts";
-import { rowGap } from "#src/core/design/quick-layout.ts";
+import { rowGap } from "#src/core/design/node-sizes.ts";
 import { isCallable } from "#src/editor/shared/node-creation.ts";
 import type { Routes } from "./edge-routes.ts";
 

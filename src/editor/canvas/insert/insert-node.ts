@@ -3,7 +3,7 @@ import type { ComponentChoice } from "#src/core/component-api/component-search.t
 import { insertInEdge } from "#src/core/design/commands/insert-in-edge.ts";
 import type { Design, Position } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
-import { nodeSize } from "#src/core/design/quick-layout.ts";
+import { nodeSize } from "#src/core/design/node-sizes.ts";
 import { isCallable } from "#src/editor/shared/node-creation.ts";
 import type { NodeSuggestion } from "#src/editor/shared/node-suggestions.ts";
 import type { CanvasTools } from "../canvas-context.ts";

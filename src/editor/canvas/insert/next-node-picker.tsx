@@ -3,7 +3,7 @@ import { kindDirectory } from "#library/catalog.ts";
 import { connectNodes } from "#src/core/design/commands/connect-nodes.ts";
 import type { Design } from "#src/core/design/document.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
-import { nodeSize } from "#src/core/design/quick-layout.ts";
+import { nodeSize } from "#src/core/design/node-sizes.ts";
 import { addConnectedNode, newEdge } from "#src/editor/shared/node-creation.ts";
 import { NodeSuggestionList } from "#src/editor/shared/node-suggestion-list.tsx";
 import { type NodeSuggestion, suggestNextNodes } from "#src/editor/shared/node-suggestions.ts";

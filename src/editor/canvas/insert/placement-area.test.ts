@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
-import { nodeSize } from "#src/core/design/quick-layout.ts";
+import { nodeSize } from "#src/core/design/node-sizes.ts";
 import type { CanvasTools } from "../canvas-context.ts";
 import { findFreePositionNextTo } from "../keyboard/directional-navigation.ts";
 import { chooseNextDirection, getPlacementArea } from "./placement-area.ts";

@@ -3,7 +3,7 @@ import { addNode } from "#src/core/design/commands/add-node.ts";
 import { connectNodes } from "#src/core/design/commands/connect-nodes.ts";
 import type { Command, DesignNode, Position } from "#src/core/design/document.ts";
 import { ancestorsOf } from "#src/core/design/queries.ts";
-import { nodeSize } from "#src/core/design/quick-layout.ts";
+import { nodeSize } from "#src/core/design/node-sizes.ts";
 import { createNode, newEdge } from "#src/editor/shared/node-creation.ts";
 import { findClient } from "#src/editor/shared/request-traffic.ts";
 import type { CanvasTools } from "../canvas-context.ts";

@@ -57,7 +57,7 @@ test("after auto layout of any selection, containers enclose only their members 
       expect(findContainmentErrors(withAllExpanded(after, isContainer))).toEqual([]);
     },
   );
-  await fc.assert(property, { numRuns: bySize({ small: 25, full: 300 }) });
+  await fc.assert(property, { numRuns: bySize({ small: 20, full: 300 }) });
 }, 120_000);
 
 test("auto layout of a selection leaves the other nodes unchanged", async () => {

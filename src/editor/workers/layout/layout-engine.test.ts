@@ -2,7 +2,7 @@ import { createRequire } from "node:module";
 import { expect, test } from "vitest";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
-import { nodeSize } from "#src/core/design/quick-layout.ts";
+import { nodeSize } from "#src/core/design/node-sizes.ts";
 import { createLayoutEngine } from "./layout-engine.ts";
 
 /** ELK's in-process fake worker, for environments without Web Workers. */
