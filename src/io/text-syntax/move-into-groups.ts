@@ -2,6 +2,8 @@ import { kindDirectory } from "#library/catalog.ts";
 import { withContainerPadding } from "#src/core/design/commands/update-containment.ts";
 import { type Box, overlaps } from "#src/core/design/geometry/box.ts";
 import { boundingBoxOf, sceneOf } from "#src/core/design/geometry/scene.ts";
+import { minContainerWidth } from "#src/core/design/layout/shown-size.ts";
+import { emptyContainerSize } from "#src/core/design/node-sizes.ts";
 import { descendantsOf } from "#src/core/design/queries.ts";
 import type { Draft } from "./design-draft.ts";
 
@@ -34,7 +36,10 @@ export function moveIntoGroups(draft: Draft, added: ReadonlySet<string>): Readon
     const inside = new Set(ids.flatMap((id) => [id, ...descendantsOf(before, id)]));
     const isPinnedInside = (id: string) => inside.has(before.annotations.get(id)?.pinnedTo ?? "");
     const pinned = [...boxes].flatMap(([id, box]) => (isPinnedInside(id) ? [box] : []));
-    const groupBounds = withContainerPadding(boundingBoxOf([...ids.flatMap((id) => boxes.get(id) ?? []), ...pinned]));
+    const padded = withContainerPadding(boundingBoxOf([...ids.flatMap((id) => boxes.get(id) ?? []), ...pinned]));
+    const minWidth = container === undefined ? 0 : minContainerWidth(container);
+    const hasLongTitle = minWidth > Math.max(padded.width, emptyContainerSize.width);
+    const groupBounds = hasLongTitle ? { ...padded, width: minWidth } : padded;
     const isFree = [...boxes].every(([id, box]) => inside.has(id) || isPinnedInside(id) || !overlaps(box, groupBounds));
     const wrapsInPlace = container !== undefined && added.has(parentId) && container.parent === undefined && isFree;
     if (wrapsInPlace) {
