@@ -1,6 +1,6 @@
 import type { Annotation, ArrowEnd, Design, Position } from "./document.ts";
-import { absolutePosition } from "./queries.ts";
 import { nodeSize } from "./node-sizes.ts";
+import { absolutePosition } from "./queries.ts";
 
 /** Lowercase display name of each annotation type. The editor also uses it as the ID prefix of a new annotation. */
 export const annotationLabels = {

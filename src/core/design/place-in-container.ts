@@ -2,6 +2,7 @@ import type { Position } from "./document.ts";
 import { type Box, overlaps } from "./geometry/box.ts";
 import { type LabelShape, labelShapes } from "./geometry/label-shapes.ts";
 import { boundingBoxOf } from "./geometry/scene.ts";
+import { nodeSize, rowGap } from "./node-sizes.ts";
 import {
   approximateRoute,
   type Neighbor,
@@ -9,7 +10,6 @@ import {
   placementCost,
   type ViewportSize,
 } from "./placement-cost.ts";
-import { nodeSize, rowGap } from "./node-sizes.ts";
 
 /** An edge between two sibling nodes. */
 export interface LevelLink {

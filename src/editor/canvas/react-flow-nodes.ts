@@ -3,8 +3,8 @@ import { collapsedSize } from "#src/core/design/collapse/collapsed-view.ts";
 import type { Annotation, Design, DesignEdge, DesignNode } from "#src/core/design/document.ts";
 import type { Box } from "#src/core/design/geometry/edge-routing.ts";
 import { annotationSize } from "#src/core/design/geometry/scene.ts";
-import { ancestorsOf, anchorIdOf } from "#src/core/design/queries.ts";
 import { emptyContainerSize, nodeSize } from "#src/core/design/node-sizes.ts";
+import { ancestorsOf, anchorIdOf } from "#src/core/design/queries.ts";
 
 // These are type aliases because React Flow requires data with an index signature, which interfaces lack.
 type NodeData = { readonly record: DesignNode };

@@ -2,8 +2,8 @@ import { omit } from "../commands/command-result.ts";
 import type { Annotation, Design, DesignNode } from "../document.ts";
 import type { Box } from "../geometry/box.ts";
 import { annotationSize } from "../geometry/scene.ts";
-import { ancestorsOf, needsLayout } from "../queries.ts";
 import { containerPadding, emptyContainerSize, nodeSize } from "../node-sizes.ts";
+import { ancestorsOf, needsLayout } from "../queries.ts";
 import { collapsedSize } from "./collapsed-view.ts";
 import {
   type Arrangement,

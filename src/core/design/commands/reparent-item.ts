@@ -1,6 +1,6 @@
 import type { Annotation, Design, DesignNode, Position } from "../document.ts";
-import { absolutePosition, childrenOf } from "../queries.ts";
 import { containerPadding, nodeSize, rowGap } from "../node-sizes.ts";
+import { absolutePosition, childrenOf } from "../queries.ts";
 
 /**
  * Returns the item with a new parent (null for the top level) and the same absolute position. If that position is

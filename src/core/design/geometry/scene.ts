@@ -1,8 +1,8 @@
 import { collapsedSize, collapsedViewOf } from "../collapse/collapsed-view.ts";
 import { moveNodes } from "../commands/move-nodes.ts";
 import type { Annotation, Design, DesignImage, DesignNode, Position } from "../document.ts";
-import { absolutePosition } from "../queries.ts";
 import { emptyContainerSize, nodeSize } from "../node-sizes.ts";
+import { absolutePosition } from "../queries.ts";
 import { placeMissing } from "../quick-layout.ts";
 import { annotationTextHeight } from "./annotation-text.ts";
 import type { Box } from "./box.ts";

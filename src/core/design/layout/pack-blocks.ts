@@ -16,7 +16,9 @@ export interface Packing<Block> {
 
 /** Packs unconnected blocks so that the result fits the screen best. Larger blocks come first. */
 export function packBlocks<Block extends { readonly size: Size }>(blocks: readonly Block[]): Packing<Block> {
-  const sorted = blocks.toSorted(({ size: one }, { size: other }) => other.width * other.height - one.width * one.height);
+  const sorted = blocks.toSorted(
+    ({ size: one }, { size: other }) => other.width * other.height - one.width * one.height,
+  );
   const widest = Math.max(0, ...blocks.map(({ size }) => size.width));
   const area = blocks.reduce((sum, { size }) => sum + (size.width + rowGap) * (size.height + rowGap), 0);
   const step = Math.max(nodeSize.width + rowGap, Math.sqrt(area) / 5);

@@ -1,7 +1,7 @@
 import type { Position } from "#src/core/design/document.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
-import { gridGap } from "#src/core/design/place-in-container.ts";
 import { nodeSize } from "#src/core/design/node-sizes.ts";
+import { gridGap } from "#src/core/design/place-in-container.ts";
 
 /** Offsets below this distance snap into alignment with the caller. */
 const alignTolerance = 24;

@@ -1,6 +1,6 @@
 import type { Box } from "#src/core/design/geometry/box.ts";
-import type { PlacementArea } from "#src/core/design/place-new-nodes.ts";
 import { nodeSize } from "#src/core/design/node-sizes.ts";
+import type { PlacementArea } from "#src/core/design/place-new-nodes.ts";
 import type { CanvasTools } from "../canvas-context.ts";
 import { minZoomOf } from "../detail-levels.ts";
 import { type Direction, findFreePositionNextTo } from "../keyboard/directional-navigation.ts";
