@@ -93,3 +93,14 @@ test("MCP tools reject paths outside the working directory", async () => {
   }
   expect(existsSync(outside)).toBe(false);
 });
+
+test("imports a file with a rate, and reads the files that it includes only inside the working directory", async () => {
+  const service = (name: string) => `services:\n  ${name}:\n    build: .\n    ports: ["80:80"]\n`;
+  writeFileSync(join(folder, "inside.yaml"), service("inner"));
+  writeFileSync(join(parentFolder, "outside.yaml"), service("outer"));
+  symlinkSync(join(parentFolder, "outside.yaml"), join(folder, "link.yaml"));
+  writeFileSync(join(folder, "compose.yaml"), `include: [inside.yaml, ../outside.yaml, link.yaml]\n${service("api")}`);
+  const response = await callTool("analyze_design", { file: "compose.yaml", rate: 100 });
+  expect(response).toMatch(/Found 2 components.*inner.*Max throughput/s);
+  expect(response).not.toContain("outer");
+});

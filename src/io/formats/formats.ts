@@ -85,8 +85,9 @@ const registry: readonly [Format, ...(Format | { readonly title: string; readonl
   {
     title: "Docker Compose",
     extension: "compose.yaml",
-    preserves: "A skeleton with one service per runnable component, including replicas and dependencies.",
-    loses: "Everything that Compose can't express.",
+    preserves:
+      "A skeleton with one service per runnable component, including replicas and dependencies. Importing it again restores all components and connections.",
+    loses: "Rates, settings, and positions.",
     write: async (input) => (await import("./compose/write.ts")).writeCompose(input),
     reader: { folder: "compose", order: 7, fileTypes: [".yaml", ".yml", ".env"] },
   },

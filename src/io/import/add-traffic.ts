@@ -43,11 +43,18 @@ export function addTraffic(
     ({ record }) => record,
   );
   const draft = new Draft(design);
-  const existing = senders.find(({ role, record }) => role === "source" && !added.has(record.id))?.record;
+  const isUnconnected = ({ role, record }: SketchNode) =>
+    role === "source" && ![...design.edges.values()].some(({ source, target }) => [source, target].includes(record.id));
+  const existing = (
+    senders.find(({ role, record }) => role === "source" && !added.has(record.id)) ?? nodes.find(isUnconnected)
+  )?.record;
   const client = connectClient(entries, existing, added, draft, rows);
   // Without any client, the traffic starts at the entry points themselves.
   const starts = senders.length > 0 ? senders.map(({ record }) => record) : entries;
-  const sources = (client !== null && client !== existing ? [client] : starts).slice(0, limits.journeys / 10);
+  const sources = (client !== null && !senders.some(({ record }) => record === client) ? [client] : starts).slice(
+    0,
+    limits.journeys / 10,
+  );
   if (rates.length > 0 && sources.length === 0)
     rows.warn({ message: "No component can take the traffic. Add a client and connect it." });
   const shares = rates.map((rate) => ({ ...rate, perSecond: roundRate(rate.perSecond / sources.length) }));
@@ -67,7 +74,8 @@ function connectClient(
   if (first === undefined) return null;
   const client = existing ?? { id: draft.newId("users"), kind: "client", name: "Users", guessed: {} };
   const names = formatNameList(entries.map(({ id, name = id }) => name));
-  const { entryPoint: reason = `Nothing else calls ${names}`, at } = added.get(first.id) ?? {};
+  const { entryPoint: reason = `Nothing else calls ${entries.length === 1 ? "it" : "them"}`, at } =
+    added.get(first.id) ?? {};
   const title = existing === undefined ? `Users call ${names}` : `${existing.name ?? existing.id} → ${names}`;
   if (!rows.toggle("guessed", { id: clientRowId, title, reason, nodeId: client.id, ...(at && { at }) }, true))
     return null;
@@ -83,7 +91,8 @@ export const clientRowId = "client";
 
 function takesRequests(node: SketchNode): boolean {
   const { role, kind } = node;
-  if (role === "source" || kind === "worker") return false;
+  // These types handle background work or outgoing calls.
+  if (role === "source" || ["worker", "nat-gateway", "shard-router"].includes(kind)) return false;
   return forwards(node) || isService(node) || kind === "undecided" || kind === "websocket-gateway";
 }
 
@@ -99,7 +108,7 @@ function findEntries(stated: readonly SketchNode[], others: readonly SketchNode[
     );
   }
   const roots = connectedFirst(others.filter((node) => takesRequests(node) && isUncalled(node)));
-  if (roots.length > 0) return roots;
+  if (roots.length > 0) return roots[0]?.outgoing.length === 0 ? roots.slice(0, 1) : roots;
   const components = connectedFirst(others.filter(({ role }) => role !== "container" && role !== "source"));
   return [components.find(isUncalled) ?? components.find(takesRequests) ?? []].flat();
 }

@@ -38,7 +38,7 @@ const nearMisses: readonly NearMiss[] = [
 ];
 
 /** Explains in one sentence why a text file can't be imported, and what to use instead. */
-export function explainUnsupported(name: string, text: string): Problem {
+export function explainUnsupported(name: string, text: string, isFromFolder: boolean): Problem {
   const subject = name === "-" ? "The input" : `"${name}"`;
   const nearMiss = nearMisses.find(({ patterns }) => patterns.every((pattern) => pattern.test(text)));
   if (nearMiss !== undefined) {
@@ -47,11 +47,11 @@ export function explainUnsupported(name: string, text: string): Problem {
     return { code: "syntax", path: "$", message: `${subject} is ${description}.`, expected, line };
   }
   const titles = readableFormats.map(({ title }) => title).sort((a, b) => (a.toLowerCase() < b.toLowerCase() ? -1 : 1));
-  const isEmpty = text.trim() === "";
+  const message = text.trim() === "" ? `${subject} is empty.` : `${subject} isn't in a supported format.`;
   return {
     code: /^\s*[{[]/.test(text) ? "shape" : "syntax",
     path: "$",
-    message: isEmpty ? `${subject} is empty.` : `${subject} isn't in a supported format.`,
+    message: isFromFolder ? "No file in the folder has a supported format." : message,
     expected: `a Plimsoll design or one of these formats: ${titles.join(", ")}`,
   };
 }

@@ -77,16 +77,31 @@ function identifyText(
   const isDesign = format === null && (isImageOfDesign || isTextSyntax || resemblesDesign(text));
   const open = (): DesignReadResult =>
     (isTextSyntax ? openText(name, raw) : svgReader.readText?.(name, raw, kinds)) ??
-    (isDesign ? readDesignFile(raw, kinds) : fail([explainUnsupported(name, text)]));
+    (isDesign ? readDesignFile(raw, kinds) : openUnknown(file, raw, text, kinds));
   return { ...file, source: { path: file.path, text }, format, notes, isDesign, open };
 }
 
 /** Returns true if the text was meant to be a design, so that its errors are more useful than a list of formats. */
 function resemblesDesign(text: string): boolean {
   const plain = text.slice(0, 1_000_000).normalize("NFKC");
-  return /format\W{1,20}plimsoll|\{\W{0,20}(?:format|\$schema)\W{1,20}plim|\b(?:nodes|journeys)\W{0,3}:\s*[[{]/i.test(
-    plain,
-  );
+  const hasRecords = /^\s*(?:\{|```)/.test(plain) && /\b(?:nodes|journeys)\W{0,3}:\s*\[/.test(plain);
+  return hasRecords || /format\W{1,20}plimsoll|\{\W{0,20}(?:format|\$schema)\W{1,20}plim/i.test(plain);
+}
+
+/** The design reader repairs many mistakes, so it gets a last try. It also locates the end of truncated JSON. */
+function openUnknown(
+  file: Omit<InputFile, "bytes">,
+  raw: string,
+  text: string,
+  kinds: KindDirectory,
+): DesignReadResult {
+  const read = raw.length < 1_000_000 && file.isFromFolder !== true ? readDesignFile(raw, kinds) : null;
+  if (read?.ok) return read;
+  const [problem] = read?.problem ?? [];
+  const unsupported = explainUnsupported(baseName(file.path), text, file.isFromFolder === true);
+  if (problem?.code !== "syntax" || !/^\s*\{(?!\{)/.test(text)) return fail([unsupported]);
+  // The parser's message can quote the text, which may be a secret.
+  return fail([{ ...problem, message: "The JSON is incomplete or invalid here." }]);
 }
 
 export function reject(code: Problem["code"], message: string, expected: string): DesignReadResult {

@@ -33,7 +33,9 @@ export function reviewGuesses(design: Design, { isNew, locate, rows }: Review): 
     const index = rows.choose({
       id: `${type === "type" ? "type" : "traffic"}:${record}`,
       title: titleOf(guess, design),
-      reason: guess.reason.replace(/^Guessed because |\.$/g, "").replace(/^(?:the|a|each|few) /, capitalize),
+      reason: guess.reason
+        .replace(/^Guessed because |\.$/g, "")
+        .replace(/^(?:the|a|each|few|data from|journey names) /, capitalize),
       options: [label, ...alternatives.map((alternative) => alternative.label)],
       ...(type === "type" ? { nodeId: record } : { edgeId: record }),
       ...(at && { at }),
