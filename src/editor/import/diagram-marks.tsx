@@ -32,7 +32,7 @@ export const DiagramMarks = memo(function DiagramMarks({ diagram, preview, isOve
   const guessLocations = new Map(preview.guessed.map(({ nodeId, at }) => [nodeId, at]));
   const hasLines = hasUsefulLines(preview);
   const selectedRoute = diagram.routes.get(selected?.edgeId ?? "");
-  const selectedLabel = labelBox(diagram, selected?.edgeId ?? "");
+  const selectedLabel = isOverview ? null : labelBox(diagram, selected?.edgeId ?? "");
   return (
     <>
       {[...itemByEdge].map(([edgeId, item]) => {
@@ -40,7 +40,7 @@ export const DiagramMarks = memo(function DiagramMarks({ diagram, preview, isOve
         return (
           <g key={edgeId} data-item={item}>
             {route !== undefined && <path className={styles["hitLine"]} d={roundedPath(route.points)} />}
-            {label !== null && <rect className={styles["hitBox"]} {...label} />}
+            {label !== null && !isOverview && <rect className={styles["hitBox"]} {...label} />}
           </g>
         );
       })}

@@ -75,8 +75,7 @@ export function TrafficForm({ traffic, choices, onChange, onSubmit, children }: 
       <p className={styles["hint"]}>
         {traffic === "measured" &&
           "The percentage of requests that were traced. At 1%, each trace counts as 100 requests."}
-        {traffic === "kept" &&
-          "Your positions, names, settings, and traffic are kept. You can undo the update in one step."}
+        {traffic === "kept" && "Your positions, names, and settings are kept. You can undo the update in one step."}
         {traffic === "unknown" &&
           (hasRate
             ? "You can change the traffic at any time after the import."

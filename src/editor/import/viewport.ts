@@ -10,8 +10,8 @@ export interface Viewport extends Position {
 
 export const zoomLimits = { min: 0.02, max: 2 } as const;
 
-/** Below this zoom, a full card's text is smaller than 7 px, so the diagram uses compact cards. */
-export const minDetailZoom = 0.5;
+/** Below this zoom, a full card's text is smaller than 8 px, so the diagram uses compact cards. */
+export const minDetailZoom = 0.6;
 
 /** The zoom for a selected item in a diagram that's too large to read as a whole. */
 const readableZoom = 0.8;

@@ -7,23 +7,34 @@ export function ProblemList({ problems }: { readonly problems: readonly (Problem
     <ul className={styles["problems"]}>
       {problems.map((problem) => (
         <li key={`${problem.path} ${problem.message}`}>
-          <p>{problem.message}</p>
-          <Details {...problem} />
+          <ProblemText {...problem} />
         </li>
       ))}
     </ul>
   );
 }
 
-function Details({ line, path, expected }: Partial<Pick<Problem, "line" | "path" | "expected">>) {
-  // "$" is the whole file.
-  const hasPath = path !== "$" && (line !== undefined || expected !== undefined);
-  if (line === undefined && expected === undefined) return null;
+function ProblemText({ message, line, path, expected }: ParseWarning & { readonly expected?: string }) {
+  // "$" is the whole file, so only the line can locate the problem.
+  if (path === "$") {
+    const hasAdvice = expected !== undefined && !/^a valid .* file$/.test(expected);
+    return (
+      <>
+        <p>{line === undefined ? message : `Line ${line}: ${message}`}</p>
+        {hasAdvice && <p>Expected {expected}.</p>}
+      </>
+    );
+  }
   return (
-    <p>
-      {line !== undefined && `Line ${line}${hasPath ? ", " : ""}`}
-      {hasPath && <code>{path}</code>}
-      {expected !== undefined && (line !== undefined || hasPath ? `, expected ${expected}` : `Expected ${expected}.`)}
-    </p>
+    <>
+      <p>{message}</p>
+      {(line !== undefined || expected !== undefined) && (
+        <p>
+          {line !== undefined && `Line ${line}, `}
+          <code>{path}</code>
+          {expected !== undefined && `, expected ${expected}`}
+        </p>
+      )}
+    </>
   );
 }

@@ -44,10 +44,10 @@ export const compose = `services:
     profiles: [dev]
 `;
 
-/** Jaeger's JSON for 100 requests, 100 ms apart, in which proxy calls api and api calls db. */
+/** Jaeger's JSON for 200 requests, 100 ms apart, in which proxy calls api and api calls db. */
 export const traces: string = JSON.stringify(
   {
-    data: Array.from({ length: 100 }, (_, index) => {
+    data: Array.from({ length: 200 }, (_, index) => {
       const traceID = `a${index}`;
       const span = (spanID: string, parent: string | null, processID: string, from: number, tags: object) => ({
         traceID,
