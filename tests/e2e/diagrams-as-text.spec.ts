@@ -59,7 +59,25 @@ flowchart LR
     await expect(componentNodes(page)).toHaveCount(6);
     await expect(connections(page)).toHaveCount(5);
     await expect(componentNode(page, "Bookings")).toBeVisible();
-    await expect(page.getByText("Added 7 components. Ignored 2 lines with styling or click handlers.")).toBeVisible();
+    await expect(page.getByText("Added 7 components.", { exact: true })).toBeVisible();
     await expect(page.getByRole("alert")).toHaveCount(0);
+    await page.keyboard.press("Control+z");
+    await expect(componentNodes(page)).toHaveCount(0);
+  });
+
+  await test.step("a Mermaid diagram without components becomes a note", async () => {
+    await pasteText(page, "stateDiagram-v2\n[*] --> On");
+    await expect(page.getByText(/^Pasted as a note\. Only Mermaid flowcharts/)).toBeVisible();
+    await expect(componentNodes(page)).toHaveCount(0);
+  });
+
+  await test.step("quick add reads a sequence diagram", async () => {
+    const field = page.getByRole("textbox", { name: "Quick add" });
+    await field.fill("sequenceDiagram\nGateway->>Booking API: book\nBooking API-->>Gateway: 201");
+    await expect(page.getByText(/^2 new components, 1 connection/)).toBeVisible();
+    await field.press("Enter");
+    await field.press("Escape");
+    await expect(componentNodes(page)).toHaveCount(2);
+    await expect(connections(page)).toHaveCount(1);
   });
 });

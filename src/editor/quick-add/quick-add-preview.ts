@@ -6,6 +6,7 @@ import type { PlacementArea } from "#src/core/design/place-new-nodes.ts";
 import { formatQuantity } from "#src/core/findings/rules/rule-helpers.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import { parseTextSyntax } from "#src/io/text-syntax/parse-text-syntax.ts";
+import type { ParsedText } from "#src/io/text-syntax/parsed-text.ts";
 import { planText, type TextPlan } from "#src/io/text-syntax/plan-text.ts";
 
 /** The result that the quick add text would produce. */
@@ -21,9 +22,10 @@ export function previewQuickAdd(
   design: Design,
   selected: ReadonlySet<string>,
   area: PlacementArea | undefined,
+  parse: (text: string) => ParsedText = parseTextSyntax,
 ): QuickAddPreview | null {
   if (text.trim() === "") return null;
-  const plan = planText(parseTextSyntax(text), { ...area, design, selected });
+  const plan = planText(parse(text), { ...area, design, selected });
   const result = upsertRecords(design, { records: plan.drawn, kinds: kindDirectory });
   if (!result.ok || plan.isEmpty) return { plan, after: design };
   const after = inferTraffic(result.value);

@@ -19,6 +19,7 @@ import { suggestionsAt } from "./suggestions.ts";
 import { splitHighlights } from "./text-highlights.ts";
 import { useQuickAddActions } from "./use-quick-add-actions.ts";
 import { useQuickAddHistory } from "./use-quick-add-history.ts";
+import { useTextParser } from "./use-text-parser.ts";
 
 /**
  * The quick add field, which turns typed text into components. It fills its container and expands over adjacent
@@ -46,10 +47,11 @@ function QuickAddInput() {
   // Memoized so that the start position on an empty canvas stays fixed while the viewport follows the preview.
   // biome-ignore lint/correctness/useExhaustiveDependencies: The area is recomputed for each new entry.
   const area = useMemo(() => uiStore(session).get(placementAreaSlice)?.(), [session, isOpen, design]);
-  const preview = useMemo(
-    () => (isOpen ? previewQuickAdd(draft, design, selected.size > 0 ? selected : lastAdded.current, area) : null),
-    [isOpen, draft, design, selected, area],
-  );
+  const parse = useTextParser(draft);
+  const preview = useMemo(() => {
+    const start = selected.size > 0 ? selected : lastAdded.current;
+    return isOpen && parse !== null ? previewQuickAdd(draft, design, start, area, parse) : null;
+  }, [isOpen, draft, design, selected, area, parse]);
   const suggestions = useMemo(
     () => (preview === null || text !== draft ? null : suggestionsAt(draft, caret, preview.after, preview.plan)),
     [preview, text, draft, caret],

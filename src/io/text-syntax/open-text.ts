@@ -6,20 +6,18 @@ import type { DesignReadResult } from "#src/core/design/file/read-design-file.ts
 import { limits } from "#src/core/design/limits.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import { fail } from "#src/core/util/result.ts";
-import { readMermaid } from "../formats/mermaid/read.ts";
 import { parseTextSyntax } from "./parse-text-syntax.ts";
-import type { ParsedText, ParseWarning } from "./parsed-text.ts";
+import type { ParseWarning } from "./parsed-text.ts";
 import { planText } from "./plan-text.ts";
 
 /** The file extension for text syntax files. */
 const textSyntaxExtension = ".line.txt";
 
-/** Opens a text syntax file or a file that contains a Mermaid chart. Returns null for any other file. */
+/** Opens a text syntax file. Returns null for any other file. */
 export function openText(name: string, text: string): DesignReadResult | null {
-  const parsed = name.toLowerCase().endsWith(textSyntaxExtension) ? parseTextSyntax(text) : findMermaid(text);
-  if (parsed === null) return null;
+  if (!name.toLowerCase().endsWith(textSyntaxExtension)) return null;
   const design = emptyDesign(titleFromFileName(name));
-  const plan = planText(parsed, { design, maxNodes: limits.nodes });
+  const plan = planText(parseTextSyntax(text), { design, maxNodes: limits.nodes });
   const drawn = { ...plan.drawn, nodes: prepareForAutoLayout(plan.drawn.nodes) };
   const outcome = upsertRecords(design, { records: drawn, kinds: kindDirectory });
   if (!outcome.ok) return fail([outcome.problem]);
@@ -28,11 +26,6 @@ export function openText(name: string, text: string): DesignReadResult | null {
     value: inferTraffic(outcome.value),
     notes: plan.warnings.map((warning) => toDocumentWarning(warning, text)),
   };
-}
-
-/** Skips JSON and XML files, because their text fields can contain Mermaid code. */
-function findMermaid(text: string): ParsedText | null {
-  return /^\s*(?:[{[]|<svg|<\?xml)/.test(text) ? null : readMermaid(text);
 }
 
 export function titleFromFileName(name: string): string {

@@ -30,6 +30,14 @@ const bullet = /^(?:[-*•]|\d{1,3}[.)])[ \t]+/;
 
 const article = /^(?:the|an?) +(?=\S)/i;
 
+/** Matches a name in Markdown emphasis or code, or in the borders of a text diagram, such as "| API |". */
+const markup = /^(\*{1,3}|_{1,2}|`|\|) ?([^*`|]{1,200}?) ?\1$|^<([^<>]{1,200})>$/;
+
+function withoutMarkup(name: string): string {
+  const [, , inner, inAngles] = markup.exec(name) ?? [];
+  return inner ?? inAngles ?? name;
+}
+
 function endsName(cursor: Cursor, { isInList, isSentence }: ParseContext): boolean {
   if (isInList && cursor.text.charAt(cursor.offset) === "]") return true;
   return matchVerb(cursor) !== null || (isSentence && cursor.matchSticky(conjunction) !== null);
@@ -90,7 +98,8 @@ export function takeNode(cursor: Cursor, context: ParseContext | null): NodePars
   const skipped = isSentence && inQuotes === null ? (article.exec(rawText.slice(0, rest))?.[0].length ?? 0) : 0;
   const before = inQuotes === null ? readCountBefore(rawText.slice(skipped, rest)) : null;
   const nameFrom = skipped + (before?.length ?? 0);
-  const plain = decodeLineBreaks(rawText.slice(nameFrom, rest)).replace(/\s+/g, " ").trim();
+  const typed = decodeLineBreaks(rawText.slice(nameFrom, rest)).replace(/\s+/g, " ").trim();
+  const plain = context === null ? typed : withoutMarkup(typed);
   const at = { from: inQuotes === null ? from + nameFrom : start, to: from + rest };
   const count = before === null ? {} : { instances: before.instances };
   const amounts = [named?.amounts ?? {}, parenthesized?.amounts ?? {}, trailing.amounts].reduce(mergeAmounts, count);

@@ -9,7 +9,8 @@ test.each([
   ["a list of components", "client\nload balancer\n3 x api", 3],
   ["a bulleted list", "- Redis\n- Kafka\n* Search API", 3],
   ["a numbered list", "1. Web\n2. API", 2],
-  ["a flowchart", "flowchart LR\nA --> B", 2],
+  ["a code block", "```text\nweb -> api\n```", 2],
+  ["arrows between sentences", "Here is the flow:\nweb -> api\napi -> pg\nWould you like a cache?", 4],
 ])("parsePastedText parses %s", (_name, text, nodeCount) => {
   expect(parsePastedText(text)?.nodes).toHaveLength(nodeCount);
 });
@@ -26,3 +27,10 @@ test.each([
 ])("parsePastedText treats %j as plain text", (text) => {
   expect(parsePastedText(text)).toBeNull();
 });
+
+test.each(["[Client] → [Postgres]", "**Client** -> `Postgres`", "| Client | -> <Postgres>", "_Client_ -> *Postgres*"])(
+  "parsePastedText removes the markup from the names in %j",
+  (text) => {
+    expect(parsePastedText(text)?.nodes.map(({ name }) => name)).toEqual(["Client", "Postgres"]);
+  },
+);

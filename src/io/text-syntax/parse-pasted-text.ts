@@ -1,5 +1,5 @@
+import { formatQuantity } from "#src/core/findings/rules/rule-helpers.ts";
 import { recognizeName } from "#src/core/inference/names/recognize-name.ts";
-import { readMermaid } from "../formats/mermaid/read.ts";
 import { parseTextSyntax } from "./parse-text-syntax.ts";
 import type { ParsedText } from "./parsed-text.ts";
 
@@ -8,15 +8,14 @@ const maxWordsInName = 5;
 
 /** Matches a text syntax arrow with a head. "--all" and "a - b" don't match. */
 const arrow = /[-–—=~.]>|<-|[→⇢⇒⋯↔←]/;
+const fence = /^\s*(?:```|~~~)\w*\s*$/;
 
 /**
- * Parses pasted text as a diagram if it's a Mermaid chart, if at least half its lines have an arrow, or if each line
- * names a component. Otherwise, returns null.
+ * Parses pasted text as text syntax if at least half its lines have an arrow, or if each line names a component.
+ * Otherwise, returns null. Code fences and the sentences around the diagram are skipped.
  */
 export function parsePastedText(text: string): ParsedText | null {
-  const chart = readMermaid(text);
-  if (chart !== null) return chart.nodes.length === 0 ? null : chart;
-  const lines = text.split(/\r\n|[\n\r]/).filter((line) => line.trim() !== "");
+  const lines = text.split(/\r\n|[\n\r]/).filter((line) => line.trim() !== "" && !fence.test(line));
   // Don't count "#" note lines, unless an arrow comes before the "#".
   const countedLines = lines.filter((line) => {
     const note = line.search(/^\s*#|\s#\s/);
@@ -24,7 +23,20 @@ export function parsePastedText(text: string): ParsedText | null {
   });
   const withArrows = countedLines.filter((line) => arrow.test(line)).length;
   const isDiagram = withArrows > 0 && withArrows * 2 >= countedLines.length;
-  return isDiagram || isList(lines) ? parseTextSyntax(text) : null;
+  if (!isDiagram && !isList(lines)) return null;
+  const statements = lines.filter((line) => !isSentence(line));
+  const parsed = parseTextSyntax(statements.join("\n"));
+  const skipped = lines.length - statements.length;
+  const warning = { at: { from: 0, to: 0 }, text: `Skipped ${formatQuantity(skipped, "line")} of prose.` };
+  return skipped === 0 ? parsed : { ...parsed, warnings: [warning, ...parsed.warnings] };
+}
+
+/** A sentence that the text syntax understands, such as "API reads from Redis.", is a statement. */
+function isSentence(line: string): boolean {
+  if (arrow.test(line) || /[#{}"[\]]/.test(line)) return false;
+  const { nodes, arrows } = parseTextSyntax(line);
+  const isLong = nodes.some(({ name }) => name.split(" ").length > maxWordsInName);
+  return isLong || /[?!:]\s*$/.test(line) || (arrows.length === 0 && / \S{1,40}\.\s*$/.test(line));
 }
 
 function isList(lines: readonly string[]): boolean {

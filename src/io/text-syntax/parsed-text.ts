@@ -1,4 +1,4 @@
-import type { LatencyTarget, Settings } from "#src/core/design/document.ts";
+import type { DesignNode, LatencyTarget, Settings } from "#src/core/design/document.ts";
 
 /** A range of UTF-16 offsets in a text. `to` is exclusive. */
 export interface TextRange {
@@ -66,16 +66,16 @@ export interface ParsedNode extends Amounts {
   readonly isQuoted: boolean;
   /** True for "+worker", which adds a component even if one with that name exists. */
   readonly isForcedNew: boolean;
-  /** True if the component is distinct from all others in the text, even those with the same name. */
-  readonly isDistinct?: boolean;
+  /**
+   * Set for a component of a Mermaid chart, whose type the import has already decided. It's distinct from all others in
+   * the text, even those with the same name.
+   */
+  readonly imported?: Pick<DesignNode, "kind" | "product" | "settings" | "reason" | "guessed" | "from">;
   /**
    * True if an arrow points at this component. If it also has an instance count, a name such as "app" means a service,
    * not a client.
    */
   readonly isServing?: boolean;
-  /** The component type to use if nothing else implies one. */
-  readonly fallbackKind?: string;
-  readonly reason?: string;
   /** The text in parentheses after the name. */
   readonly typeText?: { readonly at: TextRange; readonly text: string };
   /** The index in `nodes` of the enclosing group. */

@@ -3,7 +3,7 @@ import { omit } from "#src/core/design/commands/command-result.ts";
 import type { DesignNode, Settings } from "#src/core/design/document.ts";
 import { confirmGuesses, isGuessed, userSettings } from "#src/core/design/guesses.ts";
 import { limits } from "#src/core/design/limits.ts";
-import { emptyContainerSize } from "#src/core/design/quick-layout.ts";
+import { emptyContainerSize } from "#src/core/design/node-sizes.ts";
 import {
   findKindByName,
   normalizeSpelling,
@@ -45,10 +45,10 @@ export function planNode(
       : nameIndex.find({
           names: [component.name, resolved.name],
           parentGroup: draft.nodes.get(parentId ?? "") ?? null,
-          matchesBaseName: !component.isQuoted && component.isDistinct !== true && component.typeText === undefined,
+          matchesBaseName: !component.isQuoted && component.typeText === undefined,
           fits: ({ id, kind }) =>
             (!component.isGroup || kindDirectory.isContainer(kind)) &&
-            (component.isDistinct !== true || !nameIndex.mentionedIds.has(id)),
+            (component.imported === undefined || !nameIndex.mentionedIds.has(id)),
         });
   // A group can't move into one of its own descendants.
   const found = match === null || isWithin(draft, parentId, match.id) ? null : match;
@@ -125,21 +125,15 @@ function newNode(
     kind,
     name,
     ...(parentId === null ? {} : { parent: parentId }),
-    ...(component.reason === undefined ? {} : { reason: component.reason.slice(0, limits.textFieldLength) }),
     ...(kindDirectory.isContainer(kind) ? { size: emptyContainerSize } : {}),
     guessed: isTypeGuessed(component, resolved, kind) ? { kind: "name" } : {},
+    ...component.imported,
   };
 }
 
 /** Returns true if the type is only a guess, such as from the name, so that later inference may change it. */
-function isTypeGuessed(
-  { isQuoted, fallbackKind }: ParsedNode,
-  { isExplicit, kind }: ResolvedName,
-  chosen: string,
-): boolean {
-  return (
-    !isExplicit && !isQuoted && !kindDirectory.isContainer(chosen) && (kind !== null || fallbackKind === undefined)
-  );
+function isTypeGuessed({ isQuoted }: ParsedNode, { isExplicit }: ResolvedName, chosen: string): boolean {
+  return !isExplicit && !isQuoted && !kindDirectory.isContainer(chosen);
 }
 
 function kindOfNew(component: ParsedNode, { kind, isExplicit }: ResolvedName): string {
@@ -147,7 +141,7 @@ function kindOfNew(component: ParsedNode, { kind, isExplicit }: ResolvedName): s
   if (component.rates !== undefined && kindDirectory.isContainer(kind ?? "")) return "client";
   const hasCount = (component.instances ?? component.replicas) !== undefined && component.rates === undefined;
   if (hasCount && component.isServing === true && !isExplicit && kindDirectory.isSource(kind ?? "")) return "service";
-  return kind ?? component.fallbackKind ?? kindByAmounts(component) ?? undecided;
+  return kind ?? kindByAmounts(component) ?? undecided;
 }
 
 /**

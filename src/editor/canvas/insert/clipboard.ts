@@ -7,7 +7,9 @@ import { formatCount } from "#src/core/util/format.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { isImageFile } from "#src/editor/shared/image-drop.ts";
 import { readClipboardHtml, toClipboardHtml } from "#src/io/clipboard-html.ts";
+import { detect as isMermaid } from "#src/io/formats/mermaid/detect.ts";
 import { parsePastedText } from "#src/io/text-syntax/parse-pasted-text.ts";
+import type { ParsedText } from "#src/io/text-syntax/parsed-text.ts";
 import { writeSelectionAsText } from "#src/io/text-syntax/write-text-syntax.ts";
 import type { CanvasTools } from "../canvas-context.ts";
 import { focusItem } from "../focus.ts";
@@ -86,7 +88,8 @@ function pasteContent(tools: CanvasTools, text: string, pointer: Position | null
   const { session } = tools;
   if (text.trim() === "") return;
   if (!looksLikeDesign(text)) {
-    if (!pasteDiagram(tools, text, pointer)) pasteText(tools, text, pointer);
+    if (isMermaid(text)) void pasteMermaid(tools, text, pointer);
+    else if (!pasteDiagram(tools, parsePastedText(text), text, pointer)) pasteText(tools, text, pointer);
     return;
   }
   const { design } = session.store.getState();
@@ -103,13 +106,22 @@ function pasteContent(tools: CanvasTools, text: string, pointer: Position | null
   if (pasted !== null) tools.view.revealOrFit(pasted);
 }
 
+/** Pastes a chart that can't be read as a note, and says why. */
+async function pasteMermaid(tools: CanvasTools, text: string, pointer: Position | null): Promise<void> {
+  const parser = await import("#src/io/formats/mermaid/parse-mermaid.ts").catch(() => null);
+  const parsed = parser?.parseMermaid(text) ?? null;
+  if (pasteDiagram(tools, parsed, text, pointer)) return;
+  const [reason] = parsed?.nodes.length === 0 ? parsed.warnings : [];
+  if (reason !== undefined) tools.session.notify("info", `Pasted as a note. ${reason.text}`);
+  pasteText(tools, text, pointer);
+}
+
 /**
  * Pastes text as a diagram and offers to keep it as plain text until the next edit. Returns false if the text isn't a
  * diagram.
  */
-function pasteDiagram(tools: CanvasTools, text: string, pointer: Position | null): boolean {
+function pasteDiagram(tools: CanvasTools, parsed: ParsedText | null, text: string, pointer: Position | null): boolean {
   const { session } = tools;
-  const parsed = parsePastedText(text);
   const count = parsed === null ? null : session.addFromText(parsed, getPlacementArea(tools.view));
   if (parsed === null || count === null) return false;
   const { design, selectedNodes, undoLabel } = session.store.getState();

@@ -1,16 +1,14 @@
 import type { Settings } from "#src/core/design/document.ts";
-import type { Amounts, CallOptions } from "../../text-syntax/parsed-text.ts";
+import type { ImportedComponent, ImportedSizes } from "../../import/imported-graph.ts";
 import { parseCallOptions } from "../../text-syntax/read-label.ts";
-import { parseLabelLines } from "./label.ts";
+import { parseLabel } from "../chart/label.ts";
 
 /** Splits a label that Plimsoll exported into the name and the clauses of its small text. */
 export function splitExportedLabel(label: string): { readonly name: string; readonly clauses: readonly string[] } {
   const [name = "", small = ""] = label.split("<small>");
   return {
-    name: parseLabelLines(name).join(" "),
-    clauses: parseLabelLines(small)
-      .join(" ")
-      .split(/, | × /),
+    name: parseLabel(name),
+    clauses: parseLabel(small).split(/, | × /),
   };
 }
 
@@ -18,23 +16,24 @@ export function splitExportedLabel(label: string): { readonly name: string; read
 const otherNouns = /^(?:primary|virtual nodes?|hops?|locks?|IOPS)$/;
 
 /** Reads the counts and the hit rate in a card's caption, such as "8 shards × 2 replicas". */
-export function readCaption(clauses: readonly string[]): Amounts {
-  return Object.assign(
-    {},
-    ...clauses.map((clause, index) => readClause(clause, index === 0 || /shards?$/.test(clauses[index - 1] ?? ""))),
+export function readCaption(clauses: readonly string[]): Pick<ImportedComponent, "sizes" | "settings"> {
+  const hitRate = clauses.flatMap((clause) => /^([\d.]{1,9})% hit rate$/.exec(clause)?.[1] ?? [])[0];
+  const sizes = clauses.map((clause, index) =>
+    readCount(clause, index === 0 || /shards?$/.test(clauses[index - 1] ?? "")),
   );
+  return {
+    sizes: Object.assign({}, ...sizes),
+    ...(hitRate !== undefined && { settings: { hitRatio: Number(hitRate) / 100 } }),
+  };
 }
 
-function readClause(clause: string, canBeInstances: boolean): Amounts {
-  const hitRate = /^([\d.]{1,9})% hit rate$/.exec(clause)?.[1];
-  if (hitRate !== undefined) return { hitRatio: Number(hitRate) / 100 };
+function readCount(clause: string, canBeInstances: boolean): ImportedSizes {
   const [, digits, noun = ""] = /^(\d[\d,]{0,8})(?: to [\d,]{1,9})? ([a-zA-Z ]{1,30})$/.exec(clause) ?? [];
   if (digits === undefined || otherNouns.test(noun)) return {};
   const count = Number(digits.replaceAll(",", ""));
-  if (noun.startsWith("shard")) return { shards: count };
-  if (noun.startsWith("partition")) return { partitions: count };
+  if (/^(?:shard|partition)/.test(noun)) return { shards: count };
   if (noun.startsWith("standby")) return { standbys: count };
-  if (noun.startsWith("replica")) return { replicas: { count, purpose: null } };
+  if (noun.startsWith("replica")) return { readReplicas: count };
   return canBeInstances ? { instances: count } : {};
 }
 
@@ -46,19 +45,18 @@ const conditions: Readonly<Record<string, string>> = {
 };
 
 /** Reads a connection's conditions, such as "writes only, timeout 2 s". Skips clauses that are only descriptive. */
-export function readConditions(clauses: readonly string[]): CallOptions {
-  const options = clauses.map((clause): Partial<CallOptions> | null => {
-    if (Object.hasOwn(conditions, clause)) return { settings: { condition: conditions[clause] ?? "always" } };
-    if (clause === "optional") return { settings: { optional: true } };
-    if (clause === "replication") return { settings: { mode: "replication" } };
-    const percentage = /^([\d.]{1,12})% of requests$/.exec(clause)?.[1];
-    if (percentage !== undefined) return { settings: { calls: Number((Number(percentage) / 100).toPrecision(12)) } };
-    return parseCallOptions(
-      clause
-        .replace(/^batched ×/, "batch ")
-        .replace(/^([\d,.]{1,12}) per request$/, (_, count: string) => `x${count.replaceAll(",", "")}`),
-    );
-  });
-  const settings: Settings = Object.assign({}, ...options.map((option) => option?.settings));
-  return { settings, text: clauses.join(", ") };
+export function readConditions(clauses: readonly string[]): Settings {
+  return Object.assign({}, ...clauses.map(readCondition));
+}
+
+function readCondition(clause: string): Settings {
+  if (Object.hasOwn(conditions, clause)) return { condition: conditions[clause] ?? "always" };
+  if (clause === "optional") return { optional: true };
+  if (clause === "replication") return { mode: "replication" };
+  const percentage = /^([\d.]{1,12})% of requests$/.exec(clause)?.[1];
+  if (percentage !== undefined) return { calls: Number((Number(percentage) / 100).toPrecision(12)) };
+  const options = clause
+    .replace(/^batched ×/, "batch ")
+    .replace(/^([\d,.]{1,12}) per request$/, (_, count: string) => `x${count.replaceAll(",", "")}`);
+  return parseCallOptions(options)?.settings ?? {};
 }

@@ -1,169 +1,234 @@
 import { catalog } from "#library/catalog.ts";
+import type { SourceLocation } from "../../import/imported-graph.ts";
 import { Cursor } from "../../text-syntax/cursor.ts";
-import type { ArrowMeaning, TextRange } from "../../text-syntax/parsed-text.ts";
-import { Chart } from "./chart.ts";
+import { type Chart, type ChartConnection, type ChartNode, checkDepth, setLabel } from "../chart/chart.ts";
+import { parseLabel, removeQuotes } from "../chart/label.ts";
+import type { SourceLine } from "../chart/source-lines.ts";
+import { iconWords, type ShapeKind } from "../chart/type-hints.ts";
 import { classOfKind, exportComment } from "./export-marks.ts";
 import { readCaption, readConditions, splitExportedLabel } from "./exported-labels.ts";
-import { parseLabelLines } from "./label.ts";
-import { takeLink } from "./link.ts";
+import { type Link, takeLink } from "./link.ts";
 import { type MermaidNode, takeNode } from "./node.ts";
 
-/** Matches styling and click handler statements. */
-const stylingPattern = /^(?:classDef|class|style|linkStyle|click|accTitle|accDescr|direction|title)\b/;
+const keywordPattern =
+  /(?:classDef|class|style|linkStyle|click|direction|title)(?= +[^-=&\s])|acc(?:Title|Descr)\b|subgraph\b|end(?= *(?:[;\n]|%%|$))|%%/y;
 
 const kindsByClass: ReadonlyMap<string, string> = new Map([...catalog.keys()].map((id) => [classOfKind(id), id]));
 
-/** Other authors use these links for emphasis, so they have this meaning only in Plimsoll's exports. */
-const exportedLinks: Readonly<Record<string, ArrowMeaning>> = { "-.->": "sends", "==>": "copies", "-.-o": "shows" };
+const shapeKinds: readonly (readonly [RegExp, ShapeKind])[] = [
+  [/^(?:cyl|cylinder|db|database|lin-cyl|lined-cylinder|disk|bow-rect|stored-data|datastore)$/, "relational-database"],
+  [/^(?:h-cyl|horizontal-cylinder|das)$/, "queue"],
+];
+
+/** Node lists joined by links, as in "a & b --> c --> d". */
+interface Chain {
+  readonly lists: readonly (readonly MermaidNode[])[];
+  readonly links: readonly Link[];
+}
 
 /** Parses the body of a Mermaid flowchart. */
-export function readFlowchart(text: string, { from, to }: TextRange): Chart {
-  return new Flowchart(text, from, to).read();
+export function readFlowchart(chart: Chart, lines: readonly SourceLine[]): void {
+  const [first] = lines;
+  if (first !== undefined) new Flowchart(chart, lines.map(({ text }) => text).join("\n"), first.at).read();
 }
 
 class Flowchart {
   readonly #cursor: Cursor;
-  readonly #chart = new Chart();
+  readonly #chart: Chart;
+  /** The open subgraphs, each with the nodes that it mentions. */
+  readonly #subgraphs: { readonly group: ChartNode; readonly members: Set<ChartNode> }[] = [];
+  readonly #edgeIds = new Set<string>();
+  readonly #circles = new Set<ChartNode>();
+  readonly #notes = new Set<ChartNode>();
+  #at: SourceLocation;
+  /** The offset up to which line breaks are counted in `#at`. */
+  #counted = 0;
+  #firstSkipped: SourceLocation | undefined;
+  #skippedCount = 0;
   /** True after the comment that marks a chart as exported from Plimsoll. */
   #isExport = false;
 
-  constructor(text: string, from: number, to: number) {
-    this.#cursor = new Cursor(text.slice(0, to));
-    this.#cursor.offset = from;
+  constructor(chart: Chart, text: string, at: SourceLocation) {
+    this.#chart = chart;
+    this.#cursor = new Cursor(text);
+    this.#at = at;
   }
 
-  read(): Chart {
+  read(): void {
     const cursor = this.#cursor;
-    while (!cursor.isAtEnd) {
-      this.#skip(/^[\s;]+/);
-      const before = cursor.offset;
+    for (this.#skip(/[\s;]*/y); !cursor.isAtEnd; this.#skip(/[\s;]*/y)) {
+      let { line } = this.#at;
+      for (; this.#counted < cursor.offset; this.#counted += 1) if (cursor.text[this.#counted] === "\n") line += 1;
+      this.#at = { file: this.#at.file, line };
       this.#statement();
-      // Skips the rest of the line if it isn't a recognized statement.
-      if (cursor.offset === before) this.#skipLine();
     }
-    return this.#chart;
+    while (this.#subgraphs.length > 0) this.#closeSubgraph();
+    this.#finish();
   }
 
-  #skip(pattern: RegExp): void {
-    const { offset } = this.#cursor;
-    for (
-      let found = this.#cursor.match(pattern);
-      found !== null && found[0] !== "";
-      found = this.#cursor.match(pattern)
-    ) {
-      this.#cursor.offset += found[0].length;
-    }
-    this.#cursor.charsExamined += this.#cursor.offset - offset;
-  }
-
-  #skipLine(): string {
-    const cursor = this.#cursor;
-    const from = cursor.offset;
-    cursor.offset = Math.min(cursor.text.length, cursor.endOfLine() + 1);
-    return cursor.text.slice(from, cursor.offset).trim();
+  #skip(pattern: RegExp): string {
+    const skipped = this.#cursor.matchSticky(pattern)?.[0] ?? "";
+    this.#cursor.offset += skipped.length;
+    return skipped;
   }
 
   #statement(): void {
-    const cursor = this.#cursor;
-    if (cursor.match(/^%%/) !== null) {
-      if (this.#skipLine() === exportComment) this.#isExport = true;
-    } else if (this.#isExport && cursor.match(/^class\b/) !== null) {
-      this.#setKinds(this.#skipLine());
-    } else if (cursor.match(stylingPattern) !== null) {
-      if (cursor.match(/^direction\b/) === null) this.#chart.ignoredLineCount += 1;
-      this.#skipLine();
-    } else if (cursor.match(/^subgraph\b/) !== null) {
-      this.#openGroup(this.#skipLine().slice("subgraph".length).trim());
-    } else if (cursor.match(/^end[ \t]*(?:;|\r|\n|$)/) !== null) {
-      this.#chart.close();
-      this.#skipLine();
-    } else {
-      this.#chain();
+    const keyword = this.#skip(keywordPattern);
+    if (keyword === "") this.#chainStatement();
+    else if (keyword === "end") this.#closeSubgraph();
+    else if (keyword === "%%") this.#isExport = `%%${this.#skip(/.*/y)}` === exportComment || this.#isExport;
+    else if (keyword === "subgraph")
+      this.#openSubgraph(this.#skip(/(?:"[^"]{0,2000}"|[#&]\w{1,7};|[^;\n]){0,2000}/y).trim());
+    else if (keyword === "class") this.#applyClass(this.#skip(/[^;\n]*/y));
+    else if (keyword === "accDescr") this.#skip(/ *\{[^}]*\}?|.*/y);
+    else this.#skip(/.*/y);
+  }
+
+  /** Parses `n1,n2 service`. */
+  #applyClass(text: string): void {
+    const words = text.trim().split(/[\s,]+/);
+    const className = words.pop() ?? "";
+    for (const id of words) {
+      const node = this.#chart.nodes.get(id);
+      if (node !== undefined) this.#addClass(node, className);
     }
   }
 
-  /** Parses `class n1,n2 service`. */
-  #setKinds(statement: string): void {
-    const [, ids = "", className = ""] = statement.split(/[\s;]+/);
-    const kind = kindsByClass.get(className);
-    if (kind === undefined) {
-      this.#chart.ignoredLineCount += 1;
-      return;
-    }
-    for (const id of ids.split(",")) {
-      const component = this.#chart.nodes.get(id);
-      if (component === undefined) continue;
-      component.typeText = { at: component.at, text: kind };
-      component.isQuoted = true;
-    }
+  #addClass(node: ChartNode, className: string): void {
+    if (this.#isExport) node.kind = kindsByClass.get(className) ?? node.kind;
+    else if (/^(?:note|comment|annotation)/i.test(className)) this.#notes.add(node);
+    else if (/^(?:ext|external|third_?party)(?:system|service|style)?$/i.test(className)) node.isExternal = true;
   }
 
-  /** Parses `subgraph id [Title]` or `subgraph Title`. */
-  #openGroup(header: string): void {
-    const found = /^([^\s["]+)\s*\[(.*)\]$/.exec(header);
-    const title = (found?.[2] ?? header).replace(/^"(.*)"$/, "$1");
-    const id = found?.[1] ?? title;
-    const component = this.#chart.component(id === "" ? `subgraph ${this.#chart.nodes.size}` : id, this.#cursor.offset);
-    component.name = parseLabelLines(title).join(" ");
-    this.#chart.open(component);
+  /** Parses `id [Title]` or `Title`. */
+  #openSubgraph(header: string): void {
+    const text = header.replace(/:::[\w-]+$/, "");
+    const open = text.startsWith('"') || !text.endsWith("]") ? -1 : text.indexOf("[");
+    const title = removeQuotes(open === -1 ? text : text.slice(open + 1, -1));
+    const key = open === -1 ? title : text.slice(0, open).trim();
+    const group = this.#chart.component(key.trim() || `subgraph ${this.#chart.nodes.size}`, this.#at);
+    group.isGroup = true;
+    if (this.#isExport) group.name = parseLabel(title);
+    else setLabel(group, title);
+    this.#subgraphs.at(-1)?.members.add(group);
+    checkDepth(this.#subgraphs.push({ group, members: new Set() }), this.#at);
   }
 
-  #chain(): void {
-    const cursor = this.#cursor;
-    let before = this.#group();
-    while (before.length > 0) {
-      this.#skip(/^[ \t]+/);
-      const from = cursor.offset;
-      // Skips an edge ID, as in "e1@-->".
-      cursor.offset += cursor.match(/^\w+@(?=[-=<ox~])/)?.[0].length ?? 0;
-      const link = takeLink(cursor);
-      if (link === null) return;
-      const at = { from, to: cursor.offset };
-      this.#skip(/^\s+/);
-      const group = this.#group();
-      const { meaning } = link;
-      if (meaning !== null && group.length > 0) {
-        const text = link.label.trim().replace(/^"(.*)"$/, "$1");
-        const arrow = { at, meaning, from: before, to: group };
-        if (this.#isExport) {
-          const { name: label, clauses } = splitExportedLabel(text);
-          const exported = exportedLinks[link.operator] ?? meaning;
-          this.#chart.arrows.push({
-            ...arrow,
-            meaning: exported,
-            label,
-            ...(exported !== "shows" && { flow: readConditions(clauses) }),
-          });
-        } else this.#chart.arrows.push({ ...arrow, label: parseLabelLines(text).join(" ") });
+  /** As in Mermaid, a node belongs to the first subgraph that ends after mentioning it, so an inner one has priority. */
+  #closeSubgraph(): void {
+    const subgraph = this.#subgraphs.pop();
+    for (const member of subgraph?.members ?? []) this.#chart.setParent(member, subgraph?.group.key);
+  }
+
+  /** Adds a statement only if all of it is valid, so that the prose around a chart doesn't become components. */
+  #chainStatement(): void {
+    const chain = this.#takeChain();
+    const isComplete = this.#cursor.matchSticky(/[ \t]*(?:[;\n]|%%|$)/y) !== null;
+    const [first] = chain?.lists[0] ?? [];
+    // After a sentence, a single word is a heading or a greeting.
+    const isWord = chain?.links.length === 0 && first?.label === undefined && this.#subgraphs.length === 0;
+    if (chain === null || !isComplete || (isWord && this.#skippedCount > 0)) {
+      this.#skip(/[^\n]*/y);
+      this.#firstSkipped ??= this.#at;
+      this.#skippedCount += 1;
+    } else if (!this.#edgeIds.has(first?.id ?? "")) this.#addChain(chain);
+  }
+
+  #takeChain(): Chain | null {
+    const lists: (readonly MermaidNode[])[] = [];
+    const links: Link[] = [];
+    while (true) {
+      const list = this.#takeList();
+      if (list === null) return null;
+      lists.push(list);
+      const end = this.#cursor.offset;
+      // A link can start on the next line.
+      this.#skip(/\s*/y);
+      const edgeId = this.#skip(/\w{1,99}@(?=[-=<ox~])/y);
+      const link = takeLink(this.#cursor);
+      if (link === null) {
+        this.#cursor.offset = end;
+        return { lists, links };
       }
-      before = group;
+      if (edgeId !== "") this.#edgeIds.add(edgeId.slice(0, -1));
+      links.push(link);
+      this.#skip(/\s*/y);
     }
   }
 
   /** Parses a node list such as `A & B`. */
-  #group(): readonly string[] {
-    const cursor = this.#cursor;
-    const ids: string[] = [];
-    while (true) {
-      const from = cursor.offset;
-      const node = takeNode(cursor);
-      if (node === null) return ids;
-      ids.push(this.#name(node, from));
-      const and = cursor.match(/^[ \t]*&\s*/);
-      if (and === null) return ids;
-      cursor.offset += and[0].length;
+  #takeList(): readonly MermaidNode[] | null {
+    const nodes: MermaidNode[] = [];
+    do {
+      const node = takeNode(this.#cursor);
+      if (node === null) return null;
+      nodes.push(node);
+    } while (this.#skip(/[ \t]*&\s*/y) !== "");
+    return nodes;
+  }
+
+  #addChain({ lists, links }: Chain): void {
+    for (const node of lists.flat()) this.#addNode(node);
+    for (const [index, link] of links.entries()) {
+      // An invisible link only affects layout.
+      if (link.operator.startsWith("~")) continue;
+      const isBackward = link.operator.startsWith("<") && !link.operator.endsWith(">");
+      const [sources = [], targets = []] = isBackward
+        ? [lists[index + 1], lists[index]]
+        : lists.slice(index, index + 2);
+      const details = { ...this.#describeLink(link), at: this.#at };
+      for (const { id: source } of sources)
+        for (const { id: target } of targets) this.#chart.connect({ source, target, ...details });
     }
   }
 
-  #name({ id, label, shape }: MermaidNode, from: number): string {
-    const component = this.#chart.component(id, from);
-    if (label !== null && this.#isExport) {
-      const { name, clauses } = splitExportedLabel(label);
-      component.name = name;
-      component.amounts = readCaption(clauses);
-    } else if (label !== null) this.#chart.label(component, label);
-    if (shape !== null) component.shapeKind = shape === "client" ? "client" : "relational-database";
-    this.#chart.addToOpenGroup(component);
-    return component.id;
+  #describeLink({ operator, label }: Link): Omit<ChartConnection, "source" | "target"> {
+    if (!this.#isExport) {
+      const isUndirected = /^[<xo]/.test(operator) === /[>xo]$/.test(operator);
+      return {
+        label: parseLabel(removeQuotes(label)),
+        ...(operator.includes(".") && { isDashed: true }),
+        ...(isUndirected && { isUndirected }),
+      };
+    }
+    // Other authors use these links for emphasis, so they have a meaning only in Plimsoll's exports.
+    const { name, clauses } = splitExportedLabel(removeQuotes(label));
+    if (operator === "-.-o") return { label: name, isDisplayOnly: true };
+    const mode = operator === "-.->" ? "asynchronous" : operator === "==>" ? "replication" : undefined;
+    return { label: name, settings: { ...(mode && { mode }), ...readConditions(clauses) } };
+  }
+
+  #addNode({ id, label, shape = "", icon, className }: MermaidNode): void {
+    const node = this.#chart.component(id, this.#at);
+    this.#subgraphs.at(-1)?.members.add(node);
+    if (className !== undefined) this.#addClass(node, className);
+    if (label !== undefined && !node.isGroup) {
+      node.at = this.#at;
+      if (this.#isExport) {
+        const { name, clauses } = splitExportedLabel(label);
+        Object.assign(node, { name }, readCaption(clauses));
+      } else setLabel(node, label);
+    }
+    if (icon !== undefined) node.tags = [iconWords(icon), ...(node.tags ?? []).slice(0, 9)];
+    const shapeKind = shapeKinds.find(([pattern]) => pattern.test(shape))?.[1];
+    if (shapeKind !== undefined) node.shapeKind = shapeKind;
+    if (/circ/.test(shape)) this.#circles.add(node);
+    if (/^(?:text|comment|brace)/.test(shape) || /^note\d*$/i.test(id)) this.#notes.add(node);
+  }
+
+  #finish(): void {
+    const chart = this.#chart;
+    const targets = new Set(chart.connections.filter(({ isUndirected }) => !isUndirected).map(({ target }) => target));
+    for (const node of this.#circles) if (!targets.has(node.key)) node.fallbackKind = "client";
+    const calls = chart.connections.filter(({ isDashed, isUndirected }) => !isDashed && !isUndirected);
+    const busy = new Set(calls.flatMap(({ source, target }) => [source, target]));
+    for (const { key, name, description = "", isGroup } of this.#notes) {
+      if (isGroup || busy.has(key) || name === key) continue;
+      chart.addNote(`${name}\n${description}`);
+      chart.nodes.delete(key);
+    }
+    if (this.#firstSkipped === undefined) return;
+    const subject = this.#skippedCount === 1 ? "1 line that isn't" : `${this.#skippedCount} lines that aren't`;
+    chart.warn(`Skipped ${subject} valid Mermaid.`, this.#firstSkipped);
   }
 }

@@ -1,58 +1,45 @@
 import type { Cursor } from "../../text-syntax/cursor.ts";
-import type { ArrowMeaning } from "../../text-syntax/parsed-text.ts";
 
 export interface Link {
-  /** Null for an invisible link, which only affects layout. */
-  readonly meaning: ArrowMeaning | null;
   readonly label: string;
-  /** The link's line and ends, such as "-.->". */
+  /** The link's line and ends without an inline label, such as "-.->". */
   readonly operator: string;
 }
 
 /** Matches a complete link. `opening` matches the start of a link with an inline label: "-- label -->". */
-const completeLink = /^(?:[xo<]?(-{2,}[->xo]|={2,}[=>xo]|-\.+-[>xo]?)|(~{3,}))/;
+const completeLink = /[xo<]?(?:-{2,99}[->xo]|={2,99}[=>xo]|-\.{1,99}-[>xo]?)|~{3,99}|<--(?= *\w+ *(?:[[(;\n]|$))/y;
 const opening = /^[xo<]?(--|==|-\.)/;
 const closings: Readonly<Record<string, RegExp>> = {
-  "--": /-{2,}[->xo]/g,
-  "==": /={2,}[=>xo]/g,
-  "-.": /\.+-[>xo]?/g,
+  "--": /-{2,99}[->xo]/,
+  "==": /={2,99}[=>xo]/,
+  "-.": /\.{1,99}-[>xo]?/,
 };
+const maxInlineLabelLength = 500;
 
 /** Consumes the link at the cursor. Returns null if there's no link. */
 export function takeLink(cursor: Cursor): Link | null {
-  const found = cursor.match(completeLink);
-  if (found !== null) {
-    cursor.offset += found[0].length;
-    const [, operator, hidden] = found;
-    return {
-      meaning: hidden === undefined ? meaningOf(operator ?? "") : null,
-      label: takePipeLabel(cursor),
-      operator: operator ?? "",
-    };
+  const operator = cursor.matchSticky(completeLink)?.[0];
+  if (operator !== undefined) {
+    cursor.offset += operator.length;
+    return { operator, label: takePipeLabel(cursor) };
   }
   const opened = cursor.match(opening);
   const closing = closings[opened?.[1] ?? ""];
   if (opened === null || closing === undefined) return null;
   const from = cursor.offset + opened[0].length;
-  const restOfLine = cursor.text.slice(from, cursor.endOfLine());
-  closing.lastIndex = 0;
-  const closed = closing.exec(restOfLine);
-  cursor.charsExamined += closed === null ? restOfLine.length : closed.index;
+  const ahead = cursor.text.slice(from, from + maxInlineLabelLength);
+  // A quoted label can contain dashes and line breaks.
+  const quoted = /^ *"[^"]*"/.exec(ahead)?.[0] ?? "";
+  const closed = closing.exec(ahead.slice(quoted.length).split("\n", 1)[0] ?? "");
   if (closed === null) return null;
-  cursor.offset = from + closed.index + closed[0].length;
-  return { meaning: meaningOf(opened[1] ?? ""), label: restOfLine.slice(0, closed.index), operator: closed[0] };
-}
-
-function meaningOf(operator: string): ArrowMeaning {
-  return operator.startsWith("-.") ? "dashed" : "calls";
+  const label = ahead.slice(0, quoted.length + closed.index);
+  cursor.offset = from + label.length + closed[0].length;
+  return { label, operator: opened[0].slice(0, -1) + closed[0].slice(opened[1] === "-." ? 0 : 1) };
 }
 
 /** Consumes a "|label|" after a link. */
 function takePipeLabel(cursor: Cursor): string {
-  const start = cursor.offset + (cursor.match(/^[ \t]*/)?.[0].length ?? 0);
-  if (cursor.text.charAt(start) !== "|") return "";
-  const end = cursor.next("|", start + 1);
-  if (end >= cursor.endOfLine()) return "";
-  cursor.offset = end + 1;
-  return cursor.text.slice(start + 1, end);
+  const found = cursor.matchSticky(/[ \t]{0,99}\|( ?"[^"]{0,2000}" ?|[^|\n]{0,2000})\|/y);
+  cursor.offset += found?.[0].length ?? 0;
+  return found?.[1] ?? "";
 }

@@ -1,27 +1,29 @@
 import type { Cursor } from "../../text-syntax/cursor.ts";
+import { removeQuotes } from "../chart/label.ts";
 
 export interface MermaidNode {
   readonly id: string;
-  /** Null if the node has only an ID. */
-  readonly label: string | null;
-  /** The component type that the shape implies, used if the label implies none. */
-  readonly shape: "database" | "client" | null;
+  /** Undefined if the node has only an ID. */
+  readonly label?: string | undefined;
+  /** The shape's name in Mermaid, if it has a meaning here. */
+  readonly shape?: string | undefined;
+  /** The icon's ID or the image's URL. */
+  readonly icon?: string | undefined;
+  readonly className?: string | undefined;
 }
 
 /** Pairs of label brackets, longest first. */
-const brackets: readonly (readonly [open: string, close: string, shape: MermaidNode["shape"]])[] = [
-  ["(((", ")))", "client"],
-  ["[(", ")]", "database"],
-  ["((", "))", "client"],
-  ["([", "])", null],
-  ["[[", "]]", null],
-  ["{{", "}}", null],
-  ["[/", "]", null],
-  ["[\\", "]", null],
-  ["[", "]", null],
-  ["(", ")", null],
-  ["{", "}", null],
-  [">", "]", null],
+const brackets: readonly (readonly [open: string, close: string, shape?: string])[] = [
+  ["(((", ")))", "circle"],
+  ["[(", ")]", "cyl"],
+  ["((", "))", "circle"],
+  ["([", "])"],
+  ["[[", "]]"],
+  ["{{", "}}"],
+  ["[", "]"],
+  ["(", ")"],
+  ["{", "}"],
+  [">", "]"],
 ];
 
 const idChar = /[\p{L}\p{M}\p{N}_]/u;
@@ -44,55 +46,68 @@ function takeId(cursor: Cursor): string {
 export function takeNode(cursor: Cursor): MermaidNode | null {
   const id = takeId(cursor);
   if (id === "") return null;
-  const node = takeData(cursor, id) ?? takeShape(cursor, id);
-  cursor.offset += cursor.match(/^:::/)?.[0].length ?? 0;
-  if (cursor.text.slice(cursor.offset - 3, cursor.offset) === ":::") takeId(cursor);
-  return node;
+  const before = takeClass(cursor);
+  const shape = takeShape(cursor);
+  return { id, ...shape, ...takeAttributes(cursor), className: takeClass(cursor) ?? before };
 }
 
-function takeShape(cursor: Cursor, id: string): MermaidNode {
+function takeClass(cursor: Cursor): string | undefined {
+  const found = cursor.match(/^ ?:::/);
+  cursor.offset += found?.[0].length ?? 0;
+  return found === null ? undefined : takeId(cursor);
+}
+
+function takeShape(cursor: Cursor): Omit<MermaidNode, "id"> {
   const { text } = cursor;
-  const bracket = brackets.find(([open]) => text.startsWith(open, cursor.offset));
-  if (bracket === undefined) return { id, label: null, shape: null };
-  const [open, close, shape] = bracket;
-  const from = cursor.offset + open.length;
-  const end = findClosingBracket(cursor, from, close);
-  if (end === null) return { id, label: null, shape: null };
-  cursor.offset = end + close.length;
-  const inside = text.slice(from, end).replace(open.startsWith("[/") || open === "[\\" ? /[/\\]$/ : /$^/, "");
-  return { id, label: withoutQuotes(inside), shape };
+  const start = cursor.offset + (cursor.match(/^ [[({]/) === null ? 0 : 1);
+  for (const [open, close, shape] of brackets) {
+    const from = start + open.length;
+    const end = text.startsWith(open, start) ? findClosingBracket(cursor, from, close) : null;
+    if (end === null) continue;
+    cursor.offset = end + close.length;
+    // The slashes of a trapezoid aren't part of its label.
+    const label = removeQuotes(text.slice(from, end).replace(/^[/\\]([\s\S]*)[/\\]$/, "$1"));
+    return { label, shape, icon: /\bfa[bklrs]?:fa-([\w-]+)/.exec(label)?.[1] };
+  }
+  return {};
 }
 
-/** Finds the label's closing bracket. A quoted label can contain brackets and line breaks. */
+const maxLabelLength = 2000;
+
+/** Finds the label's closing bracket. A label can contain paired brackets, and a quoted one can contain anything. */
 function findClosingBracket(cursor: Cursor, from: number, close: string): number | null {
   const { text } = cursor;
-  const quote = from + (/^\s{0,9}/.exec(text.slice(from, from + 9))?.[0].length ?? 0);
-  const isQuoted = text.charAt(quote) === '"';
-  const searchFrom = isQuoted ? cursor.next('"', quote + 1) : from;
-  const end = cursor.next(close, searchFrom);
-  if (end >= text.length) return null;
-  return isQuoted || end < cursor.endOfLine() ? end : null;
-}
-
-function withoutQuotes(label: string): string {
-  return label.trim().replace(/^"([\s\S]*)"$/, "$1");
+  const quote = /^[/\\]?\s*"/.exec(text.slice(from, from + 20))?.[0];
+  if (quote !== undefined) {
+    const end = cursor.next(close, cursor.next('"', from + quote.length));
+    return end < text.length ? end : null;
+  }
+  let depth = 0;
+  for (let offset = from; offset < Math.min(text.length, from + maxLabelLength); offset += 1) {
+    const char = text.charAt(offset);
+    if (depth <= 0 && text.startsWith(close, offset)) return offset;
+    if ("([{".includes(char)) depth += 1;
+    else if (")]}".includes(char)) depth -= 1;
+    // A label can span lines, but if a link follows, its bracket was never closed.
+    else if (
+      char === "\n" &&
+      (depth !== 0 || /--|==|-\.|\[|^end$/.test(text.slice(offset + 1, offset + 200).split("\n", 1)[0] ?? ""))
+    )
+      break;
+  }
+  const end = cursor.next(close, from);
+  return end < cursor.endOfLine() ? end : null;
 }
 
 /** Consumes node attributes such as `@{ shape: cyl, label: "Orders" }`. */
-function takeData(cursor: Cursor, id: string): MermaidNode | null {
-  if (!cursor.text.startsWith("@{", cursor.offset)) return null;
-  const end = cursor.next("}");
-  const data = cursor.text.slice(cursor.offset + 2, end);
-  cursor.offset = Math.min(end + 1, cursor.text.length);
-  const shape = /\bshape:\s*"?([\w-]+)/.exec(data)?.[1] ?? "";
-  const label = /\blabel:\s*(?:"([^"]*)"|'([^']*)'|([^,\n]*))/.exec(data);
-  return {
-    id,
-    label: (label?.[1] ?? label?.[2] ?? label?.[3])?.trim() ?? null,
-    shape: /^(?:cyl|cylinder|db|database|lin-cyl|disk)$/.test(shape)
-      ? "database"
-      : /^(?:circle|circ|dbl-circ|double-circle)$/.test(shape)
-        ? "client"
-        : null,
-  };
+function takeAttributes(cursor: Cursor): Omit<MermaidNode, "id"> {
+  const data = cursor.matchSticky(/@\{(?:"[^"]{0,2000}"|[^"}]){0,2000}\}/y)?.[0];
+  if (data === undefined) return {};
+  cursor.offset += data.length;
+  const values = new Map(
+    [...data.matchAll(/\b(label|shape|icon|img)"?: ?(?:"([^"]*)"|'([^']*)'|([^,\n}]*))/g)].map(
+      ([, key, double, single, plain]) => [key === "img" ? "icon" : key, (double ?? single ?? plain)?.trim()],
+    ),
+  );
+  return Object.fromEntries(values);
 }

@@ -2,6 +2,7 @@ import { catalog } from "#library/catalog.ts";
 import { type TreeStep, walkTree } from "#src/core/util/walk-tree.ts";
 import { buildSizedOutline, createUniqueNamer, type OutlineNode, toSingleLine } from "../export-outline.ts";
 import type { ExportInput } from "../formats.ts";
+import { defaultDescriptions, displayOnlyTag, exportProperty, nameProperty } from "./export-marks.ts";
 
 const tags = new Map([
   ["service", "Service"],
@@ -31,8 +32,13 @@ export function writeStructurizr(input: ExportInput): string {
   const { nodes, edges } = buildSizedOutline(input);
   const uniqueName = createUniqueNamer(" ");
   const title = uniqueName(sanitize(input.design.name) || "System");
-  const formatNameAndDescription = ({ name, node }: OutlineNode, scope = "") =>
-    `"${uniqueName(sanitize(name) || node.id, scope)}" "${sanitize(node.reason ?? "")}"`;
+  /** Declares an element. If its name had to be numbered, a property keeps the original. */
+  const declare = (keyword: string, outlineNode: OutlineNode, scope: string, rest = ""): readonly string[] => {
+    const name = sanitize(outlineNode.name) || outlineNode.node.id;
+    const unique = uniqueName(name, scope);
+    const head = `${keyword} "${unique}" "${sanitize(outlineNode.node.reason ?? "")}" ${kindOf(outlineNode)}${rest}`;
+    return unique === name ? [head] : block(head, block("properties", [`"${nameProperty}" "${name}"`]));
+  };
   const kindOf = ({ node }: OutlineNode) => `"${catalog.get(node.kind)?.title}"`;
   const childrenOfKey = (key: string | undefined): readonly OutlineNode[] =>
     nodes.filter(({ parent }) => parent === key);
@@ -40,8 +46,9 @@ export function writeStructurizr(input: ExportInput): string {
     const indent = "  ".repeat(depth);
     if (type === "close") return [`${indent}}`];
     if (type === "leaf" && !tags.has(outlineNode.form)) return [];
-    const head = `deploymentNode ${formatNameAndDescription(outlineNode, `in ${outlineNode.parent}`)} ${kindOf(outlineNode)}`;
-    if (type === "open") return [`${indent}${head} {`];
+    const [first = "", ...properties] = declare("deploymentNode", outlineNode, `in ${outlineNode.parent}`);
+    const head = first.replace(/ \{$/, "");
+    if (type === "open") return [`${head} {`, ...properties.slice(0, -1)].map((line) => indent + line);
     const lines = block(`${head} "" ${outlineNode.node.settings?.["instances"] ?? 1}`, [
       `containerInstance ${outlineNode.key}`,
     ]);
@@ -51,24 +58,24 @@ export function writeStructurizr(input: ExportInput): string {
   const model = [
     ...nodes
       .filter(({ form }) => form === "person")
-      .map((outlineNode) => `${outlineNode.key} = person ${formatNameAndDescription(outlineNode)}`),
+      .flatMap((outlineNode) => declare(`${outlineNode.key} = person`, outlineNode, "")),
     ...nodes
       .filter(({ form }) => form === "external")
-      .map((outlineNode) => `${outlineNode.key} = softwareSystem ${formatNameAndDescription(outlineNode)}`),
+      .flatMap((outlineNode) => declare(`${outlineNode.key} = softwareSystem`, outlineNode, "")),
     ...block(
       `system = softwareSystem "${title}"`,
       nodes
         .filter(({ form }) => tags.has(form))
-        .map(
-          (outlineNode) =>
-            `${outlineNode.key} = container ${formatNameAndDescription(outlineNode, "system")} ${kindOf(outlineNode)} "${tags.get(outlineNode.form)}"`,
+        .flatMap((outlineNode) =>
+          declare(`${outlineNode.key} = container`, outlineNode, "system", ` "${tags.get(outlineNode.form)}"`),
         ),
     ),
     ...edges
       .filter(({ source, target }) => ends.has(source) && ends.has(target))
       .map(({ source, target, edge, mode }) => {
-        const description = sanitize(edge.name ?? "") || (mode === "replication" ? "Replicates to" : "Calls");
-        return `${source} -> ${target} "${uniqueName(description, `${source} ${target}`)}" "" "${mode}"`;
+        const description = sanitize(edge.name ?? "") || defaultDescriptions[mode === "replication" ? mode : "call"];
+        const edgeTags = edge.drawnOnly === true ? `${mode},${displayOnlyTag}` : mode;
+        return `${source} -> ${target} "${uniqueName(description, `${source} ${target}`)}" "" "${edgeTags}"`;
       }),
     ...block(
       'deploymentEnvironment "Production"',
@@ -87,5 +94,6 @@ export function writeStructurizr(input: ExportInput): string {
       ...block('relationship "synchronous"', ["style solid"]),
     ]),
   ];
-  return `${block(`workspace "${title}"`, [...block("model", model), ...block("views", views)]).join("\n")}\n`;
+  const properties = block("properties", [`"${exportProperty}" "true"`]);
+  return `${block(`workspace "${title}"`, [...properties, ...block("model", model), ...block("views", views)]).join("\n")}\n`;
 }

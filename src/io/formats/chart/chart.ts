@@ -1,0 +1,125 @@
+import { limits } from "#src/core/design/limits.ts";
+import { formatCount } from "#src/core/util/format.ts";
+import type {
+  ImportedComponent,
+  ImportedConnection,
+  ImportedNote,
+  ImportWarning,
+  SourceLocation,
+} from "../../import/imported-graph.ts";
+import { joinLabelLines } from "../../text-syntax/name-qualifiers.ts";
+import { parseLabelLines } from "./label.ts";
+import { isProduct, splitTechnologies, type TypeEvidence } from "./type-hints.ts";
+
+/** A component or group in a chart that's being parsed. */
+export interface ChartNode extends TypeEvidence, Pick<ImportedComponent, "key"> {
+  at: SourceLocation;
+  isGroup: boolean;
+  parent?: string | undefined;
+  description?: string | undefined;
+  skipped?: string | undefined;
+  sizes?: ImportedComponent["sizes"];
+  settings?: ImportedComponent["settings"];
+}
+
+export type ChartConnection = Omit<ImportedConnection, "key">;
+
+/** Ends the parse of a chart that's broken or too large. `readPages` turns it into a result. */
+export class ChartError extends Error {
+  readonly at: SourceLocation;
+
+  constructor(message: string, at: SourceLocation) {
+    super(message);
+    this.at = at;
+  }
+}
+
+/** If a label is longer than this, only its first line becomes the name. */
+const maxNameLength = 40;
+const maxWarnings = 20;
+
+/** Throws if blocks are nested too deeply. This bounds every recursion and every walk to the root. */
+export function checkDepth(depth: number, at: SourceLocation): void {
+  if (depth > limits.depth) throw new ChartError(`Blocks are nested more than ${limits.depth} levels deep.`, at);
+}
+
+export function checkCount(count: number, noun: "components" | "connections", at: SourceLocation): void {
+  const limit = noun === "components" ? limits.nodes : limits.edges;
+  if (count > limit) throw new ChartError(`The diagram has more than ${formatCount(limit)} ${noun}.`, at);
+}
+
+/** One diagram that's being parsed: its components by key, and the connections between them. */
+export class Chart {
+  readonly nodes = new Map<string, ChartNode>();
+  readonly connections: ChartConnection[] = [];
+  readonly notes: ImportedNote[] = [];
+  readonly warnings: ImportWarning[] = [];
+  title: string | undefined;
+  readonly #openGroups: (ChartNode | null)[] = [];
+
+  /** Gets or creates a component. Its name defaults to its key. */
+  component(key: string, at: SourceLocation): ChartNode {
+    const known = this.nodes.get(key);
+    if (known !== undefined) return known;
+    checkCount(this.nodes.size + 1, "components", at);
+    const node: ChartNode = { key, at, name: key, isGroup: false };
+    this.nodes.set(key, node);
+    return node;
+  }
+
+  /** Gets a component, or creates it in the group that's open. */
+  declare(key: string, at: SourceLocation): ChartNode {
+    const node = this.component(key, at);
+    this.setParent(node, this.#openGroups.findLast((group) => group !== null)?.key);
+    return node;
+  }
+
+  /** Opens a group for the components that are declared before `close`. Null opens a block that isn't a group. */
+  open(group: ChartNode | null, at: SourceLocation): void {
+    checkDepth(this.#openGroups.push(group), at);
+    if (group !== null) group.isGroup = true;
+  }
+
+  close(): void {
+    this.#openGroups.pop();
+  }
+
+  /** Sets a component's parent, unless it already has one or the result would be a cycle. */
+  setParent(node: ChartNode, parentKey: string | undefined): void {
+    if (node.parent !== undefined) return;
+    let depth = 0;
+    for (let ancestor = parentKey; ancestor !== undefined; ancestor = this.nodes.get(ancestor)?.parent) {
+      if (ancestor === node.key) return;
+      depth += 1;
+      checkDepth(depth, node.at);
+    }
+    node.parent = parentKey;
+  }
+
+  connect(connection: ChartConnection & { readonly at: SourceLocation }): void {
+    checkCount(this.connections.push(connection), "connections", connection.at);
+  }
+
+  warn(message: string, at: SourceLocation): void {
+    if (this.warnings.length < maxWarnings) this.warnings.push({ message, at });
+  }
+
+  addNote(label: string): void {
+    const text = parseLabelLines(label).join("\n");
+    if (text !== "" && this.notes.length < limits.annotations) this.notes.push({ text });
+  }
+}
+
+/**
+ * Uses all lines of a short label as the name. For a long label, the first line is the name, and the rest is the
+ * description. A blank label leaves a component's name unchanged.
+ */
+export function setLabel(node: ChartNode, label: string): void {
+  const [first = "", ...others] = parseLabelLines(label);
+  if (first === "" && !node.isGroup) return;
+  const all = joinLabelLines([first, ...others]);
+  node.name = all.length <= maxNameLength ? all : first;
+  if (node.name === all || others.length === 0) return;
+  node.description = others.join(" ");
+  node.tags = [...splitTechnologies(others[0] ?? "").filter(isProduct), ...(node.tags ?? [])].slice(0, 20);
+}

@@ -1,0 +1,69 @@
+import { fail, succeed } from "#src/core/util/result.ts";
+import type { GraphResult, ReadInput } from "../../import/graph-reader.ts";
+import type { ImportedGraph, ImportWarning, SourceLocation } from "../../import/imported-graph.ts";
+import { type Chart, ChartError } from "./chart.ts";
+import { toGraph } from "./to-graph.ts";
+import { kindOf } from "./type-hints.ts";
+
+/** One diagram of a file that can have several. */
+export interface Page {
+  readonly at: SourceLocation;
+  /** The name to use if the diagram has no title, such as the heading above it. */
+  readonly name?: string | undefined;
+  /** Scales the page's score when the default page is chosen. Defaults to 1. */
+  readonly weight?: number;
+  readonly read: () => Chart;
+}
+
+interface ReadPage {
+  readonly name: string;
+  readonly graph: ImportedGraph;
+  readonly score: number;
+}
+
+/** Later pages aren't read. */
+export const maxPages = 100;
+
+/** Reads the requested page, or else the one that shows the most architecture. A broken page becomes a warning. */
+export function readPages(input: ReadInput, findPages: () => readonly Page[]): GraphResult {
+  const problems: ImportWarning[] = [];
+  const attempt = <Value>(task: () => readonly Value[]): readonly Value[] => {
+    try {
+      return task();
+    } catch (error) {
+      if (!(error instanceof ChartError)) throw error;
+      problems.push({ message: error.message, at: error.at });
+      return [];
+    }
+  };
+  const found = attempt(findPages);
+  const pages = found.slice(0, maxPages).flatMap((page, index) => attempt(() => [readPage(page, index)]));
+  const unread = found[maxPages];
+  if (unread !== undefined) problems.push({ message: `Only the first ${maxPages} diagrams were read.`, at: unread.at });
+  const best = pages.toSorted((one, other) => other.score - one.score)[0];
+  const page = pages[input.page ?? -1] ?? best;
+  if (page === undefined)
+    return fail(problems[0] ?? { message: "The file has no diagram.", at: { file: input.files[0].path, line: 1 } });
+  return succeed({
+    ...page.graph,
+    warnings: [...page.graph.warnings, ...problems],
+    ...(pages.length > 1 && { pages: { names: pages.map(({ name }) => name), selected: pages.indexOf(page) } }),
+  });
+}
+
+function readPage({ at, name, weight = 1, read }: Page, index: number): ReadPage {
+  const graph = toGraph(read());
+  if (graph.components.length === 0) {
+    const [cause] = graph.warnings;
+    throw new ChartError(cause?.message ?? "The diagram has no components.", cause?.at ?? at);
+  }
+  const typed = new Set(
+    graph.components
+      .filter(({ name, kind, hints, fallbackKind }) => (kind ?? hints ?? fallbackKind ?? kindOf(name)) !== null)
+      .map(({ key }) => key),
+  );
+  // The steps of a process have no recognizable type, so they count for little.
+  const scoreOf = (key: string): number => (typed.has(key) ? 1 : 0.2);
+  const score = graph.connections.reduce((sum, { source, target }) => sum + scoreOf(source) + scoreOf(target), 0);
+  return { name: name ?? graph.title ?? `Diagram ${index + 1}`, graph, score: weight * (score + typed.size / 100) };
+}

@@ -1,0 +1,78 @@
+import { limits } from "#src/core/design/limits.ts";
+import type { ImportedComponent, ImportedConnection, ImportedGraph } from "../../import/imported-graph.ts";
+import { type Chart, type ChartNode, checkDepth } from "./chart.ts";
+import { chooseTypeHints } from "./type-hints.ts";
+
+const legendTitle = /(?:^| )(?:legende?|leyenda|légende|легенда)$|^key$|^[图圖]例$|^凡例$/i;
+
+/** Converts a parsed chart to a graph, and resolves the groups that only serve the layout or stand for one component. */
+export function toGraph(chart: Chart): ImportedGraph {
+  const connections = toConnections(chart);
+  const connected = new Set(connections.flatMap(({ source, target }) => [source, target]));
+  const ancestors = new Map([...chart.nodes.values()].map((node) => [node, ancestorsOf(chart, node)]));
+  const parents = new Set([...ancestors.values()].flat());
+  const connectedParents = new Set([...ancestors].flatMap(([node, above]) => (connected.has(node.key) ? above : [])));
+  // A database that only lists its tables is one component. So is an empty group with connections.
+  const isSingle = (node: ChartNode): boolean =>
+    node.kind === undefined &&
+    !connectedParents.has(node) &&
+    (node.shapeKind !== undefined || (!parents.has(node) && connected.has(node.key)));
+  const isLayoutOnly = (node: ChartNode): boolean =>
+    node.isGroup && node.name === "" && node.kind === undefined && !connected.has(node.key);
+  const components = [...ancestors]
+    .filter(([node, above]) => !isLayoutOnly(node) && !above.some(isSingle))
+    .map(([node, above]): ImportedComponent => {
+      const isGroup = node.isGroup && !isSingle(node);
+      const parent = above.find((group) => !isLayoutOnly(group));
+      const isLegend = [node, ...above].some((group) => group.isGroup && legendTitle.test(group.name));
+      const skipped = isLegend && node.kind === undefined ? "Part of the legend" : node.skipped;
+      const store = above.find(({ shapeKind }) => shapeKind !== undefined);
+      const { key, at, kind, technology, description, sizes, settings } = node;
+      const evidence = store === undefined ? node : { shapeKind: store.shapeKind, technology: store.name, ...node };
+      return {
+        key,
+        at,
+        name: (node.name === "" && !isGroup ? key : node.name).slice(0, limits.labelLength),
+        ...(isGroup ? { isGroup, ...(kind !== undefined && { kind }) } : chooseTypeHints(evidence)),
+        ...(parent !== undefined && { parent: parent.key }),
+        ...(technology && { caption: technology.slice(0, limits.labelLength) }),
+        ...(description && { description }),
+        ...(skipped !== undefined && { skipped }),
+        ...(sizes !== undefined && { sizes }),
+        ...(settings !== undefined && { settings }),
+      };
+    });
+  const { title, notes, warnings } = chart;
+  return {
+    ...(title && { title }),
+    components,
+    connections,
+    notes,
+    warnings,
+  };
+}
+
+/** Returns the enclosing groups, innermost first. */
+function ancestorsOf({ nodes }: Chart, node: ChartNode): readonly ChartNode[] {
+  const ancestors: ChartNode[] = [];
+  const parentOf = ({ parent }: ChartNode): ChartNode | undefined =>
+    parent === undefined ? parent : nodes.get(parent);
+  for (let next = parentOf(node); next !== undefined; next = parentOf(next)) checkDepth(ancestors.push(next), node.at);
+  return ancestors;
+}
+
+function toConnections({ nodes, connections }: Chart): readonly ImportedConnection[] {
+  const counts = new Map<string, number>();
+  return connections
+    .filter(({ source, target }) => source !== target && nodes.has(source) && nodes.has(target))
+    .map(({ label, ...connection }) => {
+      const ends = `${connection.source} -> ${connection.target}`;
+      const count = (counts.get(ends) ?? 0) + 1;
+      counts.set(ends, count);
+      return {
+        ...connection,
+        key: count === 1 ? ends : `${ends} #${count}`,
+        ...(label && { label: label.slice(0, limits.labelLength) }),
+      };
+    });
+}

@@ -1,0 +1,101 @@
+import type { GraphReader, ReadInput, SourceFile } from "../../import/graph-reader.ts";
+import type { ImportWarning, SourceLocation } from "../../import/imported-graph.ts";
+import { checkDepth } from "../chart/chart.ts";
+import { maxPages, type Page, readPages } from "../chart/read-pages.ts";
+import { describeMissingFile, resolvePath, splitLines } from "../chart/source-lines.ts";
+import { Board, type BoardContext, keywordOf } from "./board.ts";
+import { parseD2, type Statement } from "./parse.ts";
+import { toChart } from "./to-chart.ts";
+
+const maxSteps = 300_000;
+
+export const readGraph: GraphReader = (input) => readPages(input, () => new PageFinder(input).find());
+
+/** Finds the boards of D2 files: the root, and each layer, scenario, and step. */
+class PageFinder implements BoardContext {
+  stepsLeft = maxSteps;
+  readonly #input: ReadInput;
+  readonly #imports = new Map<string, readonly Statement[]>();
+  readonly #missing = new Map<string, ImportWarning>();
+  readonly #pages: Page[] = [];
+
+  constructor(input: ReadInput) {
+    this.#input = input;
+  }
+
+  find(): readonly Page[] {
+    const { files } = this.#input;
+    const imported = new Set(
+      files.flatMap(({ path, text }) =>
+        [...text.matchAll(/@"?([\w./-]+)/g)].map(([, name = ""]) => toFilePath(path, name)),
+      ),
+    );
+    const roots = files.filter(({ path }) => !imported.has(path));
+    for (const file of roots.length > 0 ? roots : files) {
+      for (const { text, at } of findSources(file))
+        this.#addBoard(parseD2(text, at), [], { at, name: roots.length > 1 ? file.path : undefined, weight: 1 }, 0);
+    }
+    return this.#pages;
+  }
+
+  importFile(name: string, at: SourceLocation): readonly Statement[] {
+    const path = toFilePath(at.file, name);
+    const known = this.#imports.get(path);
+    if (known !== undefined) return known;
+    const file = this.#input.findFile(path);
+    if (file === undefined) this.#missing.set(path, { message: describeMissingFile(path), at });
+    const statements = parseD2(file?.text ?? "", { file: path, line: 1 });
+    this.#imports.set(path, statements);
+    return statements;
+  }
+
+  /** A layer inherits only classes and variables. A scenario inherits its base, and a step the step before it. */
+  #addBoard(own: readonly Statement[], inherited: readonly Statement[], page: Omit<Page, "read">, depth: number): void {
+    checkDepth(depth, page.at);
+    const statements = [...inherited, ...own];
+    this.stepsLeft -= statements.length / 10;
+    const keywordAt = ({ paths }: Statement): string | null => keywordOf(paths[0]?.[0]);
+    const isBoardList = (statement: Statement): boolean =>
+      /^(?:layers|scenarios|steps)$/.test(keywordAt(statement) ?? "");
+    const lists = own.filter(isBoardList);
+    const read: Page["read"] = () => {
+      const chart = toChart(new Board(statements, this, page.at));
+      for (const { message, at = page.at } of this.#missing.values()) chart.warn(message, at);
+      return chart;
+    };
+    // A root that only lists its layers isn't a page.
+    const hasShapes = statements.some((statement) => keywordAt(statement) === null);
+    if (hasShapes || lists.length === 0)
+      this.#pages.push({ ...page, name: page.name ?? (lists.length > 0 ? "Main" : undefined), read });
+    const definitions = statements.filter((statement) => /^(?:classes|vars)$/.test(keywordAt(statement) ?? ""));
+    for (const list of lists) {
+      const keyword = keywordAt(list);
+      let base = keyword === "layers" ? definitions : statements;
+      const [, ...name] = list.paths[0] ?? [];
+      for (const { at, paths, value, block } of name.length > 0 ? [{ ...list, paths: [name] }] : (list.block ?? [])) {
+        if (this.stepsLeft < 0 || this.#pages.length > maxPages) return;
+        const body = block ?? (value?.type === "import" ? this.importFile(value.text, at) : []);
+        const weight = (page.weight ?? 1) * (keyword === "layers" ? 0.75 : 0.1);
+        this.#addBoard(body, base, { at, name: paths[0]?.[0]?.text.slice(0, 100), weight }, depth + 1);
+        if (keyword === "steps") base = [...base, ...body];
+      }
+    }
+  }
+}
+
+function toFilePath(from: string, name: string): string {
+  return resolvePath(from, name.endsWith(".d2") ? name : `${name}.d2`);
+}
+
+/** Returns the D2 code blocks of a Markdown file, or else the whole file. */
+function findSources(file: SourceFile): readonly { readonly text: string; readonly at: SourceLocation }[] {
+  const blocks: { text: string; readonly at: SourceLocation }[] = [];
+  let isOpen = false;
+  for (const { text, at } of splitLines(file)) {
+    const block = blocks.at(-1);
+    if (text === "```d2") blocks.push({ text: "", at });
+    if (text.startsWith("```")) isOpen = text === "```d2";
+    else if (isOpen && block !== undefined) block.text += `\n${text}`;
+  }
+  return blocks.length > 0 ? blocks : [{ text: file.text, at: { file: file.path, line: 1 } }];
+}

@@ -1,0 +1,84 @@
+import { Chart, type ChartNode, setLabel } from "../chart/chart.ts";
+import { parseLabel, parseLabelLines } from "../chart/label.ts";
+import { Sequence } from "../chart/sequence.ts";
+import { iconWords, type ShapeKind } from "../chart/type-hints.ts";
+import type { Board, Shape } from "./board.ts";
+
+const shapeKinds: ReadonlyMap<string, ShapeKind> = new Map([
+  ["cylinder", "relational-database"],
+  ["stored_data", "relational-database"],
+  ["sql_table", "relational-database"],
+  ["queue", "queue"],
+]);
+
+/** Converts an evaluated board to components, groups, notes, and connections. */
+export function toChart(board: Board): Chart {
+  const chart = new Chart();
+  const formOf = (shape: Shape | null): string => (shape && board.get(shape, "shape")?.toLowerCase()) ?? "";
+  const hasRows = (shape: Shape | null): boolean => formOf(shape) === "sql_table" || formOf(shape) === "class";
+  const isDatabase = (shape: Shape): boolean =>
+    shape.parent !== null &&
+    shape.children.size > 0 &&
+    [...shape.children.values()].every((child) => formOf(child) === "sql_table");
+  const databases = new Map<Shape, boolean>();
+  /** A column stands for its table, and a table for the container that has only tables. */
+  const componentOf = (shape: Shape): Shape => {
+    const table = hasRows(shape.parent) ? (shape.parent ?? shape) : shape;
+    if (table.parent === null) return table;
+    if (!databases.has(table.parent)) databases.set(table.parent, isDatabase(table.parent));
+    return databases.get(table.parent) ? table.parent : table;
+  };
+  const edges = board.edges.filter((edge) => board.get(edge, "style.opacity") !== "0");
+  const connected = new Set(edges.flatMap(({ left, right }) => [componentOf(left), componentOf(right)]));
+
+  const add = (shape: Shape, parent: ChartNode | undefined): void => {
+    const form = formOf(shape);
+    const label = board.get(shape, "label") ?? shape.id;
+    const children = hasRows(shape) || isDatabase(shape) ? [] : [...shape.children.values()];
+    const isAnnotation =
+      /^(?:text|code|callout)$/.test(form) || /^(?:top|bottom|center)-/.test(board.get(shape, "near") ?? "");
+    const isInSequence = formOf(shape.parent) === "sequence_diagram";
+    if ((children.length === 0 || isInSequence) && !connected.has(shape)) {
+      const isTitle = shape.key === "title" || (isAnnotation && board.get(shape, "near") === "top-center");
+      if (isTitle) chart.title ??= parseLabelLines(label)[0];
+      else if (isAnnotation) chart.addNote(label);
+      if (isTitle || isAnnotation || isInSequence || label.trim() === "" || board.get(shape, "style.opacity") === "0")
+        return;
+    }
+    const node = chart.component(shape.key, shape.at);
+    const icon = board.get(shape, "icon") ?? "";
+    node.parent = parent?.key;
+    node.isGroup = children.length > 0 && !isInSequence;
+    node.name = shape.id || iconWords(icon);
+    node.tags = [iconWords(icon)];
+    setLabel(node, label);
+    node.description ??= parseLabel(board.get(shape, "tooltip") ?? "");
+    node.shapeKind = isDatabase(shape) ? "relational-database" : shapeKinds.get(form);
+    node.isExternal = /external|third.?party/i.test(shape.attributes.get("class") ?? "");
+    if (/\b(?:aws|amazon|azure|gcp)/i.test(icon.slice(icon.lastIndexOf(".com/") + 1))) node.cloudService = icon;
+    if (form.endsWith("person")) node.fallbackKind = "client";
+    else if (form === "cloud") node.fallbackKind = "external-api";
+    for (const child of node.isGroup ? children : []) add(child, node);
+  };
+  for (const shape of board.root.children.values()) add(shape, undefined);
+
+  const sequence = new Sequence(chart);
+  for (const edge of edges) {
+    const { left, right, arrow, at } = edge;
+    const [isBackward, isForward] = [arrow.startsWith("<"), arrow.endsWith(">")];
+    const [from, to] = isBackward && !isForward ? [right, left] : [left, right];
+    const [source, target] = [componentOf(from).key, componentOf(to).key];
+    const [label, isDashed] = [
+      parseLabel(board.get(edge, "label") ?? ""),
+      Number(board.get(edge, "style.stroke-dash") ?? 0) > 0,
+    ];
+    if (formOf(from.parent) === "sequence_diagram")
+      sequence.add({ source, target, at, label, isDashed, isAsync: false });
+    // A foreign key isn't a call.
+    else if ([from, to].every((end) => hasRows(end) || hasRows(end.parent)))
+      chart.connect({ source, target, at, label, isDisplayOnly: true });
+    else chart.connect({ source, target, at, label, isDashed, isUndirected: isBackward === isForward });
+  }
+  sequence.finish();
+  return chart;
+}

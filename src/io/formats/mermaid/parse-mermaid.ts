@@ -1,0 +1,80 @@
+import { emptyDesign } from "#src/core/design/empty-design.ts";
+import { formatQuantity } from "#src/core/findings/rules/rule-helpers.ts";
+import { buildNodes } from "../../import/build-nodes.ts";
+import { ImportRows } from "../../import/import-rows.ts";
+import type { ImportWarning } from "../../import/imported-graph.ts";
+import { type Link, orientConnections } from "../../import/orient-connections.ts";
+import type { ParsedArrow, ParsedNode, ParsedText, ParseWarning } from "../../text-syntax/parsed-text.ts";
+import { readGraph } from "./read-graph.ts";
+
+/** A chart's items aren't highlighted in the text. */
+const at = { from: 0, to: 0 };
+const path = "Pasted Mermaid";
+
+/**
+ * Parses pasted or typed Mermaid, with the names, types, and directions that a file import gives it. If the text has no
+ * usable chart, the result has only a warning.
+ */
+export function parseMermaid(text: string): ParsedText {
+  const result = readGraph({ files: [{ path, text: text.replace(/\r\n?/g, "\n") }], findFile: () => undefined });
+  if (!result.ok) return { nodes: [], arrows: [], notes: [], warnings: [toWarning(result.problem)] };
+  const graph = result.value;
+  const rows = new ImportRows({});
+  const built = buildNodes({
+    graph,
+    rows,
+    current: emptyDesign(),
+    matches: new Map(),
+    mainFile: path,
+    isMeasured: false,
+  });
+  const indexes = new Map([...built.values()].map(({ node }, index) => [node.id, index]));
+  const nodes = [...built.values()].map(({ component, node }): ParsedNode => {
+    const { name = "", kind, product, settings, reason, from, guessed = {} } = node;
+    const parentIndex = indexes.get(node.parent ?? "");
+    return {
+      at,
+      name,
+      isQuoted: true,
+      isForcedNew: false,
+      isGroup: component.isGroup === true,
+      imported: {
+        kind,
+        guessed,
+        ...(from && { from }),
+        ...(product && { product }),
+        ...(settings && { settings }),
+        ...(reason && { reason }),
+      },
+      ...(parentIndex !== undefined && { parentIndex }),
+    };
+  });
+  const links = graph.connections.flatMap((connection): readonly Link[] => {
+    const [source, target] = [built.get(connection.source), built.get(connection.target)];
+    return source === undefined || target === undefined ? [] : [{ connection, source, target }];
+  });
+  const arrows = orientConnections(links, rows).map(({ connection, source, target }): ParsedArrow => {
+    const { label, settings, isDashed, isDisplayOnly } = connection;
+    const details = { ...(label && { label }), ...(settings && { flow: { settings, text: "" } }) };
+    return {
+      at,
+      meaning: isDisplayOnly ? "shows" : isDashed ? "dashed" : "calls",
+      from: [{ nodeIndex: indexes.get(source.node.id) ?? 0 }],
+      to: [{ nodeIndex: indexes.get(target.node.id) ?? 0, ...details }],
+    };
+  });
+  const others = (graph.pages?.names.length ?? 1) - 1;
+  const skippedPages = {
+    message: `Skipped ${formatQuantity(others, "other diagram")}. To choose one, import the file.`,
+  };
+  return {
+    nodes,
+    arrows,
+    notes: (graph.notes ?? []).map((note) => ({ at, text: note.text })),
+    warnings: [...(others > 0 ? [skippedPages] : []), ...graph.warnings].map(toWarning),
+  };
+}
+
+function toWarning({ message, at: location }: ImportWarning): ParseWarning {
+  return { at, text: location === undefined ? message : message.replace(/\.( |$)/, ` (line ${location.line}).$1`) };
+}

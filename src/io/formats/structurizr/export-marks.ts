@@ -1,0 +1,7 @@
+/** The workspace property that tells the reader that Plimsoll wrote the file, so technologies and tags are types. */
+export const exportProperty = "plimsoll.export";
+/** The element property that holds a name that the writer had to make unique. */
+export const nameProperty = "plimsoll.name";
+export const displayOnlyTag = "display-only";
+/** The descriptions of connections without a label, because Structurizr requires one. */
+export const defaultDescriptions = { call: "Calls", replication: "Replicates to" } as const;
