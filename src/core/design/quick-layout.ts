@@ -9,8 +9,6 @@ import { containerPadding, emptyContainerSize, rowGap, type Size } from "./node-
 import { needsLayout } from "./queries.ts";
 import { resolveOverlaps } from "./resolve-overlaps.ts";
 
-export { containerPadding, emptyContainerSize, nodeSize, rowGap } from "./node-sizes.ts";
-
 /** A layout result: parent-relative positions and container sizes. `moveNodes` applies it. */
 export interface Placement {
   readonly positions: ReadonlyMap<string, Position>;
