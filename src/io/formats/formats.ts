@@ -77,7 +77,8 @@ const registry: readonly [Format, ...(Format | { readonly title: string; readonl
   {
     title: "Structurizr",
     extension: "dsl",
-    preserves: "People, containers, and relationships, with zones as deployment nodes.",
+    preserves:
+      "People, containers, and relationships, with zones as deployment nodes. Importing it again restores names and types.",
     loses: "Rates, settings, and positions.",
     write: async (input) => (await import("./structurizr/write.ts")).writeStructurizr(input),
     reader: { folder: "structurizr", order: 5, fileTypes: [".dsl"] },

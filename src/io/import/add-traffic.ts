@@ -59,7 +59,22 @@ export function addTraffic(
     rows.warn({ message: "No component can take the traffic. Add a client and connect it." });
   const shares = rates.map((rate) => ({ ...rate, perSecond: roundRate(rate.perSecond / sources.length) }));
   for (const source of sources) planRates(source, { at: { from: 0, to: 0 }, rates: shares }, draft, () => {});
+  if (rates.length > 0 && sources.length > 0) warnAboutUnreached(draft.design, added, rows);
   return draft.design;
+}
+
+/** An idle component looks healthy in the analysis, although the source may only fail to show who calls it. */
+function warnAboutUnreached(design: Design, added: ReadonlyMap<string, ImportedComponent>, rows: ImportRows): void {
+  const nodes = [...createSketch(design, [...design.journeys.values()]).nodes.values()];
+  const reached = depthsFrom(nodes.filter(({ hasJourney }) => hasJourney));
+  const names = nodes
+    .filter((node) => added.has(node.record.id) && !reached.has(node) && !["source", "container"].includes(node.role))
+    .map(({ record: { id, name = id } }) => name);
+  if (names.length === 0) return;
+  const pronoun = names.length === 1 ? "it" : "them";
+  rows.warn({
+    message: `No traffic reaches ${formatNameList(names)}. If requests use ${pronoun}, add the missing connections after the import.`,
+  });
 }
 
 /** Returns the client that calls the entry points, or null if there are none or the user dropped the guess. */

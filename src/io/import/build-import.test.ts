@@ -73,7 +73,14 @@ describe("traffic", () => {
   });
 
   test("adds a client at what nothing calls if there's a rate", () => {
-    expect(listEdges(importGraph(chain, { ratePerSecond: 10 }).design)).toEqual(["api > db", "users > api"]);
+    const { design, preview } = importGraph(chain, { ratePerSecond: 10 });
+    expect(listEdges(design)).toEqual(["api > db", "users > api"]);
+    expect(preview.warnings[0]?.message).toMatch(/^No traffic reaches island\./);
+  });
+
+  test("connects a drawn client that has no connection instead of adding another", () => {
+    const { design } = importGraph(graphOf({ visitors: {}, nat: {}, lb: {} }), { ratePerSecond: 10 });
+    expect(listEdges(design)).toEqual(["visitors > lb"]);
   });
 
   test("starts at the entry point if the user drops the client", () => {

@@ -5,20 +5,15 @@ const detectors = import.meta.glob<(text: string) => boolean>("../formats/*/dete
   import: "detect",
 });
 
-const pending: Readonly<Record<string, RegExp>> = {
-  drawio: /^\s*(?:<[?!][^>]*>\s*){0,3}<(?:mxfile|mxGraphModel)\b/,
-  excalidraw: /"type"\s*:\s*"excalidraw/,
-  mermaid: /^[ \t]*(?:flowchart|graph|architecture|C4[CD]|!include.*C4_)/m,
-};
-
-/** Returns the format of another tool's text, or null if it's a design or has no known format. It loads no reader. */
-export function detectFormat(text: string): ReadableFormat | null {
+/**
+ * Returns the format of another tool's text, or null if it's a design or has no known format. It loads no reader.
+ * @param fileName identifies a D2 file that has only plain arrows, which the text syntax has too
+ */
+export function detectFormat(text: string, fileName = ""): ReadableFormat | null {
   if (isDesignText(text)) return null;
-  return (
-    readableFormats.find(
-      ({ folder }) => detectors[`../formats/${folder}/detect.ts`]?.(text) ?? pending[folder]?.test(text),
-    ) ?? null
-  );
+  const matches = ({ folder }: ReadableFormat) =>
+    detectors[`../formats/${folder}/detect.ts`]?.(text) || (folder === "d2" && /\.d2$/i.test(fileName));
+  return readableFormats.find(matches) ?? null;
 }
 
 /** A design's notes can quote any other format. An Excalidraw export isn't a design file, although it embeds one. */

@@ -73,7 +73,7 @@ function identifyText(
   const text = raw.replace(/\r\n?/g, "\n");
   const isImageOfDesign = /^\s*</.test(text) && readFromSvg(text) !== null;
   const isTextSyntax = /\.line\.txt$/i.test(name) && !/^\s*(?:<[?!]|<svg|<mx|\{\s*")/.test(text);
-  const format = isImageOfDesign || isTextSyntax ? null : detectFormat(text);
+  const format = isImageOfDesign || isTextSyntax ? null : detectFormat(text, name);
   const isDesign = format === null && (isImageOfDesign || isTextSyntax || resemblesDesign(text));
   const open = (): DesignReadResult =>
     (isTextSyntax ? openText(name, raw) : svgReader.readText?.(name, raw, kinds)) ??

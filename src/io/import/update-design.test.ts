@@ -74,7 +74,7 @@ test("follows a renamed file, and leaves another source's components alone", () 
   expect([matchesDesign(other, imported), matchesDesign(sourceOf(shop(9)), imported)]).toEqual([false, true]);
 });
 
-test.each(["/home/ann/compose.yaml", "../../../home/ann/compose.yaml", "C:\\Users\\ann\\compose.yaml"])(
+test.each(["/projects/ann/shop.yaml", "../../../projects/ann/shop.yaml", "C:\\projects\\ann\\compose.yaml"])(
   "stores only the file name of %s",
   (path) => expect(printDesignFile(importGraph(sourceOf(shop(1), path)).design)).not.toContain("ann"),
 );
