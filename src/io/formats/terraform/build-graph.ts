@@ -79,7 +79,7 @@ export function buildGraph(references: References): ImportedGraph {
   };
 }
 
-/** Resources that nobody expects in an architecture diagram, so leaving them out needs no warning. */
+/** Resources that architecture diagrams rarely show, so leaving them out needs no warning. */
 const plumbingType =
   /^(?:random|null|local|tls|time|terraform|template|archive)_|iam|role|polic|acl|rule|route|subnet|vpc|network|firewall|security|secgroup|_ip$|eip|address|dhcp|group|log|alarm|monitor|insights|kms|key|cert|acm|ssm|ecr|registry|association|attachment|mapping|permission|subscription|notification|target|config|s3_|object|api_?gateway|ecs_cluster|project|origin_access|identity|probe|health|backend|attach/;
 

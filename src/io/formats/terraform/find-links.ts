@@ -82,8 +82,8 @@ function addPipe(
   const ends = references.filter(({ target }) => !isPermission(target));
   const isSource = ({ path, target }: Reference): boolean =>
     path === null ? folded.typeOf(target)?.tier !== tiers.compute : sourcePath.test(path);
-  const stated = ends.filter(({ path }) => path !== null);
-  const known = stated.some(isSource) && !stated.every(isSource) ? stated : ends;
+  const explicit = ends.filter(({ path }) => path !== null);
+  const known = explicit.some(isSource) && !explicit.every(isSource) ? explicit : ends;
   const sources = known.filter(isSource).flatMap(({ target }) => folded.ownersOf(target));
   for (const reference of known.filter((each) => !isSource(each))) {
     const evidence = sources.every(({ tier }) => tier === tiers.data) ? "event sources" : "references";
@@ -143,10 +143,10 @@ export function selectLinks(links: readonly Link[], folded: FoldedResources): re
   for (const link of links.toSorted((a, b) => rankOf(a) - rankOf(b))) {
     const { source, target, evidence, via } = link;
     if (kept.has(keyOf(source, target))) continue;
-    const isStated = evidence === "event sources" || evidence === "references";
+    const isExplicit = evidence === "event sources" || evidence === "references";
     // A consumer also has its queue's URL and permissions, and a service often has its own public URL.
     const isStoreLookup = evidence === "variables" && target.tier === tiers.data && !isBroker(target);
-    if (!isStated && !isStoreLookup && kept.has(keyOf(target, source))) continue;
+    if (!isExplicit && !isStoreLookup && kept.has(keyOf(target, source))) continue;
     if (evidence === "variables" && target.tier < tiers.compute && reaches(target, source, callers)) continue;
     // A shared role allows more than each of its users needs.
     const isShared = evidence === "permissions" && folded.ownersOf(via).length > 1;

@@ -160,7 +160,7 @@ function mainOf(
   return sorted.slice(0, 1);
 }
 
-/** Reduces the different forms of one identifier, such as a URL and a path, to the part that they share. */
+/** Reduces the different forms of one identifier, such as a URL and a path, to their common text. */
 function normalize(text: string): string {
   const lower = text.trim().toLowerCase();
   const start = Math.max(0, lower.lastIndexOf("arn:aws"), lower.indexOf("projects/"));

@@ -80,12 +80,12 @@ function findMembers({
     const groups = resources
       .flatMap((resource) => references.get(resource) ?? [])
       .filter(({ target }) => isGroup(target));
-    const stated = groups.filter(({ path }) => path !== null);
+    const explicit = groups.filter(({ path }) => path !== null);
     const tags = resources.flatMap((resource) => [
       ...valuesOf(resource, "tags"),
       ...valuesOf(resource, "node_config.tags"),
     ]);
-    for (const key of new Set([...(stated.length > 0 ? stated : groups).map(({ target }) => target), ...tags]))
+    for (const key of new Set([...(explicit.length > 0 ? explicit : groups).map(({ target }) => target), ...tags]))
       addTo(members, key, component);
   }
   return members;

@@ -62,7 +62,7 @@ export function foldResources(resources: readonly Resource[], references: Refere
 
   const owners = new Map<Resource, readonly Component[]>();
   const byModule = new Map<string, Resource[]>();
-  // A plan omits references through local values. In a module with one component, the parts can only serve that one.
+  // A plan omits references through local values. In a module with one component, the rest can only serve it.
   const neighborsInModule = ({ modulePrefix }: Resource, { tier, depth }: ResourceType): readonly Resource[] => {
     const others =
       modulePrefix === "" || depth === 0 ? [] : (byModule.get(`${modulePrefix} ${tier}`) ?? []).slice(0, maxOwners);

@@ -10,7 +10,7 @@ export interface Location {
 
 const networkType = /^(?:aws_(?:default_)?vpc|google_compute_network|azurerm_virtual_network)$/;
 /** Resources that lead from a component to its network. */
-const networkPartType = /_(?:subnet|subnetwork|subnet_group|security_group|compute_router)$/;
+const networkLinkType = /_(?:subnet|subnetwork|subnet_group|security_group|compute_router)$/;
 const zonePaths = ["availability_zone", "availability_zones", "zone", "zones", "location_id"];
 
 /** Returns the network and the zone that a component runs in. */
@@ -27,7 +27,7 @@ export function locateComponent(
       // A firewall rule can name a peer's network, and a variable can name any subnet.
       if (path !== null && (callPath.test(path) || /^(?:in|e)gress|network_rules|ip_restriction/.test(path))) continue;
       if (networkType.test(target.type)) networks.add(target);
-      else if (networkPartType.test(target.type)) reached.add(target);
+      else if (networkLinkType.test(target.type)) reached.add(target);
     }
   // A network module refers to its own network through a local value, which a plan omits.
   const [{ modulePrefix = "", type = "" } = {}] = resources;
@@ -36,10 +36,10 @@ export function locateComponent(
       if (networkType.test(other.type) && other.modulePrefix === modulePrefix) networks.add(other);
   const zonesOf = (list: readonly Resource[]): ReadonlySet<string> =>
     new Set(list.flatMap((resource) => zonePaths.flatMap((path) => valuesOf(resource, path))));
-  const stated = zonesOf(own);
+  const explicit = zonesOf(own);
   const subnets = [...reached].filter((each) => each.type.endsWith("_subnet"));
   const isKnown = subnets.every((subnet) => zonesOf([subnet]).size > 0);
-  const zones = [...(stated.size > 0 ? stated : isKnown ? zonesOf(subnets) : [])];
+  const zones = [...(explicit.size > 0 ? explicit : isKnown ? zonesOf(subnets) : [])];
   const [zone = ""] = zones;
   return {
     network: networks.size === 1 ? [...networks][0] : undefined,

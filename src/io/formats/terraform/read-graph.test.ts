@@ -297,7 +297,7 @@ const plan = {
 };
 
 describe("plan", () => {
-  it("folds a module's parts into its only component if local values hide their references", () => {
+  it("folds supporting resources into a module's only component if local values hide their references", () => {
     const resources = [
       planned("aws_autoscaling_group", "this"),
       planned("aws_launch_template", "this", { values: { instance_type: "m5.large" } }),

@@ -21,7 +21,7 @@ interface Instance {
   readonly resource: JsonRecord;
   readonly index: unknown;
   readonly values: unknown;
-  /** Mirrors `values`, with true for each sensitive part. */
+  /** Mirrors `values`, with true for each sensitive value. */
   readonly sensitive?: unknown;
   readonly dependsOn?: unknown;
 }

@@ -127,7 +127,10 @@ function readTopology({ resource, resources, type }: Component): OptionalSizes {
     const copies = replicas === undefined ? (has("tier", "STANDARD_HA") ? 2 : undefined) : replicas + 1;
     return shards > 1 || copies !== undefined ? { instances: shards * (copies ?? 1) } : {};
   }
-  const members = resources.reduce((sum, part) => sum + (/_cluster_instance$/.test(part.type) ? part.copies : 0), 0);
+  const members = resources.reduce(
+    (sum, member) => sum + (/_cluster_instance$/.test(member.type) ? member.copies : 0),
+    0,
+  );
   const hasStandby =
     has("multi_az", "true") ||
     has("zone_redundant", "true") ||

@@ -1,5 +1,5 @@
 import { roleOf } from "#src/core/inference/sketch.ts";
-import { isGeneric, isPost, type Operation, operationName, statedOperation } from "./operations.ts";
+import { explicitOperation, isGeneric, isPost, type Operation, operationName } from "./operations.ts";
 import type { TracedRequest } from "./split-visits.ts";
 import type { TracedComponent } from "./traced-components.ts";
 
@@ -66,8 +66,8 @@ function isBareMethod(name: string): boolean {
 function operationOf(requests: readonly TracedRequest[]): Operation {
   const span = requests[0]?.[0].span;
   if (span?.kind === "consumer") return "write";
-  const stated = span === undefined ? null : statedOperation(span);
-  if (stated !== null) return stated;
+  const explicit = span === undefined ? null : explicitOperation(span);
+  if (explicit !== null) return explicit;
   const operations = new Set<Operation>();
   for (const { calls } of requests.flat())
     for (const { target, operation } of calls)

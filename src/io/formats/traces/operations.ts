@@ -76,7 +76,7 @@ function withoutValues(name: string): string {
 }
 
 /** Returns whether the span's own attributes or name show a read or a write. Null for a POST, which can be either. */
-export function statedOperation(span: Span): Operation | null {
+export function explicitOperation(span: Span): Operation | null {
   const { attributes, name } = span;
   const method = methodOf(span);
   if (method !== undefined) return method === "POST" ? null : /GET|HEAD|OPTIONS/.test(method) ? "read" : "write";

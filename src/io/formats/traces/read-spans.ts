@@ -52,9 +52,9 @@ function readJaegerTrace(trace: JsonRecord, locations: Locations, spans: Span[])
     const startMs = inRange(startUs === undefined ? undefined : startUs / 1000);
     if (id === undefined || startMs === undefined) continue;
     const traceId = normalizeId(span["traceID"] ?? trace["traceID"]);
-    const process = asRecord(span["process"] ?? asRecord(trace["processes"])[asText(span["processID"]) ?? ""]);
-    const resource = resources.get(process) ?? readAttributes(process["tags"]);
-    resources.set(process, resource);
+    const emitter = asRecord(span["process"] ?? asRecord(trace["processes"])[asText(span["processID"]) ?? ""]);
+    const resource = resources.get(emitter) ?? readAttributes(emitter["tags"]);
+    resources.set(emitter, resource);
     const attributes = readAttributes(span["tags"]);
     const references = asRecords(span["references"]).map((reference) => ({
       id: spanKey(normalizeId(reference["traceID"]) || traceId, reference["spanID"]),
@@ -68,7 +68,7 @@ function readJaegerTrace(trace: JsonRecord, locations: Locations, spans: Span[])
       parentId: parent?.id ?? spanKey(traceId, span["parentSpanID"]),
       isFollower: parent?.isFollower ?? false,
       linkedIds: references.flatMap((reference) => (reference === parent ? [] : (reference.id ?? []))),
-      service: serviceName(process["serviceName"]) ?? unknownService,
+      service: serviceName(emitter["serviceName"]) ?? unknownService,
       name: asText(span["operationName"]) ?? "",
       kind: readKind(attributes.get("span.kind")),
       startMs,

@@ -1,6 +1,6 @@
 import { coveredMs, type Interval } from "./intervals.ts";
 import type { SpanNode } from "./link-spans.ts";
-import { type Operation, statedOperation } from "./operations.ts";
+import { explicitOperation, type Operation } from "./operations.ts";
 import { brokerOf, cleanName, type Peer, peerOf } from "./peers.ts";
 import { attributeOf, endOf, type Span } from "./span.ts";
 import { type TracedComponent, TracedComponents } from "./traced-components.ts";
@@ -111,7 +111,7 @@ class VisitSplitter {
         const target = this.add(component, span, component.peer === null ? null : span.durationMs, span.isError);
         const isMessage = brokerOf(span) !== null;
         if (isMessage) sentTo = target;
-        const operation = isMessage ? "write" : peer.isTyped ? statedOperation(span) : null;
+        const operation = isMessage ? "write" : peer.isTyped ? explicitOperation(span) : null;
         visit.calls.push({ ...callAt(span, target), isAsync, operation, topic: topicOf(span) });
       }
       const below = { isInPeer: isInPeer || peer !== undefined, sentTo };

@@ -43,15 +43,15 @@ export class TracedComponents {
     return this.intern({ key: serviceKey(name), name, peer: null, at });
   }
 
-  peer(stated: Peer, span: Span): TracedComponent {
-    const service = stated.isTyped
+  peer(explicit: Peer, span: Span): TracedComponent {
+    const service = explicit.isTyped
       ? null
-      : (this.serviceNames.get(`@${hostOf(span)}`) ?? this.serviceNames.get(stated.name.toLowerCase()));
+      : (this.serviceNames.get(`@${hostOf(span)}`) ?? this.serviceNames.get(explicit.name.toLowerCase()));
     if (service !== null && service !== undefined) return this.service(service, span);
     // Drivers leave the database's name out of some spans, such as those for connecting.
     const peer =
-      (stated.namespace === "" && this.deploymentByCaller.get(`${span.service} ${stated.name} ${stated.host}`)) ||
-      stated;
+      (explicit.namespace === "" && this.deploymentByCaller.get(`${span.service} ${explicit.name} ${explicit.host}`)) ||
+      explicit;
     const siblings = [...(this.deployments.get(peer.name)?.values() ?? [])];
     if (siblings.length < 2 || deploymentOf(peer) === "")
       return this.intern({ key: `peer:${peer.name}`, name: peer.name, peer, at: span.at });
@@ -80,7 +80,7 @@ export function serviceKey(name: string): string {
   return `service:${name}`;
 }
 
-/** What the traces or the dependency list show about the way that a service behaves. */
+/** The behavior of a service in the traces or the dependency list. */
 export interface ServiceFacts {
   /** The spans in which it starts to handle a request. */
   readonly entries: readonly Span[];
