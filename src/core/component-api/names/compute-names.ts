@@ -20,7 +20,7 @@ export const computeNames: NameRows = {
     ),
     products("!Go, Golang, Go service, Go API, Go server, !Gin, Rust, Actix, Axum", "Go, 4 cores"),
     products(`Elixir, Erlang, !Phoenix, Docker, Hasura, PostgREST, Metabase, Superset, Redash, Strapi, Directus,
-      Heroku, Azure App Service, Fly.io, !Render, !Railway`),
+      Heroku, Azure App Service, Fly.io, !Render, !Railway, Greengrass`),
     products(
       "vLLM, SGLang, TensorRT-LLM, LLM server, LLM service, LLM inference, self-hosted LLM",
       "vLLM, 8B model on one GPU",
@@ -72,7 +72,7 @@ export const computeNames: NameRows = {
     products("ksqlDB, KSQL", "ksqlDB"),
     managed(
       `Dataflow, Kinesis Data Analytics, Kinesis Analytics, (Azure) Stream Analytics,
-      Managed Service for Apache Flink, (Amazon) EMR, Dataproc, HDInsight, Decodable`,
+      Managed Service for Apache Flink, (Amazon) EMR, Dataproc, HDInsight, Decodable, IoT Analytics`,
       "Managed stream processing",
     ),
   ],

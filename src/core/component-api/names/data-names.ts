@@ -97,7 +97,7 @@ export const dataNames: NameRows = {
     products("~Prometheus", "Prometheus TSDB, scrapes"),
     products("Graphite, QuestDB, OpenTSDB, KairosDB, TDengine, IoTDB, GreptimeDB, CrateDB, kdb"),
     managed(
-      "(Amazon) Timestream, InfluxDB Cloud, Timescale Cloud, (Azure) Data Explorer, Kusto, ADX",
+      "(Amazon) Timestream, InfluxDB Cloud, Timescale Cloud, (Azure) Data Explorer, Kusto, ADX, SiteWise",
       "Managed time-series database",
     ),
   ],

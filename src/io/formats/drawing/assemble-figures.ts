@@ -1,7 +1,7 @@
 import { parseName } from "#src/core/inference/names/parse-name.ts";
 import { spend } from "#src/core/util/work-budget.ts";
 import { absorb, type Figure, isExported, wholeOf } from "./figure.ts";
-import { areaOf, findCheapest, gapX, gapY, indexByBox } from "./geometry.ts";
+import { areaOf, centerOf, distanceToBorder, findCheapest, gapX, gapY, indexByBox } from "./geometry.ts";
 import { isSentence, splitLabel } from "./split-label.ts";
 import { namesGroup, namesProduct } from "./type-clues.ts";
 
@@ -15,7 +15,7 @@ const maxPortSide = 26;
  * @param nodeTexts the texts that a line connects to a neighbor, which makes them components
  */
 export function assembleFigures(figures: readonly Figure[], nodeTexts: ReadonlySet<Figure>): void {
-  const findTexts = indexByBox(figures.filter(({ role }) => role === "text"));
+  const findTexts = indexByBox(figures.filter(({ role, shape }) => role === "text" || shape.form === "icon"));
   for (const figure of figures.toSorted((a, b) => b.depth - a.depth)) {
     if (figure.role !== "component" || figure.absorbedBy !== undefined) continue;
     if (isExported(figure)) {
@@ -63,11 +63,13 @@ function isMember({ role, label, isConnected, icon }: Figure, parent: Figure): b
   return label !== "" || isConnected || (icon !== undefined && parent.shape.form === "frame");
 }
 
-/** A badge is an icon or a tab in a frame's top left corner, or an icon for a kind of group, such as a VPC. */
+/** A badge is an icon or a tab in a frame's top left corner, or a group's icon, such as a VPC's, at its border. */
 function isBadge(child: Figure, frame: Figure, members: readonly Figure[]): boolean {
   if (child.role !== "component" || child.isConnected || isExported(child)) return false;
   if (members.length === 0 || (members.length === 1 && members[0] === child)) return false;
-  if (child.shape.form === "icon" && namesGroup(child.icon ?? "")) return true;
+  const isAtBorder = distanceToBorder(centerOf(child.shape.box), frame.shape.box) <= titleReach;
+  const isRedundant = frame.label === "" || child.label === "" || namesGroup(child.label);
+  if (child.shape.form === "icon" && namesGroup(child.icon ?? "")) return isAtBorder && isRedundant;
   const [left, top] = [child.shape.box.x - frame.shape.box.x, child.shape.box.y - frame.shape.box.y];
   const isTab = child.shape.form === "box" && top <= 1 && child.box.height <= 60;
   return (
@@ -83,7 +85,7 @@ function isCard(figure: Figure, members: readonly Figure[], texts: readonly Figu
   const { name } = splitLabel(label);
   if (members.length === 1 && first !== undefined) {
     // Copies that are stacked with a small offset stand for several instances.
-    if (areaOf(first.shape.box) > 0.7 * areaOf(figure.shape.box)) return true;
+    if (areaOf(first.shape.box) > 0.85 * areaOf(figure.shape.box)) return true;
     if (namesGroup(name)) return false;
     if (first.label === "" || (first.shape.form === "icon" && !first.isConnected && figure.isConnected)) return true;
   }
@@ -115,7 +117,10 @@ function mergeCard(card: Figure, members: readonly Figure[], texts: readonly Fig
 /** A title is inside the top border, or else just above it, or else at the bottom border. */
 function findTitle(frame: Figure, inner: readonly Figure[], near: readonly Figure[]): Figure | undefined {
   const { box } = frame.shape;
-  const outer = near.filter((text) => text.parent === frame.parent && !text.isConnected && gapX(text.box, box) < 0);
+  const outer = near
+    .filter((one) => one.parent === frame.parent && !one.isConnected && gapX(one.box, box) < 0)
+    // An icon is the title only if its caption is on the border.
+    .filter((one) => one.role === "text" || (one.role === "component" && one.label !== "" && gapY(one.box, box) <= 0));
   return findCheapest([...inner, ...outer], (text) => {
     const [top, bottom] = [text.box.y - box.y, box.y + box.height - text.box.y - text.box.height];
     if (text.absorbedBy !== undefined || isSentence(text.label)) return Number.POSITIVE_INFINITY;

@@ -1,10 +1,14 @@
 import type { Box } from "#src/core/design/geometry/box.ts";
+import { boundingBoxOf } from "#src/core/design/geometry/scene.ts";
 import { absorb, type Figure, isExported } from "./figure.ts";
 import { areaOf, boxAt, centerOf, distanceBetween, gapX, gapY, indexByBox } from "./geometry.ts";
 import { isSentence } from "./split-label.ts";
 
 /** The largest gap between a shape and its caption, in pixels. */
 const reach = 36;
+
+/** Storing and sorting a pair costs about this many steps of the work budget. */
+const pairSteps = 50;
 
 /** Names each shape that has no text of its own after the text beside it. The closest pairs are matched first. */
 export function attachCaptions(figures: readonly Figure[]): void {
@@ -15,19 +19,29 @@ export function attachCaptions(figures: readonly Figure[]): void {
   }
   const findBlank = indexByBox(
     figures.filter((figure) => figure.role === "component" && !hasText.has(figure) && !isExported(figure)),
+    pairSteps,
   );
   const hasShapes = new Set(figures.filter(({ role }) => role === "component").map(({ parent }) => parent));
   const pairs = figures
     .filter(({ role, parent, label }) => role === "text" && hasShapes.has(parent) && !isSentence(label))
     .filter((text) => !isExported(text))
     .flatMap((text) => findBlank(text.box, reach).map((blank) => ({ text, blank, cost: costOf(text.box, blank) })))
-    .filter(({ cost }) => Number.isFinite(cost))
+    .filter(({ text, blank, cost }) => Number.isFinite(cost) && canCaption(text, blank))
     .sort((a, b) => a.cost - b.cost);
   for (const { text, blank } of pairs) {
     if (text.absorbedBy !== undefined || blank.label !== "") continue;
     blank.label = text.label;
+    blank.box = boundingBoxOf([blank.box, text.box]);
     absorb(blank, text);
   }
+}
+
+/** Text in a frame names nothing outside it, and text at the top of an unnamed frame is the frame's title. */
+function canCaption({ parent, box }: Figure, blank: Figure): boolean {
+  if (parent === undefined) return true;
+  if (![blank, blank.parent, blank.parent?.parent, blank.parent?.parent?.parent].includes(parent)) return false;
+  const isAtTop = parent.label === "" && parent.children.length > 2 && box.y - parent.shape.box.y < reach;
+  return !isAtTop || centerOf(box).y >= blank.box.y;
 }
 
 /** A caption is most likely on the shape, then below it, then above it, and then beside it. */

@@ -1,6 +1,7 @@
 import type { Position } from "#src/core/design/document.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
 import { boundingBoxOf } from "#src/core/design/geometry/scene.ts";
+import { spend } from "#src/core/util/work-budget.ts";
 import type { Line, LineEnd } from "./drawing.ts";
 import type { Figure } from "./figure.ts";
 import { boxAt, closestOnSegment, distanceBetween, distanceToBorder, findCheapest, indexByBox } from "./geometry.ts";
@@ -36,6 +37,9 @@ const plainLineReach = 12;
 const junctionReach = 8;
 /** Added to the distance, so that a nearby component wins over a frame's border or some text. */
 const penalty = 8;
+
+/** Indexing a segment costs about this many steps of the work budget. */
+const segmentSteps = 100;
 
 /** Finds what each line connects. Returns the lines, and a search for their segments. */
 export function attachEnds(
@@ -84,11 +88,20 @@ export function attachEnds(
       : { wire: segment.wire, isSnapped: true };
   };
 
+  const attach = (wire: Wire, end: LineEnd, other: Attachment | undefined): Attachment | undefined => {
+    const stated = bound.get(end.key);
+    if (stated?.figure?.role !== "text") return stated ?? snap(wire, end, other);
+    // Excalidraw binds an arrow to whatever is under its end, which can be the arrow's own label.
+    const near = snap(wire, end, other);
+    const { role, label, children } = near?.figure ?? {};
+    return role === "component" && label !== "" && children?.length === 0 ? near : stated;
+  };
+
   for (const wire of wires) {
     const { start, end } = wire.line;
     const [tail, head] = start.hasArrowhead && !end.hasArrowhead ? [end, start] : [start, end];
-    wire.source = bound.get(tail.key) ?? snap(wire, tail, bound.get(head.key));
-    wire.target = bound.get(head.key) ?? snap(wire, head, wire.source);
+    wire.source = attach(wire, tail, bound.get(head.key));
+    wire.target = attach(wire, head, wire.source);
   }
   return { wires, findSegments };
 }
@@ -96,6 +109,7 @@ export function attachEnds(
 function segmentsOf(wire: Wire): Segment[] {
   const { start, waypoints, end, isAutoRouted, record } = wire.line;
   const points = record === undefined ? [start.point ?? [], waypoints, end.point ?? []].flat() : [];
+  spend(points.length * segmentSteps * (isAutoRouted ? 3 : 1));
   return points.slice(1).flatMap((to, index) => {
     const from = points[index] ?? to;
     const bounds = boundingBoxOf([boxAt(from), boxAt(to)]);

@@ -13,11 +13,14 @@ import type {
 } from "../../import/imported-graph.ts";
 import type { Drawing } from "./drawing.ts";
 import type { Figure } from "./figure.ts";
-import { findCheapest } from "./geometry.ts";
+import { areaOf, findCheapest } from "./geometry.ts";
 import { interpretDrawing } from "./interpret-drawing.ts";
 import { isMarker, isSentence, splitLabel } from "./split-label.ts";
 import type { Link } from "./trace-links.ts";
-import { findClues, namesGroup } from "./type-clues.ts";
+import { findClues, findGroupClues, namesGroup } from "./type-clues.ts";
+
+/** A smaller box with a name such as "DNS zone" is a component. In square pixels. */
+const minFrameArea = 10_000;
 
 /** Converts one page of a drawing to a graph. Call it inside a work budget. */
 export function drawingToGraph(drawing: Drawing, file: string): ImportedGraph {
@@ -136,7 +139,9 @@ function findSkipReason(figure: Figure, linked: ReadonlySet<Figure>): string | u
   if (linked.has(figure)) return undefined;
   if (namesGroup(figure.icon ?? "") && parseName(figure.label).kind === null) return "Marks a network or a cloud";
   if (figure.label === "") return linked.size === 0 ? undefined : "An icon with no label or connection";
-  return namesGroup(nameOf(figure)) && figure.icon === undefined ? "An empty frame" : undefined;
+  const name = nameOf(figure);
+  const isFrame = namesGroup(name) && parseName(name).containerKind !== "boundary" && areaOf(figure.box) > minFrameArea;
+  return isFrame && figure.icon === undefined ? "An empty frame" : undefined;
 }
 
 export function toComponent(figure: Figure, skipped: string | undefined, file: string): ImportedComponent {
@@ -144,7 +149,7 @@ export function toComponent(figure: Figure, skipped: string | undefined, file: s
   const name = nameOf(figure);
   const { details } = splitLabel(label);
   const isGroup = figure.role === "group";
-  const clues = isGroup ? { hints: [name, icon ?? []].flat() } : findClues(name, details, icon);
+  const clues = isGroup ? findGroupClues(name, icon) : findClues(name, details, icon, parent && nameOf(parent));
   const instances = Number(
     /(?:^|[\s(])(?:[x×] ?(\d{1,3})|(\d{1,3}) ?(?:×|instances|pods))(?:$|[\s)])/.exec(label)?.slice(1).join(""),
   );
@@ -170,7 +175,9 @@ function findTitle(figures: readonly Figure[], linked: ReadonlySet<Figure>): Fig
   const top = findCheapest(components, ({ box }) => box.y)?.box.y ?? Number.NEGATIVE_INFINITY;
   const sizes = components.map(({ shape }) => shape.fontSize).sort((a, b) => a - b);
   const headings = figures
-    .filter((figure) => figure.label !== "" && figure.box.y + figure.box.height / 2 < top)
+    .filter(
+      (figure) => figure.label !== "" && figure.parent === undefined && figure.box.y + figure.box.height / 2 < top,
+    )
     .filter(
       (one) => isBanner(one) || (one.role === "text" && one.shape.fontSize > 1.1 * (sizes[sizes.length >> 1] ?? 0)),
     )

@@ -51,7 +51,7 @@ export interface Drawing {
 /** The most shapes and lines in one file. */
 export const maxElements = 2 * (limits.nodes + limits.edges);
 
-/** The work budget for interpreting one file. 5,000 separate components with captions need a tenth of it. */
+/** The work budget for interpreting one file.  */
 export const maxSteps = 20_000_000;
 export const tooDenseMessage = "The diagram has too many overlapping shapes or joined lines to import.";
 

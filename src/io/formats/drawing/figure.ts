@@ -6,8 +6,8 @@ import { areaOf, boxAt, centerOf, findCheapest, gapX, gapY, indexByBox } from ".
 /** A thing that a person sees in a drawing. It starts as one shape, and absorbs its caption and other pieces. */
 export interface Figure {
   readonly shape: Shape;
-  /** The shape's area, with its label if that's outside. */
-  readonly box: Box;
+  /** The shape's area, with its label or caption if that's outside. */
+  box: Box;
   role: "component" | "group" | "text" | "note" | "junction" | "legend" | "decoration";
   label: string;
   icon: string | undefined;
@@ -72,7 +72,10 @@ export function nestShapes(shapes: readonly Shape[]): Figure[] {
     }),
   );
   const byKey = new Map(figures.map((figure) => [figure.shape.key, figure]));
-  const findNear = indexByBox(figures.filter(({ shape }) => canEnclose(shape)));
+  const findNear = indexByBox(
+    figures.filter(({ shape }) => canEnclose(shape)),
+    1,
+  );
   // Larger shapes come first, and only a shape that already has a depth can be a parent, which rules out cycles.
   for (const figure of figures.toSorted((a, b) => areaOf(b.shape.box) - areaOf(a.shape.box))) {
     const { box, owner = "", form, label } = figure.shape;

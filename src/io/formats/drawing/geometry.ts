@@ -52,9 +52,11 @@ const leafSize = 8;
  * Returns a function that finds the items within `reach` of a box, along each axis. It searches a tree of bounding
  * boxes, because a grid needs a known scale. Searches are charged to the work budget, which limits the time for a
  * drawing in which everything overlaps.
+ * @param resultSteps the caller's work for each item that's found
  */
 export function indexByBox<Item extends { readonly box: Box }>(
   items: readonly Item[],
+  resultSteps = 10,
 ): (box: Box, reach: number) => Item[] {
   const root = buildBranch(items);
   return (box, reach) => {
@@ -67,6 +69,7 @@ export function indexByBox<Item extends { readonly box: Box }>(
       for (const child of branch.branches) visit(child);
     };
     visit(root);
+    spend(found.length * resultSteps);
     return found;
   };
 }

@@ -65,6 +65,23 @@ describe("shapes", () => {
     ]);
   });
 
+  test("types the boxes in a frame that's named for a broker as its topics", () => {
+    expect(read(mxVertex("k", "Kafka", [-20, -40, 200, 120]), mxVertex("t", "orders-created", [0, 0])).nodes).toEqual([
+      "Kafka: boundary",
+      "orders-created: stream in Kafka",
+    ]);
+  });
+
+  test("doesn't use a frame's title as the caption of an unlabeled icon below it", () => {
+    const icons = ["lambda", "s3"].map((id, index) => mxVertex(id, "", [200 * index, 0, 40, 40], aws(id)));
+    const frame = [mxVertex("f", "", [-30, -40, 320, 120]), text("t", "Uploads", [-20, -35, 80, 20])];
+    expect(read(...frame, ...icons, mxEdge("e", "lambda", "s3")).nodes).toEqual([
+      "Uploads: boundary",
+      "Lambda: serverless-function in Uploads",
+      "Amazon S3: object-storage in Uploads",
+    ]);
+  });
+
   test("prefers the more deeply nested of two frames that cross", () => {
     const zone = mxVertex("zone", "Zone A", [-40, -300, 240, 700]);
     const subnet = mxVertex("subnet", "Subnet", [-20, -280, 200, 660]);
@@ -173,8 +190,11 @@ test("reads 2,000 captioned icons with loose arrows within the work budget", () 
   expect([components.length, connections.length]).toEqual([2000, 49 * 40]);
 });
 
-test("rejects a drawing in which thousands of shapes overlap", () => {
-  const cells = Array.from({ length: 6000 }, (_, index) => mxVertex(`s${index}`, "Box", [0, 0]));
+test.each([
+  ["boxes", 6000, (id: string) => mxVertex(id, "Box", [0, 0])],
+  ["captioned icons", 1000, (id: string) => mxVertex(id, "", [0, 0], aws("s3")) + text(`t${id}`, "Logs", [0, 70])],
+])("rejects a drawing in which thousands of %s overlap", (_, length, cellOf) => {
+  const cells = Array.from({ length }, (_, index) => cellOf(`s${index}`));
   expect(tryRead(readGraph, mxModel(cells))).toMatchObject({
     problem: { message: expect.stringMatching(/too many overlapping/) },
   });

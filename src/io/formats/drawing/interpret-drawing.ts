@@ -18,7 +18,7 @@ export interface Interpretation {
 }
 
 /** The largest gap between a line and a text that labels it, in pixels. */
-const labelReach = 20;
+const labelReach = 30;
 /** A numbered shape with longer sides is a component, and not a step marker. */
 const maxMarkerSide = 50;
 
@@ -31,7 +31,7 @@ export function interpretDrawing({ shapes, lines }: Drawing): Interpretation {
     const isSmall = form === "text" || (form === "box" && Math.max(box.width, box.height) <= maxMarkerSide);
     if (!isSmall || isExported(figure) || !isMarker(label)) continue;
     if (!boundKeys.has(key)) figure.role = "decoration";
-    else if (/\d/.test(label)) figure.role = "junction";
+    else if (!/^\p{L}$/u.test(label)) figure.role = "junction";
   }
   const { wires, findSegments } = attachEnds(lines, figures);
   for (const { source, target, arrowheads } of wires) {
@@ -92,7 +92,7 @@ function findConnectedTexts(wires: readonly Wire[], isToSibling: boolean): Set<F
       if (text?.role !== "text" || text.absorbedBy !== undefined || other === undefined) continue;
       if (isExported(text) || other.figure === text || isSentence(text.label)) continue;
       if (isToSibling && (other.figure === undefined || wholeOf(other.figure).parent !== text.parent)) continue;
-      const isPointedAt = arrowheads === 2 || (arrowheads === 1 && end === target);
+      const isPointedAt = (arrowheads === 2 || (arrowheads === 1 && end === target)) && /\p{L}/u.test(text.label);
       if (end?.isSnapped === false || isPointedAt || parseName(text.label).kind === "client") texts.add(text);
     }
   }

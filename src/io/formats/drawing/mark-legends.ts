@@ -24,7 +24,7 @@ export function markLegends(figures: readonly Figure[]): void {
     const entries = new Set(isLegend ? framed : [title]);
     if (entries.size === 1) {
       for (const entry of entries) {
-        for (const near of findNear(entry.box, entryGap)) {
+        for (const near of findNear(entry.box, Math.max(entryGap, 2.5 * title.shape.fontSize))) {
           const isEntry = near.parent === parent && near.children.length === 0;
           if (isEntry && isLoose(near) && near.box.y + near.box.height > title.box.y) entries.add(near);
         }

@@ -1,4 +1,5 @@
 import { limits } from "#src/core/design/limits.ts";
+import { parseName } from "#src/core/inference/names/parse-name.ts";
 import { joinLabelLines } from "../../text-syntax/name-qualifiers.ts";
 
 export interface SplitLabel {
@@ -16,7 +17,7 @@ const countWords = (text: string): number => text.match(/[\p{L}\p{N}]\S*/gu)?.le
 const endsOpen = /(?:[&/+-]|\b(?:and|for|of|to)|^(?:amazon|aws|azure|google|apache|cloud|microsoft)|\([^)]*)$/i;
 const startsOpen = /^(?:[&/+] |(?:and|for|of) )/;
 const typeNoun = /^(?:api|service|server|function|module|gateway|worker|queue|cluster)s?$/i;
-const isPlain = (line: string): boolean => /^[\p{L}\p{N}][\p{L}\p{N} &/+.'’_-]*$/u.test(line);
+const isPlain = (line: string): boolean => /^[\p{L}\p{N}][\p{L}\p{N} &/+.'’_-]*(?:\(s\))?$/u.test(line);
 
 /** Separates a shape's name, which can be wrapped over several lines, from the text below it. */
 export function splitLabel(label: string): SplitLabel {
@@ -40,7 +41,11 @@ export function splitLabel(label: string): SplitLabel {
   if (firstParagraph === 0) firstParagraph = Number.POSITIVE_INFINITY;
   const end = lines.findIndex((line, index) => index > 0 && (index >= firstParagraph || !isPlain(line)));
   const leading = end < 0 ? lines : lines.slice(0, end);
-  const count = countWords(leading.join(" ")) <= maxNameWords ? leading.length : 1;
+  const [first = "", joined] = [leading[0], leading.join(" ")];
+  // In "Redis auth⏎Login sessions", the second line would hide the type that the first one gives.
+  const arePhrases = leading.every((line) => countWords(line) > 1);
+  const hidesType = arePhrases && parseName(joined).kind === null && parseName(first).kind !== null;
+  const count = countWords(joined) <= maxNameWords && !hidesType ? leading.length : 1;
   const name = joinLabelLines(lines.slice(0, count)).replace(/:$/, "").slice(0, limits.labelLength);
   const details = lines.slice(count);
   const qualifier = details[0]?.replace(/^\((.*)\)$/, "$1") ?? "";
@@ -53,7 +58,11 @@ export function splitLabel(label: string): SplitLabel {
 /** Returns true if the text explains something instead of naming it. */
 export function isSentence(label: string): boolean {
   const { name } = splitLabel(label);
-  const words = countWords(name.replace(/\(.*/, ""));
+  // A sentence that's wrapped by hand continues in lowercase.
+  const wrapped = /^\S+ \S+ \S[^\n]*(?:\n(?:\p{Ll}|\p{L}+ \p{L}+ \p{Ll})[^\n]*)+/u.exec(
+    label.slice(0, limits.labelLength),
+  )?.[0];
+  const words = Math.max(countWords(name.replace(/\(.*/, "")), countWords(wrapped ?? "") - 3);
   return words > 6 || (words > 3 && /[.!?]$|[.,:] /.test(name)) || /^(?:[•*-] |\d+[.)] |(?:note|todo)\b:)/i.test(name);
 }
 

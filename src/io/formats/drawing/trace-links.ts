@@ -1,6 +1,6 @@
 import { spend } from "#src/core/util/work-budget.ts";
 import type { Attachment, Wire } from "./attach-ends.ts";
-import { type Figure, wholeOf } from "./figure.ts";
+import { absorb, type Figure, isExported, wholeOf } from "./figure.ts";
 import { centerOf, findCheapest } from "./geometry.ts";
 
 /** Two figures that a line connects, directly or by way of other lines. */
@@ -75,6 +75,14 @@ export function traceLinks(wires: readonly Wire[]): Link[] {
     }
   }
 
+  // A lifeline repeats its shape at the bottom.
+  for (const wire of plain) {
+    const [top, bottom, arrows] = [figureAt(wire.source), figureAt(wire.target), trunks.get(wire)?.arrows];
+    const hasArrows = arrows !== undefined && arrows.source.length + arrows.target.length > 0;
+    if (hasArrows && top && bottom && top !== bottom && top.label === bottom.label && !isExported(bottom))
+      absorb(top, bottom);
+  }
+
   const follow = (first: Wire, side: Side): Figure[] => {
     const found = new Set<Figure>();
     const pending = new Set([first]);
@@ -94,7 +102,8 @@ export function traceLinks(wires: readonly Wire[]): Link[] {
     const isDirect = !trunks.has(wire) && sides.every((side) => figureAt(wire[side]) !== undefined);
     const isSnapped = sides.some((side) => wire[side]?.isSnapped);
     const evidence = isDirect ? (isSnapped ? "nearby" : "attached") : "joined";
-    for (const source of sources) for (const target of targets) links.push({ wire, source, target, evidence });
+    for (const source of sources.map(wholeOf))
+      for (const target of targets.map(wholeOf)) links.push({ wire, source, target, evidence });
   };
   for (const wire of wires) if (!trunks.has(wire)) connect(wire, follow(wire, "source"), follow(wire, "target"));
   for (const { ends, arrows, tapped } of new Set(trunks.values())) {

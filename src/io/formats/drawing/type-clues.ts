@@ -1,16 +1,29 @@
 import { kindDirectory } from "#library/catalog.ts";
 import { parseName } from "#src/core/inference/names/parse-name.ts";
+import { roleOf } from "#src/core/inference/sketch.ts";
 import type { ImportedComponent } from "../../import/imported-graph.ts";
 
 /** Returns true if the text names a kind of group, such as "VPC" or "Private subnet". */
 export function namesGroup(text: string): boolean {
   const { kind, containerKind } = parseName(text);
-  return containerKind !== null && (kind === null || kindDirectory.isContainer(kind));
+  // "Azure Bastion" and "Amazon Lex" are products, although they start with a provider's name.
+  const isProduct =
+    containerKind === "provider" && !/(?:cloud|platform|services|account|aws|azure|gcp|prem\w*)\W*$/i.test(text);
+  return containerKind !== null && !isProduct && (kind === null || kindDirectory.isContainer(kind));
 }
 
 export function namesProduct(text: string): boolean {
   const { kind, entries } = parseName(text);
   return entries.some((entry) => entry.kind === kind && entry.nameClass === "product");
+}
+
+/** Returns true for a topic in a frame named "Kafka", or a database in a frame named "Cosmos DB". */
+function isPieceOf(groupName: string, name: string, named: string | null): boolean {
+  const role = roleOf(parseName(groupName).kind ?? "undecided");
+  if ((role !== "broker" && role !== "store") || namesProduct(name) || specialKinds.has(named ?? "")) return false;
+  return named === null
+    ? role === "broker" || namesProduct(groupName)
+    : roleOf(named) === role && namesProduct(groupName);
 }
 
 /** An icon of one of these types shows where a component runs, and not what it does. */
@@ -26,21 +39,40 @@ export function findClues(
   name: string,
   details: readonly string[],
   icon: string | undefined,
+  groupName = "",
 ): Pick<ImportedComponent, "hints" | "fallbackKind"> {
-  const named = parseName(name).kind;
+  const named = kindDirectory.isContainer(parseName(name).kind ?? "") ? null : parseName(name).kind;
   // A description often mentions other components, so a line counts only if it's short and doesn't contradict the name.
-  const technologies = details
+  const products = details
     .slice(0, 3)
     .map((line) => line.replace(/^[[(](?:[\w ]+:)?|[\])]$/g, "").trim())
-    .filter((line) => line.split(" ").length <= 5 && namesProduct(line))
-    .filter((line) => named === "client" || parseName(line).kind === parseName(`${name} (${line})`).kind);
+    .filter((line) => line.split(" ").length <= 5 && namesProduct(line));
+  // A list of products gives what the component supports or uses.
+  const technologies = (details.length > 3 && details.filter(namesProduct).length > 2 ? [] : products).filter(
+    (line) => named === "client" || parseName(line).kind === parseName(`${name} (${line})`).kind,
+  );
+  if (technologies.length === 0 && isPieceOf(groupName, name, named) && (icon === undefined || !namesProduct(icon)))
+    return { hints: [groupName] };
   const depicted = parseName(icon ?? "").kind;
-  if (icon === undefined || depicted === null || kindDirectory.isContainer(depicted)) return { hints: technologies };
+  if (icon === undefined || depicted === null || kindDirectory.isContainer(depicted)) {
+    const isC4Software = named === null && /^\[(?:container|component|software system)/i.test(details[0] ?? "");
+    return { hints: technologies, ...(isC4Software && { fallbackKind: "service" }) };
+  }
+  // A "Kafka consumer" under a Kafka icon only uses the product.
+  if (named === "worker" && parseName(icon).entries.some((entry) => parseName(name).entries.includes(entry))) return {};
   if (specialKinds.has(named ?? "")) return { hints: [name, icon] };
   const isHost = hostKinds.has(depicted);
   // People reuse icons, but "Python" under a Lambda icon doesn't contradict it.
-  if (namesProduct(name) && (isHost || !hostKinds.has(named ?? ""))) return { hints: isHost ? [] : [name, icon] };
+  if (namesProduct(name) && (isHost ? icon === "server" : !hostKinds.has(named ?? ""))) return { hints: [name, icon] };
+  if (named !== null && named !== "client" && /^(?:gateway|storage|stream|proxy)$/.test(icon))
+    return { hints: technologies };
   if (isHost) return { hints: technologies, fallbackKind: depicted === "web-server" ? depicted : "service" };
   if (depicted !== "client" || icon === "user") return { hints: [...technologies, icon] };
   return named === null ? { hints: technologies, fallbackKind: depicted } : { hints: technologies };
+}
+
+export function findGroupClues(name: string, icon = ""): Pick<ImportedComponent, "hints" | "kind"> {
+  const clue = [name, icon].find(namesGroup);
+  if (clue !== undefined) return { hints: [clue] };
+  return parseName(name).containerKind === "provider" ? { kind: "boundary" } : {};
 }

@@ -4,11 +4,12 @@
  */
 const idsByWords: Readonly<Record<string, string>> = {
   user: "actor, uml actor, person, users, authenticated user, illustration users, business person",
-  device: `illustration desktop, illustration devices, desktop and mobile, workstation, pc, computer, monitor tower,
+  device: `illustration desktop, illustration notification, illustration devices, desktop and mobile, workstation, pc, computer, monitor tower,
     netbook, thin client, factory, echo, house, physical entity, iot thing, thing, management console`,
   server: `traditional server, generic application, standard host, server rack, server tower, tower server, host,
-    bare metal server, instance2, instance with cloudwatch, spot instance, ecs task, ecs service, container instances,
+    bare metal server, instance2, instance with cloudwatch, spot instance,
     cloud service, cloud services classic, worker role, web role, runtime services, application logic`,
+  container: "ecs task, ecs service, container instances",
   database: `cylinder, datastore, data storage, direct data, generic database, db, db on instance, db instance,
     data repositories, enterprise data, data store, server storage`,
   queue: "task queues, queue generic, storage queue, message channel, direct access storage",
@@ -16,6 +17,7 @@ const idsByWords: Readonly<Record<string, string>> = {
   "load balancer": "load balancing routing, load balancers, content switch",
   "network router": "router, route table, wireless router, atm router, cloud router",
   "API gateway": "api management, api management services, api gateway, endpoints, apigee api platform",
+  "web server": "azure:web",
   "service registry": "service discovery configuration",
   "Active Directory": "directory service, cloud directory, directory server, ad connector, enterprise user directory",
   IAM: "identity and access management, identity access management, role, permissions, managed identities",
@@ -60,7 +62,6 @@ const idsByWords: Readonly<Record<string, string>> = {
   "persistent volume": "k8s:pv, k8s:pvc, k8s:vol",
   "control plane": "k8s:master",
   group: "k8s:ns, resource groups, resource group, subscriptions, account, auto scaling group frame",
-  VPC: "virtual private cloud, vpc",
   AWS: "aws cloud, aws cloud alt, aws:cloud",
   "Google Cloud": "google cloud platform",
   "data center": "on premise",
@@ -92,11 +93,11 @@ export function findIconWords(style: ReadonlyMap<string, string>): string | unde
     .replace(/([a-z])(?=[A-Z][a-z]|DB)/g, "$1 ")
     .replace(/[_-]/g, " ")
     .toLowerCase()
-    .replace(/^group |(?: (?:\d+x\d+|\d+|icon|logo|tag|feature|alt\d?|blue|white|black))+$/g, "")
+    .replace(/^group |(?: (?:\d+x\d+|\d|icon|logo|tag|feature|alt\d?|blue|white|black))+$/g, "")
     .replace(/^(cylinder|person)\d\w?$/, "$1");
   const prefix = iconSets.find(([, pattern]) => pattern.test(image ?? shape))?.[0];
   const words = wordsById.get(`${prefix}:${id}`) ?? wordsById.get(id);
-  if (words !== undefined || id === "cloud") return words;
+  if (words !== undefined || /^(?:cloud|lock)$|arrow|edge(?: double)?$/.test(id)) return words;
   if (plainSets.test(source)) return id === "database" ? id : undefined;
   return source === shape && !shape.startsWith("mxgraph.") ? undefined : id.replace(/^\d+ /, "") || undefined;
 }

@@ -18,7 +18,7 @@ interface Failure {
   readonly line: number;
 }
 
-/** A parsed tag takes about 500 bytes of memory. The largest design exports to about half as many. */
+/** A parsed tag takes about 400 bytes of memory. An escaped character counts as a fraction of a tag. */
 const maxTags = 300_000;
 
 export const childrenOf = (element: XmlElement | undefined, name?: string): readonly XmlElement[] =>
@@ -91,9 +91,17 @@ function inflate(
   return parse(withoutImages(decodePercents(new TextDecoder().decode(bytes))), budget, line);
 }
 
+function countOf(char: string, text: string): number {
+  let count = 0;
+  for (let index = text.indexOf(char); index >= 0; index = text.indexOf(char, index + 1)) count += 1;
+  return count;
+}
+
 /** @param line the line to report if the XML is embedded in the file, so that its own lines mean nothing */
 function parse(xml: string, budget: { tags: number }, line: number | undefined): Result<XmlElement, Failure> {
-  for (let index = xml.indexOf("<"); index >= 0; index = xml.indexOf("<", index + 1)) budget.tags -= 1;
+  // An export's embedded JSON escapes every quotation mark, and the design's own limits bound that.
+  const entityCost = xml.includes(" plimsoll=") ? 0.1 : 0.5;
+  budget.tags -= countOf("<", xml) + entityCost * countOf("&", xml);
   if (budget.tags < 0) return fail({ message: tooLargeMessage, line: line ?? 1 });
   try {
     const { root } = parseXml(xml.trimStart(), { includeOffsets: true, ignoreUndefinedEntities: true });

@@ -45,7 +45,7 @@ export function readDrawing({ cells: elements }: Page): DrawioDrawing {
   const isLabel = (cell: Cell) => cell.isVertex && byKey.get(cell.parent)?.isEdge === true;
   const labels = new Map<string, string>();
   for (const { parent, label } of visible.filter(isLabel)) {
-    if (!isMarker(label)) labels.set(parent, `${labels.get(parent) ?? ""} ${label}`.trim());
+    if (!isMarker(label)) labels.set(parent, `${labels.get(parent) ?? ""} ${label}`.slice(0, 1000).trim());
   }
   const lines = visible
     .filter(

@@ -24,7 +24,8 @@ export interface Element {
   readonly fields: Fields;
 }
 
-const maxPoints = 100;
+/** A longer path is sampled evenly. */
+const maxPoints = 24;
 const maxGroups = 32;
 
 /** Returns the elements of a scene, without the deleted ones. */
@@ -82,10 +83,13 @@ function parseElement(fields: Fields, index: number, line: number): Element {
           [0, 0],
           [width, height],
         ];
-  const unrotated = [...stated.slice(0, Math.min(maxPoints, stated.length - 1)), stated.at(-1)].map((point) => {
-    const [dx, dy]: readonly unknown[] = Array.isArray(point) ? point : [];
-    return { x: x + toCoordinate(dx), y: y + toCoordinate(dy) };
-  });
+  const stride = Math.ceil(stated.length / maxPoints);
+  const unrotated = stated
+    .filter((_, at) => at % stride === 0 || at === stated.length - 1)
+    .map((point) => {
+      const [dx, dy]: readonly unknown[] = Array.isArray(point) ? point : [];
+      return { x: x + toCoordinate(dx), y: y + toCoordinate(dy) };
+    });
   const isPath = Array.isArray(points) || width < 0 || height < 0;
   const box = isPath ? boundingBoxOf(unrotated.map(boxAt)) : { x, y, width, height };
   // Scenes that a program generates use `label`, `start`, and `end` instead of bound elements.

@@ -1,7 +1,7 @@
 import { kindDirectory } from "#library/catalog.ts";
 import { boundingBoxOf } from "#src/core/design/geometry/scene.ts";
 import { type Drawing, type Line, type Shape, toCoordinate } from "../drawing/drawing.ts";
-import { boxAt, distanceBetween } from "../drawing/geometry.ts";
+import { boxAt, centerOf, distanceBetween, findCheapest } from "../drawing/geometry.ts";
 import { asRecord, asRecords, asString } from "../drawing/json-fields.ts";
 import type { Element } from "./parse-elements.ts";
 
@@ -46,15 +46,17 @@ export function readDrawing(elements: readonly Element[]): Drawing {
   const shapes: Shape[] = [];
   const icons = findIcons(labeled);
   for (const [key, pieces] of icons) {
-    const caption = pieces.filter(({ text }) => text !== "").sort((a, b) => b.box.y - a.box.y)[0];
+    const texts = pieces.filter(({ text }) => text !== "").sort((a, b) => a.box.y - b.box.y);
+    // Letters inside an icon are artwork if it also has a caption.
+    const caption = isCaptioned(pieces) ? texts.slice(-1) : texts;
     shapes.push({
       key,
       line: pieces[0]?.line ?? 1,
-      label: caption?.text.trim() ?? "",
+      label: caption.map(({ text }) => text.trim()).join("\n\n"),
       form: "icon",
       box: boundingBoxOf(pieces.map(({ box }) => box)),
-      fontSize: caption === undefined ? 20 : fontSizeOf(caption),
-      icon: isStickFigure(pieces) ? "user" : undefined,
+      fontSize: caption[0] === undefined ? 20 : fontSizeOf(caption[0]),
+      icon: recognizeIcon(pieces),
     });
     for (const piece of pieces) wholeKeys.set(piece.key, key);
   }
@@ -123,13 +125,25 @@ function isIcon(pieces: readonly Element[]): boolean {
   if (pieces.some((piece) => customDataOf(piece)["plimsoll"] !== undefined)) return false;
   const { width, height } = boundingBoxOf(strokes.map(({ box }) => box));
   const texts = pieces.filter(({ text }) => text !== "");
-  const isLettered = texts.length <= 3 && strokes.every(({ text }) => text === "");
-  return Math.max(width, height) <= (texts.length <= 1 ? maxIconSide : isLettered ? maxLetteredIconSide : 0);
+  const side = Math.max(width, height);
+  if (texts.length <= 1) return side <= maxIconSide;
+  if (texts.length > 3 || strokes.some(({ text }) => text !== "")) return false;
+  return side <= (recognizeIcon(pieces) === "database" ? maxIconSide : maxLetteredIconSide);
 }
 
-/** A stick figure has a round head above a few lines. */
-function isStickFigure(pieces: readonly Element[]): boolean {
-  const [head, ...body] = pieces.filter(({ type }) => type !== "text").sort((a, b) => a.box.y - b.box.y);
-  if (head?.type !== "ellipse" || head.box.width > 1.4 * head.box.height) return false;
-  return body.every(({ type, box }) => type === "line" && box.y >= head.box.y + 0.7 * head.box.height);
+function isCaptioned(pieces: readonly Element[]): boolean {
+  const { y, height } = boundingBoxOf(pieces.filter(({ type }) => type !== "text").map(({ box }) => box));
+  return pieces.some(({ type, box }) => type === "text" && centerOf(box).y > y + height);
+}
+
+/** A stick figure has a round head above a few lines. A cylinder has a flat ellipse on top, as wide as its body. */
+function recognizeIcon(pieces: readonly Element[]): string | undefined {
+  const strokes = pieces.filter(({ type }) => type !== "text");
+  const bounds = boundingBoxOf(strokes.map(({ box }) => box));
+  const top = findCheapest(strokes, ({ type, box }) => (type === "ellipse" ? box.y : Number.POSITIVE_INFINITY));
+  if (top === undefined || top.box.y > bounds.y + bounds.height / 8) return undefined;
+  const { y, width, height } = top.box;
+  if (width > 2 * height) return width > 0.9 * bounds.width && bounds.height > 2 * height ? "database" : undefined;
+  const isBody = (stroke: Element) => stroke === top || (stroke.type === "line" && stroke.box.y >= y + 0.7 * height);
+  return strokes.every(isBody) ? "user" : undefined;
 }
