@@ -17,7 +17,7 @@ import { areaOf, findCheapest } from "./geometry.ts";
 import { interpretDrawing } from "./interpret-drawing.ts";
 import { isMarker, isSentence, splitLabel } from "./split-label.ts";
 import type { Link } from "./trace-links.ts";
-import { findClues, findGroupClues, namesGroup } from "./type-clues.ts";
+import { findClues, findGroupClues, namesAddress, namesGroup } from "./type-clues.ts";
 
 /** A smaller box with a name such as "DNS zone" is a component. In square pixels. */
 const minFrameArea = 10_000;
@@ -140,6 +140,7 @@ function findSkipReason(figure: Figure, linked: ReadonlySet<Figure>): string | u
   if (namesGroup(figure.icon ?? "") && parseName(figure.label).kind === null) return "Marks a network or a cloud";
   if (figure.label === "") return linked.size === 0 ? undefined : "An icon with no label or connection";
   const name = nameOf(figure);
+  if (namesAddress(name)) return "An IP address with no connection";
   const isFrame = namesGroup(name) && parseName(name).containerKind !== "boundary" && areaOf(figure.box) > minFrameArea;
   return isFrame && figure.icon === undefined ? "An empty frame" : undefined;
 }

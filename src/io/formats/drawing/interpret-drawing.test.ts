@@ -42,6 +42,12 @@ describe("shapes", () => {
     expect(graph.components[1]?.description).toBe("Expires after a day, unless renewed");
   });
 
+  test("skips an IP address unless it's connected", () => {
+    const address = mxVertex("ip", "Elastic IP", [300, 0]);
+    expect(read(api, address).nodes).toEqual(["API: service"]);
+    expect(read(api, address, mxEdge("e", "ip", "api")).nodes).toContain("Elastic IP: internet-gateway");
+  });
+
   test("merges stacked copies of a shape", () => {
     const copies = [0, 5, 10].map((offset) => mxVertex(`w${offset}`, offset ? "Worker" : "", [300 + offset, offset]));
     expect(read(api, ...copies, mxEdge("e", "api", "w0")).edges).toEqual(["API -> Worker"]);

@@ -12,6 +12,9 @@ export function namesGroup(text: string): boolean {
   return containerKind !== null && !isProduct && (kind === null || kindDirectory.isContainer(kind));
 }
 
+/** The name table would read "Elastic IP" as Elasticsearch. */
+export const namesAddress = (name: string): boolean => /^(?:elastic|floating|public|static) ip\b/i.test(name);
+
 export function namesProduct(text: string): boolean {
   const { kind, entries } = parseName(text);
   return entries.some((entry) => entry.kind === kind && entry.nameClass === "product");
@@ -41,6 +44,7 @@ export function findClues(
   icon: string | undefined,
   groupName = "",
 ): Pick<ImportedComponent, "hints" | "fallbackKind"> {
+  if (namesAddress(name)) return { hints: ["internet gateway"] };
   const named = kindDirectory.isContainer(parseName(name).kind ?? "") ? null : parseName(name).kind;
   // A description often mentions other components, so a line counts only if it's short and doesn't contradict the name.
   const products = details
