@@ -109,7 +109,7 @@ export const platformNames: NameRows = {
   ],
   "availability-zone": [nouns("availability zone|az, zone, data centre, data center|datacenter, rack, fault domain")],
   boundary: [nouns("boundary, group, system, domain, bounded context, team, cluster")],
-  network: [nouns("network, virtual network, VPC, virtual private cloud, VNet, subnet, DMZ, LAN, VLAN")],
+  network: [nouns("network, virtual network, VPC, VNet, subnet, DMZ, LAN, VLAN")],
   provider: [
     nouns(`provider, cloud, cloud provider, AWS, Amazon Web Services, Azure, GCP, Google Cloud, Alibaba Cloud,
       Oracle Cloud, IBM Cloud, DigitalOcean, Linode, OVH, Hetzner, on premises, on-prem`),

@@ -62,6 +62,7 @@ const idsByWords: Readonly<Record<string, string>> = {
   "persistent volume": "k8s:pv, k8s:pvc, k8s:vol",
   "control plane": "k8s:master",
   group: "k8s:ns, resource groups, resource group, subscriptions, account, auto scaling group frame",
+  VPC: "virtual private cloud",
   AWS: "aws cloud, aws cloud alt, aws:cloud",
   "Google Cloud": "google cloud platform",
   "data center": "on premise",
