@@ -170,7 +170,7 @@ test("a font without hints is smaller, and renders simple, composite, kerned, an
   const svg = `<svg xmlns="http://www.w3.org/2000/svg" width="700" height="40" viewBox="0 0 700 40"><text y="30" font-size="24" font-family="DejaVu Sans">${text}</text></svg>`;
   // Initializes the renderer.
   await writePng(svg, 1);
-  const render = (font) => Buffer.from(new Resvg(svg, { font: { fontBuffers: [font] } }).render().pixels);
+  const render = (font: Uint8Array) => Buffer.from(new Resvg(svg, { font: { fontBuffers: [font] } }).render().pixels);
   const original = readFileSync(createRequire(import.meta.url).resolve("dejavu-fonts-ttf/ttf/DejaVuSans.ttf"));
   const stripped = stripFontHints(original);
 
