@@ -225,6 +225,11 @@ describe("connections", () => {
     expect(read(text).calls).toEqual(["db -> db-replica"]);
   });
 
+  test("doesn't take a product from the project's folder or from the name of a built image", () => {
+    const text = services("a: {build: /home/me/kafka}", "b: {build: ., image: orders-kafka}", "c: {build: ./kafka}");
+    expect(read(text).kinds).toEqual({ a: "service", b: "service", c: "stream" });
+  });
+
   test("adds a database that runs elsewhere", () => {
     const text = services("api: {build: ., environment: ['DB=postgres://a:b@orders.x1.rds.amazonaws.com/shop']}");
     const { calls, kinds } = read(text);

@@ -36,7 +36,8 @@ export function readService(name: string, service: YamlNode, project: Project): 
   const ports = readPorts(service);
   const numbers = ports.map(({ published, target }) => published ?? target);
   const mainPort = [443, 80].find((port) => numbers.includes(port)) ?? numbers[0];
-  const context = textAt(service, "build", "context");
+  // "docker compose config" prints an absolute path, whose last folder can be the whole project.
+  const context = textAt(service, "build", "context")?.replace(/^\/.*/, ".");
   const kind = textAt(service, "labels", "plimsoll.kind");
   const exportedName = textAt(service, "labels", "plimsoll.name");
   const isLocalBuild = service.fields?.has("build") === true && !context?.includes(":");

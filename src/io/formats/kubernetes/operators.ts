@@ -59,8 +59,8 @@ export function readOperatorResource(
     .filter((pool) => textAt(pool.node, "metadata", "labels", "strimzi.io/cluster") === name)
     .filter((pool) => itemsAt(pool.node, "spec", "roles").some(({ text }) => text === "broker"))
     .flatMap((pool) => itemsAt(pool.node, "spec", "replicas"));
-  const stated = collect(spec, countPath);
-  const count = (pools.length > 0 ? pools : stated).reduce((sum, item) => sum + (countAt(item) ?? 0), 0) || 1;
+  const counts = collect(spec, countPath);
+  const count = (pools.length > 0 ? pools : counts).reduce((sum, item) => sum + (countAt(item) ?? 0), 0) || 1;
   const storage =
     textAt(spec, "storage", "size") ?? textAt(spec, "volume", "size") ?? textAt(spec, "persistence", "storage");
   const sizes = {

@@ -27,8 +27,7 @@ const templatePaths: ReadonlyMap<string, readonly string[]> = new Map([
   ["Pod", []],
 ]);
 
-export const workloadKey = ({ namespace, name }: Pick<Resource, "namespace" | "name">): string =>
-  `${namespace}/${name}`;
+const workloadKey = ({ namespace, name }: Pick<Resource, "namespace" | "name">): string => `${namespace}/${name}`;
 
 export function readWorkloads(manifests: Manifests): Deployed[] {
   // The output of "kubectl get all" also has the ReplicaSets and Pods that a Deployment owns.
@@ -95,7 +94,7 @@ function readWithPods(
     kind === "Job" || (kind === "Pod" && /Never|OnFailure/.test(textAt(template, "spec", "restartPolicy") ?? ""));
   const isTest = /^test/.test(textAt(node, "metadata", "annotations", "helm.sh/hook") ?? "");
   const isOff = autoscaling === undefined && replicas === 0;
-  // An autoscaler overrides the stated count, and a DaemonSet has one pod per node.
+  // An autoscaler overrides `replicas`, and a DaemonSet has one pod per node.
   const instances = autoscaling
     ? Math.min(autoscaling.max, Math.max(1, autoscaling.min, replicas ?? 1))
     : replicas || 1;

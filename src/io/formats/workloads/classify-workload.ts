@@ -57,7 +57,7 @@ const loadGenerators =
 const frontends =
   /^(?:ui|frontend) (?!.*(?:proxy|gateway|api|db|cache|redis))|(?:^| )(?:front ?(?:end)?|storefront|ui|webui|www|website|dashboard|client|spa|web ?app)(?: (?:app|web|v?\d+|service|server|dev|prod|react|vue|nginx))*$/;
 /** Words that name a data store or a broker even if the image is unknown. "ledger" and "store" don't. */
-const storeWords = /(?:db|database|sql)\d*\b|(?:cache|queue|broker|mq|bus) ?\d*$/;
+const storeNames = /(?:db|database|sql)\d*\b|(?:cache|queue|broker|mq|bus) ?\d*$/;
 /** Names that have a fixed meaning in a deployment, but not in a sketch. */
 const kindsByName: readonly (readonly [RegExp, string])[] = [
   [/^(?:discovery|naming)(?: server| service)?$/, "service-registry"],
@@ -100,14 +100,14 @@ function resolve({ key, name }: Workload, hints: readonly string[], kind?: strin
 /** Chooses a workload's type. Its command and its role in a deployment can override its image and name. */
 function chooseKind(
   workload: Workload,
-  nameWords: string,
+  spacedName: string,
   background: BackgroundCommand | undefined,
 ): Pick<Classification, "kind" | "hints"> {
   const hints = hintsOf(workload);
   const { kind, product } = resolve(workload, hints, workload.kind);
   if (workload.kind === kind) return { kind, hints };
-  const imageWords = splitWords(parseImageName(workload.image ?? "").name).join(" ");
-  if (loadGenerators.test(nameWords) || loadGenerators.test(imageWords)) return { kind: "client", hints };
+  const spacedImage = splitWords(parseImageName(workload.image ?? "").name).join(" ");
+  if (loadGenerators.test(spacedName) || loadGenerators.test(spacedImage)) return { kind: "client", hints };
   const tier = tierOfKind(kind);
   const isCode = product === undefined || tier === "app" || tier === "worker";
   if (background !== undefined && isCode && kind !== "stream-processor")
@@ -115,26 +115,27 @@ function chooseKind(
   if (kind === "service" && workload.consumerEvidence !== undefined && workload.ports.length === 0)
     return { kind: "worker", hints };
   const isPlainService = kind === "service" && product === undefined;
-  if (frontends.test(nameWords) && (kind === "reverse-proxy" || isPlainService)) return { kind: "web-server", hints };
-  if (kind === "service") return { kind: kindsByName.find(([pattern]) => pattern.test(nameWords))?.[1] ?? kind, hints };
+  if (frontends.test(spacedName) && (kind === "reverse-proxy" || isPlainService)) return { kind: "web-server", hints };
+  if (kind === "service")
+    return { kind: kindsByName.find(([pattern]) => pattern.test(spacedName))?.[1] ?? kind, hints };
   const namesProduct = parseName(workload.name).entries.some(
     (entry) => entry.nameClass === "product" && entry.kind === kind,
   );
   if (product !== undefined || namesProduct || (tier !== "store" && tier !== "broker")) return { kind, hints };
   const byPort = workload.ports.map(productOfPort).find(Boolean);
   if (byPort !== undefined) return { kind: resolve(workload, [byPort]).kind, hints: [byPort] };
-  return { kind: storeWords.test(nameWords) ? kind : "service", hints };
+  return { kind: storeNames.test(spacedName) ? kind : "service", hints };
 }
 
 export function classifyWorkload(workload: Workload): Classification {
   const { name, at, command, variables } = workload;
-  const nameWords = splitWords(name.slice(0, 200)).join(" ");
+  const spacedName = splitWords(name.slice(0, 200)).join(" ");
   const commandLine = joinCommand(workload).slice(0, 1000);
   const background = backgroundCommands.find(([pattern]) => pattern.test(commandLine));
-  const { kind, hints } = chooseKind(workload, nameWords, background);
+  const { kind, hints } = chooseKind(workload, spacedName, background);
   const tier = tierOfKind(kind);
   const findConsumerEvidence = (): SourceText | undefined => {
-    if (kind === "task-scheduler" || /produc[ei]|publish|outbox|crawl|scrap/.test(nameWords)) return undefined;
+    if (kind === "task-scheduler" || /produc[ei]|publish|outbox|crawl|scrap/.test(spacedName)) return undefined;
     if (tier === "worker" && background !== undefined)
       return { text: `${name} runs ${background[2]}`, at: command[0]?.at ?? at };
     if (tier === "worker") return { text: `${name} is a worker`, at };
@@ -143,7 +144,7 @@ export function classifyWorkload(workload: Workload): Classification {
   };
   return {
     kind,
-    tier: tier === "app" && frontends.test(nameWords) ? "frontend" : tier,
+    tier: tier === "app" && frontends.test(spacedName) ? "frontend" : tier,
     hints,
     ...omitUndefined({
       product: resolve(workload, hints, kind).product,

@@ -3,7 +3,7 @@ import type { Address, SourceText } from "./workload.ts";
 
 const maxTextLength = 4000;
 
-const addressWords =
+const addressNames =
   /(?:host|hostname|addr|address|addresse|url|uri|endpoint|server|broker|dsn|seed|node|upstream|target|backend|connect|connection|connectionstring|conn|bootstrap|contact_?point|site|svc|service|api|master|primary|source|proxy|(?:proxy|cgi|grpc)_pass)s?\d*$/;
 /** Settings that give a workload's own address, or the addresses of its callers. */
 const inboundNames =
@@ -14,7 +14,7 @@ export function isAddressName(name: string): boolean {
   const words = name.slice(0, 200).toLowerCase();
   if (isIdentityName(name)) return false;
   // The last word can be a qualifier, as in DB_HOST_READ and ENDPOINTS_CATALOG.
-  return addressWords.test(words) || /(?:^|[^a-z])(?:host|addr|url|uri|endpoint|connectionstring)s?[^a-z]/.test(words);
+  return addressNames.test(words) || /(?:^|[^a-z])(?:host|addr|url|uri|endpoint|connectionstring)s?[^a-z]/.test(words);
 }
 
 /** Returns true for a setting such as POSTGRES_USER, whose value often equals a service's name by coincidence. */

@@ -15,7 +15,7 @@ import {
   updateCall,
 } from "./workload-graph.ts";
 
-const genericWords = /^(?:service|svc|server|api|app|v\d+|db|database|cache|host|url|uri|addr|address|endpoint)$/;
+const genericTerms = /^(?:service|svc|server|api|app|v\d+|db|database|cache|host|url|uri|addr|address|endpoint)$/;
 
 const isGuessable = (member: Member): boolean => isActive(member) && member.workload.isExported !== true;
 
@@ -23,11 +23,11 @@ const isGuessable = (member: Member): boolean => isActive(member) && member.work
 const isNear = (caller: Member, store: Member): boolean =>
   caller.workload.parent === undefined || caller.workload.parent === store.workload.parent;
 
-/** Returns the words of a name that say what it's for, such as "order" for both "orders-db" and "order-service". */
+/** Returns the subject of a name, such as "order" for both "orders-db" and "order-service". */
 function subjectOf(name: string, product = ""): string {
   const productName = splitWords(product).join("");
   const isProduct = (word: string): boolean => word.length > 3 && productName.startsWith(word);
-  const words = splitWords(name.slice(0, 200)).filter((word) => !genericWords.test(word) && !isProduct(word));
+  const words = splitWords(name.slice(0, 200)).filter((word) => !genericTerms.test(word) && !isProduct(word));
   return words.map((word) => word.replace(/s$/, "")).join("");
 }
 
@@ -120,7 +120,7 @@ function guessFromVariableNames(callers: readonly Member[], members: readonly Me
 }
 
 const producerNames = /produc[ei]|publish|api|server|web|^app$|backend/i;
-const queueWords = /broker|queue|celery|bull|sidekiq|job|task/i;
+const queueNames = /broker|queue|celery|bull|sidekiq|job|task/i;
 
 /** Marks the calls that take messages from a broker. Redis becomes a queue if it's the only source of a worker's jobs. */
 export function guessConsumers(all: readonly Member[]): void {
@@ -151,7 +151,7 @@ export function guessConsumers(all: readonly Member[]): void {
     const users = activeCallers(broker).filter(isApplication);
     const isIdle = (user: Member): boolean => user.workload.exposure === undefined && activeCallers(user).length === 0;
     if (users.length !== 2 || users.some((user) => user.consumerEvidence !== undefined || isIdle(user))) continue;
-    // Of two services that share a broker, the one that stores the result is usually the consumer.
+    // If two services share a queue, the one that stores the result is usually the consumer.
     const hasDatabase = (user: Member) =>
       activeTargets(user).some(({ tier, kind }) => tier === "store" && kind !== "cache");
     const consumer = onlyItem(users.filter(hasDatabase));
@@ -172,7 +172,7 @@ function findJobQueue(worker: Member, targets: readonly Member[]): Member | unde
   );
   const namesOf = (target: Member): string =>
     [target.workload.name, ...(worker.calls.get(target)?.variables ?? [])].join(" ");
-  const named = candidates.find((target) => queueWords.test(namesOf(target)));
+  const named = candidates.find((target) => queueNames.test(namesOf(target)));
   if (named !== undefined || activeCallers(worker).length > 0) return named;
   return onlyItem(candidates.filter(({ workload }) => !/cache|session/i.test(workload.name)));
 }

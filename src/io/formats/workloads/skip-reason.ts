@@ -1,7 +1,7 @@
 import { parseImageName } from "./image-name.ts";
 import { joinCommand, type Workload } from "./workload.ts";
 
-/** Matches whole words of a name in which hyphens separate the words. */
+/** Matches any of the terms between hyphens. */
 const words = (alternatives: string): RegExp =>
   new RegExp(`(?:^|-)(?:${alternatives.replace(/\s+/g, "|")})\\d*(?:-|$)`);
 
