@@ -12,9 +12,9 @@ import { GroupResolver } from "../text-syntax/group-resolver.ts";
 import { joinLabelLines } from "../text-syntax/name-qualifiers.ts";
 import { type Drawing, maxSteps, tooDenseMessage } from "./drawing/drawing.ts";
 import { toComponent } from "./drawing/drawing-to-graph.ts";
-import { isExported } from "./drawing/figure.ts";
 import { interpretDrawing } from "./drawing/interpret-drawing.ts";
 import { asRecord, asRecords, asString, type Fields } from "./drawing/json-fields.ts";
+import { isExported } from "./drawing/visual.ts";
 import { createUniqueNamer } from "./export-outline.ts";
 import { syntaxFailure } from "./syntax-failure.ts";
 
@@ -42,24 +42,24 @@ const maxExportSteps = 4 * maxSteps;
 
 /** Returns the shapes and arrows to convert. Those that were added in the other tool are read like any drawing. */
 function findElements(drawing: ExportedDrawing) {
-  const { figures, links, looseWires } = interpretDrawing(drawing);
+  const { visuals, links, looseWires } = interpretDrawing(drawing);
   const linked = new Set(links.flatMap(({ source, target }) => [source, target]));
-  const groupKeys = new Set(figures.filter(({ role }) => role === "group").map(({ shape }) => shape.key));
-  const shapes = figures
-    .filter((figure) => figure.label !== "" || isExported(figure) || linked.has(figure) || figure.role === "group")
-    .map((figure) => {
-      const { key, box, record, owner = "" } = figure.shape;
-      const hasOwner = drawing.hasOwners && isExported(figure) && groupKeys.has(owner);
-      const isOutsideZone = drawing.hasOwners && isExported(figure) && figure.parent && isExported(figure.parent);
-      const component = toComponent(figure, undefined, "");
-      const isNote = figure.role !== "component" && figure.role !== "group";
+  const groupKeys = new Set(visuals.filter(({ role }) => role === "group").map(({ shape }) => shape.key));
+  const shapes = visuals
+    .filter((visual) => visual.label !== "" || isExported(visual) || linked.has(visual) || visual.role === "group")
+    .map((visual) => {
+      const { key, box, record, owner = "" } = visual.shape;
+      const hasOwner = drawing.hasOwners && isExported(visual) && groupKeys.has(owner);
+      const isOutsideZone = drawing.hasOwners && isExported(visual) && visual.parent && isExported(visual.parent);
+      const component = toComponent(visual, undefined, "");
+      const isNote = visual.role !== "component" && visual.role !== "group";
       return {
         key,
         box,
         record,
         component,
         isNote,
-        name: isNote || isExported(figure) ? figure.label : component.name,
+        name: isNote || isExported(visual) ? visual.label : component.name,
         parent: hasOwner ? owner : isOutsideZone ? undefined : component.parent,
       };
     });

@@ -1,8 +1,8 @@
 import type { Box } from "#src/core/design/geometry/box.ts";
 import { boundingBoxOf } from "#src/core/design/geometry/scene.ts";
-import { absorb, type Figure, isExported } from "./figure.ts";
 import { areaOf, boxAt, centerOf, distanceBetween, gapX, gapY, indexByBox } from "./geometry.ts";
 import { isSentence } from "./split-label.ts";
+import { absorb, isExported, type Visual } from "./visual.ts";
 
 /** The largest gap between a shape and its caption, in pixels. */
 const reach = 36;
@@ -11,18 +11,18 @@ const reach = 36;
 const pairSteps = 50;
 
 /** Names each shape that has no text of its own after the text beside it. The closest pairs are matched first. */
-export function attachCaptions(figures: readonly Figure[]): void {
-  const hasText = new Set<Figure | undefined>([undefined]);
-  for (const figure of figures) {
-    if (figure.label === "" || figure.role === "decoration") continue;
-    for (let next: Figure | undefined = figure; !hasText.has(next); next = next?.parent) hasText.add(next);
+export function attachCaptions(visuals: readonly Visual[]): void {
+  const hasText = new Set<Visual | undefined>([undefined]);
+  for (const visual of visuals) {
+    if (visual.label === "" || visual.role === "decoration") continue;
+    for (let next: Visual | undefined = visual; !hasText.has(next); next = next?.parent) hasText.add(next);
   }
   const findBlank = indexByBox(
-    figures.filter((figure) => figure.role === "component" && !hasText.has(figure) && !isExported(figure)),
+    visuals.filter((visual) => visual.role === "component" && !hasText.has(visual) && !isExported(visual)),
     pairSteps,
   );
-  const hasShapes = new Set(figures.filter(({ role }) => role === "component").map(({ parent }) => parent));
-  const pairs = figures
+  const hasShapes = new Set(visuals.filter(({ role }) => role === "component").map(({ parent }) => parent));
+  const pairs = visuals
     .filter(({ role, parent, label }) => role === "text" && hasShapes.has(parent) && !isSentence(label))
     .filter((text) => !isExported(text))
     .flatMap((text) => findBlank(text.box, reach).map((blank) => ({ text, blank, cost: costOf(text.box, blank) })))
@@ -37,7 +37,7 @@ export function attachCaptions(figures: readonly Figure[]): void {
 }
 
 /** Text in a frame names nothing outside it, and text at the top of an unnamed frame is the frame's title. */
-function canCaption({ parent, box }: Figure, blank: Figure): boolean {
+function canCaption({ parent, box }: Visual, blank: Visual): boolean {
   if (parent === undefined) return true;
   if (![blank, blank.parent, blank.parent?.parent, blank.parent?.parent?.parent].includes(parent)) return false;
   const isAtTop = parent.label === "" && parent.children.length > 2 && box.y - parent.shape.box.y < reach;
@@ -45,7 +45,7 @@ function canCaption({ parent, box }: Figure, blank: Figure): boolean {
 }
 
 /** A caption is most likely on the shape, then below it, then above it, and then beside it. */
-function costOf(text: Box, { box, shape, isConnected }: Figure): number {
+function costOf(text: Box, { box, shape, isConnected }: Visual): number {
   const [textCenter, center] = [centerOf(text), centerOf(box)];
   const [dx, dy] = [Math.abs(textCenter.x - center.x), Math.abs(textCenter.y - center.y)];
   const extra = isConnected || shape.form === "icon" ? 0 : reach / 2;

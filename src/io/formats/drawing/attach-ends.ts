@@ -3,11 +3,11 @@ import type { Box } from "#src/core/design/geometry/box.ts";
 import { boundingBoxOf } from "#src/core/design/geometry/scene.ts";
 import { spend } from "#src/core/util/work-budget.ts";
 import type { Line, LineEnd } from "./drawing.ts";
-import type { Figure } from "./figure.ts";
 import { boxAt, closestOnSegment, distanceBetween, distanceToBorder, findCheapest, indexByBox } from "./geometry.ts";
+import type { Visual } from "./visual.ts";
 
 export interface Attachment {
-  readonly figure?: Figure;
+  readonly visual?: Visual;
   /** Set if the end is on another line. */
   readonly wire?: Wire;
   /** True if the end isn't attached in the file, and only lies close. */
@@ -44,7 +44,7 @@ const segmentSteps = 100;
 /** Finds what each line connects. Returns the lines, and a search for their segments. */
 export function attachEnds(
   lines: readonly Line[],
-  figures: readonly Figure[],
+  visuals: readonly Visual[],
 ): { readonly wires: readonly Wire[]; readonly findSegments: (box: Box, reach: number) => Segment[] } {
   const wires = lines.map((line): Wire => {
     const arrowheads = Number(line.start.hasArrowhead) + Number(line.end.hasArrowhead);
@@ -52,21 +52,21 @@ export function attachEnds(
   });
   const bound = new Map<string | undefined, Attachment>([
     ...wires.map((wire) => [wire.line.key, { wire, isSnapped: false }] as const),
-    ...figures.map((figure) => [figure.shape.key, { figure, isSnapped: false }] as const),
+    ...visuals.map((visual) => [visual.shape.key, { visual, isSnapped: false }] as const),
   ]);
-  const frames = new Set(figures.filter(({ children }) => children.some(({ role }) => role !== "text")));
-  const findFigures = indexByBox(figures.filter(({ role }) => role !== "decoration"));
+  const frames = new Set(visuals.filter(({ children }) => children.some(({ role }) => role !== "text")));
+  const findVisuals = indexByBox(visuals.filter(({ role }) => role !== "decoration"));
   const findSegments = indexByBox(wires.flatMap(segmentsOf));
 
   const snap = (wire: Wire, { point }: LineEnd, other: Attachment | undefined): Attachment | undefined => {
     if (point === undefined || wire.line.record !== undefined) return undefined;
     const isPlain = wire.arrowheads === 0 && !bound.has(wire.line.start.key) && !bound.has(wire.line.end.key);
     const limit = isPlain ? plainLineReach : reach;
-    const figureCost = (figure: Figure): number => {
-      const isFrame = frames.has(figure) || figure.shape.form === "frame";
-      const distance = isFrame ? distanceToBorder(point, figure.shape.box) : distanceBetween(boxAt(point), figure.box);
-      if (distance > limit || figure === other?.figure) return Number.POSITIVE_INFINITY;
-      return distance + (isFrame ? penalty : figure.role === "text" ? 2 * penalty : 0);
+    const visualCost = (visual: Visual): number => {
+      const isFrame = frames.has(visual) || visual.shape.form === "frame";
+      const distance = isFrame ? distanceToBorder(point, visual.shape.box) : distanceBetween(boxAt(point), visual.box);
+      if (distance > limit || visual === other?.visual) return Number.POSITIVE_INFINITY;
+      return distance + (isFrame ? penalty : visual.role === "text" ? 2 * penalty : 0);
     };
     const segmentCost = ({ wire: near, from, to }: Segment): number => {
       const distance = distanceBetween(boxAt(point), boxAt(closestOnSegment(point, from, to)));
@@ -74,27 +74,27 @@ export function attachEnds(
       // Arrows that meet at a shape end there. Arrows that leave a trunk at one point belong to the trunk.
       return distance + (near.arrowheads === 0 ? penalty : 2 * penalty);
     };
-    const figure = findCheapest(findFigures(boxAt(point), limit), figureCost);
+    const visual = findCheapest(findVisuals(boxAt(point), limit), visualCost);
     const segment = findCheapest(findSegments(boxAt(point), junctionReach), segmentCost);
     // Lines that end at the same shape touch each other, but aren't joined.
     const isAtShape =
-      figure !== undefined && figure.role !== "text" && figureCost(figure) <= plainLineReach + penalty / 2;
-    if (segment === undefined || isAtShape) return figure && { figure, isSnapped: true };
+      visual !== undefined && visual.role !== "text" && visualCost(visual) <= plainLineReach + penalty / 2;
+    if (segment === undefined || isAtShape) return visual && { visual, isSnapped: true };
     const isSharedEnd = [segment.wire.line.start, segment.wire.line.end].some(
       (end) => end.hasArrowhead && end.point && distanceBetween(boxAt(end.point), boxAt(point)) <= junctionReach,
     );
-    return figure !== undefined && (isSharedEnd || figureCost(figure) < segmentCost(segment))
-      ? { figure, isSnapped: true }
+    return visual !== undefined && (isSharedEnd || visualCost(visual) < segmentCost(segment))
+      ? { visual, isSnapped: true }
       : { wire: segment.wire, isSnapped: true };
   };
 
   const attach = (wire: Wire, end: LineEnd, other: Attachment | undefined): Attachment | undefined => {
-    const stated = bound.get(end.key);
-    if (stated?.figure?.role !== "text") return stated ?? snap(wire, end, other);
+    const inFile = bound.get(end.key);
+    if (inFile?.visual?.role !== "text") return inFile ?? snap(wire, end, other);
     // Excalidraw binds an arrow to whatever is under its end, which can be the arrow's own label.
     const near = snap(wire, end, other);
-    const { role, label, children } = near?.figure ?? {};
-    return role === "component" && label !== "" && children?.length === 0 ? near : stated;
+    const { role, label, children } = near?.visual ?? {};
+    return role === "component" && label !== "" && children?.length === 0 ? near : inFile;
   };
 
   for (const wire of wires) {

@@ -12,40 +12,40 @@ import type {
   ImportWarning,
 } from "../../import/imported-graph.ts";
 import type { Drawing } from "./drawing.ts";
-import type { Figure } from "./figure.ts";
 import { areaOf, findCheapest } from "./geometry.ts";
 import { interpretDrawing } from "./interpret-drawing.ts";
 import { isMarker, isSentence, splitLabel } from "./split-label.ts";
 import type { Link } from "./trace-links.ts";
 import { findClues, findGroupClues, namesAddress, namesGroup } from "./type-clues.ts";
+import type { Visual } from "./visual.ts";
 
 /** A smaller box with a name such as "DNS zone" is a component. In square pixels. */
 const minFrameArea = 10_000;
 
 /** Converts one page of a drawing to a graph. Call it inside a work budget. */
 export function drawingToGraph(drawing: Drawing, file: string): ImportedGraph {
-  const { figures, links: allLinks, looseWires } = interpretDrawing(drawing);
+  const { visuals, links: allLinks, looseWires } = interpretDrawing(drawing);
   const links = withoutDuplicates(
     allLinks.filter(({ source, target }) => !isIn(source, target) && !isIn(target, source)),
   );
   const linked = new Set(links.flatMap(({ source, target }) => [source, target]));
-  const title = findTitle(figures, linked);
-  const isNote = (figure: Figure) =>
-    figure.role === "note" ||
-    ((figure.role === "text" || (figure.role === "component" && !linked.has(figure) && figure.icon === undefined)) &&
-      isSentence(figure.label));
-  const rest = figures.filter((figure) => figure !== title);
+  const title = findTitle(visuals, linked);
+  const isNote = (visual: Visual) =>
+    visual.role === "note" ||
+    ((visual.role === "text" || (visual.role === "component" && !linked.has(visual) && visual.icon === undefined)) &&
+      isSentence(visual.label));
+  const rest = visuals.filter((visual) => visual !== title);
   const items = rest.filter(
-    (figure) =>
-      !isNote(figure) &&
-      figure.role !== "decoration" &&
-      figure.role !== "junction" &&
-      (figure.label !== "" || figure.icon !== undefined || linked.has(figure)),
+    (visual) =>
+      !isNote(visual) &&
+      visual.role !== "decoration" &&
+      visual.role !== "junction" &&
+      (visual.label !== "" || visual.icon !== undefined || linked.has(visual)),
   );
-  const reasons = new Map(items.map((figure) => [figure, findSkipReason(figure, linked)]));
-  // A group is needed only if it has a member. Deeper figures come first, so each group's members are settled.
-  for (const figure of items.toSorted((a, b) => b.depth - a.depth)) {
-    if (figure.parent !== undefined && reasons.get(figure) === undefined) reasons.set(figure.parent, undefined);
+  const reasons = new Map(items.map((visual) => [visual, findSkipReason(visual, linked)]));
+  // A group is needed only if it has a member. Deeper visuals come first, so each group's members are settled.
+  for (const visual of items.toSorted((a, b) => b.depth - a.depth)) {
+    if (visual.parent !== undefined && reasons.get(visual) === undefined) reasons.set(visual.parent, undefined);
   }
   // If every line is dashed, that's the drawing's style and doesn't mean async.
   const hasSolidLines = links.some(({ wire }) => !wire.line.isDashed);
@@ -53,7 +53,7 @@ export function drawingToGraph(drawing: Drawing, file: string): ImportedGraph {
   const keys = new Set<string>();
   return {
     ...(title !== undefined && { title: splitLabel(title.label).name }),
-    components: items.map((figure) => toComponent(figure, reasons.get(figure), file)),
+    components: items.map((visual) => toComponent(visual, reasons.get(visual), file)),
     connections: links.map((link): ImportedConnection => {
       const { wire, source, target } = link;
       const ends = { source: source.shape.key, target: target.shape.key };
@@ -72,7 +72,7 @@ export function drawingToGraph(drawing: Drawing, file: string): ImportedGraph {
       };
     }),
     notes: rest
-      .filter((figure) => isNote(figure) && figure.label !== "")
+      .filter((visual) => isNote(visual) && visual.label !== "")
       .map(({ label, box }) => ({ text: label.slice(0, limits.textFieldLength), box })),
     warnings:
       loose === undefined
@@ -86,9 +86,9 @@ export function drawingToGraph(drawing: Drawing, file: string): ImportedGraph {
   };
 }
 
-function isIn(figure: Figure, outer: Figure): boolean {
-  spend(figure.depth);
-  let next: Figure | undefined = figure;
+function isIn(visual: Visual, outer: Visual): boolean {
+  spend(visual.depth);
+  let next: Visual | undefined = visual;
   while (next !== undefined && next !== outer) next = next.parent;
   return next === outer;
 }
@@ -102,7 +102,7 @@ function labelOf({ wire: { label } }: Link): string {
   return isMarker(text) ? "" : text;
 }
 
-/** Lines between the same figures are one connection, unless their labels differ. */
+/** Lines between the same visuals are one connection, unless their labels differ. */
 function withoutDuplicates(links: readonly Link[]): Link[] {
   const pairOf = ({ source, target }: Link) => JSON.stringify([source.shape.key, target.shape.key]);
   const directed = new Set(links.filter(({ wire }) => wire.arrowheads === 1).map(pairOf));
@@ -119,7 +119,7 @@ function withoutDuplicates(links: readonly Link[]): Link[] {
   });
 }
 
-function nameOf({ label, icon, role }: Figure): string {
+function nameOf({ label, icon, role }: Visual): string {
   if (label !== "") return splitLabel(label).name;
   if (icon !== undefined) return capitalize(normalizeSpelling(icon));
   return role === "group" ? "Group" : "Unlabeled shape";
@@ -131,25 +131,25 @@ function describeGuess({ wire, source, target, evidence }: Link): string {
   return `The line ends near ${names.join(" and ")}, but isn't attached`;
 }
 
-function findSkipReason(figure: Figure, linked: ReadonlySet<Figure>): string | undefined {
-  if (figure.role === "legend") return "Explains the diagram's symbols";
-  if (figure.role === "text") return "Text with no shape or connection";
-  if (figure.role === "group")
-    return figure.isAroundOthers ? "Its contents are skipped or belong to another group" : "An empty frame";
-  if (linked.has(figure)) return undefined;
-  if (namesGroup(figure.icon ?? "") && parseName(figure.label).kind === null) return "Marks a network or a cloud";
-  if (figure.label === "") return linked.size === 0 ? undefined : "An icon with no label or connection";
-  const name = nameOf(figure);
+function findSkipReason(visual: Visual, linked: ReadonlySet<Visual>): string | undefined {
+  if (visual.role === "legend") return "Explains the diagram's symbols";
+  if (visual.role === "text") return "Text with no shape or connection";
+  if (visual.role === "group")
+    return visual.isAroundOthers ? "Its contents are skipped or belong to another group" : "An empty frame";
+  if (linked.has(visual)) return undefined;
+  if (namesGroup(visual.icon ?? "") && parseName(visual.label).kind === null) return "Marks a network or a cloud";
+  if (visual.label === "") return linked.size === 0 ? undefined : "An icon with no label or connection";
+  const name = nameOf(visual);
   if (namesAddress(name)) return "An IP address with no connection";
-  const isFrame = namesGroup(name) && parseName(name).containerKind !== "boundary" && areaOf(figure.box) > minFrameArea;
-  return isFrame && figure.icon === undefined ? "An empty frame" : undefined;
+  const isFrame = namesGroup(name) && parseName(name).containerKind !== "boundary" && areaOf(visual.box) > minFrameArea;
+  return isFrame && visual.icon === undefined ? "An empty frame" : undefined;
 }
 
-export function toComponent(figure: Figure, skipped: string | undefined, file: string): ImportedComponent {
-  const { shape, label, icon, parent } = figure;
-  const name = nameOf(figure);
+export function toComponent(visual: Visual, skipped: string | undefined, file: string): ImportedComponent {
+  const { shape, label, icon, parent } = visual;
+  const name = nameOf(visual);
   const { details } = splitLabel(label);
-  const isGroup = figure.role === "group";
+  const isGroup = visual.role === "group";
   const clues = isGroup ? findGroupClues(name, icon) : findClues(name, details, icon, parent && nameOf(parent));
   const instances = Number(
     /(?:^|[\s(])(?:[x×] ?(\d{1,3})|(\d{1,3}) ?(?:×|instances|pods))(?:$|[\s)])/.exec(label)?.slice(1).join(""),
@@ -169,15 +169,15 @@ export function toComponent(figure: Figure, skipped: string | undefined, file: s
 }
 
 /** The title is the only heading above every component: a text in a larger font, or a banner. */
-function findTitle(figures: readonly Figure[], linked: ReadonlySet<Figure>): Figure | undefined {
-  const isBanner = (figure: Figure) =>
-    figure.role === "component" && !linked.has(figure) && figure.box.width > 9 * figure.box.height;
-  const components = figures.filter((figure) => figure.role === "component" && !isBanner(figure));
+function findTitle(visuals: readonly Visual[], linked: ReadonlySet<Visual>): Visual | undefined {
+  const isBanner = (visual: Visual) =>
+    visual.role === "component" && !linked.has(visual) && visual.box.width > 9 * visual.box.height;
+  const components = visuals.filter((visual) => visual.role === "component" && !isBanner(visual));
   const top = findCheapest(components, ({ box }) => box.y)?.box.y ?? Number.NEGATIVE_INFINITY;
   const sizes = components.map(({ shape }) => shape.fontSize).sort((a, b) => a - b);
-  const headings = figures
+  const headings = visuals
     .filter(
-      (figure) => figure.label !== "" && figure.parent === undefined && figure.box.y + figure.box.height / 2 < top,
+      (visual) => visual.label !== "" && visual.parent === undefined && visual.box.y + visual.box.height / 2 < top,
     )
     .filter(
       (one) => isBanner(one) || (one.role === "text" && one.shape.fontSize > 1.1 * (sizes[sizes.length >> 1] ?? 0)),

@@ -1,17 +1,17 @@
 import { parseName } from "#src/core/inference/names/parse-name.ts";
-import { assembleFigures } from "./assemble-figures.ts";
+import { assembleVisuals } from "./assemble-visuals.ts";
 import { attachCaptions } from "./attach-captions.ts";
 import { attachEnds, type Wire } from "./attach-ends.ts";
 import type { Drawing } from "./drawing.ts";
-import { type Figure, isExported, nestShapes, wholeOf } from "./figure.ts";
 import { boxAt, centerOf, closestOnSegment, distanceBetween, findCheapest } from "./geometry.ts";
 import { markLegends } from "./mark-legends.ts";
 import { isMarker, isSentence } from "./split-label.ts";
 import { type Link, traceLinks } from "./trace-links.ts";
+import { isExported, nestShapes, type Visual, wholeOf } from "./visual.ts";
 
 export interface Interpretation {
-  /** Each figure's `parent` is the group that it's in. */
-  readonly figures: readonly Figure[];
+  /** Each visual's `parent` is the group that it's in. */
+  readonly visuals: readonly Visual[];
   readonly links: readonly Link[];
   /** The lines that touch a component at one end and nothing at the other. */
   readonly looseWires: readonly Wire[];
@@ -24,29 +24,29 @@ const maxMarkerSide = 50;
 
 /** Reads a drawing as a person would. Call it inside a work budget. */
 export function interpretDrawing({ shapes, lines }: Drawing): Interpretation {
-  const figures = nestShapes(shapes);
+  const visuals = nestShapes(shapes);
   const boundKeys = new Set(lines.flatMap(({ start, end }) => [start.key, end.key]));
-  for (const figure of figures) {
-    const { key, form, box, label } = figure.shape;
+  for (const visual of visuals) {
+    const { key, form, box, label } = visual.shape;
     const isSmall = form === "text" || (form === "box" && Math.max(box.width, box.height) <= maxMarkerSide);
-    if (!isSmall || isExported(figure) || !isMarker(label)) continue;
-    if (!boundKeys.has(key)) figure.role = "decoration";
-    else if (!/^\p{L}$/u.test(label)) figure.role = "junction";
+    if (!isSmall || isExported(visual) || !isMarker(label)) continue;
+    if (!boundKeys.has(key)) visual.role = "decoration";
+    else if (!/^\p{L}$/u.test(label)) visual.role = "junction";
   }
-  const { wires, findSegments } = attachEnds(lines, figures);
+  const { wires, findSegments } = attachEnds(lines, visuals);
   for (const { source, target, arrowheads } of wires) {
     // A plain line with a free end, such as a divider or a pointer, doesn't make a shape a component.
     if (arrowheads === 0 && (source === undefined || target === undefined)) continue;
     for (const end of [source, target]) {
-      if (end?.figure !== undefined && (!end.isSnapped || (source && target))) end.figure.isConnected = true;
+      if (end?.visual !== undefined && (!end.isSnapped || (source && target))) end.visual.isConnected = true;
     }
   }
-  markLegends(figures);
-  attachCaptions(figures);
-  assembleFigures(figures, findConnectedTexts(wires, true));
+  markLegends(visuals);
+  attachCaptions(visuals);
+  assembleVisuals(visuals, findConnectedTexts(wires, true));
   for (const text of findConnectedTexts(wires, false)) text.role = "component";
 
-  for (const text of figures) {
+  for (const text of visuals) {
     if (text.role !== "text" || text.absorbedBy !== undefined || isExported(text)) continue;
     const center = centerOf(text.box);
     const segment = findCheapest(findSegments(text.box, labelReach), ({ wire, from, to }) => {
@@ -66,14 +66,14 @@ export function interpretDrawing({ shapes, lines }: Drawing): Interpretation {
   const looseWires = wires.filter((wire) => {
     const [end, other] = wire.source === undefined ? [wire.target, wire.source] : [wire.source, wire.target];
     if (traced.has(wire) || wire.line.record !== undefined) return !traced.has(wire);
-    const isAtComponent = end?.figure !== undefined && wholeOf(end.figure).role === "component";
+    const isAtComponent = end?.visual !== undefined && wholeOf(end.visual).role === "component";
     return other === undefined && isAtComponent && wire.arrowheads > 0;
   });
-  for (const figure of figures.toSorted((a, b) => a.depth - b.depth)) {
-    const { parent } = figure;
-    if (parent?.role !== "group" || parent.absorbedBy !== undefined) figure.parent = parent?.parent;
+  for (const visual of visuals.toSorted((a, b) => a.depth - b.depth)) {
+    const { parent } = visual;
+    if (parent?.role !== "group" || parent.absorbedBy !== undefined) visual.parent = parent?.parent;
   }
-  return { figures: figures.filter(({ absorbedBy }) => absorbedBy === undefined), links, looseWires };
+  return { visuals: visuals.filter(({ absorbedBy }) => absorbedBy === undefined), links, looseWires };
 }
 
 /**
@@ -81,17 +81,17 @@ export function interpretDrawing({ shapes, lines }: Drawing): Interpretation {
  * callout, unless it names a client.
  * @param isToSibling counts only the lines that stay inside the text's parent
  */
-function findConnectedTexts(wires: readonly Wire[], isToSibling: boolean): Set<Figure> {
-  const texts = new Set<Figure>();
+function findConnectedTexts(wires: readonly Wire[], isToSibling: boolean): Set<Visual> {
+  const texts = new Set<Visual>();
   for (const { source, target, arrowheads } of wires) {
     for (const [end, other] of [
       [source, target],
       [target, source],
     ]) {
-      const text = end?.figure;
+      const text = end?.visual;
       if (text?.role !== "text" || text.absorbedBy !== undefined || other === undefined) continue;
-      if (isExported(text) || other.figure === text || isSentence(text.label)) continue;
-      if (isToSibling && (other.figure === undefined || wholeOf(other.figure).parent !== text.parent)) continue;
+      if (isExported(text) || other.visual === text || isSentence(text.label)) continue;
+      if (isToSibling && (other.visual === undefined || wholeOf(other.visual).parent !== text.parent)) continue;
       const isPointedAt = (arrowheads === 2 || (arrowheads === 1 && end === target)) && /\p{L}/u.test(text.label);
       if (end?.isSnapped === false || isPointedAt || parseName(text.label).kind === "client") texts.add(text);
     }

@@ -1,6 +1,6 @@
 import { spend } from "#src/core/util/work-budget.ts";
-import { absorb, type Figure, isExported } from "./figure.ts";
 import { indexByBox } from "./geometry.ts";
+import { absorb, isExported, type Visual } from "./visual.ts";
 
 const legendTitle =
   /^(?:(?:diagram |colou?r )?(?:legend[ae]?|key)|légende|leyenda|легенда|图例|凡例|범례)\s*(?::|\n|$)/i;
@@ -8,13 +8,13 @@ const legendTitle =
 const entryGap = 30;
 
 /**
- * Merges each legend into one figure. A legend is a frame with that title, the unconnected shapes that follow such a
+ * Merges each legend into one visual. A legend is a frame with that title, the unconnected shapes that follow such a
  * title, or a color swatch.
  */
-export function markLegends(figures: readonly Figure[]): void {
-  const isLoose = (figure: Figure) => !figure.isConnected && !isExported(figure) && figure.absorbedBy === undefined;
-  const findNear = indexByBox(figures);
-  for (const title of figures) {
+export function markLegends(visuals: readonly Visual[]): void {
+  const isLoose = (visual: Visual) => !visual.isConnected && !isExported(visual) && visual.absorbedBy === undefined;
+  const findNear = indexByBox(visuals);
+  for (const title of visuals) {
     if (!legendTitle.test(title.label) || title.shape.form === "icon" || !isLoose(title)) continue;
     const { parent } = title;
     const isFramed = title.children.length === 0 && parent?.label === "" && title.box.y - parent.box.y < 2 * entryGap;
@@ -33,7 +33,7 @@ export function markLegends(figures: readonly Figure[]): void {
     title.role = "legend";
     for (const entry of entries) if (entry !== title && entry.absorbedBy === undefined) absorb(title, entry);
   }
-  for (const swatch of figures) {
+  for (const swatch of visuals) {
     const { form, box } = swatch.shape;
     const isSmall = box.width > 0 && box.width <= 40 && box.height <= 24;
     if (form !== "box" || !isSmall || swatch.icon !== undefined || !isLoose(swatch)) continue;
@@ -41,8 +41,8 @@ export function markLegends(figures: readonly Figure[]): void {
   }
 }
 
-function withDescendants(figure: Figure): Figure[] {
-  const all = [figure];
+function withDescendants(visual: Visual): Visual[] {
+  const all = [visual];
   for (const { children } of all) for (const child of children) all.push(child);
   spend(all.length);
   return all;

@@ -1,13 +1,13 @@
 import { spend } from "#src/core/util/work-budget.ts";
 import type { Attachment, Wire } from "./attach-ends.ts";
-import { absorb, type Figure, isExported, wholeOf } from "./figure.ts";
 import { centerOf, findCheapest } from "./geometry.ts";
+import { absorb, isExported, type Visual, wholeOf } from "./visual.ts";
 
-/** Two figures that a line connects, directly or by way of other lines. */
+/** Two visuals that a line connects, directly or by way of other lines. */
 export interface Link {
   readonly wire: Wire;
-  readonly source: Figure;
-  readonly target: Figure;
+  readonly source: Visual;
+  readonly target: Visual;
   readonly evidence: "attached" | "nearby" | "joined";
 }
 
@@ -16,7 +16,7 @@ const sides = ["source", "target"] as const;
 
 /** Plain lines and junctions that touch each other, such as the trunk of a tree of arrows. */
 interface Trunk {
-  readonly ends: { readonly figure: Figure; readonly wire: Wire; readonly side: Side }[];
+  readonly ends: { readonly visual: Visual; readonly wire: Wire; readonly side: Side }[];
   /** The arrows whose source or target is on the trunk. */
   readonly arrows: Record<Side, Wire[]>;
   /** The other lines that the trunk ends on. */
@@ -26,22 +26,22 @@ interface Trunk {
 /** Building a link costs about this many steps of the work budget. */
 const linkSteps = 100;
 
-/** Follows each line to the figures at its ends, through junctions and the lines that it ends on. */
+/** Follows each line to the visuals at its ends, through junctions and the lines that it ends on. */
 export function traceLinks(wires: readonly Wire[]): Link[] {
-  const pieceAt = (end: Attachment | undefined) => end?.wire ?? (end?.figure && wholeOf(end.figure));
-  const figureAt = (end: Attachment | undefined) => {
-    const figure = end?.figure && wholeOf(end.figure);
-    return figure?.role === "component" || figure?.role === "group" ? figure : undefined;
+  const pieceAt = (end: Attachment | undefined) => end?.wire ?? (end?.visual && wholeOf(end.visual));
+  const visualAt = (end: Attachment | undefined) => {
+    const visual = end?.visual && wholeOf(end.visual);
+    return visual?.role === "component" || visual?.role === "group" ? visual : undefined;
   };
   const plain = wires.filter((wire) => {
-    const [source, target] = [figureAt(wire.source), figureAt(wire.target)];
+    const [source, target] = [visualAt(wire.source), visualAt(wire.target)];
     if (wire.arrowheads > 0 || wire.line.record !== undefined) return false;
     // An unattached line between copies of a shape is a lifeline, or stands for more copies.
     const isBetweenCopies = sides.every((side) => wire[side]?.isSnapped) && stemOf(source) === stemOf(target);
     return source === undefined || target === undefined || isBetweenCopies;
   });
   const junctions = wires.flatMap((wire) => sides.flatMap((side) => pieceAt(wire[side]) ?? []));
-  const neighbors = new Map<Wire | Figure | undefined, (Wire | Figure)[]>(
+  const neighbors = new Map<Wire | Visual | undefined, (Wire | Visual)[]>(
     [...plain, ...junctions.filter((piece) => "role" in piece && piece.role === "junction")].map((piece) => [
       piece,
       [],
@@ -54,7 +54,7 @@ export function traceLinks(wires: readonly Wire[]): Link[] {
       neighbors.get(wire)?.push(piece);
     }
   }
-  const trunks = new Map<Wire | Figure | undefined, Trunk>();
+  const trunks = new Map<Wire | Visual | undefined, Trunk>();
   for (const first of neighbors.keys()) {
     if (trunks.has(first)) continue;
     const trunk: Trunk = { ends: [], arrows: { source: [], target: [] }, tapped: [] };
@@ -67,39 +67,39 @@ export function traceLinks(wires: readonly Wire[]): Link[] {
   for (const wire of wires) {
     const own = trunks.get(wire);
     for (const side of sides) {
-      const [figure, other] = [figureAt(wire[side]), wire[side]?.wire];
+      const [visual, other] = [visualAt(wire[side]), wire[side]?.wire];
       if (own === undefined) trunks.get(pieceAt(wire[side]))?.arrows[side].push(wire);
       else if (other !== undefined && !trunks.has(other)) own.tapped.push(other);
-      else if (figure !== undefined && !(side === "target" && figureAt(wire.source)))
-        own.ends.push({ figure, wire, side });
+      else if (visual !== undefined && !(side === "target" && visualAt(wire.source)))
+        own.ends.push({ visual, wire, side });
     }
   }
 
   // A lifeline repeats its shape at the bottom.
   for (const wire of plain) {
-    const [top, bottom, arrows] = [figureAt(wire.source), figureAt(wire.target), trunks.get(wire)?.arrows];
+    const [top, bottom, arrows] = [visualAt(wire.source), visualAt(wire.target), trunks.get(wire)?.arrows];
     const hasArrows = arrows !== undefined && arrows.source.length + arrows.target.length > 0;
     if (hasArrows && top && bottom && top !== bottom && top.label === bottom.label && !isExported(bottom))
       absorb(top, bottom);
   }
 
-  const follow = (first: Wire, side: Side): Figure[] => {
-    const found = new Set<Figure>();
+  const follow = (first: Wire, side: Side): Visual[] => {
+    const found = new Set<Visual>();
     const pending = new Set([first]);
     for (const wire of pending) {
-      const [figure, trunk, other] = [figureAt(wire[side]), trunks.get(pieceAt(wire[side])), wire[side]?.wire];
+      const [visual, trunk, other] = [visualAt(wire[side]), trunks.get(pieceAt(wire[side])), wire[side]?.wire];
       const arrows = trunk?.arrows[side === "source" ? "target" : "source"] ?? [];
       spend(linkSteps + (trunk?.ends.length ?? 0) + arrows.length);
-      if (figure !== undefined) found.add(figure);
-      else if (trunk !== undefined && trunk.ends.length > 0) for (const end of trunk.ends) found.add(end.figure);
+      if (visual !== undefined) found.add(visual);
+      else if (trunk !== undefined && trunk.ends.length > 0) for (const end of trunk.ends) found.add(end.visual);
       else for (const next of trunk === undefined ? [other ?? wire] : [...arrows, ...trunk.tapped]) pending.add(next);
     }
     return [...found];
   };
   const links: Link[] = [];
-  const connect = (wire: Wire, sources: readonly Figure[], targets: readonly Figure[]): void => {
+  const connect = (wire: Wire, sources: readonly Visual[], targets: readonly Visual[]): void => {
     spend(sources.length * targets.length * linkSteps);
-    const isDirect = !trunks.has(wire) && sides.every((side) => figureAt(wire[side]) !== undefined);
+    const isDirect = !trunks.has(wire) && sides.every((side) => visualAt(wire[side]) !== undefined);
     const isSnapped = sides.some((side) => wire[side]?.isSnapped);
     const evidence = isDirect ? (isSnapped ? "nearby" : "attached") : "joined";
     for (const source of sources.map(wholeOf))
@@ -109,25 +109,25 @@ export function traceLinks(wires: readonly Wire[]): Link[] {
   for (const { ends, arrows, tapped } of new Set(trunks.values())) {
     if (arrows.source.length + arrows.target.length > 0) continue;
     const [tap] = tapped;
-    const hub = tap === undefined ? findHub(ends.map(({ figure }) => figure)) : undefined;
-    for (const { figure, wire, side } of ends) {
-      if (tap === undefined) connect(wire, hub === undefined || hub === figure ? [] : [hub], [figure]);
-      else if (side === "source") connect(wire, [figure], follow(tap, "target"));
-      else connect(wire, follow(tap, "source"), [figure]);
+    const hub = tap === undefined ? findHub(ends.map(({ visual }) => visual)) : undefined;
+    for (const { visual, wire, side } of ends) {
+      if (tap === undefined) connect(wire, hub === undefined || hub === visual ? [] : [hub], [visual]);
+      else if (side === "source") connect(wire, [visual], follow(tap, "target"));
+      else connect(wire, follow(tap, "source"), [visual]);
     }
   }
   return links;
 }
 
 /** Returns the name without a number, so that "Worker 1" and "Worker N" match. */
-const stemOf = (figure: Figure | undefined): string | undefined =>
-  figure?.label.slice(0, 80).replace(/ ?(?:\d+|\bN)$/i, "");
+const stemOf = (visual: Visual | undefined): string | undefined =>
+  visual?.label.slice(0, 80).replace(/ ?(?:\d+|\bN)$/i, "");
 
-/** In a tree without arrowheads, the branches are in a row or a column, and the root is the figure outside it. */
-function findHub(figures: readonly Figure[]): Figure | undefined {
-  spend(figures.length ** 2);
-  const centers = figures.map(({ shape }) => centerOf(shape.box));
-  return findCheapest(figures, ({ shape: { box } }) => {
+/** In a tree without arrowheads, the branches are in a row or a column, and the root is the visual outside it. */
+function findHub(visuals: readonly Visual[]): Visual | undefined {
+  spend(visuals.length ** 2);
+  const centers = visuals.map(({ shape }) => centerOf(shape.box));
+  return findCheapest(visuals, ({ shape: { box } }) => {
     const center = centerOf(box);
     const inRow = centers.filter(({ y }) => Math.abs(y - center.y) <= box.height / 2);
     return inRow.length + centers.filter(({ x }) => Math.abs(x - center.x) <= box.width / 2).length / 2;

@@ -76,16 +76,16 @@ function parseElement(fields: Fields, index: number, line: number): Element {
   const [x = 0, y = 0, width = 0, height = 0, angle = 0] = ["x", "y", "width", "height", "angle"].map((key) =>
     toCoordinate(fields[key]),
   );
-  const stated: readonly unknown[] =
+  const inFile: readonly unknown[] =
     Array.isArray(points) && points.length > 1
       ? points
       : [
           [0, 0],
           [width, height],
         ];
-  const stride = Math.ceil(stated.length / maxPoints);
-  const unrotated = stated
-    .filter((_, at) => at % stride === 0 || at === stated.length - 1)
+  const stride = Math.ceil(inFile.length / maxPoints);
+  const unrotated = inFile
+    .filter((_, at) => at % stride === 0 || at === inFile.length - 1)
     .map((point) => {
       const [dx, dy]: readonly unknown[] = Array.isArray(point) ? point : [];
       return { x: x + toCoordinate(dx), y: y + toCoordinate(dy) };

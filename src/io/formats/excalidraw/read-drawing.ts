@@ -136,7 +136,7 @@ function isCaptioned(pieces: readonly Element[]): boolean {
   return pieces.some(({ type, box }) => type === "text" && centerOf(box).y > y + height);
 }
 
-/** A stick figure has a round head above a few lines. A cylinder has a flat ellipse on top, as wide as its body. */
+/** A stick person has a round head above a few lines. A cylinder has a flat ellipse on top, as wide as its body. */
 function recognizeIcon(pieces: readonly Element[]): string | undefined {
   const strokes = pieces.filter(({ type }) => type !== "text");
   const bounds = boundingBoxOf(strokes.map(({ box }) => box));

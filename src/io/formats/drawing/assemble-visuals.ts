@@ -1,9 +1,9 @@
 import { parseName } from "#src/core/inference/names/parse-name.ts";
 import { spend } from "#src/core/util/work-budget.ts";
-import { absorb, type Figure, isExported, wholeOf } from "./figure.ts";
 import { areaOf, centerOf, distanceToBorder, findCheapest, gapX, gapY, indexByBox } from "./geometry.ts";
 import { isSentence, splitLabel } from "./split-label.ts";
 import { namesGroup, namesProduct } from "./type-clues.ts";
+import { absorb, isExported, type Visual, wholeOf } from "./visual.ts";
 
 /** How far a title can be from its frame's top or bottom border, in pixels. */
 const titleReach = 45;
@@ -14,57 +14,57 @@ const maxPortSide = 26;
  * Decides whether each shape with others inside is a group or one component that's drawn as a card, innermost first.
  * @param nodeTexts the texts that a line connects to a neighbor, which makes them components
  */
-export function assembleFigures(figures: readonly Figure[], nodeTexts: ReadonlySet<Figure>): void {
-  const findTexts = indexByBox(figures.filter(({ role, shape }) => role === "text" || shape.form === "icon"));
-  for (const figure of figures.toSorted((a, b) => b.depth - a.depth)) {
-    if (figure.role !== "component" || figure.absorbedBy !== undefined) continue;
-    if (isExported(figure)) {
-      if (figure.shape.form === "frame") figure.role = "group";
+export function assembleVisuals(visuals: readonly Visual[], nodeTexts: ReadonlySet<Visual>): void {
+  const findTexts = indexByBox(visuals.filter(({ role, shape }) => role === "text" || shape.form === "icon"));
+  for (const visual of visuals.toSorted((a, b) => b.depth - a.depth)) {
+    if (visual.role !== "component" || visual.absorbedBy !== undefined) continue;
+    if (isExported(visual)) {
+      if (visual.shape.form === "frame") visual.role = "group";
       continue;
     }
-    const inside = figure.children.flatMap(contentsOf).sort((a, b) => a.box.y - b.box.y || a.box.x - b.box.x);
+    const inside = visual.children.flatMap(contentsOf).sort((a, b) => a.box.y - b.box.y || a.box.x - b.box.x);
     spend(inside.length);
-    figure.children = inside;
+    visual.children = inside;
     const texts = inside.filter((child) => child.role === "text" && !nodeTexts.has(child));
-    let members = inside.filter((child) => isMember(child, figure) || nodeTexts.has(child) || isExported(child));
-    const badge = inside.find((child) => isBadge(child, figure, members));
+    let members = inside.filter((child) => isMember(child, visual) || nodeTexts.has(child) || isExported(child));
+    const badge = inside.find((child) => isBadge(child, visual, members));
     if (badge !== undefined) {
-      figure.label ||= badge.label;
-      figure.icon ??= badge.icon;
-      absorb(figure, badge);
+      visual.label ||= badge.label;
+      visual.icon ??= badge.icon;
+      absorb(visual, badge);
       members = members.filter((member) => member !== badge);
     }
-    if (members.length === 0 || isCard(figure, members, texts)) {
-      mergeCard(figure, members, texts);
+    if (members.length === 0 || isCard(visual, members, texts)) {
+      mergeCard(visual, members, texts);
       continue;
     }
-    const title = figure.label === "" ? findTitle(figure, texts, findTexts(figure.box, titleReach)) : undefined;
+    const title = visual.label === "" ? findTitle(visual, texts, findTexts(visual.box, titleReach)) : undefined;
     if (title !== undefined) {
-      figure.label = title.label;
-      absorb(figure, title);
+      visual.label = title.label;
+      absorb(visual, title);
     }
     const [only] = members;
-    figure.role = "group";
-    if (figure.label !== "" || namesGroup(figure.icon ?? "")) continue;
-    if (members.length === 1 && only !== undefined) absorb(only, figure);
-    if (members.length === 1 || !figure.isConnected) figure.role = "decoration";
+    visual.role = "group";
+    if (visual.label !== "" || namesGroup(visual.icon ?? "")) continue;
+    if (members.length === 1 && only !== undefined) absorb(only, visual);
+    if (members.length === 1 || !visual.isConnected) visual.role = "decoration";
   }
 }
 
 /** An unnamed frame isn't a group, so its contents count as its parent's. */
-function contentsOf(figure: Figure): Figure[] {
-  const own = figure.absorbedBy === undefined ? [figure] : [];
-  if (figure.role !== "decoration") return own;
-  return [...own, ...figure.children.filter(({ absorbedBy }) => absorbedBy === undefined)];
+function contentsOf(visual: Visual): Visual[] {
+  const own = visual.absorbedBy === undefined ? [visual] : [];
+  if (visual.role !== "decoration") return own;
+  return [...own, ...visual.children.filter(({ absorbedBy }) => absorbedBy === undefined)];
 }
 
-function isMember({ role, label, isConnected, icon }: Figure, parent: Figure): boolean {
+function isMember({ role, label, isConnected, icon }: Visual, parent: Visual): boolean {
   if (role !== "component") return role === "group";
   return label !== "" || isConnected || (icon !== undefined && parent.shape.form === "frame");
 }
 
 /** A badge is an icon or a tab in a frame's top left corner, or a group's icon, such as a VPC's, at its border. */
-function isBadge(child: Figure, frame: Figure, members: readonly Figure[]): boolean {
+function isBadge(child: Visual, frame: Visual, members: readonly Visual[]): boolean {
   if (child.role !== "component" || child.isConnected || isExported(child)) return false;
   if (members.length === 0 || (members.length === 1 && members[0] === child)) return false;
   const isAtBorder = distanceToBorder(centerOf(child.shape.box), frame.shape.box) <= titleReach;
@@ -77,30 +77,30 @@ function isBadge(child: Figure, frame: Figure, members: readonly Figure[]): bool
   );
 }
 
-function isCard(figure: Figure, members: readonly Figure[], texts: readonly Figure[]): boolean {
-  if (figure.shape.form === "frame" || members.some((member) => member.role !== "component" || isExported(member)))
+function isCard(visual: Visual, members: readonly Visual[], texts: readonly Visual[]): boolean {
+  if (visual.shape.form === "frame" || members.some((member) => member.role !== "component" || isExported(member)))
     return false;
   const [first] = members;
-  const label = figure.label || (texts[0]?.label ?? "");
+  const label = visual.label || (texts[0]?.label ?? "");
   const { name } = splitLabel(label);
   if (members.length === 1 && first !== undefined) {
     // Copies that are stacked with a small offset stand for several instances.
-    if (areaOf(first.shape.box) > 0.85 * areaOf(figure.shape.box)) return true;
+    if (areaOf(first.shape.box) > 0.85 * areaOf(visual.shape.box)) return true;
     if (namesGroup(name)) return false;
-    if (first.label === "" || (first.shape.form === "icon" && !first.isConnected && figure.isConnected)) return true;
+    if (first.label === "" || (first.shape.form === "icon" && !first.isConnected && visual.isConnected)) return true;
   }
   if (namesGroup(name)) return false;
   if (members.every((member) => member.label === "" && isPort(member))) return label !== "";
   // The boxes inside one connected component are its modules, unless they name products of their own.
-  const isOneComponent = figure.isConnected && parseName(name).kind !== null && !/(?:s|layer|tier)$/i.test(name);
+  const isOneComponent = visual.isConnected && parseName(name).kind !== null && !/(?:s|layer|tier)$/i.test(name);
   return isOneComponent && members.every((one) => !one.isConnected && !one.icon && !namesProduct(one.label));
 }
 
-function isPort({ icon, shape: { form, box } }: Figure): boolean {
+function isPort({ icon, shape: { form, box } }: Visual): boolean {
   return icon === undefined && form === "box" && Math.min(box.width, box.height) <= maxPortSide && areaOf(box) > 0;
 }
 
-function mergeCard(card: Figure, members: readonly Figure[], texts: readonly Figure[]): void {
+function mergeCard(card: Visual, members: readonly Visual[], texts: readonly Visual[]): void {
   const pieces = card.children.filter(({ role, absorbedBy }) => absorbedBy === undefined && role !== "note");
   const labeled = new Set([...members, ...texts]);
   const labels = [card, ...pieces.filter((piece) => labeled.has(piece))].map(({ label }) => label);
@@ -115,7 +115,7 @@ function mergeCard(card: Figure, members: readonly Figure[], texts: readonly Fig
 }
 
 /** A title is inside the top border, or else just above it, or else at the bottom border. */
-function findTitle(frame: Figure, inner: readonly Figure[], near: readonly Figure[]): Figure | undefined {
+function findTitle(frame: Visual, inner: readonly Visual[], near: readonly Visual[]): Visual | undefined {
   const { box } = frame.shape;
   const outer = near
     .filter((one) => one.parent === frame.parent && !one.isConnected && gapX(one.box, box) < 0)

@@ -4,34 +4,34 @@ import type { Shape } from "./drawing.ts";
 import { areaOf, boxAt, centerOf, findCheapest, gapX, gapY, indexByBox } from "./geometry.ts";
 
 /** A thing that a person sees in a drawing. It starts as one shape, and absorbs its caption and other pieces. */
-export interface Figure {
+export interface Visual {
   readonly shape: Shape;
   /** The shape's area, with its label or caption if that's outside. */
   box: Box;
   role: "component" | "group" | "text" | "note" | "junction" | "legend" | "decoration";
   label: string;
   icon: string | undefined;
-  parent: Figure | undefined;
-  children: Figure[];
+  parent: Visual | undefined;
+  children: Visual[];
   depth: number;
   /** True if the shape is drawn around others that have another parent, such as a frame that crosses it. */
   isAroundOthers: boolean;
   isConnected: boolean;
-  absorbedBy: Figure | undefined;
+  absorbedBy: Visual | undefined;
 }
 
-export const isExported = ({ shape }: Figure): boolean => shape.record !== undefined;
+export const isExported = ({ shape }: Visual): boolean => shape.record !== undefined;
 
-export function absorb(whole: Figure, piece: Figure): void {
+export function absorb(whole: Visual, piece: Visual): void {
   piece.absorbedBy = whole;
   whole.isConnected ||= piece.isConnected;
 }
 
-/** Returns the figure that this one is a piece of, or the figure itself. */
-export function wholeOf(figure: Figure): Figure {
-  let whole = figure;
+/** Returns the visual that this one is a piece of, or the visual itself. */
+export function wholeOf(visual: Visual): Visual {
+  let whole = visual;
   while (whole.absorbedBy !== undefined) whole = whole.absorbedBy;
-  if (whole !== figure) figure.absorbedBy = whole;
+  if (whole !== visual) visual.absorbedBy = whole;
   return whole;
 }
 
@@ -52,12 +52,12 @@ function encloses(outer: Box, inner: Box): boolean {
 }
 
 /**
- * Creates a figure for each shape and gives it the parent that it's drawn in. Returns them in the order of the shapes.
+ * Creates a visual for each shape and gives it the parent that it's drawn in. Returns them in the order of the shapes.
  * If frames cross, as tiers and availability zones often do, the most deeply nested one is the parent.
  */
-export function nestShapes(shapes: readonly Shape[]): Figure[] {
-  const figures = shapes.map(
-    (shape): Figure => ({
+export function nestShapes(shapes: readonly Shape[]): Visual[] {
+  const visuals = shapes.map(
+    (shape): Visual => ({
       shape,
       box: shape.labelBox === undefined ? shape.box : boundingBoxOf([shape.box, shape.labelBox]),
       role: shape.form === "text" || shape.form === "note" || shape.form === "junction" ? shape.form : "component",
@@ -71,25 +71,25 @@ export function nestShapes(shapes: readonly Shape[]): Figure[] {
       absorbedBy: undefined,
     }),
   );
-  const byKey = new Map(figures.map((figure) => [figure.shape.key, figure]));
+  const byKey = new Map(visuals.map((visual) => [visual.shape.key, visual]));
   const findNear = indexByBox(
-    figures.filter(({ shape }) => canEnclose(shape)),
+    visuals.filter(({ shape }) => canEnclose(shape)),
     1,
   );
   // Larger shapes come first, and only a shape that already has a depth can be a parent, which rules out cycles.
-  for (const figure of figures.toSorted((a, b) => areaOf(b.shape.box) - areaOf(a.shape.box))) {
-    const { box, owner = "", form, label } = figure.shape;
+  for (const visual of visuals.toSorted((a, b) => areaOf(b.shape.box) - areaOf(a.shape.box))) {
+    const { box, owner = "", form, label } = visual.shape;
     const outers = findNear(boxAt(centerOf(box)), 4).filter(
       (outer) => outer.depth >= 0 && encloses(outer.shape.box, box),
     );
 
-    const stated = byKey.get(owner);
-    if (stated !== undefined && stated.depth >= 0 && stated.role === "component") outers.push(stated);
+    const inFile = byKey.get(owner);
+    if (inFile !== undefined && inFile.depth >= 0 && inFile.role === "component") outers.push(inFile);
     // The second term is below 1, so the area only breaks ties.
-    figure.parent = findCheapest(outers, (outer) => -outer.depth - 1 / (2 + areaOf(outer.shape.box)));
-    figure.depth = (figure.parent?.depth ?? -1) + 1;
-    if (form !== "text" && label !== "") for (const outer of outers) outer.isAroundOthers ||= outer !== figure.parent;
+    visual.parent = findCheapest(outers, (outer) => -outer.depth - 1 / (2 + areaOf(outer.shape.box)));
+    visual.depth = (visual.parent?.depth ?? -1) + 1;
+    if (form !== "text" && label !== "") for (const outer of outers) outer.isAroundOthers ||= outer !== visual.parent;
   }
-  for (const figure of figures) figure.parent?.children.push(figure);
-  return figures;
+  for (const visual of visuals) visual.parent?.children.push(visual);
+  return visuals;
 }
