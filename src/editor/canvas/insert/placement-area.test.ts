@@ -3,6 +3,7 @@ import { emptyDesign } from "#src/core/design/empty-design.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
 import { nodeSize } from "#src/core/design/node-sizes.ts";
 import type { CanvasTools } from "../canvas-context.ts";
+import { emptyCanvas } from "../canvas-state.ts";
 import { findFreePositionNextTo } from "../keyboard/directional-navigation.ts";
 import { chooseNextDirection, getPlacementArea } from "./placement-area.ts";
 
@@ -11,7 +12,7 @@ const laptop = { width: 1440, height: 900 };
 
 function toolsWith(frame: Pick<Box, "width" | "height">, boxes: ReadonlyMap<string, Box>): CanvasTools {
   return {
-    canvas: { getState: () => ({ boxes, removedBoxes: new Map() }) },
+    canvas: { getState: () => ({ ...emptyCanvas, boxes }) },
     session: { store: { getState: () => ({ design: emptyDesign() }) } },
     view: { measureOverlays: () => ({ frame, covered: [] }), center: () => ({ x: 0, y: 0 }) },
   } as unknown as CanvasTools;
