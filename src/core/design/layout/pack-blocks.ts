@@ -1,5 +1,5 @@
 import type { Position } from "../document.ts";
-import { nodeSize, rowGap, type Size } from "../node-sizes.ts";
+import { columnGap, nodeSize, rowGap, type Size } from "../node-sizes.ts";
 
 /** A diagram of this size, in canvas units, is readable as a whole on a laptop. */
 const screen: Size = { width: 1400, height: 800 };
@@ -20,8 +20,8 @@ export function packBlocks<Block extends { readonly size: Size }>(blocks: readon
     ({ size: one }, { size: other }) => other.width * other.height - one.width * one.height,
   );
   const widest = Math.max(0, ...blocks.map(({ size }) => size.width));
-  const area = blocks.reduce((sum, { size }) => sum + (size.width + rowGap) * (size.height + rowGap), 0);
-  const step = Math.max(nodeSize.width + rowGap, Math.sqrt(area) / 5);
+  const area = blocks.reduce((sum, { size }) => sum + (size.width + columnGap) * (size.height + rowGap), 0);
+  const step = Math.max(nodeSize.width + columnGap, Math.sqrt(area) / 5);
   const costOf = ({ size: { width, height } }: Packing<Block>): number =>
     screenRatio(width, height) + (width * height) / (20 * area);
   return Array.from({ length: 9 }, (_, index) => packShelves(sorted, widest + index * step)).reduce((best, packing) =>
@@ -42,7 +42,7 @@ function packShelves<Block extends { readonly size: Size }>(
     const { width, height } = block.size;
     let y = stack.bottom + rowGap;
     if (y + height > shelf.bottom || stack.left + width > maxWidth) {
-      stack.left = shelf.right + rowGap;
+      stack.left = shelf.right + columnGap;
       if (stack.left + width > maxWidth) {
         shelf.top = shelf.bottom + rowGap;
         shelf.right = stack.left = 0;

@@ -13,7 +13,9 @@ export type LabelShapesOf = (edge: DesignEdge) => readonly LabelShape[];
 
 /** Each round widens a crowded gap by this much. */
 const steps = { x: 36, y: 16 } as const;
-const maxRounds = 6;
+const maxRounds = 7;
+/** Limits the total number of edges routed in all rounds, which bounds the time for a large graph. */
+const maxRoutes = 400;
 /** One more readable label is worth this much width or height, in canvas units. */
 const spacePerLabel = 160;
 
@@ -26,7 +28,8 @@ export function widenCrowdedGaps(graph: GridGraph, sizing: GridSizing, labelShap
   const labels = new Map(labeled.map(({ id, shapes }) => [id, shapes]));
   const extraGaps: Record<Axis, number[]> = { x: [], y: [] };
   let best = { block: gridBoxes(graph, sizing), cost: Number.POSITIVE_INFINITY };
-  for (let round = 0; round <= maxRounds && labeled.length > 0; round++) {
+  const rounds = labeled.length === 0 ? 0 : Math.min(maxRounds, Math.floor(maxRoutes / edges.length));
+  for (let round = 0; round < rounds; round++) {
     const block = gridBoxes(graph, sizing, extraGaps);
     const cards = new Map([...block.boxes].flatMap(([item, box]) => (isCard(item) ? [[item.node.id, box]] : [])));
     const routes = new Map([...routeEdges(cards, edges)].map(([id, { points }]) => [id, points]));
