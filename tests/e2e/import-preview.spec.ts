@@ -43,6 +43,8 @@ test.describe("on a first visit", () => {
     await openHome(page);
 
     await test.step("Cancel stores nothing, and no view shows a secret", async () => {
+      // The home page itself stores its empty list of designs.
+      await expect.poll(() => dumpStorage(page)).toContain("plimsoll.designs");
       const before = await dumpStorage(page);
       await dropFile(page, "compose.yaml", compose);
       await list(page, "Guessed")

@@ -1,5 +1,6 @@
 import { Download } from "lucide-react";
 import type { Design } from "#src/core/design/document.ts";
+import { mainImportFormats } from "#src/editor/shared/import-request.ts";
 import { startFromTemplate } from "#src/editor/shared/template-design.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { featuredTemplates, templates } from "#src/io/templates/templates.ts";
@@ -47,8 +48,8 @@ export function NewDesignPanel({ onAdd, onStartDrill, onOpenFile, onProblem, onS
       <FailureDrillSection onStartDrill={onStartDrill} onProblem={onProblem} />
       <button type="button" className={styles["drop"]} onClick={onOpenFile}>
         <Download aria-hidden="true" />
-        <strong>Drop a file anywhere</strong>
-        <span>Import a design, a backup, or an image exported from Plimsoll</span>
+        <strong>Drop a file or folder anywhere</strong>
+        <span>Import {mainImportFormats}, or a Plimsoll file</span>
       </button>
     </aside>
   );

@@ -6,6 +6,7 @@ import { formatQuantity } from "#src/core/findings/rules/rule-helpers.ts";
 import { formatCount } from "#src/core/util/format.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { isImageFile } from "#src/editor/shared/image-drop.ts";
+import { previewIfImportable } from "#src/editor/shared/import-request.ts";
 import { readClipboardHtml, toClipboardHtml } from "#src/io/clipboard-html.ts";
 import { detect as isMermaid } from "#src/io/formats/mermaid/detect.ts";
 import { parsePastedText } from "#src/io/text-syntax/parse-pasted-text.ts";
@@ -16,7 +17,7 @@ import { focusItem } from "../focus.ts";
 import { insertImages } from "../images/insert-images.ts";
 import { boundsOfItems, fitToItems } from "../reveal-items.ts";
 import { dropLocationAt, findSpaceForText, moveBelowText } from "./drop-positions.ts";
-import { annotationFromText, looksLikeDesign } from "./pasted-text.ts";
+import { annotationFromText, couldBeFile, looksLikeDesign } from "./pasted-text.ts";
 import { addTextAnnotation } from "./place-node.ts";
 import { getPlacementArea } from "./placement-area.ts";
 
@@ -83,10 +84,16 @@ export async function pasteTextFromClipboard(tools: CanvasTools): Promise<void> 
   }
 }
 
-/** Pastes copied nodes, a whole design, diagram text, or plain text, and scrolls the result into view. */
+/** Opens the import preview for another tool's file, such as a Compose file, and pastes any other text. */
 function pasteContent(tools: CanvasTools, text: string, pointer: Position | null): void {
-  const { session } = tools;
   if (text.trim() === "") return;
+  if (!couldBeFile(text)) pasteOntoCanvas(tools, text, pointer);
+  else void previewIfImportable(text).then((isImport) => isImport || pasteOntoCanvas(tools, text, pointer));
+}
+
+/** Pastes copied nodes, a whole design, diagram text, or plain text, and scrolls the result into view. */
+function pasteOntoCanvas(tools: CanvasTools, text: string, pointer: Position | null): void {
+  const { session } = tools;
   if (!looksLikeDesign(text)) {
     if (isMermaid(text)) void pasteMermaid(tools, text, pointer);
     else if (!pasteDiagram(tools, parsePastedText(text), text, pointer)) pasteText(tools, text, pointer);
