@@ -1,4 +1,5 @@
 import { type Resource, textOf, withoutIndexes } from "./resource.ts";
+import { findResourceType } from "./resource-types.ts";
 
 /** Resource names that modules use for their only resource of a type. */
 const placeholder = /^(?:this(?:_\w+)?|main|default|example|test|self|resource|_)$/;
@@ -68,9 +69,16 @@ function candidatesOf(resource: Resource, isOnlyInstance: boolean): readonly str
     isReadable ? cloudName : "",
     base === "" ? "" : join(base, key),
     isPlaceholder || moduleName === "" ? "" : join(moduleName, name, key),
+    isPlaceholder ? join(describeType(type), key) : "",
     join(`${type}.${name}`, key),
     modules.length < 2 ? "" : join(...modules, isPlaceholder ? "" : name, key),
   ];
+}
+
+/** Returns the product, or else the type in words, such as "ECS service". */
+function describeType(type: string): string {
+  const words = type.slice(type.indexOf("_") + 1).replaceAll("_", " ");
+  return findResourceType(type)?.component?.product || words.replace(/^[a-z]{2,3}\b/, (word) => word.toUpperCase());
 }
 
 function countBy<Key>(keys: readonly Key[]): ReadonlyMap<Key, number> {

@@ -196,6 +196,11 @@ describe("state", () => {
     expect(serverless.kinds["failed"]).toBe("dead-letter-queue");
   });
 
+  it("names resources by their types if their own names don't tell them apart", () => {
+    const shared = state({ "aws_ecs_service.this": { name: "shop" }, "aws_efs_file_system.this": { name: "shop" } });
+    expect(Object.keys(importDocument(shared).kinds)).toEqual(["ECS service", "EFS"]);
+  });
+
   it("merges the copies of a machine, but not those of a queue", () => {
     const { byName: found } = importDocument(
       state({ "aws_instance.web": [{}, {}, {}], "aws_sqs_queue.q": [{ name: "high" }, { name: "low" }] }),
