@@ -38,7 +38,7 @@ export const isExport = ({ shapes, rest }: Pick<ExportedDrawing, "shapes" | "res
   isPlainRecord(rest) || shapes.some(({ record }) => isPlainRecord(record));
 
 /** Zones can be nested 5,000 deep, and then each one overlaps all the others. */
-const maxExportSteps = 4 * maxSteps;
+const maxExportSteps = 8 * maxSteps;
 
 /** Returns the shapes and arrows to convert. Those that were added in the other tool are read like any drawing. */
 function findElements(drawing: ExportedDrawing) {

@@ -52,7 +52,7 @@ export interface Drawing {
 export const maxElements = 2 * (limits.nodes + limits.edges);
 
 /** The work budget for interpreting one file.  */
-export const maxSteps = 20_000_000;
+export const maxSteps = 10_000_000;
 export const tooDenseMessage = "The diagram has too many overlapping shapes or joined lines to import.";
 
 /** Returns the number if it's a usable coordinate or length, and otherwise 0. */
