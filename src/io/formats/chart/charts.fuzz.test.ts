@@ -67,10 +67,10 @@ describe.each(languages)("$header", ({ header, reader, statements }) => {
   const footer = reader === readStructurizr ? "\n}" : "";
 
   test("gives a valid design or an error with a line for any input", () => {
-    const part = fc.oneof({ weight: 9, arbitrary: fc.constantFrom(...lines) }, fc.constantFrom(...symbols));
+    const segment = fc.oneof({ weight: 9, arbitrary: fc.constantFrom(...lines) }, fc.constantFrom(...symbols));
     fc.assert(
-      fc.property(fc.array(part, { maxLength: 14 }), (parts) => {
-        const text = `${header}\n${parts.join("")}${footer}`;
+      fc.property(fc.array(segment, { maxLength: 14 }), (segments) => {
+        const text = `${header}\n${segments.join("")}${footer}`;
         const result = read(reader, text);
         if (!result.ok) return (result.problem.at?.line ?? 0) > 0;
         const built = buildImport({ graph: result.value, formats: [], files: [{ path: "main", text }] }, {});

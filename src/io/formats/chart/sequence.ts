@@ -68,7 +68,7 @@ export class Sequence {
     checkDepth(this.#blocks.push(createBlock(keyword, isRetry ? 1 : count, retries)), at);
   }
 
-  /** Starts the block's next branch. Of several alternatives, the one with the most messages counts. */
+  /** Starts the block's next branch. The alternative with the most messages counts. */
   nextBranch(): void {
     const block = this.#blocks.at(-1);
     if (block === undefined) return;

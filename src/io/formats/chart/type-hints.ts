@@ -65,7 +65,7 @@ export function isProduct(text: string): boolean {
 }
 
 /** Converts an icon's ID, path, or URL to words, such as "logos:aws-s3" to "amazon s3". */
-export function iconWords(icon: string): string {
+export function parseIconName(icon: string): string {
   const path = icon.slice(0, 500).replace(/[?#].*/, "");
   const file = path.split(/[/:]|%2F/i).at(-1) ?? "";
   const words = splitWords(file.replace(/\.(?:svg|png|jpe?g|webp|gif)/gi, "").replace(/%[\da-f]{2}/gi, " "))
@@ -110,7 +110,7 @@ export function chooseTypeHints(evidence: TypeEvidence): Pick<ImportedComponent,
     shapeKind === undefined &&
     language.test(technology) &&
     fitsShape(kindOf(text), "relational-database");
-  const service = iconWords(cloudService);
+  const service = parseIconName(cloudService);
   const isManaged = isProduct(service) && !hostKinds.has(kindOf(service) ?? "service") && !isProduct(name);
   const hints = [
     ...(isManaged || (kindOf(service) === "client" && !isDefinite) ? [service] : []),
@@ -135,7 +135,7 @@ export function chooseTypeHints(evidence: TypeEvidence): Pick<ImportedComponent,
   return { ...(hints.length > 0 && { hints }), ...(fallbackKind !== undefined && { fallbackKind }) };
 }
 
-/** Returns the words of a name that say more than its last word, given the component's shape or owner. */
+/** Returns the terms in a name that override its last noun, given the component's shape or owner. */
 function findHintsInName(
   name: string,
   named: string | null,

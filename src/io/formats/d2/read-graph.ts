@@ -3,16 +3,16 @@ import type { ImportWarning, SourceLocation } from "../../import/imported-graph.
 import { checkDepth } from "../chart/chart.ts";
 import { maxPages, type Page, readPages } from "../chart/read-pages.ts";
 import { describeMissingFile, resolvePath, splitLines } from "../chart/source-lines.ts";
-import { Board, type BoardContext, keywordOf } from "./board.ts";
 import { parseD2, type Statement } from "./parse.ts";
+import { keywordOf, ShapeTree, type TreeContext } from "./shape-tree.ts";
 import { toChart } from "./to-chart.ts";
 
 const maxSteps = 300_000;
 
 export const readGraph: GraphReader = (input) => readPages(input, () => new PageFinder(input).find());
 
-/** Finds the boards of D2 files: the root, and each layer, scenario, and step. */
-class PageFinder implements BoardContext {
+/** Finds the pages of D2 files: the root, and each layer, scenario, and step. */
+class PageFinder implements TreeContext {
   stepsLeft = maxSteps;
   readonly #input: ReadInput;
   readonly #imports = new Map<string, readonly Statement[]>();
@@ -33,7 +33,7 @@ class PageFinder implements BoardContext {
     const roots = files.filter(({ path }) => !imported.has(path));
     for (const file of roots.length > 0 ? roots : files) {
       for (const { text, at } of findSources(file))
-        this.#addBoard(parseD2(text, at), [], { at, name: roots.length > 1 ? file.path : undefined, weight: 1 }, 0);
+        this.#addPage(parseD2(text, at), [], { at, name: roots.length > 1 ? file.path : undefined, weight: 1 }, 0);
     }
     return this.#pages;
   }
@@ -50,16 +50,16 @@ class PageFinder implements BoardContext {
   }
 
   /** A layer inherits only classes and variables. A scenario inherits its base, and a step the step before it. */
-  #addBoard(own: readonly Statement[], inherited: readonly Statement[], page: Omit<Page, "read">, depth: number): void {
+  #addPage(own: readonly Statement[], inherited: readonly Statement[], page: Omit<Page, "read">, depth: number): void {
     checkDepth(depth, page.at);
     const statements = [...inherited, ...own];
     this.stepsLeft -= statements.length / 10;
     const keywordAt = ({ paths }: Statement): string | null => keywordOf(paths[0]?.[0]);
-    const isBoardList = (statement: Statement): boolean =>
+    const isPageList = (statement: Statement): boolean =>
       /^(?:layers|scenarios|steps)$/.test(keywordAt(statement) ?? "");
-    const lists = own.filter(isBoardList);
+    const lists = own.filter(isPageList);
     const read: Page["read"] = () => {
-      const chart = toChart(new Board(statements, this, page.at));
+      const chart = toChart(new ShapeTree(statements, this, page.at));
       for (const { message, at = page.at } of this.#missing.values()) chart.warn(message, at);
       return chart;
     };
@@ -76,7 +76,7 @@ class PageFinder implements BoardContext {
         if (this.stepsLeft < 0 || this.#pages.length > maxPages) return;
         const body = block ?? (value?.type === "import" ? this.importFile(value.text, at) : []);
         const weight = (page.weight ?? 1) * (keyword === "layers" ? 0.75 : 0.1);
-        this.#addBoard(body, base, { at, name: paths[0]?.[0]?.text.slice(0, 100), weight }, depth + 1);
+        this.#addPage(body, base, { at, name: paths[0]?.[0]?.text.slice(0, 100), weight }, depth + 1);
         if (keyword === "steps") base = [...base, ...body];
       }
     }

@@ -1,8 +1,8 @@
 import { Chart, type ChartNode, setLabel } from "../chart/chart.ts";
 import { parseLabel, parseLabelLines } from "../chart/label.ts";
 import { Sequence } from "../chart/sequence.ts";
-import { iconWords, type ShapeKind } from "../chart/type-hints.ts";
-import type { Board, Shape } from "./board.ts";
+import { parseIconName, type ShapeKind } from "../chart/type-hints.ts";
+import type { Shape, ShapeTree } from "./shape-tree.ts";
 
 const shapeKinds: ReadonlyMap<string, ShapeKind> = new Map([
   ["cylinder", "relational-database"],
@@ -11,10 +11,10 @@ const shapeKinds: ReadonlyMap<string, ShapeKind> = new Map([
   ["queue", "queue"],
 ]);
 
-/** Converts an evaluated board to components, groups, notes, and connections. */
-export function toChart(board: Board): Chart {
+/** Converts an evaluated page to components, groups, notes, and connections. */
+export function toChart(tree: ShapeTree): Chart {
   const chart = new Chart();
-  const formOf = (shape: Shape | null): string => (shape && board.get(shape, "shape")?.toLowerCase()) ?? "";
+  const formOf = (shape: Shape | null): string => (shape && tree.get(shape, "shape")?.toLowerCase()) ?? "";
   const hasRows = (shape: Shape | null): boolean => formOf(shape) === "sql_table" || formOf(shape) === "class";
   const isDatabase = (shape: Shape): boolean =>
     shape.parent !== null &&
@@ -28,31 +28,31 @@ export function toChart(board: Board): Chart {
     if (!databases.has(table.parent)) databases.set(table.parent, isDatabase(table.parent));
     return databases.get(table.parent) ? table.parent : table;
   };
-  const edges = board.edges.filter((edge) => board.get(edge, "style.opacity") !== "0");
+  const edges = tree.edges.filter((edge) => tree.get(edge, "style.opacity") !== "0");
   const connected = new Set(edges.flatMap(({ left, right }) => [componentOf(left), componentOf(right)]));
 
   const add = (shape: Shape, parent: ChartNode | undefined): void => {
     const form = formOf(shape);
-    const label = board.get(shape, "label") ?? shape.id;
+    const label = tree.get(shape, "label") ?? shape.id;
     const children = hasRows(shape) || isDatabase(shape) ? [] : [...shape.children.values()];
     const isAnnotation =
-      /^(?:text|code|callout)$/.test(form) || /^(?:top|bottom|center)-/.test(board.get(shape, "near") ?? "");
+      /^(?:text|code|callout)$/.test(form) || /^(?:top|bottom|center)-/.test(tree.get(shape, "near") ?? "");
     const isInSequence = formOf(shape.parent) === "sequence_diagram";
     if ((children.length === 0 || isInSequence) && !connected.has(shape)) {
-      const isTitle = shape.key === "title" || (isAnnotation && board.get(shape, "near") === "top-center");
+      const isTitle = shape.key === "title" || (isAnnotation && tree.get(shape, "near") === "top-center");
       if (isTitle) chart.title ??= parseLabelLines(label)[0];
       else if (isAnnotation) chart.addNote(label);
-      if (isTitle || isAnnotation || isInSequence || label.trim() === "" || board.get(shape, "style.opacity") === "0")
+      if (isTitle || isAnnotation || isInSequence || label.trim() === "" || tree.get(shape, "style.opacity") === "0")
         return;
     }
     const node = chart.component(shape.key, shape.at);
-    const icon = board.get(shape, "icon") ?? "";
+    const icon = tree.get(shape, "icon") ?? "";
     node.parent = parent?.key;
     node.isGroup = children.length > 0 && !isInSequence;
-    node.name = shape.id || iconWords(icon);
-    node.tags = [iconWords(icon)];
+    node.name = shape.id || parseIconName(icon);
+    node.tags = [parseIconName(icon)];
     setLabel(node, label);
-    node.description ??= parseLabel(board.get(shape, "tooltip") ?? "");
+    node.description ??= parseLabel(tree.get(shape, "tooltip") ?? "");
     node.shapeKind = isDatabase(shape) ? "relational-database" : shapeKinds.get(form);
     node.isExternal = /external|third.?party/i.test(shape.attributes.get("class") ?? "");
     if (/\b(?:aws|amazon|azure|gcp)/i.test(icon.slice(icon.lastIndexOf(".com/") + 1))) node.cloudService = icon;
@@ -60,7 +60,7 @@ export function toChart(board: Board): Chart {
     else if (form === "cloud") node.fallbackKind = "external-api";
     for (const child of node.isGroup ? children : []) add(child, node);
   };
-  for (const shape of board.root.children.values()) add(shape, undefined);
+  for (const shape of tree.root.children.values()) add(shape, undefined);
 
   const sequence = new Sequence(chart);
   for (const edge of edges) {
@@ -69,8 +69,8 @@ export function toChart(board: Board): Chart {
     const [from, to] = isBackward && !isForward ? [right, left] : [left, right];
     const [source, target] = [componentOf(from).key, componentOf(to).key];
     const [label, isDashed] = [
-      parseLabel(board.get(edge, "label") ?? ""),
-      Number(board.get(edge, "style.stroke-dash") ?? 0) > 0,
+      parseLabel(tree.get(edge, "label") ?? ""),
+      Number(tree.get(edge, "style.stroke-dash") ?? 0) > 0,
     ];
     if (formOf(from.parent) === "sequence_diagram")
       sequence.add({ source, target, at, label, isDashed, isAsync: false });

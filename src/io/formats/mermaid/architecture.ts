@@ -2,7 +2,7 @@ import type { SourceLocation } from "../../import/imported-graph.ts";
 import { type Chart, type ChartNode, checkCount, setLabel } from "../chart/chart.ts";
 import { parseLabel, removeQuotes } from "../chart/label.ts";
 import type { SourceLine } from "../chart/source-lines.ts";
-import { chooseTypeHints, iconWords, kindOf, roleOf } from "../chart/type-hints.ts";
+import { chooseTypeHints, kindOf, parseIconName, roleOf } from "../chart/type-hints.ts";
 
 // The two patterns below run in linear time, because input lines have no consecutive spaces and IDs have no consecutive
 // hyphens.
@@ -91,7 +91,7 @@ function declare(
   if (icon === "database") node.shapeKind = "relational-database";
   else if (icon === "internet") node.fallbackKind = "internet-gateway";
   else if (/aws|azure|gcp|google/.test(icon)) node.cloudService = icon;
-  else node.tags = [...(node.tags ?? []).slice(0, 5), iconWords(icon)];
+  else node.tags = [...(node.tags ?? []).slice(0, 5), parseIconName(icon)];
 }
 
 /** Connects each caller at a junction to each callee. */

@@ -4,7 +4,7 @@ import { Cursor } from "../../text-syntax/cursor.ts";
 import { type Chart, type ChartConnection, type ChartNode, checkDepth, setLabel } from "../chart/chart.ts";
 import { parseLabel, removeQuotes } from "../chart/label.ts";
 import type { SourceLine } from "../chart/source-lines.ts";
-import { iconWords, type ShapeKind } from "../chart/type-hints.ts";
+import { parseIconName, type ShapeKind } from "../chart/type-hints.ts";
 import { classOfKind, exportComment } from "./export-marks.ts";
 import { readCaption, readConditions, splitExportedLabel } from "./exported-labels.ts";
 import { type Link, takeLink } from "./link.ts";
@@ -209,7 +209,7 @@ class Flowchart {
         Object.assign(node, { name }, readCaption(clauses));
       } else setLabel(node, label);
     }
-    if (icon !== undefined) node.tags = [iconWords(icon), ...(node.tags ?? []).slice(0, 9)];
+    if (icon !== undefined) node.tags = [parseIconName(icon), ...(node.tags ?? []).slice(0, 9)];
     const shapeKind = shapeKinds.find(([pattern]) => pattern.test(shape))?.[1];
     if (shapeKind !== undefined) node.shapeKind = shapeKind;
     if (/circ/.test(shape)) this.#circles.add(node);

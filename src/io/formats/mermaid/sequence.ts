@@ -44,7 +44,7 @@ function splitStatements({ text, at }: SourceLine): readonly SourceLine[] {
   if (text.startsWith("%%")) return [];
   return text
     .split(/(?<![#&]\w{1,7});(?=$| ?\w{1,40} ?--?[>)x]| ?(?:participant|actor|end)\b)/)
-    .map((part) => ({ text: part.trim(), at }));
+    .map((segment) => ({ text: segment.trim(), at }));
 }
 
 /** Parses `id`, `id as Label`, or `id@{ "type": "database" } as Label`. */

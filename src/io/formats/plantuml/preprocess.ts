@@ -77,10 +77,10 @@ function* withoutComments(lines: readonly SourceLine[]): Generator<SourceLine, v
   for (const { text: line, at } of lines) {
     let code = "";
     if (line.startsWith("'") && !isInComment) continue;
-    for (const part of line.split(/((?:^| )\/'|'\/)/)) {
-      if (part.trim() === "/'") isInComment = true;
-      else if (isInComment) isInComment = part !== "'/";
-      else code += part;
+    for (const segment of line.split(/((?:^| )\/'|'\/)/)) {
+      if (segment.trim() === "/'") isInComment = true;
+      else if (isInComment) isInComment = segment !== "'/";
+      else code += segment;
     }
     const text = (pending + code).slice(0, maxLineLength).replace(/\s+/g, " ").trim();
     pending = text.endsWith("\\") ? text.slice(0, -1) : "";

@@ -60,8 +60,8 @@ const shapeKinds: ReadonlyMap<string, ShapeKind> = new Map([
 export const unwrap = (text: string): string => (/^["[:(]/.test(text) ? text.slice(1, -1).trim() : text);
 
 export function parseDeclaration(text: string): Declaration | null {
-  const [, stated, first = "", decorations = "", second, rest = ""] = declarationPattern.exec(text) ?? [];
-  const keyword = stated === "()" ? "interface" : (stated?.toLowerCase() ?? shorthands.get(first.charAt(0)));
+  const [, written, first = "", decorations = "", second, rest = ""] = declarationPattern.exec(text) ?? [];
+  const keyword = written === "()" ? "interface" : (written?.toLowerCase() ?? shorthands.get(first.charAt(0)));
   if (keyword === undefined && (second === undefined || !first.startsWith('"'))) return null;
   // Either side of "as" can be the label.
   const isAliasFirst = second !== undefined && /^["[]/.test(second) && !first.startsWith('"');

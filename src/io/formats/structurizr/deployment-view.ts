@@ -33,17 +33,17 @@ export function drawDeploymentView(workspace: Workspace, environment: string): C
     chart.connect({ ...describeRelationship(workspace, relationship), source: from.key, target: to.key });
   };
 
-  const stated = workspace.relationships.filter(
+  const declared = workspace.relationships.filter(
     ({ source, target }) => source.environment === environment || target.environment === environment,
   );
   /** The infrastructure in front of each element, such as its load balancer. */
   const fronts = new Map<Element | undefined, Element>();
-  for (const relationship of stated) {
+  for (const relationship of declared) {
     const { source, target } = relationship;
     connect(relationship, source, target);
     if (source.type === "infrastructure") fronts.set(isHost(target) ? target.children[0] : target, source);
   }
-  const routes = new Set(stated.map(({ source, target }) => `${source.key}\n${target.key}`));
+  const routes = new Set(declared.map(({ source, target }) => `${source.key}\n${target.key}`));
   const deployedSystems = new Set([...instances.keys()].flatMap((element) => element.parent ?? []));
   for (const relationship of liftRelationships(workspace, (element) => deployedSystems.has(element))) {
     const ends = [relationship.source, relationship.target];

@@ -276,9 +276,9 @@ class DslParser {
   #findScoped(id: string, { element, prefix }: Scope): Element | undefined {
     const key = id.toLowerCase();
     if (key === "this") return element ?? undefined;
-    const parts = prefix.split(".");
-    for (let length = parts.length - 1; length >= 0; length -= 1) {
-      const found = this.#identifiers.get([...parts.slice(0, length), key].join("."));
+    const segments = prefix.split(".");
+    for (let length = segments.length - 1; length >= 0; length -= 1) {
+      const found = this.#identifiers.get([...segments.slice(0, length), key].join("."));
       if (found !== undefined) return found;
     }
     return undefined;

@@ -16,7 +16,7 @@ const maxEnvironments = 10;
 
 export const readGraph: GraphReader = (input) => readPages(input, () => findPages(input));
 
-/** Of several workspaces, prefers the DSL to its JSON export, and one that extends another to its base. */
+/** Prefers the DSL to its JSON export, and a workspace that extends another to its base. */
 function parseMainFile({ files, findFile }: ReadInput): Workspace {
   const sources = files.filter(({ text }) => !/^\s*\{/.test(text));
   const main = sources.find(({ text }) => /^[ \t]*workspace extends/im.test(text)) ?? sources[0];

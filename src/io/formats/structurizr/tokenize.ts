@@ -24,11 +24,11 @@ export function* tokenize(file: SourceFile): Generator<DslLine, void, undefined>
     }
     if (pending === null && /^(?:#|\/\/|$)/.test(text)) continue;
     pending ??= { text: "", at };
-    const parts = text.split('"""');
+    const segments = text.split('"""');
     const continues = text.endsWith("\\");
-    for (const [index, part] of parts.entries()) {
+    for (const [index, segment] of segments.entries()) {
       if (index > 0) isInTextBlock = !isInTextBlock;
-      const content = isInTextBlock ? `${part.replaceAll('"', "'")} ` : part.replace(/\\$/, "");
+      const content = isInTextBlock ? `${segment.replaceAll('"', "'")} ` : segment.replace(/\\$/, "");
       if (pending.text.length < maxLineLength) pending.text += (index > 0 ? '"' : "") + content;
     }
     if (isInTextBlock || continues) continue;

@@ -42,7 +42,7 @@ export interface Relationship {
   readonly at: SourceLocation;
 }
 
-/** The parts of a Structurizr workspace that describe the architecture. Both the JSON and the DSL parser fill it. */
+/** The elements and relationships of a Structurizr workspace. Both the JSON and the DSL parser fill it. */
 export class Workspace {
   name = "";
   readonly elements: Element[] = [];
@@ -57,7 +57,7 @@ export class Workspace {
   readonly #keyCounts = new Map<string, number>();
 
   add(type: ElementType, name: string, parent: Element | null, environment: string, at: SourceLocation): Element {
-    const path = [parent?.key ?? environment, name.slice(0, 100)].filter((part) => part !== "").join("/");
+    const path = [parent?.key ?? environment, name.slice(0, 100)].filter((segment) => segment !== "").join("/");
     const count = (this.#keyCounts.get(path) ?? 0) + 1;
     this.#keyCounts.set(path, count);
     const element: Element = {
@@ -78,7 +78,7 @@ export class Workspace {
     };
     parent?.children.push(element);
     checkDepth(lineage(element).length, at);
-    // One level shows only part of the model, so the limit is looser than a chart's.
+    // One level shows only some of the model, so the limit is looser than a chart's.
     checkCount(this.elements.push(element) / 4, "components", at);
     return element;
   }

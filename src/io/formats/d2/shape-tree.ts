@@ -25,10 +25,10 @@ export interface Edge {
   readonly attributes: Attributes;
 }
 
-export interface BoardContext {
+export interface TreeContext {
   /** Returns the statements of an imported file. */
   readonly importFile: (path: string, at: SourceLocation) => readonly Statement[];
-  /** The steps that all boards of a file may still take. Imports, globs, and steps can multiply the work. */
+  /** The steps that all pages of a file may still take. Imports, globs, and steps can multiply the work. */
   stepsLeft: number;
 }
 
@@ -46,16 +46,16 @@ export const keywordOf = (segment: Segment | undefined): string | null =>
 const isGlob = ({ text, isQuoted }: Segment): boolean => !isQuoted && text.includes("*");
 const isNull = (value: Value | undefined): boolean => value?.type === "plain" && value.text === "null";
 
-/** The shapes and connections that the statements of one D2 board declare. */
-export class Board {
+/** The shapes and connections that the statements of one D2 page declare. */
+export class ShapeTree {
   readonly root: Shape;
   readonly edges: Edge[] = [];
   /** The attributes of all classes, such as "store.shape". */
   readonly #classes: Attributes = new Map();
-  readonly #context: BoardContext;
+  readonly #context: TreeContext;
   #shapeCount = 0;
 
-  constructor(statements: readonly Statement[], context: BoardContext, at: SourceLocation) {
+  constructor(statements: readonly Statement[], context: TreeContext, at: SourceLocation) {
     this.#context = context;
     this.root = createShape("", null, at);
     this.#run(statements, this.root, 0);
@@ -200,12 +200,12 @@ function substitute({ text, type }: Value, scope: Shape): string {
 }
 
 function matchesGlob(key: string, glob: string): boolean {
-  const parts = glob.toLowerCase().split("*");
+  const literals = glob.toLowerCase().split("*");
   let offset = 0;
-  const hasAllParts = parts.every((part) => {
-    const index = key.indexOf(part, offset);
-    offset = index + part.length;
+  const hasAllLiterals = literals.every((literal) => {
+    const index = key.indexOf(literal, offset);
+    offset = index + literal.length;
     return index !== -1;
   });
-  return hasAllParts && key.startsWith(parts[0] ?? "") && key.endsWith(parts.at(-1) ?? "");
+  return hasAllLiterals && key.startsWith(literals[0] ?? "") && key.endsWith(literals.at(-1) ?? "");
 }
