@@ -61,7 +61,7 @@ export const DiagramMarks = memo(function DiagramMarks({ diagram, preview, isOve
               rx={10}
             />
             {!isOverview && <CardFooter box={box} caption={component?.caption ?? ""} line={line} />}
-            {tag !== undefined && !isOverview && <CardTag box={box} tag={tag} />}
+            {tag !== undefined && <CardTag box={box} tag={tag} isOverview={isOverview} />}
           </g>
         );
       })}
@@ -120,10 +120,20 @@ function CardFooter({ box, caption, line }: { readonly box: Box; readonly captio
 
 const tagMarks = { guess: "?", added: "+", changed: "~", removed: "−" } as const;
 
-function CardTag({ box, tag }: { readonly box: Box; readonly tag: keyof typeof tagMarks }) {
+interface CardTagProps {
+  readonly box: Box;
+  readonly tag: keyof typeof tagMarks;
+  readonly isOverview: boolean;
+}
+
+function CardTag({ box, tag, isOverview }: CardTagProps) {
   const width = textWidth(tag, 12) + 31;
+  // A compact card has larger text, and its instance count is at the top right.
+  const transform = isOverview
+    ? `translate(${box.x + 6} ${box.y - 22}) scale(1.5)`
+    : `translate(${box.x + box.width - 6 - width} ${box.y - 13})`;
   return (
-    <g className={styles["tag"]} data-tag={tag} transform={`translate(${box.x + box.width - 6 - width} ${box.y - 13})`}>
+    <g className={styles["tag"]} data-tag={tag} transform={transform}>
       <rect width={width} height={22} rx={11} />
       <circle cx={11} cy={11} r={7} />
       <text className={styles["tagMark"]} x={11} y={15}>

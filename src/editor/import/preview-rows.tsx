@@ -67,6 +67,7 @@ interface ChoiceMenuProps {
 /** A dashed chip while the value is a guess, as on the canvas, and a solid one after the user changes it. */
 export function ChoiceMenu({ row: { title, options, selected }, isHighlighted, onChange }: ChoiceMenuProps) {
   const isGuess = selected === options[0];
+  if (options.length < 2) return <span className={classNames(styles["choice"], styles["reason"])}>{selected}</span>;
   return (
     <Menu
       align="end"
