@@ -17,7 +17,7 @@ import { type ChipShape, chipShapes } from "#src/core/design/geometry/chip-shape
 import { titleBox, titleIconWidth, titleInset, titleSizes } from "#src/core/design/geometry/container-title.ts";
 import { routeEdges } from "#src/core/design/geometry/edge-routing.ts";
 import { type LabelPlacement, placeLabels } from "#src/core/design/geometry/place-labels.ts";
-import { sceneOf } from "#src/core/design/geometry/scene.ts";
+import { boundingBoxOf, sceneOf } from "#src/core/design/geometry/scene.ts";
 import { truncateToWidth } from "#src/core/design/geometry/wrap-text.ts";
 import { openRisksOfCard } from "#src/core/findings/open-risks.ts";
 import {
@@ -252,7 +252,13 @@ export function renderDiagram(
   const hasGuesses = [...labels.values()].some(({ shape }) => shape.chip !== undefined);
   const subjects = { cards, containers, edges: [...edges.values()], hasGuesses, journeyName: journey?.name ?? null };
   const legend = options.hasLegend === true ? legendEntries(subjects, palette, backdrop) : [];
-  const { svg: titleAndLegend, bounds } = drawTitleAndLegend(scene.bounds, options.title ?? "", legend, backdrop);
+  // A label can extend into the margin, but not beyond it. A negative size still gives the right sides.
+  const labelCores = [...labels.values()].map(({ center, shape }): Box => {
+    const [width, height] = [shape.width - 2 * margin, shape.height - 2 * margin];
+    return { x: center.x - width / 2, y: center.y - height / 2, width, height };
+  });
+  const content = boundingBoxOf([scene.bounds, ...labelCores]);
+  const { svg: titleAndLegend, bounds } = drawTitleAndLegend(content, options.title ?? "", legend, backdrop);
   const view = {
     x: bounds.x - margin,
     y: bounds.y - margin,

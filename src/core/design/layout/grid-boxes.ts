@@ -29,9 +29,11 @@ export interface Block {
 }
 
 const { top, side, bottom } = containerPadding;
+/** Keeps the Bottleneck tag of a card in the top row clear of the container's title. */
+const tagClearance = 6;
 const axes = {
   x: { cell: nodeSize.width, gap: columnGap, padding: { before: side, after: side }, borderGap: 52 },
-  y: { cell: nodeSize.height, gap: rowGap, padding: { before: top, after: bottom }, borderGap: 44 },
+  y: { cell: nodeSize.height, gap: rowGap, padding: { before: top + tagClearance, after: bottom }, borderGap: 44 },
 } as const;
 const turnSpace = 76;
 const noMargin: Margin = { before: 0, after: 0 };

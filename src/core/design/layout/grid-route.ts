@@ -88,20 +88,31 @@ export class GridRoute {
     return false;
   }
 
-  /** Returns true if the first segment lies on the other route's last one, so that the two look like one line. */
-  private runsInto({ points: theirs, isVertical }: GridRoute): boolean {
+  /**
+   * Returns true if two segments, given by the indexes of their first points, lie on each other and look like one line.
+   * Segments that start or end at the same card don't, because they get separate ports.
+   */
+  private isOnTopOf(index: number, { points: theirs }: GridRoute, theirIndex: number): boolean {
     const own = this.points;
-    const u = isVertical ? 1 : 0;
-    if (isVertical !== this.isVertical || Math.abs((own[1 - u] ?? 0) - (theirs[7 - u] ?? 0)) > 0.01) return false;
-    const start = Math.max(Math.min(own[u] ?? 0, own[2 + u] ?? 0), Math.min(theirs[4 + u] ?? 0, theirs[6 + u] ?? 0));
-    const end = Math.min(Math.max(own[u] ?? 0, own[2 + u] ?? 0), Math.max(theirs[4 + u] ?? 0, theirs[6 + u] ?? 0));
-    return end - start > 0.5;
+    const u = this.isVertical ? 1 : 0;
+    const port = index === 0 ? 0 : 6;
+    if (Math.abs((own[port + 1 - u] ?? 0) - (theirs[(theirIndex === 0 ? 1 : 7) - u] ?? 0)) > 0.01) return false;
+    if (index === theirIndex && own[port + u] === theirs[port + u]) return false;
+    const from = own[2 * index + u] ?? 0;
+    const to = own[2 * index + 2 + u] ?? 0;
+    const theirFrom = theirs[2 * theirIndex + u] ?? 0;
+    const theirTo = theirs[2 * theirIndex + 2 + u] ?? 0;
+    const start = Math.max(Math.min(from, to), Math.min(theirFrom, theirTo));
+    return Math.min(Math.max(from, to), Math.max(theirFrom, theirTo)) - start > 0.5;
   }
 
   crosses(other: GridRoute): boolean {
     if (this.left >= other.right || other.left >= this.right) return false;
     if (this.top >= other.bottom || other.top >= this.bottom) return false;
-    if (this.runsInto(other) || other.runsInto(this)) return true;
+    if (this.isVertical === other.isVertical) {
+      if (this.isOnTopOf(0, other, 2) || this.isOnTopOf(2, other, 0)) return true;
+      if (this.isOnTopOf(0, other, 0) || this.isOnTopOf(2, other, 2)) return true;
+    }
     const own = this.points;
     const theirs = other.points;
     for (let index = 0; index < 6; index += 2) {

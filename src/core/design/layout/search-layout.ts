@@ -70,16 +70,17 @@ function search(graph: GridGraph, restart: () => GridPreferences | null, tempera
   const cards = graph.items.filter(isCard);
   const affordable = Math.floor(work / (sizeOf(graph) + 20));
   const needed = Math.min(80 * cards.length, 900) * cards.length;
-  const runs = Math.max(1, Math.min(maxRuns, Math.floor(affordable / needed)));
-  const moves = Math.min(affordable, needed);
+  const runs = Math.max(1, Math.min(maxRuns, Math.round(affordable / needed)));
+  const moves = Math.min(Math.floor(affordable / runs), needed);
   // A short run can't recover from a hot start.
-  const schedule = { moves, temperature: moves < needed / 5 ? temperatures.refining : temperature };
+  const hottest = moves < needed / 5 ? temperatures.refining : temperature;
   const random = seededRandom(1);
   let best: Arrangement | null = null;
   for (let run = 0; run < runs; run++) {
     const preferences = restart();
     if (preferences === null) return false;
-    const found = annealCells(graph, preferences, schedule, random);
+    // The second run is cooler, so that it retains the overall flow of the start.
+    const found = annealCells(graph, preferences, { moves, temperature: run === 1 ? hottest / 2 : hottest }, random);
     if (found !== null && (best === null || found.cost < best.cost)) best = found;
   }
   for (const [index, { low }] of cards.entries()) Object.assign(low, best?.cells[index]);

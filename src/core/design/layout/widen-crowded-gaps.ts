@@ -16,8 +16,8 @@ const steps = { x: 36, y: 16 } as const;
 const maxRounds = 7;
 /** Limits the total number of edges routed in all rounds, which bounds the time for a large graph. */
 const maxRoutes = 400;
-/** One more readable label is worth this much width or height, in canvas units. */
-const spacePerLabel = 160;
+/** How much width or height it's worth to fix a label, in canvas units. */
+const faultCosts = { unreadable: 400, ambiguous: 160, beside: 80 } as const;
 
 /** Routes the edges and places their labels as the canvas does, and widens the gaps in which a label doesn't fit. */
 export function widenCrowdedGaps(graph: GridGraph, sizing: GridSizing, labelShapesOf: LabelShapesOf): Block {
@@ -37,8 +37,9 @@ export function widenCrowdedGaps(graph: GridGraph, sizing: GridSizing, labelShap
       isCard(item) ? [] : [titleBox(box, item.node.name ?? "", titleSizes.whole, routes.values())],
     );
     const placements = placeLabels(routes, labels, [...cards.values(), ...titles], "leave-out");
-    const crowded = labeled.filter(({ id, shapes }) => !isReadable(id, placements.get(id), shapes, routes));
-    const cost = spacePerLabel * crowded.length + block.size.width + block.size.height;
+    const faults = labeled.map(({ id, shapes }) => faultOf(id, placements.get(id), shapes, routes));
+    const crowded = labeled.filter((_, index) => faults[index] !== 0);
+    const cost = faults.reduce((sum, fault) => sum + fault, block.size.width + block.size.height);
     if (cost < best.cost) best = { block, cost };
     if (crowded.length === 0) break;
     const gaps = { x: new Set<number>(), y: new Set<number>() };
@@ -61,21 +62,23 @@ function endsOf({ source, target, edges }: GridLink, edge: DesignEdge): { source
   return isForward ? { source: first, target: second } : { source: second, target: first };
 }
 
-/** A label is readable if it's as complete as it can be, sits on its own edge, and covers no other edge or arrowhead. */
-function isReadable(
+/** Returns 0 if a label is as complete as it can be, sits on its own edge, and covers no other edge or arrowhead. */
+function faultOf(
   id: string,
   placement: LabelPlacement<LabelShape> | undefined,
   [widest]: readonly LabelShape[],
   routes: ReadonlyMap<string, readonly Position[]>,
-): boolean {
-  if (placement === undefined) return false;
+): number {
+  if (placement === undefined) return faultCosts.unreadable;
   const { center, shape } = placement;
   const { width, height, lines } = shape;
-  if (shape !== widest && lines.at(-1)?.endsWith("…") === true) return false;
+  if (shape !== widest && lines.at(-1)?.endsWith("…") === true) return faultCosts.unreadable;
   const box = { x: center.x - width / 2, y: center.y - height / 2, width, height };
-  const tip = routes.get(id)?.at(-1) ?? center;
-  if (overlaps(box, { x: tip.x - 10, y: tip.y - 10, width: 20, height: 20 })) return false;
-  return [...routes].every(([other, points]) => passesThrough(points, box) === (other === id));
+  const own = routes.get(id) ?? [];
+  const tip = own.at(-1) ?? center;
+  if (overlaps(box, { x: tip.x - 10, y: tip.y - 10, width: 20, height: 20 })) return faultCosts.unreadable;
+  if ([...routes.values()].some((points) => points !== own && passesThrough(points, box))) return faultCosts.ambiguous;
+  return passesThrough(own, box) ? 0 : faultCosts.beside;
 }
 
 function passesThrough(points: readonly Position[], box: Box): boolean {
