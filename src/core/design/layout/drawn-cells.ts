@@ -64,10 +64,10 @@ function snap(drawn: readonly DrawnCard[], axis: Axis, length: "width" | "height
 
 function preserveOrder(one: DrawnCard, other: DrawnCard, axis: Axis, tolerance: number): PairPreference {
   const [first, second] = one[axis] <= other[axis] ? [one, other] : [other, one];
-  const cells = { first: first.card.low, second: second.card.low, axis };
-  return second[axis] - first[axis] <= tolerance
-    ? { ...cells, before: costs.split, level: 0, after: costs.split }
-    : { ...cells, before: costs.swapped, level: costs.merged, after: 0 };
+  const isLevel = second[axis] - first[axis] <= tolerance;
+  const [before, level, after] = isLevel ? [costs.split, 0, costs.split] : [costs.swapped, costs.merged, 0];
+  // No spread here: V8 would give each object its own shape, which slows down every move of the search.
+  return { first: first.card.low, second: second.card.low, axis, before, level, after };
 }
 
 function distance(one: Position, other: Position): number {

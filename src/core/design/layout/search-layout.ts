@@ -68,7 +68,11 @@ function sizeOf({ items, links }: GridGraph): number {
 /** Leaves the cards in the best cells of several runs. Returns false if no run finds cells without overlaps. */
 function search(graph: GridGraph, restart: () => GridPreferences | null, temperature: number, work: number): boolean {
   const cards = graph.items.filter(isCard);
-  const affordable = Math.floor(work / (sizeOf(graph) + 20));
+  const preferences = restart();
+  if (preferences === null) return false;
+  // A move also checks each preference, and compares each group with its siblings and the links.
+  const comparisons = preferences.pairs.length + (graph.items.length - cards.length) * sizeOf(graph);
+  const affordable = Math.floor(work / (20 + sizeOf(graph) + comparisons / 8));
   const needed = Math.min(80 * cards.length, 900) * cards.length;
   const runs = Math.max(1, Math.min(maxRuns, Math.round(affordable / needed)));
   const moves = Math.min(Math.floor(affordable / runs), needed);
@@ -77,8 +81,7 @@ function search(graph: GridGraph, restart: () => GridPreferences | null, tempera
   const random = seededRandom(1);
   let best: Arrangement | null = null;
   for (let run = 0; run < runs; run++) {
-    const preferences = restart();
-    if (preferences === null) return false;
+    if (run > 0) restart();
     // The second run is cooler, so that it retains the overall flow of the start.
     const found = annealCells(graph, preferences, { moves, temperature: run === 1 ? hottest / 2 : hottest }, random);
     if (found !== null && (best === null || found.cost < best.cost)) best = found;
