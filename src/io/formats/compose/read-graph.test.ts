@@ -120,7 +120,6 @@ describe("several files", () => {
     ]);
     expect(read(files).graph.warnings).toMatchObject([
       { message: expect.stringMatching(/^api.env wasn't provided/), at: { line: 2 } },
-      { message: expect.stringMatching(/^The files give no connections for a and other/) },
     ]);
   });
 

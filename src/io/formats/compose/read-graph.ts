@@ -57,7 +57,7 @@ function readProject(input: ReadInput): ImportedGraph {
   });
   addLinks(services);
   const workloads = services.map(({ workload }) => workload);
-  const { components, connections, warnings } = buildGraph(workloads, createResolver(services), loader.budget);
+  const { components, connections } = buildGraph(workloads, createResolver(services), loader.budget);
   const groups = new Set(services.flatMap(({ node }) => groupOf(node) ?? []));
   const merged = `These files were merged, and later ones override earlier ones: ${files.map(({ path }) => path).join(", ")}.`;
   return {
@@ -66,7 +66,6 @@ function readProject(input: ReadInput): ImportedGraph {
       ...(files.length > 2 ? [{ message: merged }] : []),
       ...loader.warnings,
       ...(environment.size > 0 ? [] : warnUnset(workloads)),
-      ...warnings,
     ],
     ...omitUndefined({
       title: textAt(root, "x-plimsoll", "name") ?? textAt(root, "name"),

@@ -147,6 +147,13 @@ describe("entry points", () => {
     expect([calls, component("public")?.sizes]).toEqual([["public -> a"], { timeoutMs: 2000 }]);
   });
 
+  test("guesses that a frontend without addresses calls the services that nothing else calls", () => {
+    const ports = [{ containerPort: 80 }];
+    const orders = workload("orders", { ports, ...env({ TAX_HOST: "tax" }) });
+    const { calls } = read(workload("frontend"), orders, workload("tax", { ports }), workload("report"));
+    expect(calls).toEqual(["frontend -> orders?", "orders -> tax"]);
+  });
+
   test("marks the workload behind a LoadBalancer Service", () => {
     const { component } = read(...apps, service("outside", "a", { type: "LoadBalancer" }));
     expect([component("a")?.entryPoint, component("b")?.entryPoint]).toEqual([

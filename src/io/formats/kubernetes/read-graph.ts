@@ -30,7 +30,7 @@ function readCluster({ files }: ReadInput): ImportedGraph {
   );
   const resolve: AddressResolver = ({ host }, caller) =>
     dns.resolve(host, namespaces.get(caller) ?? "").map(({ workload }) => workload);
-  const { components, connections, warnings } = buildGraph(
+  const { components, connections } = buildGraph(
     [...namespaces.keys(), ...addCloudSql(deployed)],
     resolve,
     manifests.budget,
@@ -40,7 +40,7 @@ function readCluster({ files }: ReadInput): ImportedGraph {
     ...(namespace !== undefined && namespace !== "default" && { title: namespace }),
     components: [...groups, ...components],
     connections,
-    warnings: [...manifests.warnings, ...warnMissingConfigMaps(deployed, manifests), ...warnings],
+    warnings: [...manifests.warnings, ...warnMissingConfigMaps(deployed, manifests)],
   };
 }
 

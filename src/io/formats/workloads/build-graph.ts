@@ -1,11 +1,10 @@
 import { limits } from "#src/core/design/limits.ts";
-import { formatNameList } from "#src/core/findings/rules/rule-helpers.ts";
-import type { ImportedComponent, ImportedConnection, ImportWarning } from "#src/io/import/imported-graph.ts";
+import type { ImportedComponent, ImportedConnection } from "#src/io/import/imported-graph.ts";
 import { classifyWorkload } from "./classify-workload.ts";
 import { omitUndefined } from "./collections.ts";
 import { findCalls } from "./find-calls.ts";
 import { findExternals } from "./find-externals.ts";
-import { guessCalls, guessConsumers } from "./guess-calls.ts";
+import { guessBackends, guessCalls, guessConsumers } from "./guess-calls.ts";
 import { parseImageName } from "./image-name.ts";
 import { parseDurationMs } from "./quantities.ts";
 import type { ReadBudget } from "./read-budget.ts";
@@ -17,7 +16,6 @@ import { activeCallers, activeTargets, hasTier, isActive, type Member } from "./
 export interface WorkloadGraph {
   readonly components: readonly ImportedComponent[];
   readonly connections: readonly ImportedConnection[];
-  readonly warnings: readonly ImportWarning[];
 }
 
 /** Classifies the workloads and finds the connections between them. */
@@ -35,27 +33,12 @@ export function buildGraph(
   const members = [...defined, ...findExternals(defined, unresolved)];
   guessCalls(members);
   guessConsumers(members);
+  guessBackends(members);
   const entries = findEntryPoints(defined);
   return {
     components: members.map((member) => toComponent(member, entries.get(member))),
     connections: members.flatMap(toConnections),
-    warnings: warnUnconnected(defined),
   };
-}
-
-function warnUnconnected(members: readonly Member[]): ImportWarning[] {
-  const active = members.filter(
-    (member) => isActive(member) && member.tier !== "telemetry" && !member.workload.isExported,
-  );
-  const names = active
-    .filter(({ calls, callers }) => calls.size + callers.size === 0)
-    .map(({ workload }) => workload.name);
-  if (names.length === 0 || active.length === 1) return [];
-  return [
-    {
-      message: `The files give no connections for ${formatNameList(names)}. If the addresses are in the code, draw them after you import.`,
-    },
-  ];
 }
 
 /** Throws if there are more workloads than a design can contain, before any work that grows with their number. */

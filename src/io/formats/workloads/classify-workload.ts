@@ -138,7 +138,7 @@ export function classifyWorkload(workload: Workload): Classification {
     if (kind === "task-scheduler" || /produc[ei]|publish|outbox|crawl|scrap/.test(spacedName)) return undefined;
     if (tier === "worker" && background !== undefined)
       return { text: `${name} runs ${background[2]}`, at: command[0]?.at ?? at };
-    if (tier === "worker") return { text: `${name} is a worker`, at };
+    if (tier === "worker") return { text: `The name or image of ${name} suggests a background process`, at };
     const group = tier === "app" ? variables.find((variable) => consumerVariables.test(variable.name)) : undefined;
     return group && { text: `${name} has a variable named ${group.name}`, at: group.at };
   };

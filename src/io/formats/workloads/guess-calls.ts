@@ -65,14 +65,28 @@ export function guessCalls(all: readonly Member[]): void {
     if (primary !== undefined) addCall(primary, replica, { at, guess: `${name} is named like a replica` });
   }
 
-  const backend = onlyItem(servers);
-  for (const frontend of applications.filter(
-    (member) => member.tier === "frontend" && activeTargets(member).length === 0,
-  )) {
-    if (backend === undefined || activeCallers(backend).length > 0 || backend.calls.has(frontend)) break;
-    addCall(frontend, backend, { at: frontend.workload.at, guess: `${backend.workload.name} is the only backend` });
-  }
   guessRoutes(members, applications);
+}
+
+/** With more candidates than this, some of them probably call each other. */
+const maxGuessedBackends = 3;
+
+/** A frontend's backends are often built into its image. They're the services that nothing else gives work. */
+export function guessBackends(all: readonly Member[]): void {
+  const members = all.filter(isGuessable);
+  const frontend = onlyItem(members.filter(({ tier }) => tier === "frontend"));
+  if (frontend === undefined || activeTargets(frontend).length > 0) return;
+  const servers = members.filter(({ tier }) => tier === "app");
+  const backends = servers.filter(
+    (server) =>
+      (servers.length === 1 || (server.workload.exposure === undefined && server.workload.ports.length > 0)) &&
+      activeCallers(server).every(({ tier }) => tier === "client") &&
+      ![...server.calls].some(([target, call]) => target === frontend || call.consumerEvidence !== undefined),
+  );
+  for (const backend of backends.length > maxGuessedBackends ? [] : backends) {
+    const guess = `${frontend.workload.name} is a frontend, and no other service calls ${backend.workload.name}`;
+    addCall(frontend, backend, { at: frontend.workload.at, guess });
+  }
 }
 
 /** A proxy's routes are often built into its image. */
