@@ -225,7 +225,7 @@ describe("connections", () => {
   });
 
   test("doesn't take a product from the project's folder or from the name of a built image", () => {
-    const text = services("a: {build: /home/me/kafka}", "b: {build: ., image: orders-kafka}", "c: {build: ./kafka}");
+    const text = services("a: {build: /srv/kafka}", "b: {build: ., image: orders-kafka}", "c: {build: ./kafka}");
     expect(read(text).kinds).toEqual({ a: "service", b: "service", c: "stream" });
   });
 

@@ -35,7 +35,7 @@ export function tierOfKind(kind: string): Tier {
   return category === "data" || kind === "cache" ? "store" : "platform";
 }
 
-type BackgroundCommand = readonly [pattern: RegExp, kind: string, process: string, product?: string];
+type BackgroundCommand = readonly [pattern: RegExp, kind: string, description: string, product?: string];
 
 /** Commands that run a background process from the same image as the application. */
 const backgroundCommands: readonly BackgroundCommand[] = [
