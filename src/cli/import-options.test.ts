@@ -21,7 +21,9 @@ const [before, after] = [writeProject("before", 2), writeProject("after", 0.1)];
 test("convert imports a file with the .env next to it, and updates the design from a folder", () => {
   const out = join(folder, "shop.plimsoll.json");
   const { stderr } = runCli(["convert", join(before, "compose.yaml"), out, "--rate", "100"]);
-  expect(stderr).toMatch(/Found 2 components and 1 connection.*\n {2}Guessed: Users call api/);
+  expect(stderr).toMatch(
+    /Imported 3 components \(1 guessed\) and 2 connections \(1 guessed\).*\n {2}Guessed: Calls from Users to api/,
+  );
   const design = readFileSync(out, "utf8");
   for (const secret of ["hunter2", folder]) expect(design).not.toContain(secret);
   expect(runCli(["convert", after, out, "--update", out, "--force"]).stderr).toContain(
@@ -31,6 +33,6 @@ test("convert imports a file with the .env next to it, and updates the design fr
 
 test("compare fails if a lower CPU limit overloads the design", () => {
   const { status, stdout } = runCli(["compare", before, after, "--rate", "100", "--check"]);
-  expect(stdout).toMatch(/Cannot handle peak load.*Max throughput: 50 req\/s.*1 new risk.*api: CPU limit 2 → 0\.1/s);
+  expect(stdout).toMatch(/Cannot handle peak load.*Max throughput: 50\sreq\/s.*1 new risk.*api: CPU limit 2 → 0\.1/s);
   expect(status).toBe(1);
 });

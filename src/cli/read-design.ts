@@ -49,12 +49,18 @@ export function readDesign(file: string, flags: ImportFlags = {}, name?: string)
     const hasTraffic = [...design.journeys.values()].some(({ ratePerSecond, users }) => ratePerSecond ?? users);
     const hint = hasTraffic ? [] : ["  No traffic is set. To compute metrics, add a rate, such as --rate 1000"];
     printToStderr(
-      `${file}: ${[...summarizeImport(imported.source, imported.preview, maxSummaryRows), ...hint].join("\n")}`,
+      `${file}: ${[...summarizeImport(imported.source, imported.preview, design, maxSummaryRows), ...hint].join("\n")}`,
     );
   } else if ((flags.rate ?? flags.reads ?? flags.writes ?? flags.samplingRate) !== undefined) {
     printToStderr(`${file}: The rate options apply only to imported files, so this design keeps its own traffic`);
   }
-  for (const note of notes) printToStderr(formatWarningLine(displayPath(note.file), note));
+  for (const note of notes) {
+    const path = displayPath(note.file);
+    // Another tool's file has no JSON path to show.
+    printToStderr(
+      imported ? `${path}${note.line ? `:${note.line}` : ""}: ${note.message}` : formatWarningLine(path, note),
+    );
+  }
   return design;
 }
 

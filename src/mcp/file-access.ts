@@ -62,7 +62,10 @@ export function loadDesignArgument(
     const opened = openWithOptions(input, options);
     if (!opened.ok) throw new DesignError(opened.problem.problems);
     const { notes, imported } = opened.value;
-    const summary = imported === undefined ? [] : summarizeImport(imported.source, imported.preview, maxSummaryRows);
+    const summary =
+      imported === undefined
+        ? []
+        : summarizeImport(imported.source, imported.preview, opened.value.design, maxSummaryRows);
     const hint =
       imported && opened.value.design.journeys.size === 0 ? ['No traffic is set. Pass "rate" to compute metrics.'] : [];
     return {

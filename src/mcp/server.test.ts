@@ -101,6 +101,6 @@ test("imports a file with a rate, and reads the files that it includes only insi
   symlinkSync(join(parentFolder, "outside.yaml"), join(folder, "link.yaml"));
   writeFileSync(join(folder, "compose.yaml"), `include: [inside.yaml, ../outside.yaml, link.yaml]\n${service("api")}`);
   const response = await callTool("analyze_design", { file: "compose.yaml", rate: 100 });
-  expect(response).toMatch(/Found 2 components.*inner.*Max throughput/s);
+  expect(response).toMatch(/Imported 3 components \(1 guessed\).*inner.*Max throughput/s);
   expect(response).not.toContain("outer");
 });

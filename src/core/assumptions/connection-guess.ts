@@ -38,7 +38,7 @@ const reasons: Readonly<Record<TrafficRule, (facts: Facts) => string>> = {
   "journey-name": ({ source, target }) => `journey names match ${target} or another service that ${source} calls`,
   "service-name": ({ source, target }) =>
     `the names of ${target} and the other services behind ${source} separate reads from writes`,
-  split: ({ source, target }) => `each request from ${source} needs only one of ${target} and its peers`,
+  split: ({ source, target }) => `each request from ${source} goes to only one of its targets, such as ${target}`,
   "side-effect": ({ source, target }) =>
     `a call from ${source} to ${target} has a side effect, which reads rarely need`,
   event: ({ source, target }) => `${target} stores an event even if ${source} is serving a read`,

@@ -91,7 +91,7 @@ function connectClient(
   const names = formatNameList(entries.map(({ id, name = id }) => name));
   const { entryPoint: reason = `Nothing else calls ${entries.length === 1 ? "it" : "them"}`, at } =
     added.get(first.id) ?? {};
-  const title = existing === undefined ? `Users call ${names}` : `${existing.name ?? existing.id} → ${names}`;
+  const title = `Calls from ${client.name ?? client.id} to ${names}`;
   if (!rows.toggle("guessed", { id: clientRowId, title, reason, nodeId: client.id, ...(at && { at }) }, true))
     return null;
   draft.nodes.set(client.id, client);

@@ -62,7 +62,11 @@ export function buildEdges(
 
 function isKept({ connection, source, target }: Link, wasIncluded: boolean, rows: ImportRows): boolean {
   const { key, at, guess, skipped } = connection;
-  const row = { id: `connection:${key}`, title: `${source.node.name} calls ${target.node.name}`, ...(at && { at }) };
+  const row = {
+    id: `connection:${key}`,
+    title: `Calls from ${source.node.name} to ${target.node.name}`,
+    ...(at && { at }),
+  };
   if (skipped !== undefined) return rows.toggle("skipped", { ...row, reason: skipped }, wasIncluded);
   // A guessed component's row covers the connection that suggested it.
   if (guess === undefined || guess === target.component.guess || guess === source.component.guess) return true;

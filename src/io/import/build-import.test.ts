@@ -33,8 +33,8 @@ describe("the preview", () => {
     const rows = preview.guessed.map((row) => (row.type === "choice" ? `${row.title}: ${row.selected}` : row.title));
     expect(rows).toEqual(
       expect.arrayContaining([
-        "Users call proxy",
-        "api calls Stripe",
+        "Calls from Users to proxy",
+        "Calls from api to Stripe",
         "Direction between broker and indexer: consumer",
         "Traffic from api to db: on cache miss",
         "Traffic from api to broker: writes only",
@@ -118,6 +118,28 @@ describe("connections", () => {
     );
     expect(listEdges(design)).toEqual(["lb > a", "lb > b"]);
     expect(preview.warnings[0]?.message).toContain("2 members");
+  });
+
+  test("an even split is one row for all of a caller's targets", () => {
+    const graph = graphOf({ users: {}, a: code, b: code, c: code }, "users > a", "users > b", "users > c");
+    expect(importGraph(graph, traffic).preview.guessed).toMatchObject([
+      { title: "Traffic from users", reason: "Each request goes to one of 3 targets", selected: "even split" },
+    ]);
+    const { design } = importGraph(graph, { ...traffic, answers: { "split:users": "every target" } });
+    expect([...design.edges.values()].map(({ settings }) => settings?.["calls"])).toEqual([1, 1, 1]);
+  });
+
+  test("a cache doesn't serve the reads of a time-series database beside the primary database", () => {
+    const graph = graphOf(
+      { api: {}, redis: {}, postgres: {}, influx: {} },
+      "api > redis",
+      "api > postgres",
+      "api > influx",
+    );
+    const { guessed } = importGraph(graph, traffic).preview;
+    expect(guessed.filter((row) => row.type === "choice" && row.selected === "on cache miss")).toMatchObject([
+      { title: "Traffic from api to postgres" },
+    ]);
   });
 
   test("keeps a display-only connection next to the call", () => {

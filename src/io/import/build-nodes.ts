@@ -72,7 +72,7 @@ function isKept({ key, name, at, guess, skipped }: ImportedComponent, nodeId: st
   const { components, connections } = layer.graph;
   const callerKey = connections.find((connection) => connection.target === key && connection.guess === guess)?.source;
   const caller = callerKey === undefined ? undefined : components.find((component) => component.key === callerKey);
-  const title = caller === undefined ? row.title : `${toLabel(caller.name)} calls ${row.title}`;
+  const title = caller === undefined ? row.title : `Calls from ${toLabel(caller.name)} to ${row.title}`;
   return layer.rows.toggle("guessed", { ...row, title, reason: guess }, true);
 }
 

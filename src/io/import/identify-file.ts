@@ -63,6 +63,16 @@ export function identifyFile({ bytes, ...file }: InputFile, kinds: KindDirectory
   return identifyText(file, text, note === null ? [] : [{ path: "$", message: note }], kinds);
 }
 
+const maxSampleLength = 2_000_000;
+
+/** Blanks the fence around YAML or JSON that was copied from a chat or a wiki, which keeps the line numbers. */
+function withoutCodeFence(text: string): string {
+  const [opening] = /^\s{0,999}```(?:ya?ml|json|xml)?[ \t]*(?=\n)/.exec(text) ?? [];
+  const end = opening === undefined ? -1 : text.indexOf("\n```", opening.length);
+  if (opening === undefined || end < 0 || text.slice(end).trim() !== "```") return text;
+  return opening.replace(/[^\n]/g, "") + text.slice(opening.length, end + 1);
+}
+
 function identifyText(
   file: Omit<InputFile, "bytes">,
   raw: string,
@@ -70,14 +80,16 @@ function identifyText(
   kinds: KindDirectory,
 ): IdentifiedFile {
   const name = baseName(file.path);
-  const text = raw.replace(/\r\n?/g, "\n");
+  const text = withoutCodeFence(raw.replace(/\r\n?/g, "\n"));
+  // Only JSON and XML are readable at a size that makes detection slow, so the start of other text is enough.
+  const sample = /^\s{0,999}[{[<]/.test(text) ? text : text.slice(0, maxSampleLength);
   const isImageOfDesign = /^\s*</.test(text) && readFromSvg(text) !== null;
   const isTextSyntax = /\.line\.txt$/i.test(name) && !/^\s*(?:<[?!]|<svg|<mx|\{\s*")/.test(text);
-  const format = isImageOfDesign || isTextSyntax ? null : detectFormat(text, name);
+  const format = isImageOfDesign || isTextSyntax ? null : detectFormat(sample, name);
   const isDesign = format === null && (isImageOfDesign || isTextSyntax || resemblesDesign(text));
   const open = (): DesignReadResult =>
     (isTextSyntax ? openText(name, raw) : svgReader.readText?.(name, raw, kinds)) ??
-    (isDesign ? readDesignFile(raw, kinds) : openUnknown(file, raw, text, kinds));
+    (isDesign ? readDesignFile(raw, kinds) : openUnknown(file, raw, sample, kinds));
   return { ...file, source: { path: file.path, text }, format, notes, isDesign, open };
 }
 

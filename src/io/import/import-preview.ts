@@ -30,7 +30,7 @@ export interface FoundComponent {
 interface PreviewRow {
   /** The key in `ImportChoices.answers`. */
   readonly id: string;
-  /** Such as "api calls Stripe" or "migrate". */
+  /** Such as "Calls from api to Stripe" or "migrate". */
   readonly title: string;
   /** Such as "api has a variable named STRIPE_KEY" or "Runs once and exits". */
   readonly reason: string;
@@ -64,6 +64,8 @@ export interface ImportPreview {
   readonly found: readonly FoundComponent[];
   /** Such as "6 connections from depends_on and URLs". */
   readonly connectionSummary: string;
+  /** The number of connections that the source states. */
+  readonly statedConnectionCount: number;
   readonly guessed: readonly (ToggleRow | ChoiceRow)[];
   readonly skipped: readonly ToggleRow[];
   /** Set if the import updates an existing design. */

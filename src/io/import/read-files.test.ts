@@ -26,8 +26,13 @@ test.each([
   expect(() => open(toFiles({ file: text }))).toThrow(advice);
 });
 
-test("gives the same design for any line ending or encoding", () => {
-  const variants = [compose.replaceAll("\n", "\r\n"), compose.replaceAll("\n", "\r"), `\ufeff${compose}`];
+test("gives the same design for any line ending or encoding, and inside a code fence", () => {
+  const variants = [
+    compose.replaceAll("\n", "\r\n"),
+    compose.replaceAll("\n", "\r"),
+    `\ufeff${compose}`,
+    `\`\`\`yaml\n${compose}\`\`\`\n`,
+  ];
   const encoded = [...variants.map((text) => Buffer.from(text)), Buffer.from(`\ufeff${compose}`, "utf16le")];
   const expected = printDesignFile(open(toFiles({ a: compose })));
   for (const bytes of encoded) expect(printDesignFile(open([{ path: "a", bytes }]))).toBe(expected);

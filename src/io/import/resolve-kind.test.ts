@@ -39,6 +39,12 @@ test("leaves a type that only the name gives to inference", () => {
   expect(resolveKind({ key: "a", name: "Ratings" })).toEqual({ kind: "undecided", isGuessed: true });
 });
 
+test.each([
+  ["Key DB", "relational-database"],
+  ["KeyDB", "cache"],
+  ["MESSAGE PROCESSOR", "worker"],
+])("the name %s is a %s", (name, kind) => expect(resolveKind({ key: name, name }).kind).toBe(kind));
+
 test("a group is always a container", () => {
   const kindOf = (name: string) => resolveKind({ key: name, name, isGroup: true, kind: "cache" }).kind;
   expect(["VPC", "Redis"].map(kindOf)).toEqual(["network", "boundary"]);

@@ -1,10 +1,11 @@
 import { catalog } from "#library/catalog.ts";
-import { replaceGuess } from "#src/core/assumptions/decide-guess.ts";
+import { type Decision, replaceGuess } from "#src/core/assumptions/decide-guess.ts";
 import type { Guess } from "#src/core/assumptions/guess.ts";
 import { listGuesses } from "#src/core/assumptions/list-guesses.ts";
 import { prepareAnalysis, reportAt } from "#src/core/compile/analyze.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
+import { callsFrom } from "#src/core/design/queries.ts";
 import { capitalize } from "#src/core/util/format.ts";
 import type { ImportRows } from "./import-rows.ts";
 import type { SourceLocation } from "./imported-graph.ts";
@@ -26,9 +27,19 @@ export function reviewGuesses(design: Design, { isNew, locate, rows }: Review): 
   const prepared = isAnalyzed ? prepareAnalysis(design, catalog) : null;
   const report = prepared?.ok ? reportAt(prepared.value, 1, { isTrial: true }) : null;
   let reviewed = design;
+  const replace = (decision: Decision): void => {
+    const replaced = replaceGuess(reviewed, decision);
+    if (replaced.ok) reviewed = replaced.value;
+  };
+  const splits = new Map<string, Guess[]>();
   for (const guess of listGuesses(design, report)) {
-    const { type, record, label, alternatives } = guess;
+    const { type, record, label, alternatives, rules } = guess;
     if ((type !== "connection" && type !== "type") || alternatives.length === 0 || !isNew(record)) continue;
+    if (rules.join() === "split") {
+      const caller = design.edges.get(record)?.source ?? "";
+      splits.set(caller, [...(splits.get(caller) ?? []), guess]);
+      continue;
+    }
     const at = locate(record);
     const index = rows.choose({
       id: `${type === "type" ? "type" : "traffic"}:${record}`,
@@ -41,8 +52,21 @@ export function reviewGuesses(design: Design, { isNew, locate, rows }: Review): 
       ...(at && { at }),
     });
     const values = alternatives[index - 1]?.values;
-    const replaced = values === undefined ? null : replaceGuess(reviewed, { type, record, values });
-    if (replaced?.ok) reviewed = replaced.value;
+    if (values !== undefined) replace({ type, record, values });
+  }
+  for (const [caller, guesses] of splits) {
+    const at = locate(caller);
+    const targets = callsFrom(design, caller).filter(({ guessed = {} }) => Object.values(guessed).includes("split"));
+    const index = rows.choose({
+      id: `split:${caller}`,
+      title: `Traffic from ${nodeName(design, caller)}`,
+      reason: `Each request goes to one of ${Math.max(2, targets.length)} targets`,
+      // A router always picks one target, so its split has no alternative.
+      options: ["even split", ...(guesses.every(({ values }) => "calls" in values) ? ["every target"] : [])],
+      nodeId: caller,
+      ...(at && { at }),
+    });
+    if (index > 0) for (const { type, record } of guesses) replace({ type, record, values: { calls: 1 } });
   }
   return reviewed;
 }

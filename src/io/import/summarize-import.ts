@@ -1,22 +1,33 @@
+import type { Design } from "#src/core/design/document.ts";
 import { formatQuantity } from "#src/core/findings/rules/rule-helpers.ts";
 import { capitalize } from "#src/core/util/format.ts";
 import type { ChoiceRow, ImportPreview, ToggleRow } from "./import-preview.ts";
 import type { ImportSource } from "./read-files.ts";
 
 /** Returns the preview as a few lines of text, with at most `maxRows` rows for each list. */
-export function summarizeImport({ graph, formats }: ImportSource, preview: ImportPreview, maxRows: number): string[] {
-  const { found, connectionSummary, guessed, skipped, changes } = preview;
+export function summarizeImport(
+  { graph, formats }: ImportSource,
+  preview: ImportPreview,
+  { edges }: Design,
+  maxRows: number,
+): string[] {
+  const { found, componentCount, statedConnectionCount, guessed, skipped, changes } = preview;
   const list = (label: string, rows: readonly (ToggleRow | ChoiceRow)[]): readonly string[] => [
     ...rows.slice(0, maxRows).map((row) => `  ${label}: ${formatRow(row)}`),
     ...(rows.length > maxRows ? [`  ${label}: ${rows.length - maxRows} more`] : []),
   ];
-  const count = formatQuantity(found.filter(({ isGuess }) => !isGuess).length, "component");
+  const titles = formats.map(({ title }) => title).join(", ");
+  // An update's totals include the user's own items, which aren't guesses.
+  const count = (total: number, noun: string, stated: number): string =>
+    `${formatQuantity(total, noun)}${changes === undefined && total > stated ? ` (${total - stated} guessed)` : ""}`;
+  const components = count(componentCount, "component", found.filter(({ isGuess }) => !isGuess).length);
+  const totals = `${components} and ${count(edges.size, "connection", statedConnectionCount)}`;
   const { names = [], selected = 0 } = graph.pages ?? {};
   const pages = names
     .slice(0, 20)
     .map((name, index) => `${index + 1} ${name}${index === selected ? " (imported)" : ""}`);
   return [
-    `Found ${count} and ${connectionSummary} (${formats.map(({ title }) => title).join(", ")})`,
+    changes === undefined ? `Imported ${totals} from ${titles}` : `Updated from ${titles}. The design has ${totals}`,
     ...(pages.length > 1 ? [`  Pages: ${pages.join(", ")}`] : []),
     ...list("Guessed", guessed),
     ...list(

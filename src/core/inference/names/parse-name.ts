@@ -48,7 +48,11 @@ function splitSegments(name: string): Segment[] {
     const entry = matchNames(splitWords(word))[0]?.entries.find(({ scope }) => scope === "last-word");
     return entry === undefined || entry.nameClass === "product" ? line : ` ${word}`;
   });
-  const phrases = unwrapped.split(qualifierStart).map(splitWords);
+  // Names match regardless of spaces, but "key DB" stores keys and isn't the product KeyDB.
+  const phrases = unwrapped
+    .replace(/\b(key|level) +db\b/gi, "$1 database")
+    .split(qualifierStart)
+    .map(splitWords);
   return phrases.filter((words) => words.length > 0).flatMap(splitAtPreposition);
 }
 
