@@ -48,7 +48,7 @@ test.describe("on a first visit", () => {
       const before = await dumpStorage(page);
       await dropFile(page, "compose.yaml", compose);
       await list(page, "Guessed")
-        .getByRole("button", { name: /^api calls Stripe/ })
+        .getByRole("button", { name: /^Calls from api to Stripe/ })
         .click();
       await expect(list(page, "Source lines").locator("mark")).toContainText("STRIPE_KEY");
       await expectNoSecrets(page);
@@ -141,7 +141,7 @@ test("pasted Compose text can be reviewed with only the keyboard", { tag: "@prov
   await expect(page.getByRole("menuitemcheckbox", { name: "every request" })).toBeFocused();
   await page.keyboard.press("Enter");
   await expect(preview(page).getByRole("button", { name: "Traffic from api to db: every request" })).toBeFocused();
-  await tabTo(preview(page).getByRole("group", { name: "api calls Stripe" }).getByLabel("Keep"), "Shift+Tab");
+  await tabTo(preview(page).getByRole("group", { name: "Calls from api to Stripe" }).getByLabel("Keep"), "Shift+Tab");
   await page.keyboard.press("ArrowRight");
   await expect(preview(page).getByRole("button", { name: "Import 9 components" })).toBeVisible();
   await tabTo(list(page, "Found").getByRole("button", { name: "db" }), "Shift+Tab");

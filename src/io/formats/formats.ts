@@ -25,7 +25,7 @@ interface ReaderEntry {
   readonly folder: string;
   /** Formats are detected in ascending order, so a format with a looser syntax needs a higher number. */
   readonly order: number;
-  /** Extensions and MIME types for the file picker. */
+  /** The extensions to look for in a folder. */
   readonly fileTypes: readonly string[];
 }
 
@@ -120,6 +120,6 @@ export const readableFormats: readonly ReadableFormat[] = registry
 
 /** The file types that can be opened: design files, images and reports that embed one, and every reader's types. */
 export const readableFileTypes: readonly string[] = [
-  ...[".json", ".jsonc", "application/json", ".png", "image/png", ".svg", "image/svg+xml", ".html"],
+  ...[".json", ".jsonc", ".png", ".svg", ".html"],
   ...readableFormats.flatMap(({ fileTypes }) => fileTypes),
 ];
