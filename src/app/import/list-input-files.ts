@@ -14,7 +14,7 @@ const maxFolderBytes = 100_000_000;
 const truncationNotice =
   "Only the top levels of the folder were read, because it has over 2,000 files or 100 MB. If something is missing, drop its subfolder.";
 
-export interface InputFiles {
+interface InputFiles {
   readonly files: readonly ChosenFile[];
   /** Set if the folders have more files than an import reads. */
   readonly notice: string | null;

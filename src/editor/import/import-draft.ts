@@ -5,7 +5,7 @@ import type { ImportChoices } from "#src/io/import/import-preview.ts";
 import type { ChosenFile, FileOutcome, ImportEngine, SourceSummary } from "./import-engine.ts";
 import { describeProblem, describeWorkerFailure, fileNameOf } from "./import-text.ts";
 
-export interface ImportDraftState {
+interface ImportDraftState {
   readonly summary: SourceSummary;
   readonly choices: ImportChoices;
   /** True if the import updates the open design instead of creating one. */

@@ -15,7 +15,7 @@ export function itemOfComponent({ nodeId, name, at }: FoundComponent): SelectedI
   return { id: `component ${nodeId}`, heading: name, at, nodeId };
 }
 
-export function itemOfRow(row: ToggleRow | ChoiceRow): SelectedItem {
+function itemOfRow(row: ToggleRow | ChoiceRow): SelectedItem {
   const { id, at, nodeId, edgeId } = row;
   return { id, heading: row.type === "choice" ? `Why “${row.options[0]}”` : row.title, at, nodeId, edgeId };
 }

@@ -22,7 +22,7 @@ const panKeys: ReadonlyMap<string, Position> = new Map([
   ["ArrowDown", { x: 0, y: 80 }],
 ]);
 
-export interface ViewportControls {
+interface ViewportControls {
   readonly pane: Size;
   readonly viewport: Viewport;
   /** Null fits the diagram, now and whenever it or the pane changes size. */

@@ -8,7 +8,7 @@ export interface Viewport extends Position {
   readonly zoom: number;
 }
 
-export const zoomLimits = { min: 0.02, max: 2 } as const;
+const zoomLimits = { min: 0.02, max: 2 } as const;
 
 /** Below this zoom, a full card's text is smaller than 8 px, so the diagram uses compact cards. */
 export const minDetailZoom = 0.6;
