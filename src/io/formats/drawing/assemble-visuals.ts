@@ -71,9 +71,13 @@ function isBadge(child: Visual, frame: Visual, members: readonly Visual[]): bool
   const isRedundant = frame.label === "" || child.label === "" || namesGroup(child.label);
   if (child.shape.form === "icon" && namesGroup(child.icon ?? "")) return isAtBorder && isRedundant;
   const [left, top] = [child.shape.box.x - frame.shape.box.x, child.shape.box.y - frame.shape.box.y];
+  // An icon with its caption beside it is a heading, even if it's indented.
+  const isHeading = child.box.width > 2.5 * child.shape.box.width && child.box.height <= 1.5 * child.shape.box.height;
+  const inset = isHeading && members.length > 2 ? 1.5 * titleReach : 16;
   const isTab = child.shape.form === "box" && top <= 1 && child.box.height <= 60;
   return (
-    (frame.label === "" || child.label === "") && (isTab || (child.shape.form === "icon" && left < 16 && top < 16))
+    (frame.label === "" || child.label === "") &&
+    (isTab || (child.shape.form === "icon" && left < inset && top < Math.min(inset, titleReach)))
   );
 }
 

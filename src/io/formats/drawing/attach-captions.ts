@@ -1,7 +1,7 @@
 import type { Box } from "#src/core/design/geometry/box.ts";
 import { boundingBoxOf } from "#src/core/design/geometry/scene.ts";
 import { areaOf, boxAt, centerOf, distanceBetween, gapX, gapY, indexByBox } from "./geometry.ts";
-import { isSentence } from "./split-label.ts";
+import { isLineLabel, isSentence } from "./split-label.ts";
 import { absorb, isExported, type Visual } from "./visual.ts";
 
 /** The largest gap between a shape and its caption, in pixels. */
@@ -22,11 +22,16 @@ export function attachCaptions(visuals: readonly Visual[]): void {
     pairSteps,
   );
   const hasShapes = new Set(visuals.filter(({ role }) => role === "component").map(({ parent }) => parent));
+  const topTexts = new Map<Visual | undefined, number>();
+  for (const { parent } of visuals.filter((one) => one.role === "text" && isAtTop(one)))
+    topTexts.set(parent, (topTexts.get(parent) ?? 0) + 1);
   const pairs = visuals
     .filter(({ role, parent, label }) => role === "text" && hasShapes.has(parent) && !isSentence(label))
-    .filter((text) => !isExported(text))
+    .filter((text) => !isExported(text) && !isLineLabel(text.label))
     .flatMap((text) => findBlank(text.box, reach).map((blank) => ({ text, blank, cost: costOf(text.box, blank) })))
-    .filter(({ text, blank, cost }) => Number.isFinite(cost) && canCaption(text, blank))
+    .filter(
+      ({ text, blank, cost }) => Number.isFinite(cost) && canCaption(text, blank, topTexts.get(text.parent) === 1),
+    )
     .sort((a, b) => a.cost - b.cost);
   for (const { text, blank } of pairs) {
     if (text.absorbedBy !== undefined || blank.label !== "") continue;
@@ -36,12 +41,16 @@ export function attachCaptions(visuals: readonly Visual[]): void {
   }
 }
 
-/** Text in a frame names nothing outside it, and text at the top of an unnamed frame is the frame's title. */
-function canCaption({ parent, box }: Visual, blank: Visual): boolean {
+/** Text in a frame names nothing outside it, and the only text at the top of an unnamed frame is its title. */
+function canCaption(text: Visual, blank: Visual, isOnlyTitle: boolean): boolean {
+  const { parent, box } = text;
   if (parent === undefined) return true;
   if (![blank, blank.parent, blank.parent?.parent, blank.parent?.parent?.parent].includes(parent)) return false;
-  const isAtTop = parent.label === "" && parent.children.length > 2 && box.y - parent.shape.box.y < reach;
-  return !isAtTop || centerOf(box).y >= blank.box.y;
+  return !(isOnlyTitle && isAtTop(text)) || centerOf(box).y >= blank.box.y;
+}
+
+function isAtTop({ parent, box }: Visual): boolean {
+  return parent?.label === "" && parent.children.length > 2 && box.y - parent.shape.box.y < reach;
 }
 
 /** A caption is most likely on the shape, then below it, then above it, and then beside it. */

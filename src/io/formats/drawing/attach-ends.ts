@@ -35,6 +35,8 @@ const reach = 32;
 /** A plain line that's attached to nothing is often a divider or an underline, so it has to touch. */
 const plainLineReach = 12;
 const junctionReach = 8;
+/** How far ahead of a loose arrow its shape can be. */
+const aimLength = 2 * reach;
 /** Added to the distance, so that a nearby component wins over a frame's border or some text. */
 const penalty = 8;
 
@@ -88,9 +90,24 @@ export function attachEnds(
       : { wire: segment.wire, isSnapped: true };
   };
 
+  /** An arrow that stops short still points at its shape. */
+  const aim = ({ line, arrowheads }: Wire, end: LineEnd, other: Attachment | undefined): Attachment | undefined => {
+    const { point } = end;
+    const from = end === line.end ? (line.waypoints.at(-1) ?? line.start.point) : (line.waypoints[0] ?? line.end.point);
+    if (point === undefined || from === undefined || arrowheads === 0 || line.record !== undefined) return undefined;
+    const scale = aimLength / (Math.hypot(point.x - from.x, point.y - from.y) || 1);
+    const probe = boxAt({ x: point.x + (point.x - from.x) * scale, y: point.y + (point.y - from.y) * scale });
+    const ahead = findVisuals(probe, junctionReach).filter(
+      (visual) =>
+        visual.role === "component" && visual !== other?.visual && distanceBetween(boxAt(point), visual.box) > 0,
+    );
+    const visual = findCheapest(ahead, ({ box }) => distanceBetween(boxAt(point), box));
+    return visual && { visual, isSnapped: true };
+  };
+
   const attach = (wire: Wire, end: LineEnd, other: Attachment | undefined): Attachment | undefined => {
     const inFile = bound.get(end.key);
-    if (inFile?.visual?.role !== "text") return inFile ?? snap(wire, end, other);
+    if (inFile?.visual?.role !== "text") return inFile ?? snap(wire, end, other) ?? aim(wire, end, other);
     // Excalidraw binds an arrow to whatever is under its end, which can be the arrow's own label.
     const near = snap(wire, end, other);
     const { role, label, children } = near?.visual ?? {};

@@ -119,10 +119,13 @@ function withoutDuplicates(links: readonly Link[]): Link[] {
   });
 }
 
-function nameOf({ label, icon, role }: Visual): string {
+function nameOf({ label, icon, role, children }: Visual): string {
   if (label !== "") return splitLabel(label).name;
   if (icon !== undefined) return capitalize(normalizeSpelling(icon));
-  return role === "group" ? "Group" : "Unlabeled shape";
+  if (role !== "group") return "Unlabeled shape";
+  const members = children.filter((child) => child.role === "component" && child.label !== "");
+  const first = findCheapest(members, ({ box }) => box.x + box.y / 4);
+  return first === undefined ? "Group" : `${splitLabel(first.label).name} group`;
 }
 
 function describeGuess({ wire, source, target, evidence }: Link): string {
@@ -150,7 +153,9 @@ export function toComponent(visual: Visual, skipped: string | undefined, file: s
   const name = nameOf(visual);
   const { details } = splitLabel(label);
   const isGroup = visual.role === "group";
-  const clues = isGroup ? findGroupClues(name, icon) : findClues(name, details, icon, parent && nameOf(parent));
+  const clues = isGroup
+    ? findGroupClues(name, icon)
+    : findClues(name, details, icon, splitLabel(parent?.label ?? "").name);
   const instances = Number(
     /(?:^|[\s(])(?:[x×] ?(\d{1,3})|(\d{1,3}) ?(?:×|instances|pods))(?:$|[\s)])/.exec(label)?.slice(1).join(""),
   );

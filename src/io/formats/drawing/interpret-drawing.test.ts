@@ -116,7 +116,60 @@ describe("shapes", () => {
   });
 });
 
+describe("several diagrams on one page", () => {
+  const chain = (names: string[], y: number) =>
+    names.flatMap((name, index) => [
+      mxVertex(`${y}-${index}`, name, [200 * index, y]),
+      index === 0 ? "" : mxEdge(`e${y}-${index}`, `${y}-${index - 1}`, `${y}-${index}`),
+    ]);
+  const main = chain(["Users", "API", "Redis", "MySQL"], 500);
+
+  test.each([
+    ["an earlier version", ["Users", "API", "MySQL"], 2],
+    ["a process", ["Placed", "Paid", "Shipped"], 2],
+    ["another piece of the system", ["Cron", "Worker", "S3"], 0],
+  ])("offers each as a page if the other is %s", (_, names, selected) => {
+    const graph = graphOf(...chain(names, 0), ...main);
+    expect(graph.pages).toEqual({
+      names: ["Page 1", "Diagram 1 (3 components)", "Diagram 2 (4 components)"],
+      selected,
+    });
+    expect([graph.components.length, graph.connections.length]).toEqual(selected === 0 ? [7, 5] : [4, 3]);
+  });
+});
+
+test("merges unknown icons that only call into one client with their shared caption", () => {
+  const icons = [0, 150].flatMap((y) => [
+    mxVertex(`i${y}`, "", [-200, y, 40, 40], "image=data:"),
+    mxEdge(`e${y}`, `i${y}`, "api"),
+  ]);
+  expect(read(api, ...icons, text("t", "Drivers", [-300, 85, 80, 20]))).toEqual({
+    nodes: ["API: service", "Drivers: client"],
+    edges: ["Drivers -> API"],
+  });
+});
+
+test("ignores an untitled legend, a signature, and a list of endpoints", () => {
+  const rows = [0, 50].flatMap((y) => [
+    text(`t${y}`, `Style ${y}`, [610, 20 + y, 80, 20]),
+    mxEdge(`e${y}`, [690, 30 + y], [800, 30 + y]),
+  ]);
+  const others = [mxVertex("s", "@author", [0, 300]), mxVertex("g", "GET /orders", [300, 300])];
+  expect(read(api, mxVertex("legend", "", [600, 0, 260, 120]), ...rows, ...others).nodes).toEqual(["API: service"]);
+});
+
+test("names an untitled frame after its first member, and drops XML that was pasted into its label", () => {
+  const frame = mxVertex("f", "%3CmxGraphModel%3E%3Croot", [-20, -20, 460, 100]);
+  expect(read(frame, api, redis, mxVertex("u", "Users", [0, 300]), mxEdge("e", "u", "f")).edges).toEqual([
+    "Users -> API group",
+  ]);
+});
+
 describe("lines", () => {
+  test("extends an arrow that stops short of the shape that it points at", () => {
+    expect(read(api, redis, mxEdge("e", "api", [250, 30])).edges).toEqual(["API -> Redis?"]);
+  });
+
   test("snaps a loose end to a nearby shape as a guess, and warns about one that's far away", () => {
     const graph = graphOf(api, redis, mxEdge("near", "api", [285, 30]), mxEdge("far", "api", [60, 300]));
     expect(graph.connections).toMatchObject([{ guess: "The line ends near Redis, but isn't attached" }]);

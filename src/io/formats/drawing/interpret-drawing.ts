@@ -5,7 +5,8 @@ import { attachEnds, type Wire } from "./attach-ends.ts";
 import type { Drawing } from "./drawing.ts";
 import { boxAt, centerOf, closestOnSegment, distanceBetween, findCheapest } from "./geometry.ts";
 import { markLegends } from "./mark-legends.ts";
-import { isMarker, isSentence } from "./split-label.ts";
+import { mergeClients } from "./merge-clients.ts";
+import { isLineLabel, isMarker, isSentence } from "./split-label.ts";
 import { type Link, traceLinks } from "./trace-links.ts";
 import { isExported, nestShapes, type Visual, wholeOf } from "./visual.ts";
 
@@ -41,10 +42,11 @@ export function interpretDrawing({ shapes, lines }: Drawing): Interpretation {
       if (end?.visual !== undefined && (!end.isSnapped || (source && target))) end.visual.isConnected = true;
     }
   }
-  markLegends(visuals);
+  markLegends(visuals, wires);
   attachCaptions(visuals);
   assembleVisuals(visuals, findConnectedTexts(wires, true));
   for (const text of findConnectedTexts(wires, false)) text.role = "component";
+  mergeClients(visuals, wires);
 
   for (const text of visuals) {
     if (text.role !== "text" || text.absorbedBy !== undefined || isExported(text)) continue;
@@ -90,7 +92,7 @@ function findConnectedTexts(wires: readonly Wire[], isToSibling: boolean): Set<V
     ]) {
       const text = end?.visual;
       if (text?.role !== "text" || text.absorbedBy !== undefined || other === undefined) continue;
-      if (isExported(text) || other.visual === text || isSentence(text.label)) continue;
+      if (isExported(text) || other.visual === text || isSentence(text.label) || isLineLabel(text.label)) continue;
       if (isToSibling && (other.visual === undefined || wholeOf(other.visual).parent !== text.parent)) continue;
       const isPointedAt = (arrowheads === 2 || (arrowheads === 1 && end === target)) && /\p{L}/u.test(text.label);
       if (end?.isSnapped === false || isPointedAt || parseName(text.label).kind === "client") texts.add(text);

@@ -1,5 +1,7 @@
 import { spend } from "#src/core/util/work-budget.ts";
-import { indexByBox } from "./geometry.ts";
+import type { Wire } from "./attach-ends.ts";
+import type { LineEnd } from "./drawing.ts";
+import { boxAt, distanceBetween, indexByBox } from "./geometry.ts";
 import { absorb, isExported, type Visual } from "./visual.ts";
 
 const legendTitle =
@@ -9,9 +11,13 @@ const entryGap = 30;
 
 /**
  * Merges each legend into one visual. A legend is a frame with that title, the unconnected shapes that follow such a
- * title, or a color swatch.
+ * title, a box of sample arrows, or a color swatch.
  */
-export function markLegends(visuals: readonly Visual[]): void {
+export function markLegends(visuals: readonly Visual[], wires: readonly Wire[]): void {
+  for (const frame of findArrowLegends(wires)) {
+    frame.label = "Legend";
+    frame.isConnected = false;
+  }
   const isLoose = (visual: Visual) => !visual.isConnected && !isExported(visual) && visual.absorbedBy === undefined;
   const findNear = indexByBox(visuals);
   for (const title of visuals) {
@@ -39,6 +45,23 @@ export function markLegends(visuals: readonly Visual[]): void {
     if (form !== "box" || !isSmall || swatch.icon !== undefined || !isLoose(swatch)) continue;
     swatch.role = "decoration";
   }
+}
+
+/** Returns the boxes that contain only text, blank samples, and several arrows that point at no text. */
+function findArrowLegends(wires: readonly Wire[]): Visual[] {
+  const counts = new Map<Visual, number>();
+  for (const { line, arrowheads, source, target } of wires) {
+    const frame = source?.visual?.role === "text" ? source.visual.parent : source?.visual;
+    if (frame === undefined || arrowheads === 0 || target?.visual?.role === "text") continue;
+    const isInside = ({ point }: LineEnd) =>
+      point !== undefined && distanceBetween(boxAt(point), frame.shape.box) === 0;
+    if (isInside(line.start) && isInside(line.end)) counts.set(frame, (counts.get(frame) ?? 0) + 1);
+  }
+  return [...counts.keys()].filter((frame) => {
+    const texts = frame.children.filter(({ role }) => role === "text");
+    const hasComponents = frame.children.some(({ role, label }) => role !== "text" && label !== "");
+    return frame.label === "" && !hasComponents && Math.min(texts.length, counts.get(frame) ?? 0) > 1;
+  });
 }
 
 function withDescendants(visual: Visual): Visual[] {

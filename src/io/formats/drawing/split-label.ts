@@ -63,10 +63,19 @@ export function isSentence(label: string): boolean {
     label.slice(0, limits.labelLength),
   )?.[0];
   const words = Math.max(countWords(name.replace(/\(.*/, "")), countWords(wrapped ?? "") - 3);
-  return words > 6 || (words > 3 && /[.!?]$|[.,:] /.test(name)) || /^(?:[•*-] |\d+[.)] |(?:note|todo)\b:)/i.test(name);
+  return (
+    words > 6 ||
+    (words > 3 && /[.!?]$|[.,:] /.test(name)) ||
+    /^(?:[•*-] |\d+[.)] |(?:note|todo)\b:|(?:get|post|put|patch|delete) \/|@\w+$|©|https?:)/i.test(name)
+  );
+}
+
+/** Returns true for a protocol or a verb, which labels a line even if it's closer to a shape. */
+export function isLineLabel(label: string): boolean {
+  return /^(?:rest|g?rpc|https?|tcp|udp|tls|json|publish(?:es)?|subscribes?|reads?|writes?|yes|no)$/i.test(label);
 }
 
 /** Returns true for a step number, a single letter, or a symbol. */
 export function isMarker(label: string): boolean {
-  return /^(?:(?:step )?\(?\d{1,2}(?:\.\d|[a-z])?[.)]?|[a-z]|[^\p{L}\p{Nd}]{1,4})$/iu.test(label.trim());
+  return /^(?:(?:step )?\(?\d{1,2}(?:\.\d|[a-z])?[.)'’′]?|[a-z]|[^\p{L}\p{Nd}]{1,4})$/iu.test(label.trim());
 }

@@ -50,6 +50,8 @@ export function findClues(
   const products = details
     .slice(0, 3)
     .map((line) => line.replace(/^[[(](?:[\w ]+:)?|[\])]$/g, "").trim())
+    // The name table would split this word and find Java.
+    .map((line) => line.replace("JavaScript", "Javascript"))
     .filter((line) => line.split(" ").length <= 5 && namesProduct(line));
   // A list of products gives what the component supports or uses.
   const technologies = (details.length > 3 && details.filter(namesProduct).length > 2 ? [] : products).filter(

@@ -123,11 +123,13 @@ function parseCell(element: XmlElement, line: number, index: number) {
     return Object.hasOwn(element.attributes, name) ? (element.attributes[name]?.slice(0, 1000) ?? "") : "";
   });
   const isHtml = style.get("html") === "1" || (style.get("html") !== "0" && style.get("whiteSpace") === "wrap");
+
   const text = isHtml ? htmlToText(filled) : filled;
   return {
     key: id,
     line,
-    label: plimsoll === undefined ? text.trim() : text,
+    // Pasting shapes while editing a label inserts their encoded XML.
+    label: plimsoll === undefined ? text.replace(/%3CmxGraphModel\S*/g, "").trim() : text,
     record: plimsoll === undefined ? undefined : tryParseJson(plimsoll),
     geometry: childrenOf(cell, "mxGeometry")[0],
     isVertex: vertex === "1",

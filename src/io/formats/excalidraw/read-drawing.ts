@@ -20,6 +20,8 @@ const maxIconSide = 260;
 /** An icon this small can have letters in it, in addition to its caption. */
 const maxLetteredIconSide = 160;
 
+const minFontSize = 7;
+
 export const customDataOf = ({ fields }: Element) => asRecord(fields["customData"]);
 
 /** Converts the elements of a scene to shapes and lines. A library icon, which is a group of strokes, becomes one shape. */
@@ -46,7 +48,7 @@ export function readDrawing(elements: readonly Element[]): Drawing {
   const shapes: Shape[] = [];
   const icons = findIcons(labeled);
   for (const [key, pieces] of icons) {
-    const texts = pieces.filter(({ text }) => text !== "").sort((a, b) => a.box.y - b.box.y);
+    const texts = pieces.filter(isReadable).sort((a, b) => a.box.y - b.box.y);
     // Letters inside an icon are artwork if it also has a caption.
     const caption = isCaptioned(pieces) ? texts.slice(-1) : texts;
     shapes.push({
@@ -124,11 +126,18 @@ function isIcon(pieces: readonly Element[]): boolean {
   if (strokes.length < 2 || strokes.every(({ type }) => type === "arrow") || strokes.some(isConnection)) return false;
   if (pieces.some((piece) => customDataOf(piece)["plimsoll"] !== undefined)) return false;
   const { width, height } = boundingBoxOf(strokes.map(({ box }) => box));
-  const texts = pieces.filter(({ text }) => text !== "");
+  const texts = pieces.filter(isReadable);
   const side = Math.max(width, height);
   if (texts.length <= 1) return side <= maxIconSide;
   if (texts.length > 3 || strokes.some(({ text }) => text !== "")) return false;
   return side <= (recognizeIcon(pieces) === "database" ? maxIconSide : maxLetteredIconSide);
+}
+
+/** Icons imitate text with tiny type, filler, and single letters. */
+function isReadable({ text, fields }: Element): boolean {
+  return (
+    text.trim().length > 1 && !/^\s*lorem ipsum/i.test(text) && (toCoordinate(fields["fontSize"]) || 20) >= minFontSize
+  );
 }
 
 function isCaptioned(pieces: readonly Element[]): boolean {
@@ -145,5 +154,5 @@ function recognizeIcon(pieces: readonly Element[]): string | undefined {
   const { y, width, height } = top.box;
   if (width > 2 * height) return width > 0.9 * bounds.width && bounds.height > 2 * height ? "database" : undefined;
   const isBody = (stroke: Element) => stroke === top || (stroke.type === "line" && stroke.box.y >= y + 0.7 * height);
-  return strokes.every(isBody) ? "user" : undefined;
+  return strokes.length > 2 && strokes.every(isBody) ? "user" : undefined;
 }

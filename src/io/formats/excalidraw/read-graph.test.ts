@@ -84,6 +84,16 @@ test("reads a group of strokes and an image as icons with captions", () => {
   expect(edges).toEqual(["Alice -> API", "API -> Kafka"]);
 });
 
+test("doesn't name an icon after the filler text in its artwork", () => {
+  const grouped = { groupIds: ["phone"] };
+  const phone = [
+    element("case", "rectangle", [-200, 0, 60, 100], grouped),
+    element("screen", "rectangle", [-195, 5, 50, 80], grouped),
+  ];
+  const call = stroke("e", "arrow", [-135, 30, -5, 30]);
+  expect(read(...phone, text("Lorem ipsum", -200, 20, grouped), ...api, call).edges).toEqual(["Client -> API?"]);
+});
+
 test("nests a titled rectangle in a frame", () => {
   const frame = element("frame", "frame", [-100, -100, 700, 300], { name: "AWS" });
   const vpc = [element("vpc", "rectangle", [-20, -50, 460, 130]), text("VPC", -10, -45)];

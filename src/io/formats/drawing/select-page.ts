@@ -1,0 +1,68 @@
+import type { ImportedComponent, ImportedGraph } from "../../import/imported-graph.ts";
+import { resolveKind } from "../../import/resolve-kind.ts";
+import { findCheapest } from "./geometry.ts";
+import { splitDiagrams } from "./split-diagrams.ts";
+
+export interface GraphPage {
+  readonly name: string;
+  readonly graph: ImportedGraph;
+  /** Scales the page's score if the format has other evidence of what it shows. Defaults to 1. */
+  readonly weight?: number;
+}
+
+const keptIn = ({ components }: ImportedGraph): ImportedComponent[] =>
+  components.filter(({ skipped, isGroup }) => skipped === undefined && isGroup !== true);
+
+/**
+ * Returns the requested page, or the one that shows the architecture best. The separate diagrams of a page are listed
+ * after the file's own pages, so those keep their numbers.
+ */
+export function selectPage(pages: readonly GraphPage[], requested: number | undefined): ImportedGraph {
+  const diagrams = new Map(
+    pages.map((page) => [
+      page,
+      splitDiagrams(page.graph).map((graph, index): GraphPage => {
+        const name = `${pages.length > 1 ? `${page.name}, diagram` : "Diagram"} ${index + 1}`;
+        return { name: `${name} (${keptIn(graph).length} components)`, graph };
+      }),
+    ]),
+  );
+  const all = [...pages, ...[...diagrams.values()].flat()];
+  const page = findBest(pages);
+  const selected = all[requested ?? -1] ?? findMainDiagram((page && diagrams.get(page)) ?? []) ?? page;
+  if (selected === undefined) return { components: [], connections: [], warnings: [] };
+  const names = all.map(({ name }) => name);
+  return { ...selected.graph, ...(all.length > 1 && { pages: { names, selected: all.indexOf(selected) } }) };
+}
+
+const findBest = (pages: readonly GraphPage[]): GraphPage | undefined =>
+  pages.length === 1 ? pages[0] : findCheapest(pages, ({ graph, weight = 1 }) => -weight * scoreOf(graph));
+
+const typedIn = (graph: ImportedGraph) =>
+  keptIn(graph)
+    .map(({ key, ...component }) => ({ key, kind: resolveKind({ key, ...component }).kind }))
+    .filter(({ kind }) => kind !== "undecided");
+
+/** A page shows the architecture if it connects many components of different known types. */
+function scoreOf(graph: ImportedGraph): number {
+  const connected = new Set(graph.connections.flatMap(({ source, target }) => [source, target]));
+  const typed = typedIn(graph);
+  const kinds = new Set(typed.map(({ kind }) => kind));
+  return 2 * kinds.size + typed.filter(({ key }) => connected.has(key)).length + keptIn(graph).length / 10;
+}
+
+/**
+ * Returns the best diagram if each of the others is another version of it or isn't an architecture. Otherwise, the
+ * diagrams may be the pieces of one system.
+ */
+function findMainDiagram(diagrams: readonly GraphPage[]): GraphPage | undefined {
+  const best = findBest(diagrams);
+  const names = new Set(best && keptIn(best.graph).map(({ name }) => name));
+  const isRedundant = ({ graph }: GraphPage) => {
+    const kept = keptIn(graph);
+    return (
+      kept.filter(({ name }) => names.has(name)).length >= kept.length / 2 || typedIn(graph).length < kept.length / 4
+    );
+  };
+  return diagrams.every(isRedundant) ? best : undefined;
+}
