@@ -54,7 +54,7 @@ export class ProjectLoader {
     const exact = this.find(path, at);
     const file = exact ?? this.find(`${path}.example`, at) ?? this.find(`${path}.sample`, at);
     if (file === undefined) {
-      if (isRequired) this.#warnMissing(path, at, "connections");
+      if (isRequired) this.warnMissing(path, at, "connections");
       return undefined;
     }
     const known = this.#envFiles.get(file.path);
@@ -129,15 +129,15 @@ export class ProjectLoader {
 
   #follow({ text = "", at }: YamlNode): SourceFile | undefined {
     const file = this.find(text, at);
-    if (file === undefined) this.#warnMissing(text, at, "services");
+    if (file === undefined) this.warnMissing(text, at, "services");
     else this.referenced.add(file.path);
     return file;
   }
 
-  #warnMissing(path: string, at: SourceLocation, content: string): void {
+  warnMissing(path: string, at: SourceLocation, content: string): void {
     // The URL of a remote file can contain a token.
     const name = path.includes(":") ? "A remote file" : path.slice(0, 200);
-    this.warnings.push({ message: `${name} wasn't provided, so some ${content} might be missing.`, at });
+    this.warnings.push({ message: `${name} wasn't provided, so some ${content} might be missing. Import it too.`, at });
   }
 
   /** Returns a file's content with its variables substituted, and with one syntax for the keys that have two. */

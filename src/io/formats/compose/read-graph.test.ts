@@ -229,6 +229,61 @@ describe("connections", () => {
     expect(read(text).kinds).toEqual({ a: "service", b: "service", c: "stream" });
   });
 
+  test("groups the members of a cluster that one variable lists, and splits the calls among them", () => {
+    const text = services(
+      "api: {build: ., environment: ['REDIS_ADDRS=redis-1:6379,redis-2:6379', A_HOST=db1, B_HOST=db2]}",
+      ...["redis-1", "redis-2"].map((name) => `${name}: {image: redis}`),
+      ...["db1", "db2"].map((name) => `${name}: {image: postgres}`),
+    );
+    const { graph, component } = read(text);
+    expect(graph.connections.map(({ settings }) => settings?.["calls"])).toEqual([0.5, 0.5, undefined, undefined]);
+    const [group] = graph.components;
+    expect([group?.name, component("redis-2")?.parent, component("db1")?.parent]).toEqual([
+      "redis cluster",
+      group?.key,
+      undefined,
+    ]);
+  });
+
+  test("follows a URL on localhost to a dependency, and a migration to its database", () => {
+    const text = services(
+      "web: {build: ., depends_on: [proxy], environment: ['PROXY_URL=http://localhost:81']}",
+      "proxy: {build: ., ports: ['81:80'], depends_on: [api]}",
+      "api: {build: ., depends_on: [migrate, cache, mail], environment: ['OWN_URL=http://localhost:81']}",
+      "migrate: {build: ., depends_on: [db]}",
+      "db: {image: mysql}",
+      "cache: {image: redis}",
+      "mail: {image: acme/smtp}",
+    );
+    const { calls, kinds } = read(text);
+    expect(calls.filter((call) => !call.includes("migrate"))).toEqual([
+      "api -> cache",
+      "api -> db",
+      "api -> mail",
+      "proxy -> api",
+      "web -> proxy",
+    ]);
+    expect(kinds["mail"]).toBe("notification-provider");
+  });
+
+  test("names a proxy's configuration file if it's missing", () => {
+    const text = services(
+      "proxy: {image: nginx, volumes: ['./site.conf:/etc/nginx/conf.d/a.conf', './tls:/etc/nginx/tls']}",
+    );
+    expect(read(text).graph.warnings.map(({ message }) => message)).toEqual([
+      "./site.conf wasn't provided, so some routes might be missing. Import it too.",
+    ]);
+  });
+
+  test("treats a Kafka client's dependency on ZooKeeper as start order", () => {
+    const text = services(
+      "api: {build: ., depends_on: [zk, kafka]}",
+      "kafka: {image: kafka, depends_on: [zk]}",
+      "zk: {image: zookeeper}",
+    );
+    expect(read(text).calls).toEqual(["api -> kafka", "kafka -> zk"]);
+  });
+
   test("adds a database that runs elsewhere", () => {
     const text = services("api: {build: ., environment: ['DB=postgres://a:b@orders.x1.rds.amazonaws.com/shop']}");
     const { calls, kinds } = read(text);

@@ -96,6 +96,9 @@ const configPaths = /(?:\.(?:conf|cfg|config|ya?ml|toml|properties|ini|vcl|templ
 /** The files that a mounted folder or a proxy's build context usually has. A folder's files can't be listed. */
 const usualConfigs = ["nginx.conf", "default.conf", "default.conf.template", "haproxy.cfg", "Caddyfile", "envoy.yaml"];
 
+const proxyConfigTargets =
+  /\/etc\/(?:nginx|haproxy|caddy|envoy)(?:\/(?:conf\.d|templates|sites-enabled))?(?:\/[\w.-]*(?:\.conf|\.cfg|\.ya?ml|\.template|Caddyfile))?\/?$/;
+
 function readConfigs(service: YamlNode, { root, loader }: Project): SourceText[] {
   const readPath = (path: string | undefined, { at }: YamlNode): SourceText[] => {
     if (path === undefined) return [];
@@ -108,7 +111,11 @@ function readConfigs(service: YamlNode, { root, loader }: Project): SourceText[]
     const source = volume.text?.split(":")[0] ?? textAt(volume, "source") ?? "";
     // A mount of the whole project is source code, and any other name without a slash is a volume.
     const isPath = /^\.\.?\/./.test(source) || (textAt(volume, "type") === "bind" && source !== ".");
-    return readPath(isPath ? source : undefined, volume);
+    const configs = readPath(isPath ? source : undefined, volume);
+    const target = volume.text?.split(":")[1] ?? textAt(volume, "target") ?? "";
+    if (isPath && configs.length === 0 && proxyConfigTargets.test(target))
+      loader.warnMissing(source, volume.at, "routes");
+    return configs;
   });
   const declared = itemsAt(service, "configs").flatMap((reference) => {
     const config = nodeAt(root, "configs", reference.text ?? textAt(reference, "source") ?? "");

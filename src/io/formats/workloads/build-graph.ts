@@ -4,6 +4,7 @@ import { classifyWorkload } from "./classify-workload.ts";
 import { omitUndefined } from "./collections.ts";
 import { findCalls } from "./find-calls.ts";
 import { findExternals } from "./find-externals.ts";
+import { groupClusters } from "./group-clusters.ts";
 import { guessBackends, guessCalls, guessConsumers } from "./guess-calls.ts";
 import { parseImageName } from "./image-name.ts";
 import { parseDurationMs } from "./quantities.ts";
@@ -34,9 +35,10 @@ export function buildGraph(
   guessCalls(members);
   guessConsumers(members);
   guessBackends(members);
+  const clusters = groupClusters(defined);
   const entries = findEntryPoints(defined);
   return {
-    components: members.map((member) => toComponent(member, entries.get(member))),
+    components: [...clusters, ...members.map((member) => toComponent(member, entries.get(member)))],
     connections: members.flatMap(toConnections),
   };
 }

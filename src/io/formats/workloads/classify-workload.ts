@@ -108,6 +108,8 @@ function chooseKind(
   if (workload.kind === kind) return { kind, hints };
   const spacedImage = splitWords(parseImageName(workload.image ?? "").name).join(" ");
   if (loadGenerators.test(spacedName) || loadGenerators.test(spacedImage)) return { kind: "client", hints };
+  if (/^(?:smtp(?: relay)?|exim\d?(?: relay)?|msmtpd)$/.test(spacedImage))
+    return { kind: "notification-provider", hints };
   const tier = tierOfKind(kind);
   const isCode = product === undefined || tier === "app" || tier === "worker";
   if (background !== undefined && isCode && kind !== "stream-processor")

@@ -70,8 +70,16 @@ export function findCalls(
       for (const address of addresses) {
         const isLocal = localHosts.test(address.host);
         const isFromHost = address.host === "host.docker.internal" || browserVariables.test(name);
-        if (isLocal && !isFromHost && caller.tier !== "frontend") continue;
-        const targets = targetsOf(isLocal ? { ...address, host: "localhost" } : address);
+
+        // In a container, localhost is the container itself, unless a browser uses the URL or depends_on confirms it.
+        const isReachable = (target: Member): boolean =>
+          !isLocal ||
+          isFromHost ||
+          caller.tier === "frontend" ||
+          (address.port !== undefined &&
+            caller.calls.has(target) &&
+            !target.workload.links.some((link) => link.target === workload));
+        const targets = targetsOf(isLocal ? { ...address, host: "localhost" } : address).filter(isReachable);
         if (targets.length === 0 && !isLocal && address === addresses[0])
           unresolved.push({ caller, variable, address });
         const isListedOnly = (target: Member): boolean =>

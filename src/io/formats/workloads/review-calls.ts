@@ -42,10 +42,12 @@ export function reviewCalls(members: readonly Member[]): void {
 
 /** A service that waits for a migration uses the database that the migration waits for. */
 function inheritFromJobs(source: Member): void {
-  if (!isApplication(source) || activeTargets(source).some(isBackingService)) return;
+  if (!isApplication(source)) return;
+  const kinds = new Set(activeTargets(source).map(({ kind }) => kind));
   for (const [job, call] of [...source.calls].slice(0, 20)) {
     if (isActive(job) || call.isDependency !== true || !/once/.test(job.skipped ?? "")) continue;
-    for (const store of activeTargets(job).filter(isBackingService)) addCall(source, store, call);
+    for (const store of activeTargets(job))
+      if (store.tier === "store" && !kinds.has(store.kind)) addCall(source, store, call);
   }
 }
 
@@ -94,6 +96,8 @@ function judgeCall(
       ? "reverse"
       : "start-order";
   }
+  // A Kafka client waits for ZooKeeper only because Kafka does.
+  if (target.kind === "consensus-store" && backing.some((service) => service.calls.has(target))) return "start-order";
   if (!isApplication(target)) return "keep";
   if (target.calls.get(source)?.isDependency === false) return "remove";
   const sharesBackingService = backing.some((service) => target.calls.has(service));
