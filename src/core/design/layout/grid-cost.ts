@@ -37,7 +37,7 @@ const costs = {
 } as const;
 
 /** With more lines, comparing them leaves time for too few moves. Short lines without detours also cross less. */
-const maxLinesForCrossings = 44;
+export const maxLinesForCrossings = 44;
 
 interface Line {
   readonly from: Cell;

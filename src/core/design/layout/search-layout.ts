@@ -5,6 +5,7 @@ import { type Placement, quickLayout } from "../quick-layout.ts";
 import { type Arrangement, annealCells } from "./anneal-cells.ts";
 import { assignDrawnCells } from "./drawn-cells.ts";
 import { type Block, type GridSizing, gridBoxes, removeEmptyTracks } from "./grid-boxes.ts";
+import { maxLinesForCrossings } from "./grid-cost.ts";
 import { connectedParts, type GridGraph, isCard } from "./grid-graph.ts";
 import { flowPreferences, type GridPreferences, interchangeableCards } from "./grid-preferences.ts";
 import { assignLayeredCells } from "./layered-cells.ts";
@@ -72,7 +73,9 @@ function search(graph: GridGraph, restart: () => GridPreferences | null, tempera
   if (preferences === null) return false;
   // A move also checks each preference, and compares each group with its siblings and the links.
   const comparisons = preferences.pairs.length + (graph.items.length - cards.length) * sizeOf(graph);
-  const affordable = Math.floor(work / (20 + sizeOf(graph) + comparisons / 8));
+  // It tests each link of the moved card for crossings with all the others.
+  const crossingTests = graph.links.length > maxLinesForCrossings ? 0 : graph.links.length ** 2 / cards.length;
+  const affordable = Math.floor(work / (20 + sizeOf(graph) + comparisons / 8 + 3 * crossingTests));
   const needed = Math.min(80 * cards.length, 900) * cards.length;
   const runs = Math.max(1, Math.min(maxRuns, Math.round(affordable / needed)));
   const moves = Math.min(Math.floor(affordable / runs), needed);
