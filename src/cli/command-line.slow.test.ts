@@ -203,7 +203,11 @@ describe("invalid input exits with 2 and prints the file, location, and expected
 
   test.each([
     ["a missing file", ["analyze", "absent.json"], /^absent\.json: \$: can't read the file \(ENOENT\); expected /],
-    ["a directory", ["analyze", "."], /^\.: \$: can't read the file \(EISDIR\); expected /],
+    [
+      "a folder with nothing to import",
+      ["analyze", "empty"],
+      /^empty: \$: The folder has no file to import; expected /,
+    ],
     ["malformed JSON", ["analyze", "broken.json"], /^broken\.json:\d+:\d+: \$.*; expected /],
     ["a load of 0", ["analyze", "shop.plimsoll.json", "--load", "0"], /'0' is invalid.*greater than 0/],
     ["a non-numeric load", ["analyze", "shop.plimsoll.json", "--load", "much"], /'much' is invalid/],
@@ -227,6 +231,7 @@ describe("invalid input exits with 2 and prints the file, location, and expected
     ],
   ])("%s", (_, args, message) => {
     writeFileSync(inFolder("broken.json"), '{ "format": "plimsoll", ');
+    mkdirSync(inFolder("empty"), { recursive: true });
     const { status, stdout, stderr } = plimsoll(...args);
     expect(stderr).toMatch(message);
     expect(stderr).not.toMatch(/\n\s+at /);
