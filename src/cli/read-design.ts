@@ -31,6 +31,7 @@ const maxSummaryRows = 5;
 export function readDesign(file: string, flags: ImportFlags = {}, name?: string): Design {
   const { with: others = [], profile: profiles = [], update } = flags;
   const found = findInputFiles([file, ...others], readBytes);
+  if (found.notice !== null) printToStderr(`${file}: ${found.notice}`);
   const [first] = found.files;
   const isNamed = first !== undefined && first.isFromFolder !== true;
   const files = found.files.map((input) =>

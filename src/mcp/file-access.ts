@@ -8,6 +8,7 @@ import type { Design } from "#src/core/design/document.ts";
 import { readDesignValue } from "#src/core/design/file/read-design-file.ts";
 import { checksum } from "#src/core/util/checksum.ts";
 import { detectFormat } from "#src/io/import/detect-format.ts";
+import { maxFileBytes } from "#src/io/import/identify-file.ts";
 import { summarizeImport } from "#src/io/import/summarize-import.ts";
 import { findInputFiles } from "./find-input-files.ts";
 
@@ -60,7 +61,13 @@ export function loadDesignArgument(
 ): { readonly design: Design; readonly messages: readonly string[] } {
   const open = (input: Parameters<typeof openWithOptions>[0], ...messages: string[]) => {
     const opened = openWithOptions(input, options);
-    if (!opened.ok) throw new DesignError(opened.problem.problems);
+    if (!opened.ok) {
+      // In a folder or an included file, a line number alone doesn't locate the error.
+      const { file: path, problems } = opened.problem;
+      const prefix =
+        file === undefined || design !== undefined || path === "" || path === basename(file) ? "" : `${path}: `;
+      throw new DesignError(problems.map((problem) => ({ ...problem, message: prefix + problem.message })));
+    }
     const { notes, imported } = opened.value;
     const summary =
       imported === undefined
@@ -87,10 +94,13 @@ export function loadDesignArgument(
   );
   const stats = lstatSync(path, { throwIfNoEntry: false });
   if (!stats?.isFile() && !stats?.isDirectory()) throwInvalidValue("file", "not found", "a design file");
+  if (stats.isFile() && stats.size > maxFileBytes)
+    throwInvalidValue("file", `is too large (${stats.size} bytes)`, "a file of at most 50 MB");
   const input = findInputFiles(
     [path],
     (named) => readFileSync(named),
     (other) => isWithin(folder, realPath(other)),
   );
-  return open(input, ...(stats.isFile() ? [`File fingerprint: ${fingerprintOf(path)}`] : []));
+  if (stats.isFile()) return open(input, `File fingerprint: ${fingerprintOf(path)}`);
+  return input.notice === null ? open(input) : open(input, `Note: ${input.notice}`);
 }

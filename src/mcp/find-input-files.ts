@@ -1,19 +1,23 @@
 import { readdirSync, readFileSync, statSync } from "node:fs";
 import { dirname, isAbsolute, join, relative, resolve, sep } from "node:path";
 import { readableFileTypes } from "#src/io/formats/formats.ts";
+import { folderLimits, ignoredFolder } from "#src/io/import/folder-limits.ts";
 import { type InputFile, maxFileBytes } from "#src/io/import/identify-file.ts";
 
 /** Limits on the files that the user didn't name. */
-const limits = { depth: 5, entries: 20_000, files: 2000, totalBytes: 100_000_000, referencedBytes: 5_000_000 };
+const limits = { depth: 5, entries: 20_000, referencedBytes: 5_000_000 };
 
-/** Dependencies and build output don't describe the system. */
-const ignoredFolder = /^(?:\..*|node_modules|vendor|dist|build|target|__pycache__|venv)$/;
 /** Most images and pages embed no diagram, and reading them all would be slow. */
 const plainMedia = /(?<!\.(?:drawio|dio|excalidraw))\.(?:png|svg|html)$/i;
+
+const truncationNotice =
+  "Part of the folder wasn't read, because it has too many files or they're too large. If something is missing, import its subfolder.";
 
 interface FoundInput {
   /** Paths are relative to the first folder, or to the folder of the first file. */
   readonly files: readonly InputFile[];
+  /** A warning if the limits left part of a folder unread. */
+  readonly notice: string | null;
   /** Reads a file that another one refers to, such as ".env". */
   readonly readNearby: (path: string) => Uint8Array | undefined;
 }
@@ -30,11 +34,16 @@ export function findInputFiles(
 ): FoundInput {
   const root = resolve(isFolder(paths[0]) ? paths[0] : dirname(paths[0]));
   const toInputPath = (path: string): string => relative(root, resolve(path)).replaceAll(sep, "/");
-  const budget = { entries: limits.entries, files: limits.files, bytes: limits.totalBytes };
+  const budget = { entries: limits.entries, ...folderLimits };
+  let isTruncated = false;
   const readRegular = (path: string, maxBytes: number): Uint8Array | undefined => {
     try {
-      const stats = budget.files > 0 && isAllowed(path) ? statSync(path) : null;
-      if (!stats?.isFile() || stats.size > Math.min(maxBytes, budget.bytes)) return undefined;
+      const stats = isAllowed(path) ? statSync(path) : null;
+      if (!stats?.isFile()) return undefined;
+      if (budget.files === 0 || stats.size > Math.min(maxBytes, budget.bytes)) {
+        isTruncated = true;
+        return undefined;
+      }
       budget.files -= 1;
       budget.bytes -= stats.size;
       return readFileSync(path);
@@ -47,8 +56,10 @@ export function findInputFiles(
     // Breadth first, so that the limits cut off the most deeply nested files.
     const folders = [{ folder: resolve(top), depth: 0 }];
     for (const { folder, depth } of folders) {
-      const entries = budget.entries > 0 ? listFolder(folder).slice(0, budget.entries) : [];
-      budget.entries -= entries.length;
+      const listed = budget.entries < 0 ? [] : listFolder(folder);
+      const entries = listed.slice(0, budget.entries);
+      budget.entries -= listed.length;
+      isTruncated ||= budget.entries < 0;
       for (const entry of entries) {
         const path = join(folder, entry.name);
         if (entry.isDirectory() && depth < limits.depth && !ignoredFolder.test(entry.name))
@@ -63,9 +74,10 @@ export function findInputFiles(
     isFolder(path) ? readFolder(path) : [{ path: path === "-" ? path : toInputPath(path), bytes: readNamed(path) }],
   );
   // The files in a large folder must not use up the allowance of those that they refer to.
-  Object.assign(budget, { files: limits.files, bytes: limits.totalBytes });
+  Object.assign(budget, folderLimits);
   return {
     files,
+    notice: isTruncated ? truncationNotice : null,
     readNearby: (path) => (isAbsolute(path) ? undefined : readRegular(resolve(root, path), limits.referencedBytes)),
   };
 }

@@ -1,4 +1,13 @@
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  truncateSync,
+  writeFileSync,
+} from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Client, InMemoryTransport } from "@modelcontextprotocol/client";
@@ -103,4 +112,21 @@ test("imports a file with a rate, and reads the files that it includes only insi
   const response = await callTool("analyze_design", { file: "compose.yaml", rate: 100 });
   expect(response).toMatch(/Imported 3 components \(1 guessed\).*inner.*Max throughput/s);
   expect(response).not.toContain("outer");
+});
+
+test("reports the file in a folder that is too large or broken, and doesn't follow a link loop", async () => {
+  const shop = join(folder, "shop");
+  const compose = "services:\n  db:\n    image: postgres\n    environment:\n      PASSWORD: ";
+  mkdirSync(shop);
+  symlinkSync(shop, join(shop, "loop"));
+  writeFileSync(join(shop, "compose.yaml"), `${compose}hunter2\n`);
+  writeFileSync(join(shop, "traces.json"), "");
+  truncateSync(join(shop, "traces.json"), 60_000_000);
+  const imported = await callTool("analyze_design", { file: "shop", rate: 100 });
+  expect(imported).toContain("Part of the folder wasn't read");
+  expect(await callTool("analyze_design", { file: "shop/traces.json" })).toMatch(/^Rejected: .*too large/s);
+  writeFileSync(join(shop, "compose.yaml"), `${compose}"hunter2\n`);
+  const rejected = await callTool("analyze_design", { file: "shop" });
+  expect(rejected).toMatch(/^Rejected: .*compose\.yaml: The YAML is invalid/s);
+  expect(imported + rejected).not.toContain("hunter2");
 });

@@ -1,16 +1,13 @@
 import type { ChosenFile } from "#src/editor/import/import-engine.ts";
 import { pastedTextPath } from "#src/editor/import/import-text.ts";
+import { folderLimits, ignoredFolder } from "#src/io/import/folder-limits.ts";
 import type { ImportInput } from "./import-host.ts";
 
-/** Folders that hold dependencies, build output, or tool state, and so never describe the system itself. */
-const ignoredFolders = /^(?:\..*|node_modules|vendor|venv|__pycache__|target|dist)$/;
 /** Only these files in a folder are read: importable formats, and the files that they refer to. */
 const relevantFiles =
   /\.(?:ya?ml|json|jsonl|ndjson|tfstate|tf|xml|drawio|drawio\.(?:svg|png)|excalidraw|mmd|mdx?|d2|dsl|puml|plantuml|pu|iuml|conf|template|env)$|^\.env\b|^Caddyfile$/i;
 const ignoredFiles = /^(?:package(?:-lock)?\.json|pnpm-lock\.yaml|tsconfig.*\.json|CHANGELOG\.md)$/;
 
-const maxFolderFiles = 2000;
-const maxFolderBytes = 100_000_000;
 const truncationNotice =
   "Only the top levels of the folder were read, because it has over 2,000 files or 100 MB. If something is missing, drop its subfolder.";
 
@@ -36,13 +33,13 @@ async function listFolders(folders: readonly FileSystemDirectoryEntry[], signal?
     for (const entry of signal?.aborted === true ? [] : await listEntries(folder)) {
       const path = prefix + entry.name;
       if (isFolder(entry)) {
-        if (!ignoredFolders.test(entry.name)) pending.push({ folder: entry, prefix: `${path}/` });
+        if (!ignoredFolder.test(entry.name)) pending.push({ folder: entry, prefix: `${path}/` });
         continue;
       }
       const file = relevantFiles.test(entry.name) && !ignoredFiles.test(entry.name) ? await openEntry(entry) : null;
       if (file === null) continue;
       bytes += file.size;
-      if (files.length === maxFolderFiles || bytes > maxFolderBytes) return { files, notice: truncationNotice };
+      if (files.length === folderLimits.files || bytes > folderLimits.bytes) return { files, notice: truncationNotice };
       files.push({ path, file, isFromFolder: true });
     }
   }
