@@ -25,7 +25,9 @@ export function redactSource(text: string, path = ""): string {
   const linesOf = (part: string) =>
     part.split("\n").map((line) => (line.length > maxLineLength ? `${line.slice(0, maxLineLength)}…` : line));
   if (/^\s*[{[]/.test(text)) return linesOf(text).map(redactJsonLine).join("\n");
-  const isEnvFile = /(?:^|[/.])env(?:\.[^/]*)?$/i.test(path);
+  // Compose's `env_file` can have any name.
+  const firstStatement = /^[^#\s].*/m.exec(text)?.[0] ?? "";
+  const isEnvFile = /(?:^|[/.])env(?:\.[^/]*)?$/i.test(path) || /^(?:export +)?[\w.-]+ ?=/.test(firstStatement);
   const redactDocument = (document: string) =>
     redactLines(linesOf(document), isEnvFile, /\bkind\W+Secret\b/.test(document));
   return (isEnvFile ? [text] : text.split(/\n(?=---)/)).map(redactDocument).join("\n");
@@ -51,6 +53,8 @@ function redactLines(lines: readonly string[], isEnvFile: boolean, isSecretManif
   let continued: { readonly indent: number; readonly quote: string } | null = null;
   let serviceIndent: number | null = null;
   let variableName = "";
+  /** True in the comment lines that follow a commented-out key such as "environment". */
+  let isInCommentedBlock = false;
   const redacted: string[] = [];
   for (const line of lines) {
     const indent = line.search(/\S/);
@@ -61,12 +65,13 @@ function redactLines(lines: readonly string[], isEnvFile: boolean, isSecretManif
     }
     const isComment = line[indent] === "#";
     continued = null;
+    isInCommentedBlock &&= isComment;
     if (block !== null && !isComment && indent + (line[indent] === "-" ? 1 : 0) <= block.indent) block = null;
     const [, head = "", key = "", value = ""] =
       /^(\s*(?:#\s*)?(?:- +)?(?:export +)?["']?([\w.$/][\w.$/-]*)["']? *(?:=|:(?=\s|$))\s*)(.*)$/.exec(line) ?? [];
     if (indent === 0 && !isComment) serviceIndent = key === "services" ? -1 : null;
     else if (serviceIndent === -1 && !isComment) serviceIndent = indent;
-    const isVariable = block !== null || isEnvFile;
+    const isVariable = block !== null || isEnvFile || isInCommentedBlock;
     if (key === "") {
       const [, start = "", item = ""] = /^(\s*(?:- +|# *)?)(.*)$/.exec(line) ?? [];
       redacted.push(isVariable && !/^[\]}]?$/.test(item) ? start + hideValue(item) : hideInline(line));
@@ -76,7 +81,10 @@ function redactLines(lines: readonly string[], isEnvFile: boolean, isSecretManif
     if (key === "name") variableName = value.replace(/["']/g, "");
     const isSecret: boolean =
       block?.isSecret === true || isSecretName(name) || (isSecretManifest && /data$/i.test(key) && key !== "metadata");
-    const isSensitive = isSecret || isVariable || variablesKey.test(key);
+    // Compose labels configure other tools, with commands and headers. Kubernetes labels only select pods.
+    const isComposeLabels = key === "labels" && serviceIndent !== null;
+    const isSensitive: boolean = isSecret || isVariable || isComposeLabels || variablesKey.test(key);
+    isInCommentedBlock ||= isComment && isSensitive;
     const keyIndent = head.search(/[^\s-]/);
     if (/^(?:[&!]\S+ *)?[[{]?\s*$/.test(value)) {
       // A service can have any name, such as "auth" or "test".
@@ -118,6 +126,8 @@ function hideInline(text: string): string {
       .replace(/(^|\s)#\s.*/, (comment, space: string) => (secretName.test(comment) ? `${space}# ${hidden}` : comment))
       .replace(/(:\/\/)\S*@/g, `$1${hidden}@`)
       .replace(/(:\/\/[^\s?"']*\?)[^\s"']+/g, `$1${hidden}`)
+      .replace(/(\?[\w.-]+=)[^\s"']+/g, `$1${hidden}`)
+      .replace(/((?:passw(?:or)?d|secret|token|[_-]key|apikey)"? +)"[^"]*"/gi, `$1"${hidden}"`)
       .replace(/\b(Bearer|Basic) +\S+/g, `$1 ${hidden}`),
   );
 }
