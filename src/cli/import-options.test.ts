@@ -26,6 +26,7 @@ test("convert imports a file with the .env next to it, and updates the design fr
   );
   const design = readFileSync(out, "utf8");
   for (const secret of ["hunter2", folder]) expect(design).not.toContain(secret);
+  expect(stderr).not.toContain("hunter2");
   expect(runCli(["convert", after, out, "--update", out, "--force"]).stderr).toContain(
     "Changed: api (CPU limit 2 → 0.1",
   );

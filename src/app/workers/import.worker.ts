@@ -1,6 +1,6 @@
 import type { FileOutcome, ImportRequests } from "#src/editor/import/import-engine.ts";
 import { serveRequests } from "#src/editor/workers/client/serve-requests.ts";
-import { baseName } from "#src/io/import/identify-file.ts";
+import { baseName } from "#src/io/import/paths.ts";
 import type { ImportSource } from "#src/io/import/read-files.ts";
 import { readFilesOnDemand } from "#src/io/import/read-files-on-demand.ts";
 

@@ -7,13 +7,13 @@ import { limits } from "#src/core/design/limits.ts";
 import { optionalLinks } from "#src/core/design/optional-links.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import { WorkBudget } from "#src/core/util/work-budget.ts";
+import { asList, asRecord, asString, type JsonRecord } from "../import/json-source.ts";
 import { resolveKind } from "../import/resolve-kind.ts";
 import { GroupResolver } from "../text-syntax/group-resolver.ts";
 import { joinLabelLines } from "../text-syntax/name-qualifiers.ts";
 import { type Drawing, maxSteps, tooDenseMessage } from "./drawing/drawing.ts";
 import { toComponent } from "./drawing/drawing-to-graph.ts";
 import { interpretDrawing } from "./drawing/interpret-drawing.ts";
-import { asRecord, asRecords, asString, type Fields } from "./drawing/json-fields.ts";
 import { isExported } from "./drawing/visual.ts";
 import { createUniqueNamer } from "./export-outline.ts";
 import { syntaxFailure } from "./syntax-failure.ts";
@@ -116,7 +116,7 @@ export function importCanvas(drawing: ExportedDrawing, kinds: KindDirectory): De
   const groupNotes = new Set<string>();
   const freeId = createUniqueNamer("-");
   for (const id of ids.values()) freeId(id);
-  const edges: Fields[] = [];
+  const edges: JsonRecord[] = [];
   let danglingCount = elements.looseCount;
   for (const [index, arrow] of arrows.entries()) {
     const link = links[index] ?? { source: "", target: "" };
@@ -150,7 +150,7 @@ export function importCanvas(drawing: ExportedDrawing, kinds: KindDirectory): De
       };
     });
   const orderById = new Map((Array.isArray(order) ? order : []).map((id, index) => [id, index]));
-  const inOrder = (items: readonly Fields[]) =>
+  const inOrder = (items: readonly JsonRecord[]) =>
     items.toSorted(
       (one, other) => (orderById.get(one["id"]) ?? orderById.size) - (orderById.get(other["id"]) ?? orderById.size),
     );
@@ -161,7 +161,7 @@ export function importCanvas(drawing: ExportedDrawing, kinds: KindDirectory): De
     ...file,
     nodes: inOrder(nodes),
     edges: inOrder(edges),
-    annotations: inOrder([...notes, ...asRecords(file["annotations"])]),
+    annotations: inOrder([...notes, ...asList(file["annotations"]).map(asRecord)]),
   };
   const read = readWithoutBrokenReferences(designFile, kinds, [
     ...warnings,
@@ -186,7 +186,7 @@ function isForeign({ record }: ImportedElement): boolean {
  * each. Entities and endpoints lose only the reference.
  */
 function readWithoutBrokenReferences(
-  file: Fields,
+  file: JsonRecord,
   kinds: KindDirectory,
   warnings: readonly string[],
   rounds = 10,
@@ -197,16 +197,18 @@ function readWithoutBrokenReferences(
   if (broken.length === 0 || rounds === 0) return read;
   const entries = Object.entries(file).map(([table, items]) => {
     if (!Array.isArray(items)) return [table, items];
-    const remaining = asRecords(items).flatMap((item, index) => {
-      const itemPath = `$.${table}[${index}]`;
-      if (!broken.some(({ path }) => path.startsWith(itemPath))) return [item];
-      if (isOptionalLink(itemPath)) {
-        const isIntact = (key: string) => !broken.some(({ path }) => path === `${itemPath}.${key}`);
-        return [Object.fromEntries(Object.entries(item).filter(([key]) => isIntact(key)))];
-      }
-      const { settings: _, ranges: __, ...plain } = item;
-      return table === "edges" ? [plain] : [];
-    });
+    const remaining = asList(items)
+      .map(asRecord)
+      .flatMap((item, index) => {
+        const itemPath = `$.${table}[${index}]`;
+        if (!broken.some(({ path }) => path.startsWith(itemPath))) return [item];
+        if (isOptionalLink(itemPath)) {
+          const isIntact = (key: string) => !broken.some(({ path }) => path === `${itemPath}.${key}`);
+          return [Object.fromEntries(Object.entries(item).filter(([key]) => isIntact(key)))];
+        }
+        const { settings: _, ranges: __, ...plain } = item;
+        return table === "edges" ? [plain] : [];
+      });
     return [table, remaining];
   });
   const removalWarnings = broken.map(({ path, message }) => `${message} ${describeRemoval(path)}`);
@@ -247,7 +249,7 @@ function isSameLabel(displayed: string, stored: unknown): boolean {
 }
 
 /** Returns the Plimsoll data stored on an imported shape, with its name updated if it was renamed in the other tool. */
-function withDisplayedName({ name, record }: ImportedElement, fallbackName: unknown): Fields {
+function withDisplayedName({ name, record }: ImportedElement, fallbackName: unknown): JsonRecord {
   const fields = asRecord(record);
   if (isSameLabel(name, fields["name"] ?? fallbackName)) return fields;
   const rows = name

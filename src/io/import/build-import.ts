@@ -15,11 +15,11 @@ import { type AppliedLayer, applyLayer } from "./apply-layer.ts";
 import { applyMeasurements } from "./apply-measurements.ts";
 import { type BuiltNode, toLabel } from "./build-nodes.ts";
 import { describeImport } from "./describe-import.ts";
-import { baseName } from "./identify-file.ts";
 import type { ImportChoices, ImportPreview } from "./import-preview.ts";
 import { ImportRows } from "./import-rows.ts";
 import { isMeasuredGraph, type Measured } from "./imported-graph.ts";
 import { matchComponents } from "./match-components.ts";
+import { baseName } from "./paths.ts";
 import type { ImportSource } from "./read-files.ts";
 import { reviewGuesses } from "./review-guesses.ts";
 

@@ -12,6 +12,7 @@ import { openText } from "../text-syntax/open-text.ts";
 import { detectFormat } from "./detect-format.ts";
 import { explainUnsupported } from "./explain-unsupported.ts";
 import type { SourceFile } from "./graph-reader.ts";
+import { baseName } from "./paths.ts";
 
 export interface InputFile {
   /** Uses "/" and is relative to the folder that the files share. Designs store it, so it must not be absolute. */
@@ -35,9 +36,6 @@ export interface IdentifiedFile extends Omit<InputFile, "bytes"> {
 }
 
 export const maxFileBytes = 50_000_000;
-
-export const baseName = (path: string): string =>
-  path.slice(Math.max(path.lastIndexOf("/"), path.lastIndexOf("\\")) + 1);
 
 /** Decodes a file and detects its format from the content. Only text syntax needs a file name, as any text matches it. */
 export function identifyFile({ bytes, ...file }: InputFile, kinds: KindDirectory = kindDirectory): IdentifiedFile {
@@ -112,8 +110,8 @@ function openUnknown(
   const [problem] = read?.problem ?? [];
   const unsupported = explainUnsupported(baseName(file.path), text, file.isFromFolder === true);
   if (problem?.code !== "syntax" || !/^\s*\{(?!\{)/.test(text)) return fail([unsupported]);
-  // The parser's message can quote the text, which may be a secret.
-  return fail([{ ...problem, message: "The JSON is incomplete or invalid here." }]);
+  // The parser's message and path can quote the text, which may be a secret.
+  return fail([{ ...problem, path: "$", message: "The JSON is incomplete or invalid here." }]);
 }
 
 export function reject(code: Problem["code"], message: string, expected: string): DesignReadResult {

@@ -3,6 +3,7 @@ import { isPlainRecord } from "#src/core/design/json-value.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
 import type { SourceFile } from "./graph-reader.ts";
 import type { ImportWarning, SourceLocation } from "./imported-graph.ts";
+import { createLineCounter } from "./line-counter.ts";
 
 export type JsonRecord = Readonly<Record<string, unknown>>;
 
@@ -20,6 +21,10 @@ export function asRecords(value: unknown): readonly JsonRecord[] {
   return asList(value).filter(isPlainRecord);
 }
 
+export function asString(value: unknown): string {
+  return typeof value === "string" ? value : "";
+}
+
 /** Returns undefined for an empty string too. */
 export function asText(value: unknown): string | undefined {
   return typeof value === "string" && value !== "" ? value : undefined;
@@ -33,14 +38,17 @@ export function asNumber(value: unknown): number | undefined {
 
 /** Parses a file that contains one JSON document, or several in a row, as in JSON Lines. */
 export function parseJsonDocuments(file: SourceFile): Result<readonly unknown[], ImportWarning> {
-  const whole = tryParse(file.text);
+  const whole = tryParseJson(file.text);
   if (whole !== undefined) return succeed([whole]);
   const documents: unknown[] = [];
   let start = 0;
   for (const end of documentEnds(file.text)) {
     const text = file.text.slice(start, end);
-    const document = text.trim() === "" ? null : tryParse(text);
-    if (document === undefined) return fail(describeSyntaxError(file, start, text));
+    const document = text.trim() === "" ? null : tryParseJson(text);
+    if (document === undefined) {
+      const { message, line } = describeJsonError(file.text, start, end);
+      return fail({ message, at: { file: file.path, line } });
+    }
     if (document !== null) documents.push(document);
     start = end;
   }
@@ -48,7 +56,7 @@ export function parseJsonDocuments(file: SourceFile): Result<readonly unknown[],
 }
 
 /** Discards the native error, because its message quotes the file, which can contain secrets. */
-function tryParse(text: string): unknown {
+export function tryParseJson(text: string): unknown {
   try {
     return JSON.parse(text);
   } catch {
@@ -82,10 +90,16 @@ const causes: Readonly<Record<string, string>> = {
   InvalidCommentToken: "JSON doesn't allow comments",
 };
 
-function describeSyntaxError(file: SourceFile, start: number, text: string): ImportWarning {
+/** Describes the first syntax error in a range of `source` without quoting it. */
+export function describeJsonError(
+  source: string,
+  start = 0,
+  end = source.length,
+): { readonly message: string; readonly line: number } {
+  const text = source.slice(start, end);
   let [offset, cause] = [0, "it's nested too deeply"];
   const onError = (code: ParseErrorCode, errorOffset: number, length: number): never => {
-    const isAtEnd = errorOffset + length >= text.trimEnd().length && start + text.length === file.text.length;
+    const isAtEnd = errorOffset + length >= text.trimEnd().length && end === source.length;
     const name = printParseErrorCode(code);
     offset = Math.min(errorOffset, text.trimEnd().length);
     cause =
@@ -97,16 +111,7 @@ function describeSyntaxError(file: SourceFile, start: number, text: string): Imp
   } catch {
     // The parser stops at the first error, or when nesting overflows the stack.
   }
-  return {
-    message: `The JSON is invalid because ${cause}.`,
-    at: { file: file.path, line: 1 + countLineBreaks(file.text, 0, start + offset) },
-  };
-}
-
-function countLineBreaks(text: string, start: number, end: number): number {
-  let count = 0;
-  for (let index = start; index < end; index++) if (text.charCodeAt(index) === 10) count++;
-  return count;
+  return { message: `The JSON is invalid because ${cause}.`, line: createLineCounter(source)(start + offset) };
 }
 
 /** Maps the key of each match of a global pattern to the line of its first match, in one pass over the file. */
@@ -116,13 +121,10 @@ export function indexLines(
   keyOf: (match: RegExpExecArray) => string,
 ): ReadonlyMap<string, SourceLocation> {
   const locations = new Map<string, SourceLocation>();
-  let [line, offset] = [1, 0];
+  const lineAt = createLineCounter(text);
   for (const match of text.matchAll(pattern)) {
     const key = keyOf(match);
-    if (locations.has(key)) continue;
-    line += countLineBreaks(text, offset, match.index);
-    offset = match.index;
-    locations.set(key, { file: path, line });
+    if (!locations.has(key)) locations.set(key, { file: path, line: lineAt(match.index) });
   }
   return locations;
 }

@@ -6,8 +6,10 @@ import { limits } from "#src/core/design/limits.ts";
 import type { FormatReader } from "../formats/format-reader.ts";
 import type { ReadableFormat } from "../formats/formats.ts";
 import type { GraphReader, GraphResult, ReadInput, ReadOptions, SourceFile } from "./graph-reader.ts";
-import { baseName, type IdentifiedFile, identifyFile, reject } from "./identify-file.ts";
+import { type IdentifiedFile, identifyFile, reject } from "./identify-file.ts";
 import type { ImportedGraph } from "./imported-graph.ts";
+import { baseName } from "./paths.ts";
+import { withoutCredentials } from "./remove-credentials.ts";
 import { selectFiles } from "./select-files.ts";
 
 /** The architecture in one or more files. Its `files` can contain secrets, so show them only through `redactSource`. */
@@ -109,7 +111,7 @@ function readGraphs(
       return { type: "error", path: at?.file ?? first.path, problems: [problem] };
     }
     const notes = identified.flatMap((file) => file.notes).map(({ message }) => ({ message }));
-    graphs.push({ ...result.value, warnings: [...notes, ...result.value.warnings] });
+    graphs.push(withoutCredentials({ ...result.value, warnings: [...notes, ...result.value.warnings] }));
   }
   const [main, ...others] = used;
   const [graph, ...overlays] = graphs;

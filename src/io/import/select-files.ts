@@ -1,4 +1,5 @@
-import { baseName, type IdentifiedFile } from "./identify-file.ts";
+import type { IdentifiedFile } from "./identify-file.ts";
+import { baseName } from "./paths.ts";
 
 /** The formats from most to least exact. A folder is read in the first one that it has. */
 const preference = "compose kubernetes terraform structurizr drawio excalidraw d2 plantuml mermaid traces".split(" ");

@@ -1,3 +1,5 @@
+import { removeCredentials } from "../../import/remove-credentials.ts";
+
 const entities: Readonly<Record<string, string>> = {
   quot: '"',
   apos: "'",
@@ -55,12 +57,6 @@ function decodeEntities(text: string): string {
     // "Worker #12" isn't an entity.
     return /^&|;$/.test(entity) ? (decodeCharCode(Number(code)) ?? entity) : entity;
   });
-}
-
-function removeCredentials(text: string): string {
-  return text
-    .replace(/:\/\/[^\s/@:]{0,200}:[^\s/]{1,200}@/g, "://")
-    .replace(/((?:password|passwd|pwd|secret|token|key)\w{0,20} ?= ?)[^\s&;]+/gi, "$1…");
 }
 
 /** Decodes a numeric entity. Mermaid accepts "&#40;", "#40;", and "&#40". */

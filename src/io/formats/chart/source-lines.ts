@@ -11,16 +11,6 @@ export function splitLines({ path, text }: SourceFile): readonly SourceLine[] {
   return text.split(/\r\n?|\n/).map((line, index) => ({ text: line.trim(), at: { file: path, line: index + 1 } }));
 }
 
-/** Resolves a path that one file uses to include another. */
-export function resolvePath(from: string, path: string): string {
-  const segments = from.split("/").slice(0, -1);
-  for (const segment of path.split("/")) {
-    if (segment === ".." && segments.length > 0 && segments.at(-1) !== "..") segments.pop();
-    else if (segment !== "." && segment !== "") segments.push(segment);
-  }
-  return segments.join("/");
-}
-
 /** Returns the warning for an included file that the user didn't provide. A URL isn't shown: it can contain a token. */
 export function describeMissingFile(path: string): string {
   return path.includes("://")

@@ -1,12 +1,12 @@
 import type { ReadInput, SourceFile } from "#src/io/import/graph-reader.ts";
 import type { ImportWarning, SourceLocation } from "#src/io/import/imported-graph.ts";
+import { baseName, folderOf, isRelativePath, joinPath } from "../../import/paths.ts";
 import { type MergeRules, mergeYaml } from "../workloads/merge-yaml.ts";
 import { parseYaml } from "../workloads/parse-yaml.ts";
 import { ReadBudget } from "../workloads/read-budget.ts";
 import { ReadError } from "../workloads/read-error.ts";
 import { fieldsAt, itemsAt, nodeAt, type OptionalNode, textAt, type YamlNode } from "../workloads/yaml-node.ts";
 import { type Environment, interpolate, parseEnvFile } from "./interpolate.ts";
-import { baseNameOf, folderOf, joinPath } from "./paths.ts";
 
 /** The tag of a scalar that refers to a variable with no value. */
 export const unsetTag = "!unset";
@@ -45,8 +45,7 @@ export class ProjectLoader {
 
   /** Finds a file by its path relative to the file that refers to it. */
   find(path: string, from: SourceLocation): SourceFile | undefined {
-    const joined = joinPath(folderOf(from.file), path);
-    return joined === undefined ? undefined : this.#findFile(joined);
+    return isRelativePath(path) ? this.#findFile(joinPath(folderOf(from.file), path)) : undefined;
   }
 
   /** Reads a file of variables. Such a file is rarely committed, so its example stands in for it. */
@@ -61,7 +60,7 @@ export class ProjectLoader {
     if (known !== undefined) return known;
     if (exact === undefined)
       this.warnings.push({
-        message: `${baseNameOf(path)} is missing, so the variables come from ${baseNameOf(file.path)}.`,
+        message: `${baseName(path)} is missing, so the variables come from ${baseName(file.path)}.`,
       });
     const variables = parseEnvFile(file, outer, this.budget);
     this.#envFiles.set(file.path, variables);
@@ -178,7 +177,7 @@ function normalize(root: YamlNode): YamlNode {
   const isVersion1 = !["services", "include", "version"].some((key) => root.fields?.has(key));
   const declared = isVersion1 ? root : nodeAt(root, "services");
   if (declared?.items !== undefined || declared?.text !== undefined)
-    throw new ReadError("The key services must map each service's name to its settings.", declared.at);
+    throw new ReadError("The “services” key must map each service's name to its settings.", declared.at);
   if (declared === undefined) return root;
   const services = fieldsAt(declared)
     .filter(

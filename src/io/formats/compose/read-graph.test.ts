@@ -310,7 +310,7 @@ test.each([
     "The YAML is invalid because a quote, bracket, colon, or dash is missing.",
   ],
   ["services:\n\ta: {}", 2, "The YAML is invalid because it's indented with a tab instead of spaces."],
-  ["services:\n  - a", 1, "The key services must map each service's name to its settings."],
+  ["services:\n  - a", 1, "The “services” key must map each service's name to its settings."],
   [services("a: {extends: b}", "b: {extends: a}"), 3, "The services extend each other in a cycle."],
   ["include: [main.yaml]", 1, "The Compose files include each other in a cycle."],
   ["services: {}", 1, "The Compose file has no services."],

@@ -1,5 +1,6 @@
 import type { GraphReader, ReadInput, SourceFile } from "#src/io/import/graph-reader.ts";
 import type { ImportedComponent, ImportedGraph, ImportWarning } from "#src/io/import/imported-graph.ts";
+import { baseName, folderOf } from "../../import/paths.ts";
 import { buildGraph, checkWorkloadCount } from "../workloads/build-graph.ts";
 import { indexBy, omitUndefined, onlyItem } from "../workloads/collections.ts";
 import { isUnsetAddress } from "../workloads/guess-calls.ts";
@@ -8,7 +9,6 @@ import type { AddressResolver, Workload } from "../workloads/workload.ts";
 import { countAt, fieldsAt, itemsAt, nodeAt, textAt, textsAt, type YamlNode } from "../workloads/yaml-node.ts";
 import { addExported } from "./exported-graph.ts";
 import { ProjectLoader } from "./load-project.ts";
-import { baseNameOf, folderOf } from "./paths.ts";
 import { type Project, readPorts, readService, serviceKey } from "./read-service.ts";
 
 export const readGraph: GraphReader = (input) => catchReadError(() => readProject(input));
@@ -74,7 +74,7 @@ function readProject(input: ReadInput): ImportedGraph {
   };
 }
 
-const isBaseFile = ({ path }: SourceFile): boolean => /^(?:docker-)?compose(?:\.base)?\.ya?ml$/.test(baseNameOf(path));
+const isBaseFile = ({ path }: SourceFile): boolean => /^(?:docker-)?compose(?:\.base)?\.ya?ml$/.test(baseName(path));
 
 /**
  * Returns the lists of files to merge. That's all the files that no other includes, unless folders define the same

@@ -1,11 +1,11 @@
 import type { ImportedSizes } from "#src/io/import/imported-graph.ts";
+import { baseName } from "../../import/paths.ts";
 import { omitUndefined } from "../workloads/collections.ts";
 import { parseBytes, parseCores, parseDurationMs } from "../workloads/quantities.ts";
 import type { SourceText, Variable, Workload } from "../workloads/workload.ts";
 import { countAt, fieldsAt, itemsAt, nodeAt, textAt, textsAt, type YamlNode } from "../workloads/yaml-node.ts";
 import type { Environment } from "./interpolate.ts";
 import { type ProjectLoader, unsetTag } from "./load-project.ts";
-import { baseNameOf } from "./paths.ts";
 
 export interface Project {
   readonly root: YamlNode;
@@ -61,7 +61,7 @@ export function readService(name: string, service: YamlNode, project: Project): 
       isExported: kind === undefined ? undefined : true,
       product: textAt(service, "labels", "plimsoll.product"),
       image: textAt(service, "image"),
-      buildName: isLocalBuild ? baseNameOf(context ?? "").replace(/^\.+$/, "") : undefined,
+      buildName: isLocalBuild ? baseName(context ?? "").replace(/^\.+$/, "") : undefined,
       caption: isLocalBuild && !service.fields?.has("image") ? `build ${context ?? "."}`.slice(0, 60) : undefined,
       exposure:
         mainPort === undefined

@@ -1,8 +1,9 @@
 import type { GraphReader, ReadInput, SourceFile } from "../../import/graph-reader.ts";
 import type { ImportWarning, SourceLocation } from "../../import/imported-graph.ts";
+import { folderOf, joinPath } from "../../import/paths.ts";
 import { checkDepth } from "../chart/chart.ts";
 import { maxPages, type Page, readPages } from "../chart/read-pages.ts";
-import { describeMissingFile, resolvePath, splitLines } from "../chart/source-lines.ts";
+import { describeMissingFile, splitLines } from "../chart/source-lines.ts";
 import { parseD2, type Statement } from "./parse.ts";
 import { keywordOf, ShapeTree, type TreeContext } from "./shape-tree.ts";
 import { toChart } from "./to-chart.ts";
@@ -84,7 +85,7 @@ class PageFinder implements TreeContext {
 }
 
 function toFilePath(from: string, name: string): string {
-  return resolvePath(from, name.endsWith(".d2") ? name : `${name}.d2`);
+  return joinPath(folderOf(from), name.endsWith(".d2") ? name : `${name}.d2`);
 }
 
 /** Returns the D2 code blocks of a Markdown file, or else the whole file. */

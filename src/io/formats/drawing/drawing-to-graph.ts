@@ -135,7 +135,7 @@ function describeGuess({ wire, source, target, evidence }: Link): string {
 }
 
 function findSkipReason(visual: Visual, linked: ReadonlySet<Visual>): string | undefined {
-  if (visual.role === "legend") return "Explains the diagram's symbols";
+  if (visual.role === "legend") return "Part of the legend";
   if (visual.role === "text") return "Text with no shape or connection";
   if (visual.role === "group")
     return visual.isAroundOthers ? "Its contents are skipped or belong to another group" : "An empty frame";

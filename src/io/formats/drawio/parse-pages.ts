@@ -3,9 +3,10 @@ import { Inflate } from "fflate";
 import { limits } from "#src/core/design/limits.ts";
 import { fromBase64 } from "#src/core/util/base64.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
+import { asRecord, asString, tryParseJson } from "../../import/json-source.ts";
+import { createLineCounter } from "../../import/line-counter.ts";
 import { decompress } from "../../png-design.ts";
-import { createLineCounter, maxElements } from "../drawing/drawing.ts";
-import { asRecord, asString, tryParseJson } from "../drawing/json-fields.ts";
+import { maxElements } from "../drawing/drawing.ts";
 import { decodeEntities } from "./html-to-text.ts";
 
 export interface Page {

@@ -1,6 +1,6 @@
 import { limits } from "#src/core/design/limits.ts";
+import { asRecord, asString, tryParseJson } from "../../import/json-source.ts";
 import { decompress } from "../../png-design.ts";
-import { asRecord, asString, tryParseJson } from "../drawing/json-fields.ts";
 
 /**
  * Returns the scene that Excalidraw embeds in an image, or null if it's corrupt or too large. The payload is JSON whose

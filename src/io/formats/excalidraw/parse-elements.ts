@@ -1,12 +1,19 @@
-import { visit } from "jsonc-parser";
 import type { Position } from "#src/core/design/document.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
 import { boundingBoxOf } from "#src/core/design/geometry/scene.ts";
 import { fromBase64 } from "#src/core/util/base64.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
-import { createLineCounter, maxElements, toCoordinate } from "../drawing/drawing.ts";
+import {
+  asRecord,
+  asRecords,
+  asString,
+  describeJsonError,
+  type JsonRecord,
+  tryParseJson,
+} from "../../import/json-source.ts";
+import { createLineCounter } from "../../import/line-counter.ts";
+import { maxElements, toCoordinate } from "../drawing/drawing.ts";
 import { boxAt, centerOf, rotate } from "../drawing/geometry.ts";
-import { asRecord, asRecords, asString, type Fields, tryParseJson } from "../drawing/json-fields.ts";
 import { decodeScene } from "./decode-scene.ts";
 
 export interface Element {
@@ -21,7 +28,7 @@ export interface Element {
   readonly groups: readonly string[];
   /** The keys of the elements that a line's start and end are bound to. */
   readonly ends: readonly [string | undefined, string | undefined];
-  readonly fields: Fields;
+  readonly fields: JsonRecord;
 }
 
 /** A longer path is sampled evenly. */
@@ -36,7 +43,7 @@ export function parseElements(text: string): Result<readonly Element[], { messag
   if (scene === undefined) {
     return isImage
       ? fail({ message: "The Excalidraw scene in the image is corrupt or expands to more than 20 MB.", line: 1 })
-      : fail({ message: "The Excalidraw file isn't valid JSON.", line: findErrorLine(text) });
+      : fail(describeJsonError(text));
   }
   const { elements } = asRecord(scene);
   if (!Array.isArray(elements)) return fail({ message: 'The Excalidraw file has no "elements" list.', line: 1 });
@@ -57,21 +64,7 @@ function payloadOf(svg: string): string {
   return /^payload-start\s*-->([^<]*)/.exec(svg.slice(start))?.[1]?.replace(/\s+/g, "") ?? "";
 }
 
-function findErrorLine(text: string): number {
-  let line = 0;
-  try {
-    visit(
-      text,
-      { onError: (_error, _offset, _length, startLine) => (line ||= startLine + 1) },
-      { disallowComments: true },
-    );
-  } catch {
-    // Extreme nesting overflows the parser's stack.
-  }
-  return line || 1;
-}
-
-function parseElement(fields: Fields, index: number, line: number): Element {
+function parseElement(fields: JsonRecord, index: number, line: number): Element {
   const { id, type, originalText, text, name, label, points, groupIds, startBinding, endBinding, start, end } = fields;
   const [x = 0, y = 0, width = 0, height = 0, angle = 0] = ["x", "y", "width", "height", "angle"].map((key) =>
     toCoordinate(fields[key]),

@@ -1,8 +1,8 @@
 import { kindDirectory } from "#library/catalog.ts";
 import { boundingBoxOf } from "#src/core/design/geometry/scene.ts";
+import { asRecord, asRecords, asString } from "../../import/json-source.ts";
 import { type Drawing, type Line, type Shape, toCoordinate } from "../drawing/drawing.ts";
 import { boxAt, centerOf, distanceBetween, findCheapest } from "../drawing/geometry.ts";
-import { asRecord, asRecords, asString } from "../drawing/json-fields.ts";
 import type { Element } from "./parse-elements.ts";
 
 const forms: ReadonlyMap<string, Shape["form"]> = new Map([

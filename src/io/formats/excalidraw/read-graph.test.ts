@@ -128,8 +128,13 @@ test("restores an export to which the user added a shape with unbound text", () 
 });
 
 test.each([
-  ["broken JSON", '{"type": "excalidraw",\n"elements": [\n{"id" 1}]}', /isn't valid JSON/, 3],
-  ["deep nesting", `{"type": "excalidraw", "elements": ${"[".repeat(100_000)}`, /isn't valid JSON/, 1],
+  ["broken JSON", '{"type": "excalidraw",\n"elements": [\n{"id" 1}]}', /JSON is invalid because a colon is missing/, 3],
+  [
+    "deep nesting",
+    `{"type": "excalidraw", "elements": ${"[".repeat(100_000)}`,
+    /JSON is invalid because it's nested too deeply/,
+    1,
+  ],
   ["a scene with no elements list", '{"type": "excalidraw"}', /no "elements" list/, 1],
   ["a compression bomb", svgOf(payloadOf(Buffer.alloc(21_000_000, " "))), /expands to more than 20 MB/, 1],
 ])("rejects %s with its line and cause", (_, content, message, line) => {

@@ -1,8 +1,9 @@
 import type { ReadInput, SourceFile } from "../../import/graph-reader.ts";
 import type { SourceLocation } from "../../import/imported-graph.ts";
+import { folderOf, joinPath } from "../../import/paths.ts";
 import { type Chart, checkDepth } from "../chart/chart.ts";
 import { removeQuotes } from "../chart/label.ts";
-import { describeMissingFile, resolvePath, type SourceLine, splitLines } from "../chart/source-lines.ts";
+import { describeMissingFile, type SourceLine, splitLines } from "../chart/source-lines.ts";
 
 /** The first and last lines of the blocks that have no components. */
 const ignoredBlocks: readonly (readonly [start: RegExp, end: RegExp])[] = [
@@ -36,7 +37,9 @@ export function preprocess(
   const variables = new Map<string, string>();
 
   const include = (path: string, at: SourceLocation, depth: number): void => {
-    const file: SourceFile | undefined = /^<|:\/\/|C4/.test(path) ? undefined : findFile(resolvePath(at.file, path));
+    const file: SourceFile | undefined = /^<|:\/\/|C4/.test(path)
+      ? undefined
+      : findFile(joinPath(folderOf(at.file), path));
     if (file === undefined && !libraryPath.test(path)) chart.warn(describeMissingFile(path), at);
     if (file === undefined || included.has(file.path)) return;
     included.add(file.path);

@@ -1,7 +1,8 @@
 import type { ReadInput, SourceFile } from "../../import/graph-reader.ts";
 import type { SourceLocation } from "../../import/imported-graph.ts";
+import { folderOf, joinPath } from "../../import/paths.ts";
 import { ChartError, checkDepth } from "../chart/chart.ts";
-import { describeMissingFile, resolvePath } from "../chart/source-lines.ts";
+import { describeMissingFile } from "../chart/source-lines.ts";
 import { type DslLine, tokenize } from "./tokenize.ts";
 import { type Element, type ElementType, splitList, Workspace } from "./workspace.ts";
 
@@ -166,7 +167,7 @@ class DslParser {
   }
 
   #include(path: string, at: SourceLocation, isNeeded: boolean): void {
-    const file = path.includes("://") ? undefined : this.#findFile(resolvePath(at.file, path));
+    const file = path.includes("://") ? undefined : this.#findFile(joinPath(folderOf(at.file), path));
     if (file === undefined) {
       if (isNeeded) this.#warn(describeMissingFile(path), at);
       return;
@@ -176,7 +177,10 @@ class DslParser {
     // Each inclusion costs its length, so a file with few lines but much text can't be included without end.
     this.#lineCount += file.text.length / 100;
     if (/^\s*\{/.test(file.text))
-      this.#warn("A workspace that's extended must be in the DSL. Import its JSON file instead.", at);
+      this.#warn(
+        "The base workspace was skipped because it's JSON. Export this workspace as JSON, and import that file.",
+        at,
+      );
     else this.#readFile(file);
   }
 

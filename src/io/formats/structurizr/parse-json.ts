@@ -1,6 +1,6 @@
 import { parseJsonText } from "#src/core/design/file/parse-json-text.ts";
-import { isPlainRecord } from "#src/core/design/json-value.ts";
 import type { SourceFile } from "../../import/graph-reader.ts";
+import { asList, asRecord } from "../../import/json-source.ts";
 import { ChartError } from "../chart/chart.ts";
 import { type Element, type ElementType, splitList, Workspace } from "./workspace.ts";
 
@@ -19,21 +19,18 @@ const childLists: readonly (readonly [key: string, type: ElementType])[] = [
   ["softwareSystemInstances", "instance"],
 ];
 
-const field = (value: unknown, key: string): unknown => (isPlainRecord(value) ? value[key] : undefined);
+const field = (value: unknown, key: string): unknown => asRecord(value)[key];
 
 function textAt(value: unknown, key: string): string {
   const text = field(value, key);
   return typeof text === "string" || typeof text === "number" ? String(text) : "";
 }
 
-function listAt(value: unknown, key: string): readonly unknown[] {
-  const list = field(value, key);
-  return Array.isArray(list) ? list : [];
-}
+const listAt = (value: unknown, key: string): readonly unknown[] => asList(field(value, key));
 
 function copyProperties(owner: unknown, target: Map<string, string>): void {
   const properties = field(owner, "properties");
-  for (const key of isPlainRecord(properties) ? Object.keys(properties) : []) target.set(key, textAt(properties, key));
+  for (const key of Object.keys(asRecord(properties))) target.set(key, textAt(properties, key));
 }
 
 export function parseWorkspaceJson({ path: file, text }: SourceFile): Workspace {

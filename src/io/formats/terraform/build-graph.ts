@@ -14,7 +14,7 @@ type NameOf = (component: Component) => string;
 const databaseKinds: ReadonlySet<string> = new Set(["relational-database", "document-store", "cache"]);
 /** Types that are on no request's path unless something connects to them. */
 const skippedIfUnconnected: ReadonlyMap<string, string> = new Map([
-  ["dns", "No record points to a component"],
+  ["dns", "No DNS record points to a component"],
   ["secrets-store", "No component refers to it"],
 ]);
 
@@ -67,7 +67,7 @@ export function buildGraph(references: References): ImportedGraph {
   const unreadTypes = [...new Set(unread.map(({ type }) => type))].filter(
     (type) => !plumbingType.test(type) && /^\w{1,80}$/.test(type),
   );
-  const message = `Left out ${formatQuantity(unreadTypes.length, "resource type")} with no matching component type: ${formatNameList(unreadTypes)}.`;
+  const message = `Skipped ${formatQuantity(unreadTypes.length, "resource type")} with no matching component type: ${formatNameList(unreadTypes)}.`;
   return {
     components: [...groups.values(), ...components],
     connections: [
@@ -146,7 +146,7 @@ function toConnection({ source, target, evidence, via, role }: Link, nameOf: Nam
   const reason =
     evidence === "permissions"
       ? `${nameOf(source)} has permission to use ${nameOf(target)}`
-      : "Terraform creates one after the other";
+      : "The dependency only sets the creation order";
   const isEvent = evidence === "event sources" && source.type.kind.match(/storage|store/) !== null;
   return {
     ...endsOf(source, target),

@@ -1,0 +1,17 @@
+export const baseName = (path: string): string =>
+  path.slice(Math.max(path.lastIndexOf("/"), path.lastIndexOf("\\")) + 1);
+
+export const folderOf = (path: string): string => path.slice(0, Math.max(0, path.lastIndexOf("/")));
+
+/** Resolves a path that a file in `folder` uses to refer to another file. */
+export function joinPath(folder: string, path: string): string {
+  const segments: string[] = [];
+  for (const segment of `${folder}/${path}`.split(/[/\\]/)) {
+    if (segment === ".." && segments.length > 0 && segments.at(-1) !== "..") segments.pop();
+    else if (segment !== "" && segment !== ".") segments.push(segment);
+  }
+  return segments.join("/");
+}
+
+/** Returns false for a URL or an absolute path, which can't be one of the provided files. */
+export const isRelativePath = (path: string): boolean => !/^(?:[/~\\]|[a-z]+:)/i.test(path);
