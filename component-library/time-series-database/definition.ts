@@ -23,7 +23,6 @@ export default defineKind({
   settings,
   cost: databaseCost,
   serving: servingOf,
-  edges: () => ({ incomingMode: "synchronous", hasDistinctData: true }),
   /** A query costs `queryWork` times as much as a write. A write is appended and then replicated. */
   visit: (context) => {
     const { queryWork, replication, replicationFactor, instances } = context.settings;
