@@ -61,7 +61,7 @@ export function HistoryList() {
     />
   );
   return (
-    <section className={styles["history"]} aria-label="Version history">
+    <section className={styles["history"]} aria-label="History">
       <header>
         <h3>History</h3>
         <Button size="small" variant="quiet" onClick={() => setVersionToName(selected)}>
