@@ -1,5 +1,6 @@
 import { Maximize, Minus, Plus } from "lucide-react";
 import { type ReactNode, useEffect, useEffectEvent, useMemo, useState } from "react";
+import { collapsedViewOf } from "#src/core/design/collapse/collapsed-view.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
 import { boundingBoxOf } from "#src/core/design/geometry/scene.ts";
 import { formatQuantity } from "#src/core/findings/rules/rule-helpers.ts";
@@ -7,7 +8,6 @@ import { useThemeChoice } from "#src/editor/shared/theme-choice.ts";
 import { showLogos } from "#src/editor/shared/use-logo.ts";
 import { useSvgUrl } from "#src/editor/shared/use-svg-url.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
-import { collapsedViewOf } from "#src/core/design/collapse/collapsed-view.ts";
 import { IconButton } from "#src/editor/widgets/icon-button.tsx";
 import { useMedia } from "#src/editor/widgets/use-media.ts";
 import type { BuiltImport } from "#src/io/import/build-import.ts";
