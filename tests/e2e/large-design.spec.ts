@@ -7,12 +7,13 @@ test("a design with 1,000 components shows utilization first and computes the lo
   page,
 }) => {
   test.slow();
-  // Delays all worker messages except utilization until the test releases them. On a fast machine, the intermediate
+  // Delays all analysis results except utilization until the test releases them. On a fast machine, the intermediate
   // state is otherwise too brief to observe.
   await page.addInitScript(() => {
     window.Worker = class extends Worker {
       constructor(url: string | URL, options?: WorkerOptions) {
         super(url, options);
+        if (String(url).includes("import.worker")) return;
         const released = new Promise((resolve) => window.addEventListener("release", resolve));
         this.addEventListener("message", (event) => {
           if (event.data.type === "loads") return;
