@@ -132,7 +132,7 @@ export type Color = (typeof colors)[number];
 export interface Provenance {
   /** The file and the item in it, such as "compose.yaml#services.api". */
   readonly from?: string;
-  /** The fields and settings as the source last stated them. */
+  /** The fields and settings as the source last set them. */
   readonly imported?: Settings;
 }
 

@@ -1,7 +1,7 @@
 import type { Design, DesignNode, Position } from "./document.ts";
 import type { Box } from "./geometry/box.ts";
 import { type Block, type GridSizing, gridBoxes, removeEmptyTracks } from "./layout/grid-boxes.ts";
-import { connectedParts, type GridGraph, gridGraphsOf, groupBy, isCard } from "./layout/grid-graph.ts";
+import { connectedSets, type GridGraph, gridGraphsOf, groupBy, isCard } from "./layout/grid-graph.ts";
 import { assignLayeredCells } from "./layout/layered-cells.ts";
 import { packBlocks } from "./layout/pack-blocks.ts";
 import { type IsContainer, minContainerWidth, shownSize } from "./layout/shown-size.ts";
@@ -25,8 +25,7 @@ interface QuickLayoutOptions extends GridSizing {
  * one cell, and its members get their own grid. The result is deterministic.
  */
 export function quickLayout(design: Design, options: QuickLayoutOptions = { isContainer: () => false }): Placement {
-  const { isContainer, arrange = (graph) => connectedParts(graph).map((part) => layeredBlock(part, options)) } =
-    options;
+  const { isContainer, arrange = (graph) => connectedSets(graph).map((part) => layeredBlock(part, options)) } = options;
   const positions = new Map<string, Position>();
   const sizes = new Map<string, Size>();
   for (const [owner, graph] of gridGraphsOf(design)) {

@@ -11,7 +11,7 @@ import { factsOf, importedFields, withFact } from "./provenance.ts";
 type Item = DesignNode | DesignEdge;
 
 interface MergeOptions<Record extends Item> {
-  /** The facts as this source last stated them, or null if the record didn't come from it. */
+  /** The facts as this source last set them, or null if the record didn't come from it. */
   readonly base: Settings | null;
   readonly row: Pick<ChangeRow, "id" | "title" | "at" | "nodeId" | "edgeId">;
   readonly rows: ImportRows;

@@ -27,7 +27,7 @@ export function factsOf(item: Item): Settings {
   return { ...userSettings(item), ...Object.fromEntries(fields) };
 }
 
-/** Returns the facts as the source last stated them. */
+/** Returns the facts as the source last set them. */
 export function importedFactsOf({ imported = {} }: Provenance): Settings {
   const { linked: _, ...facts } = imported;
   return facts;

@@ -5,7 +5,7 @@ const guessed =
 const from =
   'File and item that an import read this from, such as "compose.yaml#services.api". A later import updates it. Default: not imported.';
 const imported =
-  "Values as the source last stated them. A later import keeps any value that differs, because you changed it.";
+  "Values as the source last set them. A later import keeps any value that differs, because you changed it.";
 const locked = "If true, the editor prevents moving, resizing, and deleting the element. Default: false.";
 
 /** Descriptions of design file keys, by path. Component and connection settings use their form fields' help text. */

@@ -10,8 +10,8 @@ const neighborCount = 6;
 const costs = { swapped: 110, merged: 25, split: 30 } as const;
 
 /**
- * Snaps the cards to the columns and rows of the drawing that they were imported from, and returns preferences that
- * preserve that arrangement. Cards that aren't in the drawing go on its left. Returns null if most cards aren't.
+ * Snaps the cards to the columns and rows of the diagram that they were imported from, and returns preferences that
+ * preserve that arrangement. Cards that aren't in the diagram go on its left. Returns null if most cards aren't.
  */
 export function assignDrawnCells(graph: GridGraph, sourceBoxes: ReadonlyMap<string, Box>): GridPreferences | null {
   const cards = graph.items.filter(isCard);
@@ -44,7 +44,7 @@ export function assignDrawnCells(graph: GridGraph, sourceBoxes: ReadonlyMap<stri
   };
 }
 
-/** A card with its box and center in the drawing. */
+/** A card with its box and center in the diagram. */
 interface DrawnCard extends Position {
   readonly card: GridItem;
   readonly box: Box;

@@ -13,7 +13,7 @@ import type { GridPreferences } from "./grid-preferences.ts";
 import { GridRoute } from "./grid-route.ts";
 import { screenRatio } from "./pack-blocks.ts";
 
-/** What makes a diagram harder to read. A connection that's one column long costs 100. */
+/** Costs of features that hurt legibility. A connection that's one column long costs 100. */
 const costs = {
   column: 100,
   row: 45,

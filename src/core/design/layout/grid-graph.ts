@@ -95,7 +95,7 @@ export function gridGraphsOf(design: Design): ReadonlyMap<DesignNode | null, Gri
 }
 
 /** Splits a graph into parts that share no link or group, in file order. */
-export function connectedParts({ items, links }: GridGraph): readonly GridGraph[] {
+export function connectedSets({ items, links }: GridGraph): readonly GridGraph[] {
   const leaders = new Map<GridItem, GridItem>();
   const leaderOf = (item: GridItem): GridItem => {
     let leader = item;
@@ -108,8 +108,8 @@ export function connectedParts({ items, links }: GridGraph): readonly GridGraph[
     const [one, other] = [leaderOf(source), leaderOf(target)];
     if (one !== other) leaders.set(other, one);
   }
-  const linksByPart = groupBy(links, ({ source }) => leaderOf(source));
-  return [...groupBy(items, leaderOf)].map(([leader, part]) => ({ items: part, links: linksByPart.get(leader) ?? [] }));
+  const linksBySet = groupBy(links, ({ source }) => leaderOf(source));
+  return [...groupBy(items, leaderOf)].map(([leader, part]) => ({ items: part, links: linksBySet.get(leader) ?? [] }));
 }
 
 /** Recomputes the span of each group from its members. Inner groups must come first. */

@@ -51,7 +51,7 @@ export function flowPreferences(graph: GridGraph): GridPreferences {
   };
 }
 
-/** Returns the sets of connected cards that can swap cells without changing the picture, each in file order. */
+/** Returns the sets of connected cards that can swap cells without changing the diagram, each in file order. */
 export function interchangeableCards({ items, links }: GridGraph): readonly (readonly GridItem[])[] {
   const [from, to] = [groupBy(links, ({ source }) => source), groupBy(links, ({ target }) => target)];
   const idsAt = (end: "source" | "target", found: readonly GridLink[] = []): readonly string[] =>

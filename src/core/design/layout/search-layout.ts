@@ -6,7 +6,7 @@ import { type Arrangement, annealCells } from "./anneal-cells.ts";
 import { assignDrawnCells } from "./drawn-cells.ts";
 import { type Block, type GridSizing, gridBoxes, removeEmptyTracks } from "./grid-boxes.ts";
 import { maxLinesForCrossings } from "./grid-cost.ts";
-import { connectedParts, type GridGraph, isCard } from "./grid-graph.ts";
+import { connectedSets, type GridGraph, isCard } from "./grid-graph.ts";
 import { flowPreferences, type GridPreferences, interchangeableCards } from "./grid-preferences.ts";
 import { assignLayeredCells } from "./layered-cells.ts";
 import { noteOverhangs } from "./note-overhangs.ts";
@@ -14,7 +14,7 @@ import { type LabelShapesOf, widenCrowdedGaps } from "./widen-crowded-gaps.ts";
 
 export interface SearchOptions extends Pick<GridSizing, "isContainer"> {
   readonly labelShapesOf: LabelShapesOf;
-  /** The boxes of the nodes in the drawing that they were imported from, by ID. */
+  /** The boxes of the nodes in the diagram that they were imported from, by ID. */
   readonly sourceBoxes?: ReadonlyMap<string, Box> | undefined;
 }
 
@@ -46,7 +46,7 @@ export function searchLayout(design: Design, { isContainer, labelShapesOf, sourc
     return search(graph, restart, temperatures.drawn, workFor(graph));
   }
 
-  function layOutPart(part: GridGraph): Block {
+  function layOutSet(part: GridGraph): Block {
     const restart = (): GridPreferences => {
       assignLayeredCells(part);
       return flowPreferences(part);
@@ -58,7 +58,7 @@ export function searchLayout(design: Design, { isContainer, labelShapesOf, sourc
   }
 
   const arrange = (graph: GridGraph): readonly Block[] =>
-    followDrawing(graph) ? [toBlock(graph)] : connectedParts(graph).map(layOutPart);
+    followDrawing(graph) ? [toBlock(graph)] : connectedSets(graph).map(layOutSet);
   return quickLayout(design, { ...sizing, arrange });
 }
 
