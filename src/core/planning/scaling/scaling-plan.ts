@@ -1,0 +1,133 @@
+import type { Progress } from "#src/core/assumptions/sensitivity/sensitivity-result.ts";
+import type { Design } from "#src/core/design/document.ts";
+import type { Move, MoveDescription, RuledOutMove } from "./moves/move.ts";
+
+export const defaultScalingLoad = 100;
+
+export interface ScalingOptions {
+  /** Multiple of the peak load to plan for, at least 1. Default 100. */
+  readonly load?: number;
+  /** Fraction of each component's capacity to leave spare, in [0, 1). Default 0.3. */
+  readonly headroom?: number;
+}
+
+/** The changes that keep a design within its SLOs and utilization target as its load grows. */
+export interface ScalingPlan {
+  readonly load: number;
+  readonly headroom: number;
+  /** Never empty. The first step starts at 1× load, and each later one starts where the previous one ends. */
+  readonly steps: readonly ScalingStep[];
+  /** Why the last step ends before `load`, such as a vendor quota. Null if the plan reaches `load`. */
+  readonly stop: ScalingStop | null;
+  /** Number of designs solved during the search. */
+  readonly evaluations: number;
+}
+
+/** One architecture and the range of loads that it serves. Loads are multiples of today's peak. */
+export interface ScalingStep {
+  readonly fromLoad: number;
+  readonly toLoad: number;
+  /** Days until traffic reaches `fromLoad`. Null unless the requirements set a growth rate. */
+  readonly neededInDays: number | null;
+  /** What forces the change. Null if the step keeps today's architecture. */
+  readonly bottleneck: Bottleneck | null;
+  readonly change: ScalingChange;
+  /** Counts that differ from the previous step's or grow within this step. */
+  readonly sizes: readonly SizeRange[];
+  /** US dollars per month at `toLoad`. Null if no component has a price. */
+  readonly monthlyCost: number | null;
+  /** The same at `fromLoad`, with the design sized for that load. */
+  readonly startingMonthlyCost: number | null;
+  /** p99 latency of the slowest journey at `toLoad`. Null if there's no traffic. */
+  readonly p99Ms: number | null;
+  readonly runnerUp: RunnerUp | null;
+  /** Moves that would relieve the bottleneck if the design allowed them. */
+  readonly ruledOut: readonly RuledOutMove[];
+  /** The whole design, sized for `toLoad`. It keeps today's traffic, so analyze it with `toLoad` as the load. */
+  readonly design: Design;
+}
+
+export interface ScalingChange {
+  /**
+   * - `instances`: today's architecture, in which only counts grow.
+   * - `architecture`: the changes in `moves`.
+   * - `add-traffic`: the design has no traffic, so the plan has no other step.
+   * - `review-slo`: no move meets the SLO in `bottleneck` even at today's load. Later steps ignore that SLO.
+   */
+  readonly type: "instances" | "architecture" | "add-traffic" | "review-slo";
+  /** Empty unless `type` is `architecture`. Several moves share a step if they're needed at about the same load. */
+  readonly moves: readonly (Move & MoveDescription)[];
+}
+
+export type Bottleneck =
+  /** A resource passes the utilization target. `utilization` is its value at the load in question. */
+  | { readonly type: "utilization"; readonly node: string; readonly resource: Resource; readonly utilization: number }
+  /** `node` adds the most latency to the journey. `actualMs` is null if latency is unbounded. */
+  | {
+      readonly type: "latency";
+      readonly node: string | null;
+      readonly journey: string;
+      readonly percentile: number;
+      readonly targetMs: number;
+      readonly actualMs: number | null;
+    }
+  | { readonly type: "availability"; readonly journey: string; readonly target: number; readonly actual: number }
+  /** Nothing is overloaded, but the change saves `monthlySavings` US dollars per month by the end of the step. */
+  | { readonly type: "cost"; readonly node: string; readonly monthlySavings: number };
+
+/** `connections` is a database's connection limit. `pool` and `bandwidth` belong to one of the node's outgoing edges. */
+export type Resource = "capacity" | "rate-limit" | "connections" | "pool" | "bandwidth";
+
+export type SizeType =
+  | "instances"
+  | "max-instances"
+  | "vcpus"
+  | "replicas"
+  | "shards"
+  | "partitions"
+  | "pool-size"
+  | "rate-limit"
+  | "bandwidth";
+
+export interface SizeRange {
+  readonly node: string;
+  readonly type: SizeType;
+  /** The size at the step's `fromLoad`. */
+  readonly from: number;
+  /** The size at the step's `toLoad`. */
+  readonly to: number;
+}
+
+/** The next best way to relieve a step's bottleneck. Both options are sized for the same `load`. */
+export interface RunnerUp {
+  readonly move: Move & MoveDescription;
+  readonly load: number;
+  readonly monthlyCost: number | null;
+  readonly p99Ms: number | null;
+  readonly chosenMonthlyCost: number | null;
+  readonly chosenP99Ms: number | null;
+  /** Why it lost: it costs more now, it saves too little for its effort, or it costs more at the plan's final load. */
+  readonly reason: "cost" | "effort" | "final-cost";
+}
+
+export interface ScalingStop {
+  /** The highest load that any plan reaches. */
+  readonly load: number;
+  readonly bottleneck: Bottleneck;
+  /** Why no move helps and what to do instead, as one or two sentences. */
+  readonly reason: string;
+  readonly ruledOut: readonly RuledOutMove[];
+}
+
+export interface ScalingProgress extends Progress {
+  /** The steps found so far. The finished plan can end the last one earlier. */
+  readonly steps: readonly ScalingStep[];
+}
+
+/** One step's architecture, sized for a load within the step. */
+export interface SizedStep {
+  readonly load: number;
+  readonly design: Design;
+  readonly monthlyCost: number | null;
+  readonly p99Ms: number | null;
+}
