@@ -156,17 +156,22 @@ export function formatLoadLimit(design: Design, report: AnalysisReport, omitsCau
   return `Max throughput: ${upperBoundPrefix(report)}${formatRateAndLoad(report, maxLoad)}${omitsCause ? "" : `, set by ${cause}`}.`;
 }
 
-/** Returns the verdict and max throughput as two sentences. `atLoad` describes the report's load: "at peak load". */
-export function formatHeadline(design: Design, report: AnalysisReport, atLoad: string): string {
-  const { verdict } = report;
+/** Returns the verdict and its cause as one sentence. `atLoad` describes the report's load: "at peak load". */
+export function formatOutcome(design: Design, report: AnalysisReport, atLoad: string): string {
   const failure = formatFailure(design, report);
-  const isCauseNamed = report.loadLimit?.cause === "retry-storm" && report.loadLimit.node === verdict.collapse?.node;
-  const limit = isWorstSloUnreachable(report) ? "No load meets it." : formatLoadLimit(design, report, isCauseNamed);
-  if (failure !== null) return `${formatVerdict(design, report)} ${atLoad}: ${failure}. ${limit}`;
-  if (verdict.slos.length > 0) return `${formatVerdict(design, report)} ${atLoad}. ${limit}`;
+  if (failure !== null) return `${formatVerdict(design, report)} ${atLoad}: ${failure}.`;
+  if (report.verdict.slos.length > 0) return `${formatVerdict(design, report)} ${atLoad}.`;
   // Don't call a design stable above a rate limit or quota. Its queues don't grow, but it rejects requests.
   const isPastLimit = report.loadLimit !== null && report.loadLimit.load < report.load;
-  return `${isPastLimit ? "Above max throughput" : "Stable"} ${atLoad}, with no SLOs set. ${limit}`;
+  return `${isPastLimit ? "Above max throughput" : "Stable"} ${atLoad}, with no SLOs set.`;
+}
+
+/** Returns `formatOutcome` followed by max throughput. */
+export function formatHeadline(design: Design, report: AnalysisReport, atLoad: string): string {
+  const { verdict, loadLimit } = report;
+  const isCauseNamed = loadLimit?.cause === "retry-storm" && loadLimit.node === verdict.collapse?.node;
+  const limit = isWorstSloUnreachable(report) ? "No load meets it." : formatLoadLimit(design, report, isCauseNamed);
+  return `${formatOutcome(design, report, atLoad)} ${limit}`;
 }
 
 /** Whether the worst latency SLO is missed at every load. The headline then already names the limiting journey. */

@@ -1,6 +1,6 @@
 import uPlot from "uplot";
 import "uplot/dist/uPlot.min.css";
-import { linearTicks } from "./axis-ticks.ts";
+import { linearTicks } from "#src/core/util/axis-ticks.ts";
 import {
   findLabelStart,
   type LineChartSpec,

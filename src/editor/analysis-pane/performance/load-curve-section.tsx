@@ -1,5 +1,6 @@
 import { useEffect, useState } from "react";
 import { journeyName } from "#src/core/design/names.ts";
+import { correctCurve } from "#src/core/metrics/correct-curve.ts";
 import { peakRateOf } from "#src/core/metrics/headline-metrics.ts";
 import type { LoadCurvePoint } from "#src/core/results/analysis-report.ts";
 import { formatDurationMs, formatNumber, formatRate, formatRateOf } from "#src/core/util/format.ts";
@@ -10,7 +11,6 @@ import { LineChart } from "#src/editor/widgets/line-chart.tsx";
 import { SegmentedControl } from "#src/editor/widgets/segmented-control.tsx";
 import { PaneSection } from "../pane-section.tsx";
 import { PaneNote } from "../pane-text.tsx";
-import { correctCurve } from "./correct-curve.ts";
 import { Fact, FactList } from "./fact-list.tsx";
 import { findKneeLoad } from "./find-knee-load.ts";
 import type { JourneyViewProps } from "./journey-view.ts";

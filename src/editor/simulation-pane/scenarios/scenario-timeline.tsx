@@ -1,7 +1,7 @@
 import { type KeyboardEvent, type PointerEvent, useRef, useState } from "react";
 import type { Design, Scenario, ScenarioEffect } from "#src/core/design/document.ts";
+import { linearTicks } from "#src/core/util/axis-ticks.ts";
 import { describeEffect, formatEffectLabel, formatEffectTiming } from "#src/core/what-if/format-effect.ts";
-import { linearTicks } from "#src/editor/widgets/axis-ticks.ts";
 import { classNames } from "#src/editor/widgets/class-names.ts";
 import { formatSimulatedTime } from "../format-simulated-time.ts";
 import { withTimes } from "./scenario-edits.ts";
