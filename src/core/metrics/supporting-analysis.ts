@@ -5,6 +5,7 @@ import { reportAt } from "#src/core/compile/analyze.ts";
 import type { Catalog } from "#src/core/compile/resolved-design.ts";
 import type { Design, Problem, ScenarioEffect } from "#src/core/design/document.ts";
 import { type OfferedFixes, offeredFixes } from "#src/core/findings/offered-fixes.ts";
+import { type TopAction, topActions } from "#src/core/findings/top-actions.ts";
 import { type Result, succeed } from "#src/core/util/result.ts";
 import { analysisWithEffects } from "#src/core/what-if/scenario-analysis.ts";
 import { fullReportAt } from "./full-report.ts";
@@ -17,6 +18,8 @@ export interface SupportingAnalysis {
   readonly verdictChanges: VerdictChanges;
   /** Null unless `withFixes` was set. */
   readonly suggestedFixes: OfferedFixes | null;
+  /** Null unless `withFixes` was set. */
+  readonly actions: readonly TopAction[] | null;
 }
 
 export interface SupportingAnalysisOptions {
@@ -42,5 +45,6 @@ export function runSupportingAnalysis(
     deciding: findKeyAssumptions(state),
     verdictChanges: findVerdictChanges(state),
     suggestedFixes: withFixes ? offeredFixes(state) : null,
+    actions: withFixes ? topActions(state) : null,
   });
 }

@@ -1,0 +1,120 @@
+import { findingKey } from "#src/core/design/accepted-findings.ts";
+import type { Design } from "#src/core/design/document.ts";
+import { journeyName, nodeName } from "#src/core/design/names.ts";
+import { rankByCriticality } from "#src/core/metrics/availability-text.ts";
+import { formatSloValues, missedSlos, sloMetric } from "#src/core/metrics/format-verdict.ts";
+import { type AnalysisReport, type Risk, utilizationTarget } from "#src/core/results/analysis-report.ts";
+import type { SloResult } from "#src/core/results/verdict-report.ts";
+import {
+  formatDurationMs,
+  formatMoney,
+  formatPercent,
+  formatRateOf,
+  formatUtilization,
+} from "#src/core/util/format.ts";
+import { itemById } from "../evaluation/item-by-id.ts";
+import { openRisks } from "../open-risks.ts";
+import { significantRisks } from "../rank-findings.ts";
+import { describeRisk } from "./describe-benefit.ts";
+
+/** An action that no edit can express, so it can't be solved or priced. */
+export interface ManualAction {
+  readonly title: string;
+  readonly benefit: string;
+  readonly riskKeys: readonly string[];
+}
+
+/** Returns the general advice for the first critical or high risk that has no fix and isn't just a missed SLO. */
+export function adviceForSevereRisk(risks: readonly Risk[], addressed: ReadonlySet<string>): ManualAction | null {
+  const risk = significantRisks(risks).find(
+    (each) =>
+      each.fix === null &&
+      (each.severity === "critical" || each.severity === "high") &&
+      !each.rule.startsWith("target.") &&
+      each.budget === "errors" &&
+      !addressed.has(findingKey(each)),
+  );
+  if (risk === undefined) return null;
+  const [title = ""] = risk.prevention.split(/\.(?: |$)/);
+  return { title, benefit: describeRisk(risk), riskKeys: [findingKey(risk)] };
+}
+
+interface Advice {
+  readonly title: string;
+  readonly benefit: string;
+  /** The component to change. */
+  readonly node: string;
+}
+
+/** Names the component to work on, and by how much, if no edit brings a failing design closer to passing. */
+export function manualAction(design: Design, report: AnalysisReport): ManualAction | null {
+  const [slo] = missedSlos(report.verdict);
+  const advice = capacityAdvice(design, report) ?? (slo === undefined ? null : sloAdvice(design, report, slo));
+  if (advice === null) return null;
+  const risks = openRisks(report.risks).filter(
+    ({ nodes, waitsForReview }) => !waitsForReview && nodes[0] === advice.node,
+  );
+  return { title: advice.title, benefit: advice.benefit, riskKeys: risks.map(findingKey) };
+}
+
+function capacityAdvice(design: Design, report: AnalysisReport): Advice | null {
+  const demandOf = ({ unclippedUtilization, rateLimit }: AnalysisReport["nodes"][number]): number =>
+    Math.max(unclippedUtilization, rateLimit === null ? 0 : rateLimit.askedPerSecond / rateLimit.ratePerSecond);
+  const [node] = report.nodes
+    .filter((candidate) => candidate.waitsFor === null && demandOf(candidate) >= 1)
+    .sort((first, second) => demandOf(second) - demandOf(first));
+  if (node === undefined) return null;
+  const name = nodeName(design, node.id);
+  const { rateLimit, unclippedUtilization } = node;
+  if (rateLimit !== null && demandOf(node) > unclippedUtilization) {
+    const needed = formatRateOf(rateLimit.askedPerSecond / utilizationTarget, "req", { digits: 2 });
+    return {
+      node: node.id,
+      title: `Raise the rate limit of ${name} to ${needed}, or call it less`,
+      benefit: `It allows ${formatRateOf(rateLimit.ratePerSecond)} and receives ${formatRateOf(rateLimit.askedPerSecond)}`,
+    };
+  }
+  const excess = formatPercent(1 - utilizationTarget / unclippedUtilization, { digits: 2 });
+  return {
+    node: node.id,
+    title: `Move ${excess} of the load off ${name}`,
+    benefit: `Its utilization would fall from ${formatUtilization(unclippedUtilization)} to ${formatPercent(utilizationTarget)}`,
+  };
+}
+
+function sloAdvice(design: Design, report: AnalysisReport, slo: SloResult): Advice | null {
+  const { target, actual } = formatSloValues(slo);
+  if (slo.type === "budget") {
+    const [node] = report.nodes.toSorted((first, second) => (second.monthlyCost ?? 0) - (first.monthlyCost ?? 0));
+    if (node === undefined) return null;
+    return {
+      node: node.id,
+      title: `Cut ${formatMoney(slo.actual - slo.target)}/month, or raise the budget`,
+      benefit: `${nodeName(design, node.id)} costs the most, at ${formatMoney(node.monthlyCost)}/month`,
+    };
+  }
+  const journey = itemById(report.journeys, slo.journey);
+  const goal = `${sloMetric(slo)} of ${journeyName(design, slo.journey)} must go from ${actual} to ${target}`;
+  if (slo.type === "availability") {
+    const [cause] = rankByCriticality(report.nodes);
+    if (cause === undefined) return null;
+    return {
+      node: cause.id,
+      title: `Make ${journeyName(design, slo.journey)} survive an outage of ${nodeName(design, cause.id)}`,
+      benefit: `It causes ${formatPercent(cause.criticality, { digits: 2 })} of the downtime, and ${goal}`,
+    };
+  }
+  const [largest] = (journey?.breakdown ?? [])
+    .flatMap(({ node, waitMs, serviceMs, networkMs }) => [
+      { node, ms: waitMs ?? 0, what: "queueing at" },
+      { node, ms: serviceMs, what: "the processing time of" },
+      { node, ms: networkMs, what: "the network latency to" },
+    ])
+    .sort((first, second) => second.ms - first.ms);
+  if (largest === undefined) return null;
+  return {
+    node: largest.node,
+    title: `Reduce ${largest.what} ${nodeName(design, largest.node)}`,
+    benefit: `It adds ${formatDurationMs(largest.ms)} on average, and ${goal}`,
+  };
+}
