@@ -1,16 +1,20 @@
 import type { Design } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
+import type { Size } from "#src/core/design/node-sizes.ts";
 import { formatLimitCause, formatRateAtLoad } from "#src/core/metrics/format-verdict.ts";
 import { formatOutageName } from "#src/core/what-if/format-what-if.ts";
 import { writeMermaid } from "../formats/mermaid/write.ts";
 import { readSvgSize } from "../image-size.ts";
 import { embedFont } from "../svg/embed-font.ts";
 import { colorProperties } from "../svg/palette.ts";
+import { renderPrintSvg } from "../svg/print/render-print-svg.ts";
 import { type DiagramMetrics, type RenderOptions, renderSvg } from "../svg/render-svg.ts";
 import type { Block, Blocks, ReportDiagram } from "./document.ts";
 import { formatNameList } from "./group-identical-nodes.ts";
 import type { ReportContext } from "./report-context.ts";
 import { themeStyle } from "./report-style.ts";
+
+type DiagramContext = Pick<ReportContext, "design" | "catalog" | "report" | "logos">;
 
 /** The space for the diagram on an A4 summary page, in millimeters. */
 const space = { portrait: { width: 180, height: 160 }, landscape: { width: 267, height: 90 } } as const;
@@ -58,9 +62,22 @@ function renderVariants(
   return { svg, overview: renderSvg(design, catalog, metrics, { ...options, withSource: false, isOverview: true }) };
 }
 
+/** A diagram to print at exactly this size, in points. */
+export type PageDiagram = ReportDiagram & Size;
+
+/** About 40% of a Letter or A4 page, in points. */
+const summarySpace = { width: 510, height: 300 } as const;
+
+/** Renders the diagram with a legend to fit the space, in points, with no text below 7 pt. It embeds the design file. */
+export function buildPageDiagram(context: DiagramContext, space: Size = summarySpace): PageDiagram {
+  const { design, catalog, report, logos } = context;
+  const options = { space, logos, anchors: nodeAnchors(design), withSource: true };
+  return { ...describeDiagram(context, "As designed"), ...renderPrintSvg(design, catalog, report, options) };
+}
+
 /** Renders the diagram at max throughput and under the failure that stresses it most. */
-export function buildStressDiagrams(context: ReportContext): readonly ReportDiagram[] {
-  const { design, report, whatIf } = context;
+export function buildStressDiagrams(context: ReportContext, space: Size = summarySpace): readonly PageDiagram[] {
+  const { design, catalog, report, whatIf, logos } = context;
   return (whatIf?.stressed ?? []).map(({ loss: failure, lost, figures: metrics }) => {
     const name = failure === null ? "At max throughput" : `Failure of ${formatOutageName(design, failure)}`;
     const saturatedNodes = metrics.nodes.filter(
@@ -70,7 +87,13 @@ export function buildStressDiagrams(context: ReportContext): readonly ReportDiag
     const saturated = names === "" ? "No component is saturated" : `Saturated: ${names}`;
     return {
       name,
-      ...renderVariants(context, metrics, { withSource: false, downNodeIds: new Set(lost) }),
+      ...renderPrintSvg(design, catalog, metrics, {
+        space,
+        logos,
+        anchors: nodeAnchors(design),
+        withSource: false,
+        downNodeIds: new Set(lost),
+      }),
       flowchart: "",
       alt: `${name}. ${failure === null && report.loadLimit !== null ? `Limited by ${formatLimitCause(design, report, report.loadLimit)}` : saturated}.`,
     };
@@ -87,11 +110,14 @@ export const withOverviewDiagrams = (block: Block): Block =>
   block.type === "pictures" ? { ...block, items: block.items.map(toOverview) } : block;
 
 /** Renders the diagram at the report's load, with the design file embedded. By default, it shows every component. */
-export function buildReportDiagram(
-  context: Pick<ReportContext, "design" | "catalog" | "report" | "logos">,
-  name: string,
-  isExpanded = true,
-): ReportDiagram {
+export function buildReportDiagram(context: DiagramContext, name: string, isExpanded = true): ReportDiagram {
+  return {
+    ...describeDiagram(context, name),
+    ...renderVariants(context, context.report, { withSource: true, isExpanded }),
+  };
+}
+
+function describeDiagram(context: DiagramContext, name: string): Pick<ReportDiagram, "name" | "flowchart" | "alt"> {
   const { design, catalog, report } = context;
   const flowchart = writeMermaid(design, catalog, report, { hasMetrics: true });
   const bottlenecks = report.breakingLoads
@@ -99,19 +125,18 @@ export function buildReportDiagram(
     .map(({ node, load }) => `${nodeName(design, node)} at ${formatRateAtLoad(report, load)}`);
   return {
     name,
-    ...renderVariants(context, report, { withSource: true, isExpanded }),
     flowchart: flowchart ?? "",
     alt: `${design.name}, ${design.nodes.size} components.${bottlenecks.length === 0 ? "" : ` Bottlenecks: ${bottlenecks.join(", ")}.`}`,
   };
 }
 
 /** Returns the diagram as a standalone SVG file with an embedded font and light and dark colors. */
-export function toStandaloneSvg({ svg }: ReportDiagram): Promise<string> {
+export function toStandaloneSvg({ svg }: Pick<ReportDiagram, "svg">): Promise<string> {
   return embedFont(svg.replace("<defs>", `<defs><style>${themeStyle}</style>`));
 }
 
 /** Replaces CSS variables with literal light-theme colors, for renderers that don't support style sheets. */
-export function toPrintSvg({ svg }: ReportDiagram): string {
+export function toPrintSvg({ svg }: Pick<ReportDiagram, "svg">): string {
   const colors = new Map(
     colorProperties("light")
       .split(";")

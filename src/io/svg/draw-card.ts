@@ -51,7 +51,11 @@ export function drawCard(box: Box, drawn: DrawnCard, options: CardOptions, palet
   ].join("");
 }
 
-function drawSheets(box: Box, { machineCount, category, state }: CardAppearance, palette: DiagramPalette): string {
+export function drawSheets(
+  box: Box,
+  { machineCount, category, state }: CardAppearance,
+  palette: DiagramPalette,
+): string {
   const { accent, tint } = categoryColors(category, palette);
   const paint =
     state === "over"
@@ -63,7 +67,7 @@ function drawSheets(box: Box, { machineCount, category, state }: CardAppearance,
   return (sheets === 2 ? drawSheet(8, ' opacity="0.65"') : "") + (sheets > 0 ? drawSheet(4) : "");
 }
 
-function drawFace(
+export function drawFace(
   box: Box,
   headerHeight: number,
   card: CardAppearance,

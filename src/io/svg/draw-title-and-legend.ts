@@ -7,7 +7,7 @@ import { baselineAt, num, svgText } from "./svg-text.ts";
 
 const titleFont = { size: 22, weight: 600 } as const;
 const titleLineHeight = 28;
-const legendFont = { size: 13 } as const;
+const legendFont = { size: 14 } as const;
 const gap = { diagram: 32, entry: 20, symbol: 7, row: 8 } as const;
 /** A narrow diagram gets this much width for its text. */
 const minTextWidth = 480;
@@ -32,7 +32,7 @@ export function drawTitleAndLegend(
   let bottom = diagram.y + diagram.height;
   let [x, y] = [0, bottom + gap.diagram];
   for (const entry of legend) {
-    const indent = entry.width + gap.symbol;
+    const indent = entry.width === 0 ? 0 : entry.width + gap.symbol;
     const label = truncateToWidth(entry.label, legendFont, maxWidth - indent);
     const entryWidth = indent + textWidth(label, legendFont.size);
     if (x > 0 && x + entryWidth > maxWidth) [x, y] = [0, y + symbolHeight + gap.row];

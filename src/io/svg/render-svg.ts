@@ -1,10 +1,8 @@
 import { icons } from "#library/icons.ts";
-import { hasTraffic } from "#src/core/compile/has-traffic.ts";
 import type { Catalog } from "#src/core/compile/resolved-design.ts";
-import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import { collapsedViewOf } from "#src/core/design/collapse/collapsed-view.ts";
 import { withAllExpanded } from "#src/core/design/collapse/set-collapsed.ts";
-import type { Design, DesignEdge, DesignNode, Position } from "#src/core/design/document.ts";
+import type { Design, Position } from "#src/core/design/document.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
 import {
@@ -20,37 +18,14 @@ import { type LabelPlacement, placeLabels } from "#src/core/design/geometry/plac
 import { boundingBoxOf, sceneOf } from "#src/core/design/geometry/scene.ts";
 import { truncateToWidth } from "#src/core/design/geometry/wrap-text.ts";
 import { openRisksOfCard } from "#src/core/findings/open-risks.ts";
-import {
-  type CardAppearance,
-  cardAppearance,
-  downAppearance,
-  noMetrics,
-  sketchAppearance,
-  tagOf,
-} from "#src/core/metrics/appearance/card-appearance.ts";
-import { designFactsOf, reportFactsOf } from "#src/core/metrics/appearance/card-facts.ts";
-import {
-  type EdgeState,
-  indexReports,
-  stateOfEdgesInto,
-  strokeStyleOf,
-} from "#src/core/metrics/appearance/edge-appearance.ts";
+import { type CardAppearance, tagOf } from "#src/core/metrics/appearance/card-appearance.ts";
 import { type EdgeText, edgeTextOf } from "#src/core/metrics/appearance/edge-text.ts";
-import {
-  enteringRate,
-  groupAppearance,
-  groupStep,
-  mergedEdgeLabel,
-  worstEdgeState,
-} from "#src/core/metrics/appearance/group-appearance.ts";
+import { groupStep, mergedEdgeLabel } from "#src/core/metrics/appearance/group-appearance.ts";
 import { isGroup } from "#src/core/metrics/appearance/is-group.ts";
 import { sheetCount } from "#src/core/metrics/appearance/node-appearance.ts";
-import { bottleneckOf } from "#src/core/metrics/headline-metrics.ts";
-import type { JourneySteps } from "#src/core/metrics/journey-steps.ts";
-import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import type { Severity } from "#src/core/results/finding.ts";
 import { embedInSvg } from "../embedded-design.ts";
-import { findLogo, type Logos } from "../logos/find-logo.ts";
+import { type AppearanceOptions, type DiagramMetrics, diagramAppearance } from "./diagram-appearance.ts";
 import { drawAnnotation } from "./draw-annotation.ts";
 import { drawCard, drawRiskIcon } from "./draw-card.ts";
 import { definePatterns } from "./draw-card-metrics.ts";
@@ -58,15 +33,18 @@ import { drawEdge } from "./draw-edge.ts";
 import { drawEdgeLabels } from "./draw-edge-labels.ts";
 import { drawHighlight } from "./draw-highlight.ts";
 import { drawStepBadge } from "./draw-step-badge.ts";
-import { defineLogos, xlinkNamespace } from "./draw-tile.ts";
+import { defineLogos } from "./draw-tile.ts";
 import { drawTitleAndLegend } from "./draw-title-and-legend.ts";
 import { iconStrokes } from "./icon-strokes.ts";
 import type { ImageBackground } from "./image-options.ts";
 import { legendEntries } from "./legend-entries.ts";
 import { colorPalettes, type DiagramPalette, palettes } from "./palette.ts";
+import { svgRoot } from "./svg-root.ts";
 import { escapeXml, num, svgRect, svgText } from "./svg-text.ts";
 
-export interface RenderOptions {
+export type { DiagramMetrics };
+
+export interface RenderOptions extends AppearanceOptions {
   readonly theme: keyof typeof palettes;
   /** Defaults to the theme's canvas color. */
   readonly background?: ImageBackground;
@@ -74,14 +52,6 @@ export interface RenderOptions {
   readonly title?: string;
   /** Adds a legend of the styles that the diagram uses. */
   readonly hasLegend?: boolean;
-  /** The journey to highlight, with numbered steps. */
-  readonly journey?: { readonly name: string; readonly isWrite: boolean; readonly path: JourneySteps } | null;
-  /** Hides metrics. Defaults to true if the design has no traffic. */
-  readonly isSketch?: boolean;
-  /** Keeps the report's instance counts and connection modes, but leaves the metrics for an animation to draw. */
-  readonly hasBlankMetrics?: boolean;
-  /** Without these, components show their type's glyph. The caller provides them, so that they can load lazily. */
-  readonly logos?: Logos | undefined;
   /** Embeds the design file in the SVG metadata, so that the image can be reopened. */
   readonly withSource: boolean;
   /** Draws compact cards and omits connection labels and annotations, for diagrams that are scaled far down. */
@@ -90,18 +60,11 @@ export interface RenderOptions {
   readonly edgeTexts?: ReadonlyMap<string, EdgeText>;
   /** Draws every component, even those in collapsed groups. */
   readonly isExpanded?: boolean;
-  /** The IDs of components that are down. */
-  readonly downNodeIds?: ReadonlySet<string>;
   /** Anchor IDs by node ID, for pages that turn nodes into links. */
   readonly anchors?: ReadonlyMap<string, string>;
 }
 
-/** Only a full report adds the bottleneck, risks, and shards. */
-export type DiagramMetrics = AnalysisReport | Pick<AnalysisReport, "nodes" | "edges">;
-
 const margin = 32;
-/** Fallback fonts that are no wider than Inter are listed first. */
-const font = "Inter, 'Inter Variable', Arial, 'Liberation Sans', Helvetica, sans-serif";
 const titleType = { size: titleSizes.whole } as const;
 const containerOpacity = { light: 0.55, dark: 0.2, page: 0.35 } as const;
 
@@ -134,7 +97,7 @@ export function renderDiagram(
   report: DiagramMetrics | null,
   options: RenderOptions,
 ): RenderedDiagram {
-  const { theme, background = "canvas", isOverview = false, hasBlankMetrics = false, logos } = options;
+  const { theme, background = "canvas", isOverview = false } = options;
   const isContainer = (kind: string): boolean => catalog.get(kind)?.isContainer === true;
   const arranged = options.isExpanded === true ? withAllExpanded(design, isContainer) : design;
   const scene = sceneOf(isOverview ? { ...arranged, annotations: new Map() } : arranged, isContainer);
@@ -145,12 +108,10 @@ export function renderDiagram(
   const backdropTheme = background === "white" ? "light" : theme;
   const backdrop = background === "white" ? { ...palettes.light, canvas: "#ffffff" } : palette;
   const kindOf = (id: string) => catalog.get(scene.design.nodes.get(id)?.kind ?? "");
-  const index = indexReports(report);
-  const isSketch = options.isSketch ?? !hasTraffic(design);
+  const appearance = diagramAppearance(design, catalog, report, groups, options);
+  const { index, isSketch, fullReport, journey, rateOf } = appearance;
   const routes = routeEdges(scene.obstacles, [...visibleEdges.values()]);
-  const journey = isSketch ? null : (options.journey ?? null);
 
-  const fullReport = !isSketch && report !== null && "risks" in report ? report : null;
   const severityOf = (id: string): Severity | null =>
     isOverview ? null : (openRisksOfCard(fullReport?.risks, groups, id)[0]?.severity ?? null);
   const lines = [...routes.values()].map(({ points }) => points);
@@ -164,14 +125,7 @@ export function renderDiagram(
     const isDashed = kindOf(id)?.wash === 1;
     return [{ box, kind: node.kind, name, title, titleBounds, fill, isDashed, severity: severityOf(id) }];
   });
-  const stateOf = ({ id, target, drawnOnly }: DesignEdge): EdgeState => {
-    if (options.downNodeIds?.has(target) === true) return "down";
-    if (isSketch || hasBlankMetrics || drawnOnly === true) return "normal";
-    const state = stateOfEdgesInto(index.nodes.get(target));
-    return state === "normal" && journey?.path.edgeIds.has(id) === true ? "journey" : state;
-  };
   const textOptions = { hasMetrics: !isSketch, hasChips: true, hitRatio: null, isCut: false };
-  const rateOf = (id: string) => (isSketch ? undefined : index.edges.get(id)?.callsPerSecond);
   const edges = new Map(
     [...visibleEdges].map(([id, edge]) => {
       const merged = groups.merged.get(id);
@@ -181,42 +135,18 @@ export function renderDiagram(
           ? (options.edgeTexts?.get(id) ??
             edgeTextOf(scene.design, edge, index.edges.get(id), { ...textOptions, hasWrites }))
           : { chip: "", label: mergedEdgeLabel(design, catalog, merged, rateOf) };
-      const state = worstEdgeState((merged ?? [edge]).map(stateOf));
-      return [id, { strokeStyle: strokeStyleOf(edge, index.edges.get(id)), state, text }] as const;
+      return [id, { ...appearance.edgeStyle(edge), text }] as const;
     }),
   );
-  const cardOf = (node: DesignNode, kind: ComponentKind): CardAppearance => {
-    const { id } = node;
-    const analyzed = isSketch
-      ? sketchAppearance(node, kind)
-      : cardAppearance(node, kind, {
-          facts: designFactsOf(design, catalog, id),
-          metrics: index.nodes.get(id),
-          reportFacts: fullReport === null ? undefined : reportFactsOf(fullReport, id),
-          isBottleneck: fullReport !== null && bottleneckOf(fullReport) === id,
-        });
-    const card: CardAppearance = hasBlankMetrics
-      ? { ...analyzed, ...noMetrics, state: "ok", isBottleneck: false }
-      : analyzed;
-    return options.downNodeIds?.has(id) === true ? downAppearance(card) : card;
-  };
-  const groupOf = (group: DesignNode) =>
-    groupAppearance(group, groups, catalog, enteringRate(design, groups, catalog, group.id, rateOf), (node, kind) => ({
-      card: cardOf(node, kind),
-      utilization: index.nodes.get(node.id)?.offeredUtilization ?? 0,
-    }));
   const cards = [...scene.nodeBoxes].flatMap(([id, box]) => {
     const node = scene.design.nodes.get(id);
     const kind = kindOf(id);
     if (node === undefined || kind === undefined) return [];
-    const group = kind.isContainer ? groupOf(node) : undefined;
-    const logo = logos === undefined ? null : findLogo(logos, node, kind);
+    const drawn = appearance.drawnCard(node, kind);
     const ids = (groups.members.get(id) ?? [node]).map((member) => member.id);
-    const step = group === undefined ? journey?.path.stepByNode.get(id) : groupStep(journey?.path, ids);
+    const step = drawn.group === undefined ? journey?.path.stepByNode.get(id) : groupStep(journey?.path, ids);
     const isOnPath = ids.some((member) => journey?.path.nodeIds.has(member));
-    return [
-      { box, node, logo, severity: severityOf(id), step, isOnPath, group, card: group?.card ?? cardOf(node, kind) },
-    ];
+    return [{ ...drawn, box, severity: severityOf(id), step, isOnPath }];
   });
   const level = isOverview ? "small" : "whole";
   const decorations = new Map(
@@ -267,8 +197,7 @@ export function renderDiagram(
   };
   const frame = `x="${num(view.x)}" y="${num(view.y)}" width="${num(view.width)}" height="${num(view.height)}"`;
   const svg = [
-    `<svg xmlns="http://www.w3.org/2000/svg" ${xlinkNamespace} width="${num(view.width)}" height="${num(view.height)}" viewBox="${num(view.x)} ${num(view.y)} ${num(view.width)} ${num(view.height)}" font-family="${font}" text-rendering="geometricPrecision" role="img">`,
-    `<title>${escapeXml(design.name)}</title>`,
+    svgRoot(view, design.name),
     `<defs>${definePatterns(palette)}${defineLogos(cards)}</defs>`,
     background === "transparent" ? "" : `<rect ${frame} fill="${backdrop.canvas}"/>`,
     ...containers.map((container) => drawContainer(container, backdrop)),

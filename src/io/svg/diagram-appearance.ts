@@ -1,0 +1,98 @@
+import { hasTraffic } from "#src/core/compile/has-traffic.ts";
+import type { Catalog } from "#src/core/compile/resolved-design.ts";
+import type { ComponentKind } from "#src/core/component-api/kind.ts";
+import type { CollapsedView } from "#src/core/design/collapse/collapsed-view.ts";
+import type { Design, DesignEdge, DesignNode } from "#src/core/design/document.ts";
+import {
+  type CardAppearance,
+  cardAppearance,
+  downAppearance,
+  noMetrics,
+  sketchAppearance,
+} from "#src/core/metrics/appearance/card-appearance.ts";
+import { designFactsOf, reportFactsOf } from "#src/core/metrics/appearance/card-facts.ts";
+import {
+  type EdgeState,
+  indexReports,
+  stateOfEdgesInto,
+  strokeStyleOf,
+} from "#src/core/metrics/appearance/edge-appearance.ts";
+import { enteringRate, groupAppearance, worstEdgeState } from "#src/core/metrics/appearance/group-appearance.ts";
+import { bottleneckOf } from "#src/core/metrics/headline-metrics.ts";
+import type { JourneySteps } from "#src/core/metrics/journey-steps.ts";
+import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
+import { findLogo, type Logos } from "../logos/find-logo.ts";
+import type { DrawnCard } from "./draw-tile.ts";
+
+/** Only a full report adds the bottleneck, risks, and shards. */
+export type DiagramMetrics = AnalysisReport | Pick<AnalysisReport, "nodes" | "edges">;
+
+export interface AppearanceOptions {
+  /** The journey to highlight, with numbered steps. */
+  readonly journey?: { readonly name: string; readonly isWrite: boolean; readonly path: JourneySteps } | null;
+  /** Hides metrics. Defaults to true if the design has no traffic. */
+  readonly isSketch?: boolean;
+  /** Keeps the report's instance counts and connection modes, but leaves the metrics for an animation to draw. */
+  readonly hasBlankMetrics?: boolean;
+  /** Without these, components show their type's glyph. The caller provides them, so that they can load lazily. */
+  readonly logos?: Logos | undefined;
+  /** The IDs of components that are down. */
+  readonly downNodeIds?: ReadonlySet<string>;
+}
+
+/** Decides what each card and connection shows, regardless of where it's drawn. */
+export function diagramAppearance(
+  design: Design,
+  catalog: Catalog,
+  report: DiagramMetrics | null,
+  groups: CollapsedView,
+  options: AppearanceOptions,
+) {
+  const { isSketch = !hasTraffic(design), hasBlankMetrics = false, logos, downNodeIds } = options;
+  const index = indexReports(report);
+  const journey = isSketch ? null : (options.journey ?? null);
+  const fullReport = !isSketch && report !== null && "risks" in report ? report : null;
+  const rateOf = (id: string) => (isSketch ? undefined : index.edges.get(id)?.callsPerSecond);
+  const stateOf = ({ id, target, drawnOnly }: DesignEdge): EdgeState => {
+    if (downNodeIds?.has(target) === true) return "down";
+    if (isSketch || hasBlankMetrics || drawnOnly === true) return "normal";
+    const state = stateOfEdgesInto(index.nodes.get(target));
+    return state === "normal" && journey?.path.edgeIds.has(id) === true ? "journey" : state;
+  };
+  const cardOf = (node: DesignNode, kind: ComponentKind): CardAppearance => {
+    const { id } = node;
+    const analyzed = isSketch
+      ? sketchAppearance(node, kind)
+      : cardAppearance(node, kind, {
+          facts: designFactsOf(design, catalog, id),
+          metrics: index.nodes.get(id),
+          reportFacts: fullReport === null ? undefined : reportFactsOf(fullReport, id),
+          isBottleneck: fullReport !== null && bottleneckOf(fullReport) === id,
+        });
+    const card: CardAppearance = hasBlankMetrics
+      ? { ...analyzed, ...noMetrics, state: "ok", isBottleneck: false }
+      : analyzed;
+    return downNodeIds?.has(id) === true ? downAppearance(card) : card;
+  };
+  const groupOf = (group: DesignNode) =>
+    groupAppearance(group, groups, catalog, enteringRate(design, groups, catalog, group.id, rateOf), (node, kind) => ({
+      card: cardOf(node, kind),
+      utilization: index.nodes.get(node.id)?.offeredUtilization ?? 0,
+    }));
+  return {
+    index,
+    isSketch,
+    journey,
+    fullReport,
+    rateOf,
+    edgeStyle: (edge: DesignEdge) => ({
+      strokeStyle: strokeStyleOf(edge, index.edges.get(edge.id)),
+      state: worstEdgeState((groups.merged.get(edge.id) ?? [edge]).map(stateOf)),
+    }),
+    drawnCard(node: DesignNode, kind: ComponentKind): DrawnCard {
+      const group = kind.isContainer ? groupOf(node) : undefined;
+      const logo = logos === undefined ? null : findLogo(logos, node, kind);
+      return { node, logo, group, card: group?.card ?? cardOf(node, kind) };
+    },
+  };
+}

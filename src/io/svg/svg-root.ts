@@ -1,0 +1,14 @@
+import type { Box } from "#src/core/design/geometry/box.ts";
+import { xlinkNamespace } from "./draw-tile.ts";
+import { escapeXml, num } from "./svg-text.ts";
+
+/** Fallback fonts that are no wider than Inter are listed first. */
+const font = "Inter, 'Inter Variable', Arial, 'Liberation Sans', Helvetica, sans-serif";
+
+/** Returns a diagram's opening tag and title. */
+export function svgRoot({ x, y, width, height }: Box, title: string): string {
+  return [
+    `<svg xmlns="http://www.w3.org/2000/svg" ${xlinkNamespace} width="${num(width)}" height="${num(height)}" viewBox="${num(x)} ${num(y)} ${num(width)} ${num(height)}" font-family="${font}" text-rendering="geometricPrecision" role="img">`,
+    `<title>${escapeXml(title)}</title>`,
+  ].join("\n");
+}
