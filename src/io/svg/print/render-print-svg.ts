@@ -4,11 +4,13 @@ import { withAllExpanded } from "#src/core/design/collapse/set-collapsed.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
+import { endBeforeCard, noDecorations } from "#src/core/design/geometry/card-decorations.ts";
 import { routeEdges } from "#src/core/design/geometry/edge-routing.ts";
 import { boundingBoxOf, type Scene, sceneOf } from "#src/core/design/geometry/scene.ts";
 import { truncateToWidth } from "#src/core/design/geometry/wrap-text.ts";
 import type { Size } from "#src/core/design/node-sizes.ts";
 import { tagOf } from "#src/core/metrics/appearance/card-appearance.ts";
+import { sheetCount } from "#src/core/metrics/appearance/node-appearance.ts";
 import { formatCount } from "#src/core/util/format.ts";
 import { embedInSvg } from "../../embedded-design.ts";
 import { type AppearanceOptions, type DiagramMetrics, diagramAppearance } from "../diagram-appearance.ts";
@@ -89,6 +91,9 @@ function printCards(diagram: Diagram, count: number): PrintSvg | null {
   const { cards, edges, boxes, legend, omission } = contentOf(diagram, count);
   const groups = omission === null ? groupsOf(scene) : [];
   const asDrawn = omission === null ? cellsAsDrawn(boxes) : null;
+  const sheets = new Map(
+    cards.map(({ node, card }) => [node.id, card.state === "down" ? 0 : sheetCount(card.machineCount)]),
+  );
   const linesAt = (width: number): number =>
     Math.max(1, ...cards.map(({ card }) => nameLines(card.name, width).length));
   const wholeNames = (width: number) => (linesAt(width) > 2 ? null : printCardHeight(linesAt(width)));
@@ -145,7 +150,11 @@ function printCards(diagram: Diagram, count: number): PrintSvg | null {
           design.nodes.get(id)?.name ?? catalog.get(design.nodes.get(id)?.kind ?? "")?.title ?? id,
         ),
       ),
-      ...edges.map((edge) => drawEdge(routes.get(edge.id)?.points ?? [], edge, palette)),
+      ...edges.map((edge) => {
+        const decorations = { ...noDecorations, sheets: sheets.get(edge.target) ?? 0 };
+        const points = endBeforeCard(routes.get(edge.id)?.points ?? [], layout.cards.get(edge.target), decorations);
+        return drawEdge(points, edge, palette);
+      }),
       ...cards.map((drawn) => {
         const [box, anchor] = [layout.cards.get(drawn.node.id), options.anchors?.get(drawn.node.id)];
         const cardSvg = box === undefined ? "" : drawPrintCard(box, drawn, palette);
@@ -185,8 +194,10 @@ function contentOf({ design, catalog, report, options, scene }: Diagram, count: 
     .map((edge) => ({ ...edge, ...appearance.edgeStyle(edge) }));
   const plainCards = cards.map(({ card }) => ({ card: { ...card, shardBars: null }, severity: null }));
   const subjects = { cards: plainCards, containers: [], edges, hasGuesses: false, journeyName: null };
-  const whole = formatCount(total, { digits: 15 });
-  const omission = count < total ? `Showing ${count} of ${whole} components: the busiest and their neighbors.` : null;
+  const [part, whole] = [boxes, scene.nodeBoxes].map((shown) =>
+    formatCount([...shown.keys()].flatMap(idsIn).length, { digits: 15 }),
+  );
+  const omission = count < total ? `Showing ${part} of ${whole} components: the busiest and their neighbors.` : null;
   return { cards, edges, boxes, legend: legendEntries(subjects, palette, palette), omission };
 }
 
