@@ -5,7 +5,7 @@ import { applyEdit } from "#src/core/design/commands/apply-edit.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import { fullReportAt } from "#src/core/metrics/full-report.ts";
-import { formatActionCost, type TopAction, topActions } from "./top-actions.ts";
+import { describeActionLimit, formatActionCost, type TopAction, topActions } from "./top-actions.ts";
 
 type Nodes = Readonly<Record<string, readonly [kind: string, settings?: object]>>;
 
@@ -107,4 +107,11 @@ test.each([
   [null, "Not priced"],
 ])("formats a cost of %s", (monthlyCost, text) => {
   expect(formatActionCost({ monthlyCost })).toBe(text);
+});
+
+test("says that the search is limited only for a large design", () => {
+  const services = (count: number): Nodes =>
+    Object.fromEntries(Array.from({ length: count }, (_, index) => [`s${index}`, ["service"]]));
+  expect(describeActionLimit(designOf(services(20), { ratePerSecond: 1 }))).toBe("");
+  expect(describeActionLimit(designOf(services(60), { ratePerSecond: 1 }))).toContain("only the first few changes");
 });

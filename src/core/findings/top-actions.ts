@@ -1,10 +1,11 @@
 import { findingKey } from "#src/core/design/accepted-findings.ts";
 import type { DesignEdit } from "#src/core/design/design-edit.ts";
+import type { Design } from "#src/core/design/document.ts";
 import { refinedReport } from "#src/core/metrics/refined-report.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { formatMoney } from "#src/core/util/format.ts";
 import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
-import { ActionTrials, type Trial } from "./actions/action-trials.ts";
+import { ActionTrials, maxFullySearchedNodes, type Trial } from "./actions/action-trials.ts";
 import { describeBenefit } from "./actions/describe-benefit.ts";
 import { adviceForSevereRisk, type ManualAction, manualAction } from "./actions/manual-action.ts";
 import { corrections, improvements, type Proposal } from "./actions/proposals.ts";
@@ -44,12 +45,13 @@ export function topActions(state: SolvedState, shown: AnalysisReport = refinedRe
   const addManual = (action: ManualAction | null): void => {
     if (action !== null) actions.push({ ...action, monthlyCost: null, edits: [] });
   };
-  while (actions.length < maxActions) {
+  while (actions.length < maxActions && (actions.length === 0 || !trials.isExhausted)) {
     const isFailing = !current.shown.verdict.passed && !isStuck;
     const step = isFailing
       ? bestCorrection(current.state, current.shown, trials)
       : firstImprovement(current.state, current.shown, trials, topics);
     if (step === null && isFailing) {
+      if (actions.length > 0 && trials.isExhausted) break;
       addManual(manualAction(current.state.design, current.shown));
       isStuck = true;
     } else if (step === null) {
@@ -79,6 +81,13 @@ function addedCost({ edits }: Proposal, { before, after }: ReportChange): number
     newNodes.some(({ id }) => !itemById(after.nodes, id)?.monthlyCost),
   );
   return from === null || to === null || addsUnpriced ? null : to - from;
+}
+
+/** Returns a note for a design that's too large for a complete search, or else an empty string. */
+export function describeActionLimit({ nodes }: Design): string {
+  return nodes.size > maxFullySearchedNodes
+    ? `Above ${maxFullySearchedNodes} components, only the first few changes are checked, so other actions may help more.`
+    : "";
 }
 
 /** Examples: "+$120/month", "Saves $40/month", "No added cost", "Not priced". */

@@ -26,6 +26,9 @@ const maxAnalyzedNodes = 2000;
 /** A step of the instance planner skips the report, so it costs about this fraction of a trial. */
 const plannerStepCost = 0.1;
 
+/** Above this size, the limit allows fewer than the 40 trials that a complete search can need. */
+export const maxFullySearchedNodes = maxAnalyzedNodes / 40;
+
 /** Solves variants of a design, until the work limit for its size is reached. */
 export class ActionTrials {
   #remaining: number;
@@ -34,9 +37,13 @@ export class ActionTrials {
     this.#remaining = Math.max(1, maxAnalyzedNodes / design.nodes.size);
   }
 
+  get isExhausted(): boolean {
+    return this.#remaining < 1;
+  }
+
   /** Returns null if the edits are invalid, the changed design can't be solved, or the work limit is reached. */
   solve(base: SolvedState, edits: readonly DesignEdit[]): Trial | null {
-    if (this.#remaining < 1) return null;
+    if (this.isExhausted) return null;
     const kinds = createKindDirectory(base.catalog);
     let { design } = base;
     for (const edit of edits) {

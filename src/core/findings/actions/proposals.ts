@@ -4,7 +4,7 @@ import { nodeName } from "#src/core/design/names.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { sortByCostEffectiveness } from "#src/core/metrics/availability-text.ts";
 import { missedSlos } from "#src/core/metrics/format-verdict.ts";
-import type { InstancePlan } from "#src/core/planning/instances/instance-plan.ts";
+import type { InstancePlan, PlannedChange } from "#src/core/planning/instances/instance-plan.ts";
 import type { AnalysisReport, Risk } from "#src/core/results/analysis-report.ts";
 import type { Fix } from "#src/core/results/finding.ts";
 import { formatCount } from "#src/core/util/format.ts";
@@ -43,7 +43,7 @@ export function corrections(state: SolvedState, shown: AnalysisReport, trials: A
   };
   const needsCapacity = shown.verdict.overloaded || shown.verdict.collapse !== undefined || missed.has("latency");
   return [
-    ...planProposal(design, shown, needsCapacity ? trials.plan(state) : null),
+    ...(needsCapacity ? scaleOutProposal(design, shown, instanceChanges(shown, trials.plan(state))) : []),
     ...fixProposals(design, openRisks(shown.risks).filter(mayHelp)).slice(0, maxCorrections),
     ...(needsRedundancy ? redundancyProposals(design, shown) : []),
   ];
@@ -54,10 +54,31 @@ export function improvements(design: Design, shown: AnalysisReport): readonly Pr
   return [...fixProposals(design, significantRisks(shown.risks)), ...redundancyProposals(design, shown)];
 }
 
-function planProposal(design: Design, report: AnalysisReport, plan: InstancePlan | null): readonly Proposal[] {
+type InstanceChange = Pick<PlannedChange, "node" | "from" | "to">;
+
+/** Without a plan, sizes each overloaded component by the utilization law, as its risk's fix does. */
+function instanceChanges(report: AnalysisReport, plan: InstancePlan | null): readonly InstanceChange[] {
+  if (plan === null) {
+    const counts = new Map<string, InstanceChange>();
+    for (const {
+      fix,
+      nodes: [node = ""],
+    } of openRisks(report.risks).filter(isOverload)) {
+      const [from, to] = [itemById(report.nodes, node)?.instances ?? 1, fix?.edit.nodeSettings?.[node]?.["instances"]];
+      if (typeof to === "number") counts.set(node, { node, from, to });
+    }
+    return [...counts.values()];
+  }
   // A caller that blocks on a component that stays saturated would be sized for an unbounded wait.
-  const stuck = new Set(plan?.stuck.map(({ node }) => node));
-  const changes = (plan?.changes ?? []).filter(({ node }) => !stuck.has(itemById(report.nodes, node)?.waitsFor ?? ""));
+  const stuck = new Set(plan.stuck.map(({ node }) => node));
+  return plan.changes.filter(({ node }) => !stuck.has(itemById(report.nodes, node)?.waitsFor ?? ""));
+}
+
+function scaleOutProposal(
+  design: Design,
+  report: AnalysisReport,
+  changes: readonly InstanceChange[],
+): readonly Proposal[] {
   if (changes.length === 0) return [];
   const counts = changes.map(
     ({ node, to }, index) => `${formatCount(to)} ${index === 0 ? "instances " : ""}of ${nodeName(design, node)}`,
