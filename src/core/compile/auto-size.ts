@@ -32,7 +32,7 @@ const statelessKinds: ReadonlySet<string> = new Set([
 ]);
 
 /** The `guessed` value that marks an auto-sized count. It's never saved with the design. */
-const autoSizeRule = "auto-size";
+export const autoSizeRule = "auto-size";
 
 /** Whether the analysis chooses the node's instance count, overriding any count guessed from a product preset. */
 export function isAutoSized(node: DesignNode, kind: ComponentKind): boolean {

@@ -194,7 +194,7 @@ function isCacheAside(cache: ResolvedNode, targetsOf: TargetsOf): boolean {
 /**
  * Returns the data stores and replicas that a call reaches through routers. Null if it can reach any other node type.
  */
-function storesBehind(target: ResolvedNode, targetsOf: TargetsOf): readonly ResolvedNode[] | null {
+export function storesBehind(target: ResolvedNode, targetsOf: TargetsOf): readonly ResolvedNode[] | null {
   const stores: ResolvedNode[] = [];
   const reached = new Set([target]);
   // Set iteration also visits the nodes that are added during the loop.

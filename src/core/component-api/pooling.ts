@@ -20,3 +20,15 @@ export function serverPoolSize(
   if (typeof maxConnections !== "number") return defaultMaxConnections;
   return Math.max(1, Math.floor(maxConnections / instances));
 }
+
+/**
+ * Returns the most connections that a caller's pools can open. A pooler never needs more than it has clients.
+ * @param clients For a pooler, the connections from each of its callers, or null for a caller without a pool.
+ */
+export function maxOpenConnections(poolTotal: number, clients: readonly (number | null)[] | null): number {
+  if (clients === null) return poolTotal;
+  return Math.min(
+    poolTotal,
+    clients.reduce<number>((sum, connections) => sum + (connections ?? Number.POSITIVE_INFINITY), 0),
+  );
+}

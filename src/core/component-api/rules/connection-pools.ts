@@ -1,4 +1,5 @@
 import type { DesignEdit } from "#src/core/design/design-edit.ts";
+import { maxOpenConnections } from "../pooling.ts";
 import type { CallFacts, NodeFacts } from "./rule-facts.ts";
 
 export function isPooler({ kind }: NodeFacts): boolean {
@@ -14,9 +15,8 @@ export function maxInstancesOf({ metrics, settings }: NodeFacts): number {
 export function maxPoolConnections(call: CallFacts): number {
   const { from, connections } = call;
   const size = ((connections?.size ?? 0) * maxInstancesOf(from)) / (from.metrics.instances ?? 1) / poolsIn(call);
-  // A pooler never needs more server connections than it has clients.
-  const hasBoundedClients = isPooler(from) && from.callers.every((client) => client.connections !== null);
-  return hasBoundedClients ? Math.min(size, totalPoolConnections(from.callers)) : size;
+  const clientConnections = (client: CallFacts) => (client.connections === null ? null : maxPoolConnections(client));
+  return maxOpenConnections(size, isPooler(from) ? from.callers.map(clientConnections) : null);
 }
 
 export function totalPoolConnections(calls: readonly CallFacts[]): number {

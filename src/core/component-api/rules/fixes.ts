@@ -1,3 +1,4 @@
+import type { Settings } from "#src/core/design/document.ts";
 import type { Fix } from "#src/core/results/finding.ts";
 import { formatCount, formatDurationMs } from "#src/core/util/format.ts";
 import type { Finding } from "./failure-rule.ts";
@@ -39,15 +40,29 @@ export function setInstancesFix({ id, name, isScalable }: NodeFacts, instances: 
 export function redundancyFix(node: NodeFacts): OptionalFix {
   const { id, name, settings, metrics } = node;
   if (metrics.units > 1 || metrics.availabilityFrom !== "failures-and-repairs") return noFix;
+  const { instances, partitions } = metrics;
+  const change = redundantSettings({ role: node.role, settings, instances: instances ?? 1, partitions });
+  if (change === null) return noFix;
+  if (change.type === "instance") return node.needsEveryInstance ? noFix : setInstancesFix(node, 2);
+  const title = change.type === "replica" ? `Replicate ${name}` : `Add a standby to ${name}`;
+  return { fix: { title, edit: { nodeSettings: { [id]: change.settings } } } };
+}
+
+/** Returns the settings that give a node without redundancy a spare. Null if more instances would only split its keys. */
+export function redundantSettings({
+  role,
+  settings,
+  instances,
+  partitions,
+}: Pick<NodeFacts, "role" | "settings"> & { readonly instances: number; readonly partitions: number }): {
+  readonly type: "replica" | "standby" | "instance";
+  readonly settings: Settings;
+} | null {
   // Also replicate the cache, or the new instances would take over some of the keys instead of acting as spares.
-  if (node.role === "cache" && settings["copies"] === 1 && settings["strategy"] === "cache-aside") {
-    const replicated = { instances: 2 * (metrics.instances ?? 1), copies: 2 };
-    return { fix: { title: `Replicate ${name}`, edit: { nodeSettings: { [id]: replicated } } } };
-  }
-  if (metrics.partitions > 1 && settings["standbys"] !== 0) return noFix;
-  if (settings["standbys"] === 0)
-    return { fix: { title: `Add a standby to ${name}`, edit: { nodeSettings: { [id]: { standbys: 1 } } } } };
-  return node.needsEveryInstance ? noFix : setInstancesFix(node, 2);
+  if (role === "cache" && settings["copies"] === 1 && settings["strategy"] === "cache-aside")
+    return { type: "replica", settings: { instances: 2 * instances, copies: 2 } };
+  if (settings["standbys"] === 0) return { type: "standby", settings: { standbys: 1 } };
+  return partitions > 1 ? null : { type: "instance", settings: { instances: 2 } };
 }
 
 /** Returns a fix that adds circuit breakers to incoming calls with retries. An open breaker ends a retry storm. */

@@ -1,0 +1,165 @@
+import type { ResolvedEdge, ResolvedNode } from "#src/core/compile/resolved-design.ts";
+import type { Design, Journey } from "#src/core/design/document.ts";
+import { formatPercent } from "#src/core/util/format.ts";
+import { accessEdges, containerFor, guardingCaches, isDatabase, leadsToStores } from "./data-access.ts";
+import { addCompanion, callsOnlyFor, companionName, connect, updateEdge } from "./graph-edits.ts";
+import { isRead, isWrite, journeysOf, type MoveContext, type Propose, recordsPerSecond } from "./move-context.ts";
+
+/** Estimates. Searches and reports repeat less often than lookups by key. */
+const assumedHitRatios = { lookups: 0.8, queries: 0.5 };
+const queryKinds: ReadonlySet<string> = new Set(["search-index", "time-series-database", "data-warehouse"]);
+
+/** Below this fraction of reads, writes invalidate most entries before they're read. */
+const minReadFraction = 0.5;
+
+/** A key-value store that responds within this time already serves from memory. */
+const inMemoryLatencyMs = 0.5;
+
+/** A primary and a replica. */
+const cacheSettings = { instances: 2, copies: 2, ttlMs: 300_000 };
+
+/** Adds a cache-aside cache that readers check first and writers invalidate. */
+export const proposeCache: Propose = (context, database) => {
+  const isInMemory = database.kind.id === "key-value-store" && (database.serving?.latencyMs ?? 0) <= inMemoryLatencyMs;
+  if (!isDatabase(database) || isInMemory) return null;
+  const edges = accessEdges(context, database);
+  if (edges.some((edge) => edge.source.kind.role === "cache" || guardingCaches(edge).length > 0)) return null;
+  const flows = edges.flatMap((edge) => context.flowsOver(edge));
+  const writers = journeysOf(flows.filter(isWrite));
+  // A journey that reads a record and then writes it needs the current value.
+  const readersOver = (edge: ResolvedEdge): readonly Journey[] =>
+    journeysOf(context.flowsOver(edge).filter(isRead)).filter((journey) => !writers.includes(journey));
+  const readEdges = edges.filter((edge) => canCheckCacheFirst(context, edge) && readersOver(edge).length > 0);
+  const readers = [...new Set(readEdges.flatMap(readersOver))];
+  const strong = readers.filter(({ consistency }) => consistency === "strong");
+  const cached = readers.filter((journey) => !strong.includes(journey));
+  const name = context.nameOf(database);
+  if (recordsPerSecond(flows.filter(({ journey }) => cached.includes(journey))) === 0)
+    return strong.length === 0 ? null : `A cache can return stale data, and ${context.describeConsistency(strong)}.`;
+  const readFraction = recordsPerSecond(flows.filter(isRead)) / recordsPerSecond(flows);
+  if (readFraction < minReadFraction)
+    return `${formatPercent(1 - readFraction)} of calls to ${name} are writes, which a cache doesn't absorb.`;
+  // If every write invalidates its key, a read can hit only if the key's previous request was also a read.
+  const assumedHitRatio = Math.min(
+    assumedHitRatios[queryKinds.has(database.kind.id) ? "queries" : "lookups"],
+    Math.floor(readFraction * 20 + 1e-9) / 20,
+  );
+  return {
+    describe: () => ({
+      title: `Add a cache in front of ${name}`,
+      tradeOff: `Reads can be stale, and every write must invalidate the cache. If the cache fails or starts cold, ${name} gets all reads at once.`,
+      assumptions: [
+        `${companionName(context.compiled.resolved.design, database.node, "cache")} has a hit ratio of ${formatPercent(assumedHitRatio)}.`,
+        ...(strong.length > 0
+          ? [`Reads bypass the cache if they must be current: ${context.describeConsistency(strong)}.`]
+          : []),
+      ],
+    }),
+    apply(original, hitRatio = assumedHitRatio) {
+      const settings = { ...cacheSettings, hitRatio };
+      const parent = containerFor(context, database);
+      const added = addCompanion(original, database.node, { kind: "cache", noun: "cache", settings, parent });
+      let { design } = added;
+      for (const caller of new Set(edges.map(({ source }) => source))) {
+        const calls = edges.filter(({ source }) => source === caller);
+        const reads = calls.filter(
+          (edge) => readEdges.includes(edge) && readersOver(edge).some((journey) => cached.includes(journey)),
+        );
+        design =
+          reads.length > 0
+            ? addLookup(context, design, added.id, { calls, reads, cached })
+            : addInvalidation(context, design, added.id, calls);
+      }
+      return design;
+    },
+  };
+};
+
+function canCheckCacheFirst(context: MoveContext, edge: ResolvedEdge): boolean {
+  const { source, mode, condition, transaction } = edge;
+  if (source.kind.role !== "server" || mode !== "synchronous" || condition === "fallback" || transaction) return false;
+  // A call can name only one cache, so one that depends on several can't be kept independent of the new cache.
+  return context.outgoing(source).every((other) => guardingCaches(other).length <= 1);
+}
+
+interface Lookup {
+  /** All of one caller's edges to the database. */
+  readonly calls: readonly ResolvedEdge[];
+  /** Those that a cache hit can skip. */
+  readonly reads: readonly ResolvedEdge[];
+  readonly cached: readonly Journey[];
+}
+
+function addLookup(context: MoveContext, original: Design, cacheId: string, { calls, reads, cached }: Lookup): Design {
+  const [first] = reads;
+  if (first === undefined) return original;
+  const { source: caller, operation } = first;
+  const guarded = reads.filter((edge) => edge.operation === operation);
+  let design = original;
+  for (const edge of context.outgoing(caller)) {
+    const changes = guarded.includes(edge)
+      ? guardedBy(context, edge, cacheId, cached)
+      : unaffectedByCache(context, edge);
+    if (changes !== null) design = updateEdge(design, edge.edge.id, changes);
+  }
+  const users = journeysOf(
+    calls
+      .filter((edge) => edge.operation === operation)
+      .flatMap((edge) =>
+        context
+          .flowsOver(edge)
+          .filter((flow) => isWrite(flow) || (guarded.includes(edge) && cached.includes(flow.journey))),
+      ),
+  );
+  const settings = { optional: true, operation: operation ?? undefined, calls: oncePer(context, caller, users) };
+  const siblings = context.outgoing(caller);
+  if (!siblings.some(({ hasExplicitOrder }) => hasExplicitOrder))
+    return connect(design, caller.node.id, cacheId, settings, first.edge.id);
+  // Inserting an edge would shift the default orders against the explicit ones, so append it with its own order.
+  const order = Math.min(...guarded.map((edge) => edge.order));
+  for (const { edge } of order === 0 ? siblings.filter((other) => other.order === 0) : [])
+    design = updateEdge(design, edge.id, { order: 0.5 });
+  return connect(design, caller.node.id, cacheId, { ...settings, order: Math.max(order - 0.25, order / 2) });
+}
+
+/** Returns the settings that make a call run only on a miss, for the journeys that check the cache. */
+function guardedBy(context: MoveContext, edge: ResolvedEdge, cacheId: string, cached: readonly Journey[]) {
+  const flows = context.flowsOver(edge);
+  const allCheckCache = flows.filter(isRead).every(({ journey }) => cached.includes(journey));
+  return {
+    // Without a condition, the compiler decides per journey.
+    condition: allCheckCache ? "miss" : undefined,
+    of: cacheId,
+    ...(edge.condition !== "always" && { calls: callsOnlyFor(edge, journeysOf(flows)) }),
+  };
+}
+
+/** Returns the settings that keep the compiler from treating another call as cached too. Null if it wouldn't. */
+function unaffectedByCache({ compiled }: MoveContext, edge: ResolvedEdge) {
+  const [of] = guardingCaches(edge);
+  if (of !== undefined) return { of };
+  const isUnconditional = edge.edge.settings?.["condition"] === undefined && edge.mode === "synchronous";
+  return isUnconditional && leadsToStores(compiled.resolved, edge.target) ? { condition: "always" } : null;
+}
+
+function addInvalidation(
+  context: MoveContext,
+  design: Design,
+  cacheId: string,
+  calls: readonly ResolvedEdge[],
+): Design {
+  const writes = calls.filter((edge) => edge.source.kind.role === "server" && context.flowsOver(edge).some(isWrite));
+  const [first] = writes;
+  if (first === undefined) return design;
+  const writers = journeysOf(writes.flatMap((edge) => context.flowsOver(edge).filter(isWrite)));
+  return connect(design, first.source.node.id, cacheId, {
+    ...(first.operation === "write" ? { operation: "write" } : { condition: "write" }),
+    calls: oncePer(context, first.source, writers),
+  });
+}
+
+/** Returns the `calls` setting for one call per request of these journeys. Undefined if the caller has no others. */
+function oncePer(context: MoveContext, caller: ResolvedNode, journeys: readonly Journey[]) {
+  const hasOthers = context.flowsAt(caller).some(({ journey }) => !journeys.includes(journey));
+  return hasOthers ? callsOnlyFor({ calls: 1 }, journeys) : undefined;
+}

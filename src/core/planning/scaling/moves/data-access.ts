@@ -1,0 +1,49 @@
+import { storesBehind } from "#src/core/compile/call-conditions.ts";
+import { replicasOf } from "#src/core/compile/replica-reads.ts";
+import type { ResolvedDesign, ResolvedEdge, ResolvedNode } from "#src/core/compile/resolved-design.ts";
+import type { MoveContext } from "./move-context.ts";
+
+/** Whether a node is the primary of a database, as opposed to a replica, a disk, or a bucket. */
+export function isDatabase({ kind }: ResolvedNode): boolean {
+  return kind.role === "store" && !kind.id.endsWith("-storage");
+}
+
+export function isUsageBilled({ settings }: ResolvedNode): boolean {
+  return settings["billing"] === "requests";
+}
+
+/** Whether a node serves one request at a time, as Redis and SQLite do. */
+export function isSingleThreaded({ settings }: ResolvedNode): boolean {
+  return settings["concurrency"] === 1;
+}
+
+/** Whether calls to a node end at data stores, directly or through routers such as poolers. */
+export function leadsToStores({ outgoing }: ResolvedDesign, node: ResolvedNode): boolean {
+  return storesBehind(node, ({ index }) => (outgoing[index] ?? []).map(({ target }) => target)) !== null;
+}
+
+/** Returns the edges over which clients call a database or its replicas. An edge can end at a router in front of it. */
+export function accessEdges(context: MoveContext, database: ResolvedNode): readonly ResolvedEdge[] {
+  const { resolved } = context.compiled;
+  const entries = new Set([database, ...replicasOf(resolved, database)]);
+  const edges: ResolvedEdge[] = [];
+  for (const node of entries) {
+    for (const edge of context.incoming(node)) {
+      if (edge.mode === "replication" || context.flowsOver(edge).length === 0) continue;
+      if (edge.source.kind.role === "router" && leadsToStores(resolved, edge.source)) entries.add(edge.source);
+      else edges.push(edge);
+    }
+  }
+  return edges.sort((first, second) => first.index - second.index);
+}
+
+/** Returns the IDs of the caches whose outcome decides whether any journey makes a call. */
+export function guardingCaches({ of, exceptions }: ResolvedEdge): readonly string[] {
+  return [...new Set([of, ...[...exceptions.values()].map((exception) => exception.of)])].filter((id) => id !== null);
+}
+
+/** Returns the container for a component that's added next to a node. It never shares the node's machine. */
+export function containerFor({ compiled }: MoveContext, { node }: ResolvedNode): string | undefined {
+  const parent = compiled.resolved.nodeById.get(node.parent ?? "");
+  return parent === undefined || parent.serving === null ? node.parent : parent.node.parent;
+}

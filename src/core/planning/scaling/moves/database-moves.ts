@@ -1,0 +1,78 @@
+import { replicasOf } from "#src/core/compile/replica-reads.ts";
+import type { ResolvedNode } from "#src/core/compile/resolved-design.ts";
+import { formatPercent } from "#src/core/util/format.ts";
+import { accessEdges, isDatabase, isSingleThreaded, isUsageBilled } from "./data-access.ts";
+import { updateNode } from "./graph-edits.ts";
+import { isEventual, isRead, journeysOf, type Propose, recordsPerSecond } from "./move-context.ts";
+
+/** If one shard would get this fraction of the traffic, sharding gains about 10% at most. */
+const hotKeyFraction = 0.9;
+
+/** Whether you choose the database's shards and replicas. An embedded or usage-billed database has no such choice. */
+function hasTopology(node: ResolvedNode): boolean {
+  return isDatabase(node) && "shards" in node.settings && !isUsageBilled(node) && !isSingleThreaded(node);
+}
+
+/** Spreads reads across the primary and its replicas, and adds a replica if there's none that can serve them. */
+export const proposeReadReplicas: Propose = (context, database) => {
+  const { settings, node } = database;
+  if (!hasTopology(database) || settings["instances"] !== 1) return null;
+  const replicas = replicasOf(context.compiled.resolved, database);
+  if (replicas.some((replica) => context.flowsAt(replica).some(isRead))) return null;
+  const reads = accessEdges(context, database).flatMap((edge) => context.flowsOver(edge).filter(isRead));
+  if (recordsPerSecond(reads) === 0) return null;
+  const isLagging = settings["replication"] !== "synchronous";
+  const demanding = isLagging ? journeysOf(reads).filter((journey) => !isEventual(journey)) : [];
+  if (demanding.some(({ consistency }) => consistency === "strong"))
+    return `A replica can return stale data, and ${context.describeConsistency(demanding)}.`;
+  const idle = replicas.filter((replica) => replica.settings["failoverOnly"] !== true);
+  const name = context.nameOf(database);
+  return {
+    describe: () => ({
+      title: idle.length > 0 ? `Send reads to the replicas of ${name}` : `Add read replicas to ${name}`,
+      tradeOff: `${isLagging ? "Reads can be stale because of replication lag." : "Each write waits for every replica."} Replicas add no write capacity, because each one applies every write.`,
+      assumptions: [
+        `Reads of ${name} are spread evenly across the primary and its replicas.`,
+        ...(demanding.length > 0
+          ? [
+              `A replica serves a user only after it applies that user's writes, because ${context.describeConsistency(demanding)}.`,
+            ]
+          : []),
+      ],
+    }),
+    apply(original, replicasPerShard = idle.length > 0 ? undefined : 1) {
+      let design = updateNode(original, node.id, {
+        readFrom: "both",
+        ...(replicasPerShard !== undefined && { replicasPerShard }),
+      });
+      for (const reader of demanding.length > 0 ? [database, ...idle] : [])
+        design = updateNode(design, reader.node.id, { ownWritesVisible: true });
+      return design;
+    },
+  };
+};
+
+export const proposeShards: Propose = (context, database) => {
+  const { settings, node, kind } = database;
+  // Some types partition their data across their instances, so they only need more of those.
+  const scalesOut = kind.fixedInstances === undefined && settings["instances"] !== 1;
+  if (!hasTopology(database) || settings["shards"] !== 1 || scalesOut) return null;
+  const name = context.nameOf(database);
+  const hotFraction = settings["keys"] === 1 ? 1 : Number(settings["hotShardShare"] ?? 0);
+  if (hotFraction >= hotKeyFraction)
+    return `One shard would still get ${formatPercent(hotFraction)} of the traffic to ${name}, because shards can't split a hot key.`;
+  const key = settings["shardKey"] === "" ? "A shard key" : `The shard key ${settings["shardKey"]}`;
+  return {
+    describe: () => ({
+      title: `Shard ${name}`,
+      tradeOff:
+        "Joins and transactions across shards become slow or unavailable, and changing the shard key means migrating the data. Each shard can fail separately.",
+      assumptions: [
+        hotFraction > 0
+          ? `The busiest shard of ${name} gets ${formatPercent(hotFraction)} of the traffic, or an even split if that's more.`
+          : `${key} spreads the traffic to ${name} evenly${Number(settings["shardsAsked"] ?? 1) === 1 ? ", and each query uses one shard" : ""}.`,
+      ],
+    }),
+    apply: (design, shards = 2) => updateNode(design, node.id, { shards }),
+  };
+};

@@ -1,0 +1,72 @@
+import type { CompiledDesign } from "#src/core/compile/compile-design.ts";
+import type { ResolvedNode } from "#src/core/compile/resolved-design.ts";
+import { findSharedCoreUsage } from "#src/core/compile/shared-cores.ts";
+import { maxShards } from "#src/core/component-api/sharding.ts";
+import { nodeName } from "#src/core/design/names.ts";
+import { ownerId } from "#src/core/design/replica-set-id.ts";
+import { formatCount, formatPercent, formatRateOf } from "#src/core/util/format.ts";
+import { explainFixedInstances, hotShardAdvice } from "../../instances/scalable-nodes.ts";
+import type { Resource } from "../scaling-plan.ts";
+import { isDatabase, isSingleThreaded, isUsageBilled } from "./data-access.ts";
+import { currentMachineSize, machineSizes } from "./machine-size.ts";
+
+/** Whether a vendor sets a node's capacity and rate limit, so that a plan can't raise them. */
+export function isVendorLimit(node: ResolvedNode): boolean {
+  const { role, id } = node.kind;
+  return role === "external" || id === "internet-gateway" || (id === "authentication-service" && isUsageBilled(node));
+}
+
+/** Explains why a component's resource can't scale further, and what to do instead. */
+export function explainLimit({ resolved }: CompiledDesign, nodeId: string, resource: Resource): string {
+  const name = nodeName(resolved.design, ownerId(nodeId));
+  const node = resolved.nodeById.get(ownerId(nodeId));
+  if (node === undefined) throw new Error(`Unknown node ${nodeId}`);
+  if (resource === "bandwidth")
+    return `A network link from ${name} is at its bandwidth limit. Send smaller or compressed payloads, or use a faster link.`;
+  if (resource === "pool")
+    return `A connection pool of ${name} can't grow any further. Make its calls faster, or raise the connection limit of its target.`;
+  if (resource === "connections")
+    return `The clients of ${name} need more connections than it accepts. Raise its connection limit, use smaller pools, or shorten transactions.`;
+  if (isVendorLimit(node)) return explainVendorLimit(node, name, resource);
+  if (resource === "rate-limit")
+    return `${name} rejects requests above its rate limit. Raise the limit if the components behind it can handle the load.`;
+  const machine = findSharedCoreUsage(resolved).get(node.index)?.machine;
+  if (machine !== undefined)
+    return `${name} shares the cores of ${nodeName(resolved.design, machine.node.id)}, so more instances don't add capacity. Move it to its own machines.`;
+  return explainCapacityLimit(node, name);
+}
+
+function explainVendorLimit({ kind, rawSettings, serving }: ResolvedNode, name: string, resource: Resource): string {
+  const quota = resource === "rate-limit" ? kind.rateLimit(rawSettings)?.ratePerSecond : undefined;
+  const limit =
+    quota === undefined
+      ? `its capacity of ${formatRateOf((serving?.capacityPerSecond ?? 0) * (serving?.instances ?? 1))}`
+      : `its quota of ${formatRateOf(quota)}`;
+  return `The vendor of ${name} sets ${limit}, so you can't scale it. Negotiate a higher limit, make fewer calls, or add a second vendor.`;
+}
+
+function explainCapacityLimit(node: ResolvedNode, name: string): string {
+  const { kind, settings, rawSettings, serving } = node;
+  const hotFraction = Number(settings["hotShardShare"] ?? 0);
+  if (hotFraction > 0)
+    return `One shard of ${name} gets ${formatPercent(hotFraction)} of its traffic. ${hotShardAdvice}`;
+  if ((kind.hashedKeys(rawSettings)?.skew ?? 0) > 0 || settings["keys"] === 1)
+    return `The hottest keys of ${name} stay on one instance, so more instances don't help. Cache those keys in the callers, or split each into several keys.`;
+  if ("members" in settings)
+    return `Every member of ${name} applies every write, so more members don't add capacity. Take it off the request path, or split its keys across several clusters.`;
+  if (kind.role === "replica")
+    return `Each instance of ${name} applies every write, so more replicas don't help. Replace it with the primary's Replicas per shard setting, so that shards divide its writes.`;
+  if (settings["shards"] === maxShards)
+    return `${name} has ${formatCount(maxShards)} shards, the most that a design allows. Split it into several databases by domain or region.`;
+  if (kind.isContainer)
+    return `${name} is one machine, and ${machineSizes(node).at(-1)} vCPUs is the largest size. Move its components to their own machines.`;
+  if (isDatabase(node) && kind.fixedInstances !== undefined) {
+    return isSingleThreaded(node)
+      ? `${name} serves one request at a time, so a larger machine doesn't help. Move to a database server, such as PostgreSQL.`
+      : `${name} has one primary, and ${machineSizes(node).at(-1) ?? currentMachineSize(node)} vCPUs is the largest machine. Make its queries cheaper, or split its data across several databases.`;
+  }
+  const reason = serving?.autoscaling === undefined ? explainFixedInstances(node) : null;
+  return reason === null
+    ? `More instances of ${name} don't add enough capacity. Reduce its work per request, or split it by domain or region.`
+    : `${name} can't scale out. ${reason}`;
+}

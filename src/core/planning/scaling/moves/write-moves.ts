@@ -1,0 +1,212 @@
+import type { ResolvedEdge, ResolvedNode } from "#src/core/compile/resolved-design.ts";
+import type { Design, Journey } from "#src/core/design/document.ts";
+import { hasAny, tokenize } from "#src/core/inference/tokens.ts";
+import { accessEdges, containerFor, guardingCaches, isDatabase, isUsageBilled } from "./data-access.ts";
+import { addCompanion, callsOnlyFor, connect, redirectEdge, updateEdge } from "./graph-edits.ts";
+import {
+  type Flow,
+  isEventual,
+  isRead,
+  isWrite,
+  journeysOf,
+  type MoveContext,
+  type Propose,
+  recordsPerSecond,
+} from "./move-context.ts";
+
+/** Three brokers, so that a majority survives one failure. */
+const queueSettings = { instances: 3, capacityPerSecond: 10_000, latencyMs: 5 };
+/** A consumer that only forwards messages, with nonblocking I/O. */
+const writerSettings = { instances: 2, concurrency: 4, capacityPerSecond: 10_000, latencyMs: 1 };
+
+/** Estimate. A batch shares one round trip and one commit, but each row still updates the table and its indexes. */
+const batch = { size: 20, work: 5 };
+
+/** Databases that write a batch for less than its writes cost separately. */
+const batchKinds: ReadonlySet<string> = new Set([
+  "relational-database",
+  "shard",
+  "document-store",
+  "graph-database",
+  "search-index",
+  "time-series-database",
+  "data-warehouse",
+]);
+
+const confirmedWrites = tokenize(
+  "pay payment checkout order purchase buy charge billing refund transfer ledger wallet balance bank trade bid book booking reserve reservation seat ticket inventory register signup",
+);
+
+/** The writes that move behind a queue. */
+interface QueuedWrites {
+  readonly edges: readonly ResolvedEdge[];
+  readonly journeys: readonly Journey[];
+}
+
+export const proposeQueue: Propose = (context, database) => {
+  const queued = findQueuedWrites(context, database);
+  if (queued === null || typeof queued === "string") return queued;
+  return {
+    describe: () => ({
+      title: `Queue writes to ${context.nameOf(database)}`,
+      tradeOff: describeQueueTradeOff(context, queued),
+      assumptions: [describeQueueAssumption(context, queued)],
+    }),
+    apply: (design) => addQueue(context, design, database, queued, false),
+  };
+};
+
+/** Batches the writes that no user waits for. It first moves the other writes behind a queue, if the design allows it. */
+export const proposeBatching: Propose = (context, database) => {
+  if (!batchKinds.has(database.kind.id) || isUsageBilled(database)) return null;
+  const consumers = accessEdges(context, database).filter((edge) => {
+    const writes = context.flowsOver(edge).filter(isWrite);
+    const isUnbatched = (flow: Flow): boolean => flow.records === 1 && !waitsFor(context, flow.journey, edge);
+    return isPlainWrite(edge) && recordsPerSecond(writes) > 0 && writes.every(isUnbatched);
+  });
+  const found = findQueuedWrites(context, database);
+  const queued = typeof found === "string" ? null : found;
+  if (consumers.length === 0 && queued === null)
+    return typeof found === "string" ? `Batching needs a queue. ${found}` : null;
+  const name = context.nameOf(database);
+  return {
+    describe: () => ({
+      title: queued === null ? `Batch writes to ${name}` : `Queue writes to ${name} and apply them in batches`,
+      tradeOff:
+        queued === null
+          ? "Writes appear later, because each waits for its batch. One bad record can fail a whole batch, so retries must be idempotent."
+          : describeQueueTradeOff(context, queued),
+      assumptions: [
+        `A batch of ${batch.size} writes costs ${name} as much as ${batch.work} single writes.`,
+        ...(queued === null ? [] : [describeQueueAssumption(context, queued)]),
+      ],
+    }),
+    apply(original) {
+      let design = queued === null ? original : addQueue(context, original, database, queued, true);
+      for (const edge of consumers)
+        design = updateEdge(design, edge.edge.id, batchSettings(edge, context.flowsOver(edge)));
+      return design;
+    },
+  };
+};
+
+function batchSettings({ work }: Pick<ResolvedEdge, "work">, flows: readonly Flow[]) {
+  if (typeof work === "number" && flows.every(isWrite)) return { batch: batch.size, work: work * batch.work };
+  const workOf = ({ journey: { id }, operation }: Flow): number =>
+    (typeof work === "number" ? work : Object.hasOwn(work, id) ? (work[id] ?? 1) : 1) *
+    (operation === "write" ? batch.work : 1);
+  return { batch: batch.size, work: Object.fromEntries(flows.map((flow) => [flow.journey.id, workOf(flow)])) };
+}
+
+function describeQueueTradeOff(context: MoveContext, { journeys }: QueuedWrites): string {
+  return `Users no longer wait for the write in ${context.namesOf(journeys)}, so it can fail after they see a success, and a read can miss it. Writes must be idempotent, because a message can arrive twice.`;
+}
+
+function describeQueueAssumption(context: MoveContext, { journeys }: QueuedWrites): string {
+  return `The response to ${context.namesOf(journeys)} needs nothing from the write, such as a generated ID or a uniqueness check.`;
+}
+
+function isPlainWrite({ source, condition, transaction, quorum }: ResolvedEdge): boolean {
+  return source.kind.role === "server" && condition !== "fallback" && !transaction && quorum === null;
+}
+
+/** Whether a journey's user waits for the calls over an edge. */
+function waitsFor(context: MoveContext, journey: Journey, last: ResolvedEdge): boolean {
+  const path = new Set([last]);
+  for (const edge of path) {
+    const flows = context.flowsOver(edge).filter((flow) => flow.journey === journey);
+    if (edge.mode !== "synchronous" || !flows.some(({ records }) => records === 1)) continue;
+    if (edge.source.node.id === journey.source) return edge.source.kind.role === "source";
+    for (const earlier of context.incoming(edge.source)) path.add(earlier);
+  }
+  return false;
+}
+
+/** Returns the writes that can move behind a queue, the reason that none can, or null if no user waits for a write. */
+function findQueuedWrites(context: MoveContext, database: ResolvedNode): QueuedWrites | string | null {
+  if (!isDatabase(database)) return null;
+  const edges = accessEdges(context, database);
+  const awaitedOver = (edge: ResolvedEdge): readonly Journey[] =>
+    journeysOf(context.flowsOver(edge).filter((flow) => isWrite(flow) && flow.perSecond > 0)).filter((journey) =>
+      waitsFor(context, journey, edge),
+    );
+  const awaited = edges.filter((edge) => isPlainWrite(edge) && awaitedOver(edge).length > 0);
+  const writers = [...new Set(awaited.flatMap(awaitedOver))];
+  if (writers.length === 0) return null;
+  const readers = journeysOf(edges.flatMap((edge) => context.flowsOver(edge).filter(isRead)));
+  const demanding = [...new Set([...readers, ...writers])].filter((journey) => !isEventual(journey));
+  const eventual = demanding.some((journey) => readers.includes(journey)) ? [] : writers.filter(isEventual);
+  if (eventual.length === 0) return `A read can miss a queued write, and ${context.describeConsistency(demanding)}.`;
+  const journeys = eventual.filter((journey) => !needsConfirmation(context, journey, database));
+  const movable = awaited.filter((edge) => awaitedOver(edge).some((journey) => journeys.includes(journey)));
+  if (movable.length === 0)
+    return `Users must know that the write in ${context.namesOf(eventual)} succeeded, as for a payment or a booking, and a queue would confirm it too early.`;
+  return { edges: movable.filter(({ target }) => target === movable[0]?.target), journeys };
+}
+
+/** Whether a write moves money or claims something scarce, judging by names and by calls to a payment provider. */
+function needsConfirmation(context: MoveContext, journey: Journey, database: ResolvedNode): boolean {
+  const pays = context.compiled.resolved.nodes.some(
+    (node) => node.kind.id === "payment-provider" && context.flowsAt(node).some((flow) => flow.journey === journey),
+  );
+  return pays || hasAny(tokenize(`${journey.name ?? journey.id} ${context.nameOf(database)}`), confirmedWrites);
+}
+
+/** Settings that describe the call to the database, and so move to the consumer's edge. */
+const databaseSettings = {
+  work: undefined,
+  connectionPool: undefined,
+  pendingLimit: undefined,
+  idleTimeoutMs: undefined,
+};
+
+function addQueue(
+  context: MoveContext,
+  original: Design,
+  database: ResolvedNode,
+  { edges, journeys }: QueuedWrites,
+  isBatched: boolean,
+): Design {
+  const [first] = edges;
+  if (first === undefined) return original;
+  const parent = containerFor(context, database);
+  const queue = addCompanion(original, database.node, {
+    kind: "queue",
+    noun: "write queue",
+    settings: queueSettings,
+    parent,
+  });
+  const writer = addCompanion(queue.design, database.node, {
+    kind: "worker",
+    noun: "writer",
+    settings: writerSettings,
+    parent,
+  });
+  const isMoved = (flow: Flow): boolean => isWrite(flow) && journeys.includes(flow.journey);
+  let { design } = writer;
+  for (const edge of edges) {
+    const { id, source, settings } = edge.edge;
+    const flows = context.flowsOver(edge);
+    const kept = flows.filter((flow) => !isMoved(flow));
+    const isGuarded = guardingCaches(edge).length > 0;
+    const enqueue = { ...databaseSettings, mode: undefined, ...(isGuarded && { condition: undefined, of: undefined }) };
+    if (kept.length === 0) {
+      design = redirectEdge(updateEdge(design, id, enqueue), id, queue.id);
+      continue;
+    }
+    const splitsByOperation = kept.every(isRead);
+    const moved = splitsByOperation
+      ? { condition: "write" }
+      : { calls: callsOnlyFor(edge, journeysOf(flows.filter(isMoved))) };
+    // A "read" condition would override "on cache miss", so list the remaining journeys in that case.
+    const remaining =
+      splitsByOperation && !isGuarded ? { condition: "read" } : { calls: callsOnlyFor(edge, journeysOf(kept)) };
+    design = connect(updateEdge(design, id, remaining), source, queue.id, { ...settings, ...enqueue, ...moved });
+  }
+  const { work, connectionPool, payloadBytes, timeoutMs } = first.edge.settings ?? {};
+  const writes = edges.flatMap((edge) => context.flowsOver(edge).filter(isMoved));
+  return connect(connect(design, queue.id, writer.id, { payloadBytes }), writer.id, first.target.node.id, {
+    ...{ work, connectionPool, payloadBytes },
+    ...(isBatched ? batchSettings(first, writes) : { timeoutMs }),
+  });
+}
