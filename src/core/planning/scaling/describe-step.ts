@@ -1,0 +1,227 @@
+import { formatUnits } from "#src/core/component-api/captions.ts";
+import type { Design } from "#src/core/design/document.ts";
+import { journeyName, nodeName } from "#src/core/design/names.ts";
+import { budgetOf } from "#src/core/design/slo-targets.ts";
+import {
+  formatBytes,
+  formatDays,
+  formatDurationMs,
+  formatMoney,
+  formatMultiple,
+  formatNumber,
+  formatPercent,
+  formatRateOf,
+  formatUtilization,
+} from "#src/core/util/format.ts";
+import { joinWithAnd } from "#src/core/util/intl-text.ts";
+import type { Bottleneck, Resource, RunnerUp, ScalingPlan, ScalingStep, SizeRange, SizeType } from "./scaling-plan.ts";
+
+/** The text of one step. Sentences end with a period, and labels don't. Null means that there's nothing to show. */
+export interface StepText {
+  /** "Add a cache in front of Orders" */
+  readonly title: string;
+  /** "4.2× to 18×" */
+  readonly loadRange: string;
+  /** "now", "in 2.3 years", or "by March 2029" */
+  readonly date: string | null;
+  /** "Orders reaches the 70% utilization target." */
+  readonly bottleneck: string | null;
+  /** One per component: "API: 2 to 14 instances" */
+  readonly sizes: readonly string[];
+  /** "$1,200 to $4,800/month" */
+  readonly cost: string | null;
+  /** "Exceeds the $3,000 budget by $1,800 at 18×." */
+  readonly overBudget: string | null;
+  /** "45 ms" */
+  readonly p99: string | null;
+  readonly tradeOffs: readonly string[];
+  readonly assumptions: readonly string[];
+  /** The alternative, its cost and p99 latency, and why it lost. */
+  readonly runnerUp: string | null;
+  readonly ruledOut: readonly string[];
+}
+
+type PlanTargets = Pick<ScalingPlan, "headroom">;
+
+/** Describes a step. With `today`, its date is a month instead of a duration. */
+export function describeStep(step: ScalingStep, plan: PlanTargets, today?: Date): StepText {
+  const { design, change, bottleneck, runnerUp } = step;
+  return {
+    title: formatStepTitle(step),
+    loadRange: formatRange(formatMultiple(step.fromLoad), formatMultiple(step.toLoad)),
+    date: formatStepDate(step.neededInDays, today),
+    bottleneck:
+      change.type === "add-traffic"
+        ? "The design has no traffic, so there's nothing to scale. Set a request rate on a client."
+        : bottleneck && describeBottleneck(design, bottleneck, plan),
+    sizes: formatSizes(design, step.sizes),
+    cost: formatStepCost(step),
+    overBudget: describeOverBudget(step),
+    p99: step.p99Ms === null ? null : formatDurationMs(step.p99Ms),
+    tradeOffs:
+      change.type === "review-slo"
+        ? ["No scaling change meets this SLO even at today's load, so later steps ignore it."]
+        : [...new Set(change.moves.map(({ tradeOff }) => tradeOff))],
+    assumptions: [...new Set(change.moves.flatMap(({ assumptions }) => assumptions))],
+    runnerUp: runnerUp && describeRunnerUp(runnerUp),
+    ruledOut: [...new Set(step.ruledOut.map(({ reason }) => reason))],
+  };
+}
+
+export function formatStepTitle({ change, sizes, bottleneck, design }: ScalingStep): string {
+  switch (change.type) {
+    case "add-traffic":
+      return "Add traffic";
+    case "review-slo":
+      return bottleneck !== null && "journey" in bottleneck
+        ? `Review the ${bottleneck.type} SLO of ${journeyName(design, bottleneck.journey)}`
+        : "Review the SLOs";
+    case "instances":
+      return sizes.length === 0 ? "Keep today's design" : "Scale today's architecture";
+    case "architecture":
+      return joinWithAnd(change.moves.map(({ title }, index) => (index === 0 ? title : lowercaseFirst(title))));
+  }
+}
+
+/** Summarizes a plan: "Reaches 100× peak load with 3 architecture changes, for $48,000/month." */
+export function describeScalingPlan({ steps, load, stop }: ScalingPlan): string {
+  const last = steps.at(-1);
+  if (last === undefined || last.change.type === "add-traffic") return "Add traffic to get a scaling plan.";
+  const count = steps.reduce((sum, { change }) => sum + change.moves.length, 0);
+  const changes = count === 0 ? "no architecture changes" : formatUnits(count, "architecture change");
+  const cost = last.monthlyCost === null ? "" : `, for ${formatMoney(last.monthlyCost)}/month`;
+  const caveat = steps.some(({ change }) => change.type === "review-slo") ? " Not every SLO can be met." : "";
+  return stop === null
+    ? `Reaches ${formatMultiple(load)} peak load with ${changes}${cost}.${caveat}`
+    : `Reaches only ${formatMultiple(stop.load)} of the planned ${formatMultiple(load)} peak load, with ${changes}${cost}.${caveat}`;
+}
+
+export interface StopText {
+  /** "The plan stops at 12×" */
+  readonly title: string;
+  readonly bottleneck: string;
+  readonly reason: string;
+  readonly ruledOut: readonly string[];
+}
+
+/** Explains why a plan ends early. Returns null if it reaches its load. */
+export function describeStop(plan: ScalingPlan): StopText | null {
+  const { stop, steps } = plan;
+  const design = steps.at(-1)?.design;
+  if (stop === null || design === undefined) return null;
+  return {
+    title: `The plan stops at ${formatMultiple(stop.load)}`,
+    bottleneck: describeBottleneck(design, stop.bottleneck, plan),
+    reason: stop.reason,
+    ruledOut: [...new Set(stop.ruledOut.map(({ reason }) => reason))].filter((reason) => reason !== stop.reason),
+  };
+}
+
+const resourceNames: Readonly<Record<Resource, string>> = {
+  capacity: "",
+  "rate-limit": "rate limit",
+  connections: "connection limit",
+  pool: "connection pool",
+  bandwidth: "outgoing bandwidth",
+};
+
+function describeBottleneck(design: Design, bottleneck: Bottleneck, { headroom }: PlanTargets): string {
+  switch (bottleneck.type) {
+    case "utilization": {
+      const { node, resource, utilization } = bottleneck;
+      const name = nodeName(design, node);
+      const target = formatPercent(1 - headroom);
+      if (resource !== "capacity") {
+        const used = Number.isFinite(utilization) ? formatUtilization(utilization) : "more than 100%";
+        return `${name} ${utilization > 1 ? "needs" : "uses"} ${used} of its ${resourceNames[resource]} (target: ${target}).`;
+      }
+      if (utilization > 1.005) return `${name} is overloaded.`;
+      // The search probes just past a step's end, so a small excess isn't news.
+      return utilization < 1 - headroom + 0.03
+        ? `${name} reaches the ${target} utilization target.`
+        : `${name} runs at ${formatUtilization(utilization)} utilization, above the ${target} target.`;
+    }
+    case "latency": {
+      const { node, journey, percentile, targetMs, actualMs } = bottleneck;
+      const metric = `p${formatNumber(percentile, { digits: 15 })} latency of ${journeyName(design, journey)}`;
+      const [target, actual] = [formatDurationMs(targetMs), formatDurationMs(actualMs)];
+      const miss = actual === target ? "reaches" : `is ${actualMs === null ? "unbounded" : actual}, above`;
+      const cause = node === null ? "" : ` ${nodeName(design, node)} adds the most latency.`;
+      return `${metric} ${miss} the ${target} SLO.${cause}`;
+    }
+    case "availability": {
+      const [target, actual] = [formatPercent(bottleneck.target), formatPercent(bottleneck.actual)];
+      const miss = actual === target ? "falls to" : `is ${actual}, below`;
+      return `Availability of ${journeyName(design, bottleneck.journey)} ${miss} the ${target} SLO.`;
+    }
+    case "cost":
+      return `${nodeName(design, bottleneck.node)} gets expensive. The change saves ${formatMoney(bottleneck.monthlySavings)}/month by the end of this step.`;
+  }
+}
+
+const formatRange = (from: string, to: string): string => (from === to ? to : `${from} to ${to}`);
+
+const lowercaseFirst = (text: string): string => text.charAt(0).toLowerCase() + text.slice(1);
+
+const formatExactly = (count: number): string => formatNumber(count, { digits: 7 });
+
+const formatCounts = (from: number, to: number, noun: string): string =>
+  from === to ? formatUnits(to, noun) : `${formatExactly(from)} to ${formatExactly(to)} ${noun}s`;
+
+const sizeFormatters: Readonly<Record<SizeType, (from: number, to: number) => string>> = {
+  instances: (from, to) => formatCounts(from, to, "instance"),
+  "max-instances": (from, to) => `autoscaling limit of ${formatCounts(from, to, "instance")}`,
+  vcpus: (from, to) => formatCounts(from, to, "vCPU"),
+  replicas: (from, to) => formatCounts(from, to, "read replica"),
+  shards: (from, to) => formatCounts(from, to, "shard"),
+  partitions: (from, to) => formatCounts(from, to, "partition"),
+  "pool-size": (from, to) => `pool of ${formatCounts(from, to, "connection")}`,
+  "rate-limit": (from, to) => `rate limit of ${formatRange(formatRateOf(from), formatRateOf(to))}`,
+  bandwidth: (from, to) => `bandwidth of ${formatRange(`${formatBytes(from)}/s`, `${formatBytes(to)}/s`)}`,
+};
+
+function formatSizes(design: Design, sizes: readonly SizeRange[]): readonly string[] {
+  return [...new Set(sizes.map(({ node }) => node))].map((id) => {
+    const ranges = sizes.filter(({ node }) => node === id).map(({ type, from, to }) => sizeFormatters[type](from, to));
+    return `${nodeName(design, id)}: ${ranges.join(", ")}`;
+  });
+}
+
+function formatStepDate(days: number | null, today: Date | undefined): string | null {
+  if (days === null) return null;
+  if (days <= 0) return "now";
+  if (days > 36_525) return `in ${formatDays(null)}`;
+  if (today === undefined) return `in ${formatDays(Math.ceil(days))}`;
+  const date = new Date(today.getTime() + days * 86_400_000);
+  return `by ${date.toLocaleDateString("en-US", { month: "long", year: "numeric" })}`;
+}
+
+function formatStepCost({ startingMonthlyCost, monthlyCost }: ScalingStep): string | null {
+  if (monthlyCost === null) return null;
+  return `${formatRange(formatMoney(startingMonthlyCost ?? monthlyCost), formatMoney(monthlyCost))}/month`;
+}
+
+function describeOverBudget({ design, monthlyCost, toLoad }: ScalingStep): string | null {
+  const budget = budgetOf(design);
+  if (budget === null || monthlyCost === null || monthlyCost <= budget) return null;
+  return `Exceeds the ${formatMoney(budget)} budget by ${formatMoney(monthlyCost - budget)} at ${formatMultiple(toLoad)}.`;
+}
+
+const runnerUpReasons: Readonly<Record<RunnerUp["reason"], string>> = {
+  cost: "",
+  effort: " It saves too little to justify the extra work.",
+  "final-cost": " It costs more by the end of the plan.",
+};
+
+function describeRunnerUp(runnerUp: RunnerUp): string {
+  const formatOption = (monthlyCost: number | null, p99Ms: number | null): string =>
+    [
+      ...(monthlyCost === null ? [] : [`${formatMoney(monthlyCost)}/month`]),
+      ...(p99Ms === null ? [] : [`p99 ${formatDurationMs(p99Ms)}`]),
+    ].join(" and ");
+  const other = formatOption(runnerUp.monthlyCost, runnerUp.p99Ms);
+  const chosen = formatOption(runnerUp.chosenMonthlyCost, runnerUp.chosenP99Ms);
+  const comparison =
+    other === "" || chosen === "" ? "" : ` At ${formatMultiple(runnerUp.load)}: ${other}, versus ${chosen}.`;
+  return `${runnerUp.move.title}.${comparison}${runnerUpReasons[runnerUp.reason]}`;
+}
