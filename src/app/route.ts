@@ -1,4 +1,5 @@
 import { useSyncExternalStore } from "react";
+import { repairFragment } from "#src/io/share-link/repair-fragment.ts";
 import { sharedHash } from "#src/io/share-link/shared-hash.ts";
 
 export type Route =
@@ -28,7 +29,8 @@ const accuracyHash = "#/fidelity";
 const collaborationHash = "#/together/";
 const joinHash = "#/join/";
 
-function parseRoute(hash: string): Route {
+function parseRoute(rawHash: string): Route {
+  const hash = `#${repairFragment(rawHash.slice(1))}`;
   if (hash.startsWith(sharedHash)) return { screen: "shared", data: hash.slice(sharedHash.length) };
   if (hash.startsWith(collaborationHash)) return { screen: "together", data: hash.slice(collaborationHash.length) };
   if (hash === accuracyHash) return { screen: "fidelity" };

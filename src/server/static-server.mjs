@@ -26,6 +26,9 @@ const contentTypes = {
 /** Exceeds the idle timeouts of nginx and Caddy, so the server never closes a connection that a proxy is reusing. */
 const KEEP_ALIVE_MS = 130_000;
 
+/** Matches a page's URL followed by "%23". The page has one slash, so a redirect to it can't leave this origin. */
+const encodedFragment = /^(\/(?:\w+\.html)?(?:\?[^#]*?)?)%(?:25)*23(.+)$/;
+
 /** @typedef {import("./served-files.mjs").ServedFile} ServedFile */
 
 /**
@@ -48,6 +51,9 @@ export function createStaticServer(files, relay = null) {
       response.setHeader("Allow", "GET, HEAD");
       return sendError(response, 405, "Only GET and HEAD requests are supported.");
     }
+    // Some mail filters encode the "#" of a share link, which turns the fragment into a path.
+    const [, page, fragment] = encodedFragment.exec(request.url ?? "") ?? [];
+    if (page !== undefined) return void response.writeHead(302, { Location: `${page}#${fragment}` }).end();
     if (path === null) return sendError(response, 400, "Invalid request path.");
     const name = path.endsWith("/") ? `${path}index.html` : path;
     const served = files.has(name) ? name : extname(path) === "" ? "/index.html" : "";
@@ -92,7 +98,9 @@ async function send(request, response, { body: rawBody, tag: hash }, path) {
   response.setHeader("Cache-Control", isImmutable ? "public, max-age=31536000, immutable" : "no-cache");
   response.setHeader("ETag", tag);
   response.setHeader("Vary", "Accept-Encoding");
-  if (request.headers["if-none-match"] === tag) {
+  // RFC 9110 requires weak comparison. Proxies that compress responses mark their ETags as weak.
+  const cachedTags = request.headers["if-none-match"]?.split(",").map((each) => each.trim().replace(/^W\//, ""));
+  if (cachedTags?.some((each) => each === tag || each === "*")) {
     response.writeHead(304).end();
     return;
   }

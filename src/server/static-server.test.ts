@@ -140,8 +140,22 @@ describe("the static server", () => {
     expect(page.headers["cache-control"]).toBe("no-cache");
     const asset = await sendRequest("/assets/main-1a2b.js");
     expect(asset.headers["cache-control"]).toContain("immutable");
-    const again = await sendRequest("/", { headers: { "if-none-match": String(page.headers.etag) } });
-    expect(again.status).toBe(304);
+  });
+
+  it("compares ETags weakly, and accepts a list", async () => {
+    const { etag } = (await sendRequest("/")).headers;
+    const statusFor = async (tags: string) => (await sendRequest("/", { headers: { "if-none-match": tags } })).status;
+    for (const tags of [`${etag}`, `W/${etag}`, `"old", W/${etag}`, "*"]) expect(await statusFor(tags), tags).toBe(304);
+    expect(await statusFor('"old", W/"older"')).toBe(200);
+  });
+
+  it.each([
+    ["/%23/shared/d1.a_b", "/#/shared/d1.a_b"],
+    ["/%2523%252Fshared%252Fd1.a", "/#%252Fshared%252Fd1.a"],
+    ["/embed.html?logos=off%23d1.a", "/embed.html?logos=off#d1.a"],
+    ["//other.example/%23/shared/d1", "/"],
+  ])("redirects %s to %s", async (path, location) => {
+    expect((await sendRequest(path)).headers["location"]).toBe(location);
   });
 
   it.each([

@@ -5,6 +5,7 @@ import { kindDirectory } from "#library/catalog.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { exportTestDesigns, manyScriptsDesign } from "#tests/support/io/sample-designs.ts";
 import { linkLimits, packDesign, unpackDesign, withoutNotes } from "./link.ts";
+import { repairFragment } from "./repair-fragment.ts";
 
 function openLink(data: string): string {
   const read = unpackDesign(data, kindDirectory);
@@ -27,6 +28,38 @@ test("every design round-trips through a share link that is short enough for cha
 test("a share link uses plain deflate, and tolerates inserted line breaks and trailing punctuation", () => {
   expect(openLink(linkOf('{"format":"plimsoll","version":1,"name":"Ä"}'))).toContain('"name": "Ä"');
   expect(openLink(`${validLink.slice(0, 70)}%0D%0A${validLink.slice(70)}).`)).toBe(openLink(validLink));
+});
+
+const encodeAll = (text: string) => text.replace(/[^a-z\d]/gi, (char) => `%${char.charCodeAt(0).toString(16)}`);
+
+test.each<[string, (text: string) => string]>([
+  ["percent-encoding", encodeAll],
+  ["double percent-encoding", (text) => encodeAll(encodeAll(text))],
+  ["Markdown escapes", (text) => text.replace(/[-_.]/g, "\\$&")],
+  ["encoded Markdown escapes", (text) => encodeAll(text.replaceAll("_", "\\_"))],
+  ["invisible line break hints", (text) => encodeURI(text.replace(/.{20}/g, "$&\u200b\u00ad"))],
+  ["smart dashes", (text) => encodeURI(text.replaceAll("--", "\u2014"))],
+  ["a tracking parameter", (text) => `${text}?utm_source=chat`],
+])("a link survives %s", (_, mangle) => {
+  expect(openLink(mangle(validLink))).toBe(openLink(validLink));
+  const invitation = "/together/room--id_0123456789.key-_0123456789/Ada";
+  expect(repairFragment(mangle(invitation))).toBe(invitation);
+});
+
+test("repairing a link leaves an encoded name intact", () => {
+  const invitation = `/together/room.key/${encodeURIComponent("René / 100% & co?")}`;
+  expect([invitation, encodeURIComponent(invitation)].map(repairFragment)).toEqual([invitation, invitation]);
+});
+
+test("a share link never ends with punctuation", () => {
+  const shop = manyScriptsDesign();
+  const designs = Array.from({ length: 200 }, (_, index) => ({ ...shop, name: `${index ** 3}` }));
+  const padded = designs.filter((design) => /[-_](?:AA)?$/.test(packDesign(design)));
+  expect(padded.length).toBeGreaterThan(0);
+  for (const design of padded) {
+    expect(packDesign(design)).toMatch(/AA$/);
+    expect(openLink(packDesign(design))).toBe(printDesignFile(design));
+  }
 });
 
 test("an invalid share link reports the reason", () => {

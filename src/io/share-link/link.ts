@@ -7,6 +7,7 @@ import type { KindDirectory } from "#src/core/design/kind-directory.ts";
 import { fromBase64, toBase64 } from "#src/core/util/base64.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
 import { decompress } from "../png-design.ts";
+import { repairFragment } from "./repair-fragment.ts";
 
 /** The prefix of encoding version 1: the minified design file, deflated and encoded as base64url. */
 const encodingPrefix = "d1.";
@@ -18,15 +19,18 @@ export const linkLimits = { mail: 2000, chats: 3900, documents: 8000 } as const;
 /** Encodes a design as the payload of a share link. */
 export function packDesign(design: Design): string {
   const packed = deflateSync(new TextEncoder().encode(JSON.stringify(designToValue(design))), { level: 9 });
-  return encodingPrefix + toBase64(packed).replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "");
+  const text = toBase64(packed).replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "");
+  // Apps leave trailing punctuation out of a link. "AA" is a zero byte after the stream's end, which decoders ignore.
+  return `${encodingPrefix}${text}${/[-_]$/.test(text) ? "AA" : ""}`;
 }
 
 /** Decodes a share link's payload. Returns the design or a one-sentence error message. */
-export function unpackDesign(data: string, kinds: KindDirectory): Result<Design, string> {
+export function unpackDesign(payload: string, kinds: KindDirectory): Result<Design, string> {
+  const data = repairFragment(payload);
   if (/^[a-z]\d+\./.test(data) && !data.startsWith(encodingPrefix))
     return fail("This link was created by a newer version of Plimsoll.");
   // Email clients wrap long lines, and chat apps include a trailing period in the link.
-  const [text = ""] = /^[\w-]*/.exec(data.slice(encodingPrefix.length).replace(/%20|%0[AD]|\s/gi, "")) ?? [];
+  const [text = ""] = /^[\w-]*/.exec(data.slice(encodingPrefix.length).replace(/%(?:25)*(?:20|0[AD])|\s/gi, "")) ?? [];
   const packed = fromBase64(
     text
       .replaceAll("-", "+")
