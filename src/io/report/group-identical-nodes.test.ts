@@ -1,17 +1,18 @@
 import { expect, test } from "vitest";
-import { formatGroupName, groupIdenticalNodes } from "./group-identical-nodes.ts";
+import { formatNameList, groupIdenticalNodes } from "./group-identical-nodes.ts";
 
 test.each([
   [["Links 1 of 4", "Links 2 of 4", "Links 3 of 4"], "3 × Links"],
   [["Orders", "Ordinary"], "Orders and Ordinary"],
+  [["For products", "For orders"], "For products and For orders"],
   [["API", "API 2"], "2 × API"],
   [["A", "B", "C"], "A, B, and C"],
   [["A", "B", "C", "D", "E 1", "E 2"], "A, B, C, and 3 others"],
   [["DNS", "Links 1 of 2", "Zone A", "Links 2 of 2", "Zone B"], "DNS, 2 × Links, and 2 × Zone"],
   [["Shard", "Shard"], "2 × Shard"],
   [["Alone"], "Alone"],
-])("formatGroupName formats %j as %s", (names, expected) => {
-  expect(formatGroupName(names)).toBe(expected);
+])("formatNameList formats %j as %s", (names, expected) => {
+  expect(formatNameList(names)).toBe(expected);
 });
 
 test("groupIdenticalNodes merges components whose metrics match to four digits", () => {

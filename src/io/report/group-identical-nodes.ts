@@ -13,31 +13,11 @@ export function groupIdenticalNodes<Row extends { readonly id: string; readonly 
   rows: readonly Row[],
 ): readonly NodeGroup<Row>[] {
   return groupSimilarRows(rows, ["id", "name"]).map(({ row, all }) => ({
-    name: formatGroupName(all.map(({ name }) => name)),
+    name: formatNameList(all.map(({ name }) => name)),
     count: all.length,
     row,
     all,
   }));
-}
-
-/** The shortest common prefix that makes a meaningful group name. */
-const minPrefixLength = 3;
-
-/**
- * Names a group of components by their common prefix. For example, "Links 1 of 4" and its siblings become "4 × Links".
- */
-export function formatGroupName(names: readonly string[]): string {
-  const [first = "", ...others] = names;
-  if (others.length === 0) return first;
-  const chars = [...first];
-  const length = chars.findIndex((char, index) => others.some((name) => [...name][index] !== char));
-  const prefix = chars
-    .slice(0, length === -1 ? chars.length : length)
-    .join("")
-    .replace(/[\s\p{P}\p{N}]+$/u, "");
-  // The prefix must end at a word boundary, so "Orders" and "Ordinary" don't match.
-  const isWord = others.concat(first).every((name) => !/^\p{L}/u.test(name.slice(prefix.length)));
-  return [...prefix].length < minPrefixLength || !isWord ? formatNameList(names) : `${names.length} × ${prefix}`;
 }
 
 /** Matches the suffix that numbers sibling components: "Links 2 of 4", "Web server B". */

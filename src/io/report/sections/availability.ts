@@ -21,7 +21,7 @@ import {
 } from "#src/core/what-if/format-what-if.ts";
 import type { Consequence } from "#src/core/what-if/outage-impact-types.ts";
 import { type Blocks, heading, table, text } from "../document.ts";
-import { formatGroupName, formatNameList } from "../group-identical-nodes.ts";
+import { formatNameList } from "../group-identical-nodes.ts";
 import type { ReportContext } from "../report-context.ts";
 
 const maxRows = 10;
@@ -127,7 +127,7 @@ function failureRow(facts: OutageFacts, similar: readonly Consequence[]): readon
   return [
     similar.length === 0
       ? `${loss.isLeast ? "" : "All of "}${formatOutageName(design, loss)}`
-      : `${loss.scope === "instance" ? "1 instance of one" : "One"} of ${formatGroupName([consequence, ...similar].map((each) => nodeName(design, each.loss.target)))}`,
+      : `${loss.scope === "instance" ? "1 instance of one" : "One"} of ${formatNameList([consequence, ...similar].map((each) => nodeName(design, each.loss.target)))}`,
     // A component with an SLA has an uptime percentage instead of a failure frequency, so label it as uptime.
     loss.isLeast
       ? formatFailureFrequency(facts).replace(/%$/, "% uptime (SLA)")

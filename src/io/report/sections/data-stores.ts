@@ -21,7 +21,7 @@ import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import type { RecoveryReport, ShardingReport, StoreReport } from "#src/core/results/data-store-report.ts";
 import { formatCount, formatDays, formatDurationMs, formatPercent, formatRateOf } from "#src/core/util/format.ts";
 import { type Blocks, heading, table, text } from "../document.ts";
-import { formatGroupName } from "../group-identical-nodes.ts";
+import { formatNameList } from "../group-identical-nodes.ts";
 import type { ReportContext } from "../report-context.ts";
 
 /**
@@ -56,7 +56,7 @@ export function dataAppendix({ design, report: { data } }: Pick<ReportContext, "
 }
 
 const formatGroupLabel = (design: Design, rows: readonly { readonly node: string }[]) =>
-  `${formatGroupName(rows.map(({ node }) => nodeName(design, node)))}${rows.length > 1 ? " (each)" : ""}`;
+  `${formatNameList(rows.map(({ node }) => nodeName(design, node)))}${rows.length > 1 ? " (each)" : ""}`;
 
 /** Merges rows that differ only in their node. */
 const mergeIdenticalRows = <Row extends { readonly node: string }>(rows: readonly Row[]) =>

@@ -17,7 +17,7 @@ import type { AnalysisReport, ImprovementReport, JourneyReport } from "#src/core
 import { formatCount, formatDurationMs, formatPercent } from "#src/core/util/format.ts";
 import { formatCompactAvailability } from "#src/core/util/format-compact.ts";
 import { type Blocks, table } from "../document.ts";
-import { formatGroupName, groupIdenticalNodes } from "../group-identical-nodes.ts";
+import { formatNameList, groupIdenticalNodes } from "../group-identical-nodes.ts";
 import type { ReportContext } from "../report-context.ts";
 
 const maxRows = 10;
@@ -78,7 +78,7 @@ function cutSetTable(design: Design, { outages, nodes }: AnalysisReport): Blocks
     ],
     groupSimilarRows(rows, ["id", "name", "whole"]).map(
       ({ row: { words: description, whole: fullDescription, share, probability }, all }) => [
-        all.length === 1 ? fullDescription : `One of ${formatGroupName(all.map(({ name }) => name))}${description}`,
+        all.length === 1 ? fullDescription : `One of ${formatNameList(all.map(({ name }) => name))}${description}`,
         formatPercent(all.length * share, { digits: 2 }),
         formatDurationMs(all.length * probability * minutesPerYear * 60_000, { digits: 2 }),
       ],
