@@ -1,6 +1,10 @@
 import { isLoadError } from "#src/core/util/load-error.ts";
 
-export const describeExportError = (error: unknown): string =>
-  isLoadError(error)
-    ? "The exporter didn't load. Reload the page, then export again."
-    : `Export failed. ${error instanceof Error ? error.message : String(error)}`;
+export function describeExportError(error: unknown): string {
+  if (isLoadError(error)) return "The exporter didn't load. Reload the page, then export again.";
+  if (error instanceof DOMException && error.name === "NotAllowedError") {
+    const cause = window.isSecureContext ? "the browser blocked clipboard access" : "the clipboard requires HTTPS";
+    return `Nothing was copied because ${cause}. In Share, select the text and copy it, or download a file.`;
+  }
+  return `Export failed. ${error instanceof Error ? error.message : String(error)}`;
+}

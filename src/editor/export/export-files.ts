@@ -34,6 +34,7 @@ import {
   waitForReport,
   waitForState,
 } from "./report-context.ts";
+import { requireClipboard } from "./require-clipboard.ts";
 
 /** The message to show after an export, or an empty string for no message. */
 type ExportMessage = string;
@@ -84,7 +85,7 @@ export async function copySummary(state: SessionState): Promise<ExportMessage> {
 export async function copyAsText(state: SessionState): Promise<ExportMessage> {
   const context = reportContextOf(state);
   if (context === null) return "";
-  await navigator.clipboard.writeText(
+  await requireClipboard().writeText(
     [`${state.design.name}. ${verdictOf(context)}`, ...describeComponents(context)].join("\n"),
   );
   return "Copied the design as text.";
@@ -94,7 +95,7 @@ export async function copyAsText(state: SessionState): Promise<ExportMessage> {
 export async function copyForGitHub({ design, report }: State): Promise<ExportMessage> {
   const flowchart = writeMermaid(design, catalog, report);
   if (flowchart === null) return "This design is too large for Mermaid. Export an SVG instead.";
-  await navigator.clipboard.writeText(toFencedBlock(flowchart));
+  await requireClipboard().writeText(toFencedBlock(flowchart));
   return "Copied the diagram. Paste it into a README, an issue, or a pull request.";
 }
 
@@ -119,7 +120,7 @@ function cellText(cell: HTMLElement): string {
 
 function copyTextAndHtml(text: string, html: string): Promise<void> {
   const formats = Object.entries({ "text/plain": text, "text/html": html });
-  return navigator.clipboard.write([
+  return requireClipboard().write([
     new ClipboardItem(Object.fromEntries(formats.map(([type, content]) => [type, new Blob([content], { type })]))),
   ]);
 }
@@ -171,13 +172,13 @@ function buildCurrentReport(
 export async function copyPng(session: Session): Promise<ExportMessage> {
   const rendering = rasterize(renderSession(session), 2);
   // Pass a promise, because some browsers allow clipboard writes only shortly after a click.
-  await navigator.clipboard.write([new ClipboardItem({ "image/png": rendering.then(({ png }) => png) })]);
+  await requireClipboard().write([new ClipboardItem({ "image/png": rendering.then(({ png }) => png) })]);
   return `Copied the image. ${describeDownscale(await rendering, 2)}`.trim();
 }
 
 /** Omits the embedded font, because apps ignore it in pasted SVG. */
 export async function copySvg(session: Session): Promise<ExportMessage> {
-  await navigator.clipboard.writeText(renderSession(session));
+  await requireClipboard().writeText(renderSession(session));
   return "Copied the diagram as SVG.";
 }
 

@@ -3,6 +3,7 @@ import type { SessionState } from "#src/editor/session/session.ts";
 import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { describeExportError } from "../describe-export-error.ts";
+import { requireClipboard } from "../require-clipboard.ts";
 import styles from "./share.module.css";
 
 /** Returns a status message. It appears next to the buttons because the dialog covers toasts. */
@@ -45,7 +46,6 @@ export function ShareButtons({ handlers, note, disabled = false }: ShareButtonsP
 export const copyHandler =
   (text: string, description: string): ShareHandler =>
   async () => {
-    if (!window.isSecureContext) return "Clipboard access requires HTTPS. Select the text above and copy it.";
-    await navigator.clipboard.writeText(text);
+    await requireClipboard().writeText(text);
     return `Copied ${description}.`;
   };
