@@ -24,8 +24,8 @@ export class FailureScreen extends Component<{ readonly children: ReactNode }, F
       <main className={styles["failure"]}>
         <h1>Something went wrong</h1>
         <p>
-          Your designs are still in this browser. Reload the page. If the error persists, download your designs.{" "}
-          {error instanceof Error ? error.message : String(error)}
+          Your designs are still in this browser. Reload the page. If the error persists, download your designs. To
+          restore them, drop the file on Plimsoll's home page. {error instanceof Error ? error.message : String(error)}
         </p>
         <div className={styles["row"]}>
           <Button variant="primary" onClick={() => location.reload()}>

@@ -123,3 +123,10 @@ test.each(hostileNames)("an SVG with the name %j opens as the same design", (nam
   );
   expect(opened).toEqual(openFile("x.json", utf8(printDesignFile(hostile)), kindDirectory));
 });
+
+test("explains how to restore the designs that the error screen downloads", () => {
+  const records = [{ store: "designs", id: "a", revision: 1, name: "Shop", savedAtMs: 0, text: file }];
+  expect(openFile("plimsoll-designs.json", utf8(JSON.stringify(records, null, 2)), kindDirectory)).toMatchObject({
+    problem: [{ message: expect.stringContaining("is a backup"), expected: expect.stringContaining("home page") }],
+  });
+});

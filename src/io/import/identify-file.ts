@@ -1,6 +1,7 @@
 import { kindDirectory } from "#library/catalog.ts";
 import type { ParseWarning, Problem } from "#src/core/design/document.ts";
 import { type DesignReadResult, readDesignFile } from "#src/core/design/file/read-design-file.ts";
+import { recoveredListStart } from "#src/core/design/file/stored-design.ts";
 import type { KindDirectory } from "#src/core/design/kind-directory.ts";
 import { fail } from "#src/core/util/result.ts";
 import { decodeFileText } from "../decode-file-text.ts";
@@ -92,6 +93,7 @@ function identifyText(
   const isResult = format === null && !isDesign && file.isFromFolder !== true && isLoadTest(text);
   const open = (): DesignReadResult =>
     (isResult ? rejectLoadTest(name) : null) ??
+    (recoveredListStart.test(text) ? rejectRecoveredList() : null) ??
     (isTextSyntax ? openText(name, raw) : svgReader.readText?.(name, raw, kinds)) ??
     (isDesign ? readDesignFile(raw, kinds) : openUnknown(file, raw, sample, kinds));
   return { ...file, source: { path: file.path, text }, format, notes, isDesign, isLoadTest: isResult, open };
@@ -102,6 +104,14 @@ function rejectLoadTest(name: string): DesignReadResult {
     "not-allowed",
     `${name === "-" ? "The input" : `"${name}"`} is a load test result, not a design.`,
     'a design. To use the result, run "plimsoll calibrate DESIGN FILE", or drop it on an open design in the editor',
+  );
+}
+
+function rejectRecoveredList(): DesignReadResult {
+  return reject(
+    "not-allowed",
+    "The file is a backup of a browser's designs, not a single design.",
+    `a design. To get one, drop the backup on the editor's home page, open the design, and choose "Export design file"`,
   );
 }
 

@@ -29,3 +29,6 @@ export interface ReadableDesign extends StoredDesign {
   /** True if the last save is corrupt and this design is the newest intact version. */
   readonly isRecovered?: true;
 }
+
+/** Matches the raw records that the recovery page and the error screen download: an array whose first key is `store`. */
+export const recoveredListStart = /^\s*\[\s*\{\s*"store"\s*:/;

@@ -1,5 +1,5 @@
 import * as v from "valibot";
-import type { StoredDesign, StoredVersion } from "#src/core/design/file/stored-design.ts";
+import { recoveredListStart, type StoredDesign, type StoredVersion } from "#src/core/design/file/stored-design.ts";
 
 /** A record exported by the recovery page. An earlier version has the ID of its design. */
 const rawRecord = v.object({
@@ -15,10 +15,8 @@ type RawRecord = v.InferOutput<typeof rawRecord>;
 /** The values of a record's `store` field that mark it as a design, from the database or from a local backup. */
 const designStores: ReadonlySet<string> = new Set(["designs", "second copies"]);
 
-/** Detects `plimsoll-recovered.json`, an array of records whose first key is `store`. */
 export function isRecoveredList(bytes: Uint8Array): boolean {
-  const start = String.fromCharCode(...bytes.subarray(0, 100));
-  return /^\s*\[\s*\{\s*"store"\s*:/.test(start);
+  return recoveredListStart.test(String.fromCharCode(...bytes.subarray(0, 100)));
 }
 
 /** Returns null if the file can't be parsed. If a design appears twice, the higher revision wins. */
