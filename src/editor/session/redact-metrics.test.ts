@@ -24,7 +24,8 @@ test("a what-if caption can hide an auto-sized count", () => {
 test.each([writeCompose, writeStructurizr])(
   "an export can omit auto-sized counts and keep typed ones (%#)",
   (write) => {
-    const countsIn = (omitsAutoSizes: boolean) => write({ design, report: null, omitsAutoSizes }).match(/\b(16|37)\b/g);
+    const countsIn = (omitsAutoSizes: boolean) =>
+      [...new Set(write({ design, report: null, omitsAutoSizes }).match(/\b(16|37)\b/g))].sort();
     expect([countsIn(false), countsIn(true)]).toEqual([["16", "37"], ["37"]]);
   },
 );

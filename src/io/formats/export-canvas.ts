@@ -1,16 +1,21 @@
 import { kindDirectory } from "#library/catalog.ts";
 import { withAllExpanded } from "#src/core/design/collapse/set-collapsed.ts";
+import type { Position } from "#src/core/design/document.ts";
 import { designToValue } from "#src/core/design/file/print-design-file.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
 import { routeEdges } from "#src/core/design/geometry/edge-routing.ts";
 import { sceneOf } from "#src/core/design/geometry/scene.ts";
 import { colorPalettes, palettes } from "../svg/palette.ts";
+import { addDetails } from "./bracketed-details.ts";
 import { buildOutline, type ShapeClass } from "./export-outline.ts";
 import type { ExportInput } from "./formats.ts";
 
 export interface ExportShape {
   readonly key: string;
-  readonly name: string;
+  /** The name, and then the type and counts in brackets. */
+  readonly label: string;
+  /** The type, and the reason for the component if it has one. */
+  readonly description: string;
   readonly form: ShapeClass | "note";
   readonly parent: string | undefined;
   /** In absolute canvas coordinates. */
@@ -37,20 +42,25 @@ export function buildExportCanvas(input: ExportInput) {
     ...placed.flatMap(([id, box]) => {
       const outlineNode = byId.get(id);
       if (outlineNode === undefined) return [];
-      const { highlight } = outlineNode.node;
-      const defaultFill = outlineNode.form === "zone" ? canvas : panel;
+      const { key, name, type, details, form, parent, node } = outlineNode;
+      const { highlight, reason } = node;
+      const defaultFill = form === "zone" ? canvas : panel;
       return [
         {
-          ...outlineNode,
+          key,
+          ...addDetails(name, details, node, form === "zone" ? " " : "\n"),
+          description: reason === undefined ? type : `${type}: ${reason}`,
+          form,
+          parent,
           box,
-          record: outlineNode.node,
           fill: highlight === undefined ? defaultFill : colorPalettes.light[highlight].wash,
         },
       ];
     }),
     ...notes.map(({ annotation, box }, index) => ({
       key: `a${index}`,
-      name: annotation.text ?? "",
+      label: annotation.text ?? "",
+      description: "Note",
       form: "note" as const,
       parent: undefined,
       box,
@@ -62,7 +72,14 @@ export function buildExportCanvas(input: ExportInput) {
   for (const { annotation } of notes) annotations.delete(annotation.id);
   return {
     shapes,
-    arrows: edges.map((arrow) => ({ ...arrow, points: routes.get(arrow.edge.id)?.points ?? [] })),
+    arrows: edges.map(({ key, edge, source, target, strokeStyle, details }) => ({
+      key,
+      ...addDetails(edge.name ?? "", details, edge),
+      source,
+      target,
+      strokeStyle,
+      points: routes.get(edge.id)?.points ?? [],
+    })),
     rest: {
       ...designToValue({ ...design, nodes: new Map(), edges: new Map(), annotations }),
       // Edge order determines call order, but diagram editors sort elements by z-order, so the export saves the
@@ -70,4 +87,12 @@ export function buildExportCanvas(input: ExportInput) {
       order: [...design.nodes.keys(), ...design.edges.keys(), ...design.annotations.keys()],
     },
   };
+}
+
+export type ExportArrow = ReturnType<typeof buildExportCanvas>["arrows"][number];
+
+/** Returns where a connection meets a shape, as fractions of the shape's width and height. */
+export function anchorOf(point: Position, box: Box): readonly [x: number, y: number] {
+  const fraction = (offset: number, length: number) => Number(Math.min(1, Math.max(0, offset / length)).toFixed(4));
+  return [fraction(point.x - box.x, box.width), fraction(point.y - box.y, box.height)];
 }

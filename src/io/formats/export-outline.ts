@@ -1,7 +1,7 @@
 import { catalog } from "#library/catalog.ts";
 import { withAutoSizes } from "#src/core/compile/auto-size.ts";
 import type { DesignEdge, DesignNode } from "#src/core/design/document.ts";
-import { edgeSettingsOf } from "#src/core/design/edge-settings.ts";
+import { createExportLabeler, type EdgeLabel, type NodeLabel } from "./export-labeler.ts";
 import type { ExportInput } from "./formats.ts";
 
 /**
@@ -10,7 +10,7 @@ import type { ExportInput } from "./formats.ts";
  */
 export type ShapeClass = "person" | "external" | "service" | "data" | "cache" | "messaging" | "zone";
 
-export interface OutlineNode {
+export interface OutlineNode extends NodeLabel {
   /** The node's ID in the export. It's derived from the node's index in the design file, never from its name. */
   readonly key: string;
   readonly node: DesignNode;
@@ -20,12 +20,11 @@ export interface OutlineNode {
   readonly parent: string | undefined;
 }
 
-export interface OutlineEdge {
+export interface OutlineEdge extends EdgeLabel {
   readonly key: string;
   readonly edge: DesignEdge;
   readonly source: string;
   readonly target: string;
-  readonly mode: "synchronous" | "asynchronous" | "replication";
 }
 
 /** Reduces a design to the nodes and edges that all export formats share. */
@@ -34,7 +33,7 @@ export function buildOutline({ design, report }: ExportInput): {
   edges: readonly OutlineEdge[];
 } {
   const keys = new Map([...design.nodes.keys()].map((id, index) => [id, `n${index}`]));
-  const modes = new Map(report?.edges.map(({ id, mode }) => [id, mode]));
+  const { labelNode, labelEdge } = createExportLabeler(design, catalog, report);
   return {
     nodes: [...design.nodes.values()].map((node, index) => ({
       key: `n${index}`,
@@ -42,14 +41,14 @@ export function buildOutline({ design, report }: ExportInput): {
       name: node.name ?? node.id,
       form: shapeClassOf(node),
       parent: keys.get(node.parent ?? ""),
+      ...labelNode(node),
     })),
     edges: [...design.edges.values()].map((edge, index) => ({
       key: `e${index}`,
       edge,
       source: keys.get(edge.source) ?? "",
       target: keys.get(edge.target) ?? "",
-      mode:
-        edge.drawnOnly === true ? "asynchronous" : (modes.get(edge.id) ?? edgeSettingsOf(edge).mode ?? "synchronous"),
+      ...labelEdge(edge),
     })),
   };
 }

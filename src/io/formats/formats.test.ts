@@ -152,7 +152,13 @@ test("Structurizr export escapes names and makes them unique among siblings", ()
   expect(text).toContain(`system = softwareSystem "a 'b' /" {`);
   expect(text).toContain(`n1 = person "a 'b' / 2"`);
   expect(text).toContain(`n1 -> n2 "a 'b' /" "" "synchronous"`);
-  expect(text).toMatch(/"Region" \{\n.* "Service" "" 1 \{\n +containerInstance n2\n/);
+  expect(text).toMatch(/"Region" \{\n.* "Service, 1 instance" "" 1 \{\n +containerInstance n2\n/);
+});
+
+test("CSV export rounds to 6 significant digits, but keeps whole numbers and an availability's nines", () => {
+  expect(
+    formatCsv([[449.99999999999994, 0.052500000000000005, 8.031183037318704e-8, 12_345_678.9, 0.99999987654]]),
+  ).toBe("\ufeff450,0.0525,8.03118e-8,12345679,0.99999987654\r\n");
 });
 
 test("CSV export prevents formula injection and leaves numbers unquoted", () => {
@@ -161,7 +167,11 @@ test("CSV export prevents formula injection and leaves numbers unquoted", () => 
     fc.property(texts, fc.double({ noNaN: true, noDefaultInfinity: true }), (text, number) => {
       const [, quoted = "", plain] = /^\ufeff"((?:[^"]|"")*)",([^"]+)\r\n$/.exec(formatCsv([[text, number]])) ?? [];
       const cell = quoted.replaceAll('""', '"');
-      return cell.replace(/^'/, "") === text && !/^[=+\-@]/.test(cell.trim()) && Number(plain) === number;
+      return (
+        cell.replace(/^'/, "") === text &&
+        !/^[=+\-@]/.test(cell.trim()) &&
+        Math.abs(Number(plain) - number) <= 5e-6 * Math.abs(number)
+      );
     }),
     { seed: 1 },
   );

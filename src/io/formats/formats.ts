@@ -61,7 +61,8 @@ const registry: readonly [Format, ...(Format | { readonly title: string; readonl
   {
     title: "draw.io",
     extension: "drawio",
-    preserves: "The diagram with positions, routes, and notes. Importing it again restores settings and journeys.",
+    preserves:
+      "The diagram with types, counts, conditions, and notes. Importing it again restores settings and journeys.",
     loses: "Gauges and metrics. Freehand strokes and images aren't shown in draw.io.",
     write: async (input) => (await import("./drawio/write.ts")).writeDrawio(input),
     reader: { folder: "drawio", order: 1, fileTypes: [".drawio", ".xml"] },
@@ -69,7 +70,8 @@ const registry: readonly [Format, ...(Format | { readonly title: string; readonl
   {
     title: "Excalidraw",
     extension: "excalidraw",
-    preserves: "The diagram, with connections bound to components. Importing it again restores settings and journeys.",
+    preserves:
+      "The diagram with types, counts, and conditions. Zones are frames, and connections are elbow arrows. Importing it again restores settings and journeys.",
     loses: "Gauges and rates. Freehand strokes and images aren't shown in Excalidraw.",
     write: async (input) => (await import("./excalidraw/write.ts")).writeExcalidraw(input),
     reader: { folder: "excalidraw", order: 2, fileTypes: [".excalidraw"] },
@@ -78,8 +80,8 @@ const registry: readonly [Format, ...(Format | { readonly title: string; readonl
     title: "Structurizr",
     extension: "dsl",
     preserves:
-      "People, containers, and relationships, with zones as deployment nodes. Importing it again restores names and types.",
-    loses: "Rates, settings, and positions.",
+      "People, containers, and relationships with their types, counts, modes, and conditions. Zones are deployment nodes.",
+    loses: "Rates, other settings, and positions.",
     write: async (input) => (await import("./structurizr/write.ts")).writeStructurizr(input),
     reader: { folder: "structurizr", order: 5, fileTypes: [".dsl"] },
   },
@@ -95,7 +97,7 @@ const registry: readonly [Format, ...(Format | { readonly title: string; readonl
   {
     title: "Spreadsheet",
     extension: "csv",
-    preserves: "One analysis table as raw numbers. Column names include the unit.",
+    preserves: "One analysis table as plain numbers with 6 significant digits. Column names include the unit.",
     loses: "The diagram.",
     needs: "a design that can be analyzed",
     write: async (input) => (await import("./csv/write.ts")).writeCsv(input),

@@ -11,6 +11,7 @@ import { asList, asRecord, asString, type JsonRecord } from "../import/json-sour
 import { resolveKind } from "../import/resolve-kind.ts";
 import { GroupResolver } from "../text-syntax/group-resolver.ts";
 import { joinLabelLines } from "../text-syntax/name-qualifiers.ts";
+import { removeDetails } from "./bracketed-details.ts";
 import { type Drawing, maxSteps, tooDenseMessage } from "./drawing/drawing.ts";
 import { toComponent } from "./drawing/drawing-to-graph.ts";
 import { interpretDrawing } from "./drawing/interpret-drawing.ts";
@@ -56,17 +57,15 @@ function findElements(drawing: ExportedDrawing) {
       return {
         key,
         box,
-        record,
         component,
         isNote,
-        name: isNote || isExported(visual) ? visual.label : component.name,
+        ...removeDetails(isNote || isExported(visual) ? visual.label : component.name, record),
         parent: hasOwner ? owner : isOutsideZone ? undefined : component.parent,
       };
     });
   const arrows = links.map(({ wire: { line, label }, source, target }, index) => ({
     key: links[index - 1]?.wire.line === line ? `${line.key}:${index}` : line.key,
-    name: label,
-    record: line.record,
+    ...removeDetails(label, line.record),
     source: source.shape.key,
     target: target.shape.key,
   }));
@@ -163,8 +162,12 @@ export function importCanvas(drawing: ExportedDrawing, kinds: KindDirectory): De
     edges: inOrder(edges),
     annotations: inOrder([...notes, ...asList(file["annotations"]).map(asRecord)]),
   };
+  const editedCount = [...shapes, ...arrows].filter(({ hasEditedDetails }) => hasEditedDetails).length;
   const read = readWithoutBrokenReferences(designFile, kinds, [
     ...warnings,
+    ...(editedCount === 0
+      ? []
+      : [`Skipped edits to the text in brackets: ${editedCount}. Change types, counts, and conditions in Plimsoll.`]),
     ...groupNotes,
     ...(danglingCount === 0 ? [] : [`Skipped arrows that don't connect two components: ${danglingCount}.`]),
   ]);

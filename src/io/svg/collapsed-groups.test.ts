@@ -49,6 +49,6 @@ test("shows every component in reports and in exports to other tools", () => {
   const { svg } = buildReportDiagram({ design, catalog, report, logos: undefined }, "Shop");
   expect(readXml(svg).flatMap(({ name, text }) => (name === "text" ? text : []))).toContain("Ledger");
   const boxesOf = (exported: typeof design) =>
-    buildExportCanvas({ design: exported, report }).shapes.map(({ name, box }) => [name, box]);
+    buildExportCanvas({ design: exported, report }).shapes.map(({ label, box }) => [label, box]);
   expect(boxesOf(design)).toEqual(boxesOf(shopDesign()));
 });

@@ -7,20 +7,7 @@ import {
   toSingleLine,
 } from "../export-outline.ts";
 import type { ExportInput } from "../formats.ts";
-
-/** Official Docker images for running a component type locally. Other types get a placeholder image. */
-const images = new Map([
-  ["cache", "redis"],
-  ["document-store", "mongo"],
-  ["graph-database", "neo4j"],
-  ["load-balancer", "haproxy"],
-  ["queue", "rabbitmq"],
-  ["read-replica", "postgres"],
-  ["relational-database", "postgres"],
-  ["reverse-proxy", "nginx"],
-  ["web-server", "nginx"],
-  ["wide-column-store", "cassandra"],
-]);
+import { imageOf } from "./image-of.ts";
 
 /** Network and client-side component types, which don't run as containers. */
 const nonContainerKinds = new Set(["dns", "cdn", "client-side-cache", "internet-gateway", "nat-gateway"]);
@@ -55,10 +42,10 @@ export function writeCompose(input: ExportInput): string {
     for (const key of reached) for (const next of services.get(key)?.needs ?? []) reached.add(next);
     return reached.has(to);
   };
-  for (const { source, target, edge, mode } of edges) {
+  for (const { source, target, edge, strokeStyle } of edges) {
     // A consumer depends on its broker, and a replica depends on its primary.
     const [from, to] =
-      mode === "replication" || services.get(source)?.form === "messaging" ? [target, source] : [source, target];
+      strokeStyle === "double" || services.get(source)?.form === "messaging" ? [target, source] : [source, target];
     if (edge.drawnOnly !== true && services.has(to))
       services.get(from)?.[reaches(to, from) ? "leftOut" : "needs"].add(to);
   }
@@ -70,11 +57,15 @@ export function writeCompose(input: ExportInput): string {
     ...(node.product === undefined ? [] : [`product: ${quote(node.product)}`]),
     ...(parent === undefined ? [] : [`parent: ${formatId(parent)}`]),
   ];
+  const primaries = new Map(
+    edges.flatMap(({ source, target, strokeStyle }) => (strokeStyle === "double" ? [[target, source]] : [])),
+  );
   const lines = [...services.values()].flatMap((service) => {
     const { key, node, needs, leftOut } = service;
+    const image = imageOf(node, services.get(primaries.get(key) ?? "")?.node) ?? `example/${ids.get(key)}`;
     return [
       `  ${formatId(key)}:`,
-      `    image: "${images.get(node.kind) ?? `example/${ids.get(key)}`}:latest"`,
+      `    image: "${image}:latest"`,
       "    deploy:",
       `      replicas: ${node.settings?.["instances"] ?? 1}`,
       ...(needs.size === 0 ? [] : [`    depends_on: [${formatIds(needs)}]`]),

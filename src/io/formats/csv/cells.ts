@@ -5,7 +5,18 @@ export const escapeFormula = (text: string): string => (/^(?:\s*[=+\-@]|[\t\r])/
 
 function formatCell(cell: Cell): string {
   if (typeof cell === "string") return `"${escapeFormula(cell).replaceAll('"', '""')}"`;
-  return typeof cell === "boolean" || Number.isFinite(cell) ? String(cell) : "";
+  if (typeof cell === "boolean") return String(cell);
+  return cell !== null && Number.isFinite(cell) ? String(round(cell)) : "";
+}
+
+/**
+ * Rounds to 6 significant digits, but never before the decimal point. A fraction close to 1, such as an availability,
+ * gets 6 digits after its nines.
+ */
+function round(value: number): number {
+  if (Math.abs(value) >= 1e6) return Math.round(value);
+  if (value > 0.9 && value < 1) return Number((1 - round(1 - value)).toFixed(12));
+  return Number(value.toPrecision(6));
 }
 
 /** Formats rows as RFC 4180 CSV, with a byte order mark so that Excel detects UTF-8. */

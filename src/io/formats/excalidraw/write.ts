@@ -1,13 +1,11 @@
+import type { Position } from "#src/core/design/document.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
 import { boundingBoxOf } from "#src/core/design/geometry/scene.ts";
 import { textWidth } from "#src/core/design/geometry/text-width.ts";
 import { checksum } from "#src/core/util/checksum.ts";
 import { palettes } from "../../svg/palette.ts";
-import { buildExportCanvas, type ExportShape } from "../export-canvas.ts";
+import { anchorOf, buildExportCanvas, type ExportArrow, type ExportShape } from "../export-canvas.ts";
 import type { ExportInput } from "../formats.ts";
-
-/** Each element lists all its groups, so without a limit, file size would be quadratic in the nesting depth. */
-const maxGroupDepth = 32;
 
 const lineHeight = 1.25;
 /** Excalidraw's handwriting font is wider than the font used to measure text. */
@@ -15,53 +13,90 @@ const fontWidthFactor = 1.1;
 /** Excalidraw's padding around text in a shape. */
 const padding = 5;
 
-/** Writes an Excalidraw scene. Labels and connections are bound to their shapes, so they follow when a shape moves. */
+/**
+ * Writes an Excalidraw scene. Labels and connections are bound to their shapes, so they follow when a shape moves.
+ * Frames can't be nested, so outermost zones become frames, and the zones in them become outlines.
+ */
 export function writeExcalidraw(input: ExportInput): string {
   const { shapes, arrows, rest } = buildExportCanvas(input);
-  const parents = new Map(shapes.map(({ key, parent }) => [key, parent]));
-  const groupsOf = (key: string | undefined, depth = maxGroupDepth): string[] =>
-    key === undefined || depth === 0 ? [] : [`group-${key}`, ...groupsOf(parents.get(key), depth - 1)];
+  const boxes = new Map(shapes.map(({ key, box }) => [key, box]));
   const bound = new Map(shapes.map(({ key }): [string, object[]] => [key, []]));
   for (const { key, source, target } of arrows)
     for (const end of new Set([source, target])) bound.get(end)?.push({ id: key, type: "arrow" });
   // Excalidraw has no file-level custom data, so the rest of the design file is stored on the first client's shape.
   // Deleting that shape loses the data, but the design then has no traffic anyway.
   const fileDataShape = shapes.find(({ form }) => form === "person") ?? shapes[0];
+  const customDataOf = (shape: ExportShape) => ({
+    plimsoll: shape.record,
+    ...(shape === fileDataShape && { plimsollFile: rest }),
+  });
+  const frames = new Map(shapes.filter(isFrame).map((frame): [ExportShape, object[]] => [frame, []]));
+  const unframed: object[] = [];
+  // A frame clips its elements, so it gets only those that are entirely inside it.
+  const add = (box: Box, added: readonly object[]): void => {
+    const [frame, members = unframed] = [...frames].find(([{ box: outer }]) => contains(outer, box)) ?? [];
+    members.push(...added.map((each) => ({ ...each, frameId: frame?.key ?? null })));
+  };
+  for (const shape of shapes.filter((each) => !isFrame(each))) {
+    const { key, label, form, box, fill } = shape;
+    const texts = buildTextElements(key, label, box, form);
+    const shapeElement = {
+      ...element(key, form === "person" ? "ellipse" : "rectangle", box),
+      // A filled zone would take the clicks that start a selection inside it.
+      backgroundColor: form === "zone" ? "transparent" : fill,
+      strokeStyle: form === "external" || form === "zone" ? "dashed" : "solid",
+      roundness: form === "note" || form === "zone" ? null : { type: 3 },
+      boundElements: [...texts.map(({ id, type }) => ({ id, type })), ...(bound.get(key) ?? [])],
+      customData: customDataOf(shape),
+    };
+    add(box, [shapeElement, ...texts]);
+  }
+  for (const arrow of arrows) {
+    const bounds = boundingBoxOf(arrow.points.map((point) => ({ ...point, width: 0, height: 0 })));
+    add(bounds, buildArrowElements(arrow, bounds, boxes));
+  }
   const elements = [
-    ...shapes.flatMap((shape) => {
-      const { key, name, form, parent, box, fill, record } = shape;
-      const groupIds = groupsOf(form === "zone" ? key : parent);
-      const texts = buildTextElements(key, name, box, form).map((text) => ({ ...text, groupIds }));
-      const shapeElement = {
-        ...element(key, form === "person" || form === "external" ? "ellipse" : "rectangle", box),
-        backgroundColor: fill,
-        roundness: form === "note" || form === "zone" ? null : { type: 3 },
-        groupIds,
-        boundElements: [...texts.map(({ id, type }) => ({ id, type })), ...(bound.get(key) ?? [])],
-        customData: { plimsoll: record, ...(shape === fileDataShape && { plimsollFile: rest }) },
-      };
-      return [shapeElement, ...texts];
-    }),
-    ...arrows.flatMap(({ key, edge, source, target, mode, points }) => {
-      const [start = { x: 0, y: 0 }] = points;
-      const bounds = boundingBoxOf(points.map((point) => ({ ...point, width: 0, height: 0 })));
-      const texts = buildTextElements(key, edge.name ?? "", bounds, "arrow");
-      const shapeElement = {
-        ...element(key, "arrow", { ...bounds, ...start }),
-        points: points.map(({ x, y }) => [x - start.x, y - start.y]),
-        strokeStyle: mode === "asynchronous" ? "dashed" : "solid",
-        strokeWidth: mode === "replication" ? 2 : 1,
-        startBinding: { elementId: source, focus: 0, gap: 1 },
-        endBinding: { elementId: target, focus: 0, gap: 1 },
-        startArrowhead: null,
-        endArrowhead: "arrow",
-        boundElements: texts.map(({ id, type }) => ({ id, type })),
-        customData: { plimsoll: edge },
-      };
-      return [shapeElement, ...texts];
-    }),
+    // Excalidraw expects a frame right after its elements.
+    ...[...frames].flatMap(([frame, members]) => [
+      ...members,
+      { ...element(frame.key, "frame", frame.box), name: frame.label, roughness: 0, customData: customDataOf(frame) },
+    ]),
+    ...unframed,
   ];
   return `${JSON.stringify({ type: "excalidraw", version: 2, source: "Plimsoll", elements, appState: { viewBackgroundColor: "#ffffff" }, files: {} }, null, 2)}\n`;
+}
+
+const isFrame = ({ form, parent }: ExportShape): boolean => form === "zone" && parent === undefined;
+
+const contains = (outer: Box, { x, y, width, height }: Box): boolean =>
+  x >= outer.x && y >= outer.y && x + width <= outer.x + outer.width && y + height <= outer.y + outer.height;
+
+function buildArrowElements(arrow: ExportArrow, bounds: Box, boxes: ReadonlyMap<string, Box>): readonly object[] {
+  const { key, label, record, source, target, strokeStyle, points } = arrow;
+  const [start = { x: 0, y: 0 }] = points;
+  // Excalidraw unbinds an elbow arrow that has no `fixedPoint`.
+  const bindingOf = (elementId: string, point: Position) => ({
+    elementId,
+    focus: 0,
+    gap: 1,
+    fixedPoint: anchorOf(point, boxes.get(elementId) ?? bounds),
+  });
+  const texts = buildTextElements(key, label, bounds, "arrow");
+  const arrowElement = {
+    ...element(key, "arrow", { ...bounds, ...start }),
+    points: points.map(({ x, y }) => [x - start.x, y - start.y]),
+    elbowed: true,
+    fixedSegments: null,
+    strokeStyle: strokeStyle === "double" ? "solid" : strokeStyle,
+    strokeWidth: strokeStyle === "double" ? 2 : 1,
+    startBinding: bindingOf(source, start),
+    endBinding: bindingOf(target, points.at(-1) ?? start),
+    startArrowhead: null,
+    endArrowhead: "arrow",
+    boundElements: texts.map(({ id, type }) => ({ id, type })),
+    customData: { plimsoll: record },
+  };
+  return [arrowElement, ...texts];
 }
 
 function element(id: string, type: string, box: Box) {
@@ -88,9 +123,9 @@ function element(id: string, type: string, box: Box) {
 /** Returns no elements for empty text. Wraps lines, because Excalidraw only wraps text when the user edits it. */
 function buildTextElements(containerId: string, originalText: string, box: Box, form: ExportShape["form"] | "arrow") {
   if (originalText === "") return [];
-  const fontSize = form === "note" || form === "arrow" ? 12 : 16;
+  const fontSize = form === "note" || form === "arrow" ? 12 : 14;
   const widthOf = (line: string) => textWidth(line, fontSize) * fontWidthFactor;
-  const maxWidth = form === "arrow" ? 130 : box.width - 2 * padding;
+  const maxWidth = form === "arrow" ? 130 : box.width * (form === "person" ? Math.SQRT1_2 : 1) - 2 * padding;
   const lines = originalText.split("\n").flatMap((paragraph) => {
     const wrapped: string[] = [];
     for (const word of paragraph.split(" ")) {

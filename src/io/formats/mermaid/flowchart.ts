@@ -2,11 +2,11 @@ import { catalog } from "#library/catalog.ts";
 import type { SourceLocation } from "../../import/imported-graph.ts";
 import { Cursor } from "../../text-syntax/cursor.ts";
 import { type Chart, type ChartConnection, type ChartNode, checkDepth, setLabel } from "../chart/chart.ts";
+import { readCaption, readConditions, splitExportedLabel } from "../chart/exported-labels.ts";
 import { parseLabel, removeQuotes } from "../chart/label.ts";
 import type { SourceLine } from "../chart/source-lines.ts";
 import { parseIconName, type ShapeKind } from "../chart/type-hints.ts";
 import { classOfKind, exportComment } from "./export-marks.ts";
-import { readCaption, readConditions, splitExportedLabel } from "./exported-labels.ts";
 import { type Link, takeLink } from "./link.ts";
 import { type MermaidNode, takeNode } from "./node.ts";
 

@@ -42,27 +42,9 @@ test.each(sampleOf(templates, 5).map(({ id }) => id))(
   },
 );
 
-test("writes shards, inferred modes, and conditions, and reads them back", () => {
-  const design = open(
-    "a.line.txt",
-    `users 1k/s -> lb x2 -> api x4 -> redis, postgres with 8 shards and 2 read replicas
-     api -> kafka: on write, timeout 2s
-     kafka -> worker x3 -> mysql -> read replica`,
-  );
-  const flowchart = writeMermaid(design, catalog, reportOf(design)) ?? "";
-  expect(flowchart).toContain('[/"Load balancer<br><small>2 instances');
-  expect(flowchart).toContain('[("PostgreSQL<br><small>8 shards × 2 replicas</small>")]');
-  expect(flowchart).toContain('-->|"<small>on cache miss</small>"|');
-  expect(flowchart).toContain('-.->|"<small>writes only, timeout 2 s</small>"|');
-  expect(flowchart).toContain('==>|"<small>replication</small>"|');
-  const { nodes, edges } = open("a.mmd", flowchart);
-  expect(nodes.get("postgresql")?.settings).toMatchObject({ shards: 8, replicasPerShard: 2 });
-  expect(edges.get("api-to-postgresql")?.settings).toMatchObject({ condition: "miss" });
-  expect(edges.get("api-to-kafka")?.settings).toMatchObject({
-    condition: "write",
-    timeoutMs: 2000,
-    mode: "asynchronous",
-  });
+test("reads a chart from a version that didn't write types in labels", () => {
+  const chart = 'flowchart LR\n%% Exported from Plimsoll\nn0["API<br><small>4 instances</small>"]\nclass n0 service';
+  expect(open("a.mmd", chart).nodes.get("api")).toMatchObject({ name: "API", settings: { instances: 4 } });
 });
 
 test.each(hostileNames)("the name %j can't break out of its quotes", (name) => {

@@ -1,13 +1,12 @@
 import type { Catalog } from "#src/core/compile/resolved-design.ts";
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
-import type { Design, DesignEdge, DesignNode } from "#src/core/design/document.ts";
-import { edgeSettingsOf } from "#src/core/design/edge-settings.ts";
+import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { childrenOf } from "#src/core/design/queries.ts";
-import { type EdgeRouting, edgeAppearance, indexReports } from "#src/core/metrics/appearance/edge-appearance.ts";
-import { nodeCaption } from "#src/core/metrics/appearance/node-appearance.ts";
+import { indexReports } from "#src/core/metrics/appearance/edge-appearance.ts";
 import type { AnalysisReport, NodeReport } from "#src/core/results/analysis-report.ts";
 import { formatRate, formatUtilization } from "#src/core/util/format.ts";
 import { walkTree } from "#src/core/util/walk-tree.ts";
+import { createExportLabeler, joinDetails } from "../export-labeler.ts";
 import { classOfKind, exportComment } from "./export-marks.ts";
 
 /** By default, Mermaid rejects flowcharts that exceed these limits. */
@@ -22,9 +21,8 @@ export interface FlowchartOptions {
 }
 
 /**
- * Exports a design as a Mermaid flowchart, with zones as subgraphs, and the cards' captions and the connections'
- * conditions in small text. The report provides inferred counts, modes, and conditions. Returns null if the chart
- * exceeds Mermaid's size limits.
+ * Exports a design as a Mermaid flowchart, with zones as subgraphs, and types, counts, and conditions in small text.
+ * Returns null if the chart exceeds Mermaid's size limits.
  */
 export function writeMermaid(
   design: Design,
@@ -34,6 +32,7 @@ export function writeMermaid(
 ): string | null {
   if (design.edges.size > maxEdges) return null;
   const index = indexReports(report);
+  const { labelNode, labelEdge } = createExportLabeler(design, catalog, report);
   const ids = new Map([...design.nodes.keys()].map((id, position) => [id, `n${position}`]));
   const kindOf = (id: string): ComponentKind | undefined => catalog.get(design.nodes.get(id)?.kind ?? "");
   const lines = ["flowchart LR", `  ${exportComment}`];
@@ -49,19 +48,15 @@ export function writeMermaid(
       lines.push(type === "open" ? `${indent}subgraph ${id} [${formatLabel(name, [])}]` : `${indent}end`);
       continue;
     }
-    const metrics = index.nodes.get(node.id);
-    const caption = kind === undefined ? "" : nodeCaption(node, kind, metrics?.instances);
-    // A caption without a number only repeats the type, which the shape shows.
-    const details = [/\d/.test(caption) ? caption : "", hasMetrics ? formatLoad(metrics) : ""];
+    const details = [labelNode(node).details, hasMetrics ? formatLoad(index.nodes.get(node.id)) : ""];
     const [open, close] = shapeOf(kind);
     lines.push(`${indent}${id}${open}${formatLabel(name, details)}${close}`);
   }
   for (const edge of design.edges.values()) {
-    const metrics = index.edges.get(edge.id);
-    const { name = "", ...unnamed } = edge;
-    const { strokeStyle, label } = edgeAppearance(design, unnamed, kindOf, metrics ?? routingOf(edge), undefined);
-    const calls = hasMetrics ? (metrics?.callsPerSecond ?? 0) : 0;
-    const details = [strokeStyle === "double" ? "replication" : "", label, calls > 0 ? formatRate(calls) : ""];
+    const { name = "" } = edge;
+    const { strokeStyle, details: conditions } = labelEdge(edge);
+    const calls = hasMetrics ? (index.edges.get(edge.id)?.callsPerSecond ?? 0) : 0;
+    const details = [conditions, calls > 0 ? formatRate(calls) : ""];
     const text = name + details.join("") === "" ? "" : `|${formatLabel(name, details)}|`;
     lines.push(`  ${ids.get(edge.source)} ${links[strokeStyle]}${text} ${ids.get(edge.target)}`);
   }
@@ -82,19 +77,13 @@ function shapeOf(kind: ComponentKind | undefined): readonly [open: string, close
   return kind?.category === "messaging" ? ["[[", "]]"] : ["[", "]"];
 }
 
-/** Returns the mode and condition that the user set, for a design that has no analysis. */
-function routingOf(edge: DesignEdge): EdgeRouting {
-  const { mode = "synchronous", condition } = edgeSettingsOf(edge);
-  return { mode, condition: typeof condition === "string" ? condition : "always" };
-}
-
 function formatLoad(node: NodeReport | undefined): string {
   if (node === undefined || node.capacityPerSecond === null || node.arrivalsPerSecond === 0) return "";
   return `${formatUtilization(node.offeredUtilization)} utilization`;
 }
 
 function formatLabel(name: string, details: readonly string[]): string {
-  const small = escapeLabel(details.filter((detail) => detail !== "").join(", ")).replace(/\s/g, " ");
+  const small = escapeLabel(joinDetails(...details));
   const lines = [escapeLabel(name), small === "" ? "" : `<small>${small}</small>`];
   return `"${lines.filter((line) => line !== "").join("<br>") || " "}"`;
 }

@@ -21,7 +21,7 @@ export function drawDeploymentView(workspace: Workspace, environment: string): C
     );
     node.isGroup = type === "deploymentNode";
     describeElement(workspace, node, instanceOf ?? element, host);
-    if (!node.isGroup) node.sizes = sizesOf([element]) ?? (isExport(workspace) ? { instances: 1 } : undefined);
+    if (!node.isGroup) node.sizes ??= sizesOf([element]) ?? (isExport(workspace) ? { instances: 1 } : undefined);
     if (instanceOf === undefined) continue;
     if (!instances.has(instanceOf)) instances.set(instanceOf, []);
     instances.get(instanceOf)?.push(element);

@@ -1,9 +1,9 @@
-import { catalog } from "#library/catalog.ts";
 import type { ImportedSizes } from "../../import/imported-graph.ts";
 import { type Chart, type ChartConnection, type ChartNode, setLabel } from "../chart/chart.ts";
+import { kindsByTitle, readCaption, readConditions, splitClauses } from "../chart/exported-labels.ts";
 import { parseLabel } from "../chart/label.ts";
 import type { ShapeKind } from "../chart/type-hints.ts";
-import { defaultDescriptions, displayOnlyTag, exportProperty, nameProperty } from "./export-marks.ts";
+import { displayOnlyTag, exportProperty, nameProperty, unnamedTag } from "./export-marks.ts";
 import { type Element, lineage, type Relationship, type Workspace } from "./workspace.ts";
 
 const builtInTag =
@@ -18,7 +18,8 @@ const shapeKinds: ReadonlyMap<string, ShapeKind> = new Map([
   ["pipe", "queue"],
   ["bucket", "object-storage"],
 ]);
-const kindsByTitle: ReadonlyMap<string, string> = new Map([...catalog.values()].map(({ id, title }) => [title, id]));
+/** Earlier versions exported these descriptions without `unnamedTag`. */
+const defaultDescription = /^(?:Calls|Replicates to)(?: \d+)?$/;
 
 export const isExport = ({ properties }: Workspace): boolean => properties.has(exportProperty);
 
@@ -43,7 +44,9 @@ export function describeElement(workspace: Workspace, node: ChartNode, element: 
   node.description = parseLabel(description);
   if (isExport(workspace)) {
     node.name = properties.get(nameProperty) ?? name;
-    node.kind = [technology, ...tags].map((title) => kindsByTitle.get(title)).find(Boolean) ?? "client";
+    const clauses = splitClauses(technology);
+    node.kind = [clauses[0] ?? "", ...tags].map((title) => kindsByTitle.get(title)).find(Boolean) ?? "client";
+    if (clauses.length > 1) Object.assign(node, readCaption(clauses));
     return;
   }
   const allTags = [...tags, ...(host?.tags ?? [])].filter((tag) => !builtInTag.test(tag));
@@ -66,19 +69,20 @@ export function describeElement(workspace: Workspace, node: ChartNode, element: 
 
 export function describeRelationship(
   workspace: Workspace,
-  { description, tags, at }: Relationship,
+  { description, technology = "", tags, at }: Relationship,
 ): Omit<ChartConnection, "source" | "target"> & Pick<Relationship, "at"> {
   const label = isExport(workspace) ? description : parseLabel(description);
-  const isDefault = Object.values<string>(defaultDescriptions).includes(label.replace(/ \d+$/, ""));
+  const isDefault = tags.includes(unnamedTag) || defaultDescription.test(label);
   const mode = tags.some((tag) => /^async/i.test(tag))
     ? "asynchronous"
     : isExport(workspace) && tags.includes("replication")
       ? "replication"
       : null;
+  const settings = { ...(mode && { mode }), ...(isExport(workspace) && readConditions(splitClauses(technology))) };
   return {
     at,
     label: isExport(workspace) && isDefault ? "" : label,
-    ...(tags.includes(displayOnlyTag) ? { isDisplayOnly: true } : mode && { settings: { mode } }),
+    ...(tags.includes(displayOnlyTag) ? { isDisplayOnly: true } : Object.keys(settings).length > 0 && { settings }),
   };
 }
 

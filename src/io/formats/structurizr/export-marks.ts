@@ -3,5 +3,5 @@ export const exportProperty = "plimsoll.export";
 /** The element property that holds a name that the writer had to make unique. */
 export const nameProperty = "plimsoll.name";
 export const displayOnlyTag = "display-only";
-/** The descriptions of connections without a label, because Structurizr requires one. */
-export const defaultDescriptions = { call: "Calls", replication: "Replicates to" } as const;
+/** The tag of a connection whose description the writer chose, because Structurizr requires one. */
+export const unnamedTag = "unnamed";

@@ -257,21 +257,22 @@ class DslParser {
   }
 
   #relationship(tokens: readonly string[], scope: Scope, at: SourceLocation): Partial<Scope> {
-    const [sourceId = "", operator = "", targetId = "", description, , tags = ""] = arrow.test(tokens[0] ?? "")
+    const [sourceId = "", operator = "", targetId = "", description, technology = "", tags = ""] = arrow.test(
+      tokens[0] ?? "",
+    )
       ? ["this", ...tokens]
       : tokens;
     const archetype = this.#archetypes.get(arrow.exec(operator)?.[1]?.toLowerCase() ?? "->");
     const details: Details = {
       description: description ?? archetype?.description ?? "",
-      technology: "",
+      technology,
       tags: [...(archetype?.tags ?? []), ...splitList(tags)],
       properties: new Map(),
     };
     const known = [sourceId, targetId].map((id) => this.#findScoped(id, scope));
     this.#deferred.push(() => {
       const [source, target] = [sourceId, targetId].map((id, index) => known[index] ?? this.#findOrWarn(id, scope, at));
-      if (source !== undefined && target !== undefined)
-        this.#workspace.relate({ source, target, at, description: details.description, tags: details.tags });
+      if (source !== undefined && target !== undefined) this.#workspace.relate({ ...details, source, target, at });
     });
     return { details };
   }

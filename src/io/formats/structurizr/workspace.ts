@@ -38,6 +38,7 @@ export interface Relationship {
   readonly source: Element;
   readonly target: Element;
   readonly description: string;
+  readonly technology?: string;
   readonly tags: readonly string[];
   readonly at: SourceLocation;
 }

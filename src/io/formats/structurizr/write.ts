@@ -1,8 +1,16 @@
 import { catalog } from "#library/catalog.ts";
+import { machineCount } from "#src/core/metrics/appearance/node-appearance.ts";
 import { type TreeStep, walkTree } from "#src/core/util/walk-tree.ts";
-import { buildSizedOutline, createUniqueNamer, type OutlineNode, toSingleLine } from "../export-outline.ts";
+import { joinDetails } from "../export-labeler.ts";
+import {
+  buildSizedOutline,
+  createUniqueNamer,
+  type OutlineEdge,
+  type OutlineNode,
+  toSingleLine,
+} from "../export-outline.ts";
 import type { ExportInput } from "../formats.ts";
-import { defaultDescriptions, displayOnlyTag, exportProperty, nameProperty } from "./export-marks.ts";
+import { displayOnlyTag, exportProperty, nameProperty, unnamedTag } from "./export-marks.ts";
 
 const tags = new Map([
   ["service", "Service"],
@@ -10,6 +18,13 @@ const tags = new Map([
   ["cache", "Cache"],
   ["messaging", "Queue"],
 ]);
+
+const edgeTypes = {
+  solid: { tag: "synchronous", description: "Calls", style: ["style solid"] },
+  dashed: { tag: "asynchronous", description: "Sends to", style: ["style dashed"] },
+  double: { tag: "replication", description: "Replicates to", style: ["style solid", "thickness 5"] },
+  dotted: { tag: displayOnlyTag, description: "Relates to", style: ["style dotted"] },
+} as const;
 
 /**
  * Replaces backslashes, which would escape the closing quote, and breaks up `${…}`, which Structurizr substitutes from
@@ -26,7 +41,7 @@ const block = (head: string, lines: readonly string[]): readonly string[] => [
 
 /**
  * Writes a Structurizr workspace. Structurizr requires names to be unique among siblings, and relationships to be
- * unique by endpoints and description.
+ * unique by endpoints and description. Types, counts, and conditions are written as technologies, which views show.
  */
 export function writeStructurizr(input: ExportInput): string {
   const { nodes, edges } = buildSizedOutline(input);
@@ -36,10 +51,12 @@ export function writeStructurizr(input: ExportInput): string {
   const declare = (keyword: string, outlineNode: OutlineNode, scope: string, rest = ""): readonly string[] => {
     const name = sanitize(outlineNode.name) || outlineNode.node.id;
     const unique = uniqueName(name, scope);
-    const head = `${keyword} "${unique}" "${sanitize(outlineNode.node.reason ?? "")}" ${kindOf(outlineNode)}${rest}`;
+    const { node, form, type, size } = outlineNode;
+    // People and software systems have no technology, so their type is a tag.
+    const technology = tags.has(form) ? joinDetails(type, size) : type;
+    const head = `${keyword} "${unique}" "${sanitize(node.reason ?? "")}" "${sanitize(technology)}"${rest}`;
     return unique === name ? [head] : block(head, block("properties", [`"${nameProperty}" "${name}"`]));
   };
-  const kindOf = ({ node }: OutlineNode) => `"${catalog.get(node.kind)?.title}"`;
   const childrenOfKey = (key: string | undefined): readonly OutlineNode[] =>
     nodes.filter(({ parent }) => parent === key);
   const deploymentLines = ({ item: outlineNode, depth, type }: TreeStep<OutlineNode>): readonly string[] => {
@@ -49,12 +66,18 @@ export function writeStructurizr(input: ExportInput): string {
     const [first = "", ...properties] = declare("deploymentNode", outlineNode, `in ${outlineNode.parent}`);
     const head = first.replace(/ \{$/, "");
     if (type === "open") return [`${head} {`, ...properties.slice(0, -1)].map((line) => indent + line);
-    const lines = block(`${head} "" ${outlineNode.node.settings?.["instances"] ?? 1}`, [
-      `containerInstance ${outlineNode.key}`,
-    ]);
+    const lines = block(`${head} "" ${countMachines(outlineNode)}`, [`containerInstance ${outlineNode.key}`]);
     return lines.map((line) => indent + line);
   };
-  const ends = new Set(nodes.filter(({ form }) => form !== "zone").map(({ key }) => key));
+  const forms = new Map(nodes.map(({ key, form }) => [key, form]));
+  const relate = ({ source, target, edge, strokeStyle, details }: OutlineEdge): string => {
+    const { tag, description } = edgeTypes[strokeStyle];
+    const name = sanitize(edge.name ?? "");
+    const isDelivery = strokeStyle === "dashed" && forms.get(source) === "messaging";
+    const unique = uniqueName(name || (isDelivery ? "Delivers to" : description), `${source} ${target}`);
+    const technology = sanitize(joinDetails(strokeStyle === "dashed" ? "async" : "", details));
+    return `${source} -> ${target} "${unique}" "${technology}" "${name === "" ? `${tag},${unnamedTag}` : tag}"`;
+  };
   const model = [
     ...nodes
       .filter(({ form }) => form === "person")
@@ -70,13 +93,7 @@ export function writeStructurizr(input: ExportInput): string {
           declare(`${outlineNode.key} = container`, outlineNode, "system", ` "${tags.get(outlineNode.form)}"`),
         ),
     ),
-    ...edges
-      .filter(({ source, target }) => ends.has(source) && ends.has(target))
-      .map(({ source, target, edge, mode }) => {
-        const description = sanitize(edge.name ?? "") || defaultDescriptions[mode === "replication" ? mode : "call"];
-        const edgeTags = edge.drawnOnly === true ? `${mode},${displayOnlyTag}` : mode;
-        return `${source} -> ${target} "${uniqueName(description, `${source} ${target}`)}" "" "${edgeTags}"`;
-      }),
+    ...edges.filter(({ source, target }) => forms.get(source) !== "zone" && forms.get(target) !== "zone").map(relate),
     ...block(
       'deploymentEnvironment "Production"',
       [...walkTree(childrenOfKey(undefined), ({ form, key }) => (form === "zone" ? childrenOfKey(key) : null))].flatMap(
@@ -91,9 +108,14 @@ export function writeStructurizr(input: ExportInput): string {
     ),
     ...block("styles", [
       ...shapes.flatMap(([tag, shape]) => block(`element "${tag}"`, [`shape ${shape}`])),
-      ...block('relationship "synchronous"', ["style solid"]),
+      ...Object.values(edgeTypes).flatMap(({ tag, style }) => block(`relationship "${tag}"`, style)),
     ]),
   ];
   const properties = block("properties", [`"${exportProperty}" "true"`]);
   return `${block(`workspace "${title}"`, [...properties, ...block("model", model), ...block("views", views)]).join("\n")}\n`;
+}
+
+function countMachines({ node }: OutlineNode): number {
+  const kind = catalog.get(node.kind);
+  return kind === undefined ? 1 : machineCount(node, kind, Number(node.settings?.["instances"] ?? 1));
 }

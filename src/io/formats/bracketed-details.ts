@@ -1,0 +1,32 @@
+import { isPlainRecord } from "#src/core/design/json-value.ts";
+import { toSingleLine } from "./export-outline.ts";
+
+/**
+ * Builds the one label that draw.io and Excalidraw allow for a shape: the name, and then the details in brackets. The
+ * record lists the details, so that importing can tell them from the name.
+ */
+export function addDetails(name: string, details: string, record: object, separator = "\n") {
+  if (details === "") return { label: name, record };
+  const exportedDetails = `[${toSingleLine(details)}]`;
+  return {
+    label: name === "" ? exportedDetails : name + separator + exportedDetails,
+    record: { ...record, exportedDetails },
+  };
+}
+
+/** Undoes `addDetails`. `hasEditedDetails` is true if the user changed the text in brackets. */
+export function removeDetails(label: string, stored: unknown) {
+  const unchanged = { name: label, record: stored, hasEditedDetails: false };
+  if (!isPlainRecord(stored)) return unchanged;
+  const { exportedDetails, ...record } = stored;
+  if (typeof exportedDetails !== "string") return unchanged;
+  const start = label.lastIndexOf(exportedDetails);
+  if (start >= 0) {
+    const name = `${label.slice(0, start).trimEnd()}${label.slice(start + exportedDetails.length)}`.trim();
+    return { name, record, hasEditedDetails: false };
+  }
+  const open = label.trimEnd().endsWith("]") ? label.lastIndexOf("[") : -1;
+  // The user might have deleted the details from a name that has its own brackets.
+  const hasEditedDetails = open >= 0 && label.trim() !== record["name"];
+  return { name: hasEditedDetails ? label.slice(0, open).trimEnd() : label, record, hasEditedDetails };
+}

@@ -1,0 +1,71 @@
+import { catalog } from "#library/catalog.ts";
+import type { DesignNode } from "#src/core/design/document.ts";
+import { productsOf } from "#src/core/metrics/appearance/products-of.ts";
+
+/** The products that each image runs, if they aren't the default for their component type. */
+const imagesByProduct: readonly (readonly [RegExp, string])[] = [
+  [/mysql/i, "mysql"],
+  [/mariadb/i, "mariadb"],
+  [/cockroach/i, "cockroachdb/cockroach"],
+  [/mongo/i, "mongo"],
+  [/couchdb/i, "couchdb"],
+  [/dynamo/i, "amazon/dynamodb-local"],
+  [/scylla/i, "scylladb/scylla"],
+  [/memcached/i, "memcached"],
+  [/valkey/i, "valkey/valkey"],
+  [/redis/i, "redis"],
+  [/kafka/i, "apache/kafka"],
+  [/rabbit/i, "rabbitmq"],
+  [/pulsar/i, "apachepulsar/pulsar"],
+  [/^nats/i, "nats"],
+  [/solr/i, "solr"],
+  [/prometheus/i, "prom/prometheus"],
+  [/nginx/i, "nginx"],
+  [/haproxy/i, "haproxy"],
+  [/traefik/i, "traefik"],
+  [/caddy/i, "caddy"],
+  [/consul/i, "hashicorp/consul"],
+];
+
+const imagesByKind: ReadonlyMap<string, string> = new Map([
+  ["api-gateway", "kong"],
+  ["cache", "redis"],
+  ["configuration-store", "zookeeper"],
+  ["consensus-store", "zookeeper"],
+  ["data-warehouse", "clickhouse/clickhouse-server"],
+  ["dead-letter-queue", "rabbitmq"],
+  ["document-store", "mongo"],
+  ["graph-database", "neo4j"],
+  ["key-value-store", "redis"],
+  ["load-balancer", "haproxy"],
+  ["lock-service", "zookeeper"],
+  ["monitoring", "prom/prometheus"],
+  ["object-storage", "chrislusf/seaweedfs"],
+  ["pub-sub", "nats"],
+  ["query-cache", "redis"],
+  ["queue", "rabbitmq"],
+  ["read-replica", "postgres"],
+  ["relational-database", "postgres"],
+  ["reverse-proxy", "nginx"],
+  ["search-index", "opensearchproject/opensearch"],
+  ["secrets-store", "hashicorp/vault"],
+  ["service-registry", "hashicorp/consul"],
+  ["shard", "postgres"],
+  ["stream", "apache/kafka"],
+  ["stream-processor", "flink"],
+  ["time-series-database", "influxdb"],
+  ["web-server", "nginx"],
+  ["wide-column-store", "cassandra"],
+]);
+
+/**
+ * Returns a Docker Hub image that can stand in for a component locally, or undefined if it runs the user's own code.
+ *
+ * @param primary the component that replicates to this one
+ */
+export function imageOf(node: DesignNode, primary?: DesignNode): string | undefined {
+  if (node.kind === "read-replica" && primary !== undefined) return imageOf(primary);
+  const kind = catalog.get(node.kind);
+  const [product = ""] = kind === undefined ? [] : productsOf(node, kind);
+  return imagesByProduct.find(([pattern]) => pattern.test(product))?.[1] ?? imagesByKind.get(node.kind);
+}

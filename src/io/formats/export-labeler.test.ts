@@ -1,0 +1,68 @@
+import { describe, expect, test } from "vitest";
+import { catalog, kindDirectory } from "#library/catalog.ts";
+import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
+import { reportOf } from "#tests/support/io/sample-designs.ts";
+import { openFile } from "../open-file.ts";
+import { writeCompose } from "./compose/write.ts";
+import { writeDrawio } from "./drawio/write.ts";
+import { writeExcalidraw } from "./excalidraw/write.ts";
+import { toFencedBlock, writeMermaid } from "./mermaid/write.ts";
+import { writeStructurizr } from "./structurizr/write.ts";
+
+function open(name: string, text: string) {
+  const read = openFile(name, new TextEncoder().encode(text), kindDirectory);
+  if (!read.ok) throw new Error(JSON.stringify(read.problem));
+  return read;
+}
+
+const design = open(
+  "Shop.line.txt",
+  `users 1k/s -> lb x2 -> api x4 -> redis, postgres with 8 shards and 2 read replicas
+   api -> kafka: on write, timeout 2s
+   kafka -> worker x3 -> mysql -> read replica`,
+).value;
+const report = reportOf(design);
+const input = { design, report };
+
+describe.each([
+  ["Mermaid", writeMermaid(design, catalog, report) ?? "", /-\.->/g],
+  ["GitHub Markdown", toFencedBlock(writeMermaid(design, catalog, report) ?? ""), /-\.->/g],
+  ["draw.io", writeDrawio(input), /rounded=1;dashed=1/g],
+  ["Excalidraw", writeExcalidraw(input), /"strokeStyle": "dashed"/g],
+  ["Structurizr", writeStructurizr(input), /"asynchronous,/g],
+])("%s", (_, text, asyncMark) => {
+  test("shows types, counts, conditions, and async connections", () => {
+    const details = ["Service, 4 instances", "Relational database, 8 shards × 2 replicas", "on cache miss"];
+    for (const detail of [...details, "writes only, timeout 2 s", "replication"]) expect(text).toContain(detail);
+    // The worker's connection has no mode of its own.
+    expect(text.match(asyncMark)).toHaveLength(2);
+  });
+
+  test("imports those details as settings, and not as names", () => {
+    const imported = open("a.md", text).value;
+    const namesOf = ({ nodes, edges }: typeof design) =>
+      [...nodes.values(), ...edges.values()].map(({ name = "" }) => name).sort();
+    expect(namesOf(imported)).toEqual(namesOf(design));
+    const { nodes, edges } = imported;
+    expect(nodes.get("api")?.settings).toMatchObject({ instances: 4 });
+    expect(nodes.get("postgresql")?.settings).toMatchObject({ shards: 8, replicasPerShard: 2 });
+    expect(edges.get("api-to-kafka")?.settings).toMatchObject({ condition: "write", timeoutMs: 2000 });
+  });
+});
+
+test.each([
+  ["renamed", "Orders&#10;[Service, 4 instances]", "Orders", false],
+  ["stripped of its details", "API", "API", false],
+  ["extended after its details", "API&#10;[Service, 4 instances] v2", "API v2", false],
+  ["given another count", "API&#10;[Service, 9 instances]", "API", true],
+])("imports a shape that was %s", (_, label, name, hasWarning) => {
+  const read = open("a.drawio", writeDrawio(input).replace("API&#10;[Service, 4 instances]", label));
+  expect(read.value.nodes.get("api")).toMatchObject({ name, settings: { instances: 4 } });
+  expect(JSON.stringify(read.notes ?? []).includes("text in brackets")).toBe(hasWarning);
+  expect(printDesignFile(read.value)).not.toContain("exportedDetails");
+});
+
+test("Compose export uses each product's image, and a placeholder only for the user's code", () => {
+  const images = [...writeCompose(input).matchAll(/image: "(.*):latest"/g)].map(([, image]) => image);
+  expect(images.join(" ")).toBe("haproxy example/api redis postgres apache/kafka example/worker mysql mysql");
+});

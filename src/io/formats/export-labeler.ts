@@ -1,0 +1,66 @@
+import type { Catalog } from "#src/core/compile/resolved-design.ts";
+import type { Design, DesignEdge, DesignNode } from "#src/core/design/document.ts";
+import { edgeSettingsOf } from "#src/core/design/edge-settings.ts";
+import {
+  type EdgeAppearance,
+  type EdgeRouting,
+  edgeAppearance,
+  indexReports,
+} from "#src/core/metrics/appearance/edge-appearance.ts";
+import { nodeCaption } from "#src/core/metrics/appearance/node-appearance.ts";
+import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
+
+export interface NodeLabel {
+  /** The title of the component type. */
+  readonly type: string;
+  /** The counts, such as "8 shards × 2 replicas". Empty if the component has none. */
+  readonly size: string;
+  /** The type and the counts, to show under the name. Omits a type that's also the name. */
+  readonly details: string;
+}
+
+export interface EdgeLabel {
+  readonly strokeStyle: EdgeAppearance["strokeStyle"];
+  /** The conditions, such as "writes only, timeout 2 s", without the connection's name. */
+  readonly details: string;
+}
+
+/**
+ * Decides what every export to a diagram tool shows besides names. The report provides inferred counts, modes, and
+ * conditions. `chart/exported-labels.ts` reads the text back.
+ */
+export function createExportLabeler(design: Design, catalog: Catalog, report: AnalysisReport | null) {
+  const index = indexReports(report);
+  const kindOf = (id: string) => catalog.get(design.nodes.get(id)?.kind ?? "");
+  return {
+    labelNode(node: DesignNode): NodeLabel {
+      const kind = kindOf(node.id);
+      const type = kind?.title ?? node.kind;
+      const caption =
+        kind === undefined || kind.isContainer ? "" : nodeCaption(node, kind, index.nodes.get(node.id)?.instances);
+      // A caption without a number only repeats the type.
+      const size = /\d/.test(caption) ? caption : "";
+      const isNamedAfterType = (node.name ?? node.id).toLowerCase() === type.toLowerCase();
+      return { type, size, details: joinDetails(isNamedAfterType ? "" : type, size) };
+    },
+    labelEdge(edge: DesignEdge): EdgeLabel {
+      const { name: _, ...unnamed } = edge;
+      const routing = index.edges.get(edge.id) ?? routingOf(edge);
+      const { strokeStyle, label } = edgeAppearance(design, unnamed, kindOf, routing, undefined);
+      return { strokeStyle, details: joinDetails(strokeStyle === "double" ? "replication" : "", label) };
+    },
+  };
+}
+
+/** Replaces no-break spaces, so that the text can be searched and edited in the other tool. */
+export const joinDetails = (...details: readonly string[]): string =>
+  details
+    .filter((detail) => detail !== "")
+    .join(", ")
+    .replace(/\s/g, " ");
+
+/** Returns the mode and condition that the user set, for a design that has no analysis. */
+function routingOf(edge: DesignEdge): EdgeRouting {
+  const { mode = "synchronous", condition } = edgeSettingsOf(edge);
+  return { mode, condition: typeof condition === "string" ? condition : "always" };
+}
